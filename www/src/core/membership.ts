@@ -30,7 +30,10 @@ export function isJoint({ outgoing }: Pick<MembershipView, "outgoing">): boolean
  * The configuration of the cluster: the leader's, or if none leads, that of the running
  * replica whose log is most up to date (§5.4.1). None if no replica runs.
  */
-export function configurationOf({ leader, replicas }: View): MembershipView | undefined {
+export function configurationOf({
+  leader,
+  replicas,
+}: Pick<View, "leader" | "replicas">): MembershipView | undefined {
   const running = replicas.filter(({ status }) => status !== "crashed");
   const knows = running.find(({ id }) => id === leader) ?? running.reduce(moreUpToDate, running[0]);
   return knows?.membership;

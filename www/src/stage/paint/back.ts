@@ -14,9 +14,11 @@ import type { Theme } from "./palette.js";
 import { LinkPainter } from "./world/links.js";
 import { drawLitLink } from "./world/selection.js";
 
+type Still = Pick<View, "now_us" | "leader" | "replicas" | "cuts" | "clogs">;
+
 /** What it shows of a frame. */
 export interface BackPicture {
-  readonly view: View;
+  readonly view: Still;
   readonly selected: readonly number[];
   readonly focus: Subject | undefined;
   store(replica: ReplicaView): readonly PairView[];
@@ -105,13 +107,13 @@ export class BackPainter {
 }
 
 /** Of a crowd, the leader's store is shown; without a leader, one that has applied most. */
-function furthest({ leader, replicas }: View): ReplicaView[] {
+function furthest({ leader, replicas }: Still): ReplicaView[] {
   const most = (a: ReplicaView, b: ReplicaView) => (b.last_applied > a.last_applied ? b : a);
   const leads = replicas.find(({ id }) => id === leader);
   return leads ? [leads] : replicas.slice(0, 1).map((first) => replicas.reduce(most, first));
 }
 
-function ringState({ cuts, clogs }: View, focus: Subject | undefined): string {
+function ringState({ cuts, clogs }: Still, focus: Subject | undefined): string {
   const lit = focus?.kind === "link" ? `${focus.from}-${focus.to}` : "";
   let hash = 0;
   for (const links of [cuts, clogs]) {

@@ -101,7 +101,7 @@ export class CellStamps {
         durable: (look & 2) !== 0,
         configuration: (look & 4) !== 0,
       };
-      drawCell(ctx, theme, LID, LID, w, h, sheet < 0 ? undefined : sheet, state);
+      drawCell(ctx, theme, LID, LID, w, h, sheet <= 0 ? undefined : sheet, state);
     });
   }
 

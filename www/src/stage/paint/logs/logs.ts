@@ -13,11 +13,12 @@
  * A row is drawn anew only when something in it has changed.
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import type { FollowerView, LogsView, MemberKind, ReplicaView } from "../../../../pkg/raftarium.js";
+import type { FollowerView, LogsView, MemberKind } from "../../../../pkg/raftarium.js";
 import type { LogWindow } from "../../../core/log-window.js";
 import { say } from "../../../text/say.js";
 import { fit, setFont, TEXT_MIN, textWidth, write } from "../canvas-text.js";
 import { HEADER, type LogsPlan, type Rect } from "../layout-tables.js";
+import type { Named } from "../name.js";
 import { type Theme, termPaint } from "../palette.js";
 import {
   CellStamps,
@@ -41,7 +42,7 @@ import { CalmPanes, type Pane } from "./window.js";
 
 /** The content of a row. */
 export interface LogRow {
-  readonly replica: ReplicaView;
+  readonly replica: Named;
   readonly standing: MemberKind;
   /** What the leader knows of it. */
   readonly progress: FollowerView | undefined;

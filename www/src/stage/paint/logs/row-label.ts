@@ -4,6 +4,7 @@ import { fit, setFont, TEXT_MIN, textWidth, write } from "../canvas-text.js";
 import type { Rect } from "../layout-tables.js";
 import { tracePages } from "../marks/pills.js";
 import { traceCross, tracePause, traceStar } from "../marks/shapes.js";
+import { nameOf } from "../name.js";
 import { type Theme, termPaint } from "../palette.js";
 
 /** A label this wide is written large. */
@@ -26,7 +27,7 @@ export function drawRowLabel(
   ctx.textAlign = "left";
   ctx.fillStyle = replica.status === "crashed" || standing === "outsider" ? theme.muted : theme.ink;
   setFont(ctx, theme.font, size, replica.role === "leader" ? 700 : 400);
-  write(ctx, `R${replica.id}`, x + 18, y, size);
+  write(ctx, nameOf(ctx, replica, width - 20), x + 18, y, size);
 }
 
 /**
@@ -49,7 +50,7 @@ export function drawLogLabel(
     return;
   }
   const right = row.x + width - 8;
-  const beside = row.x + 18 + textWidth(ctx, `R${replica.id}`) + 5 <= right;
+  const beside = row.x + 18 + textWidth(ctx, nameOf(ctx, replica, width - 20)) + 5 <= right;
   if (!noted && !beside) {
     return;
   }

@@ -94,11 +94,12 @@ export function drawSharedRow(
     12,
   );
   if (noted) {
+    const own = members.flatMap(({ replica }) => replica.name ?? []).join(", ");
     ctx.fillStyle = theme.muted;
     setFont(ctx, theme.font, TEXT_MIN);
     write(
       ctx,
-      fit(ctx, replicaSpans(row.ids).join(", ").replaceAll("–R", "–"), room),
+      fit(ctx, own || replicaSpans(row.ids).join(", ").replaceAll("–R", "–"), room),
       box.x + 2,
       middle + 8,
       TEXT_MIN,

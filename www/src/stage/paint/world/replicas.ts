@@ -33,6 +33,7 @@ import {
   drawWaitingPill,
 } from "../marks/pills.js";
 import { traceCross } from "../marks/shapes.js";
+import { nameOf } from "../name.js";
 import { type Paint, type Theme, termPlace } from "../palette.js";
 import { DiscStamps, drawDisc, drawTimer, timerOf } from "./discs.js";
 
@@ -220,7 +221,6 @@ function drawTexts(
 ): void {
   const { x, y, r } = seat;
   const { replica } = member;
-  const name = `R${replica.id}`;
   const faint = replica.status === "crashed" || member.standing === "outsider";
   const leads = replica.role === "leader" && !faint;
   const ink = faint ? theme.muted : leads ? paint.ink : theme.ink;
@@ -231,14 +231,14 @@ function drawTexts(
     const size = Math.max(12, Math.min(21, r * 0.36));
     const below = Math.max(TEXT_MIN, Math.min(15, r * 0.26));
     setFont(ctx, theme.font, size, 700);
-    write(ctx, name, x, y - pitch, size);
+    write(ctx, nameOf(ctx, replica, 1.6 * r), x, y - pitch, size);
     setFont(ctx, theme.font, below, replica.role === "follower" ? 400 : 600);
     write(ctx, roleWord(ctx, member, 2 * r - 8), x, y + 1, below);
     setFont(ctx, theme.font, below);
     write(ctx, fit(ctx, say(words.term, { term: replica.term }), 1.5 * r), x, y + pitch + 1, below);
   } else if (r >= NAMED_INSIDE) {
     setFont(ctx, theme.font, 12, 700);
-    write(ctx, name, x, y - 6.5, 12);
+    write(ctx, nameOf(ctx, replica, 1.8 * r), x, y - 6.5, 12);
     setFont(ctx, theme.font, TEXT_MIN);
     write(ctx, fit(ctx, `t${replica.term}`, 1.7 * r), x, y + 7, TEXT_MIN);
   } else {
@@ -271,7 +271,7 @@ function drawSmallTexts(
     setFont(ctx, theme.font, TEXT_MIN, replica.role === "leader" ? 700 : 400);
     ctx.fillStyle = replica.role === "follower" ? theme.muted : theme.ink;
     const off = r + 6 + 8;
-    write(ctx, String(replica.id), x + labelX * off, y + labelY * off, TEXT_MIN);
+    write(ctx, nameOf(ctx, replica, 30, ""), x + labelX * off, y + labelY * off, TEXT_MIN);
   }
 }
 
@@ -342,7 +342,9 @@ function drawPills(
 ): void {
   const above = y - r - 5;
   const { role, receiving, handing_over_to: successor, lease_until_us: leaseUs } = replica;
-  if (role === "candidate" || role === "pre_candidate") {
+  // Somebody else's replicas may not tell their votes.
+  const isCounted = !("name" in replica) || replica.votes.length > 0;
+  if ((role === "candidate" || role === "pre_candidate") && isCounted) {
     // Wider than a badge: further up, where it hides no name.
     const halves = halvesOf(replica.membership);
     drawVotesPill(ctx, theme, halves, replica.votes, x - 0.45 * r, above);
