@@ -36,6 +36,7 @@ export const diceIcon = icon(
 export const moreIcon = icon(
   "M5 10a2 2 0 1 1 0 4 2 2 0 0 1 0-4zm7 0a2 2 0 1 1 0 4 2 2 0 0 1 0-4zm7 0a2 2 0 1 1 0 4 2 2 0 0 1 0-4z",
 );
+export const copyIcon = icon("M4 3h12v2H6v11H4zm4 4h12v14H8zm2 2v10h8V9z");
 export const fileIcon = icon("M3 5h7l2 2h9v12H3zm2 2v10h14V9h-7.8l-2-2z");
 export const closeIcon = icon(
   "m6.4 5 5.6 5.6L17.6 5 19 6.4 13.4 12l5.6 5.6-1.4 1.4-5.6-5.6L6.4 19 5 17.6l5.6-5.6L5 6.4z",

@@ -1,0 +1,245 @@
+/** The space-time diagram of a run, under mouse, fingers and keys. */
+import { css, html, type PropertyValues } from "lit";
+import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { moved, ZOOM_STEP } from "../../core/time/scale.js";
+import { shared } from "../../ui/shared.css.js";
+import { styled } from "../../ui/styled.js";
+import { canvasStyle, Drawn, type Look, type Sheet } from "../drawn.js";
+import { nearer, wholeSpan } from "../model/spans.js";
+import { beside, endsOf, type Picked, pick } from "../model/things.js";
+import { thingText } from "../model/told.js";
+import { paint } from "./paint.js";
+import { Pen } from "./pen.js";
+import { AXIS, planRows, type Rows } from "./rows.js";
+
+/** A pointer that moves less than this has clicked. */
+const SLACK = 5;
+
+export class ReportDiagram extends Drawn {
+  static override shadowRootOptions = { ...Drawn.shadowRootOptions, delegatesFocus: true };
+  static override styles = [
+    shared,
+    canvasStyle,
+    css`
+      :host {
+        position: relative;
+      }
+      .lanes {
+        position: absolute;
+        inset: 0;
+        overflow: hidden auto;
+      }
+      canvas {
+        position: sticky;
+        top: 0;
+        cursor: grab;
+      }
+      p {
+        display: none;
+        position: absolute;
+        inset: 0 0 auto auto;
+        padding: 0.25rem 0.5rem;
+        background: var(--_panel);
+        font-size: 0.75rem;
+        pointer-events: none;
+      }
+      :focus-visible + p {
+        display: block;
+      }
+    `,
+  ];
+
+  #rows: Rows | undefined;
+  #height = 0;
+  /** The last picture. */
+  #pen: Pen | undefined;
+  /** The lane that is scrolled into sight with the next one. */
+  #wanted: number | undefined;
+  /** Where each pointer is that is down. */
+  readonly #pointers = new Map<number, number>();
+  #dragged = 0;
+
+  protected override willUpdate(changed: PropertyValues): void {
+    const { lanes, look, clientHeight } = this;
+    const before: Look | undefined = changed.has("look") ? changed.get("look") : look;
+    if (before?.allClients !== look.allClients || clientHeight !== this.#height) {
+      this.#height = clientHeight;
+      this.#rows = planRows(lanes, clientHeight - AXIS, look.allClients);
+    }
+    if (!before || before.picked !== look.picked || before.step !== look.step) {
+      const step = before ? look.step : -1;
+      this.#wanted =
+        look.picked?.lane ??
+        (step === undefined ? undefined : lanes.run.failure?.steps.at(step)?.lane);
+    }
+  }
+
+  protected override render() {
+    const beyond = Math.max(0, (this.#rows?.height ?? 0) + AXIS - this.#height);
+    return html`<div class="lanes" tabindex="0" role="application" aria-label=${words.diagram}
+        aria-describedby="keys" @keydown=${this.#key} @scroll=${() => this.requestUpdate()}>
+        <canvas @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up}
+          @pointercancel=${this.#up} @wheel=${this.#wheel}
+          @dblclick=${({ offsetX }: MouseEvent) => this.#zoom(3, offsetX)}></canvas>
+        <div ${styled({ height: `${beyond}px` })}></div>
+      </div>
+      <p id="keys">${words.diagram_keys}</p>`;
+  }
+
+  protected draw(sheet: Sheet): void {
+    const scroller = sheet.ctx.canvas.parentElement;
+    if (!this.#rows || !scroller) {
+      return;
+    }
+    const row = this.#rows.byLane[this.#wanted ?? -1];
+    this.#wanted = undefined;
+    if (row) {
+      scroller.scrollTop = Math.min(
+        row.top,
+        Math.max(scroller.scrollTop, row.top + row.height + AXIS - sheet.height),
+      );
+    }
+    this.#pen = new Pen(sheet, this.lanes, this.look, this.#rows, scroller.scrollTop);
+    paint(this.#pen);
+  }
+
+  #down({ pointerId, offsetX, target, button }: PointerEvent): void {
+    if (button === 0) {
+      (target as Element).setPointerCapture(pointerId);
+      this.#pointers.set(pointerId, offsetX);
+      this.#dragged = this.#pointers.size > 1 ? SLACK : 0;
+    }
+  }
+
+  #move(event: PointerEvent): void {
+    const { pointerId, offsetX: x } = event;
+    const before = this.#pointers.get(pointerId);
+    if (before === undefined) {
+      const canvas = event.target as HTMLElement;
+      const under = this.#under(event);
+      canvas.title = under ? thingText(this.lanes, under, under.us) : "";
+      canvas.style.cursor = under ? "pointer" : "";
+      return;
+    }
+    this.#pointers.set(pointerId, x);
+    this.#dragged += Math.abs(x - before);
+    const other = [...this.#pointers].find(([id]) => id !== pointerId)?.[1];
+    if (other !== undefined) {
+      this.#zoom(Math.max(20, Math.abs(x - other)) / Math.max(20, Math.abs(before - other)), other);
+    } else if (this.#dragged >= SLACK) {
+      this.#pan(before - x);
+    }
+  }
+
+  #up(event: PointerEvent): void {
+    if (
+      this.#pointers.delete(event.pointerId) &&
+      event.type === "pointerup" &&
+      this.#dragged < SLACK
+    ) {
+      const picked = this.#under(event);
+      this.lookAt({
+        picked,
+        cursorUs: picked?.us ?? this.#momentAt(event.offsetX),
+        span: this.look.span,
+      });
+    }
+  }
+
+  #momentAt(x: number): number {
+    const pen = this.#pen;
+    return pen && x >= pen.left ? Math.min(pen.us(x), this.lanes.run.end_us) : this.look.cursorUs;
+  }
+
+  #under({ offsetX: x, offsetY, pointerType }: PointerEvent): Picked | undefined {
+    const pen = this.#pen;
+    // A name stands for the band beside it.
+    const thing = pen?.thingAt(
+      Math.max(x, pen.left),
+      offsetY + pen.top,
+      pointerType === "touch" ? 18 : 7,
+    );
+    return thing && pick(this.lanes, thing, this.#momentAt(x));
+  }
+
+  #wheel(event: WheelEvent): void {
+    const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : 30;
+    const [across, down] = [event.deltaX * unit, event.deltaY * unit];
+    if (event.ctrlKey || event.metaKey) {
+      this.#zoom(Math.exp(-Math.max(-40, Math.min(40, down)) / 100), event.offsetX);
+    } else if (event.shiftKey || Math.abs(across) > Math.abs(down)) {
+      this.#pan(across || down);
+    } else {
+      return;
+    }
+    event.preventDefault();
+  }
+
+  #key(event: KeyboardEvent): void {
+    const along = (by: 1 | -1) =>
+      event.shiftKey ? this.#pan((by * this.clientWidth) / 5) : this.#along(by);
+    const act = {
+      ArrowLeft: () => along(-1),
+      ArrowRight: () => along(1),
+      ArrowUp: () => this.#across(-1),
+      ArrowDown: () => this.#across(1),
+      Enter: () => this.#follow(),
+      "+": () => this.#zoom(ZOOM_STEP),
+      "=": () => this.#zoom(ZOOM_STEP),
+      "-": () => this.#zoom(1 / ZOOM_STEP),
+      "0": () => this.#zoom(0),
+    }[event.key];
+    if (act && !event.ctrlKey && !event.metaKey && !event.altKey) {
+      event.preventDefault();
+      event.stopPropagation();
+      act();
+    }
+  }
+
+  #along(by: 1 | -1): void {
+    const { picked } = this.look;
+    if (picked) {
+      this.lookAt({ picked: beside(this.lanes, picked, by) ?? picked });
+    } else {
+      this.#across(1);
+    }
+  }
+
+  /** To the next lane that has anything: a replica itself, or what is there at the cursor. */
+  #across(by: 1 | -1): void {
+    const { lanes } = this;
+    const { picked, cursorUs: us } = this.look;
+    const all = this.#rows?.all.flatMap((row) => row.lanes) ?? [];
+    const order = by > 0 ? all : all.toReversed();
+    for (const lane of order.slice(order.indexOf(picked?.lane ?? -1) + 1)) {
+      const next =
+        lane < lanes.nodes.length
+          ? pick(lanes, { kind: "replica", at: lane }, us)
+          : (beside(lanes, { lane, us }, -1) ?? beside(lanes, { lane, us }, 1));
+      if (next) {
+        this.lookAt({ picked: next, cursorUs: us });
+        return;
+      }
+    }
+  }
+
+  /** To the other end of a message. */
+  #follow(): void {
+    const { picked } = this.look;
+    if (picked) {
+      const end = endsOf(this.lanes, picked, picked.us).find(({ lane }) => lane !== picked.lane);
+      this.lookAt({ picked: { ...picked, ...end } });
+    }
+  }
+
+  #pan(pixels: number): void {
+    const { left = 0, right = 1 } = this.#pen ?? {};
+    this.lookAt({
+      span: moved(this.look.span, wholeSpan(this.lanes.run), pixels / (right - left)),
+    });
+  }
+
+  #zoom(by: number, x = -1): void {
+    this.lookAt({ span: nearer(this.lanes.run, this.look.span, this.#momentAt(x), by) });
+  }
+}

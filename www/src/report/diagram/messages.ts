@@ -1,0 +1,139 @@
+/** Draws messages, in the colour of their sender's term. Of too many, a sample that stays while one pans. */
+import words from "../../../../src/text/en/report.json" with { type: "json" };
+import type { Rect } from "../../stage/paint/layout-tables.js";
+import { termPaint } from "../../stage/paint/palette.js";
+import type { Message } from "../run.js";
+import type { Pen } from "./pen.js";
+import { BAND } from "./rows.js";
+
+/** How many pixels of the width a message needs: to be drawn, drawn boldly, and named. */
+const ROOM = { drawn: 1, lost: 4, bold: 7, named: 16 };
+const MARKS = {
+  cut: words.mark_cut,
+  dropped: words.mark_dropped,
+  down: words.mark_down,
+  unknown: words.mark_unknown,
+};
+
+export class MessagesInSight {
+  /** One in so many is drawn. */
+  readonly every: number;
+  readonly #pen: Pen;
+  readonly #drawn: { at: number; message: Message; way: Rect }[] = [];
+  /** Pixels for each of them. */
+  readonly #room: number;
+
+  constructor(pen: Pen) {
+    const { messages } = pen.lanes.run;
+    const { from_us, to_us } = pen.look.span;
+    const [lost, others]: [number[], number[]] = [[], []];
+    for (let at = 0; at < messages.length; at += 1) {
+      const it = messages[at];
+      if (!it || it.sent_us > to_us) {
+        break;
+      }
+      if ((it.arrived_us ?? it.sent_us) >= from_us) {
+        (it.lost ? lost : others).push(at);
+      }
+    }
+    const width = Math.max(1, pen.right - pen.left);
+    this.#pen = pen;
+    this.every = Math.max(
+      this.#sample(others, width / ROOM.drawn),
+      this.#sample(lost, width / ROOM.lost),
+    );
+    this.#room = width / this.#drawn.length;
+  }
+
+  drawWays(): void {
+    const pen = this.#pen;
+    const { ctx, theme, lanes, look } = pen;
+    const isBold = this.#room >= ROOM.bold;
+    const strength = Math.max(0.22, Math.min(1, this.#room / ROOM.bold / 1.5));
+    for (const { at, message, way } of this.#drawn) {
+      const side = look.causes?.sideOf(message);
+      const isAside = look.causes ? !side : this.#isOfClient(message);
+      const own = termPaint(theme, lanes.stateAt(message.from, message.sent_us)?.term ?? 0);
+      const { edge } = side
+        ? { past: theme.accent, future: theme.success }[side]
+        : isAside
+          ? theme.plain
+          : own;
+      const [x, y] = [way.x + way.w, way.y + way.h];
+      ctx.globalAlpha = strength * (isAside ? 0.3 : 1);
+      pen.line(way.x, way.y, x, y, edge, isBold && !isAside ? 1.5 : 1);
+      if (message.lost) {
+        const r = isBold ? 3.5 : 2.5;
+        ctx.globalAlpha = 1;
+        pen.line(x - r, y - r, x + r, y + r, theme.danger.edge, isBold ? 2 : 1);
+        pen.line(x - r, y + r, x + r, y - r, theme.danger.edge, isBold ? 2 : 1);
+      } else if (isBold && message.arrived_us !== undefined) {
+        pen.dot(x, y - 2 * Math.sign(way.h), 3, edge);
+      }
+      pen.noteStroke({ kind: "message", at }, way);
+    }
+    ctx.globalAlpha = 1;
+  }
+
+  /** Over all else: the one that is selected, and the words of those that have room. */
+  drawWords(): void {
+    const pen = this.#pen;
+    const { theme, look, lanes } = pen;
+    const picked = look.picked?.kind === "message" && lanes.run.messages[look.picked.at];
+    if (picked) {
+      const { x, y, w, h } = wayOf(pen, picked);
+      pen.line(x, y, x + w, y + h, theme.ground, 7);
+      pen.line(x, y, x + w, y + h, theme.ink, 3);
+      pen.dot(x + w, y + h, 5, picked.lost ? theme.danger.edge : theme.ink);
+    }
+    if (this.#room < ROOM.bold) {
+      return;
+    }
+    pen.font(11);
+    for (const { way } of this.#drawn.filter(({ message }) => message.lost)) {
+      pen.take({ x: way.x + way.w - 3, y: way.y + way.h - 1, w: 6, h: 2 });
+    }
+    for (const { at, message, way } of this.#drawn.toReversed()) {
+      const { lost, kind } = message;
+      const text = lost ? MARKS[lost] : kind.slice(0, 24);
+      const x = lost ? way.x + way.w + 9 : way.x + (way.w - pen.width(text)) / 2;
+      const y = way.y + (lost ? way.h : way.h / 2);
+      const isNamed = lost || (this.#room >= ROOM.named && !this.#isOfClient(message));
+      if (isNamed && pen.isFree(text, x, y)) {
+        pen.note(
+          { kind: "message", at },
+          pen.label(text, x, y, lost ? theme.danger.edge : theme.muted),
+        );
+      }
+    }
+  }
+
+  #isOfClient({ from, to }: Message): boolean {
+    return Math.max(from, to) >= this.#pen.lanes.nodes.length;
+  }
+
+  #sample(places: readonly number[], most: number): number {
+    const every = 2 ** Math.max(0, Math.ceil(Math.log2(places.length / most)));
+    for (const at of places) {
+      // Hashed: each fourth message might always be on the same link.
+      const message =
+        (Math.imul(at, 0x9e3779b1) >>> 0) * every < 2 ** 32 && this.#pen.lanes.run.messages[at];
+      if (message) {
+        this.#drawn.push({ at, message, way: wayOf(this.#pen, message) });
+      }
+    }
+    return every;
+  }
+}
+
+/** From the edge of one band to that of the other. One that never arrives only sets out. */
+function wayOf(pen: Pen, { from, to, sent_us, arrived_us }: Message): Rect {
+  const [start = 0, end = 0] = [pen.rows.byLane[from]?.y, pen.rows.byLane[to]?.y];
+  const down = end < start ? -1 : 1;
+  const [x, y] = [pen.x(sent_us), start + (down * BAND) / 2];
+  if (arrived_us === undefined) {
+    const room = Math.max(6, (pen.rows.byLane[from]?.height ?? 0) - BAND - 6);
+    return { x, y, w: 8, h: down * Math.min(30, room, 6 + Math.abs(end - start) / 14) };
+  }
+  return { x, y, w: pen.x(arrived_us) - x, h: start === end ? 6 : end - start - down * BAND };
+}

@@ -1,0 +1,147 @@
+/** The whole run on one strip: who led, the faults, how much was said and lost, and what is in sight. */
+import { css, html } from "lit";
+import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { momentAt, moved, shareOf } from "../../core/time/scale.js";
+import { setFont, textWidth, write } from "../../stage/paint/canvas-text.js";
+import { termPaint } from "../../stage/paint/palette.js";
+import { shared } from "../../ui/shared.css.js";
+import { canvasStyle, Drawn, type Sheet } from "../drawn.js";
+import { wholeSpan } from "../model/spans.js";
+
+const BARS = 240;
+const REIGN = 15;
+
+export class ReportOverview extends Drawn {
+  static override styles = [
+    shared,
+    canvasStyle,
+    css`
+      canvas {
+        height: 2.75rem;
+        border-radius: 6px;
+        background: var(--_panel);
+        cursor: ew-resize;
+      }
+    `,
+  ];
+
+  #bars: { all: number; lost: number }[] | undefined;
+
+  protected override render() {
+    const { cursorUs } = this.look;
+    return html`<canvas tabindex="0" role="slider" aria-label=${words.overview} aria-valuemin="0"
+      aria-valuemax=${this.lanes.run.end_us} aria-valuenow=${cursorUs}
+      aria-valuetext=${this.lanes.time(cursorUs)}
+      @pointerdown=${this.#point} @pointermove=${this.#point} @keydown=${this.#key}></canvas>`;
+  }
+
+  protected draw({ ctx, theme, width, height }: Sheet): void {
+    const { run, reigns } = this.lanes;
+    const whole = wholeSpan(run);
+    const x = (us: number) => shareOf(whole, us) * width;
+    const fill = (colour: string, from: number, to: number, y = 0, h = height) => {
+      ctx.fillStyle = colour;
+      ctx.fillRect(from, y, Math.max(1, to - from), h);
+    };
+    for (const { from_us, until_us } of run.faults) {
+      fill(theme.danger.tint, x(from_us), x(until_us));
+    }
+    this.#bars ??= this.#count();
+    const most = Math.max(1, ...this.#bars.map(({ all }) => all));
+    const high = (many: number) => Math.ceil((many / most) * (height - REIGN - 7));
+    for (const [at, { all, lost }] of this.#bars.entries()) {
+      const [from, to] = [(at * width) / BARS, ((at + 0.7) * width) / BARS];
+      fill(theme.rim, from, to, height, -high(all));
+      fill(theme.danger.edge, from, to, height, -high(lost));
+    }
+    setFont(ctx, theme.font, 11, 700);
+    for (const { node, term, from_us, to_us, outdated_us = to_us } of reigns) {
+      const paint = termPaint(theme, term);
+      const name = this.lanes.name(node);
+      fill(paint.fill, x(from_us), x(outdated_us), 2, REIGN);
+      // One that only believes it goes on below its successor.
+      fill(paint.fill, x(outdated_us), x(to_us), 3 + REIGN, outdated_us < to_us ? 3 : 0);
+      const text = [`★ ${name}`, name].find(
+        (it) => textWidth(ctx, it) + 5 < x(outdated_us) - x(from_us),
+      );
+      ctx.fillStyle = paint.ink;
+      write(ctx, text ?? "", x(from_us) + 3, 2 + REIGN / 2, 11);
+    }
+    const { span, cursorUs } = this.look;
+    fill(theme.accent.edge, x(cursorUs), x(cursorUs));
+    if (run.failure) {
+      fill(theme.danger.edge, x(run.failure.at_us) - 1.5, x(run.failure.at_us) + 1.5);
+    }
+    const [from, to] = [Math.max(1, x(span.from_us) - 3), Math.min(width - 1, x(span.to_us) + 3)];
+    ctx.beginPath();
+    ctx.roundRect(from, 1, to - from, height - 2, 5);
+    ctx.lineWidth = 2;
+    ctx.strokeStyle = theme.accent.edge;
+    ctx.stroke();
+  }
+
+  /** The messages in each bar; without any, the operations and lines. */
+  #count() {
+    const { run } = this.lanes;
+    const whole = wholeSpan(run);
+    const bars = Array.from({ length: BARS }, () => ({ all: 0, lost: 0 }));
+    const times = () => [
+      ...run.operations.map((it) => it.called_us),
+      ...run.lines.map((it) => it.at_us),
+    ];
+    const counted =
+      run.messages.length > 0
+        ? run.messages
+        : times().map((sent_us) => ({ sent_us, lost: undefined }));
+    for (const { sent_us, lost } of counted) {
+      const bar = bars[Math.floor(shareOf(whole, sent_us) * BARS)];
+      if (bar) {
+        bar.all += 1;
+        bar.lost += lost ? 1 : 0;
+      }
+    }
+    return bars;
+  }
+
+  #point({ type, target, pointerId, offsetX }: PointerEvent): void {
+    const canvas = target as Element;
+    if (type === "pointerdown") {
+      canvas.setPointerCapture(pointerId);
+    }
+    if (canvas.hasPointerCapture(pointerId)) {
+      this.#goTo(momentAt(wholeSpan(this.lanes.run), offsetX / canvas.clientWidth));
+    }
+  }
+
+  #key(event: KeyboardEvent): void {
+    const { span, cursorUs } = this.look;
+    const far = Number.POSITIVE_INFINITY;
+    const by = {
+      ArrowLeft: -0.05,
+      ArrowDown: -0.05,
+      ArrowRight: 0.05,
+      ArrowUp: 0.05,
+      PageDown: -1,
+      PageUp: 1,
+      Home: -far,
+      End: far,
+    }[event.key];
+    if (by && !event.altKey) {
+      event.preventDefault();
+      event.stopPropagation();
+      this.#goTo(Math.round(cursorUs + by * (span.to_us - span.from_us)));
+    }
+  }
+
+  #goTo(us: number): void {
+    const { run } = this.lanes;
+    const { span, picked } = this.look;
+    const cursorUs = Math.max(0, Math.min(us, run.end_us));
+    this.lookAt({
+      cursorUs,
+      span: moved(span, wholeSpan(run), shareOf(span, cursorUs) - 0.5),
+      // The answers about a replica are those of the moment.
+      ...(picked?.kind === "replica" && { picked: { ...picked, us: cursorUs } }),
+    });
+  }
+}

@@ -1,0 +1,206 @@
+/** Draws the diagram, from the ground up. */
+import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { ticks } from "../../core/time/scale.js";
+import { fit, fitEnds } from "../../stage/paint/canvas-text.js";
+import { count, say } from "../../text/say.js";
+import { faultWords } from "../model/told.js";
+import { drawContradiction, drawOperations } from "./clients.js";
+import { MessagesInSight } from "./messages.js";
+import type { Pen } from "./pen.js";
+import { drawBands, drawLines } from "./replicas.js";
+import { AXIS, BAND, HEADING, type Row, STRIP } from "./rows.js";
+
+export function paint(pen: Pen): void {
+  const { ctx, lanes, left, right, top, bottom } = pen;
+  const rows = pen.rows.all.filter((row) => pen.sees(row));
+  const messages = new MessagesInSight(pen);
+  ctx.translate(0, -top);
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(left, top, right - left, bottom - top);
+  ctx.clip();
+  const nameFaults = drawFaults(pen);
+  for (const us of ticksOf(pen)) {
+    const x = Math.round(pen.x(us)) + 0.5;
+    pen.line(x, HEADING, x, bottom, pen.theme.faint);
+  }
+  messages.drawWays();
+  drawOperations(pen);
+  for (const row of rows) {
+    const [lane = 0] = row.lanes;
+    drawCauses(pen, row, lane);
+    if (lane < lanes.nodes.length) {
+      drawBands(pen, row, lane);
+    }
+    drawLines(pen, row, lane);
+  }
+  nameFaults();
+  drawMoments(pen);
+  messages.drawWords();
+  drawContradiction(pen);
+  drawStep(pen);
+  ctx.restore();
+  drawNames(pen, rows, messages.every);
+  drawAxis(pen);
+}
+
+/** Tints the lanes of faults, and the ground behind the clients. Returns what writes their words, later. */
+function drawFaults(pen: Pen): () => void {
+  const { ctx, theme, lanes, rows } = pen;
+  const later: (() => void)[] = [];
+  const strip = { top: HEADING, height: STRIP, y: HEADING + STRIP + BAND / 2 };
+  const reached = new Map<object, number>();
+  for (const [at, fault] of lanes.run.faults.entries()) {
+    const { nodes, from_us, until_us } = fault;
+    const behind = pen.stretch(from_us, until_us, HEADING, Math.max(0, rows.between - HEADING), 2);
+    if (!behind) {
+      continue;
+    }
+    ctx.globalAlpha = 0.035;
+    pen.box(behind, theme.danger.fill);
+    ctx.globalAlpha = 0.09;
+    for (const row of nodes.length > 0 ? nodes.flatMap((it) => rows.byLane[it] ?? []) : [strip]) {
+      const box = { ...behind, y: row.top + 1, h: row.height - 1 };
+      const x = Math.max(box.x + 5, pen.left + 5, reached.get(row) ?? 0);
+      const room = Math.min(box.x + box.w, pen.right) - x - 3;
+      const y = row.y - BAND / 2 - 8;
+      pen.box(box, theme.danger.fill);
+      pen.noteStroke({ kind: "fault", at }, { ...box, y, h: 0 });
+      if (pen.isPicked("fault", at)) {
+        later.push(() => pen.ring(box));
+      }
+      if (room > 36 && y > row.top) {
+        const what = faultWords(lanes, fault);
+        pen.font(12);
+        const since = say(words.fault_since, { fault: what, time: lanes.time(from_us) });
+        const text = box.x < pen.left && pen.width(since) < room ? since : fit(ctx, what, room);
+        reached.set(row, x + pen.width(text) + 12);
+        later.push(() =>
+          pen.note({ kind: "fault", at }, pen.label(text, x, y, theme.ink, theme.danger.tint)),
+        );
+      }
+    }
+  }
+  ctx.globalAlpha = 1;
+  return () => {
+    pen.font(12);
+    for (const draw of later) {
+      draw();
+    }
+  };
+}
+
+/** Under a lane: how far the past of what is selected reaches, and where its future begins. */
+function drawCauses(pen: Pen, row: Row, lane: number): void {
+  const { causes } = pen.look;
+  if (!causes || row.lanes.length > 1) {
+    return;
+  }
+  const y = row.y + (lane < pen.lanes.nodes.length ? BAND / 2 + 2 : Math.min(16, row.height / 2));
+  const past = pen.stretch(0, causes.past[lane] ?? 0, y, 0);
+  const future = pen.stretch(causes.future[lane] ?? 0, pen.lanes.run.end_us, y, 0);
+  if (past) {
+    pen.line(past.x, y, past.x + past.w, y, pen.theme.accent.edge, 3);
+  }
+  if (future) {
+    pen.line(future.x, y, future.x + future.w, y, pen.theme.success.edge, 3, [6, 3]);
+  }
+}
+
+/** The cursor, and a failure that no operation shows. */
+function drawMoments(pen: Pen): void {
+  const { theme, lanes, look, rows } = pen;
+  const { failure } = lanes.run;
+  const cursor = pen.x(look.cursorUs);
+  pen.line(cursor, HEADING, cursor, pen.bottom, theme.accent.edge, 1);
+  if (
+    !failure ||
+    failure.contradicting.length > 0 ||
+    !pen.stretch(failure.at_us, failure.at_us, 0, 0)
+  ) {
+    return;
+  }
+  const x = pen.x(failure.at_us);
+  const row = rows.byLane[lanes.run.nodes.indexOf(failure.node ?? "")];
+  pen.line(x, HEADING, x, pen.bottom, theme.danger.edge, 2);
+  pen.font(13, 700);
+  const text = fit(pen.ctx, failure.title, pen.right - pen.left - 16);
+  const w = pen.width(text) + 12;
+  const y = row ? row.y - BAND / 2 - 23 : rows.between + HEADING;
+  const box = { x: Math.max(pen.left, Math.min(x - 1, pen.right - w)), y, w, h: 21 };
+  pen.box(box, theme.danger.fill);
+  pen.within(box, [text], theme.danger.ink);
+  pen.take(box);
+}
+
+/** The number of the step that is told, where it happens. */
+function drawStep(pen: Pen): void {
+  const { step = -1 } = pen.look;
+  const told = pen.lanes.run.failure?.steps[step];
+  if (told) {
+    const { accent, ground } = pen.theme;
+    const [x, y] = [pen.x(told.at_us), pen.rows.byLane[told.lane ?? -1]?.y ?? pen.top + HEADING];
+    const text = String(step + 1);
+    pen.dot(x, y, 13, ground);
+    pen.dot(x, y, 11, accent.fill);
+    pen.font(13, 700);
+    pen.text(text, x - pen.width(text) / 2, y, accent.ink);
+  }
+}
+
+function drawNames(pen: Pen, rows: readonly Row[], every: number): void {
+  const { theme, look, left } = pen;
+  pen.font(14, 700);
+  for (const { name, lanes, y } of rows) {
+    const isOn = lanes.includes(look.picked?.lane ?? -1);
+    pen.text(fitEnds(pen.ctx, name, left - 6), 0, y, isOn ? theme.accent.edge : theme.ink);
+  }
+  pen.font(15, 700);
+  let end = 0;
+  for (const { text, y } of pen.rows.headings) {
+    end = pen.label(text, 0, y, theme.ink).w + 10;
+  }
+  if (every > 1) {
+    pen.font(12);
+    const text = fit(pen.ctx, say(words.thinned, { every: count(every) }), pen.right - end);
+    pen.label(text, end, pen.rows.between + HEADING / 2 + 1, theme.muted);
+  }
+}
+
+function ticksOf({ look, lanes, left, right }: Pen): number[] {
+  const all = ticks(look.span, Math.max(3, (right - left) / 95));
+  return lanes.run.clock === "order" ? all.filter((us) => us % 1000 === 0) : all;
+}
+
+function drawAxis(pen: Pen): void {
+  const { theme, lanes, look, left, right, bottom } = pen;
+  const y = bottom + AXIS / 2 + 1;
+  pen.ctx.clearRect(0, bottom, right, AXIS);
+  // A scroll bar may not show until it is used.
+  const below = pen.rows.all.filter((row) => row.y > bottom).length;
+  if (below > 0) {
+    pen.font(12, 700);
+    pen.label(`↓ ${say(words.more, { more: count(below) })}`, 0, y, theme.ink);
+  }
+  if (pen.rows.all.length > 0 && pen.stretch(look.cursorUs, look.cursorUs, 0, 0)) {
+    pen.font(12, 700);
+    const text = lanes.time(look.cursorUs);
+    const w = pen.width(text);
+    pen.label(
+      text,
+      Math.max(left, Math.min(pen.x(look.cursorUs) - w / 2, right - w - 3)),
+      y,
+      theme.accent.edge,
+    );
+  }
+  pen.font(12);
+  const all = pen.rows.all.length > 0 ? ticksOf(pen) : [];
+  const isFine = all.some((us) => us % 1000 !== 0);
+  for (const us of all) {
+    const text = isFine ? `${(us / 1e6).toFixed(4)} s` : lanes.time(us);
+    const x = pen.x(us) - pen.width(text) / 2;
+    if (pen.isFree(text, x, y)) {
+      pen.text(text, x, y, theme.muted);
+    }
+  }
+}

@@ -1,0 +1,206 @@
+/** One picture of the diagram: where moments and lanes are in it, simple shapes, and what was drawn where. */
+import { momentAt, shareOf } from "../../core/time/scale.js";
+import { setFont, textWidth, write } from "../../stage/paint/canvas-text.js";
+import type { Rect } from "../../stage/paint/layout-tables.js";
+import type { Theme } from "../../stage/paint/palette.js";
+import type { Look, Sheet } from "../drawn.js";
+import type { Lanes } from "../model/lanes.js";
+import type { Thing } from "../model/things.js";
+import { AXIS, type Row, type Rows } from "./rows.js";
+
+export class Pen {
+  readonly ctx: CanvasRenderingContext2D;
+  readonly theme: Theme;
+  readonly lanes: Lanes;
+  readonly look: Look;
+  readonly rows: Rows;
+  /** The edges of what is in sight, without names and axis. */
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+  readonly #boxes: [Thing, Rect][] = [];
+  /** Each from one corner of its rectangle to the opposite one. */
+  readonly #strokes: [Thing, Rect][] = [];
+  readonly #taken: Rect[] = [];
+  #size = 12;
+
+  constructor(
+    { ctx, theme, width, height }: Sheet,
+    lanes: Lanes,
+    look: Look,
+    rows: Rows,
+    top: number,
+  ) {
+    this.ctx = ctx;
+    this.theme = theme;
+    this.lanes = lanes;
+    this.look = look;
+    this.rows = rows;
+    this.font(14, 700);
+    const longest = rows.all.reduce((a, { name }) => (name.length > a.length ? name : a), "");
+    this.left = Math.round(Math.min(width / 4, this.width(longest) + 16));
+    this.right = width;
+    this.top = top;
+    this.bottom = Math.min(rows.height, top + height - AXIS);
+  }
+
+  x(us: number): number {
+    return this.left + shareOf(this.look.span, us) * (this.right - this.left);
+  }
+
+  us(x: number): number {
+    return momentAt(this.look.span, (x - this.left) / (this.right - this.left));
+  }
+
+  /** A stretch of time, cut off just out of sight. None: it is not in sight. */
+  stretch(fromUs: number, toUs: number, y: number, h: number, least = 1): Rect | undefined {
+    if (toUs < this.look.span.from_us || fromUs > this.look.span.to_us) {
+      return undefined;
+    }
+    const x = Math.max(this.left - 6, this.x(fromUs));
+    return { x, y, w: Math.max(least, Math.min(this.right + 6, this.x(toUs)) - x), h };
+  }
+
+  sees({ top, height }: Row): boolean {
+    return top + height > this.top && top < this.bottom;
+  }
+
+  isPicked(kind: Thing["kind"], at: number): boolean {
+    return this.look.picked?.kind === kind && this.look.picked.at === at;
+  }
+
+  font(size: number, weight: 400 | 700 = 400, family = this.theme.font): void {
+    this.#size = size;
+    setFont(this.ctx, family, size, weight);
+  }
+
+  width(text: string): number {
+    return textWidth(this.ctx, text);
+  }
+
+  text(text: string, x: number, y: number, colour: string): void {
+    this.ctx.fillStyle = colour;
+    write(this.ctx, text, x, y, this.#size);
+  }
+
+  /** A text that is legible over lines. */
+  label(text: string, x: number, y: number, colour: string, ground = this.theme.ground): Rect {
+    const box = this.#around(text, x, y);
+    this.box(box, ground, undefined, 3);
+    this.text(text, x, y, colour);
+    this.#taken.push(box);
+    return box;
+  }
+
+  /** Whether a label would be whole, and cover no other. */
+  isFree(text: string, x: number, y: number): boolean {
+    const a = this.#around(text, x, y);
+    const covers = (b: Rect) =>
+      a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
+    return a.x >= this.left && a.x + a.w <= this.right && !this.#taken.some(covers);
+  }
+
+  /** Keeps labels away from a place. */
+  take(box: Rect): void {
+    this.#taken.push(box);
+  }
+
+  /** The first of some texts that has room in the visible part of a box. */
+  within({ x, y, w, h }: Rect, texts: readonly string[], colour: string): boolean {
+    const from = Math.max(x, this.left) + 5;
+    const text = texts.find((it) => this.width(it) <= Math.min(x + w, this.right) - from - 3);
+    if (text) {
+      this.text(text, from, y + h / 2, colour);
+    }
+    return text !== undefined;
+  }
+
+  box({ x, y, w, h }: Rect, fill?: string, edge?: string, radius = 4, dash: number[] = []): void {
+    const { ctx } = this;
+    if (w < 4) {
+      ctx.fillStyle = edge ?? fill ?? "";
+      ctx.fillRect(x, y, w, h);
+      return;
+    }
+    ctx.beginPath();
+    ctx.roundRect(x, y, w, h, radius);
+    if (fill) {
+      ctx.fillStyle = fill;
+      ctx.fill();
+    }
+    if (edge) {
+      this.#stroke(edge, fill ? 1 : 2.5, dash);
+    }
+  }
+
+  /** The mark of what is selected. */
+  ring({ x, y, w, h }: Rect): void {
+    this.box({ x: x - 2, y: y - 2, w: w + 4, h: h + 4 }, undefined, this.theme.accent.edge, 6);
+  }
+
+  line(
+    x: number,
+    y: number,
+    toX: number,
+    toY: number,
+    colour: string,
+    width = 1,
+    dash: number[] = [],
+  ): void {
+    this.ctx.beginPath();
+    this.ctx.moveTo(x, y);
+    this.ctx.lineTo(toX, toY);
+    this.#stroke(colour, width, dash);
+  }
+
+  dot(x: number, y: number, r: number, colour: string): void {
+    this.ctx.beginPath();
+    this.ctx.arc(x, y, r, 0, 2 * Math.PI);
+    this.ctx.fillStyle = colour;
+    this.ctx.fill();
+  }
+
+  /** A thing can be hit in a box. */
+  note(thing: Thing, box: Rect): void {
+    this.#boxes.push([thing, box]);
+  }
+
+  noteStroke(thing: Thing, stroke: Rect): void {
+    this.#strokes.push([thing, stroke]);
+  }
+
+  /** What is at a point: the uppermost box, else the nearest stroke within `reach`. */
+  thingAt(x: number, y: number, reach: number): Thing | undefined {
+    let best = this.#boxes.findLast(
+      ([, it]) => x >= it.x - 2 && x <= it.x + it.w + 2 && y >= it.y && y <= it.y + it.h,
+    )?.[0];
+    let least = best ? -1 : reach;
+    for (const [thing, it] of this.#strokes) {
+      const along = ((x - it.x) * it.w + (y - it.y) * it.h) / (it.w ** 2 + it.h ** 2 || 1);
+      const share = Math.max(0, Math.min(1, along));
+      const gap = Math.hypot(it.x + share * it.w - x, it.y + share * it.h - y);
+      if (gap <= least) {
+        [best, least] = [thing, gap];
+      }
+    }
+    return best;
+  }
+
+  #around(text: string, x: number, y: number): Rect {
+    return { x: x - 3, y: y - this.#size / 2 - 1, w: this.width(text) + 6, h: this.#size + 2 };
+  }
+
+  #stroke(colour: string, width: number, dash: number[]): void {
+    const { ctx } = this;
+    ctx.strokeStyle = colour;
+    ctx.lineWidth = width;
+    if (dash.length > 0) {
+      ctx.setLineDash(dash);
+      ctx.stroke();
+      ctx.setLineDash([]);
+    } else {
+      ctx.stroke();
+    }
+  }
+}

@@ -1,0 +1,126 @@
+/** Draws a replica's lane: a band for each role and term, and below it what the replica wrote. */
+import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { termPaint } from "../../stage/paint/palette.js";
+import { say } from "../../text/say.js";
+import type { Band } from "../model/lanes.js";
+import { roleText } from "../model/told.js";
+import type { Pen } from "./pen.js";
+import { BAND, type Row } from "./rows.js";
+
+const MONO = 'ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace';
+const LINE = 15;
+const LETTERS_MAX = 44;
+
+export function drawBands(pen: Pen, row: Row, node: number): void {
+  const { theme, lanes } = pen;
+  const y = row.y - BAND / 2;
+  const life = pen.stretch(0, lanes.run.end_us, y, BAND);
+  if (life) {
+    pen.box(life, theme.faint);
+    pen.take(life);
+    pen.note({ kind: "replica", at: node }, life);
+  }
+  pen.font(12, 700);
+  let reached = 0;
+  for (const band of lanes.of(node).bands) {
+    const leads = band.role === "leader";
+    // What it became in the run's last moment is often the failure itself.
+    const box = pen.stretch(
+      band.from_us,
+      band.to_us,
+      y,
+      BAND,
+      band.to_us >= lanes.run.end_us && leads ? 110 : 1,
+    );
+    if (!box || box.x + box.w < reached + (leads ? 0.2 : 1)) {
+      continue;
+    }
+    reached = box.x + box.w;
+    const paint = termPaint(theme, band.term);
+    const fill = leads ? paint.fill : band.role === "follower" ? paint.tint : theme.ground;
+    pen.box(box, fill, paint.edge, 4, leads || band.role === "follower" ? [] : [4, 3]);
+    if (box.w < 14) {
+      continue;
+    }
+    const stale =
+      band.outdated_us !== undefined && pen.stretch(band.outdated_us, band.to_us, y, BAND);
+    const isSplit =
+      stale && pen.within(stale, [say(words.believes, { term: band.term })], paint.ink);
+    pen.font(12, leads ? 700 : 400);
+    pen.within(
+      isSplit ? { ...box, w: stale.x - box.x } : box,
+      textsOf(band),
+      leads ? paint.ink : theme.ink,
+    );
+    pen.font(12, 700);
+  }
+  for (const { kind, from_us, until_us } of lanes.of(node).faults) {
+    const box = kind === "kill" && pen.stretch(from_us, until_us, y, BAND);
+    if (box) {
+      pen.box(box, theme.ground, theme.danger.edge, 4, [2, 3]);
+    }
+  }
+}
+
+/** For less and less room. */
+function textsOf(band: Band): string[] {
+  const { role, term } = band;
+  if (term === 0) {
+    return [roleText(band)];
+  }
+  return {
+    leader: [`★ ${say(words.leads, { term })}`, `★ ${term}`, `${term}`],
+    candidate: [say(words.asks, { term }), `${term}?`],
+    pre_candidate: [roleText(band), `${term}`],
+    follower: [say(words.term, { term }), `${term}`],
+  }[role];
+}
+
+/** A tick for each line, and its text where there is room. */
+export function drawLines(pen: Pen, row: Row, lane: number): void {
+  const { theme, lanes, ctx } = pen;
+  const top = lane === lanes.nobody ? row.top : row.y + BAND / 2;
+  const levels = Math.max(0, Math.floor((row.top + row.height - top - 1) / LINE));
+  const ends = new Float64Array(levels).fill(Number.NEGATIVE_INFINITY);
+  const written: { at: number; x: number; level: number; text: string }[] = [];
+  pen.font(12, 400, MONO);
+  const letter = pen.width("m");
+  let tick = pen.left - 3;
+  ctx.fillStyle = theme.muted;
+  // From the run's start, so that a line keeps its place while one pans.
+  for (const at of lanes.of(lane).lines) {
+    const line = lanes.run.lines[at];
+    const x = pen.x(line?.at_us ?? 0);
+    if (!line || x > pen.right) {
+      break;
+    }
+    if (x >= tick + 3) {
+      tick = x;
+      ctx.fillRect(x - 0.5, top, 1, 4);
+      pen.noteStroke({ kind: "line", at }, { x, y: top, w: 0, h: 4 });
+    }
+    let level = 0;
+    while (level < levels && (ends[level] ?? 0) > x) {
+      level += 1;
+    }
+    const end = x + Math.min(line.text.length, LETTERS_MAX) * letter + 16;
+    if (level < levels) {
+      ends[level] = end;
+    }
+    if (end > pen.left && (level < levels || pen.isPicked("line", at))) {
+      written.push({ at, x, level: level < levels ? level : 0, text: line.text });
+    }
+  }
+  for (const { x, level } of written) {
+    pen.line(x, top, x, top + (level + 1) * LINE, theme.ink);
+  }
+  written.sort((a, b) => Number(pen.isPicked("line", a.at)) - Number(pen.isPicked("line", b.at)));
+  for (const { at, x, level, text } of written) {
+    const short = text.length > LETTERS_MAX ? `${text.slice(0, LETTERS_MAX - 1)}…` : text;
+    const box = pen.label(short, x + 4, top + 10 + level * LINE, theme.ink);
+    pen.note({ kind: "line", at }, box);
+    if (pen.isPicked("line", at)) {
+      pen.ring(box);
+    }
+  }
+}

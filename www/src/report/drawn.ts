@@ -1,0 +1,109 @@
+/** What the parts of a report share. */
+import { css, LitElement, type PropertyDeclarations } from "lit";
+import type { Span } from "../core/time/scale.js";
+import { readTheme, type Theme } from "../stage/paint/palette.js";
+import type { Causes } from "./model/causes.js";
+import type { Lanes } from "./model/lanes.js";
+import type { Picked } from "./model/things.js";
+
+/** What somebody looks at. */
+export interface Look {
+  readonly span: Span;
+  readonly cursorUs: number;
+  readonly picked: Picked | undefined;
+  readonly causes: Causes | undefined;
+  /** Which of the failure's steps is told. */
+  readonly step: number | undefined;
+  readonly allClients: boolean;
+}
+
+/** Looks at something else. The cursor goes to what is picked, and the span to the cursor. */
+export type LookAt = (change: Partial<Look>) => void;
+
+export abstract class ReportPart extends LitElement {
+  static override properties: PropertyDeclarations = {
+    lanes: { attribute: false },
+    look: { attribute: false },
+    lookAt: { attribute: false },
+  };
+  declare lanes: Lanes;
+  declare look: Look;
+  declare lookAt: LookAt;
+}
+
+/** A canvas that is ready to be drawn on, in CSS pixels. */
+export interface Sheet {
+  readonly ctx: CanvasRenderingContext2D;
+  readonly theme: Theme;
+  readonly width: number;
+  readonly height: number;
+  readonly scale: number;
+}
+
+export const canvasStyle = css`
+  canvas {
+    display: block;
+    width: 100%;
+    height: 100%;
+    touch-action: pan-y;
+    user-select: none;
+    /* Its end tells that the colours have changed, whoever changed them. */
+    transition: color 1ms;
+    color: var(--_ink);
+  }
+`;
+
+/** A part with a canvas, which is drawn once in a frame in which something has changed. */
+export abstract class Drawn extends ReportPart {
+  readonly #sizes = new ResizeObserver(() => this.requestUpdate());
+  #theme: Theme | undefined;
+  #ink = "";
+  #frame = 0;
+
+  protected abstract draw(sheet: Sheet): void;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#sizes.observe(this);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#sizes.disconnect();
+  }
+
+  protected override firstUpdated(): void {
+    this.renderRoot.addEventListener("transitionend", () => this.requestUpdate());
+  }
+
+  protected override updated(): void {
+    this.#frame ||= requestAnimationFrame(() => {
+      this.#frame = 0;
+      this.#drawNow();
+    });
+  }
+
+  #drawNow(): void {
+    const canvas = this.renderRoot.querySelector("canvas");
+    const ctx = canvas?.getContext("2d");
+    if (!canvas || !ctx || canvas.clientWidth === 0) {
+      return;
+    }
+    const { clientWidth: width, clientHeight: height } = canvas;
+    const { color } = getComputedStyle(this);
+    if (!this.#theme || this.#ink !== color) {
+      this.#theme = readTheme(canvas, ctx);
+      this.#ink = color;
+    }
+    const scale = Math.min(3, Math.max(1, devicePixelRatio));
+    const [across, down] = [Math.round(width * scale), Math.round(height * scale)];
+    if (canvas.width !== across || canvas.height !== down) {
+      [canvas.width, canvas.height] = [across, down];
+    }
+    ctx.clearRect(0, 0, across, down);
+    ctx.save();
+    ctx.scale(scale, scale);
+    this.draw({ ctx, theme: this.#theme, width, height, scale });
+    ctx.restore();
+  }
+}

@@ -1,0 +1,69 @@
+/** Lamport's “happened before”: what can have led to a thing, and what it can have led to. */
+import type { Message } from "../run.js";
+import { arrival, type Lanes } from "./lanes.js";
+import { endsOf, type Picked, type Point } from "./things.js";
+
+export class Causes {
+  /** For each lane, its last moment in the past; minus infinity: it has none. */
+  readonly past: Float64Array;
+  /** For each lane, its first moment in the future; infinity: it has none. */
+  readonly future: Float64Array;
+
+  /** None: no chain of messages can lead to it. */
+  static of(lanes: Lanes, picked: Picked): Causes | undefined {
+    const [begin, end] = endsOf(lanes, picked, picked.us);
+    if (
+      !begin ||
+      begin.lane === lanes.nobody ||
+      picked.kind === "fault" ||
+      lanes.run.messages.length === 0
+    ) {
+      return undefined;
+    }
+    // Of an operation one asks what led to its answer; a lost message leads to nothing.
+    return picked.kind === "message"
+      ? new Causes(lanes, begin, end)
+      : new Causes(lanes, end ?? begin, end ?? begin);
+  }
+
+  private constructor(lanes: Lanes, before: Point, after: Point | undefined) {
+    this.past = reach(lanes, before, (lane, nth) => {
+      const it = lanes.of(lane).received[nth];
+      return it && [arrival(it), { lane: it.from, us: it.sent_us }];
+    });
+    // The future is the past of a run that goes backwards.
+    this.future = reach(lanes, after && { ...after, us: -after.us }, (lane, nth) => {
+      const it = lanes.of(lane).sent.at(-1 - nth);
+      return it && [-it.sent_us, { lane: it.to, us: -arrival(it) }];
+    }).map((us) => -us);
+  }
+
+  sideOf(message: Message): "past" | "future" | undefined {
+    if (arrival(message) <= (this.past[message.to] ?? 0)) {
+      return "past";
+    }
+    return message.sent_us >= (this.future[message.from] ?? 0) ? "future" : undefined;
+  }
+}
+
+/** The latest moment of each lane from which ways lead to `start`. Each way is gone once. */
+function reach(
+  lanes: Lanes,
+  start: Point | undefined,
+  wayTo: (lane: number, nth: number) => [us: number, from: Point] | undefined,
+): Float64Array {
+  const latest = new Float64Array(lanes.all.length).fill(Number.NEGATIVE_INFINITY);
+  const gone = new Uint32Array(lanes.all.length);
+  const open: Point[] = [];
+  for (let point = start; point; point = open.pop()) {
+    const { lane, us } = point;
+    latest[lane] = Math.max(us, latest[lane] ?? us);
+    let nth = gone[lane] ?? 0;
+    for (let way = wayTo(lane, nth); way && way[0] <= us; way = wayTo(lane, nth)) {
+      open.push(way[1]);
+      nth += 1;
+    }
+    gone[lane] = nth;
+  }
+  return latest;
+}

@@ -1,0 +1,55 @@
+/** A replica's log at a moment, put together from the changes that it told. */
+import type { Entry } from "../run.js";
+import type { Lanes } from "./lanes.js";
+
+export class Log {
+  /** What is before this index is in a snapshot, or was not told. */
+  first = 1;
+  readonly entries: Entry[] = [];
+
+  get last(): number {
+    return this.first + this.entries.length - 1;
+  }
+
+  /** None: it is not known. */
+  get lastTerm(): number | undefined {
+    return this.last === 0 ? 0 : this.entries.at(-1)?.term || undefined;
+  }
+
+  at(index: number): Entry | undefined {
+    return this.entries[index - this.first];
+  }
+
+  /** Whether it is more up-to-date than another (§5.4.1); none: that is not known. */
+  isAheadOf(other: Log | undefined): boolean | undefined {
+    const [ours, theirs] = [this.lastTerm, other?.lastTerm];
+    if (!other || ours === undefined || theirs === undefined) {
+      return undefined;
+    }
+    return ours === theirs ? this.last > other.last : ours > theirs;
+  }
+}
+
+/** None: the replica never tells its log, or has told nothing yet. */
+export function logAt(lanes: Lanes, node: number, us: number): Log | undefined {
+  const { states } = lanes.of(node);
+  if (!lanes.stateAt(node, us) || !states.some(({ log }) => log)) {
+    return undefined;
+  }
+  const log = new Log();
+  for (const { at_us, log: change } of states) {
+    if (at_us > us) {
+      break;
+    }
+    if (change) {
+      if (change.snapshot || change.from < log.first || change.from > log.last + 1) {
+        log.first = change.from;
+      }
+      log.entries.length = change.from - log.first;
+      for (const entry of change.entries) {
+        log.entries.push(entry);
+      }
+    }
+  }
+  return log;
+}

@@ -1,0 +1,106 @@
+/** The things of a run, in words. */
+import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { roleName } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import type { Fault, Message, Operation, State } from "../run.js";
+import type { Lanes } from "./lanes.js";
+import type { Thing } from "./things.js";
+
+export const LOSSES = {
+  cut: words.lost_cut,
+  dropped: words.lost_dropped,
+  down: words.lost_down,
+  unknown: words.lost_unknown,
+};
+
+/** "n0 and n1: cut off from n2". */
+export function faultText(lanes: Lanes, fault: Fault): string {
+  const what = faultWords(lanes, fault);
+  return fault.nodes.length > 0 ? `${lanes.names(fault.nodes)}: ${what}` : what;
+}
+
+/** The same on the lane of a replica that it is done to. */
+export function faultWords(lanes: Lanes, { kind, nodes, text }: Fault): string {
+  if (text && (nodes.length === 0 || kind === "other")) {
+    return text;
+  }
+  const rest = lanes.nodes.filter((node) => !nodes.includes(node));
+  const isNamed = nodes.length > 0 && rest.length > 0 && rest.length <= 3;
+  const others = isNamed ? lanes.names(rest) : words.the_others;
+  return {
+    cut: say(words.fault_cut, { others }),
+    mute: say(words.fault_mute, { others }),
+    deaf: say(words.fault_deaf, { others }),
+    loss: words.fault_loss,
+    pause: words.fault_pause,
+    kill: words.fault_kill,
+    other: words.fault,
+  }[kind];
+}
+
+/** "x: read → 4". */
+export function operationText({ key, asked, answer }: Operation): string {
+  const named = /^\d+$/.test(key) ? say(words.key, { key }) : key;
+  return `${key ? `${named}: ` : ""}${asked} → ${answer}`;
+}
+
+export function fateText(lanes: Lanes, { arrived_us, lost }: Message): string {
+  if (lost) {
+    return say(words.lost_because, { why: LOSSES[lost] });
+  }
+  return arrived_us === undefined
+    ? words.fate_unknown
+    : say(words.arrived, { time: lanes.time(arrived_us) });
+}
+
+export function roleText({ role, term }: Pick<State, "role" | "term">): string {
+  return term > 0 ? say(words.role_in, { role: roleName(role), term }) : roleName(role);
+}
+
+/** A thing in one line. */
+export function thingText(lanes: Lanes, { kind, at }: Thing, us: number): string {
+  const { messages, operations, lines, faults } = lanes.run;
+  const [message, operation, line, fault] = [messages[at], operations[at], lines[at], faults[at]];
+  if (kind === "message" && message) {
+    return `${lanes.name(message.from)} → ${lanes.name(message.to)}: ${message.kind}, ${fateText(lanes, message)}`;
+  }
+  if (kind === "operation" && operation) {
+    return `${lanes.name(operation.client)}, ${operationText(operation)}`;
+  }
+  if (kind === "line" && line) {
+    return `${lanes.name(line.lane)}: ${line.text}`;
+  }
+  if (kind === "fault" && fault) {
+    return faultText(lanes, fault);
+  }
+  const band = lanes.bandAt(at, us);
+  return band ? `${lanes.name(at)}: ${roleText(band)}` : lanes.name(at);
+}
+
+/** JSON with a line for each field of its upper levels. It is not parsed: numbers keep all their digits. */
+export function indented(text: string): string {
+  if (!/^\{\s*"/.test(text)) {
+    return text;
+  }
+  const LEVELS = 3;
+  let depth = 0;
+  const gap = () => `\n${"  ".repeat(Math.max(0, depth))}`;
+  return text.replaceAll(/"(?:[^"\\]|\\.)*"?|\[\]|\{\}|[{}[\],:]|\s+/g, (token) => {
+    switch (token) {
+      case "{":
+      case "[":
+        depth += 1;
+        return depth <= LEVELS ? token + gap() : token;
+      case "}":
+      case "]":
+        depth -= 1;
+        return depth < LEVELS ? gap() + token : token;
+      case ",":
+        return depth <= LEVELS ? token + gap() : ", ";
+      case ":":
+        return ": ";
+      default:
+        return token.trimStart();
+    }
+  });
+}

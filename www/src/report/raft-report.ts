@@ -1,0 +1,236 @@
+/**
+ * `<raft-report>`: a judged run. It says what is wrong, and shows it. It fills its box, and needs no core.
+ *
+ * Choosing a run of the campaign fires `raft-seed`, with the seed as its detail. Whoever opens that run
+ * cancels the event.
+ */
+import { html, LitElement, nothing, type PropertyValues } from "lit";
+import { guard } from "lit/directives/guard.js";
+import { keyed } from "lit/directives/keyed.js";
+import words from "../../../src/text/en/report.json" with { type: "json" };
+import { download } from "../core/time/save.js";
+import { moved, shareOf } from "../core/time/scale.js";
+import { count, say } from "../text/say.js";
+import { saveIcon, zoomInIcon, zoomOutIcon } from "../ui/icons.js";
+import { palette, shared } from "../ui/shared.css.js";
+import { ReportCampaign } from "./campaign.js";
+import { ReportDiagram } from "./diagram/diagram.js";
+import { ReportOverview } from "./diagram/overview.js";
+import { hasCrowd } from "./diagram/rows.js";
+import type { Look, LookAt } from "./drawn.js";
+import { inspector } from "./inspector.js";
+import { type Listed, ReportList } from "./list.js";
+import { Causes } from "./model/causes.js";
+import { Lanes } from "./model/lanes.js";
+import { failureSpan, nearer, wholeSpan } from "./model/spans.js";
+import { thingText } from "./model/told.js";
+import { style } from "./raft-report.css.js";
+import { type Run, withRun } from "./run.js";
+import { ReportStage, STAGED_MAX } from "./stage.js";
+import { advice, steps, verdict } from "./verdict.js";
+
+/** What can be opened below the diagram. */
+type Drawer = "stage" | Listed;
+
+/** In a window as high as this, the stage takes nothing from the diagram. */
+const ROOMY = 1000;
+
+export class RaftReport extends LitElement {
+  static override styles = [palette, shared, style];
+  static override properties = {
+    run: { attribute: false },
+    isSaved: { attribute: false },
+    look: { state: true },
+    drawer: { state: true },
+    status: { state: true },
+  };
+  declare run: Run | undefined;
+  /** Whether it is a file already, and need not offer to become one. */
+  declare isSaved: boolean | undefined;
+  declare look: Look;
+  declare drawer: Drawer | undefined;
+  declare status: string;
+
+  #lanes: Lanes | undefined;
+
+  static define(): void {
+    if (!customElements.get("raft-report")) {
+      customElements.define("raft-report-diagram", ReportDiagram);
+      customElements.define("raft-report-overview", ReportOverview);
+      customElements.define("raft-report-stage", ReportStage);
+      customElements.define("raft-report-list", ReportList);
+      customElements.define("raft-report-campaign", ReportCampaign);
+      customElements.define("raft-report", RaftReport);
+    }
+  }
+
+  /** Hands the run to the person as one HTML file, the same that the command line writes. */
+  async save(): Promise<void> {
+    const { run } = this;
+    if (!run) {
+      return;
+    }
+    try {
+      const viewer = await import("../../../src/cli/judge/viewer.html?raw");
+      const name = `raftarium-report${run.seed === undefined ? "" : `-${run.seed}`}.html`;
+      this.status = download(name, "text/html", withRun(viewer.default, run));
+    } catch (error) {
+      this.status = say(words.not_saved, { error: String(error) });
+    }
+  }
+
+  protected override willUpdate(changed: PropertyValues): void {
+    const { run } = this;
+    if (!changed.has("run")) {
+      return;
+    }
+    this.#lanes = run && new Lanes(run);
+    if (run) {
+      this.look = {
+        ...opening(run),
+        picked: undefined,
+        causes: undefined,
+        step: undefined,
+        allClients: false,
+      };
+      this.drawer = firstDrawer(run);
+      this.status = "";
+    }
+  }
+
+  readonly #lookAt: LookAt = (change) => {
+    const lanes = this.#lanes;
+    if (!lanes) {
+      return;
+    }
+    const { picked, cursorUs = picked?.us } = change;
+    const look = { ...this.look, ...change, cursorUs: cursorUs ?? this.look.cursorUs };
+    const share = shareOf(look.span, look.cursorUs);
+    if (cursorUs !== undefined && !change.span && (share < 0.02 || share > 0.98)) {
+      look.span = moved(look.span, wholeSpan(lanes.run), share - 0.5);
+    }
+    if ("picked" in change) {
+      look.causes = picked && Causes.of(lanes, picked);
+      if (!picked && this.renderRoot.querySelector(".inspector:focus-within")) {
+        this.renderRoot.querySelector<HTMLElement>("raft-report-diagram")?.focus();
+      }
+    }
+    this.look = look;
+  };
+
+  protected override render() {
+    const lanes = this.#lanes;
+    // No part keeps anything of another run.
+    return lanes ? keyed(lanes, this.#report(lanes)) : nothing;
+  }
+
+  #report(lanes: Lanes) {
+    const { look } = this;
+    const { picked, causes, step } = look;
+    const lookAt = this.#lookAt;
+    return html`<div class="report" @keydown=${this.#key}>
+      <div class="column" tabindex="0">
+        ${guard([], () => verdict(lanes))}
+        ${guard([step], () => steps(lanes, step, lookAt))}
+        <div class="advice">
+          ${guard([], () => advice(lanes, lookAt))}
+          <p ?hidden=${this.isSaved}>
+            <button @click=${this.save}>${saveIcon}${words.save}</button>
+            <output>${this.status}</output>
+          </p>
+        </div>
+      </div>
+      <div class="pictures">
+        <raft-report-diagram .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-diagram>
+        <raft-report-overview .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-overview>
+        ${this.#tools(lanes)}
+        ${this.#drawer(lanes)}
+        ${
+          lanes.run.campaign.length > 1
+            ? html`<raft-report-campaign .lanes=${lanes} .lookAt=${lookAt}
+          .look=${look}></raft-report-campaign>`
+            : nothing
+        }
+      </div>
+      ${guard([picked], () => picked && inspector(lanes, picked, causes, lookAt))}
+      <p class="unseen" aria-live="polite">
+        ${picked && picked.kind !== "seed" ? `${lanes.time(picked.us)}, ${thingText(lanes, picked, picked.us)}` : ""}
+      </p>
+    </div>`;
+  }
+
+  #tools(lanes: Lanes) {
+    const { run } = lanes;
+    const { span, cursorUs, allClients } = this.look;
+    const zoom = (by: number) => () => this.#lookAt({ span: nearer(run, span, cursorUs, by) });
+    const tab = (drawer: Drawer, text: string, isThere: boolean) => {
+      const toggle = () => {
+        this.drawer = this.drawer === drawer ? undefined : drawer;
+      };
+      return html`<button ?hidden=${!isThere} aria-expanded=${this.drawer === drawer} @click=${toggle}>${text}</button>`;
+    };
+    return html`<div class="tools">
+      <p>
+        <button class="plain" aria-label=${words.zoom_out} title=${words.zoom_out} @click=${zoom(0.5)}>${zoomOutIcon}</button>
+        <button class="plain" aria-label=${words.zoom_in} title=${words.zoom_in} @click=${zoom(2)}>${zoomInIcon}</button>
+        <button class="plain" @click=${zoom(0)}>${words.whole_run}</button>
+        <button class="plain" ?hidden=${!run.failure} @click=${() => this.#lookAt({ ...opening(run), picked: undefined })}>${words.the_failure}</button>
+        <button class="plain" ?hidden=${!hasCrowd(lanes)} aria-pressed=${allClients}
+          @click=${() => this.#lookAt({ allClients: !allClients })}>${say(words.all_clients, { clients: count(run.clients.length) })}</button>
+      </p>
+      <p>
+        ${tab("stage", words.stage, hasStage(run))}
+        ${tab("line", run.again ? words.stderr : words.lines, run.lines.length > 0)}
+        ${tab("message", words.messages, run.messages.length > 0)}
+        ${tab("operation", words.operations, run.operations.length > 0)}
+      </p>
+    </div>`;
+  }
+
+  #drawer(lanes: Lanes) {
+    const { drawer, look } = this;
+    if (drawer === "stage") {
+      return html`<raft-report-stage class="drawer" .lanes=${lanes} .look=${look}
+        .lookAt=${this.#lookAt}></raft-report-stage>`;
+    }
+    return (
+      drawer &&
+      keyed(
+        drawer,
+        html`<raft-report-list class="drawer" .kind=${drawer} .lanes=${lanes} .look=${look}
+      .lookAt=${this.#lookAt}></raft-report-list>`,
+      )
+    );
+  }
+
+  #key(event: KeyboardEvent): void {
+    if (event.key === "Escape" && this.look.picked) {
+      event.stopPropagation();
+      this.#lookAt({ picked: undefined });
+    }
+  }
+}
+
+function opening(run: Run): Pick<Look, "span" | "cursorUs"> {
+  return { span: failureSpan(run) ?? wholeSpan(run), cursorUs: run.failure?.at_us ?? run.end_us };
+}
+
+function hasStage({ states, nodes }: Run): boolean {
+  return states.length > 0 && nodes.length <= STAGED_MAX;
+}
+
+/** The one that shows the failure, or that has most of the run. */
+function firstDrawer(run: Run): Drawer | undefined {
+  const kind = run.failure?.kind;
+  const isText = run.messages.length + run.operations.length + run.states.length === 0;
+  if (run.lines.length > 0 && (isText || kind === "ended" || kind === "form")) {
+    return "line";
+  }
+  return hasStage(run) && (kind === "raft" || innerHeight >= ROOMY) ? "stage" : undefined;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "raft-report": RaftReport;
+  }
+}

@@ -1,0 +1,262 @@
+/**
+ * A run of somebody else's replicas, as `src/judge/run.rs` writes it, where each field is explained.
+ * A lane is a place in `nodes` followed by `clients`.
+ */
+
+const CLOCKS = ["real", "virtual", "order"] as const;
+const LOSSES = ["cut", "dropped", "down", "unknown"] as const;
+const OUTCOMES = ["ok", "fail", "info"] as const;
+const FAULTS = ["cut", "mute", "deaf", "loss", "pause", "kill", "other"] as const;
+const ROLES = ["follower", "pre_candidate", "candidate", "leader"] as const;
+
+export interface Run {
+  judged_run: number;
+  source: string;
+  seed?: number;
+  again?: string;
+  clock: (typeof CLOCKS)[number];
+  end_us: number;
+  nodes: string[];
+  clients: string[];
+  messages: Message[];
+  operations: Operation[];
+  faults: Fault[];
+  lines: Line[];
+  states: State[];
+  failure?: Failure;
+  undecided: boolean;
+  notes: string[];
+  campaign: Tried[];
+}
+
+export interface Message {
+  from: number;
+  to: number;
+  sent_us: number;
+  arrived_us?: number;
+  lost?: (typeof LOSSES)[number];
+  kind: string;
+  text: string;
+}
+
+export interface Operation {
+  client: number;
+  node?: number;
+  answered_by?: number;
+  called_us: number;
+  ended_us?: number;
+  key: string;
+  asked: string;
+  outcome: (typeof OUTCOMES)[number];
+  answer: string;
+}
+
+export interface Fault {
+  kind: (typeof FAULTS)[number];
+  nodes: number[];
+  from_us: number;
+  until_us: number;
+  text?: string;
+}
+
+export interface Line {
+  lane?: number;
+  at_us: number;
+  text: string;
+}
+
+export interface State {
+  node: number;
+  at_us: number;
+  term: number;
+  role: (typeof ROLES)[number];
+  vote?: number;
+  commit?: number;
+  log?: { from: number; entries: Entry[]; snapshot?: boolean };
+}
+
+export interface Entry {
+  term: number;
+  command?: string;
+}
+
+export interface Failure {
+  kind: string;
+  title: string;
+  what: string;
+  at_us: number;
+  node?: string | null;
+  operations: string[];
+  contradicting: number[];
+  steps: Line[];
+  check?: string;
+  is_at_start: boolean;
+}
+
+export interface Tried {
+  seed: number;
+  failure?: string;
+  again?: string;
+}
+
+const EDITION = 1;
+/** In a report, the run follows this. */
+const OPENING = /<script type="application\/json" id="raftarium-run">/;
+
+/** The run in a report's HTML, or in JSON. None: the text is neither. Throws if the run is damaged. */
+export function runIn(text: string): Run | undefined {
+  const whole = text.trimStart();
+  const place = whole.startsWith("<") ? placeIn(whole) : undefined;
+  if (!place && !(whole.startsWith("{") && whole.includes('"judged_run"'))) {
+    return undefined;
+  }
+  let value: unknown;
+  try {
+    value = JSON.parse(place ? whole.slice(...place) : whole);
+  } catch (cause) {
+    if (place || /^\{\s*"judged_run"/.test(whole)) {
+      throw new Error("This run is damaged: its JSON is cut short or was changed.", { cause });
+    }
+    return undefined;
+  }
+  return place || "judged_run" in Object(value) ? checked(Object(value)) : undefined;
+}
+
+/** A report, with this run in place of the one that it had. */
+export function withRun(report: string, run: Run): string {
+  const [from, to] = placeIn(report) ?? [];
+  return report.slice(0, from) + JSON.stringify(run).replaceAll("<", "\\u003c") + report.slice(to);
+}
+
+function placeIn(report: string): [from: number, to: number] | undefined {
+  const found = OPENING.exec(report);
+  if (!found) {
+    return undefined;
+  }
+  const from = found.index + found[0].length;
+  const to = report.indexOf("<", from);
+  return [from, to < 0 ? report.length : to];
+}
+
+/** What is wrong with a value, after the way to it: `[3].from is not a lane`. */
+type Check = (value: unknown) => string | undefined;
+
+function is(what: string, holds: (value: unknown) => boolean): Check {
+  return (value) => (holds(value) ? undefined : ` is not ${what}`);
+}
+
+function below(what: string, limit: number): Check {
+  return is(what, (it) => Number.isInteger(it) && Number(it) >= 0 && Number(it) < limit);
+}
+
+function oneOf(names: readonly unknown[]): Check {
+  return is(`one of ${names.join(", ")}`, (it) => names.includes(it));
+}
+
+function maybe(check: Check): Check {
+  return (value) => (value === undefined ? undefined : check(value));
+}
+
+function list(check: Check): Check {
+  return (value) => {
+    if (!Array.isArray(value)) {
+      return " is not a list";
+    }
+    const at = value.findIndex(check);
+    return at < 0 ? undefined : `[${at}]${check(value[at])}`;
+  };
+}
+
+function fields(checks: Record<string, Check>): Check {
+  const all = Object.entries(checks);
+  return (value) => {
+    for (const [name, check] of all) {
+      const wrong = check(Object(value)[name]);
+      if (wrong) {
+        return `.${name}${wrong}`;
+      }
+    }
+    return undefined;
+  };
+}
+
+function checked(run: Partial<Run>): Run {
+  if (Number(run.judged_run) > EDITION) {
+    throw new Error(`This run needs a newer Raftarium: judged_run is ${run.judged_run}.`);
+  }
+  const text = is("a text", (it) => typeof it === "string");
+  const whole = below("a whole number", 2 ** 65);
+  const nodes = run.nodes?.length ?? 0;
+  const node = below("a replica", nodes);
+  const lane = below("a lane", nodes + (run.clients?.length ?? 0));
+  const lines = list(fields({ lane: maybe(lane), at_us: whole, text }));
+  const entries = list(fields({ term: whole, command: maybe(text) }));
+  const message = fields({
+    from: lane,
+    to: lane,
+    sent_us: whole,
+    arrived_us: maybe(whole),
+    lost: maybe(oneOf(LOSSES)),
+    kind: text,
+    text,
+  });
+  const operation = fields({
+    client: lane,
+    node: maybe(lane),
+    answered_by: maybe(lane),
+    called_us: whole,
+    ended_us: maybe(whole),
+    key: text,
+    asked: text,
+    outcome: oneOf(OUTCOMES),
+    answer: text,
+  });
+  const fault = fields({
+    kind: oneOf(FAULTS),
+    nodes: list(node),
+    from_us: whole,
+    until_us: whole,
+    text: maybe(text),
+  });
+  const state = fields({
+    node,
+    at_us: whole,
+    term: whole,
+    role: oneOf(ROLES),
+    vote: maybe(node),
+    commit: maybe(whole),
+    log: maybe(fields({ from: whole, entries })),
+  });
+  const failure = fields({
+    kind: text,
+    title: text,
+    what: text,
+    at_us: whole,
+    operations: list(text),
+    contradicting: list(below("an operation", run.operations?.length ?? 0)),
+    steps: lines,
+    check: maybe(text),
+  });
+  const wrong = fields({
+    judged_run: is(String(EDITION), (it) => it === EDITION),
+    source: text,
+    seed: maybe(whole),
+    again: maybe(text),
+    clock: oneOf(CLOCKS),
+    end_us: whole,
+    nodes: list(text),
+    clients: list(text),
+    messages: list(message),
+    operations: list(operation),
+    faults: list(fault),
+    lines,
+    states: list(state),
+    failure: maybe(failure),
+    notes: list(text),
+    campaign: list(fields({ seed: whole, failure: maybe(text), again: maybe(text) })),
+  })(run);
+  if (wrong) {
+    throw new Error(`This run is damaged: ${wrong.slice(1)}.`);
+  }
+  return run as Run;
+}

@@ -1,0 +1,227 @@
+/** The report's column of text: what is wrong, the way to it, and what happened in short. */
+import { html, nothing } from "lit";
+import words from "../../../src/text/en/report.json" with { type: "json" };
+import { count, counted, say } from "../text/say.js";
+import { backIcon, copyIcon, nextIcon } from "../ui/icons.js";
+import type { LookAt } from "./drawn.js";
+import type { Lanes } from "./model/lanes.js";
+import { failureSpan } from "./model/spans.js";
+import { type Picked, pick } from "./model/things.js";
+import { faultText, LOSSES } from "./model/told.js";
+import type { Run } from "./run.js";
+
+/** Longer lists are cut short: the diagram has all. */
+const ROWS_MAX = 100;
+
+/** A run has passed only if there was something to judge. */
+export function verdictOf({ failure, undecided, operations }: Run) {
+  if (failure) {
+    return {
+      look: "failed",
+      word: words.failed,
+      title: failure.title,
+      what: stopped(failure.what),
+    };
+  }
+  if (undecided) {
+    return {
+      look: "",
+      word: words.undecided,
+      title: words.undecided_title,
+      what: words.undecided_what,
+    };
+  }
+  return operations.some(({ outcome }) => outcome === "ok")
+    ? { look: "passed", word: words.passed, title: words.passed_title, what: words.passed_what }
+    : { look: "", word: words.unjudged, title: words.unjudged_title, what: words.unjudged_what };
+}
+
+export function verdict({ run }: Lanes) {
+  const { look, word, title, what } = verdictOf(run);
+  return html`<div class="verdict">
+    <p class="source">
+      <span class="muted">${run.source}${run.seed === undefined ? "" : ` · ${say(words.seed, { seed: run.seed })}`}</span>
+      <b class=${look}>${word}</b>
+    </p>
+    <h2>${title}</h2>
+    <p class="what">${what}</p>
+  </div>`;
+}
+
+export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
+  const all = lanes.run.failure?.steps ?? [];
+  if (all.length === 0) {
+    return nothing;
+  }
+  const now = step ?? -1;
+  const told = all[now];
+  const go = (step: number) => (event: Event) => {
+    const cursorUs = all[step]?.at_us ?? 0;
+    const span = failureSpan(lanes.run);
+    const isNear = span && cursorUs >= span.from_us && cursorUs <= span.to_us;
+    lookAt({ step, cursorUs, picked: undefined, ...(isNear && { span }) });
+    // On a phone the diagram is below.
+    const box = (event.target as Element).closest(".steps");
+    if (box?.parentElement?.clientWidth === 0) {
+      box.scrollIntoView();
+    }
+  };
+  return html`<div class="steps">
+    <p class="buttons">
+      <button ?hidden=${!told} aria-label=${words.back} aria-disabled=${now === 0}
+        @click=${go(Math.max(0, now - 1))}>${backIcon}</button>
+      <button class="primary" @click=${go((now + 1) % all.length)}>
+        ${told ? (all[now + 1] ? words.next : words.from_start) : words.step_through}${nextIcon}
+      </button>
+    </p>
+    <div aria-live="polite">
+      ${
+        told &&
+        html`<p class="card step">
+        <b>${say(words.step_of, { step: now + 1, steps: all.length, time: lanes.time(told.at_us) })}</b>
+        ${stopped(told.text)}
+      </p>`
+      }
+    </div>
+  </div>`;
+}
+
+/** All that follows the steps. */
+export function advice(lanes: Lanes, lookAt: LookAt) {
+  const { failure, again, notes } = lanes.run;
+  return html`${contradiction(lanes, lookAt)}
+    ${failure?.check && html`<div class="card check"><h3>${words.what_to_check}</h3>${stopped(failure.check)}</div>`}
+    ${again && command(again)}
+    <div class="summary">${leaders(lanes, lookAt)}${losses(lanes, lookAt)}${faults(lanes, lookAt)}${answers(lanes.run)}</div>
+    ${notes.length > 0 ? html`<div class="notes"><h3>${words.notes}</h3>${notes.map((note) => html`<p class="muted">${stopped(note)}</p>`)}</div>` : nothing}`;
+}
+
+export function command(text: string) {
+  const copy = async ({ target }: Event) => {
+    const card = (target as Element).closest(".command");
+    const [code, status] = [card?.querySelector("code"), card?.querySelector("output")];
+    try {
+      await navigator.clipboard.writeText(text);
+      status?.replaceChildren(words.copied);
+    } catch {
+      if (code) {
+        getSelection()?.selectAllChildren(code);
+      }
+      status?.replaceChildren(words.copy_by_hand);
+    }
+  };
+  return html`<div class="card command">
+    <p><span class="muted">${words.again}</span> <output></output><code class="mono">${text}</code></p>
+    <button class="plain" aria-label=${words.copy} title=${words.copy} @click=${copy}>${copyIcon}</button>
+  </div>`;
+}
+
+function contradiction(lanes: Lanes, lookAt: LookAt) {
+  const { operations = [], contradicting = [] } = lanes.run.failure ?? {};
+  const row = (text: string, place: number) => {
+    const at = operations.length === contradicting.length ? contradicting[place] : undefined;
+    return at === undefined
+      ? html`<li><p>${text}</p></li>`
+      : html`<li><button class="plain" @click=${() => lookAt({ picked: pick(lanes, { kind: "operation", at }) })}>${text}</button></li>`;
+  };
+  return operations.length > 0
+    ? html`<ol class="rows contradiction" aria-label=${words.contradicting}>${operations.map(row)}</ol>`
+    : nothing;
+}
+
+function leaders(lanes: Lanes, lookAt: LookAt) {
+  const { run, reigns } = lanes;
+  if (reigns.length === 0) {
+    return run.nodes.length > 0
+      ? html`<p class="muted">${run.states.length > 0 ? words.nobody_led : words.roles_untold}</p>`
+      : nothing;
+  }
+  return fold(
+    words.who_led,
+    reigns,
+    lookAt,
+    !run.failure?.check && reigns.length <= 10,
+    ({ node, term, from_us, to_us }) => [
+      term > 0 ? `${lanes.name(node)}, ${say(words.term, { term })}` : lanes.name(node),
+      say(words.from_until, { from: lanes.time(from_us), until: lanes.time(to_us) }),
+      pick(lanes, { kind: "replica", at: node }, from_us),
+    ],
+  );
+}
+
+/** By link and reason; a row leads to the first of its messages. */
+function losses(lanes: Lanes, lookAt: LookAt) {
+  const { messages } = lanes.run;
+  const links = new Map<string, { text: string; at: number; many: number }>();
+  for (const [at, { from, to, lost }] of messages.entries()) {
+    if (lost) {
+      const text = `${lanes.name(from)} → ${lanes.name(to)}: ${LOSSES[lost]}`;
+      const link = links.get(text) ?? { text, at, many: 0 };
+      link.many += 1;
+      links.set(text, link);
+    }
+  }
+  const all = [...links.values()].sort((a, b) => b.many - a.many);
+  const title = say(words.lost_of, {
+    count: messages.length,
+    lost: count(all.reduce((sum, it) => sum + it.many, 0)),
+  });
+  return messages.length > 0
+    ? fold(title, all, lookAt, false, ({ text, at, many }) => [
+        text,
+        count(many),
+        pick(lanes, { kind: "message", at }),
+      ])
+    : nothing;
+}
+
+function faults(lanes: Lanes, lookAt: LookAt) {
+  const all = lanes.run.faults;
+  return all.length > 0
+    ? fold(counted(words.fault_count, all.length), all, lookAt, false, (it, at) => [
+        faultText(lanes, it),
+        lanes.time(it.from_us),
+        pick(lanes, { kind: "fault", at }),
+      ])
+    : nothing;
+}
+
+function answers({ operations }: Run) {
+  const done = count(operations.filter(({ outcome }) => outcome === "ok").length);
+  return operations.length > 0
+    ? html`<p>${say(words.carried_out, { count: operations.length, done })}</p>`
+    : nothing;
+}
+
+function fold<T>(
+  title: string,
+  all: readonly T[],
+  lookAt: LookAt,
+  isOpen: boolean,
+  row: (it: T, at: number) => [text: string, aside: string, picked: Picked],
+) {
+  if (all.length === 0) {
+    return html`<p>${title}</p>`;
+  }
+  const rows = all.slice(0, ROWS_MAX).map(row);
+  return html`<details ?open=${isOpen}>
+    <summary>${title}</summary>
+    <ol class="rows">
+      ${rows.map(
+        ([
+          text,
+          aside,
+          picked,
+        ]) => html`<li><button class="plain" @click=${() => lookAt({ picked })}>
+        ${text} <span class="muted">${aside}</span>
+      </button></li>`,
+      )}
+    </ol>
+    ${all.length > ROWS_MAX ? say(words.more, { more: count(all.length - ROWS_MAX) }) : nothing}
+  </details>`;
+}
+
+/** With a full stop. It gets no capital: it may begin with a name. */
+function stopped(text: string): string {
+  return /[.!?…]$|\n/.test(text) ? text : `${text}.`;
+}

@@ -1,0 +1,17 @@
+/** The script of a saved report: shows the run that is inside the file. */
+import { RaftReport } from "./raft-report.js";
+import { runIn } from "./run.js";
+import { verdictOf } from "./verdict.js";
+
+const main = document.querySelector("main");
+try {
+  const run = runIn(document.getElementById("raftarium-run")?.textContent ?? "");
+  if (!run) {
+    throw new Error("This report has no run in it.");
+  }
+  RaftReport.define();
+  main?.replaceChildren(Object.assign(new RaftReport(), { run, isSaved: true }));
+  document.title = `${verdictOf(run).title} · Raftarium`;
+} catch (error) {
+  main?.querySelector("p")?.replaceChildren(error instanceof Error ? error.message : String(error));
+}

@@ -1,0 +1,157 @@
+/** Why an entry is committed, or is not (§5.3, §5.4.2). */
+import words from "../../../../src/text/en/reasons.json" with { type: "json" };
+import { say } from "../../text/say.js";
+import type { Lanes } from "../model/lanes.js";
+import { logAt } from "../model/log.js";
+import { roleText } from "../model/told.js";
+import type { Entry } from "../run.js";
+import { type Answer, hindrances } from "./answer.js";
+
+export function whyEntry(lanes: Lanes, node: number, index: number, us: number): Answer {
+  const name = lanes.name(node);
+  const log = logAt(lanes, node, us);
+  const entry = log?.at(index);
+  const commit = lanes.stateAt(node, us)?.commit;
+  const open = say(words.is_committed, { index, name });
+  if (!log || index > log.last) {
+    return {
+      question: open,
+      reasons: [log ? say(words.log_ends, { index: log.last }) : words.log_untold],
+    };
+  }
+  const told = commit === undefined ? words.commit_untold : say(words.commit_is, { name, commit });
+  if (!entry?.term) {
+    return { question: open, reasons: [told, entry ? words.entry_term_untold : words.in_snapshot] };
+  }
+  const { term, command } = entry;
+  const what = command ? say(words.entry_holds, { term, command }) : say(words.entry_of, { term });
+  const copies = copiesOf(lanes, index, entry, us);
+  if (commit === undefined) {
+    return { question: open, reasons: [what, told, ...stored(lanes, copies), words.commit_rule] };
+  }
+  const rival = copies.differ.find((other) => (lanes.stateAt(other, us)?.commit ?? 0) >= index);
+  const other = lanes.name(rival);
+  if (commit >= index) {
+    const clash = rival === undefined ? [] : [say(words.both_committed, { other })];
+    return {
+      question: say(words.why_committed, { index, name }),
+      reasons: [what, told, ...committed(lanes, index, entry), ...clash],
+    };
+  }
+  const reasons =
+    rival === undefined
+      ? waiting(lanes, node, index, entry, copies, us)
+      : [say(words.other_committed, { other })];
+  return {
+    question: say(words.why_not_committed, { index, name }),
+    reasons: [what, told, ...reasons],
+  };
+}
+
+/** The replicas, by what they have at the index of an entry. */
+type Copies = Record<"have" | "differ" | "lack" | "unknown", number[]>;
+
+function copiesOf(lanes: Lanes, index: number, { term, command }: Entry, us: number): Copies {
+  const copies: Copies = { have: [], differ: [], lack: [], unknown: [] };
+  for (const node of lanes.nodes) {
+    const log = logAt(lanes, node, us);
+    const own = log?.at(index);
+    if (own?.term) {
+      const isSame = own.term === term && (!own.command || !command || own.command === command);
+      copies[isSame ? "have" : "differ"].push(node);
+    } else {
+      copies[log && index > log.last ? "lack" : "unknown"].push(node);
+    }
+  }
+  return copies;
+}
+
+function isMinority(lanes: Lanes, { have, unknown }: Copies): boolean {
+  return have.length + unknown.length < lanes.majority;
+}
+
+function stored(lanes: Lanes, { have, unknown }: Copies): string[] {
+  return [
+    say(words.stored_by, {
+      names: lanes.names(have),
+      copies: have.length,
+      all: lanes.nodes.length,
+      needed: lanes.majority,
+    }),
+    ...(unknown.length > 0 ? [say(words.copies_untold, { names: lanes.names(unknown) })] : []),
+  ];
+}
+
+/** How it stood when the index was committed first. */
+function committed(lanes: Lanes, index: number, entry: Entry): string[] {
+  const first = lanes.run.states.find(({ commit = 0 }) => commit >= index);
+  if (!first) {
+    return [];
+  }
+  const [other, time] = [lanes.name(first.node), lanes.time(first.at_us)];
+  const copies = copiesOf(lanes, index, entry, first.at_us);
+  if (copies.differ.includes(first.node)) {
+    return [say(words.other_first, { other, time })];
+  }
+  const reasons = [
+    say(words.first_committed, { other, role: roleText(first), time }),
+    ...stored(lanes, copies),
+  ];
+  const newest = logAt(lanes, first.node, first.at_us)?.at(first.commit ?? 0)?.term;
+  if (isMinority(lanes, copies)) {
+    reasons.push(words.too_early);
+  } else if (first.role !== "leader" || !newest || entry.term >= first.term) {
+    reasons.push(words.commit_rule);
+  } else {
+    reasons.push(
+      newest === first.term
+        ? say(words.along_with, { index: first.commit ?? 0 })
+        : words.counted_old,
+    );
+  }
+  return reasons;
+}
+
+function waiting(
+  lanes: Lanes,
+  node: number,
+  index: number,
+  entry: Entry,
+  copies: Copies,
+  us: number,
+): string[] {
+  // A commit index is forgotten in a restart, but what was committed stays so.
+  const first = lanes.run.states.find(({ commit = 0, at_us }) => commit >= index && at_us <= us);
+  if (first && copiesOf(lanes, index, entry, first.at_us).have.includes(first.node)) {
+    return [
+      say(words.known_elsewhere, { other: lanes.name(first.node), time: lanes.time(first.at_us) }),
+      lanes.bandAt(node, us)?.role === "leader" ? words.commit_rule : words.follower_learns,
+      ...hindrances(lanes, [node], us),
+    ];
+  }
+  return [
+    ...stored(lanes, copies),
+    obstacle(lanes, entry, copies, us),
+    ...hindrances(lanes, lanes.nodes, us),
+  ];
+}
+
+function obstacle(lanes: Lanes, entry: Entry, copies: Copies, us: number): string {
+  const [leader] = lanes.nodes
+    .flatMap((node) => lanes.bandAt(node, us) ?? [])
+    .filter(({ role }) => role === "leader")
+    .sort((a, b) => b.term - a.term);
+  if (!leader || leader.term < entry.term) {
+    return words.no_leader;
+  }
+  const [other, term] = [lanes.name(leader.node), leader.term];
+  if ([...copies.lack, ...copies.differ].includes(leader.node)) {
+    return say(words.leader_lacks, { other, term });
+  }
+  if (entry.term < term) {
+    return say(words.older_term, { other, term });
+  }
+  return copies.have.length < lanes.majority
+    ? words.commit_rule
+    : say(words.leader_must_hear, { other });
+}

@@ -1,0 +1,112 @@
+/** Why a replica leads, or does not (§5.2). */
+import words from "../../../../src/text/en/reasons.json" with { type: "json" };
+import { say } from "../../text/say.js";
+import { arrival, type Band, type Lanes } from "../model/lanes.js";
+import { logAt } from "../model/log.js";
+import { roleText } from "../model/told.js";
+import { type Answer, hindrances } from "./answer.js";
+import { votersOf } from "./vote.js";
+
+export function whyLead(lanes: Lanes, node: number, us: number): Answer {
+  const name = lanes.name(node);
+  const band = lanes.bandAt(node, us);
+  const hindered = hindrances(lanes, [node], us);
+  if (!band) {
+    const isDown = lanes.faultsAt(us).some((it) => it.kind === "kill" && it.nodes.includes(node));
+    return {
+      question: say(words.does_lead, { name }),
+      reasons: [isDown ? words.is_down : words.role_untold, ...hindered],
+    };
+  }
+  const leads = band.role === "leader";
+  const since = say(words.since, { name, role: roleText(band), time: lanes.time(band.from_us) });
+  const hasTerms = lanes.run.states.some(({ term }) => term > 0);
+  const reasons = hasTerms ? (leads ? ofLeader : ofOther)(lanes, band, us) : [words.terms_untold];
+  return {
+    question: leads ? say(words.why_lead, { name }) : say(words.why_not_lead, { name }),
+    reasons: [since, ...reasons, ...hindered],
+  };
+}
+
+function ofLeader(lanes: Lanes, band: Band, us: number): string[] {
+  const { node, term } = band;
+  const voters = votersOf(lanes, band, band.from_us);
+  const [names, needed] = [lanes.names(voters), lanes.majority];
+  const reasons: string[] = [];
+  if (voters.length >= needed) {
+    reasons.push(say(words.elected, { names, votes: voters.length, all: lanes.nodes.length }));
+  } else {
+    reasons.push(
+      lanes.tells.votes ? say(words.too_few_votes, { names, needed }) : words.votes_untold,
+    );
+  }
+  const rival = winnerOf(lanes, band, us);
+  if (rival) {
+    reasons.push(
+      say(words.rival, { other: lanes.name(rival.node), term, time: lanes.time(rival.from_us) }),
+    );
+  }
+  const isLater = (other: number, us: number) => (lanes.stateAt(other, us)?.term ?? 0) > term;
+  const later = lanes.nodes.filter((other) => isLater(other, us));
+  if (later.length > 0) {
+    reasons.push(say(words.outdated, { names: lanes.names(later) }));
+    const news = lanes
+      .of(node)
+      .received.find(
+        (it) => arrival(it) >= band.from_us && arrival(it) <= us && isLater(it.from, it.sent_us),
+      );
+    if (news) {
+      reasons.push(
+        say(words.news_came, {
+          kind: news.kind,
+          other: lanes.name(news.from),
+          time: lanes.time(arrival(news)),
+        }),
+      );
+    } else if (lanes.of(node).received.length > 0) {
+      reasons.push(words.no_news);
+    }
+  }
+  return reasons;
+}
+
+function ofOther(lanes: Lanes, band: Band, us: number): string[] {
+  const { node, term, role } = band;
+  const reasons: string[] = [];
+  const reign = lanes.reigns.findLast((it) => it.node === node && it.from_us <= us);
+  if (reign) {
+    reasons.push(say(words.led_until, { term: reign.term, time: lanes.time(reign.to_us) }));
+  }
+  const winner = winnerOf(lanes, band, us);
+  if (winner) {
+    const other = lanes.name(winner.node);
+    reasons.push(say(words.other_won, { other, term, time: lanes.time(winner.from_us) }));
+    const heard = lanes
+      .of(node)
+      .received.findLast((it) => it.from === winner.node && arrival(it) <= us);
+    if (heard) {
+      reasons.push(say(words.last_heard, { other, time: lanes.time(arrival(heard)) }));
+    }
+  }
+  if (role === "candidate") {
+    const names = lanes.names(votersOf(lanes, band, us));
+    reasons.push(
+      lanes.tells.votes
+        ? say(words.has_votes, { names, needed: lanes.majority })
+        : words.votes_untold,
+    );
+  } else {
+    reasons.push(role === "follower" ? words.follower_waits : words.asks_first);
+  }
+  const own = logAt(lanes, node, us);
+  const ahead = lanes.nodes.filter((other) => logAt(lanes, other, us)?.isAheadOf(own));
+  if (lanes.nodes.length - ahead.length < lanes.majority) {
+    reasons.push(say(words.cannot_win, { names: lanes.names(ahead) }));
+  }
+  return reasons;
+}
+
+/** Another replica that has come to lead the same term. */
+function winnerOf(lanes: Lanes, { node, term }: Band, us: number): Band | undefined {
+  return lanes.reigns.findLast((it) => it.term === term && it.node !== node && it.from_us <= us);
+}

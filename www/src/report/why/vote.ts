@@ -1,0 +1,171 @@
+/** Why a candidate got a vote, or did not (§5.2, §5.4.1). */
+import words from "../../../../src/text/en/reasons.json" with { type: "json" };
+import { say } from "../../text/say.js";
+import { arrival, type Band, type Lanes } from "../model/lanes.js";
+import { logAt } from "../model/log.js";
+import { LOSSES } from "../model/told.js";
+import type { Message, State } from "../run.js";
+import { type Answer, hindrances } from "./answer.js";
+
+/** The replicas that have told of a vote for a candidate by a moment. It has its own. */
+export function votersOf(lanes: Lanes, { node, term }: Band, us: number): number[] {
+  return lanes.nodes.filter(
+    (voter) => voter === node || votesIn(lanes, voter, term, us).some(({ vote }) => vote === node),
+  );
+}
+
+/** Of a request for a vote, or of its answer; none: it is neither. */
+export function whyThisVote(lanes: Lanes, message: Message): Answer | undefined {
+  const request =
+    partOf(message) === "answer"
+      ? lanes
+          .of(message.from)
+          .received.findLast(
+            (it) =>
+              it.from === message.to && arrival(it) <= message.sent_us && partOf(it) === "request",
+          )
+      : message;
+  const candidacy = request && lanes.of(request.from).bands.findLast((it) => asksFor(request, it));
+  if (!request || !candidacy || candidacy.term === 0) {
+    return undefined;
+  }
+  // A request that is repeated may fare otherwise.
+  const us = request.arrived_us === undefined ? request.sent_us : lanes.run.end_us;
+  return whyVote(lanes, candidacy, request.to, us, [request]);
+}
+
+/** As far as it is known at `us`. */
+export function whyVote(
+  lanes: Lanes,
+  candidacy: Band,
+  node: number,
+  us: number,
+  requests = lanes
+    .of(candidacy.node)
+    .sent.filter((it) => it.to === node && it.sent_us <= us && asksFor(it, candidacy)),
+): Answer {
+  const { term } = candidacy;
+  const [candidate, voter] = [lanes.name(candidacy.node), lanes.name(node)];
+  const request = requests.toSorted((a, b) => arrival(a) - arrival(b) || 0)[0];
+  const given = votesIn(lanes, node, term, us).find(({ vote }) => vote === candidacy.node);
+  if (given) {
+    const against = objections(lanes, candidacy, node, given.at_us, given.at_us);
+    const answer = lanes
+      .of(node)
+      .sent.find(
+        (it) =>
+          request &&
+          it.to === candidacy.node &&
+          it.sent_us >= arrival(request) &&
+          partOf(it) === "answer",
+      );
+    return {
+      question: say(words.why_vote, { voter, candidate, term }),
+      reasons: [
+        say(words.voted, { voter, time: lanes.time(given.at_us) }),
+        ...(against.length > 0 ? [words.had_to_refuse, ...against] : [words.nothing_forbids]),
+        ...(answer?.lost ? [say(words.answer_lost, { why: LOSSES[answer.lost] })] : []),
+      ],
+    };
+  }
+  const question = lanes.tells.votes
+    ? say(words.why_no_vote, { voter, candidate, term })
+    : say(words.could_vote, { voter, candidate, term });
+  if (request && arrival(request) > us) {
+    const fate = request.lost
+      ? say(words.request_lost, { why: LOSSES[request.lost] })
+      : words.request_under_way;
+    return {
+      question,
+      reasons: [fate, ...hindrances(lanes, [node, candidacy.node], request.sent_us)],
+    };
+  }
+  const askedUs = request?.arrived_us ?? candidacy.from_us;
+  const time = lanes.time(askedUs);
+  const against = objections(lanes, candidacy, node, askedUs, us);
+  const unexplained = [
+    words.nothing_forbids,
+    ...(lanes.tells.votes ? [] : [words.votes_untold]),
+    ...(lanes.tells.logs ? [] : [words.logs_untold]),
+    ...hindrances(lanes, [node, candidacy.node], askedUs),
+    words.may_ignore,
+  ];
+  const asked = request
+    ? say(words.request_arrived, { time })
+    : say(words.request_unseen, { candidate, time });
+  return { question, reasons: [asked, ...(against.length > 0 ? against : unexplained)] };
+}
+
+/** The rules that forbid a vote which is asked for at `askedUs`. */
+function objections(
+  lanes: Lanes,
+  candidacy: Band,
+  node: number,
+  askedUs: number,
+  us: number,
+): string[] {
+  const { term } = candidacy;
+  const [candidate, voter] = [lanes.name(candidacy.node), lanes.name(node)];
+  const reasons: string[] = [];
+  const own = lanes.stateAt(node, askedUs - 1)?.term ?? 0;
+  if (own > term) {
+    reasons.push(say(words.later_term, { voter, term: own }));
+  }
+  const ours = logAt(lanes, node, askedUs - 1);
+  const theirs = logAt(lanes, candidacy.node, candidacy.from_us);
+  if (theirs && ours?.isAheadOf(theirs)) {
+    reasons.push(
+      say(words.log_ahead, {
+        voter,
+        index: ours.last,
+        term: ours.lastTerm ?? 0,
+        candidate,
+        other_index: theirs.last,
+        other_term: theirs.lastTerm ?? 0,
+      }),
+    );
+  }
+  // A vote that is told after it has answered is no reason for that answer.
+  const answeredUs = lanes
+    .of(node)
+    .sent.find(
+      (it) => it.to === candidacy.node && it.sent_us >= askedUs && partOf(it) === "answer",
+    )?.sent_us;
+  const spent = votesIn(lanes, node, term, Math.min(us, answeredUs ?? us)).find(
+    ({ vote }) => vote !== candidacy.node,
+  );
+  if (spent) {
+    const other = (spent.vote ?? node) === node ? words.itself : lanes.name(spent.vote);
+    reasons.push(say(words.vote_spent, { voter, other, term, time: lanes.time(spent.at_us) }));
+  }
+  return reasons;
+}
+
+/** The states in which a replica has voted: a candidate has, for itself. */
+function votesIn(lanes: Lanes, node: number, term: number, us: number): State[] {
+  return lanes
+    .of(node)
+    .states.filter(
+      (it) =>
+        it.term === term && it.at_us <= us && (it.vote !== undefined || it.role === "candidate"),
+    );
+}
+
+/** Everybody names these two messages in a way of their own, but nearly all with “vote”. */
+function partOf({ kind }: Message): "request" | "answer" | undefined {
+  if (!/vote/i.test(kind) || /pre.?vote/i.test(kind)) {
+    return undefined;
+  }
+  return /res|rep|ok|ack|answer|grant|den[iy]|reject|refuse|voted/i.test(kind)
+    ? "answer"
+    : "request";
+}
+
+function asksFor(message: Message, { role, term, from_us, to_us }: Band): boolean {
+  if (role !== "candidate" || partOf(message) !== "request") {
+    return false;
+  }
+  // Two pipes are not read in the order in which they were written: the message's own word is better.
+  const own = /(?<![\w-])term"?[\s:=]+(\d+)/i.exec(message.text)?.[1];
+  return own ? Number(own) === term : message.sent_us >= from_us && message.sent_us < to_us;
+}
