@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { defineConfig, type Plugin } from "vite";
+import { shortStyles } from "./packaging/plugins.mjs";
 import { words } from "./packaging/words.mjs";
 
 const { version } = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
@@ -24,19 +25,6 @@ const preloadCore: Plugin = {
           injectTo: "head",
         })),
   },
-};
-
-/** Styles in scripts lose their comments and indentation, as Vite does it for those in files. */
-const shortStyles: Plugin = {
-  name: "raftarium:short-styles",
-  apply: "build",
-  enforce: "pre",
-  transform: (code, id) =>
-    id.endsWith(".ts") && code.includes("css`")
-      ? code.replaceAll(/css`[^`]*`/g, (style) =>
-          style.replaceAll(/\/\*.*?\*\//gs, "").replaceAll(/\s+/g, " "),
-        )
-      : undefined,
 };
 
 export default defineConfig({

@@ -10,7 +10,7 @@ use std::hash::{Hash, Hasher};
 use std::io::{self, Write as _};
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 use std::sync::{Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, UNIX_EPOCH};
@@ -35,6 +35,14 @@ pub(crate) fn site() -> Outcome {
 pub(crate) fn page() -> Outcome {
     wasm()?;
     run(node_tool("vite").arg("build"))
+}
+
+/// The command that makes the viewer of reports. It needs no wasm.
+pub(crate) fn viewer(arguments: &[&str]) -> Result<Command, Failure> {
+    setup::node_packages()?;
+    let mut node = command("node");
+    node.arg("www/packaging/viewer.mjs").args(arguments);
+    Ok(node)
 }
 
 /// Serves the page until it is interrupted, and reloads it as its sources change, those in Rust too.

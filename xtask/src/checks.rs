@@ -106,6 +106,12 @@ const CHECKS: &[Check] = &[
         commands: types,
     },
     Check {
+        name: "viewer",
+        about: "the committed report is what its sources give",
+        needs: Needs::Browser,
+        commands: || Ok(vec![build::viewer(&["--check"])?]),
+    },
+    Check {
         name: "size",
         about: "what the page loads before its first election",
         needs: Needs::Browser,

@@ -1,5 +1,5 @@
-//! The project's commands: `cargo xtask serve`, `build`, `package`, `docs`, `pictures`
-//! and `test`.
+//! The project's commands: `cargo xtask serve`, `build`, `package`, `docs`, `pictures`,
+//! `viewer` and `test`.
 //!
 //! Each one sets up what it needs, once: the compiler's wasm target, tools that all checkouts of
 //! this user share, the page's packages under `www/node_modules`, browsers. What is there already is
@@ -50,6 +50,8 @@ enum Command {
     Docs,
     /// Make the pictures of the README and the manual anew, from the page as it is now
     Pictures,
+    /// Make src/cli/judge/viewer.html anew: the report that the command line has inside
+    Viewer,
     /// Run every check, or only those named
     Test {
         #[arg(value_name = "NAME", value_parser = checks::names())]
@@ -101,6 +103,7 @@ fn run(command: Option<Command>) -> Outcome {
         Some(Command::Package) => package::package(),
         Some(Command::Docs) => docs::book(),
         Some(Command::Pictures) => docs::pictures(),
+        Some(Command::Viewer) => process::run(&mut build::viewer(&[])?),
         Some(Command::Test { names }) => checks::run(&names),
         None => {
             print!("{}", parser().render_help());

@@ -1,0 +1,60 @@
+// A report of 100,000 messages, as many lines and as many states: how long it takes to open, and what a frame
+// costs while it is dragged, from half of the run in sight down to some dozen messages.
+//
+//     node benches/report.mjs
+//
+// "script" is the processor time of the page's code in a frame. "frame" is the time from one frame to the
+// next, with the browser's own drawing: 16.7 ms is all that a screen of 60 Hz shows.
+
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+
+import { longRun } from "../www/tests/long-run.mjs";
+import { launch, quantile, traced } from "./browser.mjs";
+
+const viewer = await readFile(new URL("../src/cli/judge/viewer.html", import.meta.url), "utf8");
+const report = viewer.replace('{"judged_run":0}', () => JSON.stringify(longRun()));
+const folder = await mkdtemp(join(tmpdir(), "raftarium-"));
+const file = join(folder, "report.html");
+const browser = await launch();
+try {
+  await writeFile(file, report);
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  await page.goto(pathToFileURL(file).href);
+  const openedMs = await page.evaluate(async () => {
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    return performance.now();
+  });
+  console.log(`${(report.length / 1e6).toFixed(0)} MB are open and drawn after ${openedMs.toFixed(0)} ms`);
+  console.log("messages in sight   script: median, p95   frame: median, p95 (ms)");
+  const canvas = page.locator("raft-report-diagram canvas");
+  for (let halved = 1; halved <= 11; halved += 1) {
+    await page.getByRole("button", { name: "Zoom in" }).click();
+    if ([1, 4, 7, 11].includes(halved)) {
+      const { frames, result } = await traced(browser, () => canvas.evaluate(pan));
+      // Each frame has two callbacks: the report's, and the one that pans.
+      const script = result.map((_, at) => (frames[2 * at]?.all ?? 0) + (frames[2 * at + 1]?.all ?? 0));
+      const cells = [script, result].flatMap((ms) => [0.5, 0.95].map((it) => quantile(ms, it).toFixed(1)));
+      console.log([Math.round(100_000 / 2 ** halved), ...cells].map((it) => `${it}`.padStart(12)).join(""));
+    }
+  }
+} finally {
+  await browser.close();
+  await rm(folder, { recursive: true });
+}
+
+/** In the page: back and forth, a bit in each frame. Returns how long the frames took. */
+async function pan(canvas) {
+  const took = [];
+  let before = await new Promise(requestAnimationFrame);
+  for (let frame = 0; frame < 100; frame += 1) {
+    canvas.dispatchEvent(new WheelEvent("wheel", { deltaX: frame < 50 ? -12 : 12 }));
+    const now = await new Promise(requestAnimationFrame);
+    took.push(now - before);
+    before = now;
+  }
+  return took;
+}

@@ -1,0 +1,86 @@
+// `cargo xtask viewer` runs this: the report as one file, without a run. The file is committed, since the
+// command line has it inside and is built without Node.
+//
+//     node packaging/viewer.mjs [--check]
+
+import { createHash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { build } from "vite";
+import { shortStyles } from "./plugins.mjs";
+import { words } from "./words.mjs";
+
+const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
+const read = (/** @type {string} */ path) =>
+  readFileSync(here(path), "utf8").replaceAll("\r\n", "\n");
+const FILE = "../../src/cli/judge/viewer.html";
+const OPENING = '<script type="application/json" id="raftarium-run">';
+/** Whoever writes a report puts the run in its place. */
+const NO_RUN = '{"judged_run":0}';
+
+/** The viewer can't have itself inside, and must not change with the core. @type {import("vite").Plugin} */
+const alone = {
+  name: "raftarium:viewer-alone",
+  enforce: "pre",
+  resolveId(id, importer) {
+    if (id.includes("/pkg/")) throw new Error(`${importer} brings the core into the viewer`);
+    return id.endsWith("/viewer.html?raw") ? "\0itself" : undefined;
+  },
+  load: (id) => (id === "\0itself" ? 'export default "";' : undefined),
+};
+
+async function script() {
+  // Otherwise the caller's environment chooses which build of Lit is taken.
+  process.env.NODE_ENV = "production";
+  const built = await build({
+    root: here(".."),
+    configFile: false,
+    logLevel: "warn",
+    plugins: [words("en"), shortStyles, alone],
+    build: {
+      write: false,
+      lib: { entry: here("../src/report/viewer.ts"), formats: ["iife"], name: "viewer" },
+    },
+  });
+  const [first] = [built].flat();
+  if (!first || !("output" in first)) throw new Error("the viewer was not built");
+  const { code } = first.output[0];
+  for (const text of ["</script", "<!--", OPENING, NO_RUN]) {
+    if (code.includes(text)) throw new Error(`the viewer's script must not have ${text} in it`);
+  }
+  return code;
+}
+
+function page(/** @type {string} */ code) {
+  const frame = read("viewer.html").replaceAll(/^ +/gm, "");
+  const hash = (text = "") => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+  const policy = [
+    "default-src 'none'",
+    `script-src ${hash(code)}`,
+    `style-src ${hash(/<style>(.*)<\/style>/s.exec(frame)?.[1])}`,
+    "img-src data:",
+    "base-uri 'none'",
+    "form-action 'none'",
+  ];
+  const notices = [
+    "Made by `cargo xtask viewer` from www/src/report. Raftarium is under MIT or Apache-2.0.\n",
+    read("../../LICENSE-MIT"),
+    "The script has Lit inside (lit, lit-html, lit-element, @lit/reactive-element):\n",
+    read("../node_modules/lit/LICENSE"),
+  ];
+  return frame
+    .replace("%POLICY%", policy.join("; "))
+    .replace("%RUN%", `${OPENING}${NO_RUN}</script>`)
+    .replace('<script type="module">', (tag) => `<!--\n${notices.join("\n")}\n-->\n${tag}${code}`);
+}
+
+const made = page(await script());
+if (!process.argv.includes("--check")) {
+  writeFileSync(here(FILE), made);
+  console.log(`src/cli/judge/viewer.html  ${Math.round(Buffer.byteLength(made) / 1000)} kB`);
+} else if (read(FILE) !== made) {
+  console.error(
+    "error: src/cli/judge/viewer.html is stale: run `cargo xtask viewer`, and commit it",
+  );
+  process.exitCode = 1;
+}
