@@ -52,7 +52,7 @@ function options() {
 const { positionals, values } = options();
 const [command, codes, ...more] = positionals;
 if (command !== "grade") {
-  fail(`here is only \`${USAGE}\`; the full command line is in Rust, in Raftarium's repository`);
+  fail(`here is only \`${USAGE}\`; for the others see "Installing the program" in the manual`);
 }
 const { exercise, csv } = values;
 if (codes === undefined || exercise === undefined || more.length > 0) fail(`usage: ${USAGE}`);

@@ -78,6 +78,12 @@ const CHECKS: &[Check] = &[
         },
     },
     Check {
+        name: "packages",
+        about: "the program from a wheel, an npm archive and a zip",
+        needs: Needs::Compiler,
+        commands: packages,
+    },
+    Check {
         name: "bench",
         about: "every benchmark once, unmeasured",
         needs: Needs::Compiler,
@@ -323,6 +329,14 @@ fn lint_wasm() -> Result<Vec<Command>, Failure> {
         "-D",
         "warnings",
     ])])
+}
+
+fn packages() -> Result<Vec<Command>, Failure> {
+    let mut install = command("node");
+    install
+        .arg("tests/package/install.mjs")
+        .arg(package::program::of_the_tests()?);
+    Ok(vec![install])
 }
 
 fn doc() -> Command {

@@ -44,8 +44,15 @@ enum Command {
         #[command(flatten)]
         words: Words,
     },
-    /// Make what others put into their pages, in target/shipped: a script, a page, an npm archive
-    Package,
+    /// Make what is given to others, in target/shipped: files for their pages, and the program
+    Package {
+        /// Make one of the two
+        #[arg(long, value_name = "PART")]
+        only: Option<Part>,
+        /// Build the program for this target of Rust's instead of this system
+        #[arg(long, value_name = "NAME")]
+        target: Option<String>,
+    },
     /// Check the manual and build it into www/dist/docs
     Docs,
     /// Make the pictures of the README and the manual anew, from the page as it is now
@@ -57,6 +64,14 @@ enum Command {
         #[arg(value_name = "NAME", value_parser = checks::names())]
         names: Vec<String>,
     },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum Part {
+    /// A script, a page, an npm archive
+    Pages,
+    /// The command line as a zip, a wheel and an npm archive
+    Program,
 }
 
 /// The words of what is built.
@@ -100,7 +115,15 @@ fn run(command: Option<Command>) -> Outcome {
     match command {
         Some(Command::Serve { port, .. }) => build::serve(port),
         Some(Command::Build { .. }) => build::site(),
-        Some(Command::Package) => package::package(),
+        Some(Command::Package { only, target }) => {
+            if only != Some(Part::Program) {
+                package::package()?;
+            }
+            if only != Some(Part::Pages) {
+                package::program::release(target.as_deref())?;
+            }
+            Ok(())
+        }
         Some(Command::Docs) => docs::book(),
         Some(Command::Pictures) => docs::pictures(),
         Some(Command::Viewer) => process::run(&mut build::viewer(&[])?),

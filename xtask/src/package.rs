@@ -2,8 +2,10 @@
 //!
 //! `www/packaging/build.mjs` makes the scripts and pages; here is what stands around them: types, the
 //! description for editors, licences, the npm archive, checksums, and the limit on the size.
+//! `program` packs the command line.
 
 mod licences;
+pub(crate) mod program;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -26,7 +28,7 @@ pub(crate) fn folder() -> PathBuf {
     target().join("shipped")
 }
 
-/// Makes all of it anew.
+/// Makes all that is for pages anew.
 pub(crate) fn package() -> Outcome {
     build::wasm()?;
     let folder = folder();
@@ -41,17 +43,11 @@ pub(crate) fn package() -> Outcome {
         .args(["src/element/*.ts", "--outdir", "pkg"]))?;
     let manifest = "custom-elements.json";
     copy(&www().join("pkg").join(manifest), &npm.join(manifest))?;
-    let licences = licences::text()?;
+    let licences = licences::text(setup::WASM)?;
     for place in [&folder, &npm] {
-        write(&place.join("THIRD-PARTY-LICENCES.txt"), &licences)?;
-        for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
-            copy(&root().join(name), &place.join(name))?;
-        }
+        put_licences(&licences, place)?;
     }
-    run(setup::npm()
-        .args(["pack", "--silent", "--pack-destination"])
-        .arg(&folder)
-        .current_dir(&npm))?;
+    npm_pack(&npm, &folder)?;
     run(script("packaging/seal.mjs").arg(&folder).args(FILES))
 }
 
@@ -68,6 +64,21 @@ pub(crate) fn into_site() -> Outcome {
     // Under one name for every version: `npx` takes its address.
     let archive = concat!("raftarium-", env!("CARGO_PKG_VERSION"), ".tgz");
     copy(&folder().join(archive), &site.join("raftarium.tgz"))
+}
+
+/// Puts the licences of others into a folder, and ours.
+fn put_licences(of_others: &str, folder: &Path) -> Outcome {
+    for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
+        copy(&root().join(name), &folder.join(name))?;
+    }
+    write(&folder.join("THIRD-PARTY-LICENCES.txt"), of_others)
+}
+
+fn npm_pack(contents: &Path, into: &Path) -> Outcome {
+    run(setup::npm()
+        .args(["pack", "--silent", "--pack-destination"])
+        .arg(into)
+        .current_dir(contents))
 }
 
 fn script(name: &str) -> std::process::Command {

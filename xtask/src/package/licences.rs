@@ -1,5 +1,5 @@
-//! The licences of everything that is inside the shipped files: crates in the wasm, packages in the
-//! scripts. The texts are those that stand in the packages themselves.
+//! The licences of everything that is inside the shipped files: crates in the wasm or in the
+//! program, packages in the scripts. The texts are those that stand in the packages themselves.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -9,9 +9,8 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::process::{Failure, cargo, output_of, root, www};
-use crate::setup;
 
-/// The page's packages that end up in the scripts.
+/// The page's packages that end up in scripts. The program has one too, for its reports.
 const SCRIPTS: &[&str] = &[
     "lit",
     "lit-element",
@@ -20,9 +19,9 @@ const SCRIPTS: &[&str] = &[
     "xz-decompress",
 ];
 
-/// One text with all of them, in the order of the names.
-pub(super) fn text() -> Result<String, Failure> {
-    let mut parts = crates()?;
+/// One text with all of them for one of Rust's targets, in the order of the names.
+pub(super) fn text(system: &str) -> Result<String, Failure> {
+    let mut parts = crates(system)?;
     for name in SCRIPTS {
         let folder = www().join("node_modules").join(name);
         let about = read(&folder.join("package.json"))?;
@@ -79,15 +78,15 @@ fn in_its_script(folder: &Path, licence: &str) -> Result<Option<String>, Failure
         .map(|((said, _), terms)| format!("{}\n\n{terms}", said.trim())))
 }
 
-/// The crates that are compiled into the wasm, with their licence and their folder.
-fn crates() -> Result<BTreeMap<String, (String, PathBuf)>, Failure> {
+/// The crates that are compiled in for a target, with their licence and their folder.
+fn crates(system: &str) -> Result<BTreeMap<String, (String, PathBuf)>, Failure> {
     let told = output_of(cargo().args([
         "metadata",
         "--locked",
         "--format-version",
         "1",
         "--filter-platform",
-        setup::WASM,
+        system,
     ]));
     let metadata: Value = told
         .and_then(|text| serde_json::from_str(&text).ok())

@@ -1,0 +1,75 @@
+name: Release
+# A tag makes a draft of a release, for a person to publish. A run by hand only builds and tries the packages.
+on:
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  program:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          # A program needs the C library that it was built with, so Linux builds in an old Debian.
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-latest, container: "python:3.12-bullseye" }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, container: "python:3.12-bullseye" }
+          - { target: x86_64-apple-darwin, runner: macos-15-intel }
+          - { target: aarch64-apple-darwin, runner: macos-latest }
+          # With the C runtime inside: not every Windows has it.
+          - { target: x86_64-pc-windows-msvc, runner: windows-latest, flags: -C target-feature=+crt-static }
+    runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 40
+    steps:
+      # Texts are compiled into the program, and must be the same bytes on Windows.
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      # The containers have no rustup.
+      - uses: dtolnay/rust-toolchain@stable
+      - run: cargo xtask package --only program --target ${{ matrix.target }}
+        env:
+          RUSTFLAGS: ${{ matrix.flags }}
+      - run: node tests/package/install.mjs target/shipped/program
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.target }}
+          path: target/shipped/program
+          if-no-files-found: error
+  pages:
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: rustup update stable
+      - run: cargo xtask package --only pages && rm -r target/shipped/npm
+      - uses: actions/upload-artifact@v4
+        with:
+          name: pages
+          path: target/shipped
+          if-no-files-found: error
+  draft:
+    if: github.ref_type == 'tag'
+    needs: [program, pages]
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - name: The tag names the version that was built
+        run: test -f "raftarium-${GITHUB_REF_NAME#v}.tgz"
+      - run: sha256sum -- *.zip *.whl *.tgz > SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." ./*
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}

@@ -1,0 +1,91 @@
+// `cargo xtask package` runs this: the native program of one system as a wheel, as a plain archive, and as the
+// folder of an npm package. In each the program itself is the command: no script stands between it and Ctrl-C.
+//
+//     node packaging/program.mjs TARGET CONTENTS FOLDER
+//
+// CONTENTS has the program and its licences, and becomes the npm package. The archives go into FOLDER.
+
+import { createHash } from "node:crypto";
+import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { argv, exit } from "node:process";
+import { zipSync } from "fflate";
+import { systemOf } from "./systems.mjs";
+
+const SUMMARY = "Runs your Raft replica as a cluster with faults, and says what went wrong";
+const README = `# raftarium
+
+${SUMMARY}.
+
+    raftarium judge -- ./my-node
+    raftarium help
+`;
+
+const [target = "", contents = "", folder = ""] = argv.slice(2);
+const { version, license } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url)));
+const files = readdirSync(contents)
+  .sort()
+  .map((name) => [name, readFileSync(join(contents, name))]);
+const [command, program] = files.find(([name]) => name.startsWith("raftarium"));
+const licences = files.filter(([name]) => name !== command);
+
+/** Writes pairs of path and content. Date and modes are fixed: the same files give the same bytes. */
+function zip(name, entries) {
+  const described = entries.map(([path, bytes]) => {
+    const mode = bytes === program ? 0o100755 : 0o100644;
+    return [path, [Buffer.from(bytes), { os: 3, attrs: mode << 16 }]];
+  });
+  const archive = zipSync(Object.fromEntries(described), { mtime: new Date(2000, 0, 1) });
+  writeFileSync(join(folder, name), archive);
+}
+
+/** As the "Binary distribution format" of Python's packaging has it. Installers put `scripts` on the PATH. */
+function wheel(tag) {
+  const about = `raftarium-${version}.dist-info`;
+  const metadata = [
+    "Metadata-Version: 2.4",
+    "Name: raftarium",
+    `Version: ${version}`,
+    `Summary: ${SUMMARY}`,
+    `License-Expression: ${license}`,
+    ...licences.map(([name]) => `License-File: ${name}`),
+    "Description-Content-Type: text/markdown",
+  ];
+  const entries = [
+    [`raftarium-${version}.data/scripts/${command}`, program],
+    ...licences.map(([name, bytes]) => [`${about}/licenses/${name}`, bytes]),
+    [`${about}/METADATA`, `${metadata.join("\n")}\n\n${README}`],
+    [
+      `${about}/WHEEL`,
+      `Wheel-Version: 1.0\nGenerator: raftarium\nRoot-Is-Purelib: false\nTag: py3-none-${tag}\n`,
+    ],
+  ];
+  const record = entries.map(([path, bytes]) => {
+    const hash = createHash("sha256").update(bytes).digest("base64url");
+    return `${path},sha256=${hash},${Buffer.byteLength(bytes)}\n`;
+  });
+  return [...entries, [`${about}/RECORD`, `${record.join("")}${about}/RECORD,,\n`]];
+}
+
+zip(`raftarium-${version}-${target}.zip`, files);
+const system = systemOf(target, program);
+if (system === undefined) {
+  console.warn(`  no wheel and no npm package: packaging/systems.mjs does not know ${target}`);
+  exit(0);
+}
+const { os, cpu, tag } = system;
+zip(`raftarium-${version}-py3-none-${tag}.whl`, wheel(tag));
+
+const manifest = {
+  // `raftarium` is the element's package, which is the same on every system.
+  name: `raftarium-${os}-${cpu}`,
+  version,
+  description: SUMMARY,
+  license,
+  bin: { raftarium: command },
+  os: [os],
+  cpu: [cpu],
+};
+chmodSync(join(contents, command), 0o755);
+writeFileSync(join(contents, "README.md"), README);
+writeFileSync(join(contents, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);

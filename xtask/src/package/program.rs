@@ -1,0 +1,75 @@
+//! The native program for people without Rust: a plain archive, a wheel and an npm package.
+//!
+//! `maturin` makes wheels only of what it has built itself. Here any program is packed, so the check
+//! packs that of the tests, and nobody waits for a second build.
+
+use std::env::consts::EXE_SUFFIX;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::{copy, licences, npm_pack, put_licences, script};
+use crate::process::{Failure, Outcome, cargo, command, output_of, run, target};
+use crate::setup;
+
+/// Builds the optimised program, for this system unless another is named, and packs it.
+pub(crate) fn release(system: Option<&str>) -> Outcome {
+    let mut build = cargo();
+    build.args(["build", "--release", "--locked", "--bin", "raftarium"]);
+    let mut built = target();
+    if let Some(system) = system {
+        build.args(["--target", system]);
+        built.push(system);
+    }
+    run(&mut build)?;
+    let system = system.map_or_else(host, |it| Ok(it.to_owned()))?;
+    let program = built.join("release").join(file_name(&system));
+    pack(&program, &system, &super::folder().join("program"))
+}
+
+/// Packs the program of the native tests, and returns the folder of the packages.
+pub(crate) fn of_the_tests() -> Result<PathBuf, Failure> {
+    // With an example, cargo chooses the features that it chose for the tests, and finds all built.
+    run(cargo()
+        .args(["build", "--quiet", "--locked", "--workspace"])
+        .args(["--bin", "raftarium", "--example", "maelstrom_node"]))?;
+    let folder = target().join("packages");
+    let program = target().join(format!("debug/raftarium{EXE_SUFFIX}"));
+    pack(&program, &host()?, &folder)?;
+    Ok(folder)
+}
+
+/// Makes `folder` anew, with the packages of a program and nothing else.
+fn pack(program: &Path, system: &str, folder: &Path) -> Outcome {
+    setup::node_packages()?;
+    let contents = folder.join("contents");
+    // It may not be there.
+    let _ = fs::remove_dir_all(folder);
+    fs::create_dir_all(&contents).map_err(|error| Failure::file(&contents, &error))?;
+    copy(program, &contents.join(file_name(system)))?;
+    put_licences(&licences::text(system)?, &contents)?;
+    run(script("packaging/program.mjs")
+        .arg(system)
+        .args([&contents, folder]))?;
+    if contents.join("package.json").exists() {
+        npm_pack(&contents, folder)?;
+    }
+    fs::remove_dir_all(&contents).map_err(|error| Failure::file(&contents, &error))
+}
+
+fn file_name(system: &str) -> &'static str {
+    if system.contains("windows") {
+        "raftarium.exe"
+    } else {
+        "raftarium"
+    }
+}
+
+/// Rust's name of this system.
+fn host() -> Result<String, Failure> {
+    output_of(command("rustc").args(["--print", "host-tuple"])).ok_or_else(|| {
+        Failure::new(
+            "rustc does not tell which system this is",
+            "run `rustc --print host-tuple` to see why",
+        )
+    })
+}
