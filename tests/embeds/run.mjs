@@ -303,7 +303,9 @@ async function install(needs) {
   try {
     if (needs === "python") {
       await start("python3", "-m", "venv", "--clear", venv);
-      await start(python("pip"), "install", "--quiet", "--disable-pip-version-check", "-r", join(here, lock));
+      // Most of the modules are never imported; Python compiles the others when they are.
+      const how = ["--quiet", "--disable-pip-version-check", "--no-compile"];
+      await start(python("pip"), "install", ...how, "-r", join(here, lock));
     } else {
       cpSync(join(here, "package.json"), join(work, "package.json"));
       cpSync(join(here, lock), join(work, lock));

@@ -5,6 +5,7 @@ use std::fs::{self, File};
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::{Mutex, PoisonError};
 use std::thread;
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
@@ -364,10 +365,10 @@ fn types() -> Result<Vec<Command>, Failure> {
 }
 
 fn size() -> Result<Vec<Command>, Failure> {
-    build::wasm()?;
+    site()?;
     let mut sizes = command("node");
     sizes.arg("tests/size.mjs").current_dir(www());
-    Ok(vec![site(), sizes])
+    Ok(vec![sizes])
 }
 
 fn wasm_chromium() -> Result<Vec<Command>, Failure> {
@@ -385,23 +386,23 @@ fn wasm_firefox() -> Result<Vec<Command>, Failure> {
 }
 
 fn page() -> Result<Vec<Command>, Failure> {
-    build::wasm()?;
+    site()?;
     let mut playwright = node_tool("playwright");
     playwright
         .arg("test")
         .env("RAFTARIUM_CHROMIUM", browsers::headless_chromium()?)
         .env("RAFTARIUM_PORT", free_port()?.to_string());
-    Ok(vec![site(), playwright])
+    Ok(vec![playwright])
 }
 
 fn page_firefox() -> Result<Vec<Command>, Failure> {
-    build::wasm()?;
+    site()?;
     let mut smoke = command("node");
     smoke
         .arg("tests/smoke.firefox.mjs")
         .current_dir(www())
         .env("RAFTARIUM_FIREFOX", browsers::firefox()?);
-    Ok(vec![site(), smoke])
+    Ok(vec![smoke])
 }
 
 fn page_webkit() -> Result<Vec<Command>, Failure> {
@@ -409,13 +410,13 @@ fn page_webkit() -> Result<Vec<Command>, Failure> {
         setup::announce("WebKit is tried on Linux only");
         return Ok(Vec::new());
     };
-    build::wasm()?;
+    site()?;
     let mut smoke = command("node");
     smoke
         .arg("tests/smoke.webkit.mjs")
         .current_dir(www())
         .env("RAFTARIUM_WEBKIT", driver);
-    Ok(vec![site(), smoke])
+    Ok(vec![smoke])
 }
 
 /// The systems are installed below the target folder, and stay there for the next time.
@@ -435,11 +436,16 @@ fn embeds() -> Result<Vec<Command>, Failure> {
     Ok(vec![systems])
 }
 
-/// The site from the wasm as it stands.
-fn site() -> Command {
-    let mut vite = node_tool("vite");
-    vite.arg("build");
-    vite
+/// Builds the site, once for all checks that look at it.
+fn site() -> Outcome {
+    static BUILT: Mutex<bool> = Mutex::new(false);
+    let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
+    if !*built {
+        build::wasm()?;
+        run_shown(node_tool("vite").args(["build", "--logLevel", "error"]))?;
+        *built = true;
+    }
+    Ok(())
 }
 
 fn wasm_pack() -> Result<Command, Failure> {
