@@ -1,4 +1,5 @@
 /** Exercises: made from what one has just done, handed out, solved and handed in. */
+import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
 import { call, expect, goTo, openPage, ready, test } from "./cluster.js";
 
@@ -10,12 +11,11 @@ async function cutTheLeaderOff(cluster: Locator): Promise<void> {
   });
 }
 
-/** The dialog, after the leader of a calm cluster was cut off for a while. */
+/** The dialog, after the leader of a calm cluster was cut off. Nobody has waited for what comes of it. */
 async function make(page: Page): Promise<Locator> {
   const cluster = await openPage(page, "?scenario=first-election&seed=1");
   await goTo(cluster, 600_000);
   await cutTheLeaderOff(cluster);
-  await goTo(cluster, 1_600_000);
   await page.getByRole("button", { name: "Make an exercise" }).click();
   return page.getByRole("dialog", { name: "Make an exercise" });
 }
@@ -106,4 +106,27 @@ test("what is reached by itself is no exercise, and one can be changed", async (
   await expect(again.getByLabel("What students read")).toHaveValue("Only three may run.");
   await expect(again.getByRole("textbox", { name: "Condition" })).toHaveValue('{"running":3}');
   await expect(again.getByLabel("crash and restart replicas")).toBeChecked();
+});
+
+test("the form says whether it can be solved, and makes one file for Hugo", async ({ page }) => {
+  const dialog = await make(page);
+  await expect(dialog.getByRole("status")).toContainText("It can be solved");
+  const saving = page.waitForEvent("download");
+  await dialog.getByRole("button", { name: "Save for Hugo" }).click();
+  const file = await saving;
+  expect(file.suggestedFilename()).toBe("raft-the-first-election.html");
+  await expect(dialog.getByText("{{< raft-the-first-election >}}")).toBeInViewport();
+  const text = await readFile(await file.path(), "utf8");
+  expect(text).toContain(`<script src="${new URL("raftarium.js", page.url())}"`);
+  expect(text).toContain(await dialog.getByLabel("To grade").inputValue());
+
+  await dialog.getByLabel("cut and heal links").uncheck();
+  await expect(dialog.getByRole("status")).toContainText("more than students may do");
+  await dialog.getByLabel("It is solved when they").selectOption("own");
+  const condition = dialog.getByRole("textbox", { name: "Condition" });
+  await condition.fill('{ "all": [{ "leaders": 9 }, { "running": 5 }] }');
+  await expect(dialog.getByRole("alert")).toContainText("has only 5 replicas");
+  await expect(dialog.getByRole("button", { name: "Try it" })).toHaveCount(0);
+  await condition.fill('{ "any": [{ "leaders": 9 }, { "running": 2 }] }');
+  await expect(dialog.getByRole("status")).toContainText("perhaps nothing does");
 });

@@ -135,7 +135,7 @@ test("a task is solved in whatever way, and says why not yet", async ({ page }) 
   await expect(cluster.getByRole("heading")).toHaveText("Stop it from saving");
 });
 
-test("hints lead to the solution, and the end to the next story", async ({ page }) => {
+test("hints lead to the solution, and the end to the lessons", async ({ page }) => {
   const cluster = await openGuide(page, "#learn.agreement.6");
   await resting(cluster);
   for (const hint of ["How many of five", "Two must be left"]) {
@@ -148,8 +148,8 @@ test("hints lead to the solution, and the end to the next story", async ({ page 
   await resting(cluster);
   await next(cluster);
   await expect(cluster.getByRole("heading")).toHaveText("The end of this story");
-  await cluster.getByRole("button", { name: "Next story" }).click();
-  await expect.poll(() => call(cluster, ({ scenario }) => scenario)).toBe("first-election");
+  await cluster.getByRole("button", { name: "Start lesson 1" }).click();
+  await expect(page).toHaveURL(/#learn\.lesson-1\.1$/);
 });
 
 test("any story can be chosen", async ({ page }) => {

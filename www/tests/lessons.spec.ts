@@ -164,3 +164,28 @@ test("on a phone the logs take the place of the ring, and back", async ({ page }
   await press(cluster, "Ring");
   expect(await seen()).toBe(true);
 });
+
+test("a task is no race: time waits for the next action, and a wrong one is told why", async ({
+  page,
+}) => {
+  const cluster = await openPart(page, "4.7");
+  await expect(cluster.getByText(/^Click a replica to .*start an election/)).toBeVisible();
+  await press(cluster, "Separate R1 and R3 from the rest");
+  await expect(cluster.getByText("Time waits for you.")).toBeVisible();
+  expect(await call(cluster, ({ simulation }) => simulation?.nowUs)).toBe(500_000);
+  await press(cluster, "Let time run");
+  await expect(cluster.getByText("Time waits for you.")).toBeVisible();
+  await clickOnStage(cluster, 2);
+  await press(cluster, "Time out now");
+  await expect(cluster.locator("raft-guide .not")).toContainText("R1 committed x too early");
+});
+
+test("“not yet” comes while the attempt can still be mended", async ({ page }) => {
+  const cluster = await openPart(page, "1.3");
+  await crash(cluster, 5);
+  await press(cluster, "Save");
+  await expect(cluster.locator("raft-guide .not")).toContainText("you can lose one more");
+  await crash(cluster, 4);
+  await press(cluster, "Save");
+  await expect(cluster.locator("raft-guide .yes")).toBeVisible();
+});

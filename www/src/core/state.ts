@@ -1,6 +1,6 @@
 /** What all parts of the element draw from. No element and no Lit in here. */
 import type { Action, Recording, ShippedTitle } from "../../pkg/raftarium.js";
-import type { GuideState } from "../guide/guide.js";
+import type { GuideState } from "../guide/state.js";
 import type { Line } from "../text/events/journal.js";
 import type { Sort } from "../text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "./log-window.js";

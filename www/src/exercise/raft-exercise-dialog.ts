@@ -2,16 +2,16 @@
 import { css, html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
-import { type GoalView, readLesson, Simulation } from "../../pkg/raftarium.js";
+import { type GoalView, readLesson } from "../../pkg/raftarium.js";
 import { download } from "../core/time/save.js";
 import { errorText } from "../core/world/errors.js";
 import { plain } from "../core/world/load.js";
 import type { RunningWorld } from "../core/world/running-world.js";
-import { goOn } from "../guide/guide.js";
+import { outcome } from "../guide/foresight.js";
 import { pictureOf } from "../stage/picture.js";
 import { actionText } from "../text/actions.js";
 import { seconds } from "../text/names.js";
-import { say } from "../text/say.js";
+import { say, shown } from "../text/say.js";
 import { dialog } from "../ui/dialog.css.js";
 import { closeIcon, linkIcon, nextIcon, saveIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
@@ -38,6 +38,8 @@ import {
   type KnownGoal,
   nameOf,
 } from "./goals.js";
+import { gradeCommand, shortcode, shortcodeName } from "./hand-out.js";
+import { beyondReach, doubtOf } from "./solvable.js";
 
 /** So many of the latest actions can be what the exercise begins before. */
 const BEGINNINGS_MAX = 20;
@@ -52,6 +54,7 @@ export class RaftExerciseDialog extends Part {
     reached: { state: true },
     alone: { state: true },
     fault: { state: true },
+    saved: { state: true },
   };
   static override readonly draws = ["run"] as const;
   declare private basis: Basis | undefined;
@@ -63,6 +66,8 @@ export class RaftExerciseDialog extends Part {
   declare private alone: readonly GoalView[];
   /** What is wrong with the fields. */
   declare private fault: string;
+  /** The draft that was saved for Hugo. */
+  declare private saved: Draft | undefined;
   /** The world that the fields are about. */
   #made: RunningWorld | undefined;
   /** As the fields were at first. */
@@ -113,13 +118,25 @@ export class RaftExerciseDialog extends Part {
         grid-column: 1 / -1;
       }
       .buttons {
+        flex-wrap: wrap;
         justify-content: start;
         gap: 0.5rem;
         margin-block: 0.5rem;
       }
       /* Nothing below it moves while one writes. */
-      [role="alert"] {
+      .verdict {
         min-height: 2lh;
+      }
+      .next {
+        display: grid;
+        margin-block: 0.5rem;
+      }
+      code {
+        background: var(--_tint);
+        font-family: var(--_mono);
+        user-select: all;
+      }
+      [role="alert"] {
         color: var(--_danger);
       }
       @media (max-width: 36rem) {
@@ -147,7 +164,10 @@ export class RaftExerciseDialog extends Part {
         ${
           this.basis
             ? html`${keyed(this.basis, this.#fields(this.basis))}
-                <p role="alert">${this.fault}</p>
+                <div class="verdict">
+                  <p role="alert">${this.fault}</p>
+                  <p role="status">${this.fault === "" ? (doubtOf(this.basis, this.draft, this.reached.at(-1)) ?? words.solvable) : ""}</p>
+                </div>
                 ${this.fault === "" ? this.#result(this.basis) : nothing}`
             : nothing
         }
@@ -250,6 +270,8 @@ export class RaftExerciseDialog extends Part {
     const { controller } = this;
     const { frame, sharing } = controller;
     const save = () => this.controller.say(download("exercise.json", "application/json", text));
+    // Only a site has the script and the archive beside its page.
+    const site = sharing.base?.startsWith("http") ? sharing.base : undefined;
     return html`<div class="buttons">
         <button class="primary" @click=${() => this.#try(text)}>${words.try} ${nextIcon}</button>
         <button @click=${save}>${saveIcon} ${words.save}</button>
@@ -258,7 +280,16 @@ export class RaftExerciseDialog extends Part {
             ? nothing
             : html`<button @click=${() => sharing.copy(`${sharing.base}#${fragment}`)}>${linkIcon} ${words.copy_link}</button>`
         }
+        ${site && fragment ? this.#forHugo(shortcode(site, fragment)) : nothing}
       </div>
+      ${
+        site && fragment
+          ? html`<label class="next">
+              ${words.grade}
+              <input readonly .value=${gradeCommand(site, fragment)} @focus=${(event: Event) => (event.target as HTMLInputElement).select()} />
+            </label>`
+          : nothing
+      }
       ${
         fragment === undefined
           ? html`<p>${words.too_long}</p>`
@@ -268,6 +299,22 @@ export class RaftExerciseDialog extends Part {
               .picture=${frame ? pictureOf(frame.view, this.draft.title) : ""}
             ></raft-snippet>`
       }`;
+  }
+
+  #forHugo(text: string) {
+    const name = shortcodeName(this.draft.title);
+    const save = () => {
+      this.controller.say(download(`${name}.html`, "text/html", text));
+      this.saved = this.draft;
+    };
+    const code = (text: string) => html`<code>${text}</code>`;
+    const how = {
+      file: code(`${name}.html`),
+      folder: code("layouts/shortcodes"),
+      call: code(`{{< ${name} >}}`),
+    };
+    return html`<button @click=${save}>${saveIcon} ${words.hugo}</button>
+      <p aria-live="polite">${this.saved === this.draft ? shown(words.hugo_how, how) : nothing}</p>`;
   }
 
   /** Opens it as a student would see it. */
@@ -322,7 +369,7 @@ export class RaftExerciseDialog extends Part {
       this.#look(basis);
     }
     this.#first = this.draft;
-    this.fault = isSeen(this.alone.at(-1)) ? words.by_itself : "";
+    this.fault = this.#objection();
     this.basis = basis;
     this.#show();
   };
@@ -345,24 +392,20 @@ export class RaftExerciseDialog extends Part {
     const { draft } = this;
     const write = nameOf(draft.goal)?.write ?? WRITE;
     const goals = [...GOAL_NAMES.map((name) => goalOf(name, write)), draft.goal];
-    const look = (world: Simulation) => {
-      world.pursue(goals, draft.fromUs);
-      return world.goals();
-    };
-    const { run } = this.controller;
-    this.reached = run?.look(look) ?? [];
-    run?.look((world) => world.pursue([], 0));
-    this.alone =
-      run?.look(() => {
-        const world = new Simulation(fileOf(basis, draft), basis.recording.seed);
-        try {
-          look(world);
-          goOn(world, draft.fromUs + Math.min(draft.seconds, SECONDS_MAX) * 1e6);
-          return world.goals();
-        } finally {
-          world.free();
-        }
-      }) ?? [];
+    const span = [draft.fromUs, draft.fromUs + Math.min(draft.seconds, SECONDS_MAX) * 1e6] as const;
+    // To the end of the exercise's time: the teacher need not wait for what their actions lead to.
+    const after = (before: number) =>
+      outcome(fileOf(basis, { ...draft, before }), basis.recording.seed, goals, span);
+    this.reached = this.controller.run?.look(() => after(basis.done.length)) ?? [];
+    this.alone = this.controller.run?.look(() => after(draft.before)) ?? [];
+  }
+
+  /** Why the draft is no exercise; empty: it is one. */
+  #objection(): string {
+    const replicas = this.controller.frame?.view.replicas.length ?? Number.POSITIVE_INFINITY;
+    return isSeen(this.alone.at(-1))
+      ? words.by_itself
+      : (beyondReach(this.draft.goal, replicas) ?? "");
   }
 
   /** What the fields say now; where something is wrong with them, that is told instead. */
@@ -400,12 +443,13 @@ export class RaftExerciseDialog extends Part {
       (form.elements.namedItem("say") as HTMLTextAreaElement).value = own
         ? String(fields.get("say"))
         : this.draft.say;
-      const asks = ({ fromUs, seconds, goal }: Draft) => JSON.stringify([fromUs, seconds, goal]);
+      const asks = ({ before, fromUs, seconds, goal }: Draft) =>
+        JSON.stringify([before, fromUs, seconds, goal]);
       if (asks(draft) !== asks(last)) {
         this.#look(basis);
       }
       readLesson(fileOf(basis, this.draft));
-      this.fault = isSeen(this.alone.at(-1)) ? words.by_itself : "";
+      this.fault = this.#objection();
     } catch (error) {
       // The person sees one field, and not the file that it comes into.
       this.fault = errorText(error).replace(

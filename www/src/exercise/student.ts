@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import guideWords from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Controller } from "../core/controller.js";
-import type { GuideState } from "../guide/guide.js";
+import type { GuideState } from "../guide/state.js";
 import { restartIcon } from "../ui/icons.js";
 
 export function numberForm(controller: Controller) {
@@ -25,10 +25,10 @@ export function numberForm(controller: Controller) {
 
 /** Hints, and the way back to the beginning: nobody is shown the solution, and nothing comes after it. */
 export function exerciseButtons({ guide }: Controller, state: GuideState) {
-  const { hints, solved, lesson, at, ended, phase } = state;
+  const { hints, solved, lesson, at, ended, moves } = state;
   const more = !solved && hints < (lesson.steps[at]?.task?.hints.length ?? 0);
   const again = () => guide.resume();
-  if (!more && !solved && !ended && phase === "waiting") {
+  if (!more && !solved && !ended && moves === 0) {
     // Nothing was done yet.
     return nothing;
   }

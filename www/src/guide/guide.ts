@@ -8,15 +8,13 @@ import {
   isCalled,
   lessonWithSeed,
   type Operation,
-  type Scenario,
-  Simulation,
+  type Simulation,
   type StoryMoment,
   type TimedAction,
 } from "../../pkg/raftarium.js";
 import type { Did } from "../core/activity.js";
 import type { Solved } from "../core/events.js";
 import type { Frame, Session } from "../core/session.js";
-import { scenarioOf } from "../core/time/sharing.js";
 import type { Flow } from "../core/world/frame-loop.js";
 import { enterCore, plain } from "../core/world/load.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
@@ -25,91 +23,20 @@ import { actionText } from "../text/actions.js";
 import { operationText } from "../text/names.js";
 import { say } from "../text/say.js";
 import type { Place } from "./course.js";
-import { type Choice, lessonOf, type Question, type Step, type Task, type Told } from "./lesson.js";
+import { foresee, goalsOf, goOn, needsFlaw } from "./foresight.js";
+import {
+  type Choice,
+  earlyMiss,
+  isSpent,
+  lessonOf,
+  nextMoveInUs,
+  type Question,
+  type Step,
+  type Task,
+} from "./lesson.js";
 import { freeSpeed, type Pace, SLOT_US, Traffic } from "./pace.js";
 import type { School } from "./school.js";
-
-/** What the guide is doing. */
-export type Phase =
-  /** Time runs to the moment of the step. */
-  | "moving"
-  /** The moment is there, and waits. */
-  | "waiting"
-  /** Somebody works on the task of the step, and time runs. */
-  | "trying"
-  /** The solution of the task is played. */
-  | "showing"
-  /** Somebody has done something that the step does not allow: the story is another one now. */
-  | "left"
-  /** All steps were seen. */
-  | "over";
-
-export interface GuideState {
-  readonly lesson: Told;
-  /** The place of the step that is told. */
-  readonly at: number;
-  readonly phase: Phase;
-  /** How long time runs to the step's moment. */
-  readonly wholeMs: number;
-  /** What was done when the story was left. */
-  readonly did: string | undefined;
-  /** The task of the step is solved, by whomever. */
-  readonly solved: boolean;
-  /** How many hints were given. */
-  readonly hints: number;
-  /** What is said of an attempt that did not lead there. */
-  readonly notYet: string | undefined;
-  /** How many actions were used up for the task. */
-  readonly used: number;
-  /** Where this is in the course; none: it is a story of its own. */
-  readonly place: Place | undefined;
-  /** The answers that are chosen, by their places in the question. */
-  readonly chosen: readonly number[];
-  /** The solution was shown: the task does not count as solved. */
-  readonly shown: boolean;
-  /** The guess was made, and the run answers it. */
-  readonly guessed: boolean;
-  /** The goal is reached, and it is asked which rule should have kept one from it. */
-  readonly reached: boolean;
-  /** The time for the task is over, or too much was done: only “Start again” goes on. */
-  readonly ended: boolean;
-  /** What is wrong with the attempt was said: next comes a hint. */
-  readonly corrected: boolean;
-  /** Somebody else has set the task; none: it is a lesson or a story. */
-  readonly exercise: Exercise | undefined;
-}
-
-/** The question that waits for an answer. */
-export function questionOf(state: GuideState): Question | undefined {
-  const task = state.lesson.steps[state.at]?.task;
-  if (task?.guess) {
-    return state.guessed ? undefined : task.guess;
-  }
-  return state.reached && !state.solved ? task?.rule : undefined;
-}
-
-/** A task that a teacher has handed out. */
-export interface Exercise {
-  /** Each student has a cluster of their own, and has not said yet which. */
-  readonly asksNumber: boolean;
-  /** What is handed in once it is solved. */
-  readonly code?: string | undefined;
-}
-
-const FRESH = {
-  wholeMs: 0,
-  did: undefined,
-  solved: false,
-  hints: 0,
-  notYet: undefined,
-  used: 0,
-  chosen: [],
-  shown: false,
-  guessed: false,
-  reached: false,
-  ended: false,
-  corrected: false,
-} as const;
+import { FRESH, type GuideState, questionOf } from "./state.js";
 
 export const HASTES = { slower: 2, normal: 1, faster: 1 / 3 } as const;
 export type Haste = keyof typeof HASTES;
@@ -118,20 +45,21 @@ export type Haste = keyof typeof HASTES;
 const STILL_MS = 800;
 /** After an action in a task time waits so long: something else may be to be done in the same moment. */
 const BETWEEN_ACTIONS_MS = 1500;
-/** So long an attempt runs at its own pace; then after each `HURRY_MS` by as much faster again. */
+/** So long an attempt runs at its own pace; then after each `HURRY_MS` twice as fast. */
 const CALM_MS = 6000;
-const HURRY_MS = 1500;
+const HURRY_MS = 500;
+/** The same for one whose end is certain. */
+const DECIDED_MS = 2500;
 /** A step that has not come after so much virtual time never will. */
 const STEP_US_MAX = 60_000_000;
 /** So much is looked through beyond a step, so that there is something to come back to. */
 const BEYOND_US = 20_000;
-const EVENTS_AT_ONCE = 100_000;
 
 interface Shown {
   source(): WorldSource;
   /** An exercise is solved. */
   solved(solved: Solved): void;
-  set(change: { guide: GuideState | undefined }): void;
+  set(change: { guide: GuideState | undefined } | { status: string }): void;
 }
 
 export class Guide {
@@ -158,6 +86,8 @@ export class Guide {
   #free = 0;
   /** What is still to be done of a solution. */
   #toDo: readonly TimedAction[] = [];
+  /** Where time will wait for the next action, and which “not yet” the attempt is heading for. */
+  #rest: { readonly us: number; readonly miss: number } | undefined;
 
   constructor(session: Session, shown: Shown) {
     this.#session = session;
@@ -198,9 +128,38 @@ export class Guide {
     }
   }
 
-  /** Time goes on after an action, to the end of the task if there is one. */
-  #goOn(): void {
-    this.#session.follow(this.#flow(this.#step?.task?.until_us ?? Number.POSITIVE_INFINITY));
+  /** Time goes on without an action, until something has changed. */
+  letRun(): void {
+    this.#stop();
+    this.#change({ phase: "trying", rests: false, notYet: undefined });
+    this.#goOn(true);
+  }
+
+  /**
+   * Time goes on after an action. A task is no race: unless the attempt is decided, time runs only until the
+   * cluster has settled.
+   */
+  #goOn(patient = false): void {
+    const state = this.#state;
+    const task = this.#step?.task;
+    const now = this.#run?.look((world) => ({ recording: world.recording(), us: world.nowUs }));
+    if (!state || !task || !now || task.guess || state.solved) {
+      this.#session.follow(this.#flow(task?.until_us ?? Number.POSITIVE_INFINITY));
+      return;
+    }
+    const when = { fromUs: this.#endUs(state.at), nowUs: now.us, patient };
+    const { solves, settledUs, miss } = foresee(now.recording, task, when);
+    const soonUs = patient ? undefined : nextMoveInUs(task, state);
+    if (solves || isSpent(task, state)) {
+      this.#session.follow(this.#flow(task.until_us, DECIDED_MS));
+    } else if (soonUs === 0) {
+      this.#session.playing = false;
+      this.#change({ phase: "waiting", rests: true });
+    } else {
+      const us = soonUs === undefined ? (settledUs ?? task.until_us) : now.us + soonUs;
+      this.#rest = { us, miss };
+      this.#session.follow(this.#flow(Math.min(us, task.until_us)));
+    }
   }
 
   #later(act: () => void): void {
@@ -213,6 +172,8 @@ export class Guide {
   /** The world is looked at in another way, and stays at the moment that is shown. */
   close(): void {
     this.#open = false;
+    // What was said of the guide's own ways through time is out of date.
+    this.#shown.set({ status: "" });
     this.#stop();
     this.#session.playing = false;
   }
@@ -333,6 +294,7 @@ export class Guide {
     clearTimeout(this.#pause);
     this.#pause = undefined;
     this.#toDo = [];
+    this.#rest = undefined;
   }
 
   /** When the step at that place has come. */
@@ -424,29 +386,10 @@ export class Guide {
     return traffic.paceTo(fromUs, endUs, HASTES[this.haste]);
   }
 
-  /** Whether the same does no harm in a cluster in which no rule is broken. */
-  #needsFlaw({ goal }: Task, nowUs: number): boolean {
-    const recording = this.#run?.look((world) => world.recording());
-    if (!recording) {
-      return false;
-    }
-    const { flaw: _, ...right } = scenarioOf(recording);
-    return enterCore(() => {
-      const twin = new Simulation(plain(right) as Scenario, recording.seed);
-      try {
-        twin.pursue([goal], this.#endUs(this.#state?.at ?? 0));
-        goOn(twin, Math.ceil(nowUs));
-        return twin.goals()[0]?.since === undefined;
-      } finally {
-        twin.free();
-      }
-    });
-  }
-
   /** The core looks at the goal, and at what else may come of an attempt. */
   #setTask(): void {
     const task = this.#step?.task?.guess ? undefined : this.#step?.task;
-    const goals = task ? [task.goal, ...task.not_yet.map((it) => it.if)] : [];
+    const goals = task ? goalsOf(task) : [];
     const fromUs = this.#endUs(this.#state?.at ?? 0);
     this.#run?.look((world) => world.pursue(goals, fromUs));
   }
@@ -460,7 +403,7 @@ export class Guide {
     }
     // Whoever has gone the wrong way must hear of that first: the hints are for those who begin.
     const isToldOff = state.corrected || state.notYet !== undefined;
-    const miss = state.used > 0 && !isToldOff ? this.#missOf(task) : undefined;
+    const miss = state.used > 0 && !isToldOff ? earlyMiss(task, this.#miss, state) : undefined;
     if (miss !== undefined) {
       this.#change({ notYet: miss, corrected: true });
       return;
@@ -475,10 +418,10 @@ export class Guide {
     this.#showOn(task);
   }
 
-  /** Why what was done does not lead there, if a case of the task tells. */
-  #missOf(task: Task): string | undefined {
+  /** The place of the first “not yet” of the task that holds now, or -1. */
+  get #miss(): number {
     const [, ...cases] = this.#run?.look((world) => world.goals()) ?? [];
-    return task.not_yet[cases.findIndex(({ holds }) => holds)]?.say;
+    return cases.findIndex(({ holds }) => holds);
   }
 
   /** Plays to the next part of the solution, or to the end of the task. */
@@ -487,13 +430,13 @@ export class Guide {
   }
 
   /** Time runs by what is under way; and towards an end faster and faster, so that nobody waits long for it. */
-  #flow(endUs: number): Flow {
+  #flow(endUs: number, calmMs = CALM_MS): Flow {
     let ranMs = 0;
     return {
       endUs,
       after: (us, elapsedMs) => {
         ranMs += elapsedMs;
-        const hurry = Number.isFinite(endUs) ? 1 + Math.max(0, ranMs - CALM_MS) / HURRY_MS : 1;
+        const hurry = Number.isFinite(endUs) ? 2 ** (Math.max(0, ranMs - calmMs) / HURRY_MS) : 1;
         return Math.min(endUs, us + elapsedMs * 1000 * this.#free * hurry);
       },
     };
@@ -516,14 +459,15 @@ export class Guide {
   /** Whether the goal is reached; if the time is over, why not. */
   #judge(task: Task, nowUs: number): void {
     const state = this.#state;
-    const [goal] = this.#run?.look((world) => world.goals()) ?? [];
+    const [goal, ...misses] = this.#run?.look((world) => world.goals()) ?? [];
     if (!state || state.solved || task.guess) {
       return;
     }
     if (goal?.since) {
       this.#stop();
       this.#session.playing = false;
-      const found = task.rule && this.#needsFlaw(task, nowUs);
+      const recording = task.rule && this.#run?.look((world) => world.recording());
+      const found = recording && needsFlaw(recording, task.goal, [this.#endUs(state.at), nowUs]);
       this.#change({
         phase: "waiting",
         solved: !task.rule,
@@ -533,8 +477,12 @@ export class Guide {
       this.#handIn();
     } else if (nowUs >= task.until_us) {
       this.#session.playing = false;
-      const notYet = this.#missOf(task) ?? task.hints[state.hints] ?? words.not_it;
+      const notYet = task.not_yet[this.#miss]?.say ?? task.hints[state.hints] ?? words.not_it;
       this.#change({ phase: "waiting", notYet, ended: true });
+    } else if (this.#rest && nowUs >= this.#rest.us) {
+      const { miss } = this.#rest;
+      const notYet = misses[miss]?.holds ? earlyMiss(task, miss, state) : undefined;
+      this.#change({ phase: "waiting", rests: true, notYet });
     }
   }
 
@@ -580,6 +528,7 @@ export class Guide {
     const { task } = step;
     const counts = "acted" in did && !isCalled(did.acted.action, "request");
     const used = state.used + (counts ? 1 : 0);
+    this.#change({ moves: state.moves + 1, rests: false });
     if (!allows(step, did)) {
       this.#change({ phase: "left", did: didText(did) });
       this.#session.follow(this.#flow(Number.POSITIVE_INFINITY));
@@ -612,13 +561,6 @@ export class Guide {
     this.#state = state;
     this.#shown.set({ guide: state });
   }
-}
-
-export function goOn(world: Simulation, untilUs: number): void {
-  while (world.proceedUntil(untilUs, EVENTS_AT_ONCE) === EVENTS_AT_ONCE) {
-    // There is more to happen until then.
-  }
-  world.advance(untilUs);
 }
 
 function hasCome(world: Simulation, at: number): boolean {

@@ -9,6 +9,7 @@ import type { State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
 import { type MenuItem, menuFor } from "../stage/menu-items.js";
 import { answerText } from "../text/names.js";
+import { say } from "../text/say.js";
 import { closeIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -76,6 +77,14 @@ export class RaftGuideBar extends Part {
         margin-block-end: 0.5rem;
         font-size: 0.875rem;
       }
+      /* Side by side, so that the ring keeps its room. */
+      @container (max-width: 36rem) {
+        .offers button {
+          flex: 1 1 5.5rem;
+          padding-inline: 0.25rem;
+          font-size: 0.75rem;
+        }
+      }
       [data-done] {
         color: var(--_success);
         font-weight: 700;
@@ -127,7 +136,7 @@ export class RaftGuideBar extends Part {
     // Both ways at once is what one means by a broken link.
     const shown = subject.kind === "link" ? offered.filter(isBothWays) : offered;
     return html`<div class="about">
-      <span>${title}</span>
+      <span>${step?.task && shown.length === 0 ? say(words.nothing_to_do, { subject: title }) : title}</span>
       ${(
         step?.task
           ? shown.filter(({ refused }) => refused === undefined)

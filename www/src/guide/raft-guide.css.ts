@@ -135,6 +135,23 @@ export const guideStyles = css`
     font-size: 1rem;
     line-height: 1.45;
   }
+  .means {
+    margin-block-end: 0.5rem;
+    font-size: 0.875rem;
+  }
+  .turn {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    justify-content: space-between;
+    margin-block-start: 0.5rem;
+  }
+  .turn button {
+    flex: none;
+    border-color: var(--_accent);
+    color: var(--_accent);
+    font-weight: 700;
+  }
   .answer .way {
     padding-block: 0;
     background: none;

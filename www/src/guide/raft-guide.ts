@@ -9,13 +9,15 @@ import { codeField, exerciseButtons, numberForm } from "../exercise/student.js";
 import { actionText } from "../text/actions.js";
 import { counted, say } from "../text/say.js";
 import { situationOf } from "../text/situation.js";
-import { backIcon, exploreIcon, listIcon, nextIcon, restartIcon } from "../ui/icons.js";
+import { backIcon, exploreIcon, listIcon, nextIcon, playIcon, restartIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { styled } from "../ui/styled.js";
-import { type GuideState, questionOf } from "./guide.js";
+import { goToSchool } from "./course.js";
 import type { Question } from "./lesson.js";
+import { meansText } from "./means.js";
 import { guideStyles } from "./raft-guide.css.js";
+import { type GuideState, questionOf } from "./state.js";
 import { chaptersOf, storyAfter } from "./stories.js";
 
 export class RaftGuide extends Part {
@@ -50,7 +52,7 @@ export class RaftGuide extends Part {
   }
 
   override willUpdate(): void {
-    this.#pressed = this.renderRoot.querySelector(".big:focus") !== null;
+    this.#pressed = this.renderRoot.querySelector(".big:focus, .turn :focus") !== null;
   }
 
   /** Another button takes the place of the one that was pressed: whoever uses the keyboard goes on there. */
@@ -84,9 +86,21 @@ export class RaftGuide extends Part {
           ? this.#stories()
           : html`<div class="words" aria-live="polite">${this.#words(guide)}</div>
               <div class="act">${this.#buttons(guide)}</div>
-              <div class="answer" role="status">${answer(guide)}</div>`
+              <div class="answer" role="status">${answer(guide)}${this.#turn(guide)}</div>`
       }
     `;
+  }
+
+  /** Whose turn it is in a task: the cluster's, or the person's. */
+  #turn({ rests, phase, notYet, solved, guessed }: GuideState) {
+    if (rests && phase === "waiting") {
+      return html`<div class="turn">
+        <span>${notYet === undefined ? words.time_waits : words.go_on_or_again}</span>
+        <button @click=${() => this.controller.guide.letRun()}>${playIcon} ${words.let_time_run}</button>
+      </div>`;
+    }
+    const runs = (phase === "trying" && !solved) || (phase === "showing" && guessed);
+    return runs ? html`<div class="turn">${words.watch}</div>` : nothing;
   }
 
   /** The place in the course, or what else there is. */
@@ -131,7 +145,8 @@ export class RaftGuide extends Part {
     return html`<h2>${step?.title ?? lesson.title}</h2>
       <p>${step?.say}</p>
       ${this.#answers(guide, step?.task?.guess)}
-      ${step?.task?.actions === undefined ? nothing : html`<p class="muted">${say(words.actions_left, { actions: counted(counts.actions, Math.max(0, left)) })}</p>`}`;
+      ${step?.task?.actions === undefined ? nothing : html`<p class="muted">${say(words.actions_left, { actions: counted(counts.actions, Math.max(0, left)) })}</p>`}
+      ${step?.task && !step.task.guess ? html`<p class="muted means">${meansText(step.may)}</p>` : nothing}`;
   }
 
   /** What there is to choose from; once the run has answered, what was right. */
@@ -160,16 +175,28 @@ export class RaftGuide extends Part {
   }
 
   /** What comes after this story, or after this lesson. */
-  get #following(): { readonly title: string; open(): void } | undefined {
+  get #following(): { readonly title: string; readonly label: string; open(): void } | undefined {
     const { guide, state } = this.controller;
     const { school } = guide;
     const { shipped, source } = state;
     if (state.guide?.place && school) {
       const next = school.lessonAfter(state.guide.place);
-      return next && { title: next.title, open: () => school.open(next) };
+      return (
+        next && { title: next.title, label: lessons.next_lesson, open: () => school.open(next) }
+      );
+    }
+    // Whoever only ever presses the big button is to come to the course, and not past it.
+    if (source === chaptersOf(shipped)[0]?.stories[0]?.name) {
+      return { title: lessons.ten_lessons, label: words.to_the_lessons, open: this.#beginCourse };
     }
     const next = storyAfter(shipped, source);
-    return next && { title: next.title, open: () => void this.controller.open(next.name) };
+    return (
+      next && {
+        title: next.title,
+        label: words.next_story,
+        open: () => void this.controller.open(next.name),
+      }
+    );
   }
 
   #buttons(state: GuideState) {
@@ -190,7 +217,7 @@ export class RaftGuide extends Part {
         </div>`;
     }
     if (next) {
-      return html`<button class="big" @click=${next.open}>${state.place ? lessons.next_lesson : words.next_story} ${nextIcon}</button>
+      return html`<button class="big" @click=${next.open}>${next.label} ${nextIcon}</button>
         ${this.#row(state)}`;
     }
     if (questionOf(state)) {
@@ -287,6 +314,14 @@ export class RaftGuide extends Part {
         guide.next();
       }
     }
+  };
+
+  readonly #beginCourse = () => {
+    goToSchool(this.controller).then(
+      (school) => school.open({ chapter: 0, part: 0 }),
+      // The list says why the lessons are not there.
+      this.#choose,
+    );
   };
 
   readonly #choose = () => {

@@ -27,29 +27,30 @@ export interface Moment {
   readonly picture?: string | undefined;
   /** The address of `frame.html`; none: it lies beside the page. */
   readonly frame?: string | undefined;
+  /** The same for `raftarium.js`. */
+  readonly script?: string | undefined;
 }
 
-const SCRIPT = '<script src="raftarium.js" defer></script>';
-
 export function snippet(system: System, moment: Moment): string {
-  const { link, picture, frame = "frame.html" } = moment;
+  const { link, picture, frame = "frame.html", script = "raftarium.js" } = moment;
+  const loader = `<script src="${script}" defer></script>`;
   const tag = (inner: string, paused = "paused") =>
     `<raft-cluster link="${link}" level="steps" ${paused}>\n${inner}\n</raft-cluster>`;
   const element = tag(picture ?? `<p>${words.embed_absent}</p>`);
   switch (system) {
     case "html":
-      return `${SCRIPT}\n${element}\n`;
+      return `${loader}\n${element}\n`;
     case "markdown":
     case "reveal":
       return `${element}\n`;
     case "mdx":
       return `${tag(picture === undefined ? `<p>${words.embed_absent}</p>` : image(picture), 'paused=""')}\n`;
     case "asciidoctor":
-      return `++++\n${SCRIPT}\n${element}\n++++\n`;
+      return `++++\n${loader}\n${element}\n++++\n`;
     case "sphinx":
       return `.. raw:: html\n\n${indented(element)}\n`;
     case "pandoc":
-      return `\`\`\`{=html}\n${SCRIPT}\n${element}\n\`\`\`\n`;
+      return `\`\`\`{=html}\n${loader}\n${element}\n\`\`\`\n`;
     case "jupyter":
       return `from IPython.display import IFrame\n\nIFrame("frame.html?level=steps${link}", width="100%", height=560)\n`;
     case "iframe":
