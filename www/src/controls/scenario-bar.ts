@@ -1,4 +1,4 @@
-/** Which world runs: the menu of scenarios, the file picker, the seed. */
+/** Which world runs: the menu of scenarios, the file picker, the seed. Before them, “How do I…?”. */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { ShippedTitle } from "../../pkg/raftarium.js";
@@ -6,13 +6,24 @@ import { COMMANDS } from "../core/commands.js";
 import { chaptersOf } from "../guide/stories.js";
 import { say } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
-import { diceIcon, fileIcon, moreIcon, restartIcon } from "../ui/icons.js";
+import { dialog } from "../ui/dialog.css.js";
+import { closeIcon, diceIcon, fileIcon, linkIcon, moreIcon, restartIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { openFile } from "./scenario-file.js";
 
 export class RaftScenarioBar extends Part {
-  static override properties = { opened: { state: true } };
+  static override properties = {
+    opened: { state: true },
+    asking: { state: true },
+    whole: { attribute: false },
+  };
+  /** Whether the laboratory has all the parts that “How do I…?” leads to. */
+  declare whole: boolean | undefined;
+  /** Whether that list is open. */
+  declare private asking: boolean | undefined;
+  /** Whether time ran before it was opened. */
+  #played = false;
   /** On a phone, what is seldom needed is shown when asked for. */
   declare private opened: boolean;
 
@@ -20,11 +31,28 @@ export class RaftScenarioBar extends Part {
 
   static override styles = [
     shared,
+    dialog,
     css`
       :host {
         position: relative;
         display: flex;
         gap: 0.375rem;
+      }
+      .how {
+        border-color: var(--_accent);
+        background: var(--_tint);
+        color: var(--_accent);
+        font-weight: 700;
+        white-space: nowrap;
+      }
+      [popover] {
+        width: min(42rem, calc(100vw - 1rem));
+      }
+      /* Only on a phone is the other button for it out of sight. */
+      @container (min-width: 36rem) {
+        .share {
+          display: none;
+        }
       }
       .scenario {
         flex: 1;
@@ -78,6 +106,7 @@ export class RaftScenarioBar extends Part {
     const { shipped, source, run, seed } = controller.state;
     const own = !shipped.some(({ name }) => name === source);
     return html`
+      ${this.whole ? this.#how() : nothing}
       <label class="scenario">
         <span class="unseen">${words.scenario}</span>
         <select @change=${this.#choose}>
@@ -115,8 +144,57 @@ export class RaftScenarioBar extends Part {
         />
       </label>
       ${commandButton(COMMANDS.newSeed, controller, { icon: diceIcon })}
+      ${
+        this.opened && controller.sharing.base !== undefined
+          ? html`<span class="share" @click=${() => {
+              this.opened = false;
+            }}>${commandButton(COMMANDS.copyLink, controller, { icon: linkIcon })}</span>`
+          : nothing
+      }
       </div>
     `;
+  }
+
+  #how() {
+    return html`<button class="how" popovertarget="how">${words.how}</button>
+      <div id="how" popover role="dialog" aria-label=${words.how}
+        @beforetoggle=${this.#toggling}
+        @toggle=${() => this.renderRoot.querySelector<HTMLElement>("raft-how")?.focus()}
+        @keydown=${(event: Event) => event.stopPropagation()}
+      >
+        ${
+          this.asking
+            ? html`<header>
+                  <h2>${words.how}</h2>
+                  <button class="plain" popovertarget="how" aria-label=${words.close}>${closeIcon}</button>
+                </header>
+                <raft-how .controller=${this.controller} @chosen=${this.#chosen}></raft-how>`
+            : nothing
+        }
+      </div>`;
+  }
+
+  /** Time waits while one reads the list. */
+  #toggling({ newState }: ToggleEvent) {
+    this.asking = newState === "open";
+    if (this.asking) {
+      this.#played = this.controller.playing;
+      this.controller.pause();
+    } else {
+      this.controller.playing = this.#played;
+      this.renderRoot.querySelector<HTMLElement>(".how")?.focus();
+    }
+  }
+
+  /** Closes the list, and brings the part into sight that shows the result, once that is drawn. */
+  async #chosen({ detail: part }: CustomEvent<string | null>) {
+    this.#played = false;
+    this.renderRoot.querySelector<HTMLElement>("[popover]")?.hidePopover();
+    if (part) {
+      await new Promise(requestAnimationFrame);
+      await new Promise(requestAnimationFrame);
+      (this.getRootNode() as ShadowRoot).querySelector(part)?.scrollIntoView({ block: "nearest" });
+    }
   }
 
   #options(scenarios: readonly ShippedTitle[]) {

@@ -271,7 +271,8 @@ export const COMMANDS = {
     keys: ["Escape"],
     label: always(words.inspect_cluster),
     help: words.inspect_cluster_help,
-    run: (controller) => controller.inspect(undefined),
+    run: (controller) =>
+      controller.state.splitting ? controller.split(false) : controller.inspect(undefined),
   },
   help: {
     keys: ["?"],

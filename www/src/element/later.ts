@@ -2,6 +2,7 @@
 import { RaftEmbedDialog } from "../controls/embed-dialog.js";
 import { RaftExportDialog } from "../controls/export-dialog.js";
 import { RaftHelp } from "../controls/help.js";
+import { RaftHow } from "../controls/how.js";
 import { RaftSnippet } from "../controls/snippet.js";
 import { RaftExerciseDialog } from "../exercise/raft-exercise-dialog.js";
 import { RaftClass } from "../guide/raft-class.js";
@@ -29,6 +30,7 @@ export const LATER = {
   "raft-exercise-dialog": RaftExerciseDialog,
   "raft-export-dialog": RaftExportDialog,
   "raft-help": RaftHelp,
+  "raft-how": RaftHow,
   "raft-inspector": RaftInspector,
   "raft-legend": RaftLegend,
   "raft-lessons": RaftLessons,

@@ -451,7 +451,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     return html`<div class=${kinds.filter(Boolean).join(" ")} lang=${language.code} dir="ltr">
       ${
         controls === "all"
-          ? html`<raft-scenario-bar part="scenario" .controller=${controller}></raft-scenario-bar>`
+          ? html`<raft-scenario-bar part="scenario" .controller=${controller} .whole=${full && parts.has("story")}></raft-scenario-bar>`
           : nothing
       }
       ${full ? this.#tools() : nothing}

@@ -34,7 +34,6 @@ export const stageStyles = css`
     color: var(--_ground);
     font-size: 0.8125rem;
     pointer-events: none;
-    translate: -50% 0;
   }
   .logtools {
     position: absolute;

@@ -335,7 +335,9 @@ export class RaftStage extends Part {
     const at = { ...place, ...(hovered.kind === "entry" ? this.#rows() : undefined) };
     const below = at.y < at.height / 2;
     const style = {
-      left: `${Math.min(Math.max(at.x, 90), at.width - 90)}px`,
+      // It is shifted by as much of its width as its place is of the stage's, so no edge cuts it.
+      left: `${at.x}px`,
+      translate: `${(-100 * at.x) / at.width}% 0`,
       ...(below
         ? { top: `${at.y + at.r + 10}px` }
         : { bottom: `${at.height - at.y + at.r + 10}px` }),

@@ -38,6 +38,9 @@ export class RaftBranches extends Part {
         background: var(--_surface);
         padding: 0.25rem;
       }
+      .frame > b {
+        padding-inline: 0.375rem;
+      }
       .tree {
         position: relative;
         max-height: min(14rem, 18dvh);
@@ -160,6 +163,7 @@ export class RaftBranches extends Part {
     const rows = asTree(branches);
     const chosen = rows.some(({ branch }) => branch.id === picked) ? picked : branches.shown;
     return html`<div class="frame">
+      <b aria-hidden="true">${words.branches}</b>
       <div class="tree" role="tree" aria-label=${words.branches} @keydown=${this.#keydown}>
         ${repeat(
           rows,

@@ -9,6 +9,7 @@ import type {
   MarkKind,
   SeekProgress,
   SeekRequest,
+  Simulation,
 } from "../../../pkg/raftarium.js";
 import { momentText } from "../../text/branches.js";
 import { type Line, withNotices } from "../../text/events/journal.js";
@@ -24,6 +25,10 @@ const JOURNAL_MAX = 300;
 
 /** A way of more events than this is a long one: after it the world stays paused. */
 const HEAVY_EVENTS = 2_000_000;
+
+/** `onTo` looks so far ahead. */
+const AHEAD_US = 3_000_000;
+const AHEAD_EVENTS = 5000;
 
 /** Two branches beside one another. */
 export interface ComparisonState {
@@ -80,6 +85,40 @@ export class TimeTravel {
   /** To another moment, or another branch; what came later is kept. */
   seek(request: SeekRequest): void {
     this.#session.seek(request);
+  }
+
+  /** To a moment nearby, at once. */
+  jumpTo(us: number): void {
+    this.#session.seekAtOnce({ to: { time_us: us } });
+  }
+
+  /** Pauses at the first moment from now on in which `find` finds something; stays if there is none soon. */
+  onTo<T>(find: (world: Simulation) => T | false | undefined): T | undefined {
+    let found: { it: T; events: number } | undefined;
+    this.#session.playing = false;
+    const { run } = this.#session;
+    if (run?.look((world) => world.view().violation)) {
+      return undefined;
+    }
+    const here = run?.look(find);
+    if (here) {
+      return here;
+    }
+    this.#session.scout((world) => {
+      const endUs = world.nowUs + AHEAD_US;
+      for (
+        let left = AHEAD_EVENTS;
+        left > 0 && !found && world.proceedUntil(endUs, 1) > 0;
+        left -= 1
+      ) {
+        const it = find(world);
+        found = it ? { it, events: world.events } : undefined;
+      }
+    });
+    if (found) {
+      this.#session.seekAtOnce({ to: { events: found.events } });
+    }
+    return found?.it;
   }
 
   /** To where a step of the story comes: on, or back. */

@@ -1,0 +1,71 @@
+/** “How do I…?”: things to do by their names. Each line does it, and says how it is done by hand. */
+import { css, html } from "lit";
+import words from "../../../src/text/en/how.json" with { type: "json" };
+import { type DeedName, perform } from "../core/deeds.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/shared.css.js";
+
+/** The part that shows what came of it, where that is not the stage. On a phone it is out of sight. */
+const SHOWN_IN: Partial<Record<DeedName, string>> = {
+  back: "raft-timeline",
+  branch: "raft-branches",
+  why: "raft-side-panel",
+};
+const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
+
+export class RaftHow extends Part {
+  static override shadowRootOptions = { ...Part.shadowRootOptions, delegatesFocus: true };
+
+  static override styles = [
+    shared,
+    css`
+      div {
+        columns: 18rem;
+        margin: 0.5rem -0.5rem 0;
+      }
+      button.plain {
+        display: block;
+        width: 100%;
+        padding: min(0.5rem, 0.6dvh) 0.5rem;
+        break-inside: avoid;
+        text-align: start;
+      }
+      b {
+        display: block;
+        color: var(--_accent);
+      }
+      span {
+        font-size: 0.75rem;
+      }
+    `,
+  ];
+
+  override render() {
+    const names = (Object.keys(words.names) as DeedName[]).filter(
+      (name) => name !== "link" || this.controller.sharing.base !== undefined,
+    );
+    return html`<p class="muted">${words.about}</p>
+      <div @keydown=${this.#keydown}>
+        ${names.map(
+          (name) => html`<button class="plain" @click=${() => this.#choose(name)}>
+            <b>${words.names[name]}</b> <span class="muted">${words.by_hand[name]}</span>
+          </button>`,
+        )}
+      </div>`;
+  }
+
+  #choose(name: DeedName): void {
+    const detail = SHOWN_IN[name] ?? null;
+    this.dispatchEvent(new CustomEvent("chosen", { detail }));
+    perform(name, this.controller);
+  }
+
+  #keydown(event: KeyboardEvent): void {
+    const step = STEPS[event.key];
+    if (step !== undefined) {
+      event.preventDefault();
+      const lines = [...this.renderRoot.querySelectorAll("button")];
+      lines.at((lines.indexOf(event.target as HTMLButtonElement) + step) % lines.length)?.focus();
+    }
+  }
+}
