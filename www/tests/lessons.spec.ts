@@ -171,10 +171,9 @@ test("a task is no race: time waits for the next action, and a wrong one is told
   const cluster = await openPart(page, "4.7");
   await expect(cluster.getByText(/^Click a replica to .*start an election/)).toBeVisible();
   await press(cluster, "Separate R1 and R3 from the rest");
-  await expect(cluster.getByText("Time waits for you.")).toBeVisible();
-  expect(await call(cluster, ({ simulation }) => simulation?.nowUs)).toBe(500_000);
+  await expect(cluster.getByText("Time waits at 0.500 s")).toBeVisible();
   await press(cluster, "Let time run");
-  await expect(cluster.getByText("Time waits for you.")).toBeVisible();
+  await expect(cluster.getByText(/Time waits at (?!0\.500)/)).toBeVisible();
   await clickOnStage(cluster, 2);
   await press(cluster, "Time out now");
   await expect(cluster.locator("raft-guide .not")).toContainText("R1 committed x too early");

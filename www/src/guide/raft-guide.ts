@@ -7,6 +7,7 @@ import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
 import type { State } from "../core/state.js";
 import { codeField, exerciseButtons, numberForm } from "../exercise/student.js";
 import { actionText } from "../text/actions.js";
+import { seconds } from "../text/names.js";
 import { counted, say } from "../text/say.js";
 import { situationOf } from "../text/situation.js";
 import { backIcon, exploreIcon, listIcon, nextIcon, playIcon, restartIcon } from "../ui/icons.js";
@@ -94,8 +95,9 @@ export class RaftGuide extends Part {
   /** Whose turn it is in a task: the cluster's, or the person's. */
   #turn({ rests, phase, notYet, solved, guessed }: GuideState) {
     if (rests && phase === "waiting") {
+      const time = seconds(this.controller.frame?.nowUs ?? 0);
       return html`<div class="turn">
-        <span>${notYet === undefined ? words.time_waits : words.go_on_or_again}</span>
+        <span>${notYet === undefined ? say(words.time_waits, { time }) : words.go_on_or_again}</span>
         <button @click=${() => this.controller.guide.letRun()}>${playIcon} ${words.let_time_run}</button>
       </div>`;
     }
