@@ -154,10 +154,10 @@ export const style = css`
     overflow-y: auto;
   }
   raft-report-diagram {
-    flex: 1 0 20rem;
+    flex: 1 0 19rem;
   }
   .drawer {
-    flex: 0.3 0 15.5rem;
+    flex: 0.3 0 15rem;
     min-height: 0;
   }
   .tools, .tools p {

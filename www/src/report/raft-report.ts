@@ -10,7 +10,7 @@ import { keyed } from "lit/directives/keyed.js";
 import words from "../../../src/text/en/report.json" with { type: "json" };
 import { download } from "../core/time/save.js";
 import { moved, shareOf } from "../core/time/scale.js";
-import { count, say } from "../text/say.js";
+import { say } from "../text/say.js";
 import { saveIcon, zoomInIcon, zoomOutIcon } from "../ui/icons.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { ReportCampaign } from "./campaign.js";
@@ -175,8 +175,8 @@ export class RaftReport extends LitElement {
         <button class="plain" aria-label=${words.zoom_in} title=${words.zoom_in} @click=${zoom(2)}>${zoomInIcon}</button>
         <button class="plain" @click=${zoom(0)}>${words.whole_run}</button>
         <button class="plain" ?hidden=${!run.failure} @click=${() => this.#lookAt({ ...opening(run), picked: undefined })}>${words.the_failure}</button>
-        <button class="plain" ?hidden=${!hasCrowd(lanes)} aria-pressed=${allClients}
-          @click=${() => this.#lookAt({ allClients: !allClients })}>${say(words.all_clients, { clients: count(run.clients.length) })}</button>
+        <button class="plain" ?hidden=${guard([], () => !hasCrowd(lanes))} aria-pressed=${allClients}
+          @click=${() => this.#lookAt({ allClients: !allClients })}>${words.all_clients}</button>
       </p>
       <p>
         ${tab("stage", words.stage, hasStage(run))}

@@ -1,13 +1,14 @@
 /** The report's column of text: what is wrong, the way to it, and what happened in short. */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };
+import { sentenceCase } from "../text/names.js";
 import { count, counted, say } from "../text/say.js";
 import { backIcon, copyIcon, nextIcon } from "../ui/icons.js";
 import type { LookAt } from "./drawn.js";
-import type { Lanes } from "./model/lanes.js";
-import { failureSpan } from "./model/spans.js";
+import { arrival, type Lanes } from "./model/lanes.js";
+import { spanAt } from "./model/spans.js";
 import { type Picked, pick } from "./model/things.js";
-import { faultText, LOSSES } from "./model/told.js";
+import { faultText, LOSSES, thingText } from "./model/told.js";
 import type { Run } from "./run.js";
 
 /** Longer lists are cut short: the diagram has all. */
@@ -50,16 +51,15 @@ export function verdict({ run }: Lanes) {
 
 export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
   const all = lanes.run.failure?.steps ?? [];
-  if (all.length === 0) {
+  // The last step is the failure, which is told above.
+  if (all.length < 2) {
     return nothing;
   }
   const now = step ?? -1;
   const told = all[now];
   const go = (step: number) => (event: Event) => {
     const cursorUs = all[step]?.at_us ?? 0;
-    const span = failureSpan(lanes.run);
-    const isNear = span && cursorUs >= span.from_us && cursorUs <= span.to_us;
-    lookAt({ step, cursorUs, picked: undefined, ...(isNear && { span }) });
+    lookAt({ step, cursorUs, picked: undefined, span: spanAt(lanes.run, cursorUs) });
     // On a phone the diagram is below.
     const box = (event.target as Element).closest(".steps");
     if (box?.parentElement?.clientWidth === 0) {
@@ -117,15 +117,29 @@ export function command(text: string) {
 }
 
 function contradiction(lanes: Lanes, lookAt: LookAt) {
-  const { operations = [], contradicting = [] } = lanes.run.failure ?? {};
-  const row = (text: string, place: number) => {
-    const at = operations.length === contradicting.length ? contradicting[place] : undefined;
-    return at === undefined
-      ? html`<li><p>${text}</p></li>`
-      : html`<li><button class="plain" @click=${() => lookAt({ picked: pick(lanes, { kind: "operation", at }) })}>${text}</button></li>`;
-  };
-  return operations.length > 0
-    ? html`<ol class="rows contradiction" aria-label=${words.contradicting}>${operations.map(row)}</ol>`
+  const { run, trigger } = lanes;
+  const { operations = [], contradicting = [] } = run.failure ?? {};
+  const row = (picked: Picked, text = thingText(lanes, picked, picked.us)) => html`<li>
+    <button class="plain" @click=${() => lookAt({ picked, span: spanAt(run, picked.us) })}>
+      ${text} <span class="muted">${lanes.time(picked.us)}</span>
+    </button>
+  </li>`;
+  const rows =
+    contradicting.length > 0
+      ? contradicting.map((at) => row(pick(lanes, { kind: "operation", at })))
+      : operations.map((text) => html`<li><p>${text}</p></li>`);
+  if (trigger) {
+    const { kind, from, to } = trigger;
+    const text = say(words.trigger, { name: lanes.name(to), kind, other: lanes.name(from) });
+    rows.push(
+      row(
+        { kind: "message", at: run.messages.indexOf(trigger), lane: to, us: arrival(trigger) },
+        text,
+      ),
+    );
+  }
+  return rows.length > 0
+    ? html`<ol class="rows contradiction" aria-label=${trigger ? nothing : words.contradicting}>${rows}</ol>`
     : nothing;
 }
 
@@ -221,7 +235,10 @@ function fold<T>(
   </details>`;
 }
 
-/** With a full stop. It gets no capital: it may begin with a name. */
+/** With a full stop, and no break before a unit. Only an article gets a capital: another word may be a name. */
 function stopped(text: string): string {
-  return /[.!?…]$|\n/.test(text) ? text : `${text}.`;
+  const said = text
+    .replace(/^(the|an|no) /, sentenceCase)
+    .replaceAll(/(\d) (m?s)\b/g, "$1\u00a0$2");
+  return /[.!?…]$|\n/.test(said) ? said : `${said}.`;
 }

@@ -4,7 +4,7 @@ import { fit } from "../../stage/paint/canvas-text.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";
-import { contradicting } from "../model/spans.js";
+import { contradicting, overlooked } from "../model/spans.js";
 import { operationText } from "../model/told.js";
 import type { Operation } from "../run.js";
 import type { Pen } from "./pen.js";
@@ -53,9 +53,7 @@ export function drawContradiction(pen: Pen): void {
   for (const it of picked ? [...all, picked] : all) {
     drawTie(pen, it);
   }
-  const before = all.findLast(
-    (it) => it.outcome === "ok" && (it.ended_us ?? 0) < (wrong?.called_us ?? 0),
-  );
+  const before = overlooked(all);
   if (before && wrong) {
     drawGap(pen, before, wrong);
   }

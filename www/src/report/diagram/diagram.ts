@@ -62,15 +62,17 @@ export class ReportDiagram extends Drawn {
   protected override willUpdate(changed: PropertyValues): void {
     const { lanes, look, clientHeight } = this;
     const before: Look | undefined = changed.has("look") ? changed.get("look") : look;
-    if (before?.allClients !== look.allClients || clientHeight !== this.#height) {
+    const isResized = clientHeight !== this.#height;
+    if (before?.allClients !== look.allClients || isResized) {
       this.#height = clientHeight;
       this.#rows = planRows(lanes, clientHeight - AXIS, look.allClients);
     }
-    if (!before || before.picked !== look.picked || before.step !== look.step) {
-      const step = before ? look.step : -1;
+    const { failure } = lanes.run;
+    if (isResized || before?.picked !== look.picked || before?.step !== look.step) {
+      // Operations that contradict each other are at the top anyway.
+      const step = look.step ?? (isResized && failure?.contradicting.length === 0 ? -1 : undefined);
       this.#wanted =
-        look.picked?.lane ??
-        (step === undefined ? undefined : lanes.run.failure?.steps.at(step)?.lane);
+        look.picked?.lane ?? (step === undefined ? undefined : failure?.steps.at(step)?.lane);
     }
   }
 

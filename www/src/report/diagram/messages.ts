@@ -75,11 +75,15 @@ export class MessagesInSight {
     ctx.globalAlpha = 1;
   }
 
-  /** Over all else: the one that is selected, and the words of those that have room. */
+  /** Over all else: the last before the failure, the selected one, and the words that have room. */
   drawWords(): void {
     const pen = this.#pen;
     const { theme, look, lanes } = pen;
     const picked = look.picked?.kind === "message" && lanes.run.messages[look.picked.at];
+    if (lanes.trigger && !look.causes) {
+      const { x, y, w, h } = wayOf(pen, lanes.trigger);
+      pen.line(x, y, x + w, y + h, theme.danger.edge, 2.5);
+    }
     if (picked) {
       const { x, y, w, h } = wayOf(pen, picked);
       pen.line(x, y, x + w, y + h, theme.ground, 7);
@@ -128,7 +132,8 @@ export class MessagesInSight {
 
 /** From the edge of one band to that of the other. One that never arrives only sets out. */
 function wayOf(pen: Pen, { from, to, sent_us, arrived_us }: Message): Rect {
-  const [start = 0, end = 0] = [pen.rows.byLane[from]?.y, pen.rows.byLane[to]?.y];
+  const { byLane, between } = pen.rows;
+  const [start = between, end = between] = [byLane[from]?.y, byLane[to]?.y];
   const down = end < start ? -1 : 1;
   const [x, y] = [pen.x(sent_us), start + (down * BAND) / 2];
   if (arrived_us === undefined) {

@@ -126,8 +126,18 @@ function drawMoments(pen: Pen): void {
   pen.font(13, 700);
   const text = fit(pen.ctx, failure.title, pen.right - pen.left - 16);
   const w = pen.width(text) + 12;
-  const y = row ? row.y - BAND / 2 - 23 : rows.between + HEADING;
-  const box = { x: Math.max(pen.left, Math.min(x - 1, pen.right - w)), y, w, h: 21 };
+  // Beside the heading it hides nothing; on a phone there is room only below it.
+  const from = Math.max(pen.left, Math.min(x - w / 2, pen.right - w));
+  const box = {
+    x: from,
+    y: Math.max(pen.top, rows.between + (from < 200 ? HEADING - 4 : 5)),
+    w,
+    h: 21,
+  };
+  if (row) {
+    pen.dot(x, row.y, 7, theme.ground);
+    pen.dot(x, row.y, 5, theme.danger.fill);
+  }
   pen.box(box, theme.danger.fill);
   pen.within(box, [text], theme.danger.ink);
   pen.take(box);
@@ -158,12 +168,12 @@ function drawNames(pen: Pen, rows: readonly Row[], every: number): void {
   pen.font(15, 700);
   let end = 0;
   for (const { text, y } of pen.rows.headings) {
-    end = pen.label(text, 0, y, theme.ink).w + 10;
+    end = Math.max(end, pen.label(text, 0, y, theme.ink).w + 10);
   }
   if (every > 1) {
     pen.font(12);
     const text = fit(pen.ctx, say(words.thinned, { every: count(every) }), pen.right - end);
-    pen.label(text, end, pen.rows.between + HEADING / 2 + 1, theme.muted);
+    pen.label(text, end, HEADING / 2 + 1, theme.muted);
   }
 }
 

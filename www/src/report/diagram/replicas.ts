@@ -24,14 +24,9 @@ export function drawBands(pen: Pen, row: Row, node: number): void {
   let reached = 0;
   for (const band of lanes.of(node).bands) {
     const leads = band.role === "leader";
-    // What it became in the run's last moment is often the failure itself.
-    const box = pen.stretch(
-      band.from_us,
-      band.to_us,
-      y,
-      BAND,
-      band.to_us >= lanes.run.end_us && leads ? 110 : 1,
-    );
+    // What it became in the run's last moment is often the failure itself: that needs room.
+    const isLast = band === lanes.of(node).bands.at(-1) && band.to_us >= lanes.run.end_us;
+    const box = pen.stretch(band.from_us, isLast ? Number.POSITIVE_INFINITY : band.to_us, y, BAND);
     if (!box || box.x + box.w < reached + (leads ? 0.2 : 1)) {
       continue;
     }

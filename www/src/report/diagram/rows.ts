@@ -32,9 +32,9 @@ const CLIENTS_MAX = 6;
 const CLIENT = { least: 22, most: 44 };
 const NODE = { least: 36, most: 150 };
 
-/** Whether some clients share a row unless all are asked for. */
-export function hasCrowd({ run }: Lanes): boolean {
-  return run.nodes.length > 0 && run.clients.length > CLIENTS_MAX;
+/** Whether some clients have no row of their own unless all are asked for. */
+export function hasCrowd(lanes: Lanes): boolean {
+  return clientRows(lanes, false).some((row) => row.length > 1);
 }
 
 /** The rows fill `room` if they can, and are higher if they must. */
@@ -63,7 +63,12 @@ export function planRows(lanes: Lanes, room: number, allClients: boolean): Rows 
       top += HEADING + (top === 0 ? strip : 0);
     }
     for (const group of groups) {
-      const name = group.length > 1 ? `+${group.length}` : lanes.name(group[0]);
+      const name =
+        group.length === 1
+          ? lanes.name(group[0])
+          : groups.length > 1
+            ? `+${group.length}`
+            : words.all;
       const row = { lanes: group, name, top, height, y: top + y };
       all.push(row);
       for (const lane of group) {
@@ -90,22 +95,26 @@ export function planRows(lanes: Lanes, room: number, allClients: boolean): Rows 
 
 function clientRows(lanes: Lanes, allClients: boolean): number[][] {
   const { run } = lanes;
-  const clients = run.clients.map((_, at) => run.nodes.length + at);
-  if (clients.length <= CLIENTS_MAX) {
-    return clients.map((lane) => [lane]);
-  }
-  // Among many, those that contradict each other come first, then those that asked something.
-  const isClient = (lane: number) => lane >= run.nodes.length;
-  const involved = new Set(
-    contradicting(run)
-      .map((it) => it.client)
-      .filter(isClient),
-  );
   const asking = new Set(run.operations.map((it) => it.client));
-  const sorted = [...new Set([...involved, ...clients.filter((it) => asking.has(it)), ...clients])];
-  const alone =
-    hasCrowd(lanes) && !allClients ? Math.max(involved.size, CLIENTS_MAX - 1) : sorted.length;
-  return [...sorted.slice(0, alone).map((lane) => [lane]), sorted.slice(alone)].filter(
-    (group) => group.length > 0,
-  );
+  // One that only starts the replicas gets no row.
+  const clients = run.clients
+    .map((_, at) => run.nodes.length + at)
+    .filter(
+      (it) =>
+        asking.has(it) ||
+        lanes.of(it).lines.length > 0 ||
+        lanes.of(it).sent.some(({ kind }) => kind !== "init"),
+    );
+  const involved = new Set(contradicting(run).map((it) => it.client));
+  const sorted = [
+    ...clients.filter((it) => involved.has(it)),
+    ...clients.filter((it) => !involved.has(it)),
+  ];
+  const wanted =
+    involved.size > 0 || run.failure?.kind === "raft" ? involved.size : CLIENTS_MAX - 1;
+  const alone = allClients || run.nodes.length === 0 ? sorted.length : wanted;
+  if (alone + 1 >= clients.length) {
+    return (clients.length > CLIENTS_MAX ? sorted : clients).map((lane) => [lane]);
+  }
+  return [...sorted.slice(0, alone).map((lane) => [lane]), sorted.slice(alone)];
 }

@@ -34,6 +34,9 @@ export class Lanes {
   readonly reigns: readonly Band[];
   readonly tells: { readonly logs: boolean; readonly votes: boolean; readonly commits: boolean };
 
+  /** The last message that a replica got before it broke a rule, or ended. */
+  readonly trigger: Message | undefined;
+
   constructor(run: Run) {
     this.run = run;
     this.nobody = run.nodes.length + run.clients.length;
@@ -67,6 +70,11 @@ export class Lanes {
       findBands(lane, run.end_us);
     }
     this.reigns = reignsOf(this.all);
+    const { kind = "", node, at_us = 0 } = run.failure ?? {};
+    const { received } = this.of(
+      ["raft", "form", "ended"].includes(kind) ? run.nodes.indexOf(node ?? "") : -1,
+    );
+    this.trigger = received[countUntil(received, at_us, arrival) - 1];
   }
 
   of(lane: number): Lane {
@@ -82,11 +90,11 @@ export class Lanes {
     return listed(lanes.map((lane) => this.name(lane)));
   }
 
-  /** A moment, as far as the run's clock knows it. */
+  /** A moment, as far as the run's clock knows it. It is rounded down, as in the judge's sentences. */
   time(us: number): string {
     return this.run.clock === "order"
-      ? say(words.event, { number: count(Math.round(us / 1000)) })
-      : seconds(us);
+      ? say(words.event, { number: count(Math.floor(us / 1000)) })
+      : seconds(us - (us % 1000));
   }
 
   /** What a replica has told last. */

@@ -4,7 +4,7 @@ import type { Operation, Run } from "../run.js";
 import { countUntil } from "./lanes.js";
 
 /** So many messages, or lines, can be told apart on a screen. */
-const LEGIBLE = 50;
+const LEGIBLE = 30;
 const SHORTEST_US = 4000;
 
 /** The operations that contradict each other; the wrong answer is the last. */
@@ -19,15 +19,41 @@ export function failureSpan(run: Run): Span | undefined {
   if (!failure || (operations.length === 0 && ["test", "silent"].includes(failure.kind))) {
     return undefined;
   }
-  const to = operations.at(-1)?.ended_us ?? failure.at_us;
-  const legible = legibleUs(run, to);
-  const near = failure.steps.find(({ at_us }) => to - at_us <= 4 * legible)?.at_us ?? to;
-  const from = operations.reduce(
-    (us, it) => Math.min(us, it.called_us),
-    operations.length > 0 ? to : Math.min(near, to - legible),
+  const wrong = operations.at(-1);
+  const to = wrong?.ended_us ?? failure.at_us;
+  const close = closeUs(run, to);
+  const first = wrong && (overlooked(operations) ?? wrong);
+  const needed = first ? to - first.called_us : close;
+  // What is much earlier would leave nothing of the failure to see: the steps lead there.
+  const earlier = wrong
+    ? operations.map((it) => it.called_us)
+    : failure.steps.map((it) => it.at_us);
+  const length = earlier.reduce(
+    (most, us) =>
+      to - us <= (wrong && run.nodes.length === 0 ? 10 : 3) * needed
+        ? Math.max(most, to - us)
+        : most,
+    Math.max(needed, SHORTEST_US),
   );
-  const length = Math.max(to - from, SHORTEST_US);
   return { from_us: Math.max(0, to - 1.25 * length), to_us: to + 0.3 * length };
+}
+
+/** Of those that contradict each other, the last that was over when the wrong one began. */
+export function overlooked(operations: readonly Operation[]): Operation | undefined {
+  const calledUs = operations.at(-1)?.called_us ?? 0;
+  return operations.findLast(
+    ({ outcome, ended_us = calledUs }) => outcome === "ok" && ended_us < calledUs,
+  );
+}
+
+/** The failure if a moment is in it, else so near to the moment that its messages can be told apart. */
+export function spanAt(run: Run, us: number): Span {
+  const span = failureSpan(run);
+  if (span && us >= span.from_us && us <= span.to_us) {
+    return span;
+  }
+  const half = Math.max(closeUs(run, us), SHORTEST_US);
+  return { from_us: Math.max(0, us - half), to_us: Math.min(us + half, wholeSpan(run).to_us) };
 }
 
 /** All of it, with room for the words beside a failure at its end. */
@@ -44,13 +70,20 @@ export function nearer(run: Run, span: Span, us: number, by: number): Span {
   return zoomed(span, wholeSpan(run), around, by) ?? wholeSpan(run);
 }
 
-/** How long it took, before a moment, for as much to happen as can be told apart. */
-function legibleUs({ messages, lines, states }: Run, us: number): number {
-  const back = <T>(all: readonly T[], time: (it: T) => number) => {
-    const first = all[countUntil(all, us, time) - LEGIBLE];
-    return first ? us - time(first) : us;
+/** A dozen flights of a message, around a moment; without any, the time of the last things that happened. */
+function closeUs({ messages, lines, states, operations }: Run, us: number): number {
+  const last = <T>(all: readonly T[], time: (it: T) => number) => {
+    const end = countUntil(all, us, time);
+    return all.slice(Math.max(0, end - LEGIBLE), end);
   };
-  return messages.length > 0
-    ? back(messages, (it) => it.sent_us)
-    : back<{ at_us: number }>(lines.length > 0 ? lines : states, (it) => it.at_us);
+  const sent = last(messages, (it) => it.sent_us);
+  const flights = sent
+    .map((it) => (it.arrived_us ?? 0) - it.sent_us)
+    .filter((it) => it > 0)
+    .sort((a, b) => a - b);
+  const usual = flights[Math.floor(flights.length * 0.75)];
+  const [told] = last<{ at_us: number }>(lines.length > 0 ? lines : states, (it) => it.at_us);
+  const first =
+    sent[0]?.sent_us ?? told?.at_us ?? last(operations, (it) => it.called_us)[0]?.called_us;
+  return usual ? 12 * usual : us - (first ?? 0);
 }

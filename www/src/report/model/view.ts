@@ -84,10 +84,18 @@ export function momentOf(lanes: Lanes, us: number): Moment {
   };
 }
 
-function cutsOf({ nodes }: Lanes, faults: readonly Fault[]): LinkView[] {
+function cutsOf(lanes: Lanes, faults: readonly Fault[]): LinkView[] {
+  const { nodes } = lanes;
   const isCut = (from: number, to: number) =>
-    faults.some(({ kind, nodes }) => {
+    faults.some(({ kind, nodes, from_us, until_us }) => {
       const leaves = nodes.includes(from);
+      if (kind === "other" && nodes.length === 2 && leaves && nodes.includes(to)) {
+        // A single link that is cut has no kind of its own: its messages tell.
+        const sent = lanes
+          .of(from)
+          .sent.filter((it) => it.to === to && it.sent_us >= from_us && it.sent_us < until_us);
+        return 2 * sent.filter(({ lost }) => lost === "cut").length > sent.length;
+      }
       return (
         leaves !== nodes.includes(to) && (kind === "cut" || kind === (leaves ? "mute" : "deaf"))
       );

@@ -97,17 +97,19 @@ function committed(lanes: Lanes, index: number, entry: Entry): string[] {
     say(words.first_committed, { other, role: roleText(first), time }),
     ...stored(lanes, copies),
   ];
-  const newest = logAt(lanes, first.node, first.at_us)?.at(first.commit ?? 0)?.term;
+  const last = first.commit ?? 0;
+  const newest = logAt(lanes, first.node, first.at_us)?.at(last);
   if (isMinority(lanes, copies)) {
     reasons.push(words.too_early);
-  } else if (first.role !== "leader" || !newest || entry.term >= first.term) {
+  } else if (first.role !== "leader" || !newest?.term || entry.term >= first.term) {
     reasons.push(words.commit_rule);
+  } else if (newest.term === first.term) {
+    const own = copiesOf(lanes, last, newest, first.at_us);
+    reasons.push(say(words.along_with, { index: last }));
+    reasons.push(...(isMinority(lanes, own) ? [...stored(lanes, own), words.too_early] : []));
   } else {
-    reasons.push(
-      newest === first.term
-        ? say(words.along_with, { index: first.commit ?? 0 })
-        : words.counted_old,
-    );
+    // What all replicas have stored is safe, whatever its term (§5.4.2).
+    reasons.push(copies.have.length === lanes.nodes.length ? words.commit_rule : words.counted_old);
   }
   return reasons;
 }
