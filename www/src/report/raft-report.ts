@@ -118,6 +118,12 @@ export class RaftReport extends LitElement {
     this.look = look;
   };
 
+  /** The same from the text, which on a phone is far below the diagram. */
+  readonly #show: LookAt = (change) => {
+    this.#lookAt(change);
+    this.renderRoot.querySelector("raft-report-diagram")?.scrollIntoView({ block: "nearest" });
+  };
+
   protected override render() {
     const lanes = this.#lanes;
     // No part keeps anything of another run.
@@ -133,7 +139,7 @@ export class RaftReport extends LitElement {
         ${guard([], () => verdict(lanes))}
         ${guard([step], () => steps(lanes, step, lookAt))}
         <div class="advice">
-          ${guard([], () => advice(lanes, lookAt))}
+          ${guard([], () => advice(lanes, this.#show))}
           <p ?hidden=${this.isSaved}>
             <button @click=${this.save}>${saveIcon}${words.save}</button>
             <output>${this.status}</output>
@@ -225,6 +231,9 @@ function firstDrawer(run: Run): Drawer | undefined {
   const isText = run.messages.length + run.operations.length + run.states.length === 0;
   if (run.lines.length > 0 && (isText || kind === "ended" || kind === "form")) {
     return "line";
+  }
+  if (run.nodes.length === 0 && run.operations.length > 0 && run.clients.length < 10) {
+    return "operation";
   }
   return hasStage(run) && (kind === "raft" || innerHeight >= ROOMY) ? "stage" : undefined;
 }

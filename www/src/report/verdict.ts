@@ -126,7 +126,10 @@ function contradiction(lanes: Lanes, lookAt: LookAt) {
   </li>`;
   const rows =
     contradicting.length > 0
-      ? contradicting.map((at) => row(pick(lanes, { kind: "operation", at })))
+      ? contradicting.map((at) => {
+          const called = pick(lanes, { kind: "operation", at });
+          return row({ ...called, us: run.operations[at]?.ended_us ?? called.us });
+        })
       : operations.map((text) => html`<li><p>${text}</p></li>`);
   if (trigger) {
     const { kind, from, to } = trigger;
@@ -181,11 +184,13 @@ function losses(lanes: Lanes, lookAt: LookAt) {
     lost: count(all.reduce((sum, it) => sum + it.many, 0)),
   });
   return messages.length > 0
-    ? fold(title, all, lookAt, false, ({ text, at, many }) => [
-        text,
-        count(many),
-        pick(lanes, { kind: "message", at }),
-      ])
+    ? fold(
+        all.length > 0 ? title : counted(words.none_lost, messages.length),
+        all,
+        lookAt,
+        false,
+        ({ text, at, many }) => [text, count(many), pick(lanes, { kind: "message", at })],
+      )
     : nothing;
 }
 

@@ -62,12 +62,7 @@ export class MessagesInSight {
       const [x, y] = [way.x + way.w, way.y + way.h];
       ctx.globalAlpha = strength * (isAside ? 0.3 : 1);
       pen.line(way.x, way.y, x, y, edge, isBold && !isAside ? 1.5 : 1);
-      if (message.lost) {
-        const r = isBold ? 3.5 : 2.5;
-        ctx.globalAlpha = 1;
-        pen.line(x - r, y - r, x + r, y + r, theme.danger.edge, isBold ? 2 : 1);
-        pen.line(x - r, y + r, x + r, y - r, theme.danger.edge, isBold ? 2 : 1);
-      } else if (isBold && message.arrived_us !== undefined) {
+      if (isBold && message.arrived_us !== undefined) {
         pen.dot(x, y - 2 * Math.sign(way.h), 3, edge);
       }
       pen.noteStroke({ kind: "message", at }, way);
@@ -75,7 +70,7 @@ export class MessagesInSight {
     ctx.globalAlpha = 1;
   }
 
-  /** Over all else: the last before the failure, the selected one, and the words that have room. */
+  /** Over all else: the last before the failure, the selected one, losses, and the words that have room. */
   drawWords(): void {
     const pen = this.#pen;
     const { theme, look, lanes } = pen;
@@ -90,13 +85,19 @@ export class MessagesInSight {
       pen.line(x, y, x + w, y + h, theme.ink, 3);
       pen.dot(x + w, y + h, 5, picked.lost ? theme.danger.edge : theme.ink);
     }
-    if (this.#room < ROOM.bold) {
+    const isBold = this.#room >= ROOM.bold;
+    for (const { at, way } of this.#drawn.filter(({ message }) => message.lost)) {
+      const [x, y, r] = [way.x + way.w, way.y + way.h, isBold ? 3.5 : 2.5];
+      pen.line(x - r, y - r, x + r, y + r, theme.danger.edge, isBold ? 2 : 1);
+      pen.line(x - r, y + r, x + r, y - r, theme.danger.edge, isBold ? 2 : 1);
+      const cross = { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
+      pen.take(cross);
+      pen.note({ kind: "message", at }, cross);
+    }
+    if (!isBold) {
       return;
     }
     pen.font(11);
-    for (const { way } of this.#drawn.filter(({ message }) => message.lost)) {
-      pen.take({ x: way.x + way.w - 3, y: way.y + way.h - 1, w: 6, h: 2 });
-    }
     for (const { at, message, way } of this.#drawn.toReversed()) {
       const { lost, kind } = message;
       const text = lost ? MARKS[lost] : kind.slice(0, 24);
@@ -112,8 +113,10 @@ export class MessagesInSight {
     }
   }
 
+  /** Whether an operation says the same, so that it can be pale. */
   #isOfClient({ from, to }: Message): boolean {
-    return Math.max(from, to) >= this.#pen.lanes.nodes.length;
+    const { nodes, operations } = this.#pen.lanes.run;
+    return operations.length > 0 && Math.max(from, to) >= nodes.length;
   }
 
   #sample(places: readonly number[], most: number): number {

@@ -31,6 +31,8 @@ export function paint(pen: Pen): void {
     drawCauses(pen, row, lane);
     if (lane < lanes.nodes.length) {
       drawBands(pen, row, lane);
+    } else if (lane < lanes.nobody && lanes.run.operations.length === 0) {
+      pen.line(left, row.y, right, row.y, pen.theme.faint, BAND);
     }
     drawLines(pen, row, lane);
   }
@@ -185,7 +187,7 @@ function ticksOf({ look, lanes, left, right }: Pen): number[] {
 function drawAxis(pen: Pen): void {
   const { theme, lanes, look, left, right, bottom } = pen;
   const y = bottom + AXIS / 2 + 1;
-  pen.ctx.clearRect(0, bottom, right, AXIS);
+  pen.clearAxis();
   // A scroll bar may not show until it is used.
   const below = pen.rows.all.filter((row) => row.y > bottom).length;
   if (below > 0) {

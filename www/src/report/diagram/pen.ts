@@ -8,6 +8,9 @@ import type { Lanes } from "../model/lanes.js";
 import type { Thing } from "../model/things.js";
 import { AXIS, type Row, type Rows } from "./rows.js";
 
+/** So many names decide how wide their column is. */
+const MEASURED_MAX = 200;
+
 export class Pen {
   readonly ctx: CanvasRenderingContext2D;
   readonly theme: Theme;
@@ -38,8 +41,10 @@ export class Pen {
     this.look = look;
     this.rows = rows;
     this.font(14, 700);
-    const longest = rows.all.reduce((a, { name }) => (name.length > a.length ? name : a), "");
-    this.left = Math.round(Math.min(width / 4, this.width(longest) + 16));
+    const longest = rows.all
+      .slice(-MEASURED_MAX)
+      .reduce((most, { name }) => Math.max(most, this.width(name)), 0);
+    this.left = Math.round(Math.min(width / 4, longest + 16));
     this.right = width;
     this.top = top;
     this.bottom = Math.min(rows.height, top + height - AXIS);
@@ -99,6 +104,12 @@ export class Pen {
     const covers = (b: Rect) =>
       a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
     return a.x >= this.left && a.x + a.w <= this.right && !this.#taken.some(covers);
+  }
+
+  /** Wipes the place of the axis, into which a lane may reach. Nothing is in a label's way after that. */
+  clearAxis(): void {
+    this.ctx.clearRect(0, this.bottom, this.right, AXIS);
+    this.#taken.length = 0;
   }
 
   /** Keeps labels away from a place. */

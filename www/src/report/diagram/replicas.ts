@@ -2,7 +2,8 @@
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { termPaint } from "../../stage/paint/palette.js";
 import { say } from "../../text/say.js";
-import type { Band } from "../model/lanes.js";
+import { type Band, countUntil } from "../model/lanes.js";
+import { wholeSpan } from "../model/spans.js";
 import { roleText } from "../model/told.js";
 import type { Pen } from "./pen.js";
 import { BAND, type Row } from "./rows.js";
@@ -10,6 +11,8 @@ import { BAND, type Row } from "./rows.js";
 const MONO = 'ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace';
 const LINE = 15;
 const LETTERS_MAX = 44;
+/** A date or a time in front of a line: its place says that already. */
+const STAMP = /^(\d[\d:.,/TZ-]{5,} +){1,2}/;
 
 export function drawBands(pen: Pen, row: Row, node: number): void {
   const { theme, lanes } = pen;
@@ -74,12 +77,21 @@ function textsOf(band: Band): string[] {
 /** A tick for each line, and its text where there is room. */
 export function drawLines(pen: Pen, row: Row, lane: number): void {
   const { theme, lanes, ctx } = pen;
-  const top = lane === lanes.nobody ? row.top : row.y + BAND / 2;
-  const levels = Math.max(0, Math.floor((row.top + row.height - top - 1) / LINE));
+  const top = lane === lanes.nobody ? Math.max(row.top, row.y - 10) : row.y + BAND / 2;
+  const until = (us: number) =>
+    countUntil(lanes.of(lane).lines, us, (at) => lanes.run.lines[at]?.at_us ?? 0);
+  const all = Math.max(0, Math.floor((row.top + row.height - top - 1) / LINE));
+  // Lost messages end just below the band.
+  const skipped = all > 1 && lanes.of(lane).hasLost ? Math.min(2, all - 1) : 0;
+  const room = all - skipped;
+  // A wall of text would hide the messages, and still have only some of the lines.
+  const isCrowded = until(pen.look.span.to_us) - until(pen.look.span.from_us - 1) > 4 * room;
+  const levels = lanes.run.messages.length > 0 ? Math.min(room, isCrowded ? 1 : 4) : room;
   const ends = new Float64Array(levels).fill(Number.NEGATIVE_INFINITY);
-  const written: { at: number; x: number; level: number; text: string }[] = [];
+  const written: { at: number; x: number; isBefore: boolean; level: number; text: string }[] = [];
   pen.font(12, 400, MONO);
   const letter = pen.width("m");
+  const edge = pen.x(wholeSpan(lanes.run).to_us);
   let tick = pen.left - 3;
   ctx.fillStyle = theme.muted;
   // From the run's start, so that a line keeps its place while one pans.
@@ -94,25 +106,39 @@ export function drawLines(pen: Pen, row: Row, lane: number): void {
       ctx.fillRect(x - 0.5, top, 1, 4);
       pen.noteStroke({ kind: "line", at }, { x, y: top, w: 0, h: 4 });
     }
+    const width = Math.min(line.text.length, LETTERS_MAX) * letter + 8;
+    // Nobody can pan beyond the end: the last words stand before their ticks.
+    const isBefore = x + width > edge && x - width > pen.left;
+    const start = isBefore ? x - width : x;
     let level = 0;
-    while (level < levels && (ends[level] ?? 0) > x) {
+    while (level < levels && (ends[level] ?? 0) > start) {
       level += 1;
     }
-    const end = x + Math.min(line.text.length, LETTERS_MAX) * letter + 16;
     if (level < levels) {
-      ends[level] = end;
+      ends[level] = start + width + 8;
     }
-    if (end > pen.left && (level < levels || pen.isPicked("line", at))) {
-      written.push({ at, x, level: level < levels ? level : 0, text: line.text });
+    if (x >= pen.left && (level < levels || pen.isPicked("line", at))) {
+      written.push({
+        at,
+        x,
+        isBefore,
+        level: skipped + (level < levels ? level : 0),
+        text: line.text.replace(STAMP, ""),
+      });
     }
   }
   for (const { x, level } of written) {
     pen.line(x, top, x, top + (level + 1) * LINE, theme.ink);
   }
   written.sort((a, b) => Number(pen.isPicked("line", a.at)) - Number(pen.isPicked("line", b.at)));
-  for (const { at, x, level, text } of written) {
+  for (const { at, x, isBefore, level, text } of written) {
     const short = text.length > LETTERS_MAX ? `${text.slice(0, LETTERS_MAX - 1)}…` : text;
-    const box = pen.label(short, x + 4, top + 10 + level * LINE, theme.ink);
+    const box = pen.label(
+      short,
+      isBefore ? x - 4 - pen.width(short) : x + 4,
+      top + 10 + level * LINE,
+      isCrowded ? theme.muted : theme.ink,
+    );
     pen.note({ kind: "line", at }, box);
     if (pen.isPicked("line", at)) {
       pen.ring(box);

@@ -46,7 +46,13 @@ export function planRows(lanes: Lanes, room: number, allClients: boolean): Rows 
   const free = room - strip - HEADING * (Math.sign(clients.length) + Math.sign(below.length));
   const within = (least: number, it: number, most: number) =>
     Math.floor(Math.max(least, Math.min(most, it)));
-  const client = within(CLIENT.least, free / (clients.length + 2.5 * below.length), CLIENT.most);
+  // Clients that write lines need as much room as replicas.
+  const write = clients.flat().some((lane) => lanes.of(lane).lines.length > 0);
+  const client = within(
+    CLIENT.least,
+    free / (clients.length + (write ? 1 : 2.5) * below.length),
+    (write ? NODE : CLIENT).most,
+  );
   const node = within(
     NODE.least,
     (free - client * clients.length) / below.length,
@@ -78,7 +84,7 @@ export function planRows(lanes: Lanes, room: number, allClients: boolean): Rows 
     }
     return top;
   };
-  const between = section(words.clients_saw, clients, client, client / 2);
+  const between = section(words.clients_saw, clients, client, Math.min(client, CLIENT.most) / 2);
   // Above a band there is a line for its faults, below it are those of stderr.
   const y = Math.min(node - BAND / 2 - 1, run.lines.length > 0 ? 26 : Math.max(26, node / 2));
   section(
@@ -111,7 +117,7 @@ function clientRows(lanes: Lanes, allClients: boolean): number[][] {
     ...clients.filter((it) => !involved.has(it)),
   ];
   const wanted =
-    involved.size > 0 || run.failure?.kind === "raft" ? involved.size : CLIENTS_MAX - 1;
+    involved.size > 1 || run.failure?.kind === "raft" ? involved.size : CLIENTS_MAX - 1;
   const alone = allClients || run.nodes.length === 0 ? sorted.length : wanted;
   if (alone + 1 >= clients.length) {
     return (clients.length > CLIENTS_MAX ? sorted : clients).map((lane) => [lane]);

@@ -21,6 +21,8 @@ export class Lane {
   readonly states: State[] = [];
   readonly faults: Fault[] = [];
   readonly bands: Band[] = [];
+  /** Whether a message that it sent was lost. */
+  hasLost = false;
 }
 
 export class Lanes {
@@ -50,6 +52,7 @@ export class Lanes {
     };
     for (const message of run.messages) {
       this.of(message.from).sent.push(message);
+      this.of(message.from).hasLost ||= message.lost !== undefined;
       if (message.arrived_us !== undefined) {
         this.of(message.to).received.push(message);
       }
@@ -167,7 +170,7 @@ function reignsOf(lanes: readonly Lane[]): Band[] {
       [term, laterUs] = [reign.term, firstUs];
     }
     firstUs = Math.min(firstUs, reign.from_us);
-    // One log may have several tests, each with its terms from 1: only a leader that came later counts.
+    // Terms may begin anew in a log: only a leader that came later counts.
     if (term > 0 && laterUs > reign.from_us && laterUs < reign.to_us) {
       reign.outdated_us = laterUs;
     }

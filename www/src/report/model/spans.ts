@@ -23,7 +23,8 @@ export function failureSpan(run: Run): Span | undefined {
   const to = wrong?.ended_us ?? failure.at_us;
   const close = closeUs(run, to);
   const first = wrong && (overlooked(operations) ?? wrong);
-  const needed = first ? to - first.called_us : close;
+  // An answer that is wrong by itself is shown among those around it.
+  const needed = Math.max(to - (first?.called_us ?? to), operations.length > 1 ? 0 : close);
   // What is much earlier would leave nothing of the failure to see: the steps lead there.
   const earlier = wrong
     ? operations.map((it) => it.called_us)

@@ -68,9 +68,8 @@ export function whyVote(
       ],
     };
   }
-  const question = lanes.tells.votes
-    ? say(words.why_no_vote, { voter, candidate, term })
-    : say(words.could_vote, { voter, candidate, term });
+  const open = say(words.could_vote, { voter, candidate, term });
+  const question = lanes.tells.votes ? say(words.why_no_vote, { voter, candidate, term }) : open;
   if (request && arrival(request) > us) {
     const fate = request.lost
       ? say(words.request_lost, { why: LOSSES[request.lost] })
@@ -85,7 +84,7 @@ export function whyVote(
   const against = objections(lanes, candidacy, node, askedUs, us);
   const unexplained = [
     words.nothing_forbids,
-    ...(lanes.tells.votes ? [] : [words.votes_untold]),
+    lanes.tells.votes ? words.vote_untold : words.votes_untold,
     ...(lanes.tells.logs ? [] : [words.logs_untold]),
     ...hindrances(lanes, [node, candidacy.node], askedUs),
     words.may_ignore,
@@ -93,7 +92,10 @@ export function whyVote(
   const asked = request
     ? say(words.request_arrived, { time })
     : say(words.request_unseen, { candidate, time });
-  return { question, reasons: [asked, ...(against.length > 0 ? against : unexplained)] };
+  // Without a reason, it may as well have voted and not told.
+  return against.length > 0
+    ? { question, reasons: [asked, ...against] }
+    : { question: open, reasons: [asked, ...unexplained] };
 }
 
 /** The rules that forbid a vote which is asked for at `askedUs`. */
