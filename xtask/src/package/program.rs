@@ -15,14 +15,14 @@ use crate::setup;
 pub(crate) fn release(system: Option<&str>) -> Outcome {
     let mut build = cargo();
     build.args(["build", "--release", "--locked", "--bin", "raftarium"]);
-    let mut built = target();
+    let mut folder = target();
     if let Some(system) = system {
         build.args(["--target", system]);
-        built.push(system);
+        folder.push(system);
     }
     run(&mut build)?;
     let system = system.map_or_else(host, |it| Ok(it.to_owned()))?;
-    let program = built.join("release").join(file_name(&system));
+    let program = folder.join("release").join(file_name(&system));
     pack(&program, &system, &super::folder().join("program"))
 }
 
