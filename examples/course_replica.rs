@@ -128,6 +128,7 @@ impl Process {
             tick_us: timing.tick_us,
             silence_ticks_max: protocol.leader_silence_ticks_max,
             wait_us: protocol.request_wait_us,
+            resend_us: 2 * protocol.request_wait_us,
         };
         Ok(Self {
             service: Service::new(replica, wire, patience, 0),

@@ -38,6 +38,7 @@ const PATIENCE: Patience = Patience {
     tick_us: 10_000,
     silence_ticks_max: 12,
     wait_us: 300_000,
+    resend_us: 0,
 };
 
 /// A line of the input.

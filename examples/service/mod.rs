@@ -73,6 +73,9 @@ pub(crate) struct Patience {
     pub(crate) silence_ticks_max: u32,
     /// How long a request waits for a leader.
     pub(crate) wait_us: u64,
+    /// A change of a deposed leader is committed without an answer. Gets of its key wait so long for its
+    /// client to send it again. Raft does not need that, but the course wants a put answered before it is seen.
+    pub(crate) resend_us: u64,
 }
 
 pub(crate) struct Service<H: Host> {
@@ -89,11 +92,18 @@ pub(crate) struct Service<H: Host> {
     /// Gets that are answered once the store is as far.
     ready: BTreeMap<(LogIndex, u64), (H::Asker, Wish)>,
     next_read: u64,
+    /// The keys of changes that this leader committed for an earlier one, and until when gets of them wait.
+    inherited: BTreeMap<String, u64>,
     /// Requests without a leader, and since when they wait.
     waiting: Vec<(H::Asker, Wish, u64)>,
 }
 
 impl Wish {
+    fn key(&self) -> &str {
+        let (Self::Get { key } | Self::Put { key, .. } | Self::Swap { key, .. }) = self;
+        key
+    }
+
     /// The wish that an entry holds.
     pub(crate) fn of(entry: &Entry) -> Option<Self> {
         match &entry.payload {
@@ -146,6 +156,7 @@ impl<H: Host> Service<H> {
             reads: BTreeMap::new(),
             ready: BTreeMap::new(),
             next_read: 0,
+            inherited: BTreeMap::new(),
             waiting: Vec::new(),
         }
     }
@@ -235,23 +246,20 @@ impl<H: Host> Service<H> {
             self.host.send(message, self.leader());
         }
         for entry in &self.replica.log().entries(&effects.committed) {
-            self.applied = entry.index;
-            let answer = Wish::of(entry).map(|wish| self.apply(&wish));
-            if let Some((position, asker, wish)) = self.owed.remove(&entry.index) {
-                // Another leader's entry may have taken its place.
-                let answer = answer.filter(|_| position == entry.position());
-                self.answer(asker, wish, answer.unwrap_or(Answer::Elsewhere));
-            }
+            self.commit(entry);
         }
         for ready in effects.reads {
             if let Some(read) = self.reads.remove(&ready.read) {
                 self.ready.insert((ready.index, ready.read), read);
             }
         }
-        while let Some(first) = self.ready.first_entry()
-            && first.key().0 <= self.applied
-        {
-            let (asker, wish) = first.remove();
+        self.inherited.retain(|_, until_us| self.now_us < *until_us);
+        let due = self
+            .ready
+            .extract_if(..=(self.applied, u64::MAX), |_, (_, wish)| {
+                !self.inherited.contains_key(wish.key())
+            });
+        for (_, (asker, wish)) in due.collect::<Vec<_>>() {
             let answer = self.apply(&wish);
             self.answer(asker, wish, answer);
         }
@@ -264,6 +272,26 @@ impl<H: Host> Service<H> {
             for (_, asker, wish) in mem::take(&mut self.owed).into_values() {
                 self.answer(asker, wish, Answer::Unknown);
             }
+            for (asker, wish) in mem::take(&mut self.ready).into_values() {
+                self.answer(asker, wish, Answer::Elsewhere);
+            }
+        }
+    }
+
+    fn commit(&mut self, entry: &Entry) {
+        self.applied = entry.index;
+        let change = Wish::of(entry);
+        let answer = change.as_ref().map(|wish| self.apply(wish));
+        if let Some((position, asker, wish)) = self.owed.remove(&entry.index) {
+            self.inherited.remove(wish.key());
+            // Another leader's entry may have taken its place.
+            let answer = answer.filter(|_| position == entry.position());
+            self.answer(asker, wish, answer.unwrap_or(Answer::Elsewhere));
+        } else if let Some(change) = change.filter(|_| self.leads()) {
+            self.inherited.insert(
+                change.key().to_owned(),
+                self.now_us + self.patience.resend_us,
+            );
         }
     }
 
