@@ -2,28 +2,37 @@
 """A replica for Maelstrom's workload lin-kv: Raft, in one file, with nothing but Python.
 
     raftarium judge -- python3 examples/replica.py
+    raftarium judge --lock-step -- python3 examples/replica.py
 
-Whatever it has to remember is in its journal before anybody hears of it (Raft, figure 2). All requests
-go through the log, reads too. With RAFTARIUM_FLAW=lonely-reads a leader answers reads at once, without
-asking whether it still leads: a leader that was cut off then tells of the past.
+Whatever it has to remember is on its disk before anybody hears of it (Raft, figure 2). All requests go
+through the log, reads too. It tells the judge of its term, vote and log, in `show`.
+
+RAFTARIUM_FLAW plants one of four classic faults:
+
+    lonely-reads     a leader answers reads at once, without asking whether it still leads
+    forgets-vote     the vote is not read back after a crash
+    votes-blindly    a voter does not look at the candidate's log
+    commits-early    a leader commits with one copy too few
 """
 
 import json
 import os
+import queue
 import random
-import select
 import sys
-import tempfile
+import threading
 import time
 
 FLAW = os.environ.get("RAFTARIUM_FLAW")
-HEARTBEAT_S = 0.05
-ELECTION_S = (0.25, 0.5)
+FLAWS = ("lonely-reads", "forgets-vote", "votes-blindly", "commits-early")
+HEARTBEAT_US = 75_000
+ELECTION_US = (250_000, 500_000)
 ENTRIES_MAX = 200
 
 
 class Replica:
-    def __init__(self, me, names, journal):
+    def __init__(self, me, names, disk, now):
+        self.disk, self.now = disk, now
         self.me, self.others = me, [name for name in names if name != me]
         self.majority = len(names) // 2 + 1
         self.term, self.vote = 0, None
@@ -32,27 +41,18 @@ class Replica:
         self.store, self.done = {}, {}
         self.role, self.leader, self.votes = "follower", None, set()
         self.next, self.match = {}, {}
-        self.journal, self.saved, self.changed_from = journal, (0, None), None
         self.out = []
-        self.remember()
-        self.rest()
-
-    # What outlives a crash: a line for each change.
-
-    def remember(self):
-        self.journal.seek(0)
-        end = 0
-        for line in self.journal:
-            if not line.endswith(b"\n"):
-                break  # The crash came while it was written, so nobody has heard of it.
-            change = json.loads(line)
+        for change in disk.records:
             self.term, self.vote = change["term"], change["vote"]
             if change["from"]:
                 self.log[change["from"]:] = change["entries"]
-            end += len(line)
-        self.journal.truncate(end)
-        self.journal.seek(end)
-        self.saved = (self.term, self.vote)
+        if FLAW == "forgets-vote":
+            self.vote = None
+        self.saved, self.changed_from, self.shown = (self.term, self.vote), None, None
+        self.show(1)
+        self.rest()
+
+    # What outlives a crash: a record for each change.
 
     def save(self):
         if self.changed_from is None and self.saved == (self.term, self.vote):
@@ -60,19 +60,28 @@ class Replica:
         first = self.changed_from
         change = {"term": self.term, "vote": self.vote, "from": first}
         change["entries"] = self.log[first:] if first else []
-        self.journal.write(json.dumps(change).encode() + b"\n")
-        self.journal.flush()
-        os.fsync(self.journal.fileno())
+        self.disk.append(change)
         self.saved, self.changed_from = (self.term, self.vote), None
 
     def put(self, index, entries):
         self.log[index:] = entries
         self.changed_from = min(index, self.changed_from or index)
 
+    def show(self, first):
+        """Tells the judge what has changed. The log is told from index `first` on."""
+        state = {"term": self.term, "role": self.role, "vote": self.vote, "commit": self.commit}
+        if state == self.shown and not first:
+            return
+        self.shown = dict(state)
+        if first:
+            state["from"] = first
+            state["log"] = [{"term": it["term"], "command": label(it)} for it in self.log[first:]]
+        note(json.dumps({"raft": state}))
+
     # Elections.
 
     def rest(self):
-        self.wakes_at = time.monotonic() + random.uniform(*ELECTION_S)
+        self.wakes_at = self.now + random.randint(*ELECTION_US)
 
     def follow(self, term, leader=None):
         if term > self.term:
@@ -87,6 +96,7 @@ class Replica:
             return
         self.term, self.vote = self.term + 1, self.me
         self.role, self.leader, self.votes = "candidate", None, {self.me}
+        note(f"no leader heard: election for term {self.term}")
         self.rest()
         last = len(self.log) - 1
         for other in self.others:
@@ -96,8 +106,11 @@ class Replica:
     def on_vote(self, src, body):
         last = len(self.log) - 1
         is_behind = (body["last_term"], body["last"]) < (self.log[last]["term"], last)
+        if FLAW == "votes-blindly":
+            is_behind = False
         granted = body["term"] == self.term and self.vote in (None, src) and not is_behind
         if granted:
+            note(f"votes for {src} in term {self.term}")
             self.vote = src
             self.rest()
         self.send(src, type="voted", granted=granted)
@@ -110,7 +123,7 @@ class Replica:
     def count_votes(self):
         if len(self.votes) < self.majority:
             return
-        print(f"leads term {self.term}", file=sys.stderr)
+        note(f"leads term {self.term}")
         self.role, self.leader = "leader", self.me
         self.next = {other: len(self.log) for other in self.others}
         self.match = {other: 0 for other in self.others}
@@ -121,7 +134,7 @@ class Replica:
     # The log.
 
     def replicate(self):
-        self.wakes_at = time.monotonic() + HEARTBEAT_S
+        self.wakes_at = self.now + HEARTBEAT_US
         for other in self.others:
             before = self.next[other] - 1
             entries = self.log[before + 1 : before + 1 + ENTRIES_MAX]
@@ -137,7 +150,8 @@ class Replica:
         self.rest()
         before, entries = body["before"], body["entries"]
         if before >= len(self.log) or self.log[before]["term"] != body["before_term"]:
-            self.send(src, type="appended", ok=False, match=min(before, len(self.log)) - 1)
+            # What is committed matches for sure, so the leader may go on from there.
+            self.send(src, type="appended", ok=False, match=self.commit)
             return
         for index, entry in enumerate(entries, before + 1):
             # Only what contradicts is cut away: the message may be an old one (§5.3).
@@ -156,11 +170,11 @@ class Replica:
             self.next[src] = max(self.next[src], self.match[src] + 1)
             self.count_copies()
         else:
-            self.next[src] = max(self.match[src], min(body["match"], self.next[src] - 2)) + 1
+            self.next[src] = max(self.match[src], min(body["match"], len(self.log) - 1)) + 1
 
     def count_copies(self):
         copies = sorted([*self.match.values(), len(self.log) - 1], reverse=True)
-        index = copies[self.majority - 1]
+        index = copies[self.majority - (2 if FLAW == "commits-early" else 1)]
         if index > self.commit and self.log[index]["term"] == self.term:
             self.commit = index
 
@@ -173,9 +187,12 @@ class Replica:
                 return
             self.put(len(self.log), [{"term": self.term, "client": src, "request": body}])
             self.replicate()
+        elif body.get("passed_on"):
+            # No refusal: a copy of this message may have got into a log.
+            self.reply(src, body, type="error", code=13, text="the leader has changed")
         elif self.leader:
             # In the name of the client, so that the leader answers it.
-            self.out.append({**message, "dest": self.leader})
+            self.out.append({**message, "dest": self.leader, "body": {**body, "passed_on": True}})
         else:
             self.reply(src, body, type="error", code=11, text="nobody leads")
 
@@ -227,42 +244,109 @@ class Replica:
             self.follow(body["term"])
         getattr(self, "on_" + body["type"])(src, body)
 
-    def flush(self):
-        """Nothing is said before it is saved."""
+    def step(self, now, message):
+        """Takes a message or none, and returns what to send. Nothing is said before it is saved."""
+        self.now = now
+        kind = message["body"]["type"] if message else "tick"
+        if kind == "init":
+            self.reply(message["src"], message["body"], type="init_ok")
+        elif kind != "tick":
+            self.receive(message)
+        elif now >= self.wakes_at:
+            self.wake()
         self.apply()
+        first = self.changed_from
         self.save()
-        for message in self.out:
-            sys.stdout.write(json.dumps(message) + "\n")
-        sys.stdout.flush()
-        self.out.clear()
+        self.show(first)
+        out, self.out = self.out, []
+        return out
+
+
+def label(entry):
+    body = entry.get("request")
+    if not body:
+        return "no-op"
+    form = {"read": "read {key}", "write": "{key}={value}", "cas": "{key}:{from}>{to}"}
+    return form[body["type"]].format_map(body)
+
+
+def note(text):
+    sys.stderr.write(text + "\n")
+
+
+def say(lines):
+    sys.stdout.write("".join(json.dumps(line) + "\n" for line in lines))
+    sys.stdout.flush()
+
+
+class File:
+    """A disk in real time: a line for each record, in the folder that outlives a kill."""
+
+    def __init__(self, folder):
+        self.records, self.file = [], None
+        if folder:  # Maelstrom has none.
+            self.file = open(os.path.join(folder, "journal"), "a+b", buffering=0)
+            self.file.seek(0)
+            # A crash may have torn the last line. Then nobody has heard of it.
+            *lines, torn = self.file.read().split(b"\n")
+            self.file.truncate(self.file.tell() - len(torn))
+            self.records = [json.loads(line) for line in lines]
+
+    def append(self, record):
+        if self.file:
+            self.file.write(json.dumps(record).encode() + b"\n")
+            os.fsync(self.file.fileno())
+
+
+class JudgesDisk:
+    """A disk in lock-step: the judge keeps the records, and may lose those that were not synced."""
+
+    def __init__(self, records):
+        self.records, self.orders = records, []
+
+    def append(self, record):
+        self.orders += [{"disk": {"append": record}}, {"disk": "sync"}]
+
+
+def in_lock_step(message):
+    """Time and chance come from the judge, so a run repeats exactly."""
+    init = message["body"]
+    random.seed(init["seed"])
+    disk = JudgesDisk(init["disk"])
+    replica = Replica(init["node_id"], init["node_ids"], disk, message["now_us"])
+    while message:
+        out = replica.step(message["now_us"], message)
+        say([*disk.orders, *out, {"done": True, "wake_us": replica.wakes_at}])
+        disk.orders.clear()
+        message = json.loads(sys.stdin.readline() or "null")
+
+
+def in_real_time(message):
+    def now():
+        return time.monotonic_ns() // 1000
+
+    def read():
+        for line in sys.stdin:
+            inbox.put(json.loads(line))
+        os._exit(0)
+
+    init, inbox = message["body"], queue.SimpleQueue()
+    disk = File(os.environ.get("RAFTARIUM_FOLDER"))
+    replica = Replica(init["node_id"], init["node_ids"], disk, now())
+    threading.Thread(target=read, daemon=True).start()
+    while True:
+        say(replica.step(now(), message))
+        try:
+            message = inbox.get(timeout=max(0, replica.wakes_at - now()) / 1e6)
+        except queue.Empty:
+            message = None
 
 
 def main():
-    folder = os.environ.get("RAFTARIUM_FOLDER")
-    replica, rest = None, b""
-    while True:
-        wait = max(0, replica.wakes_at - time.monotonic()) if replica else None
-        if select.select([0], [], [], wait)[0]:
-            read = os.read(0, 65536)
-            if not read:
-                return
-            *lines, rest = (rest + read).split(b"\n")
-            for line in lines:
-                message = json.loads(line)
-                body = message["body"]
-                if body["type"] == "init":
-                    if folder:
-                        journal = open(os.path.join(folder, "journal"), "a+b")
-                    else:
-                        journal = tempfile.TemporaryFile()
-                    replica = Replica(body["node_id"], body["node_ids"], journal)
-                    replica.reply(message["src"], body, type="init_ok")
-                else:
-                    replica.receive(message)
-        if replica and time.monotonic() >= replica.wakes_at:
-            replica.wake()
-        if replica:
-            replica.flush()
+    if FLAW and FLAW not in FLAWS:
+        sys.exit(f"RAFTARIUM_FLAW must be one of {', '.join(FLAWS)}")
+    init = json.loads(sys.stdin.readline())
+    (in_lock_step if "now_us" in init else in_real_time)(init)
 
 
 if __name__ == "__main__":

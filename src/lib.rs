@@ -50,6 +50,9 @@ pub mod course;
 pub mod document;
 pub mod export;
 pub mod history;
+#[cfg(not(target_family = "wasm"))]
+#[doc(hidden)]
+pub mod judge;
 pub mod lesson;
 pub mod link;
 mod order;

@@ -5,7 +5,6 @@
 #![forbid(unsafe_code)]
 
 mod cli;
-mod judge;
 
 use std::process::ExitCode;
 

@@ -117,8 +117,9 @@ enum Command {
     /// standard input and output. It is started once for each replica. Each has a folder
     /// of its own that outlives a kill, which the environment names (`RAFTARIUM_FOLDER`).
     ///
-    /// Prints for each failing run what was wrong, and the command that runs it again. What the seed
-    /// decides goes again as it went; the replicas' own clocks and dice may not.
+    /// Prints for each failing run what was wrong, and the command that runs it again, and writes a
+    /// report of the first as one HTML file. What the seed decides goes again as it went; the replicas'
+    /// own clocks and dice do so only in lock-step.
     ///
     /// Exits with 0 if every run passed, with 1 if one failed, with 2 if the program can't be started,
     /// and with 3 if a run is undecided.

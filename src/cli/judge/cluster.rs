@@ -1,71 +1,77 @@
 //! The processes of a cluster, each with its pipes and its folder. With the [`Cluster`] they all end.
 
-use std::collections::VecDeque;
+use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::io::{self, BufRead, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdin, Command, Stdio};
+use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, Receiver, SyncSender};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::thread;
-use std::time::Duration;
-use std::{env, fs};
+use std::time::{Duration, Instant};
+use std::{env, fs, io, mem};
 
-use crate::judge::{MESSAGE_BYTES_MAX, name, short};
+use raftarium::judge::{Said, short};
+
+use super::pipes::{self, Heard, Input};
+use super::system;
 
 /// Its value is the path of the replica's folder, which outlives a kill.
 const FOLDER: &str = "RAFTARIUM_FOLDER";
-/// How many lines of its standard error are kept of each node.
-const LOG_LINES: usize = 8;
-/// The lines that wait for a node to read them, or for us; what is more is lost, or waits.
-const LINES_MAX: usize = 1_000;
-
-/// What a process wrote, or that it will write no more.
-pub(super) enum Said {
-    Line(String),
-    End,
-}
-
-type Log = Arc<Mutex<VecDeque<String>>>;
+/// How long the last words of a process are waited for.
+const LAST_WORDS: Duration = Duration::from_secs(2);
+/// How much of what others say meanwhile is held.
+const HELD_BYTES_MAX: usize = 64 << 20;
+/// How often is looked whether a process has ended.
+const LOOK: Duration = Duration::from_millis(50);
 
 struct Process {
     child: Child,
-    /// Which start of a process this is: what an earlier one says last is still heard, but not its end.
-    start: u64,
-    input: SyncSender<String>,
+    /// Which start of a process this is.
+    start: usize,
+    input: Input,
+    /// When it closed its standard output, and what stood behind the last line.
+    closed: Option<(Instant, Option<String>)>,
 }
 
-pub(super) struct Cluster<'a> {
-    program: &'a [OsString],
+pub(super) struct Cluster {
+    names: Vec<String>,
     folder: PathBuf,
     nodes: Vec<Option<Process>>,
-    logs: Vec<Log>,
-    starts: u64,
-    said: Receiver<(usize, u64, Said)>,
-    sender: SyncSender<(usize, u64, Said)>,
+    /// The id of each process that was started, which is that of its group.
+    started: Vec<u32>,
+    /// The starts whose pipes are open, each with its node.
+    open: BTreeMap<usize, usize>,
+    heard: Receiver<(usize, Heard)>,
+    sender: SyncSender<(usize, Heard)>,
+    /// What nobody has listened to yet.
+    held: Vec<(usize, Said)>,
+    held_bytes: usize,
+    looked: Instant,
 }
 
-impl<'a> Cluster<'a> {
-    pub(super) fn new(program: &'a [OsString], nodes: usize) -> io::Result<Self> {
-        let (sender, said) = mpsc::sync_channel(LINES_MAX);
+impl Cluster {
+    pub(super) fn new(names: &[String]) -> io::Result<Self> {
+        let (sender, heard) = mpsc::sync_channel(16);
         let cluster = Self {
-            program,
-            folder: make_folder()?,
-            nodes: (0..nodes).map(|_| None).collect(),
-            logs: (0..nodes).map(|_| Log::default()).collect(),
-            starts: 0,
-            said,
+            names: names.to_vec(),
+            folder: make_folder().map_err(|error| {
+                io::Error::other(format!(
+                    "no folder for it can be made in {}: {error}",
+                    env::temp_dir().display()
+                ))
+            })?,
+            nodes: names.iter().map(|_| None).collect(),
+            started: Vec::new(),
+            open: BTreeMap::new(),
+            heard,
             sender,
+            held: Vec::new(),
+            held_bytes: 0,
+            looked: Instant::now(),
         };
-        for node in 0..nodes {
+        for node in 0..names.len() {
             fs::create_dir(cluster.folder_of(node))?;
         }
         Ok(cluster)
-    }
-
-    fn folder_of(&self, node: usize) -> PathBuf {
-        self.folder.join(name(node))
     }
 
     /// Whether a node has written anything into its folder.
@@ -73,67 +79,51 @@ impl<'a> Cluster<'a> {
         fs::read_dir(self.folder_of(node)).is_ok_and(|mut files| files.next().is_some())
     }
 
-    pub(super) fn start(&mut self, node: usize) -> io::Result<()> {
-        let mut command = Command::new(&self.program[0]);
+    pub(super) fn start(&mut self, node: usize, program: &[OsString]) -> io::Result<()> {
+        let log = io::pipe()?;
+        let mut command = Command::new(&program[0]);
         command
-            .args(&self.program[1..])
+            .args(&program[1..])
             .env(FOLDER, self.folder_of(node))
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
-            .stderr(Stdio::piped());
-        // What it starts itself ends with it.
-        #[cfg(unix)]
-        std::os::unix::process::CommandExt::process_group(&mut command, 0);
+            .stderr(log.1.try_clone()?);
+        system::group(&mut command);
         let mut child = command.spawn()?;
-        self.starts += 1;
-        let start = self.starts;
-        // The threads end with the pipes. Nobody waits for them: a process that got away may hold one.
-        let (input, lines) = mpsc::sync_channel(LINES_MAX);
-        if let Some(pipe) = child.stdin.take() {
-            thread::spawn(move || feed(pipe, &lines));
-        }
-        if let Some(pipe) = child.stdout.take() {
-            let sender = self.sender.clone();
-            thread::spawn(move || {
-                let is_heard = |line| sender.send((node, start, Said::Line(line))).is_ok();
-                read_lines(pipe, is_heard);
-                // Nobody may listen any more.
-                let _ = sender.send((node, start, Said::End));
-            });
-        }
-        if let Some(pipe) = child.stderr.take() {
-            let log = self.logs[node].clone();
-            thread::spawn(move || {
-                read_lines(pipe, |line| {
-                    let mut log = log.lock().unwrap_or_else(PoisonError::into_inner);
-                    if log.len() == LOG_LINES {
-                        log.pop_front();
-                    }
-                    log.push_back(short(&line));
-                    true
-                });
-            });
-        }
+        let (start, sender) = (self.started.len(), self.sender.clone());
+        self.started.push(child.id());
+        self.open.insert(start, node);
+        let (input, out) = child
+            .stdin
+            .take()
+            .zip(child.stdout.take())
+            .expect("both are piped");
+        pipes::listen(out, log, move |heard| sender.send((start, heard)).is_ok());
         self.nodes[node] = Some(Process {
             child,
             start,
-            input,
+            input: Input::new(input),
+            closed: None,
         });
         Ok(())
     }
 
-    /// Gives a node a line. If it has not read a thousand others, the line is lost, as in a network.
-    pub(super) fn send(&self, node: usize, line: String) {
+    pub(super) fn send(&self, node: usize, line: &str) {
         if let Some(process) = &self.nodes[node] {
-            let _ = process.input.try_send(line);
+            process.input.send(line);
         }
     }
 
+    /// Kills a node. The next [`Cluster::listen`] has all that it said.
     pub(super) fn kill(&mut self, node: usize) {
-        if let Some(mut process) = self.nodes[node].take() {
-            system::kill(&mut process.child);
-            let _ = process.child.wait();
-        }
+        let Some(process) = &mut self.nodes[node] else {
+            return;
+        };
+        system::kill(&mut process.child);
+        let _ = process.child.wait();
+        let start = process.start;
+        self.wait_for(|open| !open.contains_key(&start));
+        self.nodes[node] = None;
     }
 
     pub(super) fn pause(&self, node: usize, pauses: bool) {
@@ -142,57 +132,116 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// The next that a node says within this time. The end of one that was killed is nothing new.
-    pub(super) fn listen(&self, wait: Duration) -> Option<(usize, Said)> {
-        let (node, start, said) = self.said.recv_timeout(wait).ok()?;
-        let is_known = matches!(said, Said::End)
-            && self.nodes[node]
-                .as_ref()
-                .is_none_or(|process| process.start != start);
-        (!is_known).then_some((node, said))
+    /// What nodes have said, or else say within this time. It may return early with nothing.
+    pub(super) fn listen(&mut self, wait: Duration) -> Vec<(usize, Said)> {
+        if self.held.is_empty() && self.receive(wait.min(LOOK)) {
+            // What is there already; but a flood must not keep the caller from its clock.
+            (0..16).all(|_| self.heard.try_recv().map(|heard| self.take(heard)).is_ok());
+        }
+        if self.looked.elapsed() >= LOOK {
+            self.looked = Instant::now();
+            (0..self.nodes.len()).for_each(|node| self.look(node));
+        }
+        self.held_bytes = 0;
+        mem::take(&mut self.held)
     }
 
-    /// How a node ended that says no more.
-    pub(super) fn end(&mut self, node: usize) -> String {
+    /// Ends all processes, and tells of those that had got away, a sentence each. Last words can still be listened to.
+    pub(super) fn finish(&mut self) -> Vec<String> {
+        for process in self.nodes.iter_mut().flatten() {
+            system::kill(&mut process.child);
+            let _ = process.child.wait();
+        }
+        let mut variable = OsString::from(format!("{FOLDER}="));
+        variable.push(self.folder.join(""));
+        // A stray may start another while it is looked for.
+        let rounds =
+            (0..10).map(|_| system::kill_strays(variable.as_encoded_bytes(), &self.started));
+        let strays = rounds.take_while(|it| !it.is_empty()).flatten();
+        let told = |it: String| {
+            format!(
+                "A replica started “{}” outside its process group. It was ended after the run.",
+                short(&it)
+            )
+        };
+        let mut notes: Vec<String> = strays.map(told).collect();
+        notes.dedup();
+        notes.truncate(5);
+        self.wait_for(BTreeMap::is_empty);
+        notes.extend(mem::take(&mut self.open).into_values().map(|node| {
+            let name = &self.names[node];
+            format!("A process that {name} started has got away and may still run: it holds {name}'s output open.")
+        }));
+        self.nodes.fill_with(|| None);
+        self.started.clear();
+        notes
+    }
+
+    fn folder_of(&self, node: usize) -> PathBuf {
+        self.folder.join(&self.names[node])
+    }
+
+    fn wait_for(&mut self, is_done: impl Fn(&BTreeMap<usize, usize>) -> bool) {
+        let begin = Instant::now();
+        while !is_done(&self.open) && begin.elapsed() < LAST_WORDS {
+            self.receive(LOOK);
+        }
+    }
+
+    fn receive(&mut self, wait: Duration) -> bool {
+        self.heard
+            .recv_timeout(wait)
+            .map(|heard| self.take(heard))
+            .is_ok()
+    }
+
+    fn take(&mut self, (start, heard): (usize, Heard)) {
+        let Some(&node) = self.open.get(&start) else {
+            return;
+        };
+        match (
+            heard,
+            self.nodes[node].as_mut().filter(|it| it.start == start),
+        ) {
+            (Heard::End, _) => _ = self.open.remove(&start),
+            (Heard::Closed(rest), Some(process)) => process.closed = Some((Instant::now(), rest)),
+            (Heard::Lines(lines), Some(_)) if self.held_bytes < HELD_BYTES_MAX => {
+                for said in lines {
+                    self.held_bytes += said.bytes();
+                    self.held.push((node, said));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Finds out whether a node has ended. A script that leaves the work to a child of its own may end well.
+    fn look(&mut self, node: usize) {
         let Some(process) = &mut self.nodes[node] else {
-            return "ended".into();
+            return;
         };
-        for _ in 0..200 {
-            if let Ok(Some(status)) = process.child.try_wait() {
-                return format!("ended with {status}");
+        let how = match (process.child.try_wait(), &process.closed) {
+            (Ok(Some(status)), closed) if closed.is_some() || !status.success() => {
+                format!("ended with {status}")
             }
-            thread::sleep(Duration::from_millis(10));
-        }
-        "closed its standard output".into()
-    }
-
-    /// Ends all, and returns the last lines of the standard error of each.
-    pub(super) fn finish(mut self) -> Vec<Vec<String>> {
-        self.kill_all();
-        // What they wrote last may still be read.
-        let is_read = |log: &Log| Arc::strong_count(log) == 1;
-        for _ in 0..200 {
-            if self.logs.iter().all(is_read) {
-                break;
+            (_, Some((since, _))) if since.elapsed() > LAST_WORDS => {
+                "closed its standard output".into()
             }
-            thread::sleep(Duration::from_millis(10));
-        }
-        let lines = |log: &Log| {
-            let log = log.lock().unwrap_or_else(PoisonError::into_inner);
-            log.iter().cloned().collect()
+            _ => return,
         };
-        self.logs.iter().map(lines).collect()
-    }
-
-    fn kill_all(&mut self) {
-        (0..self.nodes.len()).for_each(|node| self.kill(node));
+        let rest = process.closed.take().and_then(|(_, rest)| rest);
+        self.kill(node);
+        let said = rest.map(Said::Out).into_iter().chain([Said::Ended(how)]);
+        self.held.extend(said.map(|it| (node, it)));
     }
 }
 
-impl Drop for Cluster<'_> {
+impl Drop for Cluster {
     /// Also on a panic.
     fn drop(&mut self) {
-        self.kill_all();
+        if !self.started.is_empty() {
+            self.finish();
+        }
         let _ = fs::remove_dir_all(&self.folder);
     }
 }
@@ -208,87 +257,5 @@ fn make_folder() -> io::Result<PathBuf> {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
             done => return done.map(|()| folder.to_owned()),
         }
-    }
-}
-
-/// Writes line by line, each when the one before it was read: some nodes wait for news, and then read
-/// through a buffer, where a second line would stay until there are more news.
-fn feed(mut pipe: ChildStdin, lines: &Receiver<String>) {
-    for mut line in lines {
-        line.push('\n');
-        if pipe.write_all(line.as_bytes()).is_err() {
-            return;
-        }
-        for _ in 0..50 {
-            if system::is_empty(&pipe) {
-                break;
-            }
-            thread::sleep(Duration::from_micros(100));
-        }
-    }
-}
-
-/// Reads lines for as long as they are heard. A longer one than a message may be comes in pieces.
-fn read_lines(pipe: impl Read, mut is_heard: impl FnMut(String) -> bool) {
-    let mut pipe = BufReader::new(pipe);
-    let mut line = Vec::new();
-    loop {
-        line.clear();
-        let read = pipe
-            .by_ref()
-            .take(MESSAGE_BYTES_MAX as u64)
-            .read_until(b'\n', &mut line);
-        if !matches!(read, Ok(1..)) {
-            return;
-        }
-        if !line.ends_with(b"\n") && line.len() < MESSAGE_BYTES_MAX {
-            // A kill came while it was written.
-            return;
-        }
-        let text = String::from_utf8_lossy(&line);
-        if !is_heard(text.trim_end_matches(['\n', '\r']).to_owned()) {
-            return;
-        }
-    }
-}
-
-#[cfg(unix)]
-mod system {
-    use std::process::{Child, ChildStdin};
-
-    use rustix::io::ioctl_fionread;
-    use rustix::process::{Pid, Signal, kill_process_group};
-
-    fn signal(child: &Child, signal: Signal) {
-        // It may have ended.
-        let _ = kill_process_group(Pid::from_child(child), signal);
-    }
-
-    /// With all that it started.
-    pub(super) fn kill(child: &mut Child) {
-        signal(child, Signal::KILL);
-    }
-
-    pub(super) fn pause(child: &Child, pauses: bool) {
-        signal(child, if pauses { Signal::STOP } else { Signal::CONT });
-    }
-
-    pub(super) fn is_empty(pipe: &ChildStdin) -> bool {
-        ioctl_fionread(pipe).is_ok_and(|bytes| bytes == 0)
-    }
-}
-
-#[cfg(not(unix))]
-mod system {
-    use std::process::{Child, ChildStdin};
-
-    pub(super) fn kill(child: &mut Child) {
-        let _ = child.kill();
-    }
-
-    pub(super) fn pause(_: &Child, _: bool) {}
-
-    pub(super) fn is_empty(_: &ChildStdin) -> bool {
-        false
     }
 }

@@ -1,0 +1,178 @@
+//! Many runs of a Maelstrom node: a first look at it, the seeds, and shrinking what fails.
+
+use std::ops::ControlFlow;
+use std::time::Duration;
+
+use indicatif::{ProgressBar, ProgressStyle};
+use raftarium::judge::compare::first_difference;
+use raftarium::judge::shrink::{Shrunk, fails_alike, shrink};
+use raftarium::judge::{Run, Settings, seconds};
+
+use super::Fault;
+use super::runner::Runner;
+use super::summary::{Failing, Smaller, Summary, Twice};
+
+/// After so many failing runs, more would say nothing new.
+const FAILURES_MAX: usize = 10;
+/// In real time smaller settings are tried so often.
+const TRIES: usize = 4;
+
+/// Makes all runs. Returns what is to be said, and the run to show: the first that fails, or else the first.
+pub(super) fn run(runner: &Runner) -> Result<(Summary, Run), Fault> {
+    let options = runner.options;
+    let seeds = options.seeds();
+    let runs_asked = if options.twice {
+        2
+    } else {
+        seeds.end - seeds.start
+    };
+    let mut summary = Summary::of(runs_asked);
+    let progress = bar("{wide_bar} {pos}/{len} runs, {eta} left", runs_asked);
+    let (settings, stillborn) = first_look(runner, &mut summary.notes)?;
+    if let Some(mut run) = stillborn {
+        run.again = Some(options.again(&settings));
+        summary.add(&run);
+        return Ok((summary, run));
+    }
+    let mut shown: Option<(Settings, Run)> = None;
+    let seeds = seeds.chain(options.seed.filter(|_| options.twice));
+    runner.each(
+        seeds.map(|seed| Settings {
+            seed,
+            ..settings.clone()
+        }),
+        |settings, run| {
+            summary.add(&run);
+            progress.inc(1);
+            if let Some(failure) = run.failure.as_ref().filter(|_| runs_asked > 1) {
+                progress.suspend(|| eprintln!("seed {} fails: {}", settings.seed, failure.title));
+            }
+            // What fails before anything has gone wrong does so with every seed.
+            let is_enough = run.failure.as_ref().is_some_and(|it| it.is_at_start)
+                || summary.failures.len() >= FAILURES_MAX;
+            if let Some((_, first)) = shown.as_ref().filter(|_| options.twice) {
+                summary.twice = Some(Twice {
+                    first_difference: first_difference(first, &run),
+                });
+            }
+            let both = shown.take().into_iter().chain([(settings, run)]);
+            shown = both.min_by_key(|(_, run)| (run.failure.is_none(), run.seed));
+            if is_enough {
+                ControlFlow::Break(())
+            } else {
+                ControlFlow::Continue(())
+            }
+        },
+    )?;
+    progress.finish_and_clear();
+    let (settings, mut run) = shown.ok_or_else(|| Fault::Option {
+        option: "--seeds",
+        fault: "no run came to its end".into(),
+    })?;
+    if summary.clean && settings.allowed.kill && summary.kills == 0 {
+        summary.notes.push("no replica was killed: only those are that keep something in the folder that RAFTARIUM_FOLDER names".into());
+    } else if summary.clean && summary.kills > 0 && !options.lock_step {
+        summary.notes.push("a kill leaves files as they were written, so a missing fsync is not found; the disk of --lock-step finds it".into());
+    }
+    if options.shrink && run.failure.as_ref().is_some_and(|it| !it.is_at_start) {
+        (summary.shrunk, run) = smaller(runner, &settings, run)?;
+    }
+    Ok((summary, run))
+}
+
+/// Runs the cluster until its first answer, to fit the settings to a node that was written for Maelstrom. Returns
+/// that run too if it fails.
+fn first_look(runner: &Runner, notes: &mut Vec<String>) -> Result<(Settings, Option<Run>), Fault> {
+    let options = runner.options;
+    let settings = options.settings(1);
+    // Who speaks lock-step has read our manual, and those runs hang on nothing but their command.
+    if options.lock_step {
+        return Ok((settings, None));
+    }
+    let look = |first_node| {
+        runner
+            .all(&[Settings {
+                time_us: 0,
+                first_node,
+                ..settings.clone()
+            }])
+            .map(|mut it| it.pop())
+    };
+    let mut first_node = settings.first_node;
+    let Some(mut run) = look(first_node)? else {
+        return Ok((settings, None));
+    };
+    // Some nodes take their number for a place in a list, or let `n0` lead.
+    let may_be_names = run
+        .failure
+        .as_ref()
+        .is_some_and(|it| it.kind == "ended" || it.node.is_none() || it.what.contains("\"n0\""));
+    if may_be_names
+        && options.first_node.is_none()
+        && let Some(other) = look(0)?.filter(|it| it.failure.is_none())
+    {
+        let what = run.failure.map(|it| it.what).unwrap_or_default();
+        notes.push(format!(
+            "the replicas are named from n0, as in Maelstrom's runs; named from n1, {what}"
+        ));
+        (first_node, run) = (0, other);
+    }
+    if run.failure.is_some() {
+        return Ok((settings, Some(run)));
+    }
+    // A partition that ends before anybody misses the leader tests nothing.
+    let asked_us = run.operations.first().map_or(0, |it| it.called_us);
+    let stretch = match run.end_us - asked_us {
+        _ if options.stretch.is_some() => 1,
+        ..1_200_000 => 1,
+        1_200_000..2_000_000 => 2,
+        _ => 3,
+    };
+    if stretch > 1 {
+        let took = seconds(run.end_us - asked_us);
+        notes.push(format!(
+            "the first answer took {took}, so faults last {stretch} times as long"
+        ));
+    }
+    Ok((
+        Settings {
+            first_node,
+            ..options.settings(stretch)
+        },
+        None,
+    ))
+}
+
+fn smaller(runner: &Runner, first: &Settings, run: Run) -> Result<(Option<Smaller>, Run), Fault> {
+    let progress = bar(
+        "{spinner} shrinking: {pos} smaller runs tried; Ctrl-C keeps the smallest so far",
+        0,
+    );
+    let (faults, requests) = (run.faults.len(), run.operations.len());
+    let tries = if runner.options.lock_step { 1 } else { TRIES };
+    let Shrunk { settings, mut run } = shrink(first, run, tries, |all| {
+        progress.inc(1);
+        // If the program can't be started any more, the runs below say so.
+        runner.all(all).unwrap_or_default()
+    });
+    // These settings were chosen because they failed, so only fresh runs tell how often they do.
+    let fresh = runner.all(&vec![settings.clone(); 2 * tries])?;
+    let smaller = Failing::of(&run).map(|failing| Smaller {
+        failing,
+        faults: [faults, run.faults.len()],
+        clients: [first.clients, settings.clients],
+        requests: [requests, run.operations.len()],
+        fails: fresh.iter().filter(|it| fails_alike(it, &run)).count(),
+        tries: fresh.len(),
+    });
+    run.notes.extend(smaller.as_ref().map(Smaller::sentence));
+    Ok((smaller, run))
+}
+
+/// It is cleared when it is dropped.
+fn bar(template: &str, length: u64) -> ProgressBar {
+    let style = ProgressStyle::with_template(template).expect("the template is good");
+    let progress = ProgressBar::new(length).with_style(style);
+    progress.enable_steady_tick(Duration::from_millis(500));
+    progress
+}

@@ -1,0 +1,231 @@
+//! The options of `judge`, and the command that makes a run again.
+
+use std::ffi::OsString;
+use std::ops::Range;
+use std::path::PathBuf;
+use std::thread;
+
+use clap::{Args, ValueEnum};
+use raftarium::judge::{Allowed, Settings};
+
+use crate::cli::swarm::seeds;
+use crate::cli::{SEED_MAX, number_in};
+
+const SECOND_US: u64 = 1_000_000;
+const WORLD: &str = "The runs";
+
+#[derive(Args)]
+#[expect(clippy::struct_excessive_bools, reason = "they are switches")]
+pub(in crate::cli) struct Options {
+    /// The seeds to run, from the first up to but not including the last; or how many [default: 20, in lock-step 200].
+    #[arg(long, value_name = "A..B", value_parser = some_seeds)]
+    seeds: Option<Range<u64>>,
+    /// Run this seed only.
+    #[arg(long, value_name = "N", value_parser = number_in(0..=SEED_MAX), conflicts_with = "seeds")]
+    pub(super) seed: Option<u64>,
+    /// Tell the replicas time and seed, and wait for their `done`: runs repeat exactly, and are quick.
+    #[arg(long)]
+    pub(super) lock_step: bool,
+    /// Make the first failing run smaller: fewer faults, clients and requests.
+    #[arg(long)]
+    pub(super) shrink: bool,
+    /// Run the seed twice, and name the first difference in what the replicas sent.
+    #[arg(long, requires = "seed")]
+    pub(super) twice: bool,
+    /// Write the report there, also if all runs pass [default: raftarium-report.html, if a run fails].
+    #[arg(long, value_name = "FILE")]
+    pub(super) report: Option<PathBuf>,
+    /// Number of runs at a time [default: two per core, in real time 8 at most].
+    #[arg(long, value_name = "N", value_parser = number_in(1..=64usize))]
+    threads: Option<usize>,
+    /// Print the summary as one JSON value.
+    #[arg(long)]
+    pub(super) json: bool,
+    /// The program, and its arguments.
+    #[arg(last = true, required = true, value_name = "PROGRAM")]
+    pub(super) program: Vec<OsString>,
+
+    /// Number of replicas [default: 3].
+    #[arg(long, help_heading = WORLD, value_name = "N", value_parser = number_in(1..=9usize))]
+    nodes: Option<usize>,
+    /// The number in the name of the first replica [default: 1, or 0 if the program needs that].
+    #[arg(long, help_heading = WORLD, value_name = "N", value_parser = number_in(0..=1usize))]
+    pub(super) first_node: Option<usize>,
+    /// Number of clients [default: 8].
+    #[arg(long, help_heading = WORLD, value_name = "N", value_parser = number_in(1..=64usize))]
+    clients: Option<usize>,
+    /// Number of keys [default: 4].
+    #[arg(long, help_heading = WORLD, value_name = "N", value_parser = number_in(1..=1_000u32))]
+    keys: Option<u32>,
+    /// The longest rest of a client between two requests, in milliseconds [default: 150].
+    #[arg(long, help_heading = WORLD, value_name = "MS", value_parser = number_in(1..=1_000u64))]
+    think: Option<u64>,
+    /// How long faults come in each run, in seconds [default: 6 times the stretch].
+    #[arg(long, help_heading = WORLD, value_name = "SECONDS", value_parser = number_in(1..=600u64))]
+    time: Option<u64>,
+    /// How long `init`, `done`, or an answer of the whole cluster may take, in seconds [default: 10 times the stretch].
+    #[arg(long, help_heading = WORLD, value_name = "SECONDS", value_parser = number_in(1..=600u64))]
+    wait: Option<u64>,
+    /// Let faults last so many times as long [default: 1, or more if the first election takes seconds].
+    #[arg(long, help_heading = WORLD, value_name = "N", value_parser = number_in(1..=20u64))]
+    pub(super) stretch: Option<u64>,
+    /// What may go wrong [default: all but duplicate].
+    #[arg(long, help_heading = WORLD, value_name = "KINDS", value_delimiter = ',')]
+    faults: Option<Vec<Kind>>,
+    /// Of the faults that the seed draws, let only those with these numbers come.
+    #[arg(long, help_heading = WORLD, value_name = "NUMBERS", value_delimiter = ',', value_parser = number_in(1..=10_000usize))]
+    only: Option<Vec<usize>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Kind {
+    /// Nothing goes wrong.
+    None,
+    /// Some messages take long, and others overtake them.
+    Delay,
+    /// Messages are lost.
+    Loss,
+    /// Messages between replicas come twice.
+    Duplicate,
+    /// Replicas are cut off from others, in one direction or both.
+    Partition,
+    /// Processes stand still.
+    Pause,
+    /// Processes are killed and started again, if they keep something.
+    Kill,
+    /// All of these.
+    All,
+}
+
+impl Options {
+    pub(super) fn seeds(&self) -> Range<u64> {
+        let usual = if self.lock_step { 1..201 } else { 1..21 };
+        self.seed
+            .map(|it| it..it + 1)
+            .or(self.seeds.clone())
+            .unwrap_or(usual)
+    }
+
+    /// A run mostly waits, for the clock or for a pipe.
+    pub(super) fn threads(&self) -> usize {
+        let cores = thread::available_parallelism().map_or(1, usize::from);
+        self.threads
+            .unwrap_or((2 * cores).min(if self.lock_step { 16 } else { 8 }))
+    }
+
+    /// The settings of the first seed, with this stretch unless another was asked for.
+    pub(super) fn settings(&self, stretch: u64) -> Settings {
+        let usual = usual(self.seeds().start, self.stretch.unwrap_or(stretch));
+        let allowed = |kinds: &Vec<Kind>| {
+            let may = |kind| kinds.contains(&kind) || kinds.contains(&Kind::All);
+            Allowed {
+                delay: may(Kind::Delay),
+                loss: may(Kind::Loss),
+                duplicate: may(Kind::Duplicate),
+                partition: may(Kind::Partition),
+                pause: may(Kind::Pause),
+                kill: may(Kind::Kill),
+            }
+        };
+        Settings {
+            nodes: self.nodes.unwrap_or(usual.nodes),
+            first_node: self.first_node.unwrap_or(usual.first_node),
+            clients: self.clients.unwrap_or(usual.clients),
+            keys: self.keys.unwrap_or(usual.keys),
+            think_us: self.think.map_or(usual.think_us, |it| it * 1_000),
+            time_us: self.time.map_or(usual.time_us, |it| it * SECOND_US),
+            wait_us: self.wait.map_or(usual.wait_us, |it| it * SECOND_US),
+            allowed: self.faults.as_ref().map_or(usual.allowed, allowed),
+            only: self.only.clone(),
+            ..usual
+        }
+    }
+
+    /// The command that makes a run with these settings.
+    pub(super) fn again(&self, settings: &Settings) -> String {
+        let mut words = vec![format!("raftarium judge --seed {}", settings.seed)];
+        words.extend(self.lock_step.then(|| "--lock-step".into()));
+        if settings.stretch > 1 || self.stretch.is_some() {
+            words.push(format!("--stretch {}", settings.stretch));
+        }
+        let usual = written(&usual(settings.seed, settings.stretch));
+        words.extend(
+            written(settings)
+                .into_iter()
+                .filter(|it| !usual.contains(it)),
+        );
+        format!("{} -- {}", words.join(" "), quoted(&self.program))
+    }
+}
+
+/// A command as one types it into a shell.
+pub(super) fn quoted(command: &[OsString]) -> String {
+    let words = command.iter().map(|word| {
+        let word = word.to_string_lossy();
+        let is_plain = |it: char| it.is_ascii_alphanumeric() || "-_./=:,+@%".contains(it);
+        if !word.is_empty() && word.chars().all(is_plain) {
+            word.into_owned()
+        } else if cfg!(windows) {
+            format!("\"{}\"", word.replace('"', "\"\""))
+        } else {
+            format!("'{}'", word.replace('\'', r"'\''"))
+        }
+    });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+fn usual(seed: u64, stretch: u64) -> Settings {
+    let usual = Settings::new(seed);
+    Settings {
+        time_us: usual.time_us * stretch,
+        wait_us: usual.wait_us * stretch,
+        stretch,
+        ..usual
+    }
+}
+
+/// Settings as options.
+fn written(settings: &Settings) -> [String; 9] {
+    let Allowed {
+        delay,
+        loss,
+        duplicate,
+        partition,
+        pause,
+        kill,
+    } = settings.allowed;
+    let names = ["delay", "loss", "duplicate", "partition", "pause", "kill"];
+    let kinds = names
+        .into_iter()
+        .zip([delay, loss, duplicate, partition, pause, kill]);
+    let kinds: Vec<&str> = kinds
+        .filter_map(|(name, may)| may.then_some(name))
+        .collect();
+    let only: Vec<String> = settings
+        .only
+        .iter()
+        .flatten()
+        .map(usize::to_string)
+        .collect();
+    [
+        format!("--nodes {}", settings.nodes),
+        format!("--first-node {}", settings.first_node),
+        format!("--clients {}", settings.clients),
+        format!("--keys {}", settings.keys),
+        format!("--think {}", settings.think_us / 1_000),
+        format!("--time {}", settings.time_us / SECOND_US),
+        format!("--wait {}", settings.wait_us / SECOND_US),
+        match kinds.len() {
+            0 => "--faults none".into(),
+            6 => "--faults all".into(),
+            _ => format!("--faults {}", kinds.join(",")),
+        },
+        format!("--only {}", only.join(",")),
+    ]
+}
+
+fn some_seeds(text: &str) -> Result<Range<u64>, String> {
+    number_in(1..=SEED_MAX)(text)
+        .map(|count| 1..count + 1)
+        .or_else(|_| seeds(text))
+}

@@ -1,0 +1,227 @@
+//! Makes runs with processes: in real time or in lock-step, and several side by side.
+
+use std::collections::VecDeque;
+use std::ffi::OsString;
+use std::ops::ControlFlow;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, mpsc};
+use std::time::{Duration, Instant};
+use std::{io, thread};
+
+use raftarium::judge::lock_step::{self, Nodes};
+use raftarium::judge::run::Clock;
+use raftarium::judge::{Judge, Order, Run, Said, Settings};
+
+use super::cluster::Cluster;
+use super::{Fault, Options, system};
+
+/// How often is looked whether a node keeps something.
+const LOOK_US: u64 = 100_000;
+/// In lock-step: what is kept of a node that speaks out of turn.
+const UNHEARD_BYTES_MAX: usize = 32 << 20;
+
+pub(super) struct Runner<'a> {
+    pub(super) options: &'a Options,
+    /// Set by Ctrl-C.
+    pub(super) stop: Arc<AtomicBool>,
+}
+
+impl Runner<'_> {
+    /// Makes a run for each of the settings, and hands each to `take` as it ends, until `take` has seen enough. Runs
+    /// that have begun by then still end, so the runs that are made are the first ones, and not the quickest.
+    pub(super) fn each(
+        &self,
+        all: impl Iterator<Item = Settings> + Send,
+        mut take: impl FnMut(Settings, Run) -> ControlFlow<()>,
+    ) -> Result<(), Fault> {
+        let (all, enough) = (Mutex::new(all), AtomicBool::new(false));
+        let next = || {
+            all.lock()
+                .ok()?
+                .next()
+                .filter(|_| !enough.load(Ordering::Relaxed) && self.goes_on())
+        };
+        let made = thread::scope(|scope| {
+            let (sender, results) = mpsc::sync_channel(0);
+            for _ in 0..self.options.threads() {
+                let sender = sender.clone();
+                scope.spawn(move || {
+                    while let Some(settings) = next()
+                        && sender.send((self.one(&settings), settings)).is_ok()
+                    {
+                    }
+                });
+            }
+            drop(sender);
+            for (run, settings) in results {
+                if run?.is_some_and(|run| take(settings, run).is_break()) {
+                    enough.store(true, Ordering::Relaxed);
+                }
+            }
+            Ok(())
+        });
+        made.map_err(|error| super::unstartable(&self.options.program, &error))
+    }
+
+    /// The runs for these settings, in any order; fewer after Ctrl-C.
+    pub(super) fn all(&self, all: &[Settings]) -> Result<Vec<Run>, Fault> {
+        let mut runs = Vec::new();
+        self.each(all.iter().cloned(), |_, run| {
+            runs.push(run);
+            ControlFlow::Continue(())
+        })?;
+        Ok(runs)
+    }
+
+    fn goes_on(&self) -> bool {
+        !self.stop.load(Ordering::Relaxed)
+    }
+
+    /// One run; `None` if it was stopped.
+    fn one(&self, settings: &Settings) -> io::Result<Option<Run>> {
+        let mut cluster = Cluster::new(&settings.names())?;
+        let run = if self.options.lock_step {
+            self.in_lock_step(settings, &mut cluster)?
+        } else {
+            self.in_real_time(settings, &mut cluster)?
+        };
+        Ok(run.filter(|_| self.goes_on()).map(|(mut run, notes)| {
+            notes
+                .iter()
+                .map(|it| &**it)
+                .chain(system::LIMITS)
+                .for_each(|it| run.note(it));
+            run.source = super::options::quoted(&self.options.program);
+            run.again = Some(self.options.again(settings));
+            run
+        }))
+    }
+
+    fn in_real_time(
+        &self,
+        settings: &Settings,
+        cluster: &mut Cluster,
+    ) -> io::Result<Option<(Run, Vec<String>)>> {
+        let mut settings = settings.clone();
+        settings.allowed.pause &= cfg!(unix);
+        let mut judge = Judge::new(settings, Clock::Real);
+        let begin = Instant::now();
+        let now_us = || u64::try_from(begin.elapsed().as_micros()).unwrap_or(u64::MAX);
+        let mut looked_us = 0;
+        while !judge.is_over() && self.goes_on() {
+            for order in judge.proceed(now_us()) {
+                match order {
+                    Order::Start(node) => cluster.start(node, &self.options.program)?,
+                    Order::Kill(node) => cluster.kill(node),
+                    Order::Pause(node) => cluster.pause(node, true),
+                    Order::Resume(node) => cluster.pause(node, false),
+                    Order::Send(node, line) => cluster.send(node, &line),
+                }
+            }
+            let wait = Duration::from_micros(judge.wakes_at_us().saturating_sub(now_us()));
+            for (node, said) in cluster.listen(wait) {
+                judge.hear(now_us(), node, &said);
+            }
+            if now_us() >= looked_us + LOOK_US {
+                looked_us = now_us();
+                judge.look(|node| cluster.keeps(node));
+            }
+        }
+        let (end_us, notes) = (now_us(), cluster.finish());
+        for (node, said) in cluster.listen(Duration::ZERO) {
+            judge.hear(end_us, node, &said);
+        }
+        Ok(Some((judge.finish(|| self.goes_on()), notes)))
+    }
+
+    fn in_lock_step(
+        &self,
+        settings: &Settings,
+        cluster: &mut Cluster,
+    ) -> io::Result<Option<(Run, Vec<String>)>> {
+        let mut nodes = Processes {
+            cluster,
+            program: &self.options.program,
+            stop: &self.stop,
+            unheard: (0..settings.nodes).map(|_| Unheard::default()).collect(),
+            wait: Duration::from_micros(settings.wait_us),
+            asked: Instant::now(),
+            error: None,
+        };
+        let run = lock_step::run(settings, &mut nodes);
+        nodes
+            .error
+            .map_or_else(|| Ok(run.zip(Some(cluster.finish()))), Err)
+    }
+}
+
+/// Processes as the nodes of a run in lock-step.
+struct Processes<'a> {
+    cluster: &'a mut Cluster,
+    program: &'a [OsString],
+    stop: &'a AtomicBool,
+    unheard: Vec<Unheard>,
+    /// How long `done` may take, and since when it is waited for.
+    wait: Duration,
+    asked: Instant,
+    error: Option<io::Error>,
+}
+
+#[derive(Default)]
+struct Unheard {
+    said: VecDeque<Said>,
+    /// All that came since there was nothing.
+    bytes: usize,
+}
+
+impl Processes<'_> {
+    fn listen(&mut self, wait: Duration) {
+        for (node, said) in self.cluster.listen(wait) {
+            let unheard = &mut self.unheard[node];
+            unheard.bytes = said.bytes()
+                + if unheard.said.is_empty() {
+                    0
+                } else {
+                    unheard.bytes
+                };
+            if unheard.bytes < UNHEARD_BYTES_MAX {
+                unheard.said.push_back(said);
+            }
+        }
+    }
+}
+
+impl Nodes for Processes<'_> {
+    fn start(&mut self, node: usize) {
+        if let Err(error) = self.cluster.start(node, self.program) {
+            self.error = Some(error);
+        }
+    }
+
+    fn kill(&mut self, node: usize) {
+        self.cluster.kill(node);
+        // Whatever it said after its last `done` came by the luck of the moment.
+        self.listen(Duration::ZERO);
+        self.unheard[node].said.clear();
+    }
+
+    fn send(&mut self, node: usize, line: &str) {
+        self.asked = Instant::now();
+        self.cluster.send(node, line);
+    }
+
+    fn hear(&mut self, node: usize) -> Option<Said> {
+        while self.unheard[node].said.is_empty() && self.go_on() {
+            self.listen(self.wait.checked_sub(self.asked.elapsed())?);
+        }
+        self.unheard[node].said.pop_front()
+    }
+
+    fn keeps(&self, node: usize) -> bool {
+        self.cluster.keeps(node)
+    }
+
+    fn go_on(&mut self) -> bool {
+        self.error.is_none() && !self.stop.load(Ordering::Relaxed)
+    }
+}

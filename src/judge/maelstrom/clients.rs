@@ -1,0 +1,268 @@
+//! Clients: one request at a time each, and what the answers mean.
+
+use serde_json::Value as Json;
+
+use super::faults::index;
+use super::{Judge, Message, Moment, Phase, Settings, Status};
+use crate::history::{Answer, Completion, Operation, Value};
+use crate::judge::{short, whole};
+use crate::rng::Pcg32;
+
+/// A client waits so long for an answer, as Maelstrom's do.
+const ANSWER_US_MAX: u64 = 1_000_000;
+
+const CHECK_ANSWER: &str = "An answer goes to the request's `src`, has its `msg_id` as `in_reply_to`, and its `type` is that of the request with `_ok`, or `error`.";
+
+#[derive(Debug)]
+pub(super) struct Client {
+    /// `c1` is 1.
+    number: u64,
+    rng: Pcg32,
+    /// How many it has made, which is the `msg_id` of the last.
+    requests: u64,
+    /// The key and the operation that it waits for.
+    open: Option<(u32, Operation)>,
+    /// The node that carried out its last request.
+    served_by: Option<usize>,
+    /// When it asks next, or gives up waiting.
+    pub(super) wakes_at_us: u64,
+}
+
+impl Client {
+    pub(super) fn new(seed: u64, number: u64) -> Self {
+        Self {
+            number,
+            rng: Pcg32::fork(seed, "judge: client", number),
+            requests: 0,
+            open: None,
+            served_by: None,
+            wakes_at_us: 0,
+        }
+    }
+
+    /// Draws a request: node, key and operation. `known` has the last value of each key that any
+    /// client knows of, for there a compare-and-set may succeed.
+    ///
+    /// If all clients asked anybody for anything, all would soon wait for a leader that is cut off, and nobody
+    /// would see its old values. So half of them mostly stay with the node that serves them, and some only read.
+    fn draw(&mut self, settings: &Settings, known: &[Option<i64>]) -> (usize, u32, Operation) {
+        let any = index(&mut self.rng, settings.nodes);
+        let stays = self.rng.below(20) > 0 && matches!(self.number % 4, 1 | 2);
+        let (key, kind) = (self.rng.below(settings.keys), self.rng.below(10));
+        self.requests += 1;
+        // Each value is written once, so that an answer tells where it comes from. All are above
+        // 127: up to there, some languages have one object for equal numbers.
+        let value = i64::try_from(self.requests * 100 + self.number).expect("there are few") + 900;
+        let operation = match (kind, known[key as usize]) {
+            _ if kind < 4 || self.number % 4 == 2 => Operation::Read,
+            (4..6, Some(from)) => Operation::Cas {
+                expected: from.into(),
+                new: value.into(),
+            },
+            _ => Operation::Write(value.into()),
+        };
+        (
+            self.served_by.filter(|_| stays).unwrap_or(any),
+            key,
+            operation,
+        )
+    }
+}
+
+impl Judge {
+    pub(super) fn wake_clients(&mut self) {
+        for place in 0..self.clients.len() {
+            let client = &self.clients[place];
+            if self.phase == Phase::Starting || client.wakes_at_us > self.now_us {
+                continue;
+            }
+            match client.open {
+                // The next request has another `msg_id`, so that a late answer is not taken for its own.
+                Some(_) => self.end(place, None, Completion::Info),
+                None => self.ask(place),
+            }
+        }
+    }
+
+    fn ask(&mut self, place: usize) {
+        let client = &mut self.clients[place];
+        let (node, key, operation) = client.draw(&self.settings, &self.known);
+        let more = match &operation {
+            Operation::Write(value) => format!(r#","value":{value}"#),
+            Operation::Cas { expected, new } => format!(r#","from":{expected},"to":{new}"#),
+            _ => String::new(),
+        };
+        let (kind, msg_id) = (operation.name(), client.requests);
+        let body = format!(r#"{{"type":"{kind}","msg_id":{msg_id},"key":{key}{more}}}"#);
+        client.open = Some((key, operation.clone()));
+        client.wakes_at_us = self.now_us + ANSWER_US_MAX;
+        let called = self
+            .history
+            .invoke(client.number, i64::from(key).into(), operation);
+        called.expect("it had nothing open");
+        self.moments.push(Moment {
+            at_us: self.now_us,
+            node: Some(node),
+        });
+        if self.nodes[node].status == Status::Down || self.nodes[node].init.is_some() {
+            // Nobody is there who could take it, so it does not happen.
+            return self.end(place, None, Completion::Fail);
+        }
+        self.nodes[node].asked += 1;
+        self.send(self.nodes.len() + place, node, kind, body);
+    }
+
+    /// Takes a message for the lane of a client, or for that of the judge.
+    pub(super) fn answer(&mut self, from: usize, lane: usize, message: &Message) {
+        let body: Json = serde_json::from_str(&message.body).unwrap_or_default();
+        let malformed = |judge: &mut Self, did: &str| {
+            let did = format!("{did}: {}", short(&message.text));
+            judge.blame("form", from, "sent a malformed answer", &did, CHECK_ANSWER);
+        };
+        let asker = &message.dest;
+        if !body["in_reply_to"].is_number() {
+            return malformed(
+                self,
+                &format!("answered {asker} without the number `in_reply_to`"),
+            );
+        }
+        let in_reply_to = whole(&body["in_reply_to"]);
+        let place = lane - self.nodes.len();
+        let Some(client) = self.clients.get(place) else {
+            match self.nodes[from].init {
+                None => {}
+                Some((msg_id, _)) if in_reply_to != Some(msg_id) => {
+                    malformed(
+                        self,
+                        &format!(
+                            "answered `init`, whose `msg_id` was {msg_id}, with another `in_reply_to`"
+                        ),
+                    );
+                }
+                Some(_) if message.kind != "init_ok" => {
+                    malformed(self, "answered `init` with something else than `init_ok`")
+                }
+                Some(_) => {
+                    self.nodes[from].init = None;
+                    self.network.release(from);
+                }
+            }
+            return;
+        };
+        // What comes late, twice or unasked says nothing any more.
+        let Some((key, operation)) = client
+            .open
+            .clone()
+            .filter(|_| in_reply_to == Some(client.requests))
+        else {
+            let stray = || format!("{}, for which no client was waiting", short(&message.body));
+            self.refused.get_or_insert_with(stray);
+            return;
+        };
+        let Some(completion) = completion(&operation, &body) else {
+            let kind = operation.name();
+            return malformed(
+                self,
+                &format!("answered a `{kind}` of {asker} with what is no answer to it"),
+            );
+        };
+        if let Completion::Ok(answer) = &completion {
+            self.answered += 1;
+            self.network.idle_messages = 0;
+            if let (
+                Operation::Write(value) | Operation::Cas { new: value, .. },
+                Answer::Done | Answer::Swapped,
+            )
+            | (_, Answer::Value(value)) = (&operation, answer)
+            {
+                self.known[key as usize] = value.to_string().parse().ok();
+            }
+        } else {
+            self.refused = Some(short(&message.body));
+        }
+        self.end(place, Some(from), completion);
+    }
+
+    /// Ends the request of a client, which thinks before its next.
+    fn end(&mut self, place: usize, node: Option<usize>, completion: Completion) {
+        let client = &mut self.clients[place];
+        let think_us = self.settings.think_us;
+        client.open = None;
+        client.served_by = node.filter(|_| matches!(completion, Completion::Ok(_)));
+        client.wakes_at_us = self.now_us + client.rng.between(think_us / 20, think_us);
+        let ended = self.history.end(client.number, completion);
+        ended.expect("it answers what the client has open");
+        self.moments.push(Moment {
+            at_us: self.now_us,
+            node,
+        });
+    }
+}
+
+/// What an answer says of an operation; `None` if it answers something else.
+fn completion(operation: &Operation, body: &Json) -> Option<Completion> {
+    let kind = body["type"].as_str()?;
+    Some(Completion::Ok(match (operation, kind) {
+        // JavaScript leaves out what is undefined.
+        (Operation::Read, "read_ok") => Answer::Value(value(&body["value"])),
+        (Operation::Write(_), "write_ok") => Answer::Done,
+        (Operation::Cas { .. }, "cas_ok") => Answer::Swapped,
+        (_, "error") => return Some(refusal(operation, whole(&body["code"]))),
+        _ => return None,
+    }))
+}
+
+/// Codes 20 and 22 say something of the value. Taken as mere failures, they would hide lost writes.
+fn refusal(operation: &Operation, code: Option<u64>) -> Completion {
+    match (operation, code) {
+        (Operation::Read, Some(20)) => Completion::Ok(Answer::Value(Value::Null)),
+        (Operation::Cas { .. }, Some(20)) => Completion::Ok(Answer::NotSwapped {
+            found: Some(Value::Null),
+        }),
+        (Operation::Cas { .. }, Some(22)) => Completion::Ok(Answer::NotSwapped { found: None }),
+        (_, Some(1 | 10 | 11 | 12 | 14 | 20 | 21 | 22 | 30)) => Completion::Fail,
+        // Any other code, or none: nobody knows whether it happened.
+        _ => Completion::Info,
+    }
+}
+
+fn value(json: &Json) -> Value {
+    match json {
+        Json::Null => Value::Null,
+        Json::Bool(truth) => (*truth).into(),
+        Json::String(text) => short(text).as_str().into(),
+        // Some languages have only floating-point numbers.
+        other => match other.to_string().trim_end_matches(".0").parse::<i64>() {
+            Ok(whole) => whole.into(),
+            Err(_) => Value::Word(short(&other.to_string()).into()),
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_missing_key_and_another_value_are_answers() {
+        let error = |code: u64| json!({ "type": "error", "code": code });
+        let cas = Operation::Cas {
+            expected: 1.into(),
+            new: 2.into(),
+        };
+        let ok = |answer| Some(Completion::Ok(answer));
+        assert_eq!(
+            completion(&Operation::Read, &error(20)),
+            ok(Answer::Value(Value::Null))
+        );
+        let not_swapped = Answer::NotSwapped { found: None };
+        assert_eq!(completion(&cas, &error(22)), ok(not_swapped));
+        assert_eq!(completion(&cas, &error(11)), Some(Completion::Fail));
+        for unknown in [error(0), error(13), error(1000), json!({ "type": "error" })] {
+            assert_eq!(completion(&cas, &unknown), Some(Completion::Info));
+        }
+        assert_eq!(completion(&cas, &json!({ "type": "read_ok" })), None);
+    }
+}

@@ -1,0 +1,226 @@
+//! What goes wrong in a run, and when: drawn from its seed before it begins.
+
+use std::collections::VecDeque;
+
+use super::{Judge, Order, Phase, Settings, Status};
+use crate::judge::listed;
+use crate::judge::run::{Fault, FaultKind, Lost};
+use crate::rng::Pcg32;
+
+/// No message passes between the first of its nodes and the others, while the remaining nodes reach both sides.
+pub(super) const BRIDGE: FaultKind = FaultKind::Other;
+
+/// A fault that will come.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::judge) struct Planned {
+    /// Among those that the seed draws, from 1.
+    pub(in crate::judge) number: usize,
+    /// Since the cluster first answered.
+    at_us: u64,
+    for_us: u64,
+    /// `None`: an [ambush](super::ambush).
+    kind: Option<FaultKind>,
+    /// How many nodes.
+    nodes: usize,
+    /// Which is the first of them; `None`: the one that sends most, which is mostly the leader.
+    first: Option<usize>,
+}
+
+/// A fault that goes on.
+#[derive(Debug)]
+pub(super) struct Active {
+    pub(super) kind: FaultKind,
+    nodes: Vec<usize>,
+    pub(super) until_us: u64,
+    /// Its place in the run.
+    recorded: usize,
+}
+
+/// Draws the faults of a run.
+pub(in crate::judge) fn plan(settings: &Settings) -> VecDeque<Planned> {
+    use FaultKind::{Cut, Deaf, Kill, Loss, Mute, Pause};
+    let Settings {
+        nodes,
+        allowed,
+        stretch,
+        ..
+    } = *settings;
+    let mut rng = Pcg32::fork(settings.seed, "judge: faults", 0);
+    // A whole cut finds most, so it comes most.
+    let offers: [(bool, &[_]); 6] = [
+        (
+            allowed.partition && nodes > 1,
+            &[Cut, Cut, Cut, Mute, Deaf].map(Some),
+        ),
+        (allowed.partition && nodes > 2, &[Some(BRIDGE)]),
+        (allowed.loss, &[Some(Loss)]),
+        (allowed.pause, &[Some(Pause)]),
+        (allowed.kill, &[Some(Kill); 2]),
+        (allowed.kill && allowed.partition && nodes > 2, &[None; 2]),
+    ];
+    let kinds: Vec<_> = offers
+        .iter()
+        .filter(|it| it.0)
+        .flat_map(|it| it.1)
+        .collect();
+    let last = settings
+        .only
+        .as_ref()
+        .map_or(usize::MAX, |only| only.iter().copied().fold(0, usize::max));
+    let mut plan = VecDeque::new();
+    let mut at_us = 300_000;
+    for number in 1..=last {
+        if at_us >= settings.time_us || kinds.is_empty() {
+            break;
+        }
+        let kind = *kinds[index(&mut rng, kinds.len())];
+        let first = Some(index(&mut rng, nodes)).filter(|_| rng.below(3) == 0);
+        let minority = 1 + index(&mut rng, (nodes.max(3) - 1) / 2);
+        let (count, least_us, most_us) = match kind {
+            // Long enough for others to elect a leader, and to write.
+            Some(Cut | Mute | Deaf) => (minority, 800_000, 2_500_000),
+            Some(BRIDGE) => (1 + minority, 800_000, 2_500_000),
+            Some(Loss) => (nodes, 300_000, 1_500_000),
+            Some(Pause) => (1, 300_000, 1_500_000),
+            // What only memory held is gone when all go at once.
+            Some(Kill) => (if rng.below(3) == 0 { nodes } else { 1 }, 10_000, 800_000),
+            None => (minority, 2_000_000, 2_500_000),
+        };
+        let for_us = rng.between(least_us, most_us) * stretch;
+        // Some begin before the one before them has ended.
+        let next_us = for_us / 2 + rng.between(200_000, 1_200_000) * stretch;
+        if settings
+            .only
+            .as_ref()
+            .is_none_or(|only| only.contains(&number))
+        {
+            plan.push_back(Planned {
+                number,
+                at_us,
+                for_us,
+                kind,
+                nodes: count,
+                first,
+            });
+            at_us += if kind.is_some() { next_us } else { for_us };
+        }
+    }
+    plan
+}
+
+impl Active {
+    /// Whether it takes a message from one node to another.
+    pub(super) fn loses(&self, from: usize, to: usize, is_unlucky: bool) -> Option<Lost> {
+        let (leaves, comes) = (self.nodes.contains(&from), self.nodes.contains(&to));
+        let is_cut = match self.kind {
+            FaultKind::Cut => leaves != comes,
+            FaultKind::Mute => leaves && !comes,
+            FaultKind::Deaf => comes && !leaves,
+            BRIDGE => leaves && comes && [from, to].contains(&self.nodes[0]),
+            FaultKind::Loss => return is_unlucky.then_some(Lost::Dropped),
+            FaultKind::Pause | FaultKind::Kill => false,
+        };
+        is_cut.then_some(Lost::Cut)
+    }
+}
+
+impl Judge {
+    /// When the next fault begins or ends.
+    pub(super) fn next_fault_us(&self) -> Option<u64> {
+        let next = self.plan.front().filter(|_| self.phase == Phase::Faults);
+        let ends = self.faults.iter().map(|fault| fault.until_us);
+        ends.chain(next.map(|it| self.since_us + it.at_us)).min()
+    }
+
+    pub(super) fn begin_faults(&mut self) {
+        while self.phase == Phase::Faults
+            && let Some(next) = self
+                .plan
+                .pop_front_if(|it| self.since_us + it.at_us <= self.now_us)
+        {
+            let count = self.nodes.len();
+            let busiest = (0..count).max_by_key(|&node| self.nodes[node].sent);
+            let first = next.first.or(busiest).unwrap_or(0);
+            let nodes = (0..next.nodes).map(|more| (first + more) % count);
+            let until_us = self.now_us + next.for_us;
+            if next.kind.is_none() && self.nodes.iter().all(|node| node.keeps) {
+                self.lay_ambush(until_us, next.first.is_some());
+            } else {
+                self.begin(
+                    next.kind.unwrap_or(FaultKind::Cut),
+                    nodes.collect(),
+                    until_us,
+                );
+            }
+        }
+    }
+
+    /// Begins a fault, for those of the nodes that it can befall.
+    pub(super) fn begin(&mut self, kind: FaultKind, mut nodes: Vec<usize>, until_us: u64) {
+        if matches!(kind, FaultKind::Kill | FaultKind::Pause) {
+            // One fault at a time stops a process.
+            nodes.retain(|&node| {
+                let node = &self.nodes[node];
+                node.status == Status::Running
+                    && node.init.is_none()
+                    && (node.keeps || kind == FaultKind::Pause)
+            });
+            for &node in &nodes {
+                let (status, order) = match kind {
+                    FaultKind::Kill => (Status::Down, Order::Kill(node)),
+                    _ => (Status::Paused, Order::Pause(node)),
+                };
+                self.nodes[node].status = status;
+                self.orders.push(order);
+            }
+        }
+        let names: Vec<&str> = nodes.iter().map(|&node| self.name(node)).collect();
+        let Some((first, others)) = names.split_first() else {
+            return;
+        };
+        let text =
+            (kind == BRIDGE).then(|| format!("no link between {first} and {}", listed(others)));
+        let faults = &mut self.recorder.run.faults;
+        self.faults.push(Active {
+            kind,
+            nodes: nodes.clone(),
+            until_us,
+            recorded: faults.len(),
+        });
+        faults.push(Fault {
+            kind,
+            nodes,
+            from_us: self.now_us,
+            until_us,
+            text,
+        });
+    }
+
+    /// Lets all faults end.
+    pub(super) fn heal(&mut self) {
+        self.ambush = None;
+        for fault in &mut self.faults {
+            fault.until_us = self.now_us;
+        }
+    }
+
+    pub(super) fn end_faults(&mut self) {
+        while let Some(place) = self.faults.iter().position(|it| it.until_us <= self.now_us) {
+            let fault = self.faults.remove(place);
+            self.recorder.run.faults[fault.recorded].until_us = self.now_us;
+            for node in fault.nodes {
+                if fault.kind == FaultKind::Kill {
+                    self.start(node);
+                } else if fault.kind == FaultKind::Pause {
+                    self.nodes[node].status = Status::Running;
+                    self.network.release(node);
+                    self.orders.push(Order::Resume(node));
+                }
+            }
+        }
+    }
+}
+
+pub(super) fn index(rng: &mut Pcg32, length: usize) -> usize {
+    rng.below(u32::try_from(length).expect("there are few")) as usize
+}

@@ -1,0 +1,211 @@
+//! What nodes write on their standard output: messages of Maelstrom's protocol, and the lines of lock-step.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use serde_json::value::RawValue;
+use serde_json::{Deserializer, Value as Json};
+
+use crate::judge::{LINE_BYTES_MAX, short};
+
+/// One JSON object of a node.
+#[derive(Debug)]
+pub(super) enum Written {
+    Message(Message),
+    /// It has done all that its input asked for.
+    Done {
+        wake_us: Option<u64>,
+    },
+    Disk(Json),
+}
+
+/// A message. Its body stays the text that it was, so numbers of any size arrive as they left.
+#[derive(Debug)]
+pub(super) struct Message {
+    pub(super) dest: String,
+    /// The `type` of its body.
+    pub(super) kind: String,
+    pub(super) body: String,
+    /// All of it in one line, without the fields that the judge adds on delivery.
+    pub(super) text: String,
+}
+
+impl Message {
+    pub(super) fn new(src: &str, dest: &str, kind: &str, body: String) -> Self {
+        Self {
+            text: format!(r#"{{"src":"{src}","dest":"{dest}","body":{body}}}"#),
+            dest: dest.into(),
+            kind: kind.into(),
+            body,
+        }
+    }
+}
+
+/// Puts together what one node writes.
+#[derive(Debug, Default)]
+pub(super) struct Lines {
+    /// The beginning of a message whose end is still to come.
+    begun: String,
+    /// How many of its braces are open. To parse it anew with each line would take quadratic time.
+    depth: i64,
+    is_in_text: bool,
+}
+
+impl Lines {
+    /// What a line of `sender` completes, mostly one message. Threads that print at once put several into one
+    /// line and leave others empty, and some nodes lay their JSON out over several.
+    ///
+    /// # Errors
+    /// What is wrong, with the text itself.
+    pub(super) fn read(&mut self, line: &str, sender: &str) -> Result<Vec<Written>, String> {
+        let line = line.trim_start_matches('\u{feff}');
+        if self.begun.len() + line.len() >= LINE_BYTES_MAX {
+            let text = if self.begun.is_empty() {
+                line
+            } else {
+                &self.begun
+            };
+            return Err(format!(
+                "more than the 4 MiB that a message may have: {}",
+                short(text)
+            ));
+        }
+        if self.begun.is_empty() {
+            return self.read_whole(line, sender);
+        }
+        if line.starts_with('{') && written(line, sender).is_ok() {
+            return Err(format!("half a message: {}", short(&self.begun)));
+        }
+        self.keep(line);
+        if self.depth > 0 {
+            return Ok(Vec::new());
+        }
+        let text = std::mem::take(self).begun;
+        self.read_whole(&text, sender)
+    }
+
+    fn read_whole(&mut self, text: &str, sender: &str) -> Result<Vec<Written>, String> {
+        if let Ok(one) = written(text, sender) {
+            return Ok(vec![one]);
+        }
+        let mut values = Deserializer::from_str(text).into_iter::<&RawValue>();
+        let mut all = Vec::new();
+        loop {
+            let rest = text[values.byte_offset()..].trim_start();
+            match values.next() {
+                None => return Ok(all),
+                Some(Ok(value)) if rest.starts_with('{') || value.get() == rest => {
+                    let wrong = |wrong| format!("{wrong}: {}", short(value.get()));
+                    all.push(written(value.get(), sender).map_err(wrong)?);
+                }
+                Some(Err(error)) if error.is_eof() && rest.starts_with('{') => {
+                    self.keep(rest);
+                    return Ok(all);
+                }
+                Some(_) => return Err(format!("a line that is no JSON: {}", short(rest))),
+            }
+        }
+    }
+
+    fn keep(&mut self, part: &str) {
+        self.begun.push_str(part);
+        let mut bytes = part.bytes();
+        while let Some(byte) = bytes.next() {
+            match (byte, self.is_in_text) {
+                (b'\\', true) => _ = bytes.next(),
+                (b'"', _) => self.is_in_text = !self.is_in_text,
+                (b'{', false) => self.depth += 1,
+                (b'}', false) => self.depth -= 1,
+                _ => {}
+            }
+        }
+    }
+}
+
+fn written(json: &str, sender: &str) -> Result<Written, &'static str> {
+    #[derive(Deserialize)]
+    struct Body {
+        r#type: String,
+    }
+    const NO_MESSAGE: &str = "JSON that is no message with \"dest\" and \"body\"";
+    let mut fields: BTreeMap<String, &RawValue> = serde_json::from_str(json).or(Err(NO_MESSAGE))?;
+    let mut take = |name: &str| fields.remove(name).map(RawValue::get);
+    let (Some(dest), Some(body)) = (take("dest"), take("body")) else {
+        if let Some(order) = take("disk") {
+            return serde_json::from_str(order)
+                .map(Written::Disk)
+                .or(Err(NO_MESSAGE));
+        }
+        take("done").ok_or(NO_MESSAGE)?;
+        let wake_us = take("wake_us")
+            .filter(|it| *it != "null")
+            .map(microseconds)
+            .transpose()?;
+        return Ok(Written::Done { wake_us });
+    };
+    // A message that is passed on still has them.
+    take("id");
+    take("now_us");
+    let src = take("src").map_or_else(|| format!("\"{sender}\""), str::to_owned);
+    let mut text = format!(r#"{{"src":{src},"dest":{dest},"body":{body}"#);
+    for (name, value) in fields {
+        text.extend([",", &Json::from(name).to_string(), ":", value.get()]);
+    }
+    text.push('}');
+    Ok(Written::Message(Message {
+        dest: serde_json::from_str(dest).or(Err(NO_MESSAGE))?,
+        kind: serde_json::from_str(body)
+            .map(|it: Body| it.r#type)
+            .unwrap_or_default(),
+        body: body.into(),
+        text: text.replace('\r', " "),
+    }))
+}
+
+/// Rounded up: a node that is woken a moment too early would find nothing to do.
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "the cast saturates"
+)]
+fn microseconds(number: &str) -> Result<u64, &'static str> {
+    let number: f64 = number
+        .parse()
+        .or(Err("a `done` whose \"wake_us\" is no number"))?;
+    Ok(number.ceil() as u64)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MESSAGE: &str = r#"{"src": "n1", "dest": "n2", "body": {"type": "x"}}"#;
+
+    #[test]
+    fn lines_may_hold_two_messages_or_none_or_a_part() {
+        let mut lines = Lines::default();
+        let mut count = |line: &str| lines.read(line, "n1").map(|messages| messages.len());
+        assert_eq!(count(&format!("{MESSAGE}{MESSAGE}")), Ok(2));
+        assert_eq!(count(""), Ok(0));
+        let (begin, end) = MESSAGE.split_at(20);
+        assert_eq!(count(begin), Ok(0));
+        assert_eq!(count(end), Ok(1));
+    }
+
+    #[test]
+    fn what_is_no_message_is_told_with_the_text() {
+        for (line, said) in [
+            ("hello", "a line that is no JSON: hello"),
+            (
+                "{\"dest\": 1}",
+                "JSON that is no message with \"dest\" and \"body\": {\"dest\": 1}",
+            ),
+        ] {
+            let wrong = Lines::default().read(line, "n1");
+            assert_eq!(wrong.err().as_deref(), Some(said));
+        }
+        let mut lines = Lines::default();
+        assert!(lines.read("{\"src\":", "n1").is_ok());
+        assert!(lines.read(MESSAGE, "n1").is_err(), "it never ended");
+    }
+}

@@ -1,0 +1,396 @@
+//! The judge of nodes that speak [Maelstrom's](https://github.com/jepsen-io/maelstrom) protocol, workload `lin-kv`.
+//!
+//! Whoever runs the nodes lets the [`Judge`] [hear](Judge::hear) what they write, tells it the time by
+//! [`Judge::proceed`], and carries out its [`Order`]s.
+//!
+//! A run has four phases: each node answers `init`; clients ask until the cluster first answers; faults
+//! come and go; all is whole again, and the cluster has to answer once more. All that the judge draws
+//! comes from the seed, in streams of their own for each link, each client and the faults.
+
+mod ambush;
+mod clients;
+mod disk;
+mod faults;
+mod message;
+mod network;
+mod phases;
+mod services;
+#[cfg(test)]
+mod tests;
+
+use std::collections::VecDeque;
+
+use serde_json::json;
+
+use super::answers::{self, Moment};
+use super::recorder::GRACE_US;
+use super::run::{Clock, Failure};
+use super::{Recorder, Run, Said, Settings, short};
+use crate::history::{History, Value};
+use crate::rng::Pcg32;
+use ambush::Ambush;
+use clients::Client;
+use disk::Disk;
+pub(super) use faults::plan;
+use faults::{Active, Planned};
+use message::{Lines, Message, Written};
+use network::Network;
+use phases::Phase;
+use services::Services;
+
+/// The name under which the judge itself speaks.
+const JUDGE: &str = "c0";
+/// A node that asks to be woken at once, again and again, must not stop virtual time.
+const SLEEP_US_MIN: u64 = 1_000;
+
+const CHECK_FORM: &str = "Standard output is for messages only, one JSON object a line. All else belongs on standard error.";
+const CHECK_DONE: &str = "In lock-step a replica writes {\"done\": true} after each input, and flushes. If it does that, look for an endless loop.";
+
+/// What is to be done with a node. Nodes count from 0.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// Start it.
+    Start(usize),
+    /// End it without warning.
+    Kill(usize),
+    /// Stop it where it is.
+    Pause(usize),
+    /// Let it go on.
+    Resume(usize),
+    /// Write a line to its standard input.
+    Send(usize, String),
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Status {
+    #[default]
+    Down,
+    Running,
+    Paused,
+}
+
+#[derive(Debug, Default)]
+struct Node {
+    lines: Lines,
+    status: Status,
+    /// The `msg_id` of the `init` that it has not answered yet, and when it was sent.
+    init: Option<(u64, u64)>,
+    /// Whether it has something that outlives a kill.
+    keeps: bool,
+    disk: Disk,
+    /// In lock-step: when it wants a tick.
+    wake_us: Option<u64>,
+    /// Its messages to other nodes, of which the older count less and less.
+    sent: u64,
+    /// When it last sent anything.
+    spoke_us: u64,
+    /// How many requests of clients it was sent since.
+    asked: u64,
+}
+
+/// The judge of one run.
+#[derive(Debug)]
+pub struct Judge {
+    settings: Settings,
+    now_us: u64,
+    phase: Phase,
+    /// When the phase began.
+    since_us: u64,
+    nodes: Vec<Node>,
+    inits: u64,
+    /// When a node was last seen not to be ready.
+    unready_us: u64,
+    /// In lock-step: the node that has not said `done` yet, and its input.
+    busy: Option<(usize, String)>,
+    clients: Vec<Client>,
+    /// The last value of each key that a client knows of.
+    known: Vec<Option<i64>>,
+    network: Network,
+    services: Services,
+    plan: VecDeque<Planned>,
+    faults: Vec<Active>,
+    ambush: Option<Ambush>,
+    history: History,
+    /// By event of the history.
+    moments: Vec<Moment>,
+    /// How many requests were carried out in this phase, and the last answer to one that was not.
+    answered: u64,
+    refused: Option<String>,
+    recorder: Recorder,
+    orders: Vec<Order>,
+}
+
+impl Judge {
+    /// Begins a run. With a virtual clock it is in lock-step.
+    pub fn new(settings: Settings, clock: Clock) -> Self {
+        let Settings {
+            seed,
+            nodes,
+            clients,
+            ..
+        } = settings;
+        let names = (1..=clients)
+            .map(|it| format!("c{it}"))
+            .chain([JUDGE.into()]);
+        let mut recorder = Recorder::new(settings.names(), names.collect());
+        recorder.run.seed = Some(seed);
+        recorder.run.clock = clock;
+        let mut judge = Self {
+            now_us: 0,
+            phase: Phase::Starting,
+            since_us: 0,
+            nodes: (0..nodes).map(|_| Node::default()).collect(),
+            inits: 0,
+            unready_us: 0,
+            busy: None,
+            clients: (1..=clients as u64)
+                .map(|it| Client::new(seed, it))
+                .collect(),
+            known: vec![None; settings.keys as usize],
+            network: Network::new(seed, nodes),
+            services: Services::default(),
+            plan: plan(&settings),
+            faults: Vec::new(),
+            ambush: None,
+            history: History::new(Value::Null),
+            moments: Vec::new(),
+            answered: 0,
+            refused: None,
+            recorder,
+            orders: Vec::new(),
+            settings,
+        };
+        (0..nodes).for_each(|node| judge.start(node));
+        judge
+    }
+
+    /// Does all that is due, and says what is to be done with the nodes. All that a killed node said has to be heard
+    /// before the next call.
+    pub fn proceed(&mut self, now_us: u64) -> Vec<Order> {
+        self.now_us = self.now_us.max(now_us);
+        self.settle();
+        if !self.is_over() {
+            self.end_faults();
+            self.begin_faults();
+            self.spring_ambush();
+            self.wake_clients();
+            self.deliver();
+            self.tick();
+            self.change_phase();
+        }
+        std::mem::take(&mut self.orders)
+    }
+
+    /// Takes in what a node said. Its log is welcome also when the run is over.
+    pub fn hear(&mut self, now_us: u64, node: usize, said: &Said) {
+        self.now_us = self.now_us.max(now_us);
+        match said {
+            Said::Log(text) => self.recorder.line(node, self.now_us, text),
+            _ if self.is_over() => {}
+            Said::Out(text) => match self.nodes[node]
+                .lines
+                .read(text, &self.recorder.run.nodes[node])
+            {
+                Ok(written) => written.into_iter().for_each(|it| self.take(node, it)),
+                Err(wrong) => {
+                    let did =
+                        format!("wrote on standard output, where only messages belong, {wrong}");
+                    self.blame(
+                        "form",
+                        node,
+                        "wrote something that is no message",
+                        &did,
+                        CHECK_FORM,
+                    );
+                }
+            },
+            Said::Ended(how) => {
+                let did = format!("{how}, though nobody had killed it");
+                let check = "A replica runs until it is killed. Its last lines on standard error, and the last message that it got, may tell why it ended.";
+                self.blame("ended", node, "ended by itself", &did, check);
+            }
+        }
+    }
+
+    /// Learns which nodes have something that outlives a kill. Only those are killed.
+    pub fn look(&mut self, keeps: impl Fn(usize) -> bool) {
+        for (place, node) in self.nodes.iter_mut().enumerate() {
+            node.keeps = node.keeps || keeps(place);
+        }
+    }
+
+    /// Whether the run has ended.
+    pub fn is_over(&self) -> bool {
+        self.phase == Phase::Over || self.recorder.run.failure.is_some()
+    }
+
+    /// When it wants to proceed, at the latest.
+    pub fn wakes_at_us(&self) -> u64 {
+        let clients = self
+            .clients
+            .iter()
+            .filter(|_| self.phase != Phase::Starting);
+        let running = self.nodes.iter().filter(|it| it.status == Status::Running);
+        let soon = clients
+            .map(|client| client.wakes_at_us)
+            .chain(running.filter_map(|node| node.wake_us))
+            .chain(self.network.next_us())
+            .chain(self.next_fault_us());
+        // The rest is in no hurry.
+        soon.fold(self.now_us + 50_000, u64::min)
+    }
+
+    /// Judges the run. `go_on` is asked now and then whether the search for an order of the answers may go on.
+    pub fn finish(self, go_on: impl FnMut() -> bool) -> Run {
+        let mut run = self.recorder.finish(self.now_us);
+        if let Some(failure) = &mut run.failure {
+            failure.is_at_start = matches!(self.phase, Phase::Starting | Phase::Waking);
+        }
+        let lane = |client| self.nodes.len() + usize::try_from(client - 1).expect("there are few");
+        answers::judge(
+            &mut run,
+            &self.history,
+            |place| self.moments[place - 1],
+            lane,
+            go_on,
+        );
+        run
+    }
+
+    /// In lock-step: the node whose `done` is waited for.
+    pub(super) fn busy(&self) -> Option<usize> {
+        self.busy
+            .as_ref()
+            .map(|(node, _)| *node)
+            .filter(|_| !self.is_over())
+    }
+
+    /// That `done` does not come.
+    pub(super) fn give_up(&mut self) {
+        if let Some((node, input)) = self.busy.take() {
+            let did = format!("did not say `done` after this input: {}", short(&input));
+            self.blame("silent", node, "hangs", &did, CHECK_DONE);
+        }
+    }
+
+    fn is_lock_step(&self) -> bool {
+        self.recorder.run.clock == Clock::Virtual
+    }
+
+    fn name(&self, lane: usize) -> &str {
+        self.recorder.run.name(lane)
+    }
+
+    fn own_lane(&self) -> usize {
+        self.nodes.len() + self.clients.len()
+    }
+
+    fn is_ready(&self) -> bool {
+        self.nodes
+            .iter()
+            .all(|it| it.status == Status::Running && it.init.is_none())
+    }
+
+    /// Fails the run. The title and what the node did go on behind its name.
+    fn blame(
+        &mut self,
+        kind: &'static str,
+        node: usize,
+        title: &str,
+        did: &str,
+        check: &'static str,
+    ) {
+        let name = self.name(node);
+        let failure = Failure {
+            kind,
+            title: format!("{name} {title}"),
+            what: format!("{name} {did}"),
+            check: Some(check),
+            ..Failure::default()
+        };
+        self.recorder.fail(Some(node), self.now_us, failure);
+    }
+
+    /// A process may be stopped between doing something and telling of it, so in real time claims wait for all.
+    fn settle(&mut self) {
+        if self.is_lock_step() {
+            self.recorder.settle(self.now_us);
+        } else if !self.is_ready() {
+            self.unready_us = self.now_us;
+        } else if self.now_us > self.unready_us + GRACE_US {
+            self.recorder.settle(self.now_us - GRACE_US);
+        }
+    }
+
+    fn start(&mut self, place: usize) {
+        self.inits += 1;
+        let mut body = json!({
+            "type": "init", "msg_id": self.inits, "node_id": self.name(place), "node_ids": self.recorder.run.nodes,
+        }).to_string();
+        if self.is_lock_step() {
+            let mut dice = Pcg32::fork(self.settings.seed, "judge: start", self.inits);
+            let (seed, disk) = (dice.next_u32(), self.nodes[place].disk.recover(&mut dice));
+            body.insert_str(body.len() - 1, &format!(r#","seed":{seed},"disk":{disk}"#));
+        }
+        let node = &mut self.nodes[place];
+        node.status = Status::Running;
+        node.init = Some((self.inits, self.now_us));
+        node.lines = Lines::default();
+        node.wake_us = None;
+        self.recorder.restarted(place, self.now_us);
+        self.orders.push(Order::Start(place));
+        self.send(self.own_lane(), place, "init", body);
+    }
+
+    /// Wakes one node whose time has come.
+    fn tick(&mut self) {
+        let is_due = |it: &Node| {
+            it.status == Status::Running && it.wake_us.is_some_and(|us| us <= self.now_us)
+        };
+        if self.busy.is_none()
+            && let Some(node) = self.nodes.iter().position(is_due)
+        {
+            let tick = Message::new(JUDGE, self.name(node), "tick", r#"{"type":"tick"}"#.into());
+            self.hand_over(node, &tick.text);
+        }
+    }
+
+    fn take(&mut self, place: usize, written: Written) {
+        let is_lock_step = self.is_lock_step();
+        let node = &mut self.nodes[place];
+        match written {
+            Written::Message(message) => self.route(place, &message),
+            // A replica may say it in real time too.
+            Written::Done { .. } if !is_lock_step => {}
+            Written::Done { wake_us } => {
+                let soonest = |us| {
+                    if us > self.now_us + 10 {
+                        us
+                    } else {
+                        self.now_us + SLEEP_US_MIN
+                    }
+                };
+                node.wake_us = wake_us.map(soonest);
+                self.busy = None;
+            }
+            Written::Disk(order) => {
+                node.keeps = true;
+                let done = if is_lock_step {
+                    node.disk.take(&order)
+                } else {
+                    Err("which is there only with --lock-step".into())
+                };
+                if let Err(wrong) = done {
+                    let check = "In lock-step the disk takes {\"disk\": {\"append\": …}} and {\"disk\": \"sync\"}. In real time a replica keeps files in RAFTARIUM_FOLDER.";
+                    self.blame(
+                        "form",
+                        place,
+                        "misused the disk",
+                        &format!("wrote to the disk, {wrong}"),
+                        check,
+                    );
+                }
+            }
+        }
+    }
+}

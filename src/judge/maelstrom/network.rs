@@ -1,0 +1,260 @@
+//! The network: where a message goes, how long it takes, and whether it arrives.
+
+use std::collections::BTreeMap;
+
+use super::{Judge, Message, Order, Status, services};
+use crate::judge::run::{self, Lost};
+use crate::judge::short;
+use crate::rng::Pcg32;
+
+/// The messages under way, at most.
+const MESSAGES_MAX: usize = 20_000;
+/// And their bytes. An `init` may carry a whole disk.
+const BYTES_MAX: usize = 128 << 20;
+/// The messages that nodes may send without carrying out one request.
+const IDLE_MESSAGES_MAX: u64 = 200_000;
+/// What waits for a node that takes nothing. More is lost, as when a socket's buffer is full.
+const WAITING_MAX: usize = 2_000;
+/// The way from a client or a service to a node, or from a node to itself.
+const NEAR_US: u64 = 500;
+
+/// When a packet is due, and its number.
+type Due = (u64, u64);
+
+/// What is under way, and what decides how long.
+#[derive(Debug)]
+pub(super) struct Network {
+    /// By sender and receiver.
+    links: Vec<Pcg32>,
+    under_way: BTreeMap<Due, Packet>,
+    /// By node: what came while it was paused, or had not answered `init`.
+    waiting: Vec<Vec<(Due, Packet)>>,
+    bytes: usize,
+    posted: u64,
+    delivered: u64,
+    /// What nodes have sent since a request was last carried out.
+    pub(super) idle_messages: u64,
+}
+
+/// A message under way to a node.
+#[derive(Debug)]
+struct Packet {
+    from: usize,
+    to: usize,
+    text: String,
+    /// Its place in the run.
+    recorded: Option<usize>,
+}
+
+impl Network {
+    pub(super) fn new(seed: u64, nodes: usize) -> Self {
+        let link = |link| Pcg32::fork(seed, "judge: link", link as u64);
+        Self {
+            links: (0..nodes * nodes).map(link).collect(),
+            under_way: BTreeMap::new(),
+            waiting: (0..nodes).map(|_| Vec::new()).collect(),
+            bytes: 0,
+            posted: 0,
+            delivered: 0,
+            idle_messages: 0,
+        }
+    }
+
+    /// When the next message comes.
+    pub(super) fn next_us(&self) -> Option<u64> {
+        self.under_way.keys().next().map(|&(at_us, _)| at_us)
+    }
+
+    /// What waits for a node is due again, in its order.
+    pub(super) fn release(&mut self, node: usize) {
+        self.under_way.extend(self.waiting[node].drain(..));
+    }
+}
+
+impl Judge {
+    /// Takes a node's message to whom it is for. Who stands in `src` does not matter: some nodes pass requests on
+    /// in the name of the client.
+    pub(super) fn route(&mut self, from: usize, message: &Message) {
+        self.nodes[from].spoke_us = self.now_us;
+        self.nodes[from].asked = 0;
+        let Some(to) = self.lane(&message.dest) else {
+            let (dest, text) = (short(&message.dest), short(&message.text));
+            let did = format!("sent a message to {dest:?}, which does not exist: {text}");
+            let check = "Take the names of the replicas from `node_ids` in `init`, and answer a client at the `src` of its request.";
+            return self.blame(
+                "form",
+                from,
+                "wrote to somebody who does not exist",
+                &did,
+                check,
+            );
+        };
+        if to == from {
+            self.post(from, to, message, NEAR_US);
+        } else if to < self.nodes.len() {
+            self.carry(from, to, message);
+        } else {
+            let recorded = self.record(from, to, message);
+            self.arrive(recorded, None);
+            if to <= self.own_lane() {
+                self.answer(from, to, message);
+            } else {
+                let asked = serde_json::from_str(&message.body).unwrap_or_default();
+                let body = self.services.serve(&message.dest, &asked);
+                self.send(
+                    to,
+                    from,
+                    body["type"].as_str().unwrap_or_default(),
+                    body.to_string(),
+                );
+            }
+        }
+        self.check_flood(from, message);
+    }
+
+    /// Sends a message of a client, a service or the judge. No fault touches those.
+    pub(super) fn send(&mut self, from: usize, node: usize, kind: &str, body: String) {
+        let message = Message::new(self.name(from), self.name(node), kind, body);
+        self.post(from, node, &message, NEAR_US);
+    }
+
+    /// Delivers what is due; in lock-step, one message.
+    pub(super) fn deliver(&mut self) {
+        while self.busy.is_none()
+            && let Some(first) = self.network.under_way.first_entry()
+            && first.key().0 <= self.now_us
+        {
+            let (due, packet) = first.remove_entry();
+            let node = &self.nodes[packet.to];
+            // A node may ask a service before it answers `init`.
+            let waits = node.status == Status::Paused
+                || node.init.is_some() && packet.from < self.own_lane();
+            let waiting = &mut self.network.waiting[packet.to];
+            if waits && waiting.len() < WAITING_MAX && self.network.bytes < BYTES_MAX / 2 {
+                waiting.push((due, packet));
+                continue;
+            }
+            self.network.bytes -= packet.text.len();
+            if waits || node.status == Status::Down {
+                self.arrive(packet.recorded, Some(Lost::Down));
+            } else {
+                self.arrive(packet.recorded, None);
+                self.hand_over(packet.to, &packet.text);
+            }
+        }
+    }
+
+    /// Gives a node a message, with the `id` that Maelstrom's have, and in lock-step with the time.
+    pub(super) fn hand_over(&mut self, node: usize, text: &str) {
+        self.network.delivered += 1;
+        let (id, rest) = (self.network.delivered, &text[1..]);
+        let line = if self.is_lock_step() {
+            self.busy = Some((node, text.into()));
+            format!(r#"{{"id":{id},"now_us":{},{rest}"#, self.now_us)
+        } else {
+            format!(r#"{{"id":{id},{rest}"#)
+        };
+        self.orders.push(Order::Send(node, line));
+    }
+
+    /// The lane with this name. A service gets one when it is first used.
+    fn lane(&mut self, name: &str) -> Option<usize> {
+        let run = &mut self.recorder.run;
+        if services::NAMES.contains(&name) && !run.clients.iter().any(|it| it == name) {
+            run.clients.push(name.into());
+            run.note(services::NOTE);
+        }
+        run.nodes
+            .iter()
+            .chain(&run.clients)
+            .position(|it| it == name)
+    }
+
+    /// Sends a message from one node to another, through all faults.
+    fn carry(&mut self, from: usize, to: usize, message: &Message) {
+        // About the last fifty messages count, so that a new leader soon is the one that sends most.
+        self.nodes
+            .iter_mut()
+            .for_each(|node| node.sent -= node.sent / 50);
+        self.nodes[from].sent += 1_000;
+        self.watch_election(from, to);
+        let allowed = self.settings.allowed;
+        let rng = &mut self.network.links[from * self.nodes.len() + to];
+        // As many draws for each message, whatever is allowed or goes on: the next has its own.
+        let (slow, late_us) = (rng.below(20), rng.between(5_000, 100_000));
+        let (unlucky, twice, some_us) = (rng.below(4), rng.below(20), rng.between(500, 4_000));
+        if let Some(lost) = self
+            .faults
+            .iter()
+            .find_map(|it| it.loses(from, to, unlucky == 0))
+        {
+            let recorded = self.record(from, to, message);
+            return self.arrive(recorded, Some(lost));
+        }
+        let takes_us = match (allowed.delay, slow) {
+            (false, _) => 2_000,
+            (true, 0) => late_us,
+            (true, _) => some_us,
+        };
+        self.post(from, to, message, takes_us);
+        if allowed.duplicate && twice == 0 {
+            self.post(from, to, message, takes_us + late_us);
+        }
+    }
+
+    fn post(&mut self, from: usize, to: usize, message: &Message, takes_us: u64) {
+        let recorded = self.record(from, to, message);
+        let (network, text) = (&mut self.network, message.text.clone());
+        network.posted += 1;
+        network.bytes += text.len();
+        let due = (self.now_us + takes_us, network.posted);
+        network.under_way.insert(
+            due,
+            Packet {
+                from,
+                to,
+                text,
+                recorded,
+            },
+        );
+    }
+
+    fn record(&mut self, from: usize, to: usize, message: &Message) -> Option<usize> {
+        self.recorder.message(run::Message {
+            from,
+            to,
+            sent_us: self.now_us,
+            kind: message.kind.clone(),
+            text: message.text.clone(),
+            ..run::Message::default()
+        })
+    }
+
+    /// Writes down that a message arrives now, or never.
+    fn arrive(&mut self, recorded: Option<usize>, lost: Option<Lost>) {
+        if let Some(place) = recorded {
+            let message = &mut self.recorder.run.messages[place];
+            message.arrived_us = lost.is_none().then_some(self.now_us);
+            message.lost = lost;
+        }
+    }
+
+    fn check_flood(&mut self, from: usize, message: &Message) {
+        let network = &mut self.network;
+        network.idle_messages += 1;
+        let (count, bytes) = (network.under_way.len(), network.bytes);
+        let flood = if count > MESSAGES_MAX || bytes > BYTES_MAX {
+            format!("{count} messages with {bytes} bytes are under way")
+        } else if network.idle_messages > IDLE_MESSAGES_MAX {
+            format!("{IDLE_MESSAGES_MAX} messages were sent without one request being carried out")
+        } else {
+            return;
+        };
+        let did = format!(
+            "floods the network: {flood}, and the last is {}",
+            short(&message.text)
+        );
+        let check = "Look for a loop that sends without waiting, or for a message that is answered with two.";
+        self.blame("form", from, "floods the network", &did, check);
+    }
+}

@@ -1,0 +1,142 @@
+//! The rules of terms, votes and leaders.
+
+use super::log::Log;
+use super::{Change, Claim, Role, Rule, Verdict, Watch, When};
+
+pub(super) const PERSIST: &str = "A replica must have its term, its vote and its log on the disk before it answers, and read all three back when it starts. Raft paper, Figure 2";
+
+const FORGETS_TERM: Rule = Rule("forgot its term", PERSIST);
+const FORGETS_VOTE: Rule = Rule("forgot its vote", PERSIST);
+const TERM_FALLS: Rule = Rule(
+    "went back to an older term",
+    "A replica takes a term from a message only if that term is higher than its own. Raft paper, §5.1",
+);
+const VOTES_TWICE: Rule = Rule(
+    "voted twice in one term",
+    "A replica has one vote in each term. Clear the vote only when the term rises, not whenever the replica becomes a follower. Raft paper, §5.2",
+);
+const VOTES_FOR_OLDER_LOG: Rule = Rule(
+    "voted for an older log",
+    "A voter refuses a candidate whose log is older than its own: compare the terms of the last entries first, then the lengths. Raft paper, §5.4.1",
+);
+const ELECTION_SAFETY: Rule = Rule(
+    "is a second leader in one term",
+    "Election Safety: a term has at most one leader. Count each voter once, only votes from this term, and ask for more than half of all replicas. Raft paper, §5.2",
+);
+const NOT_ELECTED: Rule = Rule(
+    "leads without a majority",
+    "Count each voter once, only votes from this term, and ask for more than half of all replicas. If the votes were there, tell each one before it is sent. Raft paper, §5.2",
+);
+
+impl Watch {
+    pub(super) fn check_election(&mut self, change: &Change) -> Verdict {
+        let Change { when, old, new, .. } = change;
+        let term = new.term;
+        if term < old.term {
+            let (rule, did) = if change.is_back {
+                (
+                    FORGETS_TERM,
+                    format!("came back from a kill in term {term}"),
+                )
+            } else {
+                (TERM_FALLS, format!("went to term {term}"))
+            };
+            let done = format!("been in term {}", old.term);
+            return self.contradicts(&rule, *when, &did, change.before(), &done);
+        }
+        // Elections begin with term 1: this replica tells no terms, or has seen no election.
+        if term == 0 {
+            return Ok(());
+        }
+        if new.role == Role::Candidate {
+            match self.replicas[when.node].log.as_ref().and_then(Log::end) {
+                Some(end) => self.candidates.insert((term, when.node), (end, *when)),
+                None => self.candidates.remove(&(term, when.node)),
+            };
+        }
+        if (old.term, old.vote) != (term, new.vote) {
+            self.check_vote(change)?;
+        }
+        if change.begins_to_lead() {
+            let first = *self.leaders.entry(term).or_insert(*when);
+            if first.node != when.node {
+                let did = format!("became the leader of term {term}");
+                let done = format!("become the leader of term {term}");
+                return self.contradicts(&ELECTION_SAFETY, *when, &did, first, &done);
+            }
+            self.claims.push_back((*when, Claim::Elected { term }));
+        }
+        Ok(())
+    }
+
+    fn check_vote(&mut self, change: &Change) -> Verdict {
+        let (when, term) = (change.when, change.new.term);
+        let earlier = self.votes.get(&(term, when.node)).copied();
+        let name = |node: usize| {
+            if node == when.node {
+                "itself"
+            } else {
+                &self.names[node]
+            }
+        };
+        let voted = |node: usize| format!("voted for {} in term {term}", name(node));
+        let Some(candidate) = change.new.vote else {
+            return match earlier {
+                Some((first, then)) if change.is_back => {
+                    let did = "came back from a kill without a vote";
+                    self.contradicts(&FORGETS_VOTE, when, did, then, &voted(first))
+                }
+                _ => Ok(()),
+            };
+        };
+        // Some replicas note the leader that they follow as their vote. That elects nobody.
+        let has_won = self
+            .leaders
+            .get(&term)
+            .is_some_and(|it| it.node == candidate);
+        if let Some((first, then)) = earlier.filter(|(first, _)| *first != candidate && !has_won) {
+            return self.contradicts(&VOTES_TWICE, when, &voted(candidate), then, &voted(first));
+        }
+        // The log may have changed in the same step, before the vote or after it.
+        let own = self.replicas[when.node]
+            .log
+            .as_ref()
+            .and_then(Log::end)
+            .min(change.old_end);
+        if let (Some(own), Some(&(theirs, then))) = (own, self.candidates.get(&(term, candidate)))
+            && theirs < own
+            && !has_won
+        {
+            let did = format!("had {} and {}", ending(own), voted(candidate));
+            let done = format!("asked for votes with only {}", ending(theirs));
+            return self.contradicts(&VOTES_FOR_OLDER_LOG, when, &did, then, &done);
+        }
+        self.votes
+            .entry((term, when.node))
+            .or_insert((candidate, when));
+        Ok(())
+    }
+
+    pub(super) fn check_elected(&self, when: When, term: u64) -> Verdict {
+        let voters = self.minority(|node, replica| match self.votes.get(&(term, node)) {
+            Some((candidate, _)) => *candidate == when.node,
+            None => node == when.node || !replica.tells_votes,
+        });
+        voters.map_or(Ok(()), |voters| {
+            let did = format!("became the leader of term {term}");
+            self.broken(
+                &NOT_ELECTED,
+                when,
+                &did,
+                &format!("only {voters} had voted for it"),
+            )
+        })
+    }
+}
+
+fn ending((term, index): (u64, u64)) -> String {
+    match index {
+        0 => "an empty log".into(),
+        _ => format!("a log up to entry {index} from term {term}"),
+    }
+}

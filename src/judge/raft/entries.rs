@@ -1,0 +1,273 @@
+//! The rules of logs and commits.
+
+use std::collections::BTreeSet;
+
+use super::elections::PERSIST;
+use super::log::is_same;
+use super::{Change, Claim, Committed, Entry, Role, Rule, Stored, Verdict, Watch, When};
+use crate::judge::short;
+
+const FORGETS_ENTRY: Rule = Rule("forgot a part of its log", PERSIST);
+const APPEND_ONLY: Rule = Rule(
+    "changed its log while it led",
+    "Leader Append-Only: a leader never overwrites or deletes an entry of its own log. Raft paper, §5.3",
+);
+const DROPS_ENTRY: Rule = Rule(
+    "dropped an entry that it must keep",
+    "A follower cuts its log only where an entry has another term than the leader's. An AppendEntries may come late, and be shorter than the log. Raft paper, Figure 2",
+);
+const TERMS_OUT_OF_ORDER: Rule = Rule(
+    "has a log that can't exist",
+    "Terms never fall along a log, and none is above the replica's own. Check prevLogIndex and prevLogTerm before appending. Raft paper, §5.3",
+);
+const LOG_MATCHING: Rule = Rule(
+    "has a log that does not match",
+    "Log Matching: logs that share an entry are the same up to it. Check prevLogIndex and prevLogTerm in every AppendEntries, and put each entry at its own index. Raft paper, §5.3",
+);
+const COMMIT_FALLS: Rule = Rule(
+    "took back a commit",
+    "The commit index only rises. A late message, or a new leader, may carry a lower one. Raft paper, Figure 2",
+);
+const COMMITS_NOTHING: Rule = Rule(
+    "committed beyond its log",
+    "A follower commits up to the leader's commit index, but not beyond the last entry that this message confirms. Raft paper, Figure 2",
+);
+const COMMITS_OLDER_TERM: Rule = Rule(
+    "committed an entry from an older term",
+    "A leader counts copies only of entries from its own term. Older ones are committed along with such an entry. Raft paper, §5.4.2",
+);
+const TOO_FEW_COPIES: Rule = Rule(
+    "committed too early",
+    "An entry is committed only when more than half of all replicas have stored it. Set matchIndex by what the answered request carried. Raft paper, §5.3",
+);
+const STATE_MACHINE_SAFETY: Rule = Rule(
+    "committed another entry at the same index",
+    "State Machine Safety: all replicas apply the same entry at an index. A follower commits only as far as its log is known to match the leader's. Raft paper, §5.4.3",
+);
+const LEADER_COMPLETENESS: Rule = Rule(
+    "leads without a committed entry",
+    "Leader Completeness: a leader has all entries that were committed in earlier terms. Check how voters compare logs, and when a leader commits. Raft paper, §5.4",
+);
+
+impl Watch {
+    pub(super) fn check_entries(&mut self, change: &Change) -> Verdict {
+        self.check_gone(change)?;
+        if let Some(log) = &change.new.log {
+            for (index, entry) in (log.from..).zip(&log.entries) {
+                self.check_stored(change, index, entry)?;
+            }
+        }
+        self.check_commit(change)?;
+        if change.begins_to_lead() {
+            self.check_complete(change.when, 1)?;
+        }
+        Ok(())
+    }
+
+    fn check_gone(&self, change: &Change) -> Verdict {
+        let (when, term) = (change.when, change.new.term);
+        for (&index, entry) in &change.gone {
+            let (rule, though) = if change.goes_on_leading() {
+                (APPEND_ONLY, format!("it led term {term}"))
+            } else if index <= self.replicas[when.node].commit_max {
+                (DROPS_ENTRY, "it had committed that entry".into())
+            } else if entry.term == term {
+                // Only the leader of a later term can contradict it.
+                (
+                    DROPS_ENTRY,
+                    format!("it was still in term {term}, whose leader counts on that copy"),
+                )
+            } else {
+                continue;
+            };
+            let entry = named(index, entry);
+            if change.is_back {
+                let did = format!("came back from a kill without {entry}");
+                return self.contradicts(
+                    &FORGETS_ENTRY,
+                    when,
+                    &did,
+                    change.before(),
+                    "held that entry",
+                );
+            }
+            return self.broken(&rule, when, &format!("dropped {entry}"), &though);
+        }
+        Ok(())
+    }
+
+    /// If each entry is the same everywhere, and follows the same entry, then logs match by induction (§5.3).
+    fn check_stored(&mut self, change: &Change, index: u64, entry: &Entry) -> Verdict {
+        let (when, term) = (change.when, change.new.term);
+        let term_before = self.replicas[when.node]
+            .log
+            .as_ref()
+            .and_then(|log| log.term(index - 1));
+        let stored = |entry| format!("stored {}", named(index, entry));
+        if let Some(before) = term_before.filter(|&before| before > entry.term) {
+            let though = format!("the entry before it is from term {before}");
+            return self.broken(&TERMS_OUT_OF_ORDER, when, &stored(entry), &though);
+        }
+        if (1..entry.term).contains(&term) {
+            let though = format!("it was only in term {term}");
+            return self.broken(&TERMS_OUT_OF_ORDER, when, &stored(entry), &though);
+        }
+        let new = || Stored {
+            entry: entry.clone(),
+            term_before,
+            first: when,
+            holders: BTreeSet::new(),
+        };
+        self.entries
+            .entry((index, entry.term))
+            .or_insert_with(new)
+            .holders
+            .insert(when.node);
+        let known = &self.entries[&(index, entry.term)];
+        if !is_same(&known.entry, entry) {
+            return self.contradicts(
+                &LOG_MATCHING,
+                when,
+                &stored(entry),
+                known.first,
+                &stored(&known.entry),
+            );
+        }
+        match term_before.zip(known.term_before) {
+            Some((own, theirs)) if own != theirs => {
+                let behind = |term| format!("{} behind an entry from term {term}", stored(entry));
+                self.contradicts(
+                    &LOG_MATCHING,
+                    when,
+                    &behind(own),
+                    known.first,
+                    &behind(theirs),
+                )
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn check_commit(&mut self, change: &Change) -> Verdict {
+        let (when, term) = (change.when, change.new.term);
+        let (old, commit) = (
+            change.old.commit.unwrap_or(0),
+            change.new.commit.unwrap_or(0),
+        );
+        if commit < old {
+            let did = format!("lowered its commit index to {commit}");
+            let done = format!("committed up to entry {old}");
+            return self.contradicts(&COMMIT_FALLS, when, &did, change.before(), &done);
+        }
+        let from = self.replicas[when.node].commit_max + 1;
+        let Some(log) = self.replicas[when.node]
+            .log
+            .as_ref()
+            .filter(|_| commit >= from)
+        else {
+            return Ok(());
+        };
+        if commit > log.last {
+            let did = format!("committed up to entry {commit}");
+            return self.broken(
+                &COMMITS_NOTHING,
+                when,
+                &did,
+                &format!("its log ended at index {}", log.last),
+            );
+        }
+        if let Some(entry) = log.entries.get(&commit).filter(|it| it.term > 0)
+            && !self.committed.contains_key(&commit)
+        {
+            // What all replicas hold is safe, whatever its term (§5.4.2).
+            let stored = self.entries.get(&(commit, entry.term));
+            let is_everywhere = stored.is_some_and(|it| it.holders.len() == self.names.len());
+            // A log that begins with a placeholder may count from 0.
+            let may_be_next = log.term(1) == Some(0) && log.term(commit + 1) == Some(term);
+            if change.goes_on_leading() && entry.term < term && !is_everywhere && !may_be_next {
+                let did = format!("committed {}", named(commit, entry));
+                let though =
+                    format!("it led term {term} and had committed no entry from that term");
+                return self.broken(&COMMITS_OLDER_TERM, when, &did, &though);
+            }
+            self.claims.push_back((
+                when,
+                Claim::Committed {
+                    index: commit,
+                    term: entry.term,
+                },
+            ));
+        }
+        for (&index, entry) in log.entries.range(from..=commit) {
+            let new = || Committed {
+                entry: entry.clone(),
+                in_term: term,
+                first: when,
+            };
+            let known = self.committed.entry(index).or_insert_with(new);
+            if !is_same(&known.entry, entry) {
+                let [did, done] =
+                    [entry, &known.entry].map(|it| format!("committed {}", named(index, it)));
+                let first = known.first;
+                return self.contradicts(&STATE_MACHINE_SAFETY, when, &did, first, &done);
+            }
+        }
+        self.replicas[when.node].commit_max = commit;
+        // An old leader may still commit when the next one is elected already.
+        (0..self.names.len()).try_for_each(|node| self.check_complete(When { node, ..when }, from))
+    }
+
+    /// If the replica leads, it has all that earlier terms have committed from this index on.
+    fn check_complete(&self, when: When, from: u64) -> Verdict {
+        let replica = &self.replicas[when.node];
+        let leads = replica.state.as_ref().filter(|it| it.role == Role::Leader);
+        let Some((state, log)) = leads.zip(replica.log.as_ref()) else {
+            return Ok(());
+        };
+        let mut earlier = self
+            .committed
+            .range(from..)
+            .filter(|(_, it)| it.in_term < state.term);
+        let lacking = earlier.find(|(index, it)| log.lacks(**index, it.entry.term));
+        lacking.map_or(Ok(()), |(&index, it)| {
+            let entry = named(index, &it.entry);
+            let did = format!("led term {} without {entry}", state.term);
+            self.contradicts(
+                &LEADER_COMPLETENESS,
+                when,
+                &did,
+                it.first,
+                &format!("committed entry {index}"),
+            )
+        })
+    }
+
+    pub(super) fn check_copies(&self, when: When, index: u64, term: u64) -> Verdict {
+        let Some(stored) = self.entries.get(&(index, term)) else {
+            return Ok(());
+        };
+        let holders = self.minority(|node, replica| {
+            stored.holders.contains(&node)
+                || replica
+                    .log
+                    .as_ref()
+                    .is_none_or(|log| !log.lacks(index, term))
+        });
+        holders.map_or(Ok(()), |holders| {
+            let did = format!("committed {}", named(index, &stored.entry));
+            self.broken(
+                &TOO_FEW_COPIES,
+                when,
+                &did,
+                &format!("only {holders} had stored it"),
+            )
+        })
+    }
+}
+
+fn named(index: u64, Entry { term, command }: &Entry) -> String {
+    match command {
+        Some(command) => format!("entry {index} from term {term} ({})", short(command)),
+        None => format!("entry {index} from term {term}"),
+    }
+}

@@ -1,0 +1,65 @@
+//! The log of a replica, as far as it has told it.
+
+use std::collections::BTreeMap;
+
+use crate::judge::run::{Entry, LogChange};
+
+#[derive(Debug, Default)]
+pub(super) struct Log {
+    /// By index. Those in a snapshot are missing.
+    pub(super) entries: BTreeMap<u64, Entry>,
+    pub(super) last: u64,
+}
+
+impl Log {
+    pub(super) fn term(&self, index: u64) -> Option<u64> {
+        self.entries.get(&index).map(|entry| entry.term)
+    }
+
+    /// Term and index of the last entry, by which logs are compared (§5.4.1); `None` if that is in a snapshot.
+    pub(super) fn end(&self) -> Option<(u64, u64)> {
+        let term = self.term(self.last).or((self.last == 0).then_some(0));
+        Some((term?, self.last))
+    }
+
+    /// Whether it has no such entry for sure.
+    pub(super) fn lacks(&self, index: u64, term: u64) -> bool {
+        index > self.last || self.term(index).is_some_and(|own| own != term)
+    }
+
+    /// Takes what was told. Returns what of it is news, and the entries that had to go for that.
+    pub(super) fn change(
+        &mut self,
+        mut told: LogChange,
+    ) -> (Option<LogChange>, BTreeMap<u64, Entry>) {
+        let first = self.entries.keys().next().map_or(self.last + 1, |&it| it);
+        told.snapshot = told.from > self.last + 1 || told.snapshot && told.from != first;
+        let pairs = (told.from..).zip(&told.entries);
+        let is_kept = |(index, new): &(u64, &Entry)| {
+            self.entries.get(index).is_none_or(|old| is_same(old, new))
+        };
+        let kept = pairs.clone().take_while(is_kept).count();
+        let known = pairs
+            .take_while(|(index, new)| self.entries.get(index) == Some(new))
+            .count();
+        let gone = self.entries.split_off(&(told.from + kept as u64));
+        let last = told.from - 1 + told.entries.len() as u64;
+        if told.snapshot {
+            self.entries.clear();
+        } else {
+            told.entries.drain(..known);
+            told.from += known as u64;
+        }
+        self.entries
+            .extend((told.from..).zip(told.entries.iter().cloned()));
+        let is_news = told.snapshot || !told.entries.is_empty() || last != self.last;
+        self.last = last;
+        (is_news.then_some(told), gone)
+    }
+}
+
+/// Whether nothing that was told of two entries tells them apart.
+pub(super) fn is_same(one: &Entry, other: &Entry) -> bool {
+    let commands = one.command.as_ref().zip(other.command.as_ref());
+    one.term == other.term && commands.is_none_or(|(one, other)| one == other)
+}

@@ -1,0 +1,294 @@
+//! Raft on show: holds what replicas tell of themselves against the rules of the paper's Figure 2 and the properties
+//! of its Figure 3.
+//!
+//! Real processes are heard in no sure order. So a rule compares a replica with its own past, or compares facts that
+//! have their term on them and stay true. What needs the word of others, a majority of votes or of copies, is a
+//! [`Claim`] that is settled when they have had time to speak. What is never told is never held against anybody.
+
+mod elections;
+mod entries;
+mod log;
+#[cfg(test)]
+mod tests;
+mod told;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use super::run::{Entry, Failure, Role, State, Step};
+use super::seconds;
+use log::Log;
+use told::Told;
+pub(super) use told::read;
+
+/// So many states and entries are kept.
+const FACTS_MAX: usize = 500_000;
+
+type Verdict = Result<(), Box<Failure>>;
+
+/// All that the replicas of a run have told.
+#[derive(Debug, Default)]
+pub(super) struct Watch {
+    names: Vec<String>,
+    replicas: Vec<Replica>,
+    /// By term.
+    leaders: BTreeMap<u64, When>,
+    /// By term and voter: for whom, and when.
+    votes: BTreeMap<(u64, usize), (usize, When)>,
+    /// By term and candidate: the end of its log.
+    candidates: BTreeMap<(u64, usize), ((u64, u64), When)>,
+    /// By index and term.
+    entries: BTreeMap<(u64, u64), Stored>,
+    /// By index.
+    committed: BTreeMap<u64, Committed>,
+    claims: VecDeque<(When, Claim)>,
+    facts: usize,
+}
+
+#[derive(Debug, Default)]
+struct Replica {
+    /// Without a change of the log.
+    state: Option<State>,
+    log: Option<Log>,
+    tells_votes: bool,
+    /// The highest commit index that it ever told: a restart may forget the index, but not the entries.
+    commit_max: u64,
+    /// Whether it has told nothing since it was started again.
+    is_back: bool,
+}
+
+/// Who told something, and when.
+#[derive(Clone, Copy, Debug)]
+struct When {
+    node: usize,
+    at_us: u64,
+}
+
+#[derive(Debug)]
+struct Stored {
+    entry: Entry,
+    term_before: Option<u64>,
+    first: When,
+    /// All that ever had it.
+    holders: BTreeSet<usize>,
+}
+
+#[derive(Debug)]
+struct Committed {
+    entry: Entry,
+    /// In this term at the latest.
+    in_term: u64,
+    first: When,
+}
+
+/// What only a majority makes true.
+#[derive(Clone, Copy, Debug)]
+enum Claim {
+    Elected { term: u64 },
+    Committed { index: u64, term: u64 },
+}
+
+/// One told step of a replica.
+struct Change {
+    when: When,
+    old: State,
+    new: State,
+    /// The end of its log before the step.
+    old_end: Option<(u64, u64)>,
+    /// The entries that it no longer has.
+    gone: BTreeMap<u64, Entry>,
+    is_back: bool,
+}
+
+/// A rule: the title of its failure behind the replica's name, and what to check.
+struct Rule(&'static str, &'static str);
+
+impl Watch {
+    pub(super) fn new(names: Vec<String>) -> Self {
+        Self {
+            replicas: names.iter().map(|_| Replica::default()).collect(),
+            names,
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn is_full(&self) -> bool {
+        self.facts > FACTS_MAX
+    }
+
+    /// Takes a step. Returns the new state if it is one, and whether Raft allows the step.
+    pub(super) fn tell(&mut self, node: usize, at_us: u64, told: Told) -> (Option<State>, Verdict) {
+        let replica = &mut self.replicas[node];
+        let is_first = replica.state.is_none();
+        let old = replica.state.clone().unwrap_or_default();
+        let term = told.term.unwrap_or(old.term);
+        let is_same_term = term == old.term;
+        let mut new = State {
+            node,
+            at_us,
+            term,
+            // Neither a vote nor a leader outlasts its term.
+            role: told
+                .role
+                .unwrap_or(if is_same_term || old.role != Role::Leader {
+                    old.role
+                } else {
+                    Role::Follower
+                }),
+            vote: told.vote.unwrap_or(old.vote.filter(|_| is_same_term)),
+            commit: told.commit.or(old.commit),
+            log: None,
+        };
+        replica.tells_votes |= told.vote.is_some();
+        replica.state = Some(new.clone());
+        let is_back = std::mem::take(&mut replica.is_back);
+        let old_end = replica.log.as_ref().and_then(Log::end);
+        let mut gone = BTreeMap::new();
+        if let Some(told) = told.log {
+            (new.log, gone) = replica.log.get_or_insert_default().change(told);
+        }
+        if !is_first
+            && new
+                == (State {
+                    at_us,
+                    ..old.clone()
+                })
+        {
+            return (None, Ok(()));
+        }
+        self.facts += 1 + new.log.as_ref().map_or(0, |log| log.entries.len());
+        let change = Change {
+            when: When { node, at_us },
+            old,
+            new,
+            old_end,
+            gone,
+            is_back,
+        };
+        let verdict = self
+            .check_election(&change)
+            .and_then(|()| self.check_entries(&change));
+        (Some(change.new), verdict)
+    }
+
+    /// A replica begins as a follower, and need not know what is committed. Returns that state.
+    pub(super) fn restart(&mut self, node: usize, at_us: u64) -> Option<State> {
+        let replica = &mut self.replicas[node];
+        let state = replica.state.as_mut()?;
+        replica.is_back = true;
+        state.role = Role::Follower;
+        state.commit = state.commit.and(Some(0));
+        Some(State {
+            at_us,
+            ..state.clone()
+        })
+    }
+
+    /// Judges what was claimed until then.
+    pub(super) fn settle(&mut self, until_us: u64) -> Verdict {
+        while !self.is_full()
+            && let Some((when, claim)) =
+                self.claims.pop_front_if(|(when, _)| when.at_us <= until_us)
+        {
+            match claim {
+                Claim::Elected { term } => self.check_elected(when, term)?,
+                Claim::Committed { index, term } => self.check_copies(when, index, term)?,
+            }
+        }
+        Ok(())
+    }
+
+    /// The names of those of whom something holds, unless they are a majority.
+    fn minority(&self, holds: impl Fn(usize, &Replica) -> bool) -> Option<String> {
+        let nodes = self
+            .replicas
+            .iter()
+            .enumerate()
+            .filter(|(node, it)| holds(*node, it));
+        let names: Vec<&str> = nodes.map(|(node, _)| &*self.names[node]).collect();
+        let all = self.names.len();
+        (names.len() <= all / 2).then(|| {
+            format!(
+                "{} of {all} replicas ({})",
+                names.len(),
+                super::listed(&names)
+            )
+        })
+    }
+
+    /// “n2 `did` at 1.000 s, though n1 had `done` at 0.500 s”.
+    fn contradicts(
+        &self,
+        rule: &Rule,
+        when: When,
+        did: &str,
+        earlier: When,
+        done: &str,
+    ) -> Verdict {
+        let other = &self.names[earlier.node];
+        let who = if earlier.node == when.node {
+            "it"
+        } else {
+            other
+        };
+        let though = format!("{who} had {done} at {}", seconds(earlier.at_us));
+        self.broken(rule, when, did, &though)
+            .map_err(|mut failure| {
+                let text = format!("{other} has {done}");
+                failure.steps.insert(
+                    0,
+                    Step {
+                        at_us: earlier.at_us,
+                        lane: Some(earlier.node),
+                        text,
+                    },
+                );
+                failure
+            })
+    }
+
+    /// “n2 `did` at 1.000 s, though …”.
+    fn broken(
+        &self,
+        &Rule(title, check): &Rule,
+        When { node, at_us }: When,
+        did: &str,
+        though: &str,
+    ) -> Verdict {
+        let name = &self.names[node];
+        let what = format!("{name} {did} at {}, though {though}", seconds(at_us));
+        Err(Box::new(Failure {
+            kind: "raft",
+            title: format!("{name} {title}"),
+            steps: vec![Step {
+                at_us,
+                lane: Some(node),
+                text: what.clone(),
+            }],
+            what,
+            at_us,
+            node: Some(name.clone()),
+            check: Some(check),
+            ..Failure::default()
+        }))
+    }
+}
+
+impl Change {
+    /// Whether it led this term before the step, and still does.
+    fn goes_on_leading(&self) -> bool {
+        (self.old.role, self.new.role) == (Role::Leader, Role::Leader)
+            && self.old.term == self.new.term
+    }
+
+    fn begins_to_lead(&self) -> bool {
+        self.new.role == Role::Leader && !self.goes_on_leading()
+    }
+
+    /// When it told the state before.
+    fn before(&self) -> When {
+        When {
+            at_us: self.old.at_us,
+            ..self.when
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! Reads the line in which a replica tells of its Raft.
+
+use serde_json::{Deserializer, Map, Value as Json};
+
+use crate::judge::run::{Entry, LogChange, Role};
+use crate::judge::{LINE_BYTES_MAX, cut, whole};
+use crate::raft::NUMBER_MAX;
+
+const COMMAND_BYTES_MAX: usize = 120;
+
+/// What a line tells. What it leaves out is as it was.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(in crate::judge) struct Told {
+    pub(super) term: Option<u64>,
+    pub(super) role: Option<Role>,
+    #[expect(
+        clippy::option_option,
+        reason = "to tell of no vote is not to be silent"
+    )]
+    pub(super) vote: Option<Option<usize>>,
+    pub(super) commit: Option<u64>,
+    pub(super) log: Option<LogChange>,
+}
+
+/// What a line of standard error tells; `None` if it is a line for people. A logger's prefix may stand before it.
+///
+/// # Errors
+/// Which field is wrong.
+pub(in crate::judge) fn read(line: &str, names: &[String]) -> Result<Option<Told>, String> {
+    let is_ours = |&at: &usize| line[at + 1..].trim_start().starts_with("\"raft\"");
+    let Some(at) = line.find('{').filter(is_ours) else {
+        return Ok(None);
+    };
+    let json: Json = match Deserializer::from_str(&line[at..]).into_iter().next() {
+        Some(Ok(json)) => json,
+        _ if line.len() >= LINE_BYTES_MAX => {
+            return Err(
+                "the line is longer than 4 MiB; tell only the end of the log, with \"from\"".into(),
+            );
+        }
+        _ if at == 0 => return Err("the line is no JSON".into()),
+        _ => return Ok(None),
+    };
+    let Some(fields) = json["raft"].as_object() else {
+        return Ok(None);
+    };
+    let told = Told {
+        term: number(fields, "term")?,
+        role: field(fields, "role").map(role).transpose()?,
+        vote: field(fields, "vote")
+            .map(|it| vote(it, names))
+            .transpose()?,
+        commit: number(fields, "commit")?,
+        log: log(fields)?,
+    };
+    Ok(Some(told).filter(|told| *told != Told::default()))
+}
+
+/// Go writes the names of fields with a capital.
+fn field<'a>(fields: &'a Map<String, Json>, name: &str) -> Option<&'a Json> {
+    let found = fields
+        .iter()
+        .find(|(key, _)| key.eq_ignore_ascii_case(name));
+    found.map(|(_, value)| value)
+}
+
+fn number(fields: &Map<String, Json>, name: &str) -> Result<Option<u64>, String> {
+    let wrong = || format!("\"{name}\" must be a whole number, 0 or more; entries count from 1");
+    let number = |json| whole(json).filter(|&it| it <= NUMBER_MAX).ok_or_else(wrong);
+    field(fields, name)
+        .filter(|it| !it.is_null())
+        .map(number)
+        .transpose()
+}
+
+fn role(json: &Json) -> Result<Role, String> {
+    let name = json
+        .as_str()
+        .unwrap_or_default()
+        .to_ascii_lowercase()
+        .replace(['_', '-', ' '], "");
+    // etcd says `StateLeader`.
+    Ok(match name.trim_start_matches("state") {
+        "follower" => Role::Follower,
+        "precandidate" => Role::PreCandidate,
+        "candidate" => Role::Candidate,
+        "leader" => Role::Leader,
+        _ => {
+            return Err(
+                "\"role\" must be \"follower\", \"pre-candidate\", \"candidate\" or \"leader\""
+                    .into(),
+            );
+        }
+    })
+}
+
+fn vote(json: &Json, names: &[String]) -> Result<Option<usize>, String> {
+    if json.is_null() || json == "" {
+        return Ok(None);
+    }
+    let node = names.iter().position(|name| json == name);
+    node.map(Some)
+        .ok_or_else(|| format!("\"vote\" must be null or one of {}", names.join(", ")))
+}
+
+fn log(fields: &Map<String, Json>) -> Result<Option<LogChange>, String> {
+    let entries = match field(fields, "log") {
+        None => return Ok(None),
+        // Go's empty list.
+        Some(Json::Null) => &[][..],
+        Some(Json::Array(entries)) => entries,
+        Some(_) => return Err("\"log\" must be a list of entries".into()),
+    };
+    let snapshot = number(fields, "snapshot")?;
+    let first = entries
+        .first()
+        .and_then(|it| whole(field(it.as_object()?, "index")?));
+    let from = number(fields, "from")?.or(snapshot.map(|last| last + 1));
+    let from = from.or(first.filter(|&it| it <= NUMBER_MAX)).unwrap_or(1);
+    // Many keep a placeholder at index 0.
+    let entries = entries.iter().skip(usize::from(from == 0));
+    let wrong = "each entry of \"log\" must be its term, or an object with \"term\"";
+    Ok(Some(LogChange {
+        from: from.max(1),
+        entries: entries.map(entry).collect::<Option<_>>().ok_or(wrong)?,
+        snapshot: snapshot.is_some_and(|last| last > 0 && last + 1 == from),
+    }))
+}
+
+fn entry(json: &Json) -> Option<Entry> {
+    let Some(fields) = json.as_object() else {
+        return whole(json).map(|term| Entry {
+            term,
+            command: None,
+        });
+    };
+    let command = ["command", "cmd", "op"]
+        .iter()
+        .find_map(|name| field(fields, name));
+    Some(Entry {
+        term: whole(field(fields, "term")?)?,
+        command: command.filter(|it| !it.is_null()).map(|it| match it {
+            Json::String(text) => cut(text, COMMAND_BYTES_MAX),
+            other => cut(&other.to_string(), COMMAND_BYTES_MAX),
+        }),
+    })
+}

@@ -1,0 +1,178 @@
+//! Writes a run down as it goes, in bounded memory whatever the replicas do.
+
+use std::collections::VecDeque;
+
+use super::raft::{self, Watch};
+use super::run::{Failure, Line, Message, Run, Step};
+use super::{cut, short};
+
+const MESSAGES_MAX: usize = 300_000;
+/// Of each message and each line so much is kept.
+const TEXT_BYTES_MAX: usize = 4_000;
+/// Once the texts of messages are as much as this, only their beginnings are kept.
+const MESSAGE_BYTES_MAX: usize = 32 << 20;
+const BEGINNING_BYTES: usize = 100;
+/// The lines of each replica, with what it takes to hold them. The oldest go first.
+const LOG_BYTES_MAX: usize = 8 << 20;
+/// In real time a replica's word may come so much later than what it caused elsewhere.
+pub(super) const GRACE_US: u64 = 250_000;
+
+/// A run that is being written down.
+#[derive(Debug)]
+pub struct Recorder {
+    /// The run so far, without its lines.
+    pub run: Run,
+    message_bytes: usize,
+    /// By replica, so that a loud one does not push out the lines of the others.
+    logs: Vec<Log>,
+    watch: Watch,
+}
+
+#[derive(Debug, Default)]
+struct Log {
+    lines: VecDeque<Line>,
+    bytes: usize,
+    has_dropped: bool,
+}
+
+impl Recorder {
+    /// Begins a run with these replicas and clients.
+    pub fn new(nodes: Vec<String>, clients: Vec<String>) -> Self {
+        Self {
+            message_bytes: 0,
+            logs: nodes.iter().map(|_| Log::default()).collect(),
+            watch: Watch::new(nodes.clone()),
+            run: Run {
+                nodes,
+                clients,
+                ..Run::default()
+            },
+        }
+    }
+
+    /// Adds a message, and returns its place if there was room for it.
+    pub fn message(&mut self, mut message: Message) -> Option<usize> {
+        if self.run.messages.len() == MESSAGES_MAX {
+            self.run.note("Only the first 300,000 messages are shown.");
+            return None;
+        }
+        let is_full = self.message_bytes > MESSAGE_BYTES_MAX;
+        let room = if is_full {
+            BEGINNING_BYTES
+        } else {
+            TEXT_BYTES_MAX
+        };
+        message.text = cut(&message.text, room);
+        message.kind = cut(&message.kind, BEGINNING_BYTES);
+        self.message_bytes += message.text.len();
+        self.run.messages.push(message);
+        Some(self.run.messages.len() - 1)
+    }
+
+    /// Adds a line of a replica's standard error. What it tells of its Raft is held against the rules.
+    pub fn line(&mut self, node: usize, at_us: u64, text: &str) {
+        match raft::read(text, &self.run.nodes) {
+            Ok(None) => self.log(node, at_us, text),
+            Ok(Some(_)) if self.watch.is_full() => self.run.note(
+                "The replicas told more of their Raft than is kept: the rest is neither shown nor judged.",
+            ),
+            Ok(Some(told)) => {
+                let (state, verdict) = self.watch.tell(node, at_us, told);
+                self.run.states.extend(state);
+                if let Err(failure) = verdict {
+                    self.run.failure.get_or_insert(*failure);
+                }
+            }
+            Err(wrong) => {
+                self.log(node, at_us, text);
+                let name = self.run.name(node);
+                let failure = Failure {
+                    kind: "form",
+                    title: format!("{name} told a state that can't be read"),
+                    what: format!("{name} told of its Raft, but {wrong}: {}", short(text)),
+                    ..Failure::default()
+                };
+                self.fail(Some(node), at_us, failure);
+            }
+        }
+    }
+
+    /// A replica was killed, and begins anew.
+    pub fn restarted(&mut self, node: usize, at_us: u64) {
+        self.run.states.extend(self.watch.restart(node, at_us));
+    }
+
+    /// Gives a failure its place and moment. Only the first failure of a run counts.
+    pub fn fail(&mut self, node: Option<usize>, at_us: u64, mut failure: Failure) {
+        failure.at_us = at_us;
+        failure.node = node.map(|node| self.run.name(node).into());
+        failure.steps.push(Step {
+            at_us,
+            lane: node,
+            text: failure.what.clone(),
+        });
+        self.run.failure.get_or_insert(failure);
+    }
+
+    /// All replicas have told what they did until then, so whatever needs a majority must have had one.
+    pub fn settle(&mut self, until_us: u64) {
+        if let Err(failure) = self.watch.settle(until_us) {
+            self.run.failure.get_or_insert(*failure);
+        }
+    }
+
+    /// Ends the run.
+    pub fn finish(mut self, end_us: u64) -> Run {
+        self.settle(end_us.saturating_sub(GRACE_US));
+        let mut run = self.run;
+        run.end_us = end_us;
+        for (
+            node,
+            Log {
+                lines, has_dropped, ..
+            },
+        ) in self.logs.into_iter().enumerate()
+        {
+            if has_dropped {
+                let name = run.name(node);
+                run.note(&format!("{name} wrote more on standard error than is kept: its first lines are left out."));
+            }
+            run.lines.extend(lines);
+        }
+        run.lines.sort_by_key(|line| line.at_us);
+        for fault in &mut run.faults {
+            fault.until_us = fault.until_us.min(end_us);
+        }
+        run
+    }
+
+    fn log(&mut self, node: usize, at_us: u64, text: &str) {
+        let size = |line: &Line| line.text.len() + 2 * size_of::<Line>();
+        let text = without_colours(&cut(text, TEXT_BYTES_MAX));
+        let line = Line {
+            lane: Some(node),
+            at_us,
+            text,
+        };
+        let log = &mut self.logs[node];
+        log.bytes += size(&line);
+        log.lines.push_back(line);
+        while log.bytes > LOG_BYTES_MAX
+            && let Some(oldest) = log.lines.pop_front()
+        {
+            log.bytes -= size(&oldest);
+            log.has_dropped = true;
+        }
+    }
+}
+
+/// Many loggers colour their lines, also for a pipe.
+pub(super) fn without_colours(text: &str) -> String {
+    let mut parts = text.split("\x1b[");
+    let first = parts.next();
+    let others = parts.map(|it| {
+        it.split_once(char::is_alphabetic)
+            .map_or("", |(_, rest)| rest)
+    });
+    first.into_iter().chain(others).collect()
+}
