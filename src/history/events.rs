@@ -174,6 +174,17 @@ impl History {
         self.null_is_unknown = true;
     }
 
+    /// Says that the operation at this place did not fail, but had this answer. Null is then a value like any other.
+    pub(crate) fn take_as_answer(&mut self, place: usize, answer: Answer) {
+        let record = &mut self.records[place];
+        if let Some((_, completion)) = &mut record.ended
+            && record.operation.admits(&answer)
+        {
+            *completion = Completion::Ok(answer);
+            self.null_is_unknown = false;
+        }
+    }
+
     /// Whether an answer tells anything at all.
     pub(super) fn tells(&self, answer: &Answer) -> bool {
         !self.null_is_unknown || *answer != Answer::Value(Value::Null)

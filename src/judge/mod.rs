@@ -9,12 +9,14 @@
 //! | [`answers`] | were the answers right? If not: which was wrong, in a sentence |
 //! | `raft` | holds what replicas tell of their terms, votes and logs against the paper |
 //! | [`shrink`], [`compare`] | a smaller run that fails too; where two runs part |
+//! | [`import`] | runs that happened elsewhere, from their logs |
 //!
 //! This module serves Raftarium's own programs, and its Rust interface may change. The protocols and the JSON of a
 //! [`Run`] stay.
 
 pub mod answers;
 pub mod compare;
+pub mod import;
 pub mod lock_step;
 pub mod maelstrom;
 mod raft;

@@ -1,0 +1,238 @@
+//! The state trace that etcd's Raft writes when it is built `with_tla`: an event a line, in JSON, bare or
+//! wrapped by a logger.
+
+use std::collections::BTreeMap;
+
+use crate::judge::import::draft::Draft;
+use crate::judge::import::fields::{self, Fields};
+use crate::judge::import::post::{Address, End, Post};
+use crate::judge::import::text::Text;
+use crate::judge::import::time::LAST_US;
+use crate::judge::import::trace::{ENTRIES_MAX, role};
+use crate::judge::import::{Form, Reading};
+use crate::judge::run::{Entry, LogChange, Role};
+
+#[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
+pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
+    let files: Vec<(&Text, Vec<&str>)> = texts
+        .iter()
+        .filter_map(|it| Some((it, records(&it.body)?)))
+        .collect();
+    if files.is_empty() {
+        return Ok(None);
+    }
+    let mut trace = Trace {
+        draft: Draft::new(Form::EtcdTrace, files.iter().map(|it| it.0)),
+        post: Post::default(),
+        logs: BTreeMap::new(),
+    };
+    trace.draft.is_exact = true;
+    let mut all = Vec::new();
+    for (_, records) in &files {
+        let stamps: Vec<_> = records.iter().map(|it| super::stamp(it)).collect();
+        let times = super::times(&mut trace.draft, &stamps);
+        let span = times
+            .iter()
+            .fold((LAST_US, 0), |span, &us| (us.min(span.0), us.max(span.1)));
+        all.extend(
+            times
+                .into_iter()
+                .zip(records)
+                .map(|(at_us, record)| (at_us, span, record)),
+        );
+    }
+    all.sort_by_key(|it| it.0);
+    for (at_us, span, record) in all {
+        match Event::of(record) {
+            Some(event) => trace.event(&event, at_us, span),
+            None => trace.draft.line(None, at_us, record),
+        }
+    }
+    let Trace {
+        mut draft, post, ..
+    } = trace;
+    draft.run.messages = post.settle(true).into_iter().map(|it| it.0).collect();
+    draft.note("A message counts as lost if the trace has its sending, goes on, and has no arrival. It does not tell why.");
+    draft.note("The trace has no requests of clients and no commands, so no answers are judged.");
+    Ok(Some(draft))
+}
+
+/// The lines of a trace, or its objects if they are laid out otherwise.
+fn records(text: &str) -> Option<Vec<&str>> {
+    let is_trace = |records: &Vec<&str>| records.iter().any(|it| Event::of(it).is_some());
+    if !text.contains("\"nid\"") {
+        return None;
+    }
+    let is_array = text
+        .trim_start()
+        .strip_prefix('[')
+        .is_some_and(|it| it.trim_start().starts_with('{'));
+    let lines = (!is_array).then(|| text.lines().collect()).filter(is_trace);
+    lines.or_else(|| Some(fields::maps(text).collect()).filter(is_trace))
+}
+
+struct Event<'a> {
+    name: &'a str,
+    id: &'a str,
+    role: Role,
+    term: u64,
+    fields: Fields<'a>,
+    state: Fields<'a>,
+}
+
+impl<'a> Event<'a> {
+    fn of(record: &'a str) -> Option<Self> {
+        // A line that is cut off may have half a number.
+        if !record.trim_end().trim_end_matches(',').ends_with('}') {
+            return None;
+        }
+        let outer = Fields::of(&record[record.find('{')?..]);
+        let fields = outer
+            .raw("event")
+            .filter(|it| it.starts_with('{'))
+            .map_or(outer, Fields::of);
+        let state = Fields::of(fields.raw("state")?);
+        Some(Self {
+            name: fields.word("name").or_else(|| fields.word("event"))?,
+            id: fields.word("nid")?,
+            role: role(fields.word("role")?)?,
+            term: state.number("term")?,
+            fields,
+            state,
+        })
+    }
+}
+
+struct Trace {
+    draft: Draft,
+    post: Post,
+    logs: BTreeMap<usize, Log>,
+}
+
+/// The trace has only the length of a log. The terms of its entries follow from who appended them.
+#[derive(Default)]
+struct Log {
+    last: u64,
+    terms: BTreeMap<u64, u64>,
+    /// The index behind which the latest `MsgApp` began.
+    offered: u64,
+}
+
+impl Trace {
+    /// `span` is the time that the event's file covers.
+    fn event(&mut self, event: &Event, at_us: u64, span: (u64, u64)) {
+        let node = self.draft.node(event.id);
+        self.post.watch(node, span);
+        if event.term == 0 && event.name != "InitState" && self.draft.state(node).term > 1 {
+            self.draft.is_exact = false;
+            self.draft.note("A replica begins again at term 0: it has lost its disk, or these are several runs.");
+        }
+        let message = event.fields.raw("msg").filter(|it| it.starts_with('{'));
+        let accepted = message.and_then(|it| self.message(node, at_us, event.name, it));
+        if message.is_none() && !matches!(event.name, "Ready" | "Commit" | "Replicate") {
+            let more = event.fields.raw("prop").unwrap_or_default();
+            self.draft
+                .line(Some(node), at_us, &format!("{} {more}", event.name));
+        }
+        // This event comes before the replica has read its term from the disk.
+        if event.name == "InitState" && event.term == 0 {
+            return self.draft.steps_down(node, at_us);
+        }
+        let log = self.log(node, event, accepted);
+        let vote = event
+            .state
+            .word("vote")
+            .filter(|it| !matches!(*it, "0" | "" | "null"));
+        let vote = vote.map(|it| self.draft.node(it));
+        self.draft.change(node, at_us, |state| {
+            (state.role, state.term, state.vote) = (event.role, event.term, vote);
+            (state.commit, state.log) = (event.state.number("commit"), log);
+        });
+    }
+
+    /// Notes a message. If it accepts entries, returns their leader and the last index.
+    fn message(&mut self, node: usize, at_us: u64, name: &str, text: &str) -> Option<(usize, u64)> {
+        let fields = Fields::of(text);
+        let end = match name.get(..4)? {
+            "Send" => End::Sent,
+            "Rece" | "Recv" => End::Arrived,
+            _ => return None,
+        };
+        let other = fields.word(if end == End::Sent { "to" } else { "from" })?;
+        let other = self.draft.node(other);
+        // A replica tells itself what its disk has done.
+        if other == node {
+            return None;
+        }
+        let (from, to) = if end == End::Sent {
+            (node, other)
+        } else {
+            (other, node)
+        };
+        let (kind, index) = (fields.word("type")?, fields.number("index"));
+        let rejects = fields.word("reject") == Some("true");
+        let mut marks = ["term", "index", "logTerm", "entries", "commit"]
+            .map(|it| fields.number(it))
+            .to_vec();
+        marks.push(Some(rejects.into()));
+        self.post.add(
+            Address {
+                from,
+                to,
+                kind: kind.into(),
+                marks,
+            },
+            end,
+            at_us,
+            text,
+        );
+        if (end, kind) == (End::Arrived, "MsgApp") {
+            self.logs.entry(node).or_default().offered = index?;
+        }
+        ((end, kind, rejects) == (End::Sent, "MsgAppResp", false)).then_some((to, index?))
+    }
+
+    fn log(
+        &mut self,
+        node: usize,
+        event: &Event,
+        accepted: Option<(usize, u64)>,
+    ) -> Option<LogChange> {
+        let last = event.fields.number("log")?.min(LAST_US);
+        let is_new = !self.logs.contains_key(&node);
+        let mut log = self.logs.remove(&node).unwrap_or_default();
+        // A leader's log is what it sent only for as long as its term lasts.
+        let leader = accepted.filter(|it| self.draft.state(it.0).term == event.term);
+        let leader = leader.and_then(|it| self.logs.get(&it.0));
+        let agreed = accepted.map_or(0, |it| it.1);
+        let term = |index: u64| match leader.and_then(|it| it.terms.get(&index)) {
+            Some(&term) if index <= agreed => term,
+            _ if event.role == Role::Leader && !is_new => event.term,
+            _ => 0,
+        };
+        let (kept, shown) = (log.last.min(last), last.saturating_sub(ENTRIES_MAX));
+        let is_replaced = |index: &u64| {
+            term(*index) > 0 && log.terms.get(index).is_some_and(|&it| it != term(*index))
+        };
+        let replaced = (log.offered.max(shown)..agreed.min(kept))
+            .map(|it| it + 1)
+            .find(is_replaced);
+        let change = (replaced.is_some() || last != log.last).then(|| {
+            let from = replaced.unwrap_or(kept.max(shown) + 1);
+            log.terms.split_off(&from);
+            log.terms
+                .extend((from..=last).map(|index| (index, term(index))));
+            let entries = (from..=last).map(|index| Entry {
+                term: term(index),
+                command: None,
+            });
+            LogChange {
+                from,
+                entries: entries.collect(),
+                snapshot: shown > kept,
+            }
+        });
+        self.logs.insert(node, Log { last, ..log });
+        change
+    }
+}

@@ -1,0 +1,137 @@
+//! Fields of a map, however a language prints it: JSON, EDN, Python, Ruby, Rust. A log has all of these, often
+//! cut short, so no parser of one language will do.
+
+/// The names in a text, each with its depth in brackets and all that follows it.
+pub(super) struct Fields<'a>(Vec<(usize, &'a str, &'a str)>);
+
+impl<'a> Fields<'a> {
+    pub(super) fn of(text: &'a str) -> Self {
+        let (mut names, mut depth, mut rest) = (Vec::new(), 0_usize, text);
+        let mut is_keyword = false;
+        while !rest.is_empty() {
+            let (token, after) = rest.split_at(token_length(rest));
+            rest = after;
+            match token.as_bytes()[0] {
+                b'{' | b'[' | b'(' => depth += 1,
+                b'}' | b']' | b')' => depth = depth.saturating_sub(1),
+                b' ' | b',' | b':' => {}
+                first => {
+                    let after = if first == b'"' && !is_keyword {
+                        past_lone_colon(after)
+                    } else {
+                        after
+                    };
+                    let value = after
+                        .strip_prefix("=>")
+                        .or_else(|| after.strip_prefix([':', '=']));
+                    if value.is_some() || is_keyword {
+                        rest = value.unwrap_or(after).trim_start();
+                        names.push((depth, bare(token), rest));
+                    }
+                }
+            }
+            is_keyword = token == ":";
+        }
+        Self(names)
+    }
+
+    /// The value of the outermost field of this name, as it is written.
+    pub(super) fn raw(&self, name: &str) -> Option<&'a str> {
+        let named = self.0.iter().filter(|it| it.1.eq_ignore_ascii_case(name));
+        let (_, _, rest) = named.min_by_key(|it| it.0)?;
+        Some(form(rest.strip_prefix("Some(").unwrap_or(rest)))
+    }
+
+    /// The same without quotes, or the colon of a keyword.
+    pub(super) fn word(&self, name: &str) -> Option<&'a str> {
+        self.raw(name).map(bare)
+    }
+
+    pub(super) fn number(&self, name: &str) -> Option<u64> {
+        self.word(name)?.parse().ok()
+    }
+}
+
+/// JSON may have a blank before its colon. In EDN, a colon after a blank begins the next keyword.
+fn past_lone_colon(text: &str) -> &str {
+    if text.starts_with(" : ") || text.starts_with(" =>") {
+        &text[1..]
+    } else {
+        text
+    }
+}
+
+pub(super) fn bare(value: &str) -> &str {
+    // Python 2 writes u'text'.
+    value
+        .trim_start_matches("u'")
+        .trim_matches(['"', '\''])
+        .trim_start_matches(':')
+}
+
+/// What a list, set or map has inside, one by one.
+pub(super) fn items(list: &str) -> impl Iterator<Item = &str> {
+    forms(
+        list.trim_start_matches('#')
+            .strip_prefix(['[', '{', '('])
+            .unwrap_or_default(),
+    )
+}
+
+/// The values that a text begins with.
+pub(super) fn forms(mut rest: &str) -> impl Iterator<Item = &str> {
+    std::iter::from_fn(move || {
+        rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == ',');
+        let item = form(rest);
+        rest = &rest[item.len()..];
+        (!item.is_empty()).then_some(item)
+    })
+}
+
+/// The outermost maps of a text.
+pub(super) fn maps(mut rest: &str) -> impl Iterator<Item = &str> {
+    std::iter::from_fn(move || {
+        rest = &rest[rest.find('{')?..];
+        let map = form(rest);
+        rest = &rest[map.len()..];
+        Some(map)
+    })
+}
+
+/// The value that a text begins with.
+fn form(text: &str) -> &str {
+    let mut depth = 0;
+    let mut at = usize::from(text.starts_with([':', '#']));
+    while at < text.len() {
+        match text.as_bytes()[at] {
+            b'{' | b'[' | b'(' => depth += 1,
+            b'}' | b']' | b')' if depth == 0 => break,
+            b'}' | b']' | b')' => depth -= 1,
+            _ => {}
+        }
+        at += token_length(&text[at..]);
+        if depth == 0 {
+            break;
+        }
+    }
+    &text[..at]
+}
+
+/// The length of a text in quotes, a word, or one sign. Quotes end with their line at the latest.
+fn token_length(text: &str) -> usize {
+    let bytes = text.as_bytes();
+    if let quote @ (b'"' | b'\'') = bytes[0] {
+        let mut at = 1;
+        while at < bytes.len() && bytes[at] != quote && bytes[at] != b'\n' {
+            at += if bytes[at] == b'\\' { 2 } else { 1 };
+        }
+        return bytes.len().min(at + 1);
+    }
+    let ends = |it: &u8| {
+        matches!(
+            it,
+            0..=b' ' | b'"' | b',' | b':' | b'=' | b'(' | b')' | b'[' | b']' | b'{' | b'}'
+        )
+    };
+    bytes.iter().position(ends).unwrap_or(bytes.len()).max(1)
+}

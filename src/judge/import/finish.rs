@@ -1,0 +1,251 @@
+//! From a draft to a run: in order, judged, and no larger than a page can show.
+
+use std::collections::BTreeMap;
+
+use super::ImportError;
+use super::draft::{Draft, OPEN};
+use super::text::natural;
+use super::time::SECOND_US;
+use crate::judge::answers;
+use crate::judge::run::{Clock, Failure, Role, Run, State, Step};
+
+pub(super) const NODES_MAX: usize = 256;
+/// So many messages are kept, and so many lines.
+const KEPT_MAX: usize = 50_000;
+/// A run that begins by then keeps the times that its file has.
+const EARLY_US: u64 = 5 * SECOND_US;
+
+impl Draft {
+    pub(super) fn finish(mut self) -> Result<Run, ImportError> {
+        self.number_lanes();
+        if self.run.nodes.len() > NODES_MAX {
+            return Err(ImportError::Unreadable {
+                fault: format!(
+                    "it names {} replicas; at most {NODES_MAX} can be shown",
+                    self.run.nodes.len()
+                ),
+                file: self.run.source,
+            });
+        }
+        self.set_times();
+        self.judge();
+        self.thin_out();
+        Ok(self.run)
+    }
+
+    /// Replicas first, and by name.
+    fn number_lanes(&mut self) {
+        let mut lanes: Vec<_> = self.lanes.iter().collect();
+        lanes.sort_by_key(|((is_client, name), _)| (*is_client, natural(name)));
+        let run = &mut self.run;
+        let mut places = vec![0; lanes.len()];
+        for (place, ((is_client, name), &lane)) in lanes.into_iter().enumerate() {
+            places[lane] = place;
+            let names = if *is_client {
+                &mut run.clients
+            } else {
+                &mut run.nodes
+            };
+            names.push(name.clone());
+        }
+        let renumber = |lane: &mut usize| *lane = places[*lane];
+        for it in &mut run.messages {
+            renumber(&mut it.from);
+            renumber(&mut it.to);
+        }
+        for it in &mut run.operations {
+            renumber(&mut it.client);
+            it.node
+                .iter_mut()
+                .chain(&mut it.answered_by)
+                .for_each(renumber);
+        }
+        for it in &mut run.states {
+            it.vote.iter_mut().chain([&mut it.node]).for_each(renumber);
+        }
+        for it in &mut run.faults {
+            it.nodes.iter_mut().for_each(renumber);
+            it.nodes.sort_unstable();
+        }
+        run.lines
+            .iter_mut()
+            .flat_map(|it| &mut it.lane)
+            .for_each(renumber);
+        if let Some(answers) = &mut self.answers {
+            answers.clients.values_mut().for_each(renumber);
+            answers
+                .moments
+                .values_mut()
+                .flat_map(|it| &mut it.node)
+                .for_each(renumber);
+        }
+    }
+
+    fn each_time(&mut self, visit: &mut dyn FnMut(&mut u64)) {
+        let run = &mut self.run;
+        let messages = run
+            .messages
+            .iter_mut()
+            .flat_map(|it| it.arrived_us.iter_mut().chain([&mut it.sent_us]));
+        let operations = run
+            .operations
+            .iter_mut()
+            .flat_map(|it| it.ended_us.iter_mut().chain([&mut it.called_us]));
+        let moments = self
+            .answers
+            .iter_mut()
+            .flat_map(|it| it.moments.values_mut());
+        messages
+            .chain(operations)
+            .chain(moments.map(|it| &mut it.at_us))
+            .chain(
+                run.faults
+                    .iter_mut()
+                    .flat_map(|it| [&mut it.from_us, &mut it.until_us]),
+            )
+            .chain(run.lines.iter_mut().map(|it| &mut it.at_us))
+            .chain(run.states.iter_mut().map(|it| &mut it.at_us))
+            .chain(self.reported.iter_mut().map(|it| &mut it.at_us))
+            .for_each(visit);
+    }
+
+    fn set_times(&mut self) {
+        let (mut first, mut last) = (OPEN, self.run.end_us);
+        self.each_time(&mut |us| {
+            if *us != OPEN {
+                (first, last) = (first.min(*us), last.max(*us));
+            }
+        });
+        let is_late = first > EARLY_US && self.run.clock == Clock::Real;
+        let origin = if is_late { first.min(last) } else { 0 };
+        self.each_time(&mut |us| *us = last.min(*us) - origin);
+        let run = &mut self.run;
+        run.end_us = last - origin;
+        run.faults.retain(|it| it.from_us < it.until_us);
+        run.faults.sort_by_key(|it| it.from_us);
+        run.messages.sort_by_key(|it| it.sent_us);
+        run.lines.sort_by_key(|it| it.at_us);
+        run.states.sort_by_key(|it| it.at_us);
+    }
+
+    fn judge(&mut self) {
+        if let Some(it) = self.answers.take() {
+            // A reader that has listed the operations has the file's own words for them.
+            let listed = std::mem::take(&mut self.run.operations);
+            answers::judge(
+                &mut self.run,
+                &it.history,
+                |place| it.moments[&place],
+                |process| it.clients[&process],
+                || true,
+            );
+            if listed.len() == self.run.operations.len() {
+                self.run.operations = listed;
+            }
+        }
+        if let Some(failure) = two_leaders(&self.run) {
+            if self.is_exact && self.run.failure.is_none() {
+                self.run.failure = Some(failure);
+            } else {
+                self.note(format!(
+                    "It reads as if {}. Within one cluster, that breaks Election Safety.",
+                    failure.what
+                ));
+            }
+        }
+        let Some(mut reported) = self.reported.take() else {
+            return;
+        };
+        if self.run.failure.is_none() {
+            reported.steps = steps_to(&self.run, &reported);
+            (self.run.failure, self.run.undecided) = (Some(reported), false);
+        }
+    }
+
+    /// Keeps what leads to the failure, or to the end.
+    fn thin_out(&mut self) {
+        let run = &mut self.run;
+        let (focus, until) = match &run.failure {
+            Some(failure) => (failure.at_us, "failure"),
+            None => (run.end_us, "end"),
+        };
+        let (messages, lines) = (run.messages.len(), run.lines.len());
+        if messages > KEPT_MAX {
+            let lost = run.messages.iter().filter(|it| it.lost.is_some()).count();
+            keep(&mut run.messages, |it| it.sent_us <= focus);
+            run.notes.push(format!("Of {messages} messages, {lost} of them lost, only the {KEPT_MAX} nearest to the {until} are kept."));
+        }
+        if lines > KEPT_MAX {
+            keep(&mut run.lines, |it| it.at_us <= focus);
+            run.notes.push(format!(
+                "Of {lines} lines, only the {KEPT_MAX} nearest to the {until} are kept."
+            ));
+        }
+    }
+}
+
+fn keep<T>(all: &mut Vec<T>, is_before: impl Fn(&T) -> bool) {
+    all.truncate((all.partition_point(is_before) + KEPT_MAX / 10).max(KEPT_MAX));
+    all.drain(..all.len() - KEPT_MAX);
+}
+
+/// The states with which replicas begin to lead.
+fn elections(run: &Run) -> impl Iterator<Item = &State> {
+    let mut led = vec![None; run.nodes.len()];
+    run.states.iter().filter(move |it| {
+        let leads = (it.role == Role::Leader).then_some(it.term);
+        std::mem::replace(&mut led[it.node], leads) != leads && leads.is_some()
+    })
+}
+
+fn elected(run: &Run, state: &State) -> Step {
+    let name = &run.nodes[state.node];
+    let text = match state.term {
+        0 => format!("{name} leads"),
+        term => format!("{name} leads in term {term}"),
+    };
+    Step {
+        at_us: state.at_us,
+        lane: Some(state.node),
+        text,
+    }
+}
+
+fn two_leaders(run: &Run) -> Option<Failure> {
+    let mut leaders = BTreeMap::new();
+    let (first, second) = elections(run).filter(|it| it.term > 0).find_map(|it| {
+        let first = *leaders.entry(it.term).or_insert(it);
+        (first.node != it.node).then_some((first, it))
+    })?;
+    let (one, other, term) = (&run.nodes[first.node], &run.nodes[second.node], first.term);
+    Some(Failure {
+        kind: "raft",
+        title: format!("Two leaders in term {term}"),
+        what: format!("{one} and {other} both led in term {term}"),
+        at_us: second.at_us,
+        node: Some(other.clone()),
+        steps: vec![elected(run, first), elected(run, second)],
+        check: Some(
+            "A replica votes once in a term and saves its vote before it answers, and a leader needs a majority (§5.2).",
+        ),
+        ..Failure::default()
+    })
+}
+
+/// A test does not say why it failed. The last elections are where to begin.
+fn steps_to(run: &Run, failure: &Failure) -> Vec<Step> {
+    let before: Vec<&State> = elections(run)
+        .take_while(|it| it.at_us <= failure.at_us)
+        .collect();
+    let last = before[before.len().saturating_sub(3)..].iter();
+    let lane = failure
+        .contradicting
+        .last()
+        .map(|&it| run.operations[it].client);
+    let end = Step {
+        at_us: failure.at_us,
+        lane,
+        text: failure.what.clone(),
+    };
+    last.map(|it| elected(run, it)).chain([end]).collect()
+}

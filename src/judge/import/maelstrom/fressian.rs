@@ -1,0 +1,160 @@
+//! As much of Fressian, a binary notation of Clojure's, as Maelstrom's journal needs: what JSON has, keywords,
+//! and records. A record is read as the list of its fields.
+
+use serde_json::Value;
+
+const DEPTH_MAX: usize = 64;
+/// The journal caches only names. A longer value in the cache would let a small file fill the memory.
+const CACHED_BYTES_MAX: usize = 256;
+
+pub(super) struct Reader<'a> {
+    pub(super) rest: &'a [u8],
+    cache: Vec<Value>,
+    /// How many fields each kind of record has.
+    records: Vec<usize>,
+}
+
+impl<'a> Reader<'a> {
+    pub(super) fn new(bytes: &'a [u8]) -> Self {
+        Self {
+            rest: bytes,
+            cache: Vec::new(),
+            records: Vec::new(),
+        }
+    }
+
+    /// The next value; `None` at the end, and where the bytes are damaged.
+    pub(super) fn value(&mut self, depth: usize) -> Option<Value> {
+        let code = self.take(1).filter(|_| depth < DEPTH_MAX)?[0];
+        let depth = depth + 1;
+        Some(match code {
+            0x00..=0x7f | 0xf8 | 0xff => self.whole(code)?.into(),
+            0x80..=0x9f | 0xcc => {
+                let place = self.packed(code, 0x80, 0xcc)?;
+                self.cache.get(place)?.clone()
+            }
+            0xcd => {
+                // A value takes its place before its parts take theirs.
+                let place = self.cache.len();
+                self.cache.push(Value::Null);
+                let value = self.value(depth)?;
+                if value
+                    .as_str()
+                    .is_some_and(|it| it.len() <= CACHED_BYTES_MAX)
+                    || value.is_number()
+                {
+                    self.cache[place] = value.clone();
+                }
+                value
+            }
+            0xa0..=0xaf | 0xf0 => {
+                let place = self.packed(code, 0xa0, 0xf0)?;
+                self.list(*self.records.get(place)?, depth)?
+            }
+            0xef => {
+                let (_name, count) = (self.value(depth)?, self.count()?);
+                self.records.push(count);
+                self.list(count, depth)?
+            }
+            0xc0 => map(self.value(depth)?)?,
+            // A set is its list, and a big number its bytes.
+            0xc1 | 0xc6 => self.value(depth)?,
+            // A symbol or a keyword: its namespace, then its name.
+            0xc9 | 0xca => self.list(2, depth)?[1].take(),
+            0xd0..=0xd7 | 0xd9 => {
+                let count = self.packed(code, 0xd0, 0xd9)?;
+                self.take(count)?.into()
+            }
+            0xda..=0xe3 => self.text(code)?.into(),
+            0xe4..=0xec => {
+                let count = self.packed(code, 0xe4, 0xec)?;
+                self.list(count, depth)?
+            }
+            0xed | 0xee => {
+                let mut items = Vec::new();
+                while *self.rest.first()? != 0xfd {
+                    items.push(self.value(depth)?);
+                }
+                self.take(1)?;
+                items.into()
+            }
+            0xf5 | 0xf6 => (code == 0xf5).into(),
+            0xf7 => Value::Null,
+            0xf9 => f32::from_be_bytes(self.take(4)?.try_into().ok()?).into(),
+            0xfa => f64::from_be_bytes(self.take(8)?.try_into().ok()?).into(),
+            0xfb | 0xfc => (code - 0xfb).into(),
+            _ => return None,
+        })
+    }
+
+    fn take(&mut self, count: usize) -> Option<&'a [u8]> {
+        self.rest.split_off(..count)
+    }
+
+    /// A whole number. Its code has its highest bits, and tells how many bytes follow.
+    fn whole(&mut self, code: u8) -> Option<i64> {
+        let (zero, bytes) = match code {
+            0x00..=0x3f => (0, 0),
+            0x40..=0x5f => (0x50, 1),
+            0x60..=0x6f => (0x68, 2),
+            0x70..=0x7f => (code & 0xfc | 2, usize::from(code - 0x70) / 4 + 3),
+            0xf8 => (code, 8),
+            0xff => return Some(-1),
+            _ => return None,
+        };
+        let high = i64::from(code) - i64::from(zero);
+        Some(
+            self.take(bytes)?
+                .iter()
+                .fold(high, |sum, &it| sum << 8 | i64::from(it)),
+        )
+    }
+
+    fn count(&mut self) -> Option<usize> {
+        let code = self.take(1)?[0];
+        self.whole(code)?.try_into().ok()
+    }
+
+    /// A small count is in the code itself. A large one follows the code `long`.
+    fn packed(&mut self, code: u8, zero: u8, long: u8) -> Option<usize> {
+        if code == long {
+            self.count()
+        } else {
+            code.checked_sub(zero).map(usize::from)
+        }
+    }
+
+    fn list(&mut self, count: usize, depth: usize) -> Option<Value> {
+        (0..count).map(|_| self.value(depth)).collect()
+    }
+
+    fn text(&mut self, mut code: u8) -> Option<String> {
+        const CHUNK: u8 = 0xe2;
+        let mut text = String::new();
+        loop {
+            let count = if code == CHUNK {
+                self.count()
+            } else {
+                self.packed(code, 0xda, 0xe3)
+            }?;
+            text += &String::from_utf8_lossy(self.take(count)?);
+            if code != CHUNK {
+                return Some(text);
+            }
+            code = self.take(1)?[0];
+        }
+    }
+}
+
+/// From names and values by turns.
+fn map(mut list: Value) -> Option<Value> {
+    let pairs = list.as_array_mut()?.chunks_exact_mut(2);
+    let name = |it: &Value| {
+        it.as_str()
+            .map(String::from)
+            .or_else(|| it.as_number().map(ToString::to_string))
+    };
+    pairs
+        .map(|it| Some((name(&it[0])?, it[1].take())))
+        .collect()
+}

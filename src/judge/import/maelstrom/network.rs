@@ -1,0 +1,297 @@
+//! Messages, lines and leaders of a run of Maelstrom, on the clock of its history.
+
+use std::collections::BTreeSet;
+
+use super::clients::{Clients, is_client};
+use super::nemesis::Cuts;
+use super::sightings::{self, Sighting};
+use crate::judge::import::draft::Draft;
+use crate::judge::import::post::{Address, End, Post, Troubles};
+use crate::judge::import::prose::{self, Kind, Said};
+use crate::judge::import::text::Text;
+use crate::judge::import::time::{self, LAST_US, SECOND_US, Scale};
+use crate::judge::run::{FaultKind, Lost, Role};
+
+/// What Maelstrom itself wrote down of the messages.
+#[derive(Default)]
+pub(super) struct Account {
+    pub(super) sightings: Vec<Sighting>,
+    /// Whether it has times, or only an order.
+    pub(super) has_times: bool,
+    /// Whether it has every sending and every arrival.
+    pub(super) is_complete: bool,
+}
+
+/// The standard error of a node.
+pub(super) struct NodeLog<'a> {
+    name: &'a str,
+    lines: Vec<&'a str>,
+    /// Each at the place of its line.
+    pub(super) sightings: Vec<Sighting>,
+}
+
+impl<'a> NodeLog<'a> {
+    pub(super) fn of(file: &'a Text) -> Self {
+        let (name, lines) = (file.stem(), records(&file.body));
+        let sightings = (0..)
+            .zip(&lines)
+            .filter_map(|(at, line)| sightings::in_line(name, at, line))
+            .collect();
+        Self {
+            name,
+            lines,
+            sightings,
+        }
+    }
+}
+
+/// The lines of a log. A map that is printed over several is one.
+fn records(text: &str) -> Vec<&str> {
+    let (mut records, mut from) = (Vec::new(), 0);
+    for (at, _) in text.match_indices('\n') {
+        let (record, rest) = (text[from..at].trim_end_matches('\r'), &text[at + 1..]);
+        let goes_on = rest.starts_with(' ') && record.ends_with([',', '{', '['])
+            || rest.trim_start_matches(' ').starts_with('}');
+        if !goes_on {
+            records.push(record);
+            from = at + 1;
+        }
+    }
+    records.extend(Some(&text[from..]).filter(|it| !it.is_empty()));
+    records
+}
+
+#[derive(Default)]
+pub(super) struct Network<'a> {
+    pub(super) clients: Clients,
+    /// The time of day at which the history begins, and how long it lasts, in microseconds.
+    pub(super) zero_us: Option<u64>,
+    pub(super) length_us: Option<u64>,
+    pub(super) is_complete: bool,
+    pub(super) post: Post,
+    /// What the nodes say of their messages.
+    pub(super) logged: Post,
+    pub(super) said: Vec<Said<'a>>,
+}
+
+/// `None` for what sets a test up: each of these messages has a client of its own.
+fn address(draft: &mut Draft, it: &Sighting) -> Option<Address> {
+    if matches!(it.kind.trim_end_matches("_ok"), "init" | "topology") {
+        return None;
+    }
+    let [from, to] = [&it.from, &it.to].map(|it| {
+        if is_client(it) {
+            draft.client(it)
+        } else {
+            draft.node(it)
+        }
+    });
+    Some(Address {
+        from,
+        to,
+        kind: it.kind.clone(),
+        marks: vec![it.term, it.in_reply_to, it.id],
+    })
+}
+
+impl<'a> Network<'a> {
+    pub(super) fn take_account(&mut self, draft: &mut Draft, account: &Account) {
+        let (Some(first), Some(last)) = (account.sightings.first(), account.sightings.last())
+        else {
+            return;
+        };
+        let at_client = account.sightings.iter().filter(|it| {
+            is_client(if it.end == End::Sent {
+                &it.from
+            } else {
+                &it.to
+            })
+        });
+        let known = |it: &Sighting| Some((it.at, self.clients.time(it)?));
+        let scale = if account.has_times {
+            // No request left before it was called, and the quickest left at once.
+            let delays = at_client.filter(|it| it.end == End::Sent).filter_map(known);
+            let mut zeros: Vec<u64> = delays.map(|(at, us)| at.saturating_sub(us)).collect();
+            zeros.sort_unstable();
+            let zero = zeros.get(zeros.len() / 20).copied().unwrap_or(first.at);
+            Scale::new(vec![(zero, 0), (zero + 1, 1)])
+        } else {
+            Scale::new(at_client.filter_map(known).collect())
+        };
+        self.is_complete = account.is_complete;
+        // After the history the nodes are stopped one by one. What they miss then is no loss.
+        let until_us = scale.at_us(last.at).min(self.length_us.unwrap_or(LAST_US));
+        for it in &account.sightings {
+            if let Some(address) = address(draft, it) {
+                if account.is_complete || !account.has_times {
+                    self.post.watch(address.to, (0, until_us));
+                }
+                self.post.add(address, it.end, scale.at_us(it.at), &it.text);
+            }
+        }
+    }
+
+    pub(super) fn take_log(&mut self, draft: &mut Draft, log: &NodeLog<'a>) {
+        let node = draft.node(log.name);
+        // A node may write of one message again: when it handles it, or answers it.
+        let mut seen = BTreeSet::new();
+        let ends = log
+            .sightings
+            .iter()
+            .filter_map(|it| Some((address(draft, it)?, it)));
+        let ends: Vec<_> = ends
+            .filter(|(address, it)| {
+                it.id.or(it.in_reply_to).is_none() || seen.insert((address.clone(), it.end))
+            })
+            .collect();
+        let known = ends.iter().filter_map(|(address, it)| {
+            let on_wire = self
+                .post
+                .time(address, it.end)
+                .filter(|_| it.id.or(it.in_reply_to).is_some());
+            let on_wire = on_wire.or_else(|| self.clients.time(it));
+            Some((it.at, on_wire?))
+        });
+        let times = self.times(draft, log, known.collect());
+        let time = |it: &Sighting| usize::try_from(it.at).map_or(0, |at| times[at]);
+        if let Some((_, last)) = ends.iter().rfind(|(_, it)| it.end == End::Arrived) {
+            self.logged.watch(node, (0, time(last)));
+        }
+        let messages: BTreeSet<u64> = ends.iter().map(|it| it.1.at).collect();
+        for (address, it) in ends.into_iter().filter(|_| !self.is_complete) {
+            self.logged.add(address, it.end, time(it), &it.text);
+        }
+        for ((place, line), &at_us) in (0..).zip(&log.lines).zip(&times) {
+            if !messages.contains(&place) {
+                draft.line(Some(node), at_us, time::past_wall(line));
+                self.said.push(Said::by(node, log.name, at_us, line));
+            }
+        }
+    }
+
+    /// The time of each line, from the places whose time is `known`, or else from the lines' own stamps.
+    fn times(&self, draft: &mut Draft, log: &NodeLog, mut known: Vec<(u64, u64)>) -> Vec<u64> {
+        /// Time zones differ by quarters of an hour.
+        const ZONE_US: u64 = 900 * SECOND_US;
+        let count = log.lines.len() as u64;
+        let stamps: Vec<_> = log
+            .lines
+            .iter()
+            .map(|it| time::wall(it).map(|it| it.0))
+            .collect();
+        if let Some(mut times) =
+            time::filled(&stamps).filter(|_| stamps.iter().flatten().count() * 4 > stamps.len())
+        {
+            let is_coarse = time::spread(&mut times);
+            let by_message = known
+                .get(known.len() / 2)
+                .and_then(|&(at, us)| times[usize::try_from(at).ok()?].checked_sub(us));
+            let by_log = self.zero_us.and_then(|zero| {
+                (times[0] + (zero + ZONE_US / 2 + ZONE_US - times[0] % ZONE_US) % ZONE_US)
+                    .checked_sub(ZONE_US / 2)
+            });
+            if known.len() < 2 || !is_coarse {
+                let zero = by_message.or(by_log).unwrap_or(times[0]);
+                return times
+                    .into_iter()
+                    .map(|us| us.saturating_sub(zero))
+                    .collect();
+            }
+        }
+        if !known.is_empty() {
+            // A node is set up before the history begins.
+            known.extend(
+                log.sightings
+                    .first()
+                    .filter(|it| it.kind == "init")
+                    .map(|it| (it.at, 0)),
+            );
+            draft.note("The nodes' lines have no exact times. They are placed between the messages and requests whose times are known.");
+        } else if let Some(length_us) = self.length_us.filter(|_| count > 0) {
+            draft.note("Nothing tells when a node wrote its lines, so they are spread over the run: only their order is right.");
+            known = vec![(0, 0), (count, length_us)];
+        }
+        let (scale, last_us) = (
+            Scale::new(known),
+            self.length_us.map_or(LAST_US, |it| it + SECOND_US),
+        );
+        (0..count)
+            .map(|place| scale.at_us(place).min(last_us))
+            .collect()
+    }
+
+    pub(super) fn finish(mut self, draft: &mut Draft, cuts: &Cuts) {
+        if !self.is_complete {
+            self.post.merge(self.logged);
+        }
+        let troubles = Troubles::of(&draft.run.faults);
+        let clients: BTreeSet<usize> = draft
+            .lanes
+            .iter()
+            .filter(|it| it.0.0)
+            .map(|it| *it.1)
+            .collect();
+        let kills = draft
+            .run
+            .faults
+            .iter()
+            .filter(|it| it.kind == FaultKind::Kill);
+        // When, who, the term, and what it asks. No term: it is killed.
+        let mut deeds: Vec<(u64, usize, Option<u64>, Option<Kind>)> = kills
+            .map(|it| (it.from_us, it.nodes[0], None, None))
+            .collect();
+        for (mut message, marks) in self.post.settle(self.is_complete) {
+            let (from, to, at_us) = (message.from, message.to, message.sent_us);
+            if clients.contains(&to) {
+                // Maelstrom loses nothing on the way to a client. One that has given up just does not look.
+                (message.lost, message.arrived_us) = (
+                    None,
+                    message.arrived_us.or((!self.is_complete).then_some(at_us)),
+                );
+            } else if message.lost.is_some() {
+                let down = troubles
+                    .loss(from, to, at_us)
+                    .filter(|it| *it == Lost::Down);
+                message.lost = down
+                    .or(cuts.has(from, to, at_us).then_some(Lost::Cut))
+                    .or(message.lost);
+            }
+            if marks[0].is_some() && !clients.contains(&from) {
+                deeds.push((
+                    at_us,
+                    from,
+                    marks[0],
+                    prose::request_kind(&message.kind).filter(|_| marks[1].is_none()),
+                ));
+            }
+            draft.run.messages.push(message);
+        }
+        deeds.sort_by_key(|it| it.0);
+        if deeds.iter().any(|it| it.3 == Some(Kind::Append)) {
+            draft.note("Roles are read from the messages: who sends entries in a term leads, and who asks for votes is a candidate.");
+            for &(at_us, node, term, asks) in &deeds {
+                take_deed(draft, at_us, node, term, asks);
+            }
+            let last_us = draft.run.messages.last().map_or(0, |it| it.sent_us);
+            self.said.retain(|it| it.at_us > last_us);
+        }
+        self.said.sort_by_key(|it| it.at_us);
+        prose::roles(draft, &self.said);
+    }
+}
+
+fn take_deed(draft: &mut Draft, at_us: u64, node: usize, term: Option<u64>, asks: Option<Kind>) {
+    let now = draft.state(node);
+    let Some(term) = term else {
+        // Maelstrom keeps nothing of a node that it kills.
+        return draft.becomes(node, at_us, Role::Follower, 0);
+    };
+    match asks {
+        Some(Kind::Vote) if term > now.term => draft.becomes(node, at_us, Role::Candidate, term),
+        Some(Kind::Append | Kind::Snapshot) if term >= now.term => {
+            draft.becomes(node, at_us, Role::Leader, term);
+        }
+        None if term > now.term => draft.becomes(node, at_us, Role::Follower, term),
+        _ => {}
+    }
+}

@@ -1,0 +1,166 @@
+//! The annotations of a page: what the tester did and found, and what the servers said.
+
+use std::collections::BTreeMap;
+
+use super::{Item, Times};
+use crate::judge::import::draft::Draft;
+use crate::judge::import::prose::{self, SERVERS_MAX, Said};
+use crate::judge::import::text::{number, start};
+use crate::judge::run::FaultKind;
+
+/// The tester marks a check that failed by this colour alone.
+const FAILED: &str = "#FFCDD2";
+
+pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
+    let texts: Vec<String> = annotations.iter().map(text).collect();
+    let mut said = Vec::new();
+    let mut faults = Faults::default();
+    let mut test = "The test";
+    for (item, text) in annotations.iter().zip(&texts) {
+        let (from_us, until_us) = times.span(item);
+        if item.tag.is_empty() {
+            let client = draft.client(&format!("C{}", item.client_id));
+            draft.line(Some(client), from_us, text);
+        } else if let Some(server) = prose::server_in(&item.tag) {
+            let node = prose::lane(draft, server);
+            draft.line(Some(node), from_us, text);
+            said.push(Said::by(node, &format!("S{server}"), from_us, text));
+        } else if item.tag == "$ Failure"
+            || item.description.starts_with("partition") && from_us < until_us
+        {
+            for node in faults.add(draft, &item.description, (from_us, until_us)) {
+                said.push(Said::stops(node, from_us));
+            }
+        } else if item.tag.starts_with('$') {
+            // A check has its result when it ends.
+            draft.line(None, until_us, text);
+            if let Some((name, servers)) = title(&item.description) {
+                test = name;
+                for server in 0..servers.min(SERVERS_MAX) {
+                    prose::lane(draft, server);
+                }
+            }
+            if let Some((term, server)) = leader(&item.description) {
+                said.push(Said::leads(prose::lane(draft, server), until_us, term));
+                draft.note("The tester looks for a leader only now and then: one that it found was elected earlier, and others may be missing.");
+            }
+        } else {
+            let speaker =
+                prose::server_in(text).map(|it| (prose::lane(draft, it), format!("S{it}")));
+            draft.line(
+                speaker.as_ref().map(|it| it.0),
+                from_us,
+                &format!("{}: {text}", item.tag),
+            );
+            said.extend(speaker.map(|(node, name)| Said::by(node, &name, from_us, text)));
+        }
+    }
+    said.sort_by_key(|it| it.at_us);
+    prose::roles_and_messages(draft, &said, false);
+    if draft.run.messages.is_empty() {
+        draft.note("The page tells of no messages, so it can't tell which were lost.");
+    }
+    report(draft, annotations, times, test);
+}
+
+fn report(draft: &mut Draft, annotations: &[Item], times: &Times, test: &str) {
+    let testers = || annotations.iter().filter(|it| it.tag.starts_with('$'));
+    let title = format!("{test} failed");
+    let failed = testers().filter(|it| it.background_color.eq_ignore_ascii_case(FAILED));
+    if let Some(check) = failed.min_by_key(|it| it.end) {
+        draft.report(
+            times.span(check).1,
+            &title,
+            &format!("The tester says: {}", text(check)),
+        );
+    } else if let Some(end) =
+        testers().find(|it| it.description == "test failed" && draft.reported.is_none())
+    {
+        draft.report(
+            times.span(end).0,
+            &title,
+            "The page does not say why the test failed; the output of `go test` does",
+        );
+    } else if testers().any(|it| it.description == "interrupted") {
+        draft.note("The test was interrupted before its end.");
+    }
+}
+
+fn text(item: &Item) -> String {
+    let Item {
+        description,
+        details,
+        ..
+    } = item;
+    if details.contains(description) {
+        details.clone()
+    } else if details.is_empty() {
+        description.clone()
+    } else {
+        format!("{description} ({details})")
+    }
+}
+
+/// `TestBackup3B (5 servers)`.
+fn title(text: &str) -> Option<(&str, u64)> {
+    let (name, servers) = text.strip_suffix(" servers)")?.rsplit_once(" (")?;
+    Some((name, servers.parse().ok()?))
+}
+
+/// `leader in term 3 = 1`.
+fn leader(text: &str) -> Option<(u64, u64)> {
+    let (term, rest) = number(text.strip_prefix("leader in term ")?)?;
+    Some((term, number(rest.strip_prefix(" = ")?)?.0))
+}
+
+/// The tester tells the whole state of the network at each change. A fault that goes on stays one.
+#[derive(Default)]
+struct Faults {
+    /// The places of the faults, by whether they are crashes and by their servers.
+    latest: BTreeMap<(bool, Vec<usize>), usize>,
+}
+
+impl Faults {
+    /// Takes `partition = [0] [1 2] / crash = [3]`, and returns who is down.
+    fn add(&mut self, draft: &mut Draft, text: &str, span: (u64, u64)) -> Vec<usize> {
+        /// The tester leaves a gap between two states.
+        const GAP_US: u64 = 1000;
+        let text = start(text, 1000);
+        let (parted, crashed) = text.split_once("crash").unwrap_or((text, ""));
+        let (mut sides, crashed) = (groups(draft, parted), groups(draft, crashed).concat());
+        if sides.is_empty() && crashed.is_empty() {
+            draft.fault(FaultKind::Other, Vec::new(), span, Some(text));
+        }
+        // The largest side is “the others”.
+        sides.sort_by_key(Vec::len);
+        sides.pop();
+        let sides = sides.into_iter().map(|it| (false, it));
+        for key in sides.chain(crashed.iter().map(|&it| (true, vec![it]))) {
+            match self.latest.get(&key).map(|&it| &mut draft.run.faults[it]) {
+                Some(fault) if span.0 <= fault.until_us + GAP_US => fault.until_us = span.1,
+                _ => {
+                    let kind = if key.0 {
+                        FaultKind::Kill
+                    } else {
+                        FaultKind::Cut
+                    };
+                    draft.fault(kind, key.1.clone(), span, None);
+                    self.latest.insert(key, draft.run.faults.len() - 1);
+                }
+            }
+        }
+        crashed
+    }
+}
+
+fn groups(draft: &mut Draft, text: &str) -> Vec<Vec<usize>> {
+    let lists = text
+        .split('[')
+        .skip(1)
+        .filter_map(|it| Some(it.split_once(']')?.0));
+    let group = |list: &str| {
+        let servers = list.split([' ', ',']).filter_map(|it| it.parse().ok());
+        servers.map(|it| prose::lane(draft, it)).collect::<Vec<_>>()
+    };
+    lists.map(group).filter(|it| !it.is_empty()).collect()
+}

@@ -1,0 +1,173 @@
+//! Makes messages of sendings and arrivals that were written down apart, and finds those that were lost.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::text::short;
+use super::time::SECOND_US;
+use crate::judge::run::{Fault, FaultKind, Lost, Message};
+
+/// What the two ends of a message have in common.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Address {
+    pub(super) from: usize,
+    pub(super) to: usize,
+    pub(super) kind: String,
+    /// Its numbers. Heartbeats may all have the same.
+    pub(super) marks: Vec<Option<u64>>,
+}
+
+/// An end of a message.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum End {
+    Sent,
+    Arrived,
+}
+
+/// When an end was seen, and the text of the message.
+type Seen = (u64, String);
+
+#[derive(Default)]
+pub(super) struct Post {
+    /// Sendings and arrivals.
+    ends: BTreeMap<Address, [Vec<Seen>; 2]>,
+    /// By lane, from when to when its arrivals were written down.
+    watched: BTreeMap<usize, (u64, u64)>,
+}
+
+impl Post {
+    pub(super) fn add(&mut self, address: Address, end: End, at_us: u64, text: &str) {
+        self.ends.entry(address).or_default()[end as usize].push((at_us, short(text)));
+    }
+
+    /// Says that an arrival at a lane would have been written down during this time.
+    pub(super) fn watch(&mut self, lane: usize, (from_us, until_us): (u64, u64)) {
+        let span = self.watched.entry(lane).or_insert((from_us, until_us));
+        *span = (span.0.min(from_us), span.1.max(until_us));
+    }
+
+    /// The time of an end, if only one message has this address.
+    pub(super) fn time(&self, address: &Address, end: End) -> Option<u64> {
+        match self.ends.get(address)?[end as usize][..] {
+            [(at_us, _)] => Some(at_us),
+            _ => None,
+        }
+    }
+
+    /// Adds a second account of the same messages, where it knows of more.
+    pub(super) fn merge(&mut self, other: Self) {
+        for (address, ends) in other.ends {
+            for (own, other) in self.ends.entry(address).or_default().iter_mut().zip(ends) {
+                if other.len() > own.len() {
+                    *own = other;
+                }
+            }
+        }
+        for (lane, span) in other.watched {
+            self.watch(lane, span);
+        }
+    }
+
+    /// All messages, each with its marks, in the order of sending. Unless the account is `complete`, a kind of
+    /// message that never arrives may just not be written down.
+    pub(super) fn settle(self, complete: bool) -> Vec<(Message, Vec<Option<u64>>)> {
+        let mut messages = Vec::new();
+        let mut arriving = BTreeSet::new();
+        let mut slowest_us = 0;
+        for (
+            Address {
+                from,
+                to,
+                kind,
+                marks,
+            },
+            [sent, arrived],
+        ) in self.ends
+        {
+            if !sent.is_empty() && !arrived.is_empty() {
+                arriving.insert(kind.clone());
+            }
+            for ((sent_us, text), arrived_us) in paired(sent, arrived, complete) {
+                // Two clocks may differ.
+                let arrived_us = arrived_us.map(|us| us.max(sent_us));
+                slowest_us = slowest_us.max(arrived_us.map_or(0, |us| us - sent_us));
+                let kind = short(&kind);
+                messages.push((
+                    Message {
+                        from,
+                        to,
+                        sent_us,
+                        arrived_us,
+                        lost: None,
+                        kind,
+                        text,
+                    },
+                    marks.clone(),
+                ));
+            }
+        }
+        // What was sent just before the end may still have been under way.
+        let patience_us = (2 * slowest_us).min(SECOND_US);
+        for (it, _) in &mut messages {
+            let span = self.watched.get(&it.to);
+            let is_watched =
+                span.is_some_and(|span| span.0 <= it.sent_us && it.sent_us + patience_us < span.1);
+            if it.arrived_us.is_none() && is_watched && (complete || arriving.contains(&it.kind)) {
+                it.lost = Some(Lost::Unknown);
+            }
+        }
+        messages.sort_by_key(|(it, _)| it.sent_us);
+        messages
+    }
+}
+
+/// Sendings with their arrivals, of messages that look the same. An arrival belongs to the latest sending before it,
+/// or to the nearest if the times are estimates.
+fn paired(mut sent: Vec<Seen>, mut arrived: Vec<Seen>, is_exact: bool) -> Vec<(Seen, Option<u64>)> {
+    sent.sort();
+    arrived.sort();
+    let mut pairs = Vec::new();
+    while let Some(sending) = sent.pop() {
+        let is_needed = arrived.len() > sent.len();
+        let before = sent.last().filter(|_| !is_exact);
+        let earliest_us = before.map_or(sending.0, |it| it.0.midpoint(sending.0));
+        let arrival = arrived.pop_if(|it| is_needed || it.0 >= earliest_us);
+        pairs.push((sending, arrival.map(|it| it.0)));
+    }
+    // Duplicates, or from a sender whose log is missing.
+    pairs.extend(arrived.into_iter().map(|(us, text)| ((us, text), Some(us))));
+    pairs
+}
+
+/// By replica, whether it is a kill, and beginning: the end of a fault, and its place.
+pub(super) struct Troubles(BTreeMap<(usize, bool, u64), (u64, usize)>);
+
+impl Troubles {
+    pub(super) fn of(faults: &[Fault]) -> Self {
+        let faults = faults
+            .iter()
+            .enumerate()
+            .filter(|(_, it)| matches!(it.kind, FaultKind::Cut | FaultKind::Kill));
+        let each = faults.flat_map(|(place, it)| {
+            it.nodes.iter().map(move |&node| {
+                (
+                    (node, it.kind == FaultKind::Kill, it.from_us),
+                    (it.until_us, place),
+                )
+            })
+        });
+        Self(each.collect())
+    }
+
+    /// The fault that was in the way of a message.
+    pub(super) fn loss(&self, from: usize, to: usize, at_us: u64) -> Option<Lost> {
+        let fault = |node: usize, is_kill: bool| {
+            let (_, &(until_us, place)) = self
+                .0
+                .range((node, is_kill, 0)..=(node, is_kill, at_us))
+                .next_back()?;
+            (at_us < until_us).then_some(place)
+        };
+        let cut = (fault(from, false) != fault(to, false)).then_some(Lost::Cut);
+        fault(to, true).map(|_| Lost::Down).or(cut)
+    }
+}

@@ -1,0 +1,125 @@
+//! What `go test` and the course's tester write between a student's lines: where a test begins, and how it ended.
+
+use crate::judge::import::text::{between, number, start};
+use crate::judge::import::time;
+
+/// One test of a log. A log without the tester's lines is one.
+#[derive(Default)]
+pub(super) struct Test<'a> {
+    pub(super) lines: Vec<&'a str>,
+    pub(super) name: Option<&'a str>,
+    pub(super) took_us: Option<u64>,
+    pub(super) has_passed: bool,
+    /// The place of the first line that says that it failed.
+    pub(super) failed_at: Option<usize>,
+    /// Why, with the place of that line.
+    pub(super) reason: Option<(usize, &'a str)>,
+}
+
+pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
+    let (mut tests, mut test) = (Vec::new(), Test::default());
+    // Servers start before the title of their test is printed, so a test begins where the one before ended.
+    let mut end = None;
+    let mut is_fatal = false;
+    for line in log.lines().filter(|it| !it.trim().is_empty()) {
+        let plain = line.trim();
+        let title = title(plain);
+        if let Some(end) = end.take_if(|_| title.is_some()) {
+            let lines = test.lines.split_off(end);
+            tests.push(std::mem::replace(
+                &mut test,
+                Test {
+                    lines,
+                    ..Test::default()
+                },
+            ));
+            is_fatal = false;
+        }
+        let place = test.lines.len();
+        test.lines.push(line);
+        test.name = test.name.or(title);
+        if let Some(took) = plain.strip_prefix("... Passed --") {
+            test.has_passed = true;
+            test.took_us = time::epoch(took.trim_start().trim_start_matches("time").trim_start())
+                .map(|it| it.0);
+        } else if let Some(rest) = plain.strip_prefix("--- FAIL: ") {
+            test.name = rest.split(' ').next();
+            test.took_us = between(rest, "(", "s)")
+                .and_then(time::epoch)
+                .map(|it| it.0);
+            test.failed_at.get_or_insert(place);
+        } else if let Some(reason) = fatal(plain).filter(|_| !is_fatal) {
+            (test.reason, is_fatal) = (Some((place, reason)), true);
+            test.failed_at.get_or_insert(place);
+        } else if let Some(reason) = complaint(line).filter(|_| !is_fatal) {
+            // Earlier ones may be `t.Log`.
+            test.reason = Some((place, reason));
+        } else if (plain.starts_with("exit status ") || plain.starts_with("FAIL\t"))
+            && !test.has_passed
+        {
+            // `log.Fatal` has had the last word.
+            test.failed_at.get_or_insert(place);
+        } else if plain.starts_with("--- PASS: ") || plain == "PASS" {
+            test.has_passed = true;
+        } else {
+            continue;
+        }
+        if test.has_passed || test.failed_at.is_some() {
+            end = Some(place + 1);
+        }
+    }
+    tests.push(test);
+    tests
+}
+
+/// Whether the tester wrote this line, whatever server it names.
+pub(super) fn is_testers(line: &str) -> bool {
+    let plain = line.trim();
+    [
+        "... ",
+        "--- FAIL",
+        "--- PASS",
+        "FAIL\t",
+        "FAIL  ",
+        "ok ",
+        "goroutine ",
+        "/",
+    ]
+    .iter()
+    .any(|it| plain.starts_with(it))
+        || title(plain).or(fatal(plain)).or(complaint(line)).is_some()
+        || start(plain, 40).contains(": log map[")
+}
+
+fn title(line: &str) -> Option<&str> {
+    let is_courses = line.starts_with("Test (")
+        || line.starts_with("Test: ")
+        || line.starts_with("Test ") && line.ends_with("...");
+    let title = line
+        .strip_prefix("=== RUN")
+        .or(is_courses.then_some(line))?;
+    Some(title.trim_end_matches('.').trim())
+}
+
+fn fatal(line: &str) -> Option<&str> {
+    let is_gos = ["panic: ", "fatal error: ", "WARNING: DATA RACE"]
+        .iter()
+        .any(|it| line.starts_with(it));
+    let applied = || {
+        start(line, 50)
+            .contains("apply error: ")
+            .then(|| line.find("apply error: ").map(|at| &line[at..]))?
+    };
+    line.strip_prefix("Fatal: ")
+        .or(is_gos.then_some(line))
+        .or_else(applied)
+}
+
+/// `    config.go:460: expected one leader, got none`.
+fn complaint(line: &str) -> Option<&str> {
+    let (file, rest) = line.strip_prefix([' ', '\t'])?.trim().split_once(".go:")?;
+    number(rest)?
+        .1
+        .strip_prefix(": ")
+        .filter(|_| !file.contains(' '))
+}

@@ -1,0 +1,178 @@
+//! What stands before the server's name in a line: its time and its topic.
+
+use std::collections::BTreeMap;
+
+use crate::judge::import::draft::Draft;
+use crate::judge::import::text::number;
+use crate::judge::import::time::{self, LAST_US};
+use crate::judge::run::Clock;
+
+#[derive(Clone, Copy)]
+pub(super) enum Stamp {
+    /// Off a clock that all servers share, in microseconds.
+    Wall(u64),
+    /// Since a process began, in microseconds.
+    Elapsed(u64),
+    /// Since a process began, in a unit that is not written. It has so many digits.
+    Count(u64, usize),
+}
+
+/// The time of a line, and what follows time and topic.
+pub(super) fn split(line: &str) -> (Option<Stamp>, &str) {
+    // A logger's own time may stand before the student's, which is finer.
+    let wall = time::wall(line).filter(|_| elapsed(line).is_none());
+    let rest = match wall {
+        Some((_, rest))
+            if line.len() - rest.len() < 45
+                && super::server_in(&line[..line.len() - rest.len()]).is_none() =>
+        {
+            rest
+        }
+        _ => line,
+    };
+    let topical = || elapsed(past_topic(rest)).filter(|_| wall.is_none());
+    match elapsed(rest).or_else(topical) {
+        Some((stamp, rest)) => (Some(stamp), past_topic(rest)),
+        None => (wall.map(|it| Stamp::Wall(it.0)), past_topic(rest)),
+    }
+}
+
+fn elapsed(line: &str) -> Option<(Stamp, &str)> {
+    let text = line.trim_start_matches(['[', '(', ' ', '\t']);
+    let (count, after) = number(text)?;
+    let (decimals, rest) = time::fraction(after);
+    let digits = text.len() - after.len();
+    let in_unit = |unit_us: u64| {
+        Stamp::Elapsed(
+            count.saturating_mul(unit_us).min(LAST_US) + decimals * unit_us / time::SECOND_US,
+        )
+    };
+    let unit = [("ms", 1000), ("us", 1), ("µs", 1), ("s", time::SECOND_US)]
+        .into_iter()
+        .find(|it| rest.starts_with(it.0));
+    let (stamp, rest) = match unit {
+        Some((name, unit_us)) => (in_unit(unit_us), &rest[name.len()..]),
+        None if digits >= 10 && !text.starts_with('0') => (Stamp::Wall(time::epoch(text)?.0), rest),
+        None if rest.len() < after.len() => (in_unit(time::SECOND_US), rest),
+        None if digits >= 3 || past_topic(rest).len() < rest.len() => {
+            (Stamp::Count(count, digits), rest)
+        }
+        None => return None,
+    };
+    (rest.starts_with([' ', '\t', ']', ')', '|', '[']) || rest.starts_with(": "))
+        .then_some((stamp, rest))
+}
+
+/// Passes over `VOTE`, `[LOG1]` or `raft.go:120:`. A topic says too little: `LEAD` is on followers' lines too.
+fn past_topic(line: &str) -> &str {
+    let text = line.trim_start_matches(['[', ']', ')', ':', '|', ' ', '\t']);
+    let (topic, rest) = text.split_once([' ', '\t', ']', '|']).unwrap_or_default();
+    let name = topic.trim_end_matches(['1', '2', '3', ':']);
+    let is_topic = (3..=5).contains(&name.len()) && name.bytes().all(|it| it.is_ascii_uppercase());
+    if is_topic && !matches!(name, "NODE" | "PEER" | "RAFT") || topic.contains(".go:") {
+        rest
+    } else {
+        line
+    }
+}
+
+/// The time of each line, from its stamp and its server. `took_us` is how long the tester says the test took.
+pub(super) fn times(
+    draft: &mut Draft,
+    heads: &[(Option<Stamp>, Option<u64>)],
+    took_us: Option<u64>,
+) -> Vec<u64> {
+    /// Threads print a little out of order. A stamp that is further behind comes from a clock that began anew.
+    const DISORDER_US: u64 = 50_000;
+    let spoken = || heads.iter().filter(|it| it.1.is_some()).map(|it| it.0);
+    let walls = spoken()
+        .filter(|it| matches!(it, Some(Stamp::Wall(_))))
+        .count();
+    let stamped = spoken().flatten().count();
+    if stamped * 4 <= spoken().count() {
+        draft.run.clock = Clock::Order;
+        return time::in_order(heads.len());
+    }
+    if walls * 2 > stamped {
+        let stamps: Vec<_> = heads
+            .iter()
+            .map(|it| {
+                if let Some(Stamp::Wall(us)) = it.0 {
+                    Some(us)
+                } else {
+                    None
+                }
+            })
+            .collect();
+        let mut times = time::filled(&stamps).unwrap_or_default();
+        if time::spread(&mut times) {
+            draft.note(
+                "The lines have whole seconds only. Within a second, only their order is right.",
+            );
+        }
+        return times;
+    }
+    let (unit_us, digits_min) = unit(draft, spoken().flatten(), took_us);
+    let mut behind = BTreeMap::new();
+    let mut now = 0;
+    let stamp = |&(stamp, server): &(Option<Stamp>, Option<u64>)| {
+        let us = match stamp? {
+            Stamp::Count(count, digits) if digits >= digits_min => {
+                count.saturating_mul(unit_us).min(LAST_US)
+            }
+            Stamp::Elapsed(us) => us,
+            _ => return None,
+        };
+        let Some(behind) = server.map(|it| behind.entry(it).or_insert(0)) else {
+            // A line without a server may begin with any number.
+            now =
+                Some(us).filter(|it| (now..now + 15 * time::SECOND_US).contains(it) && now > 0)?;
+            return Some(now);
+        };
+        if us + *behind + DISORDER_US < now {
+            *behind = now - us;
+            draft.note("The stamps go back in places, as when a server starts its clock anew. Time goes on from the line before.");
+        }
+        now = now.max(us + *behind).min(LAST_US);
+        Some(now)
+    };
+    let stamps: Vec<Option<u64>> = heads.iter().map(stamp).collect();
+    time::filled(&stamps).unwrap_or_else(|| time::in_order(heads.len()))
+}
+
+/// The unit of bare numbers, and the fewest digits that they have. Six digits are the course's tenths of a
+/// millisecond, unless the test's length says otherwise.
+fn unit(
+    draft: &mut Draft,
+    stamps: impl Iterator<Item = Stamp>,
+    took_us: Option<u64>,
+) -> (u64, usize) {
+    let counts = stamps.filter_map(|it| {
+        if let Stamp::Count(count, digits) = it {
+            Some((count, count, digits))
+        } else {
+            None
+        }
+    });
+    let Some((first, last, digits)) =
+        counts.reduce(|all, it| (all.0.min(it.0), all.1.max(it.1), all.2.min(it.2)))
+    else {
+        return (1, usize::MAX);
+    };
+    let fits = |unit_us: &u64| {
+        took_us.is_some_and(|took| {
+            (took / 10 * 7..took + took / 10).contains(&(last - first).saturating_mul(*unit_us))
+        })
+    };
+    let unit_us = [100, 1000, 1]
+        .into_iter()
+        .find(fits)
+        .unwrap_or(if digits < 6 { 1000 } else { 100 });
+    if unit_us != 100 {
+        draft.note(format!(
+            "The stamps have no unit, and are taken for {}seconds.",
+            if unit_us == 1 { "micro" } else { "milli" }
+        ));
+    }
+    (unit_us, digits)
+}

@@ -1,0 +1,377 @@
+//! Log lines in their author's own words. Most students of MIT 6.824 begin theirs alike (`008258 VOTE S3 …`),
+//! and no two go on alike. So a line is read by its words, and all lines stay as text beside what is made of them.
+
+mod calls;
+mod go_test;
+mod head;
+mod meaning;
+mod roles;
+mod words;
+
+use std::collections::BTreeMap;
+
+use super::draft::Draft;
+use super::text::Text;
+use super::time::{SECOND_US, past_wall};
+use super::{Form, Reading};
+use crate::judge::run::{Clock, FaultKind, Role};
+use calls::Calls;
+use go_test::Test;
+use meaning::Meaning;
+pub(super) use meaning::{Kind, request_kind};
+use roles::Roles;
+use words::{Word, Words};
+
+/// A higher number is no server's.
+pub(super) const SERVERS_MAX: u64 = 32;
+
+/// Something that is said of a server.
+pub(super) struct Said<'a> {
+    pub(super) at_us: u64,
+    node: usize,
+    source: Source,
+    text: &'a str,
+    meaning: Meaning,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Source {
+    Server,
+    Tester,
+}
+
+impl<'a> Said<'a> {
+    /// A line whose writer is known.
+    pub(super) fn by(node: usize, name: &str, at_us: u64, text: &'a str) -> Self {
+        let (words, own) = (Words::of(head::split(text).1), trailing_number(name));
+        let from = meaning::speaker(&words)
+            .filter(|it| Some(it.0) == own && it.1 <= 3)
+            .map_or(0, |it| it.1);
+        Self {
+            at_us,
+            node,
+            source: Source::Server,
+            text,
+            meaning: Meaning::of(&words, own, from),
+        }
+    }
+
+    /// The tester has found a leader.
+    pub(super) fn leads(node: usize, at_us: u64, term: u64) -> Self {
+        Self::found(node, at_us, Role::Leader, Some(term.min(u32::MAX.into())))
+    }
+
+    /// The tester has killed a server.
+    pub(super) fn stops(node: usize, at_us: u64) -> Self {
+        Self::found(node, at_us, Role::Follower, None)
+    }
+
+    fn found(node: usize, at_us: u64, role: Role, term: Option<u64>) -> Self {
+        let meaning = Meaning {
+            term,
+            becomes: Some(role),
+            ..Meaning::default()
+        };
+        Self {
+            at_us,
+            node,
+            source: Source::Tester,
+            text: "",
+            meaning,
+        }
+    }
+}
+
+pub(super) fn lane(draft: &mut Draft, server: u64) -> usize {
+    draft.node(&format!("S{server}"))
+}
+
+/// The server that a short text names.
+pub(super) fn server_in(text: &str) -> Option<u64> {
+    let bare = text.parse().ok().filter(|&it| it < SERVERS_MAX);
+    bare.or_else(|| Some(meaning::speaker(&Words::of(text))?.0))
+}
+
+fn trailing_number(name: &str) -> Option<u64> {
+    name.rsplit(|it: char| !it.is_ascii_digit())
+        .next()?
+        .parse()
+        .ok()
+}
+
+/// Gives the servers the roles that they tell of. What they said is in the order of time.
+pub(super) fn roles(draft: &mut Draft, said: &[Said]) {
+    let mut roles = Roles::new(draft, said, false);
+    for it in said {
+        roles.take(draft, it);
+    }
+}
+
+/// The same, and the messages that they tell of.
+pub(super) fn roles_and_messages(draft: &mut Draft, said: &[Said], is_later_test: bool) {
+    let (mut roles, mut calls) = (Roles::new(draft, said, is_later_test), Calls::default());
+    for it in said {
+        roles.take(draft, it);
+        calls.take(draft, &mut roles, it);
+    }
+    calls.finish(draft, said.last().map_or(0, |it| it.at_us));
+}
+
+#[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
+pub(super) fn read(texts: &[Text]) -> Reading {
+    let mut logs: Vec<Log> = texts
+        .iter()
+        .filter_map(|it| Log::of(it, texts.len() > 1))
+        .collect();
+    // Files are one run if each is one server's. Otherwise the first that failed is taken.
+    if !logs.iter().all(Log::has_one_server) {
+        let place = logs.iter().position(|it| it.test.failed_at.is_some());
+        logs = vec![logs.swap_remove(place.unwrap_or(0))];
+    }
+    if logs.is_empty() {
+        return Ok(None);
+    }
+    let mut draft = Draft::new(Form::Lines, logs.iter().map(|it| it.file));
+    draft.note("Roles and messages are read from the wording of the lines, which may mislead. Log lines have no answers to judge.");
+    let is_later_test = logs[0].tests > 1;
+    let mut said = Vec::new();
+    for log in logs {
+        log.tell(&mut draft, &mut said);
+    }
+    said.sort_by_key(|it| it.at_us);
+    roles_and_messages(&mut draft, &said, is_later_test);
+    Ok(Some(draft))
+}
+
+/// The test of a file that is shown.
+struct Log<'a> {
+    file: &'a Text<'a>,
+    test: Test<'a>,
+    /// How many tests the file has.
+    tests: usize,
+    /// For each line, its stamp and its server.
+    heads: Vec<(Option<head::Stamp>, Option<u64>)>,
+    meanings: Vec<Meaning>,
+    /// The lines that tell of a fault: place, server, and what was done.
+    faults: Vec<(usize, u64, Word)>,
+}
+
+impl<'a> Log<'a> {
+    fn of(file: &'a Text<'a>, is_one_of_many: bool) -> Option<Self> {
+        let mut all = go_test::tests(&file.body);
+        let tests = all.len();
+        let failed = all.iter().position(|it| it.failed_at.is_some());
+        let test = all.swap_remove(
+            failed
+                .or_else(|| all.iter().rposition(|it| it.lines.len() > 5))
+                .unwrap_or(tests - 1),
+        );
+        // How this log names its servers shows in any few hundred lines.
+        let sample = test.lines.iter().step_by(test.lines.len() / 500 + 1);
+        let sample: Vec<Words> = sample.map(|it| Words::of(head::split(it).1)).collect();
+        let bare = sample.iter().filter_map(meaning::bare_speaker).count();
+        let is_bare = bare * 5 > sample.len()
+            && bare * 2 > sample.iter().filter_map(meaning::speaker).count();
+        let has_names =
+            is_bare || sample.iter().filter_map(meaning::speaker).count() * 2 > sample.len();
+        let owner =
+            server_in(file.stem()).filter(|_| is_one_of_many && !has_names && test.name.is_none());
+        let mut log = Self {
+            file,
+            test,
+            tests,
+            heads: Vec::new(),
+            meanings: Vec::new(),
+            faults: Vec::new(),
+        };
+        for (place, line) in log.test.lines.iter().enumerate() {
+            let (stamp, rest) = head::split(line);
+            let words = Words::of(if go_test::is_testers(line) { "" } else { rest });
+            let speaker = meaning::bare_speaker(&words)
+                .filter(|_| is_bare)
+                .or_else(|| meaning::speaker(&words));
+            let speaker = owner
+                .map(|it| (it, 0))
+                .or(speaker.filter(|_| !is_clients(rest, &words)));
+            log.heads.push((stamp, speaker.map(|it| it.0)));
+            log.meanings.push(
+                speaker
+                    .map(|(own, from)| Meaning::of(&words, Some(own), from))
+                    .unwrap_or_default(),
+            );
+            log.faults.extend(
+                fault(&words, speaker.map(|it| it.0)).map(|(server, word)| (place, server, word)),
+            );
+        }
+        log.is_log().then_some(log)
+    }
+
+    /// A text about Raft names servers too, but not at the start of line after line.
+    fn is_log(&self) -> bool {
+        let spoken = || self.heads.iter().filter(|it| it.1.is_some());
+        let is_test =
+            self.test.name.is_some() && (self.test.has_passed || self.test.failed_at.is_some());
+        let tells = self
+            .meanings
+            .iter()
+            .any(|it| it.becomes.is_some() || it.talk.is_some_and(|it| it.kind.is_some()));
+        let stamped = spoken().filter(|it| it.0.is_some()).count();
+        is_test
+            || stamped * if tells { 20 } else { 2 } > self.heads.len()
+            || tells && spoken().count() * 3 > self.heads.len()
+    }
+
+    fn has_one_server(&self) -> bool {
+        let mut servers = self.heads.iter().filter_map(|it| it.1);
+        self.test.name.is_none()
+            && servers
+                .next()
+                .is_some_and(|first| servers.all(|it| it == first))
+    }
+
+    fn tell(self, draft: &mut Draft, said: &mut Vec<Said<'a>>) {
+        let times = head::times(draft, &self.heads, self.test.took_us);
+        self.tell_end(draft, &times);
+        self.tell_faults(draft, &times, said);
+        let mut lanes = BTreeMap::new();
+        for (place, meaning) in self.meanings.into_iter().enumerate() {
+            let (at_us, text) = (times[place], self.test.lines[place]);
+            let node = self.heads[place]
+                .1
+                .map(|it| *lanes.entry(it).or_insert_with(|| lane(draft, it)));
+            draft.line(node, at_us, past_wall(text));
+            said.extend(node.map(|node| Said {
+                at_us,
+                node,
+                source: Source::Server,
+                text,
+                meaning,
+            }));
+        }
+        if lanes.is_empty() {
+            draft.note("No line names its server. Begin each with the time and the server: “001234 VOTE S1 …”.");
+        }
+    }
+
+    fn tell_end(&self, draft: &mut Draft, times: &[u64]) {
+        let name = self.test.name.unwrap_or("The test");
+        if self.tests > 1 {
+            let which = if self.test.failed_at.is_some() {
+                "first that failed"
+            } else {
+                "last"
+            };
+            draft.note(format!(
+                "The file has {} tests. This is the {which}: {name}.",
+                self.tests
+            ));
+        }
+        let Some(failed_at) = self.test.failed_at else {
+            if self.test.has_passed {
+                draft.note("The tester says that the test passed.");
+            }
+            return;
+        };
+        let (place, what) = match self.test.reason {
+            Some((place, reason)) => (place.min(failed_at), format!("The tester says: {reason}")),
+            None => (
+                failed_at,
+                format!(
+                    "The test ended after the line “{}”",
+                    self.test.lines[failed_at.saturating_sub(1)].trim()
+                ),
+            ),
+        };
+        // Servers that hang have been silent for a while when the tester gives up.
+        let took_us = self
+            .test
+            .took_us
+            .filter(|_| times[0] < SECOND_US && draft.run.clock == Clock::Real);
+        draft.report(
+            times[place].max(took_us.unwrap_or(0)),
+            &format!("{name} failed"),
+            &what,
+        );
+    }
+
+    fn tell_faults(&self, draft: &mut Draft, times: &[u64], said: &mut Vec<Said<'a>>) {
+        /// The tester disconnects each server for a moment while it starts it.
+        const MOMENT_US: u64 = 10_000;
+        // A log that never tells of an end would have each fault last for ever.
+        let has = |word: Word| self.faults.iter().any(|it| it.2 == word);
+        let (connects, restarts) = (has(Word::Connect), has(Word::Restart));
+        for &(place, server, word) in &self.faults {
+            let (node, at_us) = (lane(draft, server), times[place]);
+            match word {
+                Word::Disconnect if connects => draft.begin(node, at_us, FaultKind::Cut),
+                Word::Disconnect => {}
+                // The threads of a killed server notice it late, when its successor may already run.
+                Word::Crash if self.test.lines[place].to_lowercase().contains("killed") => {}
+                Word::Crash => {
+                    said.push(Said::stops(node, at_us));
+                    if connects || restarts {
+                        draft.begin(node, at_us, FaultKind::Kill);
+                    }
+                }
+                Word::Connect => {
+                    draft.end(node, at_us, FaultKind::Cut);
+                    draft.end(node, at_us, FaultKind::Kill);
+                }
+                _ => draft.end(node, at_us, FaultKind::Kill),
+            }
+        }
+        for fault in draft
+            .run
+            .faults
+            .iter_mut()
+            .filter(|it| it.until_us < it.from_us + MOMENT_US)
+        {
+            fault.until_us = fault.from_us;
+        }
+    }
+}
+
+/// `C1` is a candidate in one log, and a client in the next.
+fn is_clients(line: &str, words: &Words) -> bool {
+    let is_c =
+        words.at(0) == Word::Initial && line.trim_start_matches([' ', '[']).starts_with(['C', 'c']);
+    words.at(0) == Word::Client
+        || is_c
+            && ![Word::Vote, Word::Election, Word::Become, Word::Turn]
+                .iter()
+                .any(|&it| words.has(it))
+}
+
+/// `S1 disconnected`, `connect(1)`: a short line with one number.
+fn fault(words: &Words, speaker: Option<u64>) -> Option<(u64, Word)> {
+    let is_deed = |it: &&Word| {
+        matches!(
+            it,
+            Word::Disconnect | Word::Connect | Word::Crash | Word::Restart
+        )
+    };
+    if let (Some(server), [_, _, Word::Start | Word::Restart, Word::In, ..]) =
+        (speaker, &words.all[..])
+    {
+        return Some((server, Word::Restart));
+    }
+    let deed = *words
+        .all
+        .iter()
+        .rfind(is_deed)
+        .filter(|_| words.all.len() <= 8 && !words.has(Word::Not))?;
+    let numbers = (0..words.all.len())
+        .filter(|&at| words.before(at, 1) != [Word::Term])
+        .map(|at| words.at(at));
+    match numbers
+        .filter(|it| matches!(it, Word::Number(_)))
+        .collect::<Vec<_>>()[..]
+    {
+        [Word::Number(server @ ..SERVERS_MAX)]
+            if speaker.is_some() || deed != Word::Restart || words.all.len() <= 3 =>
+        {
+            Some((server, deed))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,213 @@
+//! Who had which role and term when, from what the servers said.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::meaning::{Kind, Part, Way};
+use super::{Said, Source, trailing_number};
+use crate::judge::import::draft::Draft;
+use crate::judge::run::Role;
+
+/// A term that a new leader names within this time is the one that it has won.
+const SOON_US: u64 = 200_000;
+
+pub(super) struct Roles {
+    /// The lanes of the servers, by their numbers.
+    pub(super) lanes: BTreeMap<u64, usize>,
+    /// The roles that this log announces. The others are concluded from what servers do.
+    announced: Vec<Role>,
+    /// The leaders, each with the place of the state with which it began, and whether it has named its term.
+    leaders: BTreeMap<usize, (usize, bool)>,
+    /// Who has begun an election, and named no term since.
+    termless: BTreeSet<usize>,
+    /// No election can have led to a higher term yet. Servers of the test before may still be writing theirs.
+    term_max: u64,
+    /// The highest term that has had a leader.
+    term_led: u64,
+    /// When each was last seen to act as a leader.
+    called_us: BTreeMap<usize, u64>,
+}
+
+impl Roles {
+    pub(super) fn new(draft: &Draft, said: &[Said], is_later_test: bool) -> Self {
+        let nodes = draft.lanes.iter().filter(|((is_client, _), _)| !is_client);
+        let is_announced = |role: &Role| {
+            said.iter()
+                .any(|it| it.source == Source::Server && it.meaning.becomes == Some(*role))
+        };
+        Self {
+            lanes: nodes
+                .filter_map(|((_, name), &lane)| Some((trailing_number(name)?, lane)))
+                .collect(),
+            announced: [Role::Follower, Role::Candidate, Role::Leader]
+                .into_iter()
+                .filter(is_announced)
+                .collect(),
+            leaders: BTreeMap::new(),
+            termless: BTreeSet::new(),
+            term_max: if is_later_test { 0 } else { u32::MAX.into() },
+            term_led: 0,
+            called_us: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn take(&mut self, draft: &mut Draft, said: &Said) {
+        let (node, at_us, meaning) = (said.node, said.at_us, &said.meaning);
+        let now = draft.state(node);
+        // The last requests for votes may leave when the election is already won.
+        let is_late = |it: Role| {
+            (now.role, it) == (Role::Leader, Role::Candidate)
+                && meaning
+                    .term
+                    .map_or(at_us < now.at_us + SOON_US, |term| term <= now.term)
+        };
+        match meaning.becomes.or_else(|| {
+            self.implied(said)
+                .filter(|&it| it != now.role && !is_late(it))
+        }) {
+            Some(Role::Leader) => self.elect(draft, said),
+            Some(Role::Follower) => draft.becomes(
+                node,
+                at_us,
+                Role::Follower,
+                meaning.term.unwrap_or(now.term),
+            ),
+            Some(role) => {
+                self.term_max = meaning
+                    .term
+                    .map_or(self.term_max + 1, |it| self.term_max.max(it + 1));
+                self.termless.insert(node);
+                draft.becomes(node, at_us, role, meaning.term.unwrap_or(now.term));
+            }
+            None => self.hear_term(draft, said),
+        }
+        if now.role == Role::Leader
+            && (meaning.becomes.or(meaning.is) == Some(Role::Leader)
+                || meaning.talk.is_some_and(|it| it.way == Way::Out))
+        {
+            self.called_us.insert(node, at_us);
+        }
+        if meaning.term.is_some() {
+            self.termless.remove(&node);
+        }
+        if let Some(&vote) = meaning.vote.and_then(|it| self.lanes.get(&it)) {
+            draft.change(node, at_us, |it| {
+                (it.role, it.vote) = (Role::Follower, Some(vote));
+            });
+        }
+    }
+
+    /// A server has heard from a leader. If that was elected after it took its own role, it follows (§5.2).
+    pub(super) fn follow(&mut self, draft: &mut Draft, node: usize, leader: usize, at_us: u64) {
+        if !self.announced.contains(&Role::Leader)
+            && (draft.state(leader).role == Role::Candidate
+                || !self.announced.contains(&Role::Candidate))
+        {
+            self.elect(draft, &Said::found(leader, at_us, Role::Leader, None));
+        }
+        self.called_us.insert(leader, at_us);
+        let (own, other) = (draft.state(node), draft.state(leader));
+        let is_newer = other.at_us >= own.at_us && (other.term == 0 || other.term >= own.term);
+        if other.role == Role::Leader && is_newer && self.leaders.contains_key(&leader) {
+            draft.steps_down(node, at_us);
+        }
+    }
+
+    fn implied(&self, said: &Said) -> Option<Role> {
+        let asks = said
+            .meaning
+            .talk
+            .filter(|it| it.way == Way::Out && it.part == Some(Part::Request));
+        let by_deed = asks.and_then(|it| it.kind).map(|it| {
+            if it == Kind::Vote {
+                Role::Candidate
+            } else {
+                Role::Leader
+            }
+        });
+        said.meaning
+            .is
+            .or(by_deed)
+            .filter(|it| !self.announced.contains(it))
+    }
+
+    fn elect(&mut self, draft: &mut Draft, said: &Said) {
+        let (node, at_us, now) = (said.node, said.at_us, draft.state(said.node));
+        if now.role == Role::Leader && said.meaning.term.is_none_or(|it| it == now.term) {
+            return;
+        }
+        if now.role == Role::Leader && now.term == 0 {
+            return self.name_term(draft, node, said.meaning.term.unwrap_or(0));
+        }
+        self.leaders
+            .retain(|&it, _| draft.state(it).role == Role::Leader);
+        if !self.announced.contains(&Role::Follower) {
+            for &old in self.leaders.keys().filter(|&&it| it != node) {
+                // One that is cut off goes on calling.
+                if self
+                    .called_us
+                    .get(&old)
+                    .is_none_or(|us| us + SOON_US < at_us)
+                {
+                    draft.steps_down(old, at_us);
+                    draft.note("Nobody tells of stepping down, so a leader that has fallen silent is shown until the next is known.");
+                }
+            }
+        }
+        let own = (!self.termless.contains(&node)).then_some(now.term);
+        // Its voters may have named the term.
+        let voters = self
+            .lanes
+            .values()
+            .map(|&it| draft.state(it))
+            .filter(|it| it.node != node && it.vote == Some(node) && it.term > self.term_led);
+        let term = said
+            .meaning
+            .term
+            .or(own.max(voters.map(|it| it.term).max()));
+        // Some have copied “majority for T1” from the course's example, number and all.
+        let term = term
+            .max(own.filter(|_| now.role == Role::Candidate && said.source == Source::Server))
+            .unwrap_or(0);
+        self.term_led = self.term_led.max(term);
+        self.term_max = self.term_max.max(term);
+        self.leaders
+            .insert(node, (draft.run.states.len(), said.meaning.term.is_some()));
+        draft.becomes(node, at_us, Role::Leader, term);
+    }
+
+    /// Gives a leader its term, from its election on.
+    fn name_term(&mut self, draft: &mut Draft, node: usize, term: u64) {
+        if let Some((place, is_named)) = self.leaders.get_mut(&node) {
+            *is_named = true;
+            draft.run.states[*place].term = term;
+            draft.change(node, 0, |it| it.term = term);
+        }
+    }
+
+    fn hear_term(&mut self, draft: &mut Draft, said: &Said) {
+        let now = draft.state(said.node);
+        let is_possible =
+            |term: &u64| *term <= self.term_max || !self.announced.contains(&Role::Candidate);
+        let Some(term) = said
+            .meaning
+            .term
+            .filter(|&it| it > now.term)
+            .filter(is_possible)
+        else {
+            return;
+        };
+        let is_own = said
+            .meaning
+            .talk
+            .is_none_or(|it| it.way == Way::Out && it.kind != Some(Kind::Vote));
+        let is_unnamed = self.leaders.get(&said.node).is_some_and(|it| !it.1);
+        match now.role {
+            Role::Leader if is_unnamed && is_own && said.at_us < now.at_us + SOON_US => {
+                self.name_term(draft, said.node, term);
+            }
+            Role::Leader if now.term == 0 => {}
+            Role::Leader => draft.becomes(said.node, said.at_us, Role::Follower, term),
+            role => draft.becomes(said.node, said.at_us, role, term),
+        }
+    }
+}
