@@ -6,6 +6,7 @@ mod course;
 mod course_processes;
 mod export;
 mod hostile;
+mod import;
 mod linearizable;
 mod links;
 mod manual;

@@ -15,6 +15,7 @@ mod export;
 mod files;
 mod flaws;
 mod grade;
+mod import;
 mod judge;
 mod linearizable;
 mod link;
@@ -124,6 +125,15 @@ enum Command {
     /// Exits with 0 if every run passed, with 1 if one failed, with 2 if the program can't be started,
     /// and with 3 if a run is undecided.
     Judge(judge::Options),
+    /// Read a run that happened elsewhere, and write its report.
+    ///
+    /// Recognises by their content: log lines as in MIT 6.824, the page that the tester of MIT 6.5840
+    /// writes, a store folder of Maelstrom, etcd's state trace and log, ShiViz logs, histories, and what
+    /// `export jsonl` writes. Prints who led when, which messages were lost, and what was wrong.
+    ///
+    /// Exits with 0 if the files show no failure, with 1 if they show one, with 2 if they can't be read,
+    /// and with 3 if their answers could not be judged.
+    Import(import::Options),
     /// Replay a run of the adversary, or a recording, and check it again.
     ///
     /// Exits with 0 if nothing was wrong, with 1 if a property was broken, and with 2 if there
@@ -205,6 +215,8 @@ enum Fault {
     },
     #[error(transparent)]
     Settings(raftarium::sim::scenario::ScenarioError),
+    #[error(transparent)]
+    Import(#[from] raftarium::judge::import::ImportError),
     #[error("key {key:#} is not decided after {after}")]
     Undecided { key: Value, after: String },
     #[error("the output: {}", files::unwritten(.0))]
@@ -223,6 +235,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Course(options) => course::run(&options, &mut out),
         Command::Grade(options) => grade::run(&options, &mut out),
         Command::Judge(options) => judge::run(&options, &mut out),
+        Command::Import(options) => import::run(&options, &mut out),
         Command::Replay(options) => replay::run(&options, &mut out),
         Command::Export(options) => export::run(&options, &mut out),
         Command::Link(options) => link::run(&options, &mut out),

@@ -61,6 +61,7 @@ const FILES: &[(&str, &str)] = &[
     ),
     ("exercise.json", include_str!("../lessons/majority.json")),
     ("codes.txt", crate::command_line::grade::CODE),
+    ("raft.log", include_str!("../import/files/raft.log")),
 ];
 
 fn root() -> &'static Path {

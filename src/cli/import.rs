@@ -1,0 +1,261 @@
+//! `raftarium import`: a run that happened elsewhere, from the files that it left.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{self, Read as _, Write};
+use std::path::{Path, PathBuf};
+
+use raftarium::judge::import::{self, BYTES_MAX, File, Form, ImportError};
+use raftarium::judge::run::{Clock, Lost, Role};
+use raftarium::judge::{Run, seconds};
+
+use super::judge::report;
+use super::{Exit, Fault, files, open, write_json};
+
+/// So many files and folders are looked at.
+const PATHS_MAX: usize = 100_000;
+/// So many rows of a list are printed.
+const ROWS_MAX: usize = 12;
+
+#[derive(clap::Args)]
+pub(super) struct Options {
+    /// The files of one run, or their folder; - is the standard input.
+    #[arg(required = true, value_name = "FILES-OR-FOLDERS")]
+    paths: Vec<PathBuf>,
+    /// Where to write the report [default: raftarium-report.html, and none with --json].
+    #[arg(long, value_name = "FILE")]
+    report: Option<PathBuf>,
+    /// Print the whole run as JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
+    let paths = listed(&options.paths)?;
+    let report = options
+        .report
+        .as_deref()
+        .or((!options.json).then_some(Path::new("raftarium-report.html")));
+    let target = report.and_then(|it| fs::canonicalize(it).ok());
+    if options.report.is_some()
+        && target.is_some()
+        && options
+            .paths
+            .iter()
+            .any(|it| fs::canonicalize(it).ok() == target)
+    {
+        let fault = "this is the file to read; give the report another name".into();
+        return Err(Fault::Option {
+            option: "--report",
+            fault,
+        });
+    }
+    let (form, run) = import::recognise(&read(&paths)?)?;
+    if let Some(file) = report {
+        report::write(&run, file)?;
+    }
+    if options.json {
+        write_json(&run, out)?;
+    } else {
+        for line in summary(form, &run)
+            .into_iter()
+            .chain(report.map(|it| format!("report: {}", it.display())))
+        {
+            // All of it comes from somebody's files.
+            writeln!(out, "{}", line.replace(char::is_control, " "))?;
+        }
+    }
+    Ok(match run.failure {
+        Some(_) => Exit::Violated,
+        None if run.undecided => Exit::Cut,
+        None => Exit::Clean,
+    })
+}
+
+fn unread(path: &Path, error: &io::Error) -> Fault {
+    Fault::File {
+        file: path.into(),
+        fault: Box::new(files::unread(error)),
+    }
+}
+
+/// The files, with those in the folders. Links to folders, such as a store's `latest`, count only if they are named.
+fn listed(named: &[PathBuf]) -> Result<Vec<PathBuf>, Fault> {
+    let (mut folders, mut paths): (Vec<_>, Vec<_>) =
+        named.iter().cloned().partition(|it| it.is_dir());
+    let mut count = 0;
+    while let Some(folder) = folders.pop() {
+        for entry in fs::read_dir(&folder).map_err(|error| unread(&folder, &error))? {
+            let entry = entry.map_err(|error| unread(&folder, &error))?;
+            count += 1;
+            if count > PATHS_MAX {
+                let fault =
+                    format!("more than {PATHS_MAX} files; name the folder of one run").into();
+                return Err(Fault::File {
+                    file: named[0].clone(),
+                    fault,
+                });
+            }
+            match entry.path() {
+                _ if entry.file_name().as_encoded_bytes().starts_with(b".") => {}
+                path if path.is_file() => paths.push(path),
+                path if path.is_dir() && !path.is_symlink() => folders.push(path),
+                _ => {}
+            }
+        }
+    }
+    paths.sort();
+    paths.dedup();
+    Ok(paths)
+}
+
+fn read(paths: &[PathBuf]) -> Result<Vec<File>, Fault> {
+    let names: Vec<_> = paths.iter().map(|it| it.to_string_lossy()).collect();
+    let names: Vec<&str> = names
+        .iter()
+        .map(|it| if it == "-" { "the standard input" } else { it })
+        .collect();
+    let (mut files, mut room) = (Vec::new(), BYTES_MAX);
+    for ((path, name), _) in paths
+        .iter()
+        .zip(&names)
+        .zip(import::wanted(&names))
+        .filter(|it| it.1)
+    {
+        let mut bytes = Vec::new();
+        let length = open(path).and_then(|it| it.take(room as u64 + 1).read_to_end(&mut bytes));
+        let length = length.map_err(|error| unread(path, &error))?;
+        room = room.checked_sub(length).ok_or(ImportError::TooLong)?;
+        files.push(File {
+            name: (*name).into(),
+            bytes,
+        });
+    }
+    Ok(files)
+}
+
+fn summary(form: Form, run: &Run) -> Vec<String> {
+    let counts = [
+        (run.nodes.len(), "replica"),
+        (run.messages.len(), "message"),
+        (run.operations.len(), "operation"),
+        (run.lines.len(), "line"),
+    ];
+    let counts = counts
+        .iter()
+        .filter(|it| it.0 > 0)
+        .map(|&(count, name)| format!("{count} {name}{}", if count == 1 { "" } else { "s" }));
+    let counts: Vec<String> = counts
+        .chain([format!("until {}", time(run, run.end_us))])
+        .collect();
+    let mut lines = vec![format!("{}: {form}; {}", run.source, counts.join(", "))];
+    for (title, rows) in [("leaders", leaders(run)), ("lost messages", losses(run))] {
+        lines.push(format!(
+            "{title}:{}",
+            if rows.is_empty() {
+                " none is known"
+            } else {
+                ""
+            }
+        ));
+        let more = rows.len().saturating_sub(ROWS_MAX);
+        lines.extend((more > 0).then(|| format!("  ({more} more in the report)")));
+        lines.extend(rows[more..].iter().map(|it| format!("  {it}")));
+    }
+    match &run.failure {
+        Some(failure) => {
+            lines.push(format!(
+                "FAILED at {}: {}",
+                time(run, failure.at_us),
+                failure.title
+            ));
+            lines.push(format!("  {}.", failure.what));
+            lines.extend(
+                failure
+                    .operations
+                    .iter()
+                    .skip(failure.operations.len().saturating_sub(ROWS_MAX))
+                    .map(|it| format!("    {it}")),
+            );
+        }
+        None if run.undecided => lines.push("undecided: the answers could not be judged".into()),
+        None if run.operations.is_empty() => lines.push("no failure shows".into()),
+        None => lines.push("no failure shows, and no wrong answer".into()),
+    }
+    lines.extend(run.notes.iter().map(|it| format!("note: {it}")));
+    lines
+}
+
+fn time(run: &Run, us: u64) -> String {
+    match run.clock {
+        Clock::Order => format!("event {}", us / 1000),
+        _ => seconds(us),
+    }
+}
+
+fn leaders(run: &Run) -> Vec<String> {
+    let (mut reigns, mut open) = (Vec::new(), BTreeMap::<usize, (usize, u64)>::new());
+    for state in &run.states {
+        let leads = (state.role == Role::Leader).then_some(state.term);
+        if open.get(&state.node).map(|it| it.1) == leads {
+            continue;
+        }
+        let ended = open.remove(&state.node);
+        if let Some(term) = leads {
+            open.insert(state.node, (reigns.len(), term));
+            reigns.push((state, "the end".to_owned()));
+        }
+        if let Some((place, _)) = ended {
+            reigns[place].1 = time(run, state.at_us);
+        }
+    }
+    let rows = reigns.into_iter().map(|(state, until)| {
+        let term = if state.term == 0 {
+            String::new()
+        } else {
+            format!(" in term {}", state.term)
+        };
+        format!(
+            "{}{term}, from {} to {until}",
+            run.name(state.node),
+            time(run, state.at_us)
+        )
+    });
+    rows.collect()
+}
+
+/// A row for each link and reason, the latest last.
+fn losses(run: &Run) -> Vec<String> {
+    let mut links = BTreeMap::new();
+    for message in &run.messages {
+        let why = match message.lost {
+            None => continue,
+            Some(Lost::Cut) => "the link was cut",
+            Some(Lost::Dropped) => "dropped",
+            Some(Lost::Down) => "the receiver was down",
+            Some(Lost::Unknown) => "never seen to arrive",
+        };
+        let link = links
+            .entry((message.from, message.to, why))
+            .or_insert((0, message.sent_us, 0));
+        *link = (link.0 + 1, link.1, message.sent_us);
+    }
+    let mut links: Vec<_> = links.into_iter().collect();
+    links.sort_by_key(|(_, (_, _, last_us))| *last_us);
+    let rows = links
+        .into_iter()
+        .map(|((from, to, why), (count, first_us, last_us))| {
+            let (first, last) = (time(run, first_us), time(run, last_us));
+            let when = if first == last {
+                format!("at {first}")
+            } else {
+                format!("between {first} and {last}")
+            };
+            format!(
+                "{count} from {} to {} {when}: {why}",
+                run.name(from),
+                run.name(to)
+            )
+        });
+    rows.collect()
+}

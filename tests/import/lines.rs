@@ -1,0 +1,238 @@
+//! Log lines in their authors' words.
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+
+use raftarium::judge::Run;
+use raftarium::judge::import::Form;
+use raftarium::judge::run::{Lost, Message, Role};
+
+use super::{LOG, exported, failure, file, leaders, lost, read, read_all};
+
+#[test]
+fn the_test_that_failed_is_shown_with_its_leaders_and_losses() {
+    let run = read(Form::Lines, LOG);
+    assert_eq!(leaders(&run), [("S0", 1, 702), ("S1", 2, 1102)]);
+    assert_eq!(
+        lost(&run),
+        [
+            ("S0", "S1", Lost::Cut),
+            ("S0", "S2", Lost::Cut),
+            ("S1", "S0", Lost::Cut),
+            ("S1", "S2", Lost::Unknown)
+        ]
+    );
+    assert_eq!(run.messages.len(), 12);
+    assert_eq!(
+        failure(&run),
+        "The tester says: one(104) failed to reach agreement"
+    );
+    assert!(
+        run.lines
+            .iter()
+            .any(|it| it.lane == Some(2) && it.text.ends_with("whatever else it has to say"))
+    );
+}
+
+#[test]
+fn a_line_may_begin_in_many_ways() {
+    for (first, second) in [
+        ("000000 INFO S2", "015000 LEAD S2"),
+        ("[000000][INFO][S2]", "[015000][LOG1][S2]"),
+        ("000000 T0000 INFO S2", "015000 T0003 LEAD S2"),
+        ("INFO 000000 Server 2:", "LEAD 015000 Server 2:"),
+        ("000000 RAFT [2]", "015000 LOG2 [2]"),
+        ("000000 election S2", "015000 Leader S2"),
+        ("0 INFO S2", "1500 LEAD S2"),
+        ("[0ms] PEER=2", "[1500ms] PEER=2"),
+        ("0.000 node-2", "1.500 node-2"),
+        (
+            "2025/02/28 23:59:59.000000 [2]",
+            "2025/03/01 00:00:00.500000 raft.go:9: [2]",
+        ),
+        ("23:59:59.000 {Node 2}", "00:00:00.500 {Node 2}"),
+        (
+            "2025/03/01 10:00:00 000000 INFO S2",
+            "2025/03/01 10:00:01 015000 LEAD S2",
+        ),
+        ("1740000000000 Raft[2]", "1740000001500 Raft[2]"),
+    ] {
+        let run = read(
+            Form::Lines,
+            &format!("{first} up\n{second} became leader in term 3"),
+        );
+        assert_eq!(leaders(&run), [("S2", 3, 1500)], "{second}");
+    }
+}
+
+#[test]
+fn only_a_server_that_says_so_of_itself_leads() {
+    let leads = |said: &&str| {
+        let log = format!(
+            "000001 LEAD S0 becomes leader at T1\n000002 TERM S1 becomes candidate at T2\n000003 LEAD S1 {said}"
+        );
+        leaders(&read(Form::Lines, &log)).contains(&("S1", 2, 0))
+    };
+    let yes = [
+        "Candidate -> Leader",
+        "changes state from Candidate to Leader",
+        "becomeLeader",
+        "won the election",
+        "is elected",
+        "is now the leader",
+        "is the new leader",
+        "got a vote from S0, turning into LEADER",
+        "成为leader",
+        "state => leader",
+        "has a majority of votes, converting to Leader",
+        "becomes leader, lastLogTerm=9",
+        "elected as leader",
+    ];
+    let no = [
+        "is not the leader",
+        "tries to become leader",
+        "failed to become leader",
+        "sees that S0 became leader",
+        "sends a reply to leader",
+        "changes commit to leaderCommit",
+        "switches to leader S0",
+        "wins a vote",
+        "Leader -> Follower",
+        "starts leader election",
+        "didn't win",
+        "isLeader=false",
+        "now leader is S0",
+        "can't be leader",
+        "is waiting for a new leader",
+    ];
+    assert_eq!(yes.into_iter().find(|it| !leads(it)), None);
+    assert_eq!(no.into_iter().find(leads), None);
+}
+
+#[test]
+fn heartbeats_that_followers_do_not_log_are_not_lost() {
+    let mut log = "001000 LEAD S0 becomes leader\n".to_owned();
+    for beat in 1..20 {
+        writeln!(log, "{beat:03}001 LOG1 S0 -> S1 AppendEntries").expect("it is a string");
+        if beat % 3 == 0 {
+            writeln!(log, "{beat:03}005 LOG2 S1 got entries from S0").expect("it is a string");
+        }
+    }
+    let run = read(Form::Lines, &log);
+    assert_eq!((run.messages.len(), lost(&run)), (19, vec![]));
+}
+
+#[test]
+fn time_goes_on_when_a_clock_begins_anew() {
+    let run = read(
+        Form::Lines,
+        "020000 INFO S0 idle\n000000 INFO S1 up\n003000 LEAD S1 becomes leader at T4",
+    );
+    assert_eq!(leaders(&run), [("S1", 4, 2300)]);
+}
+
+#[test]
+fn a_test_in_which_nothing_happens_fails_when_the_tester_gives_up() {
+    let run = read(
+        Form::Lines,
+        "000003 INFO S0 up\nFatal: no leader\n--- FAIL: TestOne (4.50s)\nFAIL\t6.5840/raft\t4.501s",
+    );
+    assert_eq!(
+        (run.nodes.len(), run.end_us, failure(&run)),
+        (1, 4_500_000, "The tester says: no leader")
+    );
+}
+
+#[test]
+fn files_of_single_servers_are_one_run() {
+    let files = [
+        file("server1.log", "10:00:02.100 became leader in term 2"),
+        file("server2.log", "10:00:01.100 became leader in term 1"),
+    ];
+    assert_eq!(
+        leaders(&read_all(Form::Lines, &files)),
+        [("S2", 1, 0), ("S1", 2, 1000)]
+    );
+}
+
+#[test]
+fn of_a_long_log_all_leaders_and_the_last_lines_are_kept() {
+    let log = format!(
+        "000001 LEAD S0 becomes leader\n{}panic: the end",
+        "000002 S1\n".repeat(50_100)
+    );
+    let run = read(Form::Lines, &log);
+    assert_eq!((leaders(&run).len(), run.lines.len()), (1, 50_000));
+    assert_eq!(run.lines[49_999].text, "panic: the end");
+}
+
+/// The simulator knows what was lost. Its runs are written as a student would log them, and read again.
+#[test]
+fn what_is_read_from_words_is_what_happened() {
+    let truth = read(Form::Trace, &exported("jsonl leader-crash --until 4"));
+    let is_request = |it: &&Message| matches!(&*it.kind, "append_entries" | "request_vote");
+    let requests: Vec<&Message> = truth.messages.iter().filter(is_request).collect();
+    let key = |it: &Message| it.lost.map(|_| (it.from, it.to, it.sent_us / 100));
+    let really: BTreeSet<_> = requests.iter().copied().filter_map(key).collect();
+    assert!(really.len() > 10);
+    for (sending, arrival) in [
+        ("-> S# KIND", "<- S# KIND"),
+        ("sends KIND to #", "received KIND"),
+        ("sendKIND to server #", "KIND from peer #"),
+    ] {
+        let worded = |words: &str, it: &Message, peer: usize| {
+            words
+                .replace("KIND", &format!("_{}", it.kind))
+                .replace('#', &peer.to_string())
+        };
+        let mut lines = roles(&truth);
+        for it in &requests {
+            lines.push((it.sent_us, it.from, worded(sending, it, it.to)));
+            lines.extend(
+                it.arrived_us
+                    .map(|us| (us, it.to, worded(arrival, it, it.from))),
+            );
+        }
+        lines.sort_by_key(|it| it.0);
+        let lines: Vec<String> = lines
+            .iter()
+            .map(|(us, node, text)| format!("{:06} INFO S{node} {text}", us / 100))
+            .collect();
+        let run = read(Form::Lines, &lines.join("\n"));
+        let found: BTreeSet<_> = run.messages.iter().filter_map(key).collect();
+        assert!(
+            found.is_subset(&really),
+            "{sending}: {:?}",
+            &found - &really
+        );
+        assert!(
+            found.len() * 10 >= really.len() * 9,
+            "{sending}: {} of {}",
+            found.len(),
+            really.len()
+        );
+        let terms = |run| {
+            leaders(run)
+                .iter()
+                .map(|it| (it.1, it.2))
+                .collect::<Vec<_>>()
+        };
+        assert_eq!(terms(&run), terms(&truth));
+    }
+}
+
+fn roles(run: &Run) -> Vec<(u64, usize, String)> {
+    let mut now = vec![(Role::Follower, 0); run.nodes.len()];
+    let changes = run.states.iter().filter(|it| {
+        std::mem::replace(&mut now[it.node], (it.role, it.term)) != (it.role, it.term)
+    });
+    changes
+        .map(|it| {
+            (
+                it.at_us,
+                it.node,
+                format!("becomes {:?} at T{}", it.role, it.term),
+            )
+        })
+        .collect()
+}

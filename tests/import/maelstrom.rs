@@ -1,0 +1,182 @@
+//! A store folder, whole and in parts, and histories alone.
+
+use raftarium::judge::import::{File, Form};
+use raftarium::judge::run::{Clock, FaultKind, Lost};
+
+use super::{failure, file, leaders, lost, path, read, read_all};
+
+const HISTORY: &str = include_str!("files/store/history.edn");
+
+pub(super) fn store(without: &[&str]) -> Vec<File> {
+    let names = [
+        "history.edn",
+        "messages.svg",
+        "net-journal/0.fressian",
+        "net-journal/1.fressian",
+        "node-logs/n0.log",
+        "node-logs/n1.log",
+        "node-logs/n2.log",
+    ];
+    let names = names
+        .iter()
+        .filter(|name| !without.iter().any(|it| name.starts_with(it)));
+    let read = |name: &&str| {
+        file(
+            &format!("lin-kv/2026/{name}"),
+            std::fs::read(path("store").join(name)).expect("it is there"),
+        )
+    };
+    names.map(read).collect()
+}
+
+#[test]
+fn any_account_of_the_messages_tells_leaders_losses_and_who_answered() {
+    for without in [
+        &[][..],
+        &["node-logs"],
+        &["net-journal"],
+        &["net-journal", "messages"],
+    ] {
+        let run = read_all(Form::Maelstrom, &store(without));
+        let led: Vec<_> = leaders(&run)
+            .iter()
+            .map(|it| (it.0, it.1, it.2 / 10))
+            .collect();
+        assert_eq!(led, [("n0", 1, 20), ("n1", 2, 60)], "{without:?}");
+        assert_eq!(
+            lost(&run),
+            [("n0", "n1", Lost::Cut), ("n1", "n0", Lost::Cut)],
+            "{without:?}"
+        );
+        assert_eq!(
+            (run.messages.len(), run.clients.join(" ")),
+            (22, "c6 c7 c8".into()),
+            "{without:?}"
+        );
+        assert!(
+            failure(&run).starts_with("c6 read 1 for key 0 from n0 at 0.710 s"),
+            "{}",
+            failure(&run)
+        );
+    }
+}
+
+#[test]
+fn a_missing_file_loses_no_message() {
+    for without in [
+        &["net-journal/1", "node-logs"][..],
+        &["net-journal", "node-logs"],
+        &["net-journal", "messages", "node-logs/n1"],
+    ] {
+        assert_eq!(
+            lost(&read_all(Form::Maelstrom, &store(without))),
+            [],
+            "{without:?}"
+        );
+    }
+}
+
+#[test]
+fn the_journal_keeps_what_a_message_held() {
+    let run = read_all(Form::Maelstrom, &store(&["node-logs", "messages"]));
+    let values = r#"[-1,-5000,70000,1099511627776,4611686018427387904,0.5,null,"é"]"#;
+    assert!(run.messages.iter().any(|it| it.text.contains(values)));
+}
+
+#[test]
+fn a_message_may_be_printed_over_several_lines() {
+    let log = "Sent\n{u'body': {u'term': 4,\n  u'type': u'append_entries'},\n u'dest': u'n1',\n u'src': u'n0'}";
+    assert_eq!(
+        leaders(&read_all(Form::Maelstrom, &[file("n0.log", log)])),
+        [("n0", 4, 1)]
+    );
+}
+
+#[test]
+fn of_equal_heartbeats_the_right_one_is_lost_though_times_are_a_little_off() {
+    let log = |name: &str, times: &[u32]| {
+        let beats = times.iter().map(|ms| {
+            format!(r#"10:00:00.{ms} {{"src":"n0","dest":"n1","body":{{"type":"beat"}}}}"#)
+        });
+        file(
+            name,
+            format!("10:00:00.001 up\n{}", beats.collect::<Vec<_>>().join("\n")),
+        )
+    };
+    let run = read_all(
+        Form::Maelstrom,
+        &[
+            log("n0.log", &[100, 200, 300, 400]),
+            log("n1.log", &[101, 298, 398]),
+        ],
+    );
+    let fates: Vec<_> = run.messages.iter().map(|it| it.lost).collect();
+    assert_eq!(fates, [None, Some(Lost::Unknown), None, None]);
+}
+
+#[test]
+fn of_a_store_the_latest_run_is_read() {
+    let mut files = store(&[]);
+    files.extend(
+        [
+            "txn/2025/history.edn",
+            "lin-kv/2026/independent/9/history.edn",
+        ]
+        .map(|it| file(it, "{:process 0 :type :invoke :f :read}")),
+    );
+    assert_eq!(
+        read_all(Form::Maelstrom, &files),
+        read_all(Form::Maelstrom, &store(&[]))
+    );
+}
+
+#[test]
+fn a_history_alone_has_its_times_and_faults_even_if_it_is_cut_off() {
+    let run = read(Form::History, &HISTORY[..HISTORY.len() - 20]);
+    assert!(
+        failure(&run).starts_with("p0 read 1 for key 0 from the store at 0.710 s"),
+        "{}",
+        failure(&run)
+    );
+    let faults: Vec<_> = run
+        .faults
+        .iter()
+        .map(|it| (it.kind, &it.nodes[..], it.from_us, it.until_us))
+        .collect();
+    assert_eq!(faults, [(FaultKind::Cut, &[0][..], 301_000, 901_000)]);
+}
+
+#[test]
+fn a_key_that_has_vanished_is_a_wrong_answer() {
+    let lines = "0\t:invoke\t:write\t[0 1]\n0\t:ok\t:write\t[0 1]\n1\t:invoke\t:read\t[0 nil]\n1\t:fail\t:read\t[0 nil]\t";
+    let run = read(Form::History, &format!("{lines}[:key-does-not-exist nil]"));
+    assert_eq!(run.clock, Clock::Order);
+    assert!(failure(&run).contains("key 0 does not exist"));
+    assert_eq!(
+        read(
+            Form::History,
+            &format!("{lines}[:temporarily-unavailable nil]")
+        )
+        .failure,
+        None
+    );
+}
+
+#[test]
+fn another_workload_has_maelstroms_verdict_or_none() {
+    let history = file("history.edn", "{:process 0 :type :invoke :f :add :value 1}");
+    let with = |results: &str| {
+        read_all(
+            Form::History,
+            &[history.clone(), file("results.edn", results)],
+        )
+    };
+    assert!(with("").undecided);
+    assert!(!with("{:valid? true}").undecided);
+    assert!(
+        failure(&with(
+            "{:net {:valid? true},\n :workload {:valid? false},\n :valid? false}"
+        ))
+        .ends_with("under :workload")
+    );
+}

@@ -1,0 +1,193 @@
+//! Runs from elsewhere. The files are our own, in the forms that other tools write. The journal's bytes come from
+//! Clojure's Fressian library.
+
+mod command;
+mod lines;
+mod maelstrom;
+mod porcupine;
+mod traces;
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use raftarium::judge::Run;
+use raftarium::judge::import::{self, File, Form};
+use raftarium::judge::run::{Lost, Role};
+
+const LOG: &str = include_str!("files/raft.log");
+
+fn file(name: &str, bytes: impl Into<Vec<u8>>) -> File {
+    File {
+        name: name.into(),
+        bytes: bytes.into(),
+    }
+}
+
+fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("tests/import/files")
+        .join(name)
+}
+
+fn raftarium(arguments: &[&str]) -> Output {
+    Command::new(env!("CARGO_BIN_EXE_raftarium"))
+        .args(arguments)
+        .output()
+        .expect("it can be started")
+}
+
+fn exported(arguments: &str) -> String {
+    let arguments: Vec<&str> = ["export"].into_iter().chain(arguments.split(' ')).collect();
+    String::from_utf8(raftarium(&arguments).stdout).expect("it prints UTF-8")
+}
+
+fn read_all(form: Form, files: &[File]) -> Run {
+    let (found, run) = import::recognise(files).expect("it can be read");
+    assert_eq!(found, form);
+    assert_sound(&run);
+    run
+}
+
+fn read(form: Form, text: &str) -> Run {
+    read_all(form, &[file("some", text)])
+}
+
+/// What the page relies on.
+fn assert_sound(run: &Run) {
+    let (nodes, lanes) = (run.nodes.len(), run.nodes.len() + run.clients.len());
+    assert!(run.messages.is_sorted_by_key(|it| it.sent_us));
+    assert!(run.operations.is_sorted_by_key(|it| it.called_us));
+    for it in &run.messages {
+        assert!(it.from < lanes && it.to < lanes);
+        assert!(
+            (it.sent_us..=run.end_us).contains(&it.arrived_us.unwrap_or(it.sent_us)),
+            "{it:?}"
+        );
+    }
+    assert!(
+        run.operations
+            .iter()
+            .all(|it| (nodes..lanes).contains(&it.client))
+    );
+    assert!(
+        run.states
+            .iter()
+            .all(|it| it.node < nodes && it.vote < Some(nodes))
+    );
+    assert!(run.faults.iter().all(|it| it.until_us <= run.end_us));
+}
+
+/// Who began to lead, in which term and millisecond.
+fn leaders(run: &Run) -> Vec<(&str, u64, u64)> {
+    let mut seen = std::collections::BTreeSet::new();
+    let first = run
+        .states
+        .iter()
+        .filter(|it| it.role == Role::Leader && seen.insert((it.node, it.term)));
+    first
+        .map(|it| (run.name(it.node), it.term, it.at_us / 1000))
+        .collect()
+}
+
+fn lost(run: &Run) -> Vec<(&str, &str, Lost)> {
+    run.messages
+        .iter()
+        .filter_map(|it| Some((run.name(it.from), run.name(it.to), it.lost?)))
+        .collect()
+}
+
+fn failure(run: &Run) -> &str {
+    run.failure.as_ref().map_or("", |it| &it.what)
+}
+
+#[test]
+fn a_log_reads_the_same_however_it_was_saved() {
+    let wide: Vec<u8> = format!("\u{feff}{LOG}")
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
+    let coloured = LOG.replace("VOTE", "\x1b[1;32mVOTE\x1b[0m");
+    for bytes in [
+        wide,
+        coloured.into(),
+        format!("\u{feff}{}", LOG.replace('\n', "\r\n")).into(),
+    ] {
+        assert_eq!(
+            read_all(Form::Lines, &[file("some", bytes)]),
+            read(Form::Lines, LOG)
+        );
+    }
+}
+
+#[test]
+fn what_is_no_run_is_refused_in_words() {
+    for (text, said) in [
+        (" \n", "is empty"),
+        (
+            include_str!("../../README.md"),
+            "some: no run was recognised",
+        ),
+        (
+            include_str!("../../examples/replica.py"),
+            "no run was recognised",
+        ),
+        (
+            include_str!("../lessons/majority.json"),
+            "no run was recognised",
+        ),
+        ("PK\x03\x04", "unpack it first"),
+        (r#"{"judged_run":1}"#, "a report already"),
+        (r#"const data = {"Partitions":[{"#, "is cut off"),
+        (
+            "{:process 0 :type :invoke :f :cas :value 1}",
+            "some: line 1: value: must be [expected, new]",
+        ),
+    ] {
+        let error = import::read(&[file("some", text)])
+            .expect_err(said)
+            .to_string();
+        assert!(error.contains(said), "{error}");
+    }
+}
+
+#[test]
+fn damaged_files_give_a_sound_run_or_an_error() {
+    const PIECES: [&str; 10] = [
+        "",
+        "18446744073709551615",
+        "0",
+        "é",
+        "\"",
+        "{",
+        "}",
+        "\n",
+        "-",
+        "\\",
+    ];
+    let own = exported("jsonl leader-crash --until 0.2");
+    let texts = [
+        LOG,
+        &porcupine::failed_test(),
+        &porcupine::stale_get(),
+        &traces::etcd(),
+        traces::ETCD_LOG,
+        traces::SHIVIZ,
+        &own,
+    ];
+    let mut samples = texts.map(|it| vec![file("some", it)]).to_vec();
+    samples.extend([maelstrom::store(&[]), maelstrom::store(&["net-journal"])]);
+    for sample in samples {
+        for round in 0..150 {
+            let mut files = sample.clone();
+            let bytes = &mut files[round / PIECES.len() % sample.len()].bytes;
+            let at = round * 7919 % bytes.len();
+            match PIECES[round % PIECES.len()] {
+                "" => bytes.truncate(at),
+                piece => drop(bytes.splice(at..=at, piece.bytes())),
+            }
+            if let Ok(run) = import::read(&files) {
+                assert_sound(&run);
+            }
+        }
+    }
+}

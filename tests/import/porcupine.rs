@@ -1,0 +1,131 @@
+//! The pages of MIT 6.5840's tester.
+
+use raftarium::judge::import::Form;
+use raftarium::judge::run::{Clock, FaultKind};
+use serde_json::{Value, json};
+
+use super::{failure, leaders, read};
+
+fn page(data: &Value) -> String {
+    format!("<!doctype html>\n<script>\nconst data = {data}\n\nrender(data)\n</script>")
+}
+
+fn ns(ms: u64) -> u64 {
+    (1_740_000_000_000 + ms) * 1_000_000
+}
+
+fn annotated(time: fn(u64) -> u64) -> String {
+    let all = [
+        ("$ Test Info", 0, 0, "TestBackup3B (5 servers)", ""),
+        ("$ Checker", 1, 500, "leader in term 1 = 2", "#C8E6C9"),
+        ("$ Failure", 600, 700, "partition = [2] [0 1 3 4]", ""),
+        (
+            "$ Failure",
+            700,
+            3000,
+            "partition = [2] [0 1 3] / crash = [4]",
+            "",
+        ),
+        ("Server 0", 900, 900, "won term 2", ""),
+        ("$ Checker", 1000, 2900, "agreement of 7 failed", "#FFCDD2"),
+        ("$ Test Info", 3000, 3000, "test failed", ""),
+    ];
+    let all = all.map(|(tag, start, end, text, colour)| json!({"Tag": tag, "Start": time(start), "End": time(end), "Description": text, "BackgroundColor": colour}));
+    let empty = json!({"Tag": "$ Failure", "Start": 0, "End": time(1)});
+    page(&json!({"Partitions": [], "Annotations": ([&all[..], &[empty]].concat())}))
+}
+
+pub(super) fn failed_test() -> String {
+    annotated(ns)
+}
+
+/// One operation after the other, of which Porcupine has put so many into an order.
+fn operations(descriptions: &[&str], ordered: usize) -> String {
+    let history = (0..).zip(descriptions).map(|(at, text)| {
+        let (start, end) = (ns(at * 10).to_string(), ns(at * 10 + 5).to_string());
+        json!({"ClientId": at, "Start": at * 200, "End": at * 200 + 100, "OriginalStart": start, "OriginalEnd": end, "Description": text})
+    });
+    let order: Value = (0..ordered).map(|index| json!({"Index": index})).collect();
+    page(&json!([{"History": history.collect::<Value>(), "PartialLinearizations": [order]}]))
+}
+
+const VERSIONED: [&str; 6] = [
+    "get('k') -> ('', '0', 'ErrNoKey')",
+    "put('k', 'a', '0') -> ('ErrMaybe')",
+    "put('k', 'b', '0') -> ('ErrVersion')",
+    "put('k', 'c', '1') -> ('OK')",
+    "put('k', 'd', '2') -> ('OK')",
+    "get('k') -> ('c', '2', 'OK')",
+];
+
+pub(super) fn stale_get() -> String {
+    operations(&VERSIONED, 5)
+}
+
+#[test]
+fn a_failed_test_shows_leaders_faults_and_the_check_that_failed() {
+    let run = read(Form::Porcupine, &failed_test());
+    assert_eq!(leaders(&run), [("S2", 1, 500), ("S0", 2, 900)]);
+    let faults: Vec<_> = run
+        .faults
+        .iter()
+        .map(|it| (it.kind, it.nodes[0], it.from_us / 1000, it.until_us / 1000))
+        .collect();
+    assert_eq!(
+        faults,
+        [
+            (FaultKind::Cut, 2, 600, 3000),
+            (FaultKind::Kill, 4, 700, 3000)
+        ]
+    );
+    assert_eq!(failure(&run), "The tester says: agreement of 7 failed");
+    assert_eq!(
+        read(Form::Porcupine, &annotated(|rank| rank)).clock,
+        Clock::Order
+    );
+}
+
+#[test]
+fn a_contradiction_leaves_out_the_versions_before_it() {
+    let failure = read(Form::Porcupine, &stale_get()).failure;
+    assert_eq!(failure.map(|it| it.contradicting), Some(vec![3, 4, 5]));
+}
+
+#[test]
+fn the_wrong_answer_is_named_in_each_model() {
+    for (descriptions, said) in [
+        (
+            &VERSIONED[..],
+            "C5 read \"version 2: c\" for key \"k\" from the store at 0.055 s, though",
+        ),
+        (
+            &[
+                "put('k', 'a', '0') -> ('OK')",
+                "put('k', 'b', '0') -> ('OK')",
+            ],
+            "the store told C1",
+        ),
+        (
+            &[
+                "get('0') -> ''",
+                "put('0', 'x')",
+                "append('0', 'y')",
+                "get('0') -> 'x'",
+            ],
+            "the append of \"y\"",
+        ),
+        (&["push(1)", "pop() -> 2"], "gets past C1's pop() -> 2"),
+    ] {
+        let last = descriptions.len() - 1;
+        let run = read(Form::Porcupine, &operations(descriptions, last));
+        assert!(failure(&run).contains(said), "{}", failure(&run));
+        assert_eq!(
+            run.failure.and_then(|it| it.contradicting.last().copied()),
+            Some(last)
+        );
+        assert_eq!(
+            read(Form::Porcupine, &operations(&descriptions[..last], last)).failure,
+            None
+        );
+    }
+}

@@ -1,0 +1,191 @@
+//! Our own traces, etcd's, and ShiViz logs.
+
+use raftarium::judge::Run;
+use raftarium::judge::import::Form;
+use raftarium::judge::run::Lost;
+use serde_json::json;
+
+use super::{exported, failure, leaders, lost, read};
+
+pub(super) const ETCD_LOG: &str = r#"2025-03-01 10:00:00.000000 I | rafthttp: peer b2 became active
+raft2025/03/01 10:00:01 INFO: raft.node: a1 elected leader b2 at term 2
+{"ts":"2025-03-01T11:00:02.000+0100","msg":"a1 became candidate at term 3"}
+{"ts":"2025-03-01T10:00:02.001Z","msg":"a1 [logterm: 2, index: 9] sent MsgVote request to b2 at term 3"}
+{"ts":"2025-03-01T10:00:02.004Z","msg":"a1 received MsgVoteResp from c3 at term 3"}
+{"ts":"2025-03-01T10:00:02.005Z","msg":"a1 became leader at term 3"}"#;
+
+/// The hosts' logs one behind the other. What z knows of x, it has from y.
+pub(super) const SHIVIZ: &str = r#"z {"x":1, "y":2, "z":1}
+got it
+y {"x":1, "y":1}
+became leader
+y {"x":1, "y":2}
+sending a heartbeat
+x {"x":1}
+sends vote"#;
+
+/// Of three equal heartbeats the second is lost, and the last is under way. Then 2 replaces an entry of 1.
+pub(super) fn etcd() -> String {
+    let events = [
+        (0, "BecomeLeader", 1, "Leader", 1, 0, ""),
+        (
+            10,
+            "SendAppendEntriesRequest",
+            1,
+            "Leader",
+            1,
+            1,
+            "MsgHeartbeat",
+        ),
+        (
+            12,
+            "ReceiveAppendEntriesRequest",
+            2,
+            "Follower",
+            1,
+            0,
+            "MsgHeartbeat",
+        ),
+        (
+            20,
+            "SendAppendEntriesRequest",
+            1,
+            "Leader",
+            1,
+            1,
+            "MsgHeartbeat",
+        ),
+        (
+            30,
+            "SendAppendEntriesRequest",
+            1,
+            "Leader",
+            1,
+            1,
+            "MsgHeartbeat",
+        ),
+        (
+            32,
+            "ReceiveAppendEntriesRequest",
+            2,
+            "Follower",
+            1,
+            0,
+            "MsgHeartbeat",
+        ),
+        (50, "SendAppendEntriesRequest", 2, "Leader", 2, 1, "MsgApp"),
+        (
+            52,
+            "ReceiveAppendEntriesRequest",
+            1,
+            "Follower",
+            2,
+            1,
+            "MsgApp",
+        ),
+        (
+            53,
+            "SendAppendEntriesResponse",
+            1,
+            "Follower",
+            2,
+            1,
+            "MsgAppResp",
+        ),
+    ];
+    let lines = events.map(|(ms, name, id, role, term, log, kind)| {
+        let from = if name.starts_with("Send") { id } else { 3 - id };
+        let message = json!({"type": kind, "term": term, "from": from.to_string(), "to": (3 - from).to_string(), "index": u8::from(kind == "MsgAppResp")});
+        let event = json!({
+            "name": name, "nid": id.to_string(), "role": format!("State{role}"), "log": log,
+            "state": {"term": term, "vote": "0", "commit": 0}, "msg": (!kind.is_empty()).then_some(message),
+        });
+        format!(r#"{{"ts":1740000000.{ms:03},"msg":"trace","event":{event}}}"#)
+    });
+    lines.join("\n")
+}
+
+#[test]
+fn etcds_trace_tells_leaders_losses_and_logs() {
+    let run = read(Form::EtcdTrace, &etcd());
+    assert_eq!(leaders(&run), [("1", 1, 0), ("2", 2, 50)]);
+    let fates: Vec<_> = run.messages.iter().map(|it| it.lost).collect();
+    assert_eq!(fates, [None, Some(Lost::Unknown), None, None, None]);
+    let logs: Vec<_> = run
+        .states
+        .iter()
+        .filter_map(|it| Some((it.node, it.log.as_ref()?.entries[0].term)))
+        .collect();
+    assert_eq!(logs, [(0, 1), (1, 2), (0, 2)]);
+    assert_eq!(run.failure, None);
+    assert_eq!(
+        read(Form::EtcdTrace, &format!("[{}]", etcd().replace('\n', ","))),
+        run
+    );
+    let split = read(
+        Form::EtcdTrace,
+        &etcd().replace(r#""term":2"#, r#""term":1"#),
+    );
+    assert_eq!(failure(&split), "1 and 2 both led in term 1");
+}
+
+#[test]
+fn one_members_trace_loses_nothing() {
+    let trace = etcd();
+    let own: Vec<&str> = trace
+        .lines()
+        .filter(|it| it.contains(r#""nid":"1""#))
+        .collect();
+    assert_eq!(lost(&read(Form::EtcdTrace, &own.join("\n"))), []);
+}
+
+#[test]
+fn one_members_log_tells_all_leaders() {
+    let run = read(Form::EtcdLog, ETCD_LOG);
+    assert_eq!(leaders(&run), [("b2", 2, 1000), ("a1", 3, 2005)]);
+    assert_eq!((run.messages.len(), lost(&run)), (2, vec![]));
+}
+
+#[test]
+fn vector_clocks_give_messages_in_any_layout() {
+    let lines: Vec<&str> = SHIVIZ.lines().collect();
+    let laid_out = |each: fn(&[&str]) -> String| lines.chunks(2).map(each).collect::<String>();
+    for log in [
+        SHIVIZ.into(),
+        laid_out(|it| format!("{}\n{}\n", it[1], it[0])),
+        laid_out(|it| format!("[INFO] {} {}\n", it[0], it[1])),
+    ] {
+        let run = read(Form::ShiViz, &log);
+        let messages: Vec<_> = run
+            .messages
+            .iter()
+            .map(|it| (it.from, it.to, &*it.kind))
+            .collect();
+        assert_eq!(messages, [(0, 1, "vote"), (1, 2, "heartbeat")], "{log}");
+        assert_eq!((leaders(&run), run.lines.len()), (vec![("y", 0, 2)], 4));
+    }
+}
+
+#[test]
+fn our_own_exports_agree() {
+    let export = |form: &str| exported(&format!("{form} leader-crash --until 3"));
+    let text = export("jsonl");
+    let run = read(Form::Trace, &text);
+    assert_eq!(lost(&run).len(), text.matches(r#""what":{"lost""#).count());
+    assert_eq!((leaders(&run).len(), &run.failure), (2, &None));
+    assert_eq!(
+        leaders(&read(Form::ShiViz, &export("shiviz"))),
+        leaders(&run)
+    );
+    let answers = |run: &Run| {
+        run.operations
+            .iter()
+            .map(|it| (run.name(it.client).to_owned(), it.answer.clone()))
+            .collect::<Vec<_>>()
+    };
+    assert!(!run.operations.is_empty());
+    assert_eq!(
+        answers(&read(Form::History, &export("history"))),
+        answers(&run)
+    );
+}
