@@ -33,7 +33,8 @@ export default defineConfig({
   // Relative, so that any static server can serve the site from any sub-path.
   base: "./",
   clearScreen: false,
-  server: { host: "127.0.0.1" },
+  // A run is saved with the viewer that the command line has.
+  server: { host: "127.0.0.1", fs: { allow: [".", "../src/cli/judge"] } },
   preview: { host: "127.0.0.1" },
   define: { __RAFTARIUM_VERSION__: JSON.stringify(version) },
   build: {
