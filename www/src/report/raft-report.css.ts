@@ -118,6 +118,9 @@ export const style = css`
     font-size: 0.75rem;
     white-space: pre-wrap;
   }
+  .command code span {
+    display: inline-block;
+  }
   .command button, .rows span, .head button {
     flex: none;
   }

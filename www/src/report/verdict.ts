@@ -110,8 +110,12 @@ export function command(text: string) {
       status?.replaceChildren(words.copy_by_hand);
     }
   };
+  // A line must not break within `--seed`.
+  const parts = text
+    .split(/(\S+)/)
+    .map((part, at) => (at % 2 === 1 ? html`<span>${part}</span>` : part));
   return html`<div class="card command">
-    <p><span class="muted">${words.again}</span> <output></output><code class="mono">${text}</code></p>
+    <p><span class="muted">${words.again}</span> <output></output><code class="mono">${parts}</code></p>
     <button class="plain" aria-label=${words.copy} title=${words.copy} @click=${copy}>${copyIcon}</button>
   </div>`;
 }

@@ -103,7 +103,7 @@ function drawTie(pen: Pen, it: Operation): void {
   const row = pen.rows.byLane[it.answered_by ?? it.node ?? -1];
   const box = boxOf(pen, it, 8);
   if (row && box) {
-    const x = box.x + box.w / 2;
+    const x = box.x + box.w - 4;
     pen.line(x, box.y + box.h, x, row.y - BAND / 2, pen.theme.ink, 2, [2, 4]);
     pen.dot(x, row.y - BAND / 2, 3.5, pen.theme.ink);
   }

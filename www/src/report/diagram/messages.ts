@@ -101,13 +101,17 @@ export class MessagesInSight {
     for (const { at, message, way } of this.#drawn.toReversed()) {
       const { lost, kind } = message;
       const text = lost ? MARKS[lost] : kind.slice(0, 24);
-      const x = lost ? way.x + way.w + 9 : way.x + (way.w - pen.width(text)) / 2;
-      const y = way.y + (lost ? way.h : way.h / 2);
+      const aside = lost ? 9 : -pen.width(text) / 2;
+      // Its middle may be behind a band.
+      const places = (lost ? [1] : [0.5, 0.22, 0.78]).map(
+        (share) => [way.x + share * way.w + aside, way.y + share * way.h] as const,
+      );
       const isNamed = lost || (this.#room >= ROOM.named && !this.#isOfClient(message));
-      if (isNamed && pen.isFree(text, x, y)) {
+      const place = isNamed && places.find((it) => pen.isFree(text, ...it));
+      if (place) {
         pen.note(
           { kind: "message", at },
-          pen.label(text, x, y, lost ? theme.danger.edge : theme.muted),
+          pen.label(text, ...place, lost ? theme.danger.edge : theme.muted),
         );
       }
     }

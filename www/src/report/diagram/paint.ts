@@ -37,8 +37,8 @@ export function paint(pen: Pen): void {
     drawLines(pen, row, lane);
   }
   nameFaults();
-  drawMoments(pen);
   messages.drawWords();
+  drawMoments(pen);
   drawContradiction(pen);
   drawStep(pen);
   ctx.restore();
@@ -137,8 +137,7 @@ function drawMoments(pen: Pen): void {
     h: 21,
   };
   if (row) {
-    pen.dot(x, row.y, 7, theme.ground);
-    pen.dot(x, row.y, 5, theme.danger.fill);
+    pen.dot(x, row.y - BAND / 2, 5, theme.danger.fill);
   }
   pen.box(box, theme.danger.fill);
   pen.within(box, [text], theme.danger.ink);

@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { termPaint } from "../../stage/paint/palette.js";
 import { say } from "../../text/say.js";
-import { type Band, countUntil } from "../model/lanes.js";
+import { type Band, countUntil, type Lanes } from "../model/lanes.js";
 import { wholeSpan } from "../model/spans.js";
 import { roleText } from "../model/told.js";
 import type { Pen } from "./pen.js";
@@ -47,7 +47,7 @@ export function drawBands(pen: Pen, row: Row, node: number): void {
     pen.font(12, leads ? 700 : 400);
     pen.within(
       isSplit ? { ...box, w: stale.x - box.x } : box,
-      textsOf(band),
+      textsOf(lanes, band),
       leads ? paint.ink : theme.ink,
     );
     pen.font(12, 700);
@@ -61,8 +61,9 @@ export function drawBands(pen: Pen, row: Row, node: number): void {
 }
 
 /** For less and less room. */
-function textsOf(band: Band): string[] {
-  const { role, term } = band;
+function textsOf(lanes: Lanes, band: Band): string[] {
+  const { role, term, vote } = band;
+  const voted = vote === undefined ? [] : [say(words.votes_for, { term, name: lanes.name(vote) })];
   if (term === 0) {
     return [roleText(band)];
   }
@@ -70,7 +71,7 @@ function textsOf(band: Band): string[] {
     leader: [`★ ${say(words.leads, { term })}`, `★ ${term}`, `${term}`],
     candidate: [say(words.asks, { term }), `${term}?`],
     pre_candidate: [roleText(band), `${term}`],
-    follower: [say(words.term, { term }), `${term}`],
+    follower: [...voted, say(words.term, { term }), `${term}`],
   }[role];
 }
 

@@ -8,6 +8,8 @@ import type { Fault, Message, Run, State } from "../run.js";
 export interface Band extends Pick<State, "node" | "term" | "role"> {
   readonly from_us: number;
   to_us: number;
+  /** Whom it has voted for by the end. */
+  vote: number | undefined;
   /** Of a leader: since when a later term has had one. */
   outdated_us?: number;
 }
@@ -21,7 +23,7 @@ export class Lane {
   readonly states: State[] = [];
   readonly faults: Fault[] = [];
   readonly bands: Band[] = [];
-  /** Whether a message that it sent was lost. */
+  /** Whether a message that it sent to a later lane was lost. */
   hasLost = false;
 }
 
@@ -52,7 +54,7 @@ export class Lanes {
     };
     for (const message of run.messages) {
       this.of(message.from).sent.push(message);
-      this.of(message.from).hasLost ||= message.lost !== undefined;
+      this.of(message.from).hasLost ||= message.lost !== undefined && message.to > message.from;
       if (message.arrived_us !== undefined) {
         this.of(message.to).received.push(message);
       }
@@ -144,10 +146,11 @@ export function countUntil<T>(all: readonly T[], us: number, time: (it: T) => nu
 
 function findBands({ states, faults, bands }: Lane, endUs: number): void {
   const kills = faults.filter(({ kind }) => kind === "kill");
-  for (const { node, term, role, at_us } of states) {
+  for (const { node, term, role, at_us, vote } of states) {
     const last = bands.at(-1);
     if (last && at_us <= last.to_us) {
       if (last.term === term && last.role === role) {
+        last.vote = vote;
         continue;
       }
       last.to_us = at_us;
@@ -155,7 +158,7 @@ function findBands({ states, faults, bands }: Lane, endUs: number): void {
     // A role dies with its process; last words may be read a little after the kill.
     const kill = kills[countUntil(kills, at_us, (it) => it.until_us)];
     if (!kill || at_us <= kill.from_us) {
-      bands.push({ node, term, role, from_us: at_us, to_us: kill?.from_us ?? endUs });
+      bands.push({ node, term, role, vote, from_us: at_us, to_us: kill?.from_us ?? endUs });
     }
   }
 }

@@ -24,7 +24,20 @@ export function failureSpan(run: Run): Span | undefined {
   const close = closeUs(run, to);
   const first = wrong && (overlooked(operations) ?? wrong);
   // An answer that is wrong by itself is shown among those around it.
-  const needed = Math.max(to - (first?.called_us ?? to), operations.length > 1 ? 0 : close);
+  const around = operations.length > 1 ? 0 : close;
+  // What a replica has forgotten is seen only beside what it knew before the kill.
+  const node = run.nodes.indexOf(failure.node ?? "");
+  const kill = run.faults.findLast(
+    (it) =>
+      it.kind === "kill" &&
+      it.nodes.includes(node) &&
+      it.until_us <= to &&
+      to - it.until_us < close,
+  );
+  const needed = Math.max(
+    around,
+    first ? to - first.called_us : 1.5 * (to - (kill?.from_us ?? to)),
+  );
   // What is much earlier would leave nothing of the failure to see: the steps lead there.
   const earlier = wrong
     ? operations.map((it) => it.called_us)
