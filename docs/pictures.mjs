@@ -1,4 +1,5 @@
 // Makes the pictures of the README and the manual anew, from the built page: `cargo xtask pictures`.
+// `node docs/pictures.mjs NAME…` makes only some.
 //
 // They are WebP without loss: a third of the bytes of a PNG, and small text stays sharp.
 
@@ -22,6 +23,7 @@ const PICTURES = {
   guide: { schemes: SCHEMES, show: showGuide },
   cluster: { schemes: SCHEMES, show: showCluster },
   course: { schemes: ["light"], show: showCourse },
+  report: { schemes: ["light"], show: showReport },
   embed: { schemes: ["light"], show: showEmbed },
 };
 
@@ -29,6 +31,9 @@ const { server, url } = await serve(DIST);
 const browser = await launch();
 try {
   for (const [name, { schemes, show }] of Object.entries(PICTURES)) {
+    if (process.argv.length > 2 && !process.argv.includes(name)) {
+      continue;
+    }
     for (const colorScheme of schemes) {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, colorScheme });
       const shown = await show(page);
@@ -100,6 +105,17 @@ async function showCourse(page) {
   await course.getByLabel("Test files").setInputFiles(TEST_FILES);
   await course.getByText(/^Done: /).waitFor({ timeout: 300_000 });
   return course;
+}
+
+/** A fault that the judge has found, as today's viewer shows it. */
+async function showReport(page) {
+  const read = (path) => readFile(new URL(path, import.meta.url), "utf8");
+  const viewer = await read("../src/cli/judge/viewer.html");
+  const run = await read("../tests/promises/judged/old-answer.json");
+  await page.setContent(viewer.replace('{"judged_run":0}', () => run.replaceAll("<", "\\u003c")));
+  await page.getByRole("application").waitFor();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  return page;
 }
 
 /** The browser itself is the encoder; with quality 1 it loses nothing. */
