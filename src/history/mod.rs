@@ -25,7 +25,7 @@
 //! # A history as a file
 //!
 //! [`History::from_text`] reads events in the order in which they happened, with the conventions of
-//! Jepsen's histories, in any of these forms (EDN natively only; the page reads no histories):
+//! Jepsen's histories, in any of these forms (EDN with the feature `edn`):
 //!
 //! - JSON: an object a line (JSON Lines), or several; or one array of objects, however it is laid
 //!   out.

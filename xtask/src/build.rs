@@ -57,7 +57,7 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     }
     let packages = thread::spawn(setup::node_packages);
     let sources = Sources::now();
-    make(&QUICK)?;
+    finish(&CORE, &QUICK, &compile(&CORE, &QUICK)?)?;
     packages.join().expect("it returns its failure")?;
     thread::spawn(move || rebuild_on_change(sources));
     let mut vite = node_tool("vite");
@@ -71,20 +71,19 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     run(&mut vite)
 }
 
-/// Makes the core anew whenever a file changes that it is made of. Vite sees the new core, and reloads
-/// the page.
+/// Makes the judge, for which the first picture does not wait, and both modules anew whenever a file
+/// changes that they are made of. Vite sees a new module, and reloads the page.
 fn rebuild_on_change(mut seen: Sources) {
     loop {
-        thread::sleep(Duration::from_millis(500));
-        let now = Sources::now();
-        if now != seen {
-            seen = now;
-            match make(&QUICK) {
-                Ok(()) => println!("  the core is built anew"),
-                // The compiler has said what is wrong; the page keeps the last core.
-                Err(failure) => eprintln!("error: {failure}"),
-            }
+        match make(&QUICK) {
+            Ok(()) => println!("  the core and the judge are built"),
+            // The compiler has said what is wrong; the page keeps what it has.
+            Err(failure) => eprintln!("error: {failure}"),
         }
+        while Sources::now() == seen {
+            thread::sleep(Duration::from_millis(500));
+        }
+        seen = Sources::now();
     }
 }
 
@@ -117,7 +116,7 @@ impl Sources {
     }
 }
 
-/// Builds the optimised core and its JavaScript into `www/pkg`, unless they are there already.
+/// Builds the optimised modules and their JavaScript into `www/pkg`, unless they are there already.
 pub(crate) fn wasm() -> Outcome {
     // Several checks ask for it, and cargo has something to say each time. Whoever comes while
     // it is built waits.
@@ -131,7 +130,31 @@ pub(crate) fn wasm() -> Outcome {
     Ok(())
 }
 
-/// A way to build the core.
+/// A module of WebAssembly.
+#[derive(PartialEq)]
+struct Module {
+    package: &'static str,
+    /// What the names of its files in `www/pkg` begin with.
+    name: &'static str,
+    /// The file there that says what they were made from.
+    mark: &'static str,
+}
+
+/// The simulator, which every visitor loads.
+const CORE: Module = Module {
+    package: "raftarium",
+    name: "raftarium",
+    mark: ".made-from",
+};
+
+/// For “Your own Raft”.
+const JUDGE: Module = Module {
+    package: "raftarium-judge",
+    name: "judge",
+    mark: ".judge-made-from",
+};
+
+/// A way to build them.
 struct Build {
     /// Cargo's profile, and its folder.
     profile: (&'static str, &'static str),
@@ -153,45 +176,65 @@ const QUICK: Build = Build {
 };
 
 fn make(build: &Build) -> Outcome {
+    let core = compile(&CORE, build)?;
+    // `wasm-opt` has work for one processor: the judge is compiled meanwhile.
+    thread::scope(|scope| {
+        let judge = scope.spawn(|| finish(&JUDGE, build, &compile(&JUDGE, build)?));
+        finish(&CORE, build, &core).and(judge.join().expect("it returns its failure"))
+    })
+}
+
+/// Returns the file that the compiler wrote.
+fn compile(module: &Module, build: &Build) -> Result<PathBuf, Failure> {
     setup::wasm_target()?;
     // Elsewhere the library is a Rust library only; a module for the page is a cdylib.
     let mut cargo = cargo();
     cargo
         .args(["rustc", "--lib", "--crate-type", "cdylib"])
+        .args(["--package", module.package])
         .args(["--target", setup::WASM, "--profile", build.profile.0]);
+    if *module == CORE {
+        cargo.arg("--no-default-features");
+    }
     if build.is_shipped {
         cargo.args(["--config", &same_paths()?]);
     } else {
-        // Optimised, our part of it would take twice as long; the replicas themselves are.
+        // Optimised, our part of it would take twice as long; the replicas themselves are, and the judge.
         cargo
             .env("CARGO_PROFILE_DEV_DEBUG", "false")
             .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
-            .args(["--config", "profile.dev.package.raftarium-raft.opt-level=1"]);
+            .args(["--config", "profile.dev.package.raftarium-raft.opt-level=1"])
+            .args([
+                "--config",
+                "profile.dev.package.raftarium-judge.opt-level=1",
+            ]);
     }
     run(&mut cargo)?;
-    let raw = target()
-        .join(setup::WASM)
-        .join(build.profile.1)
-        .join("raftarium.wasm");
+    let file = format!("{}.wasm", module.package.replace('-', "_"));
+    Ok(target().join(setup::WASM).join(build.profile.1).join(file))
+}
 
+/// From what the compiler wrote to the files in `www/pkg`.
+fn finish(module: &Module, build: &Build, raw: &PathBuf) -> Outcome {
     let locks = [
         root().join("Cargo.lock"),
         www().join("package-lock.json"),
         // What is done to the module here, too.
         root().join("xtask/src/build.rs"),
     ];
-    let origin = origin_of([&raw].into_iter().chain(&locks))?;
+    let origin = origin_of([raw].into_iter().chain(&locks))?;
     let package = www().join("pkg");
-    let mark = package.join(".made-from");
+    let mark = package.join(module.mark);
     if fs::read_to_string(&mark).is_ok_and(|text| text == origin) {
         return Ok(());
     }
 
     // The mark comes last, so an interrupted build is begun again.
     let _ = fs::remove_file(&mark);
-    bind(&raw, &package)?;
-    let wasm = package.join("raftarium_bg.wasm");
-    if build.is_shipped {
+    bind(module, build, raw, &package)?;
+    let wasm = package.join(format!("{}_bg.wasm", module.name));
+    // No first picture waits for the judge: its last bytes are not worth the time.
+    if build.is_shipped && *module == CORE {
         run(node_tool("wasm-opt")
             .args(["--flatten", "--rereloop", "-Oz", "-Oz"])
             // What is alike has like names, and gzip finds only what is near.
@@ -206,15 +249,18 @@ fn make(build: &Build) -> Outcome {
 }
 
 /// Writes the module with its JavaScript and its types.
-fn bind(raw: &Path, package: &Path) -> Outcome {
+fn bind(module: &Module, build: &Build, raw: &Path, package: &Path) -> Outcome {
     let mut bindgen = Bindgen::new();
     let bound = bindgen.input_path(raw).web(true).and_then(|bindgen| {
         bindgen
+            .out_name(module.name)
             .typescript(true)
+            // `wasm-opt` reads the names of the core's functions, and removes them itself.
+            .remove_name_section(build.is_shipped && *module != CORE)
             // Its script finds the module beside itself, as that of the program `wasm-bindgen` does.
             .omit_default_module_path(false)
             // The page can begin the core anew after a trap, whatever that left behind.
-            .reset_state_function(true)
+            .reset_state_function(*module == CORE)
             .generate(package)
     });
     bound.map_err(|error| {

@@ -61,7 +61,7 @@ const CHECKS: &[Check] = &[
     },
     Check {
         name: "lint-wasm",
-        about: "clippy, the wasm library and its tests",
+        about: "clippy, both wasm modules and their tests",
         needs: Needs::Compiler,
         commands: lint_wasm,
     },
@@ -320,6 +320,8 @@ fn lint_wasm() -> Result<Vec<Command>, Failure> {
         "raftarium",
         "--package",
         "raftarium-in-browsers",
+        "--package",
+        "raftarium-judge",
         "--lib",
         "--test",
         "wasm",

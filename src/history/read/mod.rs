@@ -5,11 +5,11 @@
 //! ([`scan`]), read by a library for each language (`json`, `edn`), and understood in one
 //! place ([`event`]).
 
-#[cfg(all(feature = "edn", not(target_family = "wasm")))]
+#[cfg(feature = "edn")]
 mod edn;
 mod event;
 mod json;
-#[cfg(all(feature = "edn", not(target_family = "wasm")))]
+#[cfg(feature = "edn")]
 mod lines;
 mod scan;
 
@@ -99,10 +99,10 @@ fn fields(syntax: Syntax, bytes: &[u8]) -> Result<Fields, Fault> {
             Some(strict) => json::fields(&strict),
             None => Err(fault),
         }),
-        #[cfg(all(feature = "edn", not(target_family = "wasm")))]
+        #[cfg(feature = "edn")]
         Syntax::Edn => edn::fields(text),
-        // The page reads no histories, and shall not carry the library.
-        #[cfg(not(all(feature = "edn", not(target_family = "wasm"))))]
+        // The page's core reads no histories, and shall not carry the library.
+        #[cfg(not(feature = "edn"))]
         Syntax::Edn => Err(Fault::of_event(
             "EDN is not read by this build; write the history as JSON, or use the feature `edn`",
         )),
@@ -198,7 +198,7 @@ impl<R: Read> Text<R> {
         if self.bytes.starts_with(BYTE_ORDER_MARK) {
             self.from = BYTE_ORDER_MARK.len();
         }
-        #[cfg(all(feature = "edn", not(target_family = "wasm")))]
+        #[cfg(feature = "edn")]
         if self.has_lines()? {
             return self.lines();
         }
@@ -271,7 +271,7 @@ impl<R: Read> Text<R> {
     }
 
     /// Whether the text has the [lines] of Jepsen's `history.txt` or of its log.
-    #[cfg(all(feature = "edn", not(target_family = "wasm")))]
+    #[cfg(feature = "edn")]
     fn has_lines(&mut self) -> io::Result<bool> {
         loop {
             let text = self.rest().trim_ascii_start();
@@ -294,7 +294,7 @@ impl<R: Read> Text<R> {
     }
 
     /// Reads an event a line, and passes over all other lines.
-    #[cfg(all(feature = "edn", not(target_family = "wasm")))]
+    #[cfg(feature = "edn")]
     fn lines(mut self) -> Result<History, HistoryError> {
         let mut reader = Reader::of_jepsen();
         loop {

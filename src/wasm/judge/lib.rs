@@ -1,0 +1,118 @@
+//! The judge in the page: a module of its own, fetched when somebody drops a log or runs a replica.
+//! `www/src/own/judge/worker.ts` calls it.
+//!
+//! It takes the library's `judge` and `history` in as sources, with the few files that those use. To depend on the
+//! library would compile the whole simulator a second time, and bring all exports of the core along.
+
+#![cfg(target_family = "wasm")]
+
+#[path = "../../history/mod.rs"]
+pub mod history;
+#[path = "../../judge/mod.rs"]
+pub mod judge;
+mod replicas;
+
+#[path = "../../document/utf_16.rs"]
+pub mod document;
+#[path = "../../order.rs"]
+#[allow(dead_code, reason = "the simulator uses the rest")]
+mod order;
+#[path = "../../sim"]
+mod sim {
+    pub(crate) mod scenario {
+        pub(crate) mod plain;
+        #[path = "reader/by_hand.rs"]
+        mod reader;
+        pub(crate) use reader::{by_hand, comment};
+    }
+}
+
+use raftarium_raft::{self as raft, kv, rng};
+use wasm_bindgen::prelude::*;
+
+use judge::{Allowed, Settings, import, lock_step, shrink};
+pub use replicas::Replicas;
+
+/// Panics become readable messages on the console.
+#[wasm_bindgen(start)]
+pub fn start() {
+    console_error_panic_hook::set_once();
+}
+
+/// One run of the replicas, as JSON. `faults` has names, with commas between them. If `wanted` is `verdict`, a
+/// run that passes is not handed over; if it is `shrunk`, one that fails is made as simple as it can be.
+#[wasm_bindgen]
+pub fn judge(
+    replicas: &Replicas,
+    seed: u32,
+    nodes: usize,
+    faults: &str,
+    wanted: &str,
+) -> Option<String> {
+    let has = |name| faults.split(',').any(|it| it == name);
+    let mut settings = Settings::new(seed.into());
+    settings.nodes = nodes;
+    settings.allowed = Allowed {
+        delay: has("delay"),
+        loss: has("loss"),
+        duplicate: has("duplicate"),
+        partition: has("partition"),
+        pause: has("pause"),
+        kill: has("kill"),
+    };
+    let once = |settings: &Settings| lock_step::run(settings, &mut replicas.fresh(settings.nodes));
+    let mut run = once(&settings)?;
+    match (wanted, &run.failure) {
+        ("verdict", None) if !run.undecided => return None,
+        ("shrunk", Some(_)) => {
+            let all = |all: &[Settings]| all.iter().filter_map(once).collect();
+            run = shrink::shrink(&settings, run, 1, all).run;
+        }
+        _ => {}
+    }
+    serde_json::to_string(&run).ok()
+}
+
+/// The files of a run that happened elsewhere.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct Logs(Vec<import::File>);
+
+#[wasm_bindgen]
+impl Logs {
+    /// None yet.
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// For each file of these names and sizes, 1 if it is needed: a store may hold many runs.
+    ///
+    /// # Errors
+    /// If those are too long.
+    #[allow(
+        clippy::needless_pass_by_value,
+        reason = "JavaScript can't lend texts in a list"
+    )]
+    pub fn wanted(names: Vec<String>, sizes: &[u64]) -> Result<Vec<u8>, JsError> {
+        let wanted = import::wanted(&names.iter().map(String::as_str).collect::<Vec<_>>());
+        let sizes = sizes.iter().zip(&wanted).filter(|(_, is)| **is);
+        if sizes.map(|(size, _)| size).sum::<u64>() > import::BYTES_MAX as u64 {
+            return Err(import::ImportError::TooLong.into());
+        }
+        Ok(wanted.into_iter().map(u8::from).collect())
+    }
+
+    /// One more.
+    pub fn add(&mut self, name: String, bytes: Vec<u8>) {
+        self.0.push(import::File { name, bytes });
+    }
+
+    /// The run that they tell of, as JSON.
+    ///
+    /// # Errors
+    /// If they tell of none.
+    pub fn read(self) -> Result<String, JsError> {
+        Ok(serde_json::to_string(&import::read(&self.0)?)?)
+    }
+}
