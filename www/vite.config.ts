@@ -12,7 +12,7 @@ const preloadCore: Plugin = {
     order: "post",
     handler: (_html, { bundle }) =>
       Object.keys(bundle ?? {})
-        .filter((name) => /\.wasm$/.test(name))
+        .filter((name) => /raftarium_bg.*\.wasm$/.test(name))
         .map((name) => ({
           tag: "link",
           attrs: {
@@ -32,6 +32,8 @@ export default defineConfig({
   worker: { plugins: () => [words()] },
   // Relative, so that any static server can serve the site from any sub-path.
   base: "./",
+  // Vite does not look into workers: it would find these at the first run, and reload the page.
+  optimizeDeps: { include: ["quickjs-emscripten-core", "@jitl/quickjs-wasmfile-release-sync"] },
   clearScreen: false,
   // A run is saved with the viewer that the command line has.
   server: { host: "127.0.0.1", fs: { allow: [".", "../src/cli/judge"] } },
@@ -40,5 +42,7 @@ export default defineConfig({
   build: {
     // The one entry needs no preloading, so the site does without its polyfill.
     modulePreload: { polyfill: false },
+    // In kB. The editor is one piece, and comes only to those who write.
+    chunkSizeWarningLimit: 600,
   },
 });

@@ -64,8 +64,14 @@ export async function useEverything(frame) {
 
   const course = frame.locator("raft-course");
   if ((await course.count()) > 0) {
+    await frame.getByRole("link", { name: "Your own Raft" }).click();
+    await frame.getByRole("link", { name: "Open the editor" }).click();
+    await frame.getByRole("button", { name: "Run", exact: true }).click();
+    await frame.getByRole("link", { name: "See the report" }).waitFor();
+    await frame.getByRole("link", { name: "Test files", exact: true }).click();
     await course.getByRole("button", { name: "Run the files that ship" }).click();
     await course.getByRole("button", { name: /^Watch / }).first().waitFor();
+    await frame.getByRole("link", { name: "Laboratory" }).click();
   }
 
   const wrong = await cluster.evaluate((element) => {

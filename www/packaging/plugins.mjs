@@ -2,10 +2,14 @@
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 /** The module that stands for the bytes of the core. */
 const PACKED = "virtual:raftarium-core";
+/** And for those of the judge and its interpreter, which only the whole page has. */
+const JUDGE = "virtual:raftarium-judge";
+const INTERPRETER = "@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm";
 
 /**
  * The core goes into the script, as xz (a fifth smaller than what browsers can unpack by themselves),
@@ -18,12 +22,19 @@ export function wasmInside() {
     name: "raftarium-wasm-inside",
     enforce: "pre",
     resolveId(id) {
-      if (id === PACKED) return `\0${id}`;
+      if (id === PACKED || id === JUDGE) return `\0${id}`;
       if (id.endsWith("/wasm-source.js")) return here("./wasm-inside.ts");
+      if (id.endsWith("/judge-source.js")) return here("./judge-inside.ts");
       if (id.endsWith("/worker-file.js")) return here("./no-worker-file.ts");
       return undefined;
     },
     load(id) {
+      if (id === `\0${JUDGE}`) {
+        const [judge, interpreter] = ["pkg/judge_bg.wasm", `node_modules/${INTERPRETER}`].map(
+          (file) => gzipSync(readFileSync(here(`../${file}`)), { level: 9 }).toString("base64"),
+        );
+        return `export default ${JSON.stringify({ judge, interpreter })};`;
+      }
       if (id !== `\0${PACKED}`) return undefined;
       const packed = readFileSync(here("../pkg/raftarium_bg.wasm.xz"), "base64");
       return `export default ${JSON.stringify(packed)};`;
@@ -37,9 +48,9 @@ export function wasmGiven() {
   return { name: "raftarium-wasm-given", enforce: "pre", transform: (code) => withoutFiles(code) };
 }
 
-/** Addresses of the core's file, which Vite would copy, or put in as it is. */
+/** Addresses of a module's file, which Vite would copy, or put in as it is. */
 function withoutFiles(/** @type {string} */ code) {
-  const address = /new URL\((['"])[^'"]*_bg\.wasm\1, import\.meta\.url\)/g;
+  const address = /new URL\((['"])[^'"]*\.wasm\1, ?import\.meta\.url\)/g;
   return address.test(code) ? code.replace(address, "undefined") : undefined;
 }
 

@@ -6,7 +6,7 @@
 import words from "../../src/text/en/status.json" with { type: "json" };
 import type { State } from "./core/state.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
-import { faceOf, lessonFragment, openLesson, showFace } from "./face.js";
+import { type Face, faceOf, lessonFragment, openLesson, showFace } from "./face.js";
 
 /** Browsers refuse more than a few hundred changes of the address in half a minute. */
 const DONE_MS = 400;
@@ -27,7 +27,8 @@ const KEPT = [
   "guide",
 ] as const;
 
-export function keepAddress(cluster: RaftCluster): void {
+/** Returns the way to turn to another face. */
+export function keepAddress(cluster: RaftCluster): (face: Face) => void {
   const { controller } = cluster;
   const { sharing } = controller;
   /** The fragment as it was written last. */
@@ -55,6 +56,9 @@ export function keepAddress(cluster: RaftCluster): void {
   const write = (): void => {
     clearTimeout(timer);
     timer = undefined;
+    if (isAway()) {
+      return;
+    }
     if (controller.state.seeking) {
       // What is shown is on its way to what is wanted.
       writtenMs = performance.now();
@@ -118,12 +122,15 @@ export function keepAddress(cluster: RaftCluster): void {
 
   /** The address names a world: opens it. */
   const follow = () => {
-    if (location.hash === written || location.hash === "") {
+    const face = faceOf(location);
+    if (face === "own" || isAway()) {
+      showFace(face, cluster);
+    }
+    if (face === "own" || location.hash === written || location.hash === "") {
       return;
     }
     written = location.hash;
     following = true;
-    const face = faceOf(location);
     showFace(face, cluster);
     if (face === "learn") {
       openLesson(location.hash, cluster);
@@ -156,7 +163,30 @@ export function keepAddress(cluster: RaftCluster): void {
   } else if (faceOf(location) === "learn") {
     written = location.hash;
     openLesson(location.hash, cluster);
+  } else if (isAway() && !cluster.hasAttribute("scenario")) {
+    openLesson("", cluster);
   }
+
+  return (face) => {
+    if (face === "own") {
+      write();
+      // The browser makes it a step, and `follow` hears of it.
+      location.hash = "#own";
+      return;
+    }
+    if (isAway()) {
+      written = `#${face}`;
+      history.pushState(null, "", `${bare().href}${written}`);
+      step = false;
+      soon(0);
+    }
+    showFace(face, cluster);
+  };
+}
+
+/** Whether “Your own Raft” is shown, whose addresses are its own. */
+function isAway(): boolean {
+  return document.body.dataset.face === "own";
 }
 
 /** Like the core's `isLink`, for before it is loaded. */

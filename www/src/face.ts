@@ -1,6 +1,7 @@
 /**
- * The two faces of the page: the guide, which a first visitor gets, and the laboratory, which has everything.
- * Both show the same moment of the same run. An address that names a run or a scenario opens the laboratory.
+ * The faces of the page. The guide, which a first visitor gets, and the laboratory, which has everything, show
+ * the same moment of the same run. An address that names a run or a scenario opens the laboratory. “Your own
+ * Raft” is about other runs: the cluster is hidden there, and waits.
  */
 import words from "../../src/text/en/status.json" with { type: "json" };
 import type { State } from "./core/state.js";
@@ -9,12 +10,16 @@ import { LABORATORY } from "./element/options.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { fragmentOf, isExercise } from "./exercise/exercise.js";
 import { goToSchool, placeIn, placeText } from "./guide/course.js";
+import type { RaftOwn } from "./own/raft-own.js";
 import { say } from "./text/say.js";
 
-export type Face = "learn" | "laboratory";
+export type Face = "learn" | "laboratory" | "own";
 
 /** Which face an address asks for. */
 export function faceOf({ hash, search }: Location): Face {
+  if (/^#(?:own|course)\b/.test(hash)) {
+    return "own";
+  }
   const wanted = new URLSearchParams(search);
   const names = wanted.has("scenario") || wanted.has("seed");
   return names || (hash !== "" && !/^#(?:learn|exercise\.)/.test(hash)) ? "laboratory" : "learn";
@@ -29,13 +34,27 @@ export function showFace(face: Face, cluster: RaftCluster | null): void {
       link.removeAttribute("aria-current");
     }
   }
-  if (face === "learn") {
+  if (face === "own") {
+    void loadOwn();
+  } else if (face === "learn") {
     cluster?.setAttribute("parts", "guide");
   } else if (cluster && "controller" in cluster && isExercise(cluster.scenario)) {
     // Without any names it would have the guide.
     cluster.setAttribute("parts", LABORATORY.join(" "));
   } else {
     cluster?.removeAttribute("parts");
+  }
+}
+
+/** “Your own Raft”, which is loaded when it is first turned to. If it can't be, its place says why. */
+export async function loadOwn(): Promise<RaftOwn | null> {
+  const own = document.querySelector("raft-own");
+  try {
+    (await import("./own/raft-own.js")).RaftOwn.define();
+    return own;
+  } catch (error) {
+    own?.replaceChildren(say(words.own_not_loaded, { reason: errorText(error) }));
+    return null;
   }
 }
 

@@ -1,15 +1,17 @@
-/** Files that are dropped anywhere on the page, and the table for the test files of the course. */
+/** Where files go that are dropped or chosen, and the table for the test files of the course. */
 import { textOf } from "./controls/scenario-file.js";
 import { isTestFile } from "./core/world/load.js";
-import { inputOf, readFiles } from "./course/files.js";
-import type { CourseInput } from "./course/protocol.js";
+import { readFiles } from "./course/files.js";
 import { RaftCourse } from "./course/raft-course.js";
+import type { Dropped } from "./drops.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { isExercise } from "./exercise/exercise.js";
-import type { Face } from "./face.js";
+import { type Face, faceOf, loadOwn } from "./face.js";
+import { FILES_MAX, filesIn, headOf, isDocument } from "./own/dropped.js";
+import type { NamedFile } from "./own/judge/protocol.js";
 
 /** `show` turns to where what was opened is seen. */
-export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => void): void {
+export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => void) {
   const course = document.querySelector("raft-course");
   const stage = document.querySelector("main");
   RaftCourse.define();
@@ -19,59 +21,46 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
     if (cluster?.open(recording)) {
       show("laboratory");
       cluster.speed = Math.max(cluster.speed, 1);
-      stage?.scrollIntoView();
+      window.scrollTo(0, 0);
       stage?.focus({ preventScroll: true });
     }
   });
 
-  document.addEventListener("dragover", (event) => {
-    if (event.dataTransfer?.types.includes("Files")) {
-      event.preventDefault();
-      document.body.classList.add("dropping");
-    }
-  });
-  document.addEventListener("dragleave", (event) => {
-    if (event.relatedTarget === null) {
-      document.body.classList.remove("dropping");
-    }
-  });
-  // Before the element on the stage takes a test file for a scenario.
-  document.addEventListener(
-    "drop",
-    (event) => {
-      document.body.classList.remove("dropping");
-      const files = [...(event.dataTransfer?.files ?? [])];
-      if (files.length > 0) {
-        event.preventDefault();
-        void take(files);
+  return { take, drop: (dropped: readonly Dropped[]) => filesIn(dropped).then(take) };
+
+  /** Test files go to the course's table, a single scenario on the stage, all else to “Your own Raft”. */
+  async function take(files: readonly NamedFile[]): Promise<void> {
+    const documents: File[] = [];
+    let hasTests = false;
+    // A folder may have thousands of logs.
+    const likely = files.filter(({ name, file }) => name === file.name || /\.json$/i.test(name));
+    for (const { file } of files.length > FILES_MAX ? [] : likely) {
+      const head = await headOf(file);
+      if (isDocument(head)) {
+        documents.push(file);
+        hasTests ||= Boolean(await cluster?.loadWhole()) && isTestFile(head);
       }
-    },
-    { capture: true },
-  );
-
-  /** A single scenario goes on the stage; everything else goes to the course's table. */
-  async function take(files: readonly File[]): Promise<void> {
-    const [first, ...others] = files;
-    if (!first || others.length > 0 || !cluster) {
-      await grade(await readFiles(files));
-      return;
     }
-    const text = await textOf(first, cluster);
-    if (text === undefined || !(await cluster.loadWhole())) {
-      // The element says why.
-      return;
-    }
-    if (isTestFile(text)) {
-      await grade([inputOf(first, text)]);
+    const [first] = documents;
+    if (hasTests || (documents.length > 1 && documents.length === files.length)) {
+      // What else lies in a folder was not meant; of a file that was dropped itself, its row says what is wrong.
+      const meant = files.filter(
+        ({ name, file }) => name === file.name || documents.includes(file),
+      );
+      location.hash = "#course";
+      course?.run(await readFiles(meant.map(({ file }) => file)));
+    } else if (first && files.length === 1 && cluster) {
+      const text = await textOf(first, cluster);
+      show(text !== undefined && isExercise(text) ? "learn" : "laboratory");
+      // Or the element says why not.
+      if (text !== undefined) {
+        cluster.open(text);
+      }
     } else {
-      show(isExercise(text) ? "learn" : "laboratory");
-      cluster.open(text);
+      if (faceOf(location) !== "own") {
+        show("own");
+      }
+      await (await loadOwn())?.open(files);
     }
-  }
-
-  async function grade(files: readonly CourseInput[]): Promise<void> {
-    show("laboratory");
-    course?.run(files);
-    course?.scrollIntoView();
   }
 }

@@ -20,8 +20,8 @@ export function listenEverywhere(cluster: RaftCluster): void {
     const path = event.composedPath();
     const [on] = path;
     if (
-      // The guide has buttons only.
-      document.body.dataset.face === "learn" ||
+      // The guide has buttons only, and “Your own Raft” hides the cluster.
+      document.body.dataset.face !== "laboratory" ||
       event.defaultPrevented ||
       event.ctrlKey ||
       event.metaKey ||

@@ -2,8 +2,10 @@
 import words from "../../src/text/en/status.json" with { type: "json" };
 import { keepAddress } from "./address.js";
 import { loadCore } from "./core/world/load.js";
+import { onDrop } from "./drops.js";
 import { RaftCluster } from "./element/raft-cluster.js";
 import { type Face, faceOf, showFace } from "./face.js";
+import type { takeFiles } from "./files.js";
 import type { Haste } from "./guide/guide.js";
 import { listenEverywhere } from "./keys.js";
 import { loadingText } from "./text/failures.js";
@@ -16,6 +18,7 @@ showFace(faceOf(location), cluster);
 RaftCluster.define();
 
 const course = document.querySelector("raft-course");
+const own = document.querySelector("raft-own");
 const wanted = new URLSearchParams(location.search);
 for (const name of ["scenario", "seed"] as const) {
   const value = wanted.get(name);
@@ -24,19 +27,26 @@ for (const name of ["scenario", "seed"] as const) {
   }
 }
 
+const show = cluster ? keepAddress(cluster) : (face: Face) => showFace(face, null);
 if (cluster) {
-  keepAddress(cluster);
   listenEverywhere(cluster);
 }
 // Files, and the table for the course's, come after all that is seen first.
-void customElements.whenDefined("raft-help").then(async () => {
+const seen = ["raft-help", "raft-own"].map((name) => customElements.whenDefined(name));
+void Promise.race(seen).then(files);
+onDrop(async (dropped) => (await files())?.drop(dropped));
+own?.addEventListener("raft-files", async ({ detail }) => (await files())?.take(detail));
+
+let taker: ReturnType<typeof takeFiles> | undefined;
+async function files() {
   try {
     const { takeFiles } = await import("./files.js");
-    takeFiles(cluster, show);
+    taker ??= takeFiles(cluster, show);
   } catch (error) {
     course?.replaceChildren(say(words.table_not_loaded, { reason: loadingText(error) }));
   }
-});
+  return taker;
+}
 
 /** Calls back with the choice among the fields of that name. */
 function onChoice(name: string, chosen: (value: string) => void): void {
@@ -47,7 +57,7 @@ function onChoice(name: string, chosen: (value: string) => void): void {
 
 onChoice("theme", (value) => {
   document.documentElement.dataset.theme = value;
-  for (const element of [cluster, course]) {
+  for (const element of [cluster, course, own]) {
     if (value === "system") {
       element?.removeAttribute("theme");
     } else {
@@ -61,7 +71,6 @@ onChoice("pace", (value) => {
   }
 });
 
-const show = (face: Face) => showFace(face, cluster);
 cluster?.addEventListener("raft-explore", (event) => {
   event.preventDefault();
   show("laboratory");
@@ -71,11 +80,9 @@ cluster?.addEventListener("raft-learn", () => show("learn"));
 for (const link of document.querySelectorAll<HTMLAnchorElement>('header a[href^="#"]')) {
   link.addEventListener("click", (event) => {
     document.querySelector("details")?.removeAttribute("open");
-    if (link.hash === "#course") {
-      show("laboratory");
-      return;
+    if (link.hash !== "#course") {
+      event.preventDefault();
+      show(faceOf({ hash: link.hash, search: "" } as Location));
     }
-    event.preventDefault();
-    showFace(faceOf({ hash: link.hash, search: "" } as Location), cluster);
   });
 }

@@ -8,8 +8,14 @@ import { call, expect, openPage, test, view } from "./cluster.js";
 const pinned = (name: string) =>
   readFileSync(new URL(`../../tests/course/${name}`, import.meta.url), "utf8");
 
+async function toTable(page: Page): Promise<void> {
+  await page.getByRole("link", { name: "Your own Raft" }).click();
+  await page.getByRole("link", { name: "Test files", exact: true }).click();
+}
+
 async function openCourse(page: Page): Promise<{ cluster: Locator; course: Locator }> {
   const cluster = await openPage(page);
+  await toTable(page);
   const course = page.locator("raft-course");
   await expect(course.getByRole("button", { name: "Choose files" })).toBeVisible();
   return { cluster, course };
@@ -25,7 +31,8 @@ async function runShipped(course: Locator): Promise<void> {
 }
 
 function row(course: Locator, name: string): Locator {
-  return course.getByRole("row").filter({ has: course.page().getByText(name, { exact: true }) });
+  // The table is hidden while one of its rows is watched.
+  return course.locator("tr").filter({ has: course.page().getByText(name, { exact: true }) });
 }
 
 async function saved(page: Page, course: Locator, button: string): Promise<string> {
@@ -160,6 +167,7 @@ test("a row is watched on the stage, as it was run", async ({ page }) => {
 
 test("a click anywhere in a row watches it", async ({ page }) => {
   const { cluster, course } = await openCourse(page);
+  await page.getByRole("link", { name: "Laboratory" }).click();
   await drop(page, page.locator("canvas.front"), { [FEW]: pinned(FEW) });
   await done(course);
   await row(course, "few-messages").getByRole("cell").nth(2).click();
@@ -172,8 +180,10 @@ test("a table can be stopped, and the cluster does not mind", async ({ page }) =
   await course.getByRole("button", { name: "Run the files that ship" }).click();
   await expect(course.getByRole("progressbar")).toBeVisible();
   await expect(course.getByText(/^[1-9]\d* of 1,600 runs: simple-reads/)).toBeVisible();
+  await page.getByRole("link", { name: "Laboratory" }).click();
   const { events } = await view(cluster);
   await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(events);
+  await page.goBack();
   await course.getByRole("button", { name: "Stop" }).click();
   await expect(course.getByRole("status")).toHaveText(/^Stopped: /);
   await expect(course.getByRole("progressbar")).toHaveCount(0);
@@ -211,7 +221,7 @@ test("files run in a worker, or in one from a blob, or in the page: whatever may
     });
     // Another fragment alone would not load the page again.
     await page.goto("about:blank");
-    await page.goto("./index.html#laboratory");
+    await page.goto("./index.html#course");
     const course = page.locator("raft-course");
     await runShipped(course);
     await expect(course.getByText(/^Run in /)).toHaveText(where);
@@ -231,7 +241,7 @@ test("files run in a worker, or in one from a blob, or in the page: whatever may
 });
 
 test("a test file and a recording are opened like a scenario", async ({ page }) => {
-  const { cluster } = await openCourse(page);
+  const cluster = await openPage(page);
   const open = (name: string, text: string) =>
     cluster.locator("input[type=file]").setInputFiles({
       name,
@@ -268,6 +278,7 @@ for (const colorScheme of ["light", "dark"] as const) {
     await done(course);
     await course.getByRole("button", { name: /^Watch storm, reads/ }).click();
     await expect(course.locator("tr[aria-current]")).toHaveCount(1);
+    await toTable(page);
     const { violations } = await new AxeBuilder({ page })
       .setLegacyMode()
       .include("raft-course")

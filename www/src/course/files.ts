@@ -20,11 +20,6 @@ async function readFile(file: File): Promise<CourseInput> {
   }
 }
 
-/** A file that has been read already. */
-export function inputOf(file: File, text: string): CourseInput {
-  return { name: nameOf(file), text: text.slice(0, FILE_BYTES_MAX) };
-}
-
 function nameOf({ name }: File): string {
   return name.replace(/\.json$/i, "");
 }

@@ -10,19 +10,13 @@ use serde_json::Value;
 
 use crate::process::{Failure, cargo, output_of, root, www};
 
-/// The page's packages that end up in scripts. The program has one too, for its reports.
-const SCRIPTS: &[&str] = &[
-    "lit",
-    "lit-element",
-    "lit-html",
-    "@lit/reactive-element",
-    "xz-decompress",
-];
+/// Packages that the page depends on, of which no code ends up in a script.
+const NOT_INSIDE: &[&str] = &["@lit-labs/ssr-dom-shim", "@types/trusted-types"];
 
 /// One text with all of them for one of Rust's targets, in the order of the names.
 pub(super) fn text(system: &str) -> Result<String, Failure> {
     let mut parts = crates(system)?;
-    for name in SCRIPTS {
+    for name in &scripts()? {
         let folder = www().join("node_modules").join(name);
         let about = read(&folder.join("package.json"))?;
         let about: Value = serde_json::from_str(&about).unwrap_or_default();
@@ -55,6 +49,19 @@ pub(super) fn text(system: &str) -> Result<String, Failure> {
         }
     }
     Ok(text)
+}
+
+/// The page's packages that end up in scripts. The program has a script too, for its reports.
+fn scripts() -> Result<Vec<String>, Failure> {
+    let lock = read(&www().join("package-lock.json"))?;
+    let lock: Value = serde_json::from_str(&lock).unwrap_or_default();
+    let packages = lock["packages"].as_object().into_iter().flatten();
+    Ok(packages
+        .filter(|(_, package)| package["dev"] != true)
+        .filter_map(|(path, _)| path.strip_prefix("node_modules/"))
+        .filter(|name| !NOT_INSIDE.contains(name))
+        .map(str::to_owned)
+        .collect())
 }
 
 /// What a package without such a file says at the top of its script, who wrote it among others; and

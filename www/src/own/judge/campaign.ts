@@ -1,0 +1,142 @@
+/** Many runs of one replica's code, with the seeds from 1 on, and the one among them that is shown. */
+import words from "../../../../src/text/en/own.json" with { type: "json" };
+import type { Run } from "../../report/run.js";
+import { say } from "../../text/say.js";
+import type { Crash, Settings } from "./protocol.js";
+import { ask } from "./workers.js";
+
+/** More tell nothing new, and somebody waits. */
+const FAILURES_MAX = 5;
+const WORKERS_MAX = 6;
+
+export interface Result {
+  readonly run: Run;
+  readonly crash: Crash | undefined;
+}
+
+export class Campaign {
+  readonly code: string;
+  readonly settings: Settings;
+  /** Seeds without a gap, so that the outcome does not depend on which worker was quicker. */
+  readonly tried: { seed: number; failure?: string }[] = [];
+  /** Runs with too many answers to judge. */
+  undecided = 0;
+
+  readonly #name: string;
+  readonly #results = new Map<number, Result | undefined>();
+  readonly #shrunk = new Set<number>();
+
+  constructor(name: string, code: string, settings: Settings) {
+    this.#name = name;
+    this.code = code;
+    this.settings = settings;
+  }
+
+  get failed(): number[] {
+    return this.tried.filter(({ failure }) => failure !== undefined).map(({ seed }) => seed);
+  }
+
+  /** Runs until all seeds are tried, enough have failed, or the signal comes. */
+  async run(signal: AbortSignal, progress: () => void): Promise<void> {
+    let next = 1;
+    let isOver = false;
+    const work = async () => {
+      while (next <= this.settings.runs && !isOver) {
+        const seed = next++;
+        this.#results.set(seed, await this.#ask(seed, seed === 1 ? "run" : "verdict", signal));
+        isOver ||= this.#count();
+        progress();
+      }
+    };
+    const length = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
+    await unlessStopped(Promise.all(Array.from({ length }, work)), signal);
+  }
+
+  /** The run of a seed. One that fails is shrunk, unless the signal comes first. */
+  async show(seed: number, signal: AbortSignal): Promise<Result | undefined> {
+    let result =
+      this.#results.get(seed) ?? (await unlessStopped(this.#ask(seed, "run", signal), signal));
+    if (result?.run.failure && !isPlain(result) && !this.#shrunk.has(seed)) {
+      const shrunk = await unlessStopped(this.#ask(seed, "shrunk", signal), signal);
+      if (shrunk) {
+        result = shrunk;
+        this.#results.set(seed, shrunk);
+        this.#shrunk.add(seed);
+      }
+    }
+    return result && { ...result, run: { ...result.run, campaign: [...this.tried] } };
+  }
+
+  /** Counts the results that follow those counted so far. Returns whether they are enough. */
+  #count(): boolean {
+    for (let seed = this.tried.length + 1; this.#results.has(seed); seed++) {
+      const result = this.#results.get(seed);
+      const failure = result?.run.failure;
+      this.tried.push(failure ? { seed, failure: failure.title } : { seed });
+      this.undecided += Number(!failure && result?.run.undecided === true);
+      if (failure && (isPlain(result) || this.failed.length === FAILURES_MAX)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  async #ask(seed: number, wanted: "verdict" | "run" | "shrunk", signal: AbortSignal) {
+    const { code, settings } = this;
+    const done = await ask({ kind: "run", code, seed, settings, wanted }, signal);
+    if (done.run === undefined) {
+      return undefined;
+    }
+    const judged: Run = JSON.parse(done.run);
+    const notes = [...judged.notes];
+    if (!judged.failure && !done.saves && settings.faults.includes("kill")) {
+      notes.push(words.never_killed);
+    }
+    if (judged.failure && wanted === "shrunk") {
+      notes.push(words.shrunk);
+    }
+    const run = { ...judged, notes, source: this.#name };
+    const crash = run.failure?.kind === "ended" ? done.crash : undefined;
+    return { run: crash ? withCrash(run, crash) : run, crash };
+  }
+}
+
+/** Whether a failure needs neither more runs nor a shorter one to be understood. */
+function isPlain({ run, crash }: Result): boolean {
+  return crash !== undefined || run.failure?.is_at_start === true;
+}
+
+function unlessStopped<T>(work: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
+  return work.catch((error: unknown) => (signal.aborted ? undefined : Promise.reject(error)));
+}
+
+/** Some of the interpreter's messages tell a person little. */
+function plainly(message: string): string {
+  const plain = new Map([
+    ["SyntaxError: unexpected token in expression: ''", words.ends_early],
+    ["SyntaxError: unsupported keyword: export", words.no_modules],
+    ["ReferenceError: 'require' is not defined", words.no_modules],
+    ["TypeError: not a function", words.no_function],
+    ["TypeError: cannot convert to object", words.no_object],
+  ]);
+  return plain.get(message) ?? message;
+}
+
+/** The judge knows only that a replica ended. This says why. */
+function withCrash(run: Run, { kind, message, lines: [line] }: Crash): Run {
+  const { failure } = run;
+  if (!failure) {
+    return run;
+  }
+  const node = failure.node ?? "";
+  const { title, reason } = {
+    syntax: { title: words.syntax_error, reason: plainly(message) },
+    thrown: { title: say(words.threw, { node }), reason: plainly(message) },
+    endless: { title: say(words.hangs, { node }), reason: words.endless },
+    memory: { title: say(words.is_full, { node }), reason: words.memory },
+  }[kind];
+  const what = line === undefined ? reason : say(words.in_line, { line, reason });
+  const last = { at_us: failure.at_us, lane: run.nodes.indexOf(node), text: what };
+  const steps = [...failure.steps.slice(0, -1), last];
+  return { ...run, failure: { ...failure, title, what, steps } };
+}

@@ -1,0 +1,186 @@
+/**
+ * Somebody's JavaScript as the replicas of a run. Each has an interpreter of its own (QuickJS, as WebAssembly),
+ * in which there is nothing but the language and `runtime.js`. So the code reaches neither the page nor the
+ * network nor another replica, needs no `eval`, can be interrupted, and goes alike in every browser.
+ */
+import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from "quickjs-emscripten-core";
+import type { Crash } from "./protocol.js";
+import runtime from "./runtime.js?raw";
+
+const FILE = "replica.js";
+/** The interpreter asks whether to go on after each 10,000 calls and turns of loops. This is for one input. */
+const ASKED_MAX = 500;
+/** For loops with few turns, each of which is long. */
+const INPUT_MS_MAX = 10_000;
+/** Less than the browser gives a worker, so that the interpreter is the one that notices. */
+const STACK_BYTES_MAX = 48 * 1024;
+
+class Crashed extends Error {
+  readonly crash: Crash;
+
+  constructor(crash: Crash) {
+    super(crash.message);
+    this.crash = crash;
+  }
+}
+
+/** One life of a replica: from its start to its kill. */
+class Replica {
+  readonly #context: QuickJSContext;
+  readonly #door: QuickJSHandle;
+  readonly #functions = new Map<string, QuickJSHandle>();
+  #asked = 0;
+  #sinceMs = 0;
+
+  constructor(interpreter: QuickJSWASMModule) {
+    this.#context = interpreter.newContext();
+    this.#door = this.#context.evalCode(runtime, "runtime.js", { type: "global" }).unwrap();
+    this.#context.runtime.setMaxStackSize(STACK_BYTES_MAX);
+    this.#context.runtime.setInterruptHandler(() => {
+      this.#asked += performance.now() - this.#sinceMs > INPUT_MS_MAX ? ASKED_MAX : 1;
+      return this.#asked > ASKED_MAX;
+    });
+  }
+
+  begin(code: string, init: string, kept: string): void {
+    this.call("begin", `{"init":${init}${kept && `,"kept":${kept}`}}`);
+    const read = this.#context.evalCode(code, FILE, { type: "global", strict: true });
+    if (read.error) {
+      throw this.#crashed(read.error, true);
+    }
+    read.dispose();
+  }
+
+  /** Its lines in answer to one of the judge. */
+  answer(line: string): string {
+    this.call("take", line);
+    const { runtime } = this.#context;
+    while (runtime.hasPendingJob() && this.#asked <= ASKED_MAX) {
+      const done = runtime.executePendingJobs(100);
+      if (done.error) {
+        throw this.#crashed(done.error);
+      }
+    }
+    // Promises swallow the interruption.
+    if (this.#asked > ASKED_MAX) {
+      throw new Crashed({ kind: "endless", message: "", lines: [] });
+    }
+    return this.call("finish");
+  }
+
+  /** Calls a function of `runtime.js`. */
+  call(name: string, text?: string): string {
+    const context = this.#context;
+    const called = this.#functions.get(name) ?? context.getProp(this.#door, name);
+    this.#functions.set(name, called);
+    this.#asked = 0;
+    this.#sinceMs = performance.now();
+    const given = text === undefined ? [] : [context.newString(text)];
+    const result = context.callFunction(called, context.undefined, given);
+    given[0]?.dispose();
+    if (result.error) {
+      throw this.#crashed(result.error);
+    }
+    return result.value.consume((it) =>
+      context.typeof(it) === "string" ? context.getString(it) : "",
+    );
+  }
+
+  end(): void {
+    for (const handle of [...this.#functions.values(), this.#door, this.#context]) {
+      handle.dispose();
+    }
+  }
+
+  #crashed(handle: QuickJSHandle, isRead = false): Crashed {
+    const isEndless = this.#asked > ASKED_MAX;
+    this.#asked = 0;
+    this.#sinceMs = performance.now();
+    const error = this.#context.dump(handle);
+    const message = error?.name ? `${error.name}: ${error.message}` : String(JSON.stringify(error));
+    const places = String(error?.stack).matchAll(/replica\.js:(\d+)/g);
+    const lines = [...new Set(Array.from(places, ([, line]) => Number(line)))].slice(0, 5);
+    // Without memory there is none for an error either.
+    const isFull = error === null || error === "" || message.includes("out of memory");
+    const isSyntax = isRead && error?.name === "SyntaxError";
+    const kind = isEndless ? "endless" : isFull ? "memory" : isSyntax ? "syntax" : "thrown";
+    return new Crashed({ kind, message: message.slice(0, 300), lines });
+  }
+}
+
+/** What the judge calls: see `src/wasm/judge/replicas.rs`. */
+export class Replicas {
+  /** Why the last run ended, if the code is to blame. */
+  crash: Crash | undefined;
+  /** After a crash the interpreter's memory may be in any state: it is not given back, but thrown away. */
+  isTorn = false;
+  /** Whether any has used its disk. */
+  saves = false;
+
+  readonly #interpreter: QuickJSWASMModule;
+  readonly #code: string;
+  readonly #living = new Map<number, Replica>();
+  readonly #disks = new Map<number, string>();
+
+  constructor(interpreter: QuickJSWASMModule, code: string) {
+    this.#interpreter = interpreter;
+    this.#code = code;
+  }
+
+  /** Nothing is left of the run before. */
+  clear(): void {
+    for (const replica of this.isTorn ? [] : this.#living.values()) {
+      replica.end();
+    }
+    this.#living.clear();
+    this.#disks.clear();
+    this.crash = undefined;
+  }
+
+  keeps(node: number): boolean {
+    const keeps = this.#disks.get(node) || this.#guard(() => this.#living.get(node)?.call("keeps"));
+    this.saves ||= Boolean(keeps);
+    return Boolean(keeps);
+  }
+
+  kill(node: number): void {
+    const replica = this.#living.get(node);
+    this.#living.delete(node);
+    if (replica && !this.crash) {
+      this.#guard(() => {
+        this.#disks.set(node, replica.call("disk"));
+        replica.end();
+      });
+    }
+  }
+
+  /** The first line of a life is `init`. */
+  answer(node: number, line: string): string {
+    let replica = this.#living.get(node);
+    const said = this.#guard(() => {
+      if (!replica) {
+        replica = new Replica(this.#interpreter);
+        this.#living.set(node, replica);
+        replica.begin(this.#code, line, this.#disks.get(node) ?? "");
+      }
+      return replica.answer(line);
+    });
+    if (said !== undefined && !this.crash) {
+      return said;
+    }
+    return `${this.#guard(() => replica?.call("lastWords")) ?? ""}\n!`;
+  }
+
+  #guard<T>(work: () => T): T | undefined {
+    try {
+      return work();
+    } catch (error) {
+      this.isTorn = true;
+      // The browser's own stack, or the module's memory, may end before the interpreter notices.
+      const kind = error instanceof WebAssembly.RuntimeError ? "memory" : "thrown";
+      this.crash ??=
+        error instanceof Crashed ? error.crash : { kind, message: String(error), lines: [] };
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,240 @@
+// What a replica's code finds around it. This runs inside the interpreter, before that code, and speaks the
+// judge's lock-step protocol for it. Its value is what `replica.ts` calls.
+(() => {
+  const { parse, stringify } = JSON;
+  /** Messages and lines in answer to one input. */
+  const SAID_MAX = 2000;
+  const LINE_LENGTH_MAX = 2000;
+  const TIMERS_MAX = 1000;
+  const ROLES = ["follower", "pre_candidate", "candidate", "leader"];
+
+  let me;
+  let nowUs = 0;
+  /** Lines for the judge: `>` begins one of standard output, `#` one of standard error. */
+  let said = [];
+  /** What an async handler has thrown. */
+  let rejected;
+
+  const need = (holds, message) => {
+    if (!holds) throw new TypeError(message);
+  };
+  const isObject = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+  const watch = (result) => {
+    if (result instanceof Promise) result.catch((error) => (rejected ??= { error }));
+  };
+
+  // Messages and lines
+
+  function tell(line) {
+    if (said.push(line) > SAID_MAX) {
+      throw new RangeError(`more than ${SAID_MAX} messages and lines at once: is a loop endless?`);
+    }
+  }
+
+  function send(dest, body) {
+    if (typeof dest !== "string") {
+      throw new TypeError(`the receiver must be a name such as "n2", not ${textOf(dest)}`);
+    }
+    need(isObject(body), "send(to, body): body must be an object");
+    tell(`>{"src":"${me}","dest":${stringify(dest)},"body":${stringify(body)}}`);
+  }
+
+  function reply(dest, request, body) {
+    need(isObject(request), "reply(to, request, body): request must be the body that came");
+    need(isObject(body), "reply(to, request, body): body must be an object");
+    send(dest, { ...body, in_reply_to: request.msg_id });
+  }
+
+  function textOf(value) {
+    if (typeof value !== "object" || value instanceof Error) return String(value);
+    try {
+      return stringify(value, (_, it) => (it instanceof Map || it instanceof Set ? [...it] : it));
+    } catch {
+      return String(value);
+    }
+  }
+
+  function log(...values) {
+    const text = values.map(textOf).join(" ").slice(0, LINE_LENGTH_MAX);
+    for (const line of text.split("\n")) tell(`#${line}`);
+  }
+
+  // Time and chance
+
+  const timers = new Map();
+  let timersSet = 0;
+
+  function addTimer(ms, call, repeats) {
+    need(typeof call === "function", "a timer needs a function to call: setTimer(ms, call)");
+    need(Number.isFinite(ms), "a timer needs a number of milliseconds: setTimer(ms, call)");
+    if (timers.size >= TIMERS_MAX) {
+      throw new RangeError(`more than ${TIMERS_MAX} timers wait: are old ones never cleared?`);
+    }
+    // As in Node.js, none is shorter than a millisecond: so time always goes on.
+    const us = Math.round(Math.min(Math.max(ms, 1), 2 ** 31) * 1000);
+    timers.set(++timersSet, { atUs: nowUs + us, us, call, repeats });
+    return timersSet;
+  }
+
+  function ring() {
+    const due = [...timers].filter(([, { atUs }]) => atUs <= nowUs);
+    for (const [id, timer] of due.sort(([, a], [, b]) => a.atUs - b.atUs)) {
+      // One before it may have cleared it.
+      if (!timers.has(id)) continue;
+      if (timer.repeats) timer.atUs = nowUs + timer.us;
+      else timers.delete(id);
+      watch(timer.call.call(undefined));
+    }
+  }
+
+  const clearTimer = (id) => void timers.delete(id);
+  const RealDate = Date;
+  Date.now = () => Math.floor(nowUs / 1000);
+
+  let chance = 0;
+  // A Weyl sequence through the finaliser of MurmurHash3.
+  Math.random = () => {
+    chance = (chance + 0x9e3779b9) | 0;
+    let bits = Math.imul(chance ^ (chance >>> 16), 0x85ebca6b);
+    bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+    return ((bits ^ (bits >>> 16)) >>> 0) / 2 ** 32;
+  };
+
+  // The disk
+
+  let saved;
+
+  /** The items of a list are shared: to copy a whole log at each save would take most of a run's time. */
+  function copy(value) {
+    if (typeof value !== "object" || value === null) return value;
+    if (Array.isArray(value)) return value.toSpliced();
+    const isLost = value instanceof Map || value instanceof Set;
+    need(!isLost, "disk.save(state): JSON has no Map and no Set; save [...it]");
+    const copied = {};
+    for (const name in value) copied[name] = copy(value[name]);
+    return copied;
+  }
+
+  const clone = (value) => (value === undefined ? undefined : parse(stringify(value)));
+  const disk = {
+    save(state) {
+      need(typeof state === "object" && state !== null, "disk.save(state) takes one object");
+      saved = copy(state);
+    },
+    load: () => clone(saved),
+  };
+
+  // Raft on show
+
+  let shown = {};
+  let shownLog;
+
+  function labelOf(entry) {
+    const command = entry.command ?? entry.request ?? entry.body ?? entry.op;
+    if (command?.type === "read") return `read ${command.key}`;
+    if (command?.type === "write") return `${command.key}=${command.value}`;
+    if (command?.type === "cas") return `${command.key}=${command.from}→${command.to}`;
+    return command === undefined || command === null ? undefined : textOf(command);
+  }
+
+  /** What is new in a log since it was shown last. */
+  function changeOf(log) {
+    need(Array.isArray(log), "onShow(): log must be an array");
+    const before = shownLog ?? [];
+    const both = Math.min(log.length, before.length);
+    let same = 0;
+    while (same < both && log[same] === before[same]) same++;
+    if (shownLog && same === log.length && same === before.length) return undefined;
+    shownLog = log.toSpliced();
+    // Many keep a placeholder at 0, so that places are indexes.
+    const first = log.length > 0 && !((log[0]?.term ?? log[0]) > 0) ? 1 : 0;
+    const start = Math.max(same, first);
+    const entries = shownLog.slice(start).map((entry, place) => {
+      const term = entry?.term ?? entry;
+      if (!Number.isInteger(term)) {
+        throw new TypeError(`onShow(): log[${start + place}] has no term: it is ${textOf(entry)}`);
+      }
+      return { term, command: labelOf(entry) };
+    });
+    return { from: start + 1 - first, log: entries };
+  }
+
+  function show() {
+    const state = onShow();
+    need(isObject(state), "onShow() must return an object: { term, role, vote, commit, log }");
+    const { term, vote, commit, log } = state;
+    const role = state.role?.toLowerCase?.() ?? state.role;
+    const change = log === undefined ? undefined : changeOf(log);
+    const isSame =
+      term === shown.term && role === shown.role && vote === shown.vote && commit === shown.commit;
+    if (isSame && !change) return;
+    shown = { term, role, vote, commit };
+    for (const name of ["term", "commit"]) {
+      const value = shown[name] ?? 0;
+      if (!Number.isInteger(value) || value < 0) {
+        throw new TypeError(`onShow(): ${name} must be a whole number from 0 on, not ${value}`);
+      }
+    }
+    if (role !== undefined && !ROLES.includes(role)) {
+      throw new TypeError(`onShow(): role must be one of ${ROLES.join(", ")}, not ${role}`);
+    }
+    // The judge hears of a state before the messages that follow from it.
+    said.unshift(`#${stringify({ raft: { ...shown, ...change } })}`);
+  }
+
+  Object.assign(globalThis, {
+    send,
+    reply,
+    disk,
+    log,
+    console: { log, info: log, debug: log, warn: log, error: log },
+    setTimer: (ms, call) => (typeof ms === "function" ? addTimer(call, ms) : addTimer(ms, call)),
+    setTimeout: (call, ms = 0, ...values) => addTimer(ms, call?.bind?.(undefined, ...values)),
+    setInterval: (call, ms = 0, ...values) =>
+      addTimer(ms, call?.bind?.(undefined, ...values), true),
+    clearTimer,
+    clearTimeout: clearTimer,
+    clearInterval: clearTimer,
+    structuredClone: clone,
+    performance: { now: () => nowUs / 1000 },
+    Date: new Proxy(RealDate, {
+      construct: (_, given) => new RealDate(...(given.length > 0 ? given : [Date.now()])),
+      apply: () => String(new Date()),
+    }),
+  });
+
+  return {
+    /** Before the replica's code is read: its first lines may ask for chance and the disk already. */
+    begin(text) {
+      const { init, kept } = parse(text);
+      [nowUs, me, chance, saved] = [init.now_us, init.body.node_id, init.body.seed, kept];
+      reply(init.src, init.body, { type: "init_ok" });
+    },
+    take(line) {
+      const { src, body, now_us } = parse(line);
+      nowUs = now_us;
+      if (src !== "c0") {
+        watch(onMessage(src, body));
+      } else if (body.type === "tick") {
+        ring();
+      } else {
+        need(typeof onMessage === "function", "there is no function onMessage(from, body)");
+        if (typeof onInit === "function") watch(onInit(me, body.node_ids));
+      }
+    },
+    /** After promises have had their turn: all that is to be said. */
+    finish() {
+      if (rejected) throw rejected.error;
+      if (typeof onShow === "function") show();
+      let wakeUs = Infinity;
+      for (const { atUs } of timers.values()) if (atUs < wakeUs) wakeUs = atUs;
+      said.push(timers.size > 0 ? `>{"done":true,"wake_us":${wakeUs}}` : '>{"done":true}');
+      const text = said.join("\n");
+      said = [];
+      return text;
+    },
+    lastWords: () => said.filter((line) => line[0] === "#").join("\n"),
+    keeps: () => (saved === undefined ? "" : "yes"),
+    disk: () => stringify(saved),
+  };
+})();

@@ -1,0 +1,219 @@
+/**
+ * `<raft-own>`: the entrance “Your own Raft”. Its rooms are the ways in, the editor, the report, and its
+ * children, which are the course's table. The address says which is shown. Files that are chosen here are
+ * handed to the page by the event `raft-files`, and go where dropped ones go.
+ */
+import { html, LitElement, nothing } from "lit";
+import words from "../../../src/text/en/own.json" with { type: "json" };
+import { fileText } from "../core/file-text.js";
+import { errorText } from "../core/world/errors.js";
+import { RaftReport } from "../report/raft-report.js";
+import { type Run, runIn } from "../report/run.js";
+import { count, counted, say } from "../text/say.js";
+import { palette, shared } from "../ui/shared.css.js";
+import { BYTES_MAX, FILES_MAX } from "./dropped.js";
+import type { Campaign } from "./judge/campaign.js";
+import type { NamedFile } from "./judge/protocol.js";
+import { ask } from "./judge/workers.js";
+import { common, layout } from "./own.css.js";
+import { start } from "./start.js";
+
+const ROOMS = {
+  start: ["#own", words.start],
+  write: ["#own.write", words.editor],
+  report: ["#own.report", words.report],
+  course: ["#course", words.test_files],
+} as const;
+type Room = keyof typeof ROOMS;
+
+/** What the report shows. With a campaign, its other seeds can be shown too. */
+interface Judged {
+  readonly run: Run;
+  readonly campaign?: Campaign;
+}
+
+export class RaftOwn extends LitElement {
+  static override properties = {
+    theme: { reflect: true },
+    room: { state: true },
+    judged: { state: true },
+    busy: { state: true },
+    fault: { state: true },
+  };
+  declare theme: "light" | "dark" | undefined;
+  declare private room: Room;
+  declare private judged: Judged | undefined;
+  /** What is being waited for. */
+  declare private busy: string | undefined;
+  declare private fault: string | undefined;
+
+  #stop = new AbortController();
+  /** The run that the report has: it gets one only while it is seen, and can measure itself. */
+  #shown: Run | undefined;
+  #writes = false;
+
+  static override styles = [shared, palette, common, layout];
+
+  static define(): void {
+    RaftReport.define();
+    if (!customElements.get("raft-own")) {
+      customElements.define("raft-own", RaftOwn);
+    }
+  }
+
+  constructor() {
+    super();
+    this.room = "start";
+    window.addEventListener("popstate", () => this.#follow());
+    this.#follow();
+  }
+
+  /** Shows a saved run, a replica's code, or what can be read of logs. */
+  async open(files: readonly NamedFile[]): Promise<void> {
+    const only = files.length === 1 ? files[0] : undefined;
+    if (only?.name.endsWith(".js")) {
+      location.hash = ROOMS.write[0];
+      await (await this.#workshop())?.openFile(only.file);
+      return;
+    }
+    const name = only?.name ?? counted(words.n_files, files.length);
+    await this.#wait(say(words.reading, { name }), async (signal) => {
+      if (files.length > FILES_MAX) {
+        throw new Error(say(words.too_many, { files: count(FILES_MAX) }));
+      }
+      // Of a longer one, the reader of logs says that it is too long.
+      const isShort = only && only.file.size <= BYTES_MAX;
+      const saved = isShort ? runIn(await fileText(only.file)) : undefined;
+      const run = saved ?? JSON.parse((await ask({ kind: "read", files }, signal)).run ?? "");
+      signal.throwIfAborted();
+      this.judged = { run };
+      location.hash = ROOMS.report[0];
+    });
+  }
+
+  override render() {
+    const { room, judged } = this;
+    if (room === "report") {
+      this.#shown = judged?.run;
+    }
+    this.#writes ||= room === "write";
+    const rooms = Object.entries(ROOMS).filter(([name]) => name !== "report" || judged);
+    const take = (detail: NamedFile[]) =>
+      this.dispatchEvent(new CustomEvent("raft-files", { detail }));
+    const hear = ({ detail }: CustomEvent<Judged>) => {
+      this.judged = detail;
+    };
+    return html`<nav aria-label=${words.rooms}>
+        ${rooms.map(
+          ([name, [href, label]]) =>
+            html`<a href=${href} aria-current=${name === room ? "page" : nothing}>${label}</a>`,
+        )}
+      </nav>
+      <div aria-live="polite">${this.#busy()}</div>
+      ${this.fault ? html`<p class="fault" role="alert">${this.fault}</p>` : nothing}
+      <div class="room" tabindex="-1" ?hidden=${room !== "start"}>${start(take)}</div>
+      ${
+        this.#writes
+          ? html`<raft-workshop class="room" tabindex="-1" ?hidden=${room !== "write"} @raft-judged=${hear}></raft-workshop>`
+          : nothing
+      }
+      ${
+        this.#shown
+          ? html`<raft-report
+              class="room"
+              tabindex="-1"
+              ?hidden=${room !== "report"}
+              .run=${this.#shown}
+              @raft-seed=${this.#showSeed}
+            ></raft-report>`
+          : nothing
+      }
+      <div class="room" tabindex="-1" ?hidden=${room !== "course"}><slot></slot></div>`;
+  }
+
+  override updated(changed: Map<string, unknown>): void {
+    // What had the focus may have gone with the room before.
+    if (changed.get("room") !== undefined) {
+      const room = this.renderRoot.querySelector<HTMLElement>(".room:not([hidden])");
+      room?.focus({ preventScroll: true });
+      window.scrollTo(0, 0);
+    }
+  }
+
+  #busy() {
+    return this.busy
+      ? html`<div class="busy row">
+          <label><progress></progress>${this.busy}</label>
+          <button @click=${() => this.#stop.abort()}>${words.stop}</button>
+        </div>`
+      : nothing;
+  }
+
+  #follow(): void {
+    const { hash } = location;
+    this.fault = undefined;
+    if (/^#own\.(write|code)/.test(hash)) {
+      this.room = "write";
+      void this.#workshop().then((workshop) => workshop?.follow(hash));
+    } else if (hash === ROOMS.report[0]) {
+      this.room = this.judged ? "report" : "start";
+      this.fault = this.judged ? undefined : words.report_gone;
+    } else {
+      this.room = hash === ROOMS.course[0] ? "course" : "start";
+    }
+  }
+
+  /** The editor is large, and comes when it is first wanted. */
+  async #workshop() {
+    try {
+      const { RaftWorkshop } = await import("./write/raft-workshop.js");
+      RaftWorkshop.define();
+      await this.updateComplete;
+      return this.renderRoot.querySelector("raft-workshop");
+    } catch (error) {
+      this.fault = say(words.editor_not_loaded, { reason: errorText(error) });
+      return undefined;
+    }
+  }
+
+  #showSeed(event: CustomEvent<number>): void {
+    const campaign = this.judged?.campaign;
+    if (campaign) {
+      event.preventDefault();
+      void this.#wait(say(words.running_seed, { seed: event.detail }), async (signal) => {
+        const result = await campaign.show(event.detail, signal);
+        // After Stop, a run that is not shrunk is better than none.
+        if (result && signal === this.#stop.signal) {
+          this.judged = { run: result.run, campaign };
+        }
+      });
+    }
+  }
+
+  /** Does what takes a while, in place of what was under way, and tells what goes wrong. */
+  async #wait(busy: string, work: (signal: AbortSignal) => Promise<void>): Promise<void> {
+    this.#stop.abort();
+    const stop = new AbortController();
+    [this.#stop, this.busy, this.fault] = [stop, busy, undefined];
+    try {
+      await work(stop.signal);
+    } catch (error) {
+      if (!stop.signal.aborted) {
+        this.fault = errorText(error);
+        window.scrollTo(0, 0);
+      }
+    }
+    if (this.#stop === stop) {
+      this.busy = undefined;
+    }
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "raft-own": RaftOwn;
+  }
+  interface HTMLElementEventMap {
+    "raft-files": CustomEvent<NamedFile[]>;
+  }
+}

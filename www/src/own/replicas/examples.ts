@@ -1,0 +1,46 @@
+/** The replicas that ship. Whoever wants to solve the puzzles should not read on. */
+import words from "../../../../src/text/en/own.json" with { type: "json" };
+import right from "./right.js?raw";
+import skeleton from "./skeleton.js?raw";
+
+export interface Example {
+  readonly name: string;
+  readonly about: string;
+  readonly code: string;
+  readonly hints: readonly string[];
+}
+
+/** The right replica, with one place changed. */
+function puzzle(name: string, place: string, fault: string, hints: string[]): Example {
+  // Git may have given the file the line ends of Windows.
+  const code = right.replaceAll("\r", "").replace(place, fault);
+  return { name, about: words.puzzle_about, code, hints };
+}
+
+/** By their names in addresses, which stay. */
+export const EXAMPLES = {
+  skeleton: { name: words.skeleton, about: words.skeleton_about, code: skeleton, hints: [] },
+  "puzzle-1": puzzle(
+    words.puzzle_1,
+    "  else propose(",
+    '  else if (command.type === "read") reply(client, command, carryOut(command));\n  else propose(',
+    [words.puzzle_1_look, words.puzzle_1_where, words.puzzle_1_solution],
+  ),
+  "puzzle-2": puzzle(
+    words.puzzle_2,
+    "body.lastTerm === lastTerm ? body.last < last() : body.lastTerm < lastTerm",
+    "body.last === last() ? body.lastTerm < lastTerm : body.last < last()",
+    [words.puzzle_2_look, words.puzzle_2_where, words.puzzle_2_solution],
+  ),
+  "puzzle-3": puzzle(
+    words.puzzle_3,
+    "if (log[index]?.term !== entry.term) log.splice(",
+    "log.splice(",
+    [words.puzzle_3_look, words.puzzle_3_where, words.puzzle_3_solution],
+  ),
+  right: { name: words.right, about: words.right_about, code: right, hints: [] },
+} satisfies Record<string, Example>;
+
+export function exampleOf(id: string | undefined): Example | undefined {
+  return Object.entries(EXAMPLES).find(([name]) => name === id)?.[1];
+}

@@ -1,0 +1,74 @@
+/**
+ * A person's code, kept in the browser at every change. Examples, links and files are never written over, and
+ * write over nothing: the first change makes a draft of them, under a name that is free.
+ */
+
+const DRAFT = "raftarium.draft.";
+const LAST = "raftarium.last-draft";
+
+export interface Draft {
+  readonly name: string;
+  readonly code: string;
+  /** The example that it began as, whose hints still help. */
+  readonly example?: string | undefined;
+}
+
+export class Drafts {
+  /** Those that the browser would not keep: its storage is full, or forbidden. */
+  readonly #unkept = new Map<string, Draft>();
+
+  get areKept(): boolean {
+    return this.#unkept.size === 0;
+  }
+
+  get names(): string[] {
+    const keys = stored(Object.keys) ?? [];
+    const kept = keys.filter((key) => key.startsWith(DRAFT)).map((key) => key.slice(DRAFT.length));
+    return [...new Set([...kept, ...this.#unkept.keys()])].sort();
+  }
+
+  /** The one that was worked on last. */
+  get last(): Draft | undefined {
+    return this.get(stored((storage) => storage.getItem(LAST)) ?? "");
+  }
+
+  get(name: string): Draft | undefined {
+    const kept = stored((storage) => JSON.parse(storage.getItem(DRAFT + name) ?? ""));
+    return (
+      this.#unkept.get(name) ?? (typeof kept?.code === "string" ? { ...kept, name } : undefined)
+    );
+  }
+
+  freeName(wanted: string): string {
+    const { names } = this;
+    let name = wanted;
+    for (let number = 2; names.includes(name); number++) {
+      name = `${wanted} ${number}`;
+    }
+    return name;
+  }
+
+  keep(draft: Draft): void {
+    const { name, ...rest } = draft;
+    this.#unkept.set(name, draft);
+    stored((storage) => {
+      storage.setItem(DRAFT + name, JSON.stringify(rest));
+      this.#unkept.delete(name);
+      storage.setItem(LAST, name);
+    });
+  }
+
+  remove(name: string): void {
+    this.#unkept.delete(name);
+    stored((storage) => storage.removeItem(DRAFT + name));
+  }
+}
+
+/** In a sandbox, even the name of the storage throws. */
+function stored<T>(use: (storage: Storage) => T): T | undefined {
+  try {
+    return use(localStorage);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,120 @@
+/** The editor for a replica's code: CodeMirror, in the page's colours. */
+import {
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+  completeFromList,
+  ifNotIn,
+} from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { javascript, javascriptLanguage } from "@codemirror/lang-javascript";
+import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
+import { setDiagnostics } from "@codemirror/lint";
+import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
+import { EditorState, type Extension } from "@codemirror/state";
+import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
+import { classHighlighter } from "@lezer/highlight";
+import words from "../../../../src/text/en/own.json" with { type: "json" };
+import { GIVEN } from "./reference.js";
+
+const theme = EditorView.theme({
+  "&": { height: "100%", fontSize: "0.875rem" },
+  "&.cm-focused": { outline: "none" },
+  ".cm-scroller": { fontFamily: "var(--_mono)", lineHeight: "1.55" },
+  ".cm-content": { caretColor: "var(--_ink)", paddingBlock: "0.75rem" },
+  ".cm-gutters": { background: "var(--_ground)", color: "var(--_muted)", border: "none" },
+  ".cm-lineNumbers .cm-gutterElement": { paddingInline: "0.75rem" },
+  ".cm-activeLine": { background: "none" },
+  "&.cm-focused .cm-activeLine, .cm-selectionMatch": { background: "var(--_tint)" },
+  ".cm-panels, .cm-tooltip, .cm-button, .cm-textfield": {
+    background: "var(--_panel)",
+    color: "var(--_ink)",
+    fontSize: "inherit",
+  },
+  ".cm-panels": { zIndex: "2" },
+  ".cm-panel.cm-search label": { fontSize: "inherit" },
+  ".cm-lintRange-error": { backgroundColor: "color-mix(in srgb, var(--_danger) 10%, transparent)" },
+  ".tok-keyword": { color: "var(--_accent)" },
+  ".tok-comment": { color: "var(--_muted)" },
+  ".tok-string, .tok-string2": { color: "light-dark(#116632, #6fd68f)" },
+  ".tok-number, .tok-bool": { color: "light-dark(#8a4b00, #f0b45a)" },
+  ".tok-variableName.tok-definition": { color: "light-dark(#005a8e, #7cc4ee)" },
+});
+
+const completions = GIVEN.map(([call, info]) => {
+  const [label = "", detail = ""] = call.split(/(?=\()/);
+  return { label, detail, info, type: "function" };
+});
+
+export class Editor {
+  readonly #view: EditorView;
+  readonly #extensions: Extension;
+
+  /** `changed` hears of what the person does, not of `open`. */
+  constructor(parent: Element, changed: (code: string) => void) {
+    this.#extensions = [
+      lineNumbers(),
+      history(),
+      indentOnInput(),
+      bracketMatching(),
+      closeBrackets(),
+      autocompletion(),
+      highlightActiveLine(),
+      highlightSelectionMatches(),
+      javascript(),
+      javascriptLanguage.data.of({
+        autocomplete: ifNotIn(
+          ["LineComment", "BlockComment", "String", "TemplateString", "PropertyName", "."],
+          completeFromList(completions),
+        ),
+      }),
+      syntaxHighlighting(classHighlighter),
+      theme,
+      keymap.of([
+        // It runs the code, wherever the focus is.
+        { key: "Mod-Enter", run: () => true },
+        ...closeBracketsKeymap,
+        ...defaultKeymap,
+        ...searchKeymap,
+        ...historyKeymap,
+        indentWithTab,
+      ]),
+      EditorView.contentAttributes.of({ "aria-label": words.code, tabindex: "0" }),
+      EditorView.updateListener.of(({ docChanged, state }) => {
+        if (docChanged) {
+          changed(state.doc.toString());
+        }
+      }),
+    ];
+    // In a shadow root its styles are adopted, which a strict policy allows.
+    this.#view = new EditorView({ parent, root: parent.getRootNode() as ShadowRoot });
+  }
+
+  open(code: string): void {
+    this.#view.setState(EditorState.create({ doc: code, extensions: this.#extensions }));
+    this.#view.dispatch({ scrollIntoView: true });
+  }
+
+  /** Marks a line as wrong, or none. */
+  mark(line?: number, message = ""): void {
+    const { state } = this.#view;
+    const places = line === undefined ? [] : [this.#place(line)];
+    const marks = places.map((place) => ({ ...place, severity: "error" as const, message }));
+    const effects = places.map(({ from }) => EditorView.scrollIntoView(from, { yMargin: 80 }));
+    this.#view.dispatch(setDiagnostics(state, marks), { effects });
+  }
+
+  goTo(line: number): void {
+    const anchor = this.#place(line).from;
+    const effects = EditorView.scrollIntoView(anchor, { y: "center" });
+    this.#view.dispatch({ selection: { anchor }, effects });
+    this.#view.focus();
+  }
+
+  /** A line without its indentation. */
+  #place(line: number): { from: number; to: number } {
+    const { doc } = this.#view.state;
+    const { to, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+    return { from: to - text.trimStart().length, to };
+  }
+}

@@ -1,0 +1,56 @@
+/** Code and settings as the fragment of an address: `#own.code.1.`, then JSON, by zlib, in base64url. */
+import words from "../../../../src/text/en/own.json" with { type: "json" };
+import { FAULTS, type Settings } from "../judge/protocol.js";
+
+const PREFIX = "#own.code.1.";
+/** Of code in a link or a file. */
+export const CODE_BYTES_MAX = 1_000_000;
+
+export const NODES = [1, 3, 5, 7];
+export const RUNS = [1, 10, 50, 200, 1000];
+export const SETTINGS: Settings = { nodes: 3, runs: 50, faults: FAULTS };
+
+export interface Linked {
+  readonly code: string;
+  readonly settings: Settings;
+}
+
+export async function fragmentOf({ code, settings }: Linked): Promise<string> {
+  const json = new Blob([JSON.stringify({ code, ...settings })]);
+  if (json.size > CODE_BYTES_MAX) {
+    throw new Error(words.code_too_long);
+  }
+  const packed = new Response(json.stream().pipeThrough(new CompressionStream("deflate")));
+  const bytes = new Uint8Array(await packed.arrayBuffer());
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  return PREFIX + base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+
+export async function linkedIn(fragment: string): Promise<Linked> {
+  const { code, nodes, runs, faults } = (await unpack(fragment).catch(() => undefined)) ?? {};
+  if (!fragment.startsWith(PREFIX) || typeof code !== "string") {
+    throw new Error(words.link_damaged);
+  }
+  const settings = {
+    nodes: NODES.includes(nodes) ? nodes : SETTINGS.nodes,
+    runs: RUNS.includes(runs) ? runs : SETTINGS.runs,
+    faults: FAULTS.filter((fault) => !Array.isArray(faults) || faults.includes(fault)),
+  };
+  return { code, settings };
+}
+
+async function unpack(fragment: string) {
+  // The full stop of a sentence may have been taken for a part of the link.
+  const [base64 = ""] = fragment.slice(PREFIX.length).split(/[^\w-]/, 1);
+  const letters = atob(base64.replaceAll("-", "+").replaceAll("_", "/"));
+  let size = 0;
+  const bounded = new TransformStream<Uint8Array, Uint8Array>({
+    transform(piece, stream) {
+      size += piece.length;
+      return size > CODE_BYTES_MAX ? stream.terminate() : stream.enqueue(piece);
+    },
+  });
+  const packed = new Blob([Uint8Array.from(letters, (letter) => letter.charCodeAt(0))]).stream();
+  const json = packed.pipeThrough(new DecompressionStream("deflate")).pipeThrough(bounded);
+  return new Response(json).json();
+}

@@ -1,0 +1,209 @@
+/** “Your own Raft”: a replica that is written in the page, and runs that come as files. */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import AxeBuilder from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import type { RaftReport } from "../src/report/raft-report.js";
+import { call, expect, openPage, test } from "./cluster.js";
+
+const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const link = (page: Page, name: string) => page.getByRole("link", { name, exact: true });
+const editor = (page: Page) => page.getByRole("textbox", { name: "The replica's code" });
+const menu = (page: Page) => page.getByRole("combobox", { name: "Replica", exact: true });
+const shown = (page: Page) => page.locator("raft-report").evaluate((it) => (it as RaftReport).run);
+
+async function write(page: Page, code: string): Promise<void> {
+  await editor(page).press("Control+a");
+  await page.keyboard.insertText(code);
+}
+
+async function choose(page: Page, name: string, value: string): Promise<void> {
+  await page.getByText(/ runs? · /).click();
+  await page.getByRole("combobox", { name }).selectOption(value);
+  await page.getByText(/ runs? · /).click();
+}
+
+/** Runs the code, and returns the verdict. */
+async function run(page: Page): Promise<string> {
+  await button(page, "Run").click();
+  return page.locator("raft-workshop .verdict").innerText();
+}
+
+async function underPolicy(page: Page, policy: string, fragment: string): Promise<void> {
+  await page.route(/index\.html|worker-/, async (route) => {
+    const response = await route.fetch();
+    const headers = { ...response.headers(), "content-security-policy": policy };
+    await route.fulfill({ response, headers });
+  });
+  await page.goto(`./index.html${fragment}`);
+}
+
+async function drop(page: Page, name: string, text: string): Promise<void> {
+  await page.evaluate(
+    ({ name, text }) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], name));
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+    },
+    { name, text },
+  );
+}
+
+test("the right replica passes under a strict policy, and a seed gives the same run", async ({
+  page,
+}) => {
+  expect(read("../src/own/replicas/right.js").split("\n").length).toBeLessThan(150);
+  const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src data:";
+  await underPolicy(page, policy, "#own.write.right");
+  await choose(page, "Runs", "10");
+  expect(await run(page)).toContain("10 runs passed");
+  await link(page, "See the report").click();
+  const ofSeed = async (detail: number) => {
+    await page
+      .locator("raft-report")
+      .evaluate((it, detail) => it.dispatchEvent(new CustomEvent("raft-seed", { detail })), detail);
+    await expect(page.locator("raft-report")).toContainText(`seed ${detail}`);
+    return page.locator("raft-report").evaluate((it) => JSON.stringify((it as RaftReport).run));
+  };
+  // Runs that pass are not kept: each is made anew.
+  const [second, third, again] = [await ofSeed(2), await ofSeed(3), await ofSeed(2)];
+  expect([again === second, third === second]).toEqual([true, false]);
+  expect(/"kind":"kill"/.test(second + third)).toBe(true);
+});
+
+test("the fault of each puzzle is found", async ({ page }) => {
+  await page.goto("./#own.write");
+  await choose(page, "Runs", "10");
+  for (const [name, verdict] of [
+    ["Puzzle 1", /old answer/],
+    ["Puzzle 2", /voted/],
+    ["Puzzle 3", /entr/],
+  ] as const) {
+    await menu(page).selectOption(name);
+    expect(await run(page)).toMatch(verdict);
+  }
+  await expect(page.getByText(/^Find the last message/)).toHaveCount(0);
+  await button(page, "Hint").click();
+  await expect(page.getByText(/^Find the last message/)).toBeVisible();
+});
+
+test("code that can't go on is told why and where, and other code runs after it", async ({
+  page,
+}) => {
+  await page.goto("./#own.write");
+  await choose(page, "Runs", "1");
+  const handler = (line: string) => `function onMessage(from, body) {\n${line}\n}`;
+  for (const [code, verdict] of [
+    [handler("let a = ;"), /syntax error\s+Line 2: /],
+    [handler("if (from) {"), /a bracket above is not closed/],
+    ["let a;", /no function onMessage/],
+    [handler("body.no.term;"), /threw an error\s+Line 2: TypeError.*term/],
+    [`async ${handler("await 1; fetch;")}`, /Line 2: .*'fetch' is not defined/],
+    [handler("try { while (from) body.a = 1; } catch {}"), /endless loop\s+Line 2/],
+    [handler("onMessage();"), /Line 2: .*stack overflow/],
+    [handler("send(2, body);"), /Line 2: .*must be a name/],
+    [handler("for (;;) send(from, body);"), /Line 2: .*more than 2000 messages/],
+    [handler("new ArrayBuffer(3e8);"), /out of memory/],
+  ] as const) {
+    await write(page, code);
+    expect.soft(await run(page), code).toMatch(verdict);
+  }
+  await button(page, "Go to line 2").click();
+  await expect(page.locator(".cm-activeLine")).toHaveText("new ArrayBuffer(3e8);");
+
+  await write(page, /```js\n(.*?)```/s.exec(read("../../docs/src/own.md"))?.[1] ?? "");
+  expect(await run(page)).toContain("1 of 1 run failed");
+  await choose(page, "Replicas", "1");
+  await choose(page, "Runs", "1000");
+  await button(page, "Run").click();
+  await page.getByText(/[1-9]\d* of 1000 runs/).waitFor();
+  await button(page, "Stop").click();
+  await expect(page.locator(".verdict")).toContainText(
+    /passed\s*You stopped it.*No replica was killed/s,
+  );
+});
+
+test("code outlives a reload, an example and a link, whose code waits to be run", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto("./#own.write.skeleton");
+  await write(page, "// shared ✓");
+  await button(page, "Copy a link").click();
+  await page.getByText("The link is on the clipboard.").waitFor();
+  const address = await page.evaluate(() => navigator.clipboard.readText());
+  await write(page, "// mine");
+  await page.reload();
+  await expect(editor(page)).toHaveText("// mine");
+  await page.goto(address.slice(0, -5));
+  await expect(page.getByRole("alert")).toContainText("Its end may be missing");
+  await page.goto(address);
+  await expect(editor(page)).toHaveText("// shared ✓");
+  await write(page, "// theirs, changed");
+  await menu(page).selectOption("skeleton");
+  await write(page, "// another");
+  await menu(page).selectOption("My replica");
+  await expect(editor(page)).toHaveText("// mine");
+  expect(page.workers()).toEqual([]);
+});
+
+test("where no worker may start, the page says what it needs", async ({ page, complaints }) => {
+  await underPolicy(page, "worker-src 'none'", "#own.write");
+  await button(page, "Run").click();
+  await expect(page.getByRole("alert")).toContainText("worker-src 'self'");
+  complaints.splice(0);
+});
+
+test("histories, folders and saved runs end in the report, and the laboratory waits", async ({
+  page,
+}, testInfo) => {
+  const cluster = await openPage(page, "?scenario=bridge");
+  const events = [
+    { process: 0, type: "invoke", f: "write", value: 1 },
+    { process: 0, type: "ok", f: "write", value: 1 },
+    { process: 1, type: "invoke", f: "read", value: 0 },
+    { process: 1, type: "ok", f: "read", value: 2 },
+  ];
+  await drop(page, "history.json", events.map((it) => JSON.stringify(it)).join("\r\n"));
+  const judged = await shown(page);
+  expect(judged?.failure?.kind).toBe("linearizability");
+  await page.goBack();
+
+  const folder = testInfo.outputPath("store");
+  const edn = events.map((it) => `{:process ${it.process} :type :${it.type} :f :${it.f} :value 1}`);
+  mkdirSync(folder);
+  writeFileSync(`${folder}/history.edn`, edn.join("\n"));
+  writeFileSync(`${folder}/settings.json`, "{}");
+  await page.locator("[webkitdirectory]").setInputFiles(folder);
+  await expect.poll(async () => (await shown(page))?.failure).toBeUndefined();
+  expect((await shown(page))?.operations).toHaveLength(2);
+  await drop(page, "saved.json", JSON.stringify(judged));
+  await expect.poll(async () => (await shown(page))?.failure).toEqual(judged?.failure);
+  await drop(page, "empty.log", "");
+  await expect(page.getByRole("alert")).toContainText("is empty");
+
+  await page.goBack();
+  await page.goBack();
+  await expect(cluster).toBeVisible();
+  expect(await call(cluster, (it) => it.scenario)).toBe("bridge");
+  await page.goForward();
+  // A scenario goes where it went, also one with a fault.
+  await drop(page, "mine.json", '// by hand\n{ "title": "}{", "replicas": ');
+  await expect(cluster.getByRole("alert")).toContainText("line 2");
+});
+
+test("axe finds nothing wrong, and a phone has room", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  for (const [fragment, colorScheme, name] of [
+    ["#own", "light", "Choose logs"],
+    ["#own.write", "dark", "Run"],
+  ] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.goto(`./${fragment}`);
+    await button(page, name).waitFor();
+    const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
+    expect(violations.map(({ id }) => id)).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  }
+});
