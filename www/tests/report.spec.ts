@@ -206,3 +206,18 @@ test("another seed tells its command, unless the page opens it", async ({ page }
   await button(page, "Copy the command").click();
   await expect(selected(page).getByRole("status")).toHaveText(/Copied|selected/);
 });
+
+test("the page opens a report, and saves the same file", async ({ page }) => {
+  const buffer = Buffer.from(withRun(VIEWER, SAVED));
+  await page.goto("./#own");
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    button(page, "Choose logs").click(),
+  ]);
+  await chooser.setFiles({ name: "report.html", mimeType: "text/html", buffer });
+  const [saved] = await Promise.all([
+    page.waitForEvent("download"),
+    button(page, "Save as a file").click(),
+  ]);
+  expect(readFileSync(await saved.path()).equals(buffer)).toBe(true);
+});
