@@ -122,7 +122,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
 }
 
 /// Adds a file to the table. Says what is wrong with it, if it can't be run.
-fn add(table: &mut Table, path: &Path, name: &str) -> Result<Option<String>, Fault> {
+pub(super) fn add(table: &mut Table, path: &Path, name: &str) -> Result<Option<String>, Fault> {
     match read(path, TestFile::JSON_BYTES_MAX) {
         Ok(text) => table.add(name, &text),
         Err(error) => table.refuse(name, &error.to_string()),
@@ -134,7 +134,7 @@ fn add(table: &mut Table, path: &Path, name: &str) -> Result<Option<String>, Fau
 
 /// What the file at a place is called in the table: by its name without the ending, or by its
 /// whole path where another one would be called the same.
-fn name_of(place: usize, files: &[PathBuf], shipped: &[(&str, &str)]) -> String {
+pub(super) fn name_of(place: usize, files: &[PathBuf], shipped: &[(&str, &str)]) -> String {
     let stem = |path: &Path| {
         let stem = path.file_stem().unwrap_or(path.as_os_str());
         stem.to_string_lossy().into_owned()

@@ -11,7 +11,7 @@ use super::settings::CLIENTS;
 
 /// All clients, with the dice that choose for them.
 #[derive(Clone, Debug)]
-pub(super) struct Clients {
+pub(crate) struct Clients {
     each: Vec<Client>,
     /// How many keys, and how many values, have been made.
     keys: u32,
@@ -40,11 +40,11 @@ struct Client {
 
 /// Gets that had no key to ask for, which is not the cluster's fault.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Early {
+pub(crate) struct Early {
     /// Those whose client had asked for no put.
-    pub(super) before_any_put: u32,
+    pub(crate) before_any_put: u32,
     /// Those whose client had asked for puts that were waiting then, and were all answered since.
-    pub(super) while_puts_waited: u32,
+    pub(crate) while_puts_waited: u32,
 }
 
 /// The puts of a client under one of its own keys. No two clients put under the same key.
@@ -58,7 +58,7 @@ struct Register {
 
 /// The values that may answer a get.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Expected {
+pub(crate) struct Expected {
     /// Values that were possible when it was asked.
     values: Vec<String>,
     /// How many values had been put under the key by then; those after are possible too.
@@ -66,15 +66,15 @@ pub(super) struct Expected {
 }
 
 /// The client whose turn it is, and its operation.
-pub(super) struct Turn {
-    pub(super) client: usize,
-    pub(super) operation: Operation,
+pub(crate) struct Turn {
+    pub(crate) client: usize,
+    pub(crate) operation: Operation,
     /// Whether it was to be a get, and became a put, since the client knows no key to ask for.
-    pub(super) without_key: bool,
+    pub(crate) without_key: bool,
 }
 
 impl Clients {
-    pub(super) fn new(seed: u64) -> Self {
+    pub(crate) fn new(seed: u64) -> Self {
         Self {
             each: vec![Client::default(); usize::from(CLIENTS)],
             keys: 0,
@@ -86,13 +86,13 @@ impl Clients {
     }
 
     /// Whether one more request is to be a get.
-    pub(super) fn draw_get(&mut self, gets: Ratio) -> bool {
+    pub(crate) fn draw_get(&mut self, gets: Ratio) -> bool {
         gets.draw(&mut self.kinds)
     }
 
     /// The next request. A get of a client that knows no key becomes a put. With probability one
     /// half a put makes a key, and always if the client knows none.
-    pub(super) fn turn(&mut self, is_get: bool) -> Turn {
+    pub(crate) fn turn(&mut self, is_get: bool) -> Turn {
         let dice = &mut self.requests;
         let place = choose(dice, usize::from(CLIENTS));
         let client = &mut self.each[place];
@@ -127,7 +127,7 @@ impl Clients {
 
     /// The gets without a key that are nobody's fault, as far as is known by now. A put that is
     /// still not answered is to blame for each get without a key after it.
-    pub(super) fn early(&self) -> Early {
+    pub(crate) fn early(&self) -> Early {
         let mut early = Early::default();
         for client in &self.each {
             let answered = client.asked.iter().take_while(|(_, answered)| *answered);
@@ -142,20 +142,26 @@ impl Clients {
 
     /// The replica that a client asks: the leader that it last heard of if that lives, or else
     /// any living replica, if there is one.
-    pub(super) fn target(&mut self, client: usize, living: &[ReplicaId]) -> Option<ReplicaId> {
+    pub(crate) fn target(&mut self, client: usize, living: &[ReplicaId]) -> Option<ReplicaId> {
         let leader = self.each[client].leader.filter(|it| living.contains(it));
         leader.or_else(|| {
             (!living.is_empty()).then(|| living[choose(&mut self.targets, living.len())])
         })
     }
 
+    /// The leader that a client has last heard of.
+    #[cfg(not(target_family = "wasm"))]
+    pub(crate) fn leader(&self, client: usize) -> Option<ReplicaId> {
+        self.each[client].leader
+    }
+
     /// A client hears who leads.
-    pub(super) fn hear(&mut self, client: usize, leader: Option<ReplicaId>) {
+    pub(crate) fn hear(&mut self, client: usize, leader: Option<ReplicaId>) {
         self.each[client].leader = leader;
     }
 
     /// All clients forget who leads.
-    pub(super) fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         for client in &mut self.each {
             client.leader = None;
         }
@@ -163,7 +169,7 @@ impl Clients {
 
     /// What a get that is asked now may be answered: what was put last, as far as the client
     /// knows, or what it has put and does not know about, or what will be put meanwhile.
-    pub(super) fn expected(&self, client: usize, key: &str) -> Expected {
+    pub(crate) fn expected(&self, client: usize, key: &str) -> Expected {
         let register = self.each[client].registers.get(key);
         let puts = register.map_or(&[][..], |it| &it.puts);
         let confirmed = register.and_then(|it| it.confirmed);
@@ -181,7 +187,7 @@ impl Clients {
     }
 
     /// Whether a get was answered what it may be.
-    pub(super) fn is_right(
+    pub(crate) fn is_right(
         &self,
         client: usize,
         key: &str,
@@ -195,7 +201,7 @@ impl Clients {
     }
 
     /// A put has succeeded.
-    pub(super) fn confirm(&mut self, client: usize, key: &str, value: &str) {
+    pub(crate) fn confirm(&mut self, client: usize, key: &str, value: &str) {
         let client = &mut self.each[client];
         let Some(register) = client.registers.get_mut(key) else {
             return;
@@ -213,13 +219,13 @@ impl Clients {
     }
 
     /// How many keys hold something that was put with success.
-    pub(super) fn stored(&self) -> usize {
+    pub(crate) fn stored(&self) -> usize {
         self.each.iter().map(|client| client.known.len()).sum()
     }
 }
 
 /// A random place in a list of that length.
-pub(super) fn choose(dice: &mut Pcg32, count: usize) -> usize {
+pub(crate) fn choose(dice: &mut Pcg32, count: usize) -> usize {
     let bound = u32::try_from(count).expect("the lists of a run are short");
     usize::try_from(dice.below(bound)).expect("it is below a usize")
 }

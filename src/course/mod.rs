@@ -69,11 +69,12 @@
 //! checker of linearizability knows.
 
 mod choice;
-mod clients;
+pub(crate) mod clients;
 mod decimal;
 mod file;
 pub mod formats;
-mod outcome;
+pub(crate) mod outcome;
+pub(crate) mod plan;
 mod row;
 mod run;
 mod settings;

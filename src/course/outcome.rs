@@ -194,7 +194,7 @@ impl Tally {
 
     /// The faults that the counts show, if of the file's requests so many were drawn as gets. As
     /// in the course's simulator, shares are of what was drawn, whether it was asked or not.
-    pub(super) fn faults(&self, file: &TestFile, gets_drawn: u32) -> Vec<Fault> {
+    pub(crate) fn faults(&self, file: &TestFile, gets_drawn: u32) -> Vec<Fault> {
         let mut faults = Vec::new();
         if self.wrong > 0 {
             faults.push(Fault::WrongValues { gets: self.wrong });
@@ -247,7 +247,7 @@ impl Tally {
     }
 
     /// How many gets luck left without a key, if more could not be made than the file allows.
-    pub(super) fn unlucky(&self, file: &TestFile, gets_drawn: u32) -> Option<u32> {
+    pub(crate) fn unlucky(&self, file: &TestFile, gets_drawn: u32) -> Option<u32> {
         let share_max = file.get_generation_fail_max();
         let too_many = exceeds(self.gets_not_made, gets_drawn, share_max);
         let unlucky = self.gets_too_early();
@@ -303,7 +303,7 @@ fn median(sorted: &[u64]) -> Option<u64> {
 }
 
 /// Whether `part` is a larger share of `whole` than allowed. No share of nothing is too large.
-fn exceeds(part: u32, whole: u32, share_max: Decimal) -> bool {
+pub(crate) fn exceeds(part: u32, whole: u32, share_max: Decimal) -> bool {
     u64::from(part) * 1_000_000 > u64::from(whole) * share_max.millionths
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use super::clients::{Clients, Expected, choose};
 use super::file::{EventKind, TestFile};
 use super::outcome::{Fault, Outcome, Tally};
+use super::plan::{Planned, majority, plan};
 use super::settings::{CLIENTS, Settings};
 use crate::history::{Completion, History, Value, Verdict, answered, asked};
 use crate::kv::{Answer, ClientId, Operation};
@@ -41,12 +42,6 @@ pub struct Run {
     latencies_us: Vec<u64>,
     history: History,
     over: bool,
-}
-
-#[derive(Clone, Copy, Debug)]
-enum Planned {
-    Event(EventKind),
-    Request { is_get: bool },
 }
 
 /// A request of a client, through all its sendings.
@@ -92,24 +87,12 @@ impl Run {
     ) -> Result<Self, ScenarioError> {
         let scenario = settings.scenario(&file, title)?;
         let mut clients = Clients::new(seed);
-        let gets = file.mix.ratio();
-        let kinds: Vec<bool> = (0..file.requests).map(|_| clients.draw_get(gets)).collect();
-        let events = file.events.iter().map(|event| {
-            let happens = file.happens(event);
-            happens.then(|| (file.event_us(event), Planned::Event(event.kind)))
-        });
-        let events = events.flatten();
-        let requests = (0..).zip(&kinds).map(|(number, &is_get)| {
-            let request = Planned::Request { is_get };
-            (file.request_us(number), request)
-        });
-        let mut planned: Vec<_> = events.chain(requests).collect();
-        order::sort_by_key(&mut planned, |&(at_us, _)| at_us);
+        let (planned, gets_drawn) = plan(&file, &mut clients);
         Ok(Self {
             clients,
-            gets_drawn: kinds.iter().map(|&is_get| u32::from(is_get)).sum(),
+            gets_drawn,
             faults: Pcg32::fork(seed, "course faults", 0),
-            planned: planned.into(),
+            planned,
             living: scenario.all_replicas().collect(),
             senders: Senders {
                 free: (FIRST..FIRST + CLIENTS).map(ClientId).collect(),
@@ -395,13 +378,8 @@ impl Run {
 
     /// Cuts a majority of all replicas, the dead included, off from the rest.
     fn part(&mut self, with: Option<ReplicaId>) {
-        let mut rest: Vec<ReplicaId> = self.world.scenario().all_replicas().collect();
-        rest.retain(|&id| Some(id) != with);
-        let mut majority: Vec<Target> = with.map(Target::Replica).into_iter().collect();
-        while majority.len() < usize::from(self.file.replicas) / 2 + 1 {
-            let place = choose(&mut self.faults, rest.len());
-            majority.push(rest.swap_remove(place).into());
-        }
+        let all = self.world.scenario().all_replicas().map(Target::Replica);
+        let mut majority = majority(all.collect(), with.map(Target::Replica), &mut self.faults);
         order::sort(&mut majority);
         let groups = vec![majority];
         self.act(Action::Partition { groups });

@@ -4,6 +4,8 @@
 //! | module | what it does |
 //! |---|---|
 //! | [`maelstrom`] | the [`Judge`]: a network with faults, and clients, for nodes that speak Maelstrom's protocol |
+//! | `course` | the same for replicas that speak the protocol of the course, by its test files |
+//! | `import` | reads the logs of runs that happened elsewhere |
 //! | [`lock_step`] | drives a judge in virtual time |
 //! | [`run`] | what happened, as data. A [`Recorder`] writes it down, and a report shows it |
 //! | [`answers`] | were the answers right? If not: which was wrong, in a sentence |
@@ -16,6 +18,8 @@
 
 pub mod answers;
 pub mod compare;
+#[cfg(not(target_family = "wasm"))]
+pub mod course;
 pub mod import;
 pub mod lock_step;
 pub mod maelstrom;

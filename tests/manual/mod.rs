@@ -35,6 +35,7 @@ const SHORTER: &[(&str, &str)] = &[
     ("--seeds 1..301", "--seeds 92..301"),
     ("shrink --seed 93", "shrink --worlds 1 --seed 93"),
     ("--seeds 20", "--seeds 2"),
+    ("configs/*.json -- ./my-replica", "my-test.json -- true"),
     ("judge -- ", "judge --seed 1 --time 1 --wait 60 -- "),
 ];
 

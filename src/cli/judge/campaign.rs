@@ -1,16 +1,14 @@
 //! Many runs of a Maelstrom node: a first look at it, the seeds, and shrinking what fails.
 
 use std::ops::ControlFlow;
-use std::time::Duration;
 
-use indicatif::{ProgressBar, ProgressStyle};
 use raftarium::judge::compare::first_difference;
 use raftarium::judge::shrink::{Shrunk, fails_alike, shrink};
 use raftarium::judge::{Run, Settings, seconds};
 
-use super::Fault;
 use super::runner::Runner;
 use super::summary::{Failing, Smaller, Summary, Twice};
+use super::{Fault, bar};
 
 /// After so many failing runs, more would say nothing new.
 const FAILURES_MAX: usize = 10;
@@ -167,12 +165,4 @@ fn smaller(runner: &Runner, first: &Settings, run: Run) -> Result<(Option<Smalle
     });
     run.notes.extend(smaller.as_ref().map(Smaller::sentence));
     Ok((smaller, run))
-}
-
-/// It is cleared when it is dropped.
-fn bar(template: &str, length: u64) -> ProgressBar {
-    let style = ProgressStyle::with_template(template).expect("the template is good");
-    let progress = ProgressBar::new(length).with_style(style);
-    progress.enable_steady_tick(Duration::from_millis(500));
-    progress
 }

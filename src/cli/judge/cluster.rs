@@ -33,6 +33,8 @@ struct Process {
 }
 
 pub(super) struct Cluster {
+    /// Whether a process that closes its standard output has ended for us.
+    pub(super) needs_output: bool,
     names: Vec<String>,
     folder: PathBuf,
     nodes: Vec<Option<Process>>,
@@ -52,6 +54,7 @@ impl Cluster {
     pub(super) fn new(names: &[String]) -> io::Result<Self> {
         let (sender, heard) = mpsc::sync_channel(16);
         let cluster = Self {
+            needs_output: true,
             names: names.to_vec(),
             folder: make_folder().map_err(|error| {
                 io::Error::other(format!(
@@ -224,7 +227,7 @@ impl Cluster {
             (Ok(Some(status)), closed) if closed.is_some() || !status.success() => {
                 format!("ended with {status}")
             }
-            (_, Some((since, _))) if since.elapsed() > LAST_WORDS => {
+            (_, Some((since, _))) if self.needs_output && since.elapsed() > LAST_WORDS => {
                 "closed its standard output".into()
             }
             _ => return,

@@ -4,10 +4,12 @@
 
 mod campaign;
 mod cluster;
+mod course;
 mod options;
 mod pipes;
 pub(super) mod report;
 mod runner;
+mod sockets;
 mod summary;
 mod system;
 
@@ -16,7 +18,9 @@ use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
+use std::time::Duration;
 
+use indicatif::{ProgressBar, ProgressStyle};
 use raftarium::judge::Run;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
@@ -28,6 +32,9 @@ use runner::Runner;
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
     options.report.as_deref().map(files::try_out).transpose()?;
     let stop = stop_on_signals()?;
+    if let Some(job) = options.course_job()? {
+        return course::run(&job, &stop, out);
+    }
     let (mut summary, mut shown) = campaign::run(&Runner { options, stop })?;
     shown.campaign = std::mem::take(&mut summary.campaign);
     summary.report = write_report(&shown, options);
@@ -46,10 +53,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
 /// Writes the report if it was asked for or the run failed, and returns its name. A folder in which nothing may be
 /// written must not cost the verdict.
 fn write_report(run: &Run, options: &Options) -> Option<String> {
-    let usual = run
-        .failure
-        .as_ref()
-        .map(|_| Path::new("raftarium-report.html"));
+    let usual = run.failure.as_ref().map(|_| Path::new(report::USUAL_NAME));
     let file = options.report.as_deref().or(usual)?;
     let written =
         report::write(run, file).map_err(|fault| eprintln!("raftarium: no report: {fault}"));
@@ -66,6 +70,14 @@ fn stop_on_signals() -> io::Result<Arc<AtomicBool>> {
     #[cfg(unix)]
     flag::register(signal_hook::consts::SIGHUP, stop.clone())?;
     Ok(stop)
+}
+
+/// A bar of progress, which is cleared when it is dropped.
+fn bar(template: &str, length: u64) -> ProgressBar {
+    let style = ProgressStyle::with_template(template).expect("the template is good");
+    let progress = ProgressBar::new(length).with_style(style);
+    progress.enable_steady_tick(Duration::from_millis(500));
+    progress
 }
 
 /// Why a program could not be started.

@@ -8,8 +8,9 @@ use std::thread;
 use clap::{Args, ValueEnum};
 use raftarium::judge::{Allowed, Settings};
 
+use super::course;
 use crate::cli::swarm::seeds;
-use crate::cli::{SEED_MAX, number_in};
+use crate::cli::{Fault, SEED_MAX, number_in};
 
 const SECOND_US: u64 = 1_000_000;
 const WORLD: &str = "The runs";
@@ -41,6 +42,8 @@ pub(in crate::cli) struct Options {
     /// Print the summary as one JSON value.
     #[arg(long)]
     pub(super) json: bool,
+    #[command(flatten)]
+    course: course::Options,
     /// The program, and its arguments.
     #[arg(last = true, required = true, value_name = "PROGRAM")]
     pub(super) program: Vec<OsString>,
@@ -98,6 +101,19 @@ enum Kind {
 }
 
 impl Options {
+    /// What is to be done, if the course's protocol is chosen.
+    pub(super) fn course_job(&self) -> Result<Option<course::Job<'_>>, Fault> {
+        Ok(self.course.files()?.map(|files| course::Job {
+            files,
+            program: &self.program,
+            seeds: (self.seed.is_some() || self.seeds.is_some()).then(|| self.seeds()),
+            wait_us: self.settings(1).wait_us,
+            threads: self.threads,
+            report: self.report.as_deref(),
+            json: self.json,
+        }))
+    }
+
     pub(super) fn seeds(&self) -> Range<u64> {
         let usual = if self.lock_step { 1..201 } else { 1..21 };
         self.seed

@@ -6,6 +6,7 @@ use raftarium::judge::Run;
 
 use crate::cli::{Fault, files};
 
+pub(in crate::cli) const USUAL_NAME: &str = "raftarium-report.html";
 /// `cargo xtask viewer` makes it of `www/src/report`. It is committed, so that Cargo alone builds the program.
 const VIEWER: &str = include_str!("viewer.html");
 /// Where the run belongs.

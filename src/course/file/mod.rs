@@ -162,7 +162,7 @@ impl TestFile {
     }
 
     /// Whether so many messages from replica to replica end the run.
-    pub(super) fn is_storm(&self, messages: u64) -> bool {
+    pub(crate) fn is_storm(&self, messages: u64) -> bool {
         messages >= self.max_packets
     }
 

@@ -1,0 +1,300 @@
+//! `raftarium judge --protocol course`: somebody's program under the course's test files, and the table of grades.
+
+use std::ffi::OsString;
+use std::io::Write;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, mpsc};
+use std::thread;
+
+use clap::{Args, ValueEnum};
+use raftarium::course::{Choice, Line, Row, SEEDS_MAX, Standing, Table, formats};
+use raftarium::judge::course::{Simulator, Verdict};
+use raftarium::judge::short;
+use serde_json::json;
+
+use super::options::quoted;
+use super::summary::Failing;
+use super::{bar, report, sockets, unstartable};
+use crate::cli::course::{add, name_of};
+use crate::cli::{Exit, Fault, write_json};
+
+/// Of each file so many failing runs are printed, and so many notes kept.
+const TOLD_MAX: usize = 3;
+
+#[derive(Args)]
+#[group(id = "course")]
+pub(super) struct Options {
+    /// What the program speaks.
+    #[arg(long, default_value = "maelstrom")]
+    protocol: Protocol,
+    /// The test files, for --protocol course. Each is run once, with its own seed or 1, unless seeds are given.
+    #[arg(required_if_eq("protocol", "course"), conflicts_with_all = [
+        "lock_step", "shrink", "twice", "nodes", "first_node", "clients", "keys", "think", "time", "stretch", "faults", "only",
+    ])]
+    files: Vec<PathBuf>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Protocol {
+    /// Lines of JSON on standard input and output, workload lin-kv.
+    Maelstrom,
+    /// JSON over UDP, started as `PROGRAM port id other-id…`.
+    Course,
+}
+
+/// What the command line asks for.
+pub(super) struct Job<'a> {
+    pub(super) files: &'a [PathBuf],
+    pub(super) program: &'a [OsString],
+    /// Unless they are given, each file has its own.
+    pub(super) seeds: Option<Range<u64>>,
+    pub(super) wait_us: u64,
+    pub(super) threads: Option<usize>,
+    /// Unless it is given, only failing runs get a report.
+    pub(super) report: Option<&'a Path>,
+    pub(super) json: bool,
+}
+
+/// A file, and what came of it so far.
+struct Judged {
+    /// With the outcomes of the runs that no failure cut short.
+    line: Line,
+    runs: u64,
+    failures: Vec<Failing>,
+    notes: Vec<String>,
+    report: Option<PathBuf>,
+}
+
+impl Options {
+    /// The test files, if the course's protocol is chosen.
+    pub(super) fn files(&self) -> Result<Option<&[PathBuf]>, Fault> {
+        match (self.protocol, self.files.first()) {
+            (Protocol::Course, _) => Ok(Some(&self.files)),
+            (Protocol::Maelstrom, None) => Ok(None),
+            (Protocol::Maelstrom, Some(file)) => Err(Fault::File {
+                file: file.clone(),
+                fault: "test files need --protocol course, and the program comes after --".into(),
+            }),
+        }
+    }
+}
+
+/// Whatever goes wrong on the way, what was judged until then is printed.
+pub(super) fn run(job: &Job, stop: &AtomicBool, out: &mut impl Write) -> Result<Exit, Fault> {
+    let lines = read_all(job)?;
+    let mut files: Vec<Judged> = lines.iter().map(Judged::new).collect();
+    let done = judge_all(job, &lines, &mut files, stop);
+    if done.is_ok() || files.iter().any(|it| it.runs > 0) {
+        print(&files, job, out)?;
+    }
+    done?;
+    for (path, line) in job.files.iter().zip(lines) {
+        line.file.map_err(|fault| Fault::File {
+            file: path.clone(),
+            fault: fault.into(),
+        })?;
+    }
+    Ok(if files.iter().all(Judged::passed) {
+        Exit::Clean
+    } else if files.iter().all(|it| it.failures.is_empty()) {
+        Exit::Cut
+    } else {
+        Exit::Violated
+    })
+}
+
+fn read_all(job: &Job) -> Result<Vec<Line>, Fault> {
+    let seeds = job.seeds.as_ref().map(|it| it.end - it.start);
+    let mut table = Table::new(&[Choice::default()], seeds).map_err(|_| Fault::Option {
+        option: "--seeds",
+        fault: format!("a file is run with {SEEDS_MAX} seeds at most").into(),
+    })?;
+    for (place, path) in job.files.iter().enumerate() {
+        add(&mut table, path, &name_of(place, job.files, &[]))?;
+    }
+    Ok(table.lines().to_vec())
+}
+
+fn judge_all(
+    job: &Job,
+    lines: &[Line],
+    files: &mut [Judged],
+    stop: &AtomicBool,
+) -> Result<(), Fault> {
+    let readable = lines
+        .iter()
+        .enumerate()
+        .filter_map(|(place, it)| Some((place, it.file.as_ref().ok()?)));
+    let runs = Mutex::new(readable.flat_map(|(place, file)| {
+        let own = file.seed.unwrap_or(1);
+        let seeds = job.seeds.clone().unwrap_or(own..own + 1);
+        seeds.map(move |seed| (place, Simulator::new(file.clone(), seed, job.wait_us)))
+    }));
+    let next = || {
+        runs.lock()
+            .ok()?
+            .next()
+            .filter(|_| !stop.load(Ordering::Relaxed))
+    };
+    let count = lines.iter().map(|it| it.runs).sum();
+    let progress = bar("{wide_bar} {pos}/{len} runs, {elapsed}", count);
+    let mut done = Ok(());
+    thread::scope(|scope| {
+        let (sender, verdicts) = mpsc::sync_channel(0);
+        // By default one at a time, as in the course: latencies are graded, and many replicas wait busily.
+        for _ in 0..job.threads.unwrap_or(1) {
+            let sender = sender.clone();
+            scope.spawn(move || {
+                while let Some((place, simulator)) = next()
+                    && sender
+                        .send((place, sockets::run(simulator, job.program, stop)))
+                        .is_ok()
+                {}
+            });
+        }
+        drop(sender);
+        for (place, verdict) in verdicts {
+            match verdict {
+                Ok(Some(verdict)) if !stop.load(Ordering::Relaxed) => {
+                    progress.inc(1);
+                    if let Some(failure) = verdict.run.failure.as_ref().filter(|_| count > 1) {
+                        let name = short(&lines[place].name);
+                        progress.suspend(|| eprintln!("{name} fails: {}", failure.what));
+                        // What can't even begin does so with every file.
+                        stop.fetch_or(failure.is_at_start, Ordering::Relaxed);
+                    }
+                    if let Err(fault) = files[place].take(verdict, job, place) {
+                        done = Err(fault);
+                    }
+                }
+                Ok(_) => {}
+                Err(error) => {
+                    stop.store(true, Ordering::Relaxed);
+                    done = Err(unstartable(job.program, &error));
+                }
+            }
+        }
+    });
+    progress.finish_and_clear();
+    done
+}
+
+impl Judged {
+    fn new(line: &Line) -> Self {
+        Self {
+            line: line.clone(),
+            runs: 0,
+            failures: Vec::new(),
+            notes: Vec::new(),
+            report: None,
+        }
+    }
+
+    fn passed(&self) -> bool {
+        self.line.file.is_ok() && self.failures.is_empty() && self.runs == self.line.runs
+    }
+
+    /// Counts a run. A file's report is of its first run that fails, or else of its first.
+    fn take(&mut self, verdict: Verdict, job: &Job, place: usize) -> Result<(), Fault> {
+        let Verdict {
+            mut run, outcome, ..
+        } = verdict;
+        let seed = run.seed.unwrap_or_default();
+        let (file, program) = (
+            quoted(&[job.files[place].clone().into()]),
+            quoted(job.program),
+        );
+        let again = format!("raftarium judge --protocol course --seed {seed} {file} -- {program}");
+        run.source = format!("{program}, {}", self.line.name);
+        run.again = Some(again);
+        let is_wanted = run.failure.is_some() || (job.report.is_some() && self.runs == 0);
+        let is_reported = is_wanted && self.failures.is_empty();
+        self.runs += 1;
+        self.line.outcomes.extend(outcome);
+        if self.notes.len() < TOLD_MAX {
+            self.notes
+                .extend(run.notes.iter().map(|note| format!("seed {seed}: {note}")));
+        }
+        self.failures.extend(Failing::of(&run));
+        if is_reported {
+            let path = report_path(job, &self.line.name);
+            report::write(&run, &path)?;
+            self.report = Some(path);
+        }
+        Ok(())
+    }
+
+    /// As `raftarium course` has it, but runs without an outcome count too.
+    fn row(&self) -> Row {
+        let mut row = self.line.row();
+        row.remarks.extend_from_slice(&self.notes);
+        if !self.failures.is_empty() {
+            row.standing = Standing::Failed;
+            row.passed = match self.line.runs {
+                1 => "NO".into(),
+                _ => format!(
+                    "{} of {}",
+                    self.runs - self.failures.len() as u64,
+                    self.runs
+                ),
+            };
+        }
+        row
+    }
+}
+
+/// With several files, each report has its file's name behind its own.
+fn report_path(job: &Job, name: &str) -> PathBuf {
+    let path = job.report.unwrap_or(Path::new(report::USUAL_NAME));
+    if job.files.len() == 1 {
+        return path.to_owned();
+    }
+    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+    let name = name.replace(['/', '\\', ':'], "_");
+    path.with_file_name(format!("{stem}-{name}.html"))
+}
+
+fn print(files: &[Judged], job: &Job, out: &mut impl Write) -> Result<(), Fault> {
+    let rows: Vec<Row> = files.iter().map(Judged::row).collect();
+    for (file, row) in files.iter().zip(&rows) {
+        if !job.json {
+            tell(file, out)?;
+            continue;
+        }
+        let told = json!({
+            "file": row.file,
+            "malformed": file.line.file.as_ref().err(),
+            "passed": file.passed(),
+            "runs": file.runs,
+            "medians": file.line.medians(),
+            "outcomes": file.line.outcomes,
+            "unlucky": row.unlucky,
+            "remarks": row.remarks,
+            "failures": file.failures,
+            "report": file.report.as_deref().map(Path::to_string_lossy),
+        });
+        write_json(&told, out)?;
+    }
+    if !job.json {
+        out.write_all(formats::text(&rows).as_bytes())?;
+    }
+    Ok(())
+}
+
+fn tell(file: &Judged, out: &mut impl Write) -> Result<(), Fault> {
+    let name = short(&file.line.name);
+    for failing in file.failures.iter().take(TOLD_MAX) {
+        write!(out, "{name}, ")?;
+        failing.tell(true, out)?;
+    }
+    if let Some(path) = &file.report {
+        writeln!(
+            out,
+            "the report of {name}: {}\n",
+            short(&path.to_string_lossy())
+        )?;
+    }
+    Ok(())
+}

@@ -1,0 +1,44 @@
+//! What a test file lets happen, and when: the same for a world and for processes.
+
+use std::collections::VecDeque;
+
+use super::clients::{Clients, choose};
+use super::file::{EventKind, TestFile};
+use crate::order;
+use crate::rng::Pcg32;
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Planned {
+    Event(EventKind),
+    Request { is_get: bool },
+}
+
+/// All requests and events with their times, soonest first; and how many of the requests are to be gets.
+pub(crate) fn plan(file: &TestFile, clients: &mut Clients) -> (VecDeque<(u64, Planned)>, u32) {
+    let events = file.events.iter().filter(|event| file.happens(event));
+    let events = events.map(|event| (file.event_us(event), Planned::Event(event.kind)));
+    let mut planned: Vec<_> = events.collect();
+    let mut gets = 0;
+    for number in 0..file.requests {
+        let is_get = clients.draw_get(file.mix.ratio());
+        gets += u32::from(is_get);
+        planned.push((file.request_us(number), Planned::Request { is_get }));
+    }
+    order::sort_by_key(&mut planned, |&(at_us, _)| at_us);
+    (planned.into(), gets)
+}
+
+/// One side of a partition: a majority of all replicas, the dead included.
+pub(crate) fn majority<T: Copy + PartialEq>(
+    mut all: Vec<T>,
+    with: Option<T>,
+    dice: &mut Pcg32,
+) -> Vec<T> {
+    let size = all.len() / 2 + 1;
+    all.retain(|&it| Some(it) != with);
+    let mut majority = Vec::from_iter(with);
+    while majority.len() < size {
+        majority.push(all.swap_remove(choose(dice, all.len())));
+    }
+    majority
+}

@@ -1,0 +1,216 @@
+//! The clients on the wire: their requests as datagrams, and what they make of the answers.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::json;
+use xxhash_rust::xxh64::xxh64;
+
+use super::datagram::{Datagram, NOBODY};
+use super::{Order, Simulator};
+use crate::judge::run::{Operation, Outcome};
+use crate::judge::short;
+use crate::kv;
+use crate::raft::ReplicaId;
+
+/// A request that is redirected is sent again at once: thousands of times a second while there is no
+/// leader. A report has only so many sendings of each, or they would leave no room for anything else.
+pub(super) const SENDINGS_SHOWN: u32 = 8;
+
+#[derive(Default)]
+pub(super) struct Requests {
+    /// In the order of asking, as the run's operations.
+    pub(super) all: Vec<Request>,
+    /// Those that wait for an answer, by their `MID`.
+    open: BTreeMap<String, usize>,
+    /// The ids that were answered `ok`.
+    completed: BTreeSet<String>,
+    /// For each key, the put that was acknowledged last.
+    acknowledged: BTreeMap<String, usize>,
+    /// How many answers took how many microseconds.
+    pub(super) latencies_us: BTreeMap<u64, u64>,
+}
+
+/// A request, through all its sendings.
+pub(super) struct Request {
+    client: usize,
+    /// What the client's dice call it.
+    drawn: kv::Operation,
+    pub(super) key: String,
+    /// Of a put.
+    pub(super) value: Option<String>,
+    pub(super) sendings: u32,
+    /// When it was last sent.
+    pub(super) sent_us: u64,
+}
+
+/// The beginning of a key or a value: enough to tell it from the others, and to search a log for it.
+pub(super) fn brief(text: &str) -> String {
+    match text.char_indices().nth(6) {
+        Some((at, _)) => format!("{}…", short(&text[..at])),
+        None if text.is_empty() => "nothing".to_owned(),
+        None => short(text),
+    }
+}
+
+fn id_of(node: usize) -> ReplicaId {
+    ReplicaId(u16::try_from(node).expect("there are 21 at most"))
+}
+
+impl Simulator {
+    /// 32 digits, as long as the course's keys and values: a log that outgrows a datagram there does so here.
+    fn digits(&self, of: &str) -> String {
+        let [high, low] = [self.seed, !self.seed].map(|seed| xxh64(of.as_bytes(), seed));
+        format!("{high:016x}{low:016x}")
+    }
+
+    pub(super) fn request(&mut self, is_get: bool) {
+        let turn = self.clients.turn(is_get);
+        let is_get = is_get && !turn.without_key;
+        self.tally.gets_not_made += u32::from(turn.without_key);
+        self.tally.gets += u32::from(is_get);
+        self.tally.puts += u32::from(!is_get);
+        let key = self.digits(turn.operation.key()).to_uppercase();
+        // As in the course, a value comes of the last that was acknowledged. So puts that wait together
+        // have the same, and their order does not matter.
+        let last = self.requests.acknowledged.get(&key);
+        let last = last.and_then(|&put| self.requests.all[put].value.as_ref());
+        let value = (!is_get).then(|| self.digits(last.unwrap_or(&key)));
+        self.recorder.run.operations.push(Operation {
+            client: self.lives.len() + turn.client,
+            node: None,
+            answered_by: None,
+            called_us: self.now_us,
+            ended_us: None,
+            key: brief(&key),
+            asked: value
+                .as_ref()
+                .map_or("get".into(), |it| format!("put {}", brief(it))),
+            outcome: Outcome::Info,
+            answer: "no answer".into(),
+        });
+        self.requests.all.push(Request {
+            client: turn.client,
+            drawn: turn.operation,
+            key,
+            value,
+            sendings: 0,
+            sent_us: 0,
+        });
+        self.send(self.requests.all.len() - 1);
+    }
+
+    /// Sends a request under a new id.
+    fn send(&mut self, place: usize) {
+        let living: Vec<ReplicaId> = self.living().map(id_of).collect();
+        let request = &mut self.requests.all[place];
+        let Some(target) = self.clients.target(request.client, &living) else {
+            return;
+        };
+        request.sendings += 1;
+        request.sent_us = self.now_us;
+        let (from, to) = (self.lives.len() + request.client, usize::from(target.0));
+        let is_leader = self.clients.leader(request.client) == Some(target);
+        let kind = if request.value.is_some() {
+            "put"
+        } else {
+            "get"
+        };
+        let mid = format!("R{place:05}S{:09}", request.sendings);
+        let mut message = json!({
+            "src": self.ids[from],
+            "dst": self.ids[to],
+            "leader": if is_leader { &self.ids[to] } else { NOBODY },
+            "type": kind,
+            "MID": mid,
+            "key": request.key,
+        });
+        if let Some(value) = &request.value {
+            message["value"] = value.as_str().into();
+        }
+        let text = message.to_string();
+        if request.sendings <= SENDINGS_SHOWN {
+            self.record(from, to, kind, &text, None);
+        }
+        self.requests.open.insert(mid, place);
+        self.recorder.run.operations[place].node = Some(to);
+        self.orders.push(Order::Send(to, text));
+    }
+
+    /// A replica says something to the client of a lane. The error goes on from "0001 sent …".
+    pub(super) fn answer(
+        &mut self,
+        from: usize,
+        lane: usize,
+        answer: &Datagram,
+        text: &str,
+    ) -> Result<(), String> {
+        let (client, kind) = (lane - self.lives.len(), answer.kind.as_str());
+        let place = answer
+            .mid
+            .as_ref()
+            .and_then(|mid| self.requests.open.remove(mid));
+        if kind == "ok" || place.is_none_or(|it| self.requests.all[it].sendings <= SENDINGS_SHOWN) {
+            self.record(from, lane, kind, text, None);
+        }
+        let mid = answer.mid.as_ref().ok_or("an answer without `MID`")?;
+        if !["ok", "fail", "redirect"].contains(&kind) {
+            return Err("an answer whose `type` is none of ok, fail and redirect".into());
+        }
+        // Only after an `ok` does the course take a second answer for a mere duplicate.
+        if self.requests.completed.contains(mid) {
+            self.tally.duplicates += 1;
+            return Ok(());
+        }
+        let place = place.ok_or(
+            "an answer to a `MID` that nobody sent, or that had its redirect or fail already",
+        )?;
+        let request = &self.requests.all[place];
+        if request.client != client {
+            return Err("an answer to another client than the one that asked".into());
+        }
+        *self
+            .requests
+            .latencies_us
+            .entry(self.now_us - request.sent_us)
+            .or_default() += 1;
+        self.clients
+            .hear(client, self.replica(&answer.leader).map(id_of));
+        if kind == "ok" {
+            self.requests.completed.insert(mid.clone());
+            return self.complete(place, from, answer.value.as_deref());
+        }
+        self.tally.redirects += 1;
+        self.tally.failed += u32::from(kind == "fail");
+        self.send(place);
+        Ok(())
+    }
+
+    fn complete(&mut self, place: usize, by: usize, value: Option<&str>) -> Result<(), String> {
+        let (request, operation) = (
+            &self.requests.all[place],
+            &mut self.recorder.run.operations[place],
+        );
+        operation.answer = match request.value {
+            Some(_) => "done".into(),
+            None => brief(value.ok_or("an `ok` to a get without `value`")?),
+        };
+        operation.answered_by = Some(by);
+        operation.ended_us = Some(self.now_us);
+        operation.outcome = Outcome::Ok;
+        if let kv::Operation::Put { key, value } = &request.drawn {
+            self.tally.puts_answered += 1;
+            self.clients.confirm(request.client, key, value);
+            self.requests
+                .acknowledged
+                .insert(request.key.clone(), place);
+            return Ok(());
+        }
+        self.tally.gets_answered += 1;
+        let put = self.requests.acknowledged[&request.key];
+        if self.requests.all[put].value.as_deref() != value {
+            let failure = self.wrong_value(put, place, by, value.unwrap_or_default());
+            self.recorder.run.failure = Some(failure);
+        }
+        Ok(())
+    }
+}

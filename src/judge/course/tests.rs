@@ -1,0 +1,229 @@
+//! The course's rules, with replicas that are closures and a clock that is a number.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use super::*;
+use crate::course::Fault as Shortfall;
+
+/// Five replicas that have said hello; by default 200 requests, and no messages between them are asked for.
+fn simulator(fields: &Value) -> Simulator {
+    let mut file = json!({
+        "lifetime": 10, "replicas": 5, "requests": 200, "mix": 0.5, "start_wait": 0,
+        "tests": { "maximum_appends_batched_fraction": 1 },
+    });
+    for (name, value) in fields.as_object().unwrap() {
+        file[name] = value.clone();
+    }
+    let mut simulator = Simulator::new(TestFile::from_json(&file.to_string()).unwrap(), 1, 1);
+    for node in 0..5 {
+        assert_eq!(
+            say(&mut simulator, node, NOBODY, NOBODY, "hello"),
+            [Order::Connect(node)]
+        );
+    }
+    simulator
+}
+
+fn say(simulator: &mut Simulator, node: usize, dst: &str, leader: &str, kind: &str) -> Vec<Order> {
+    let text = json!({ "src": format!("{node:04X}"), "dst": dst, "leader": leader, "type": kind });
+    simulator.step(0, Input::Datagram(node, text.to_string().as_bytes()))
+}
+
+/// A run against one perfect store. `spoil` gets each request with its right answer, and returns what is sent.
+fn run(fields: &Value, mut spoil: impl FnMut(&Value, Value) -> Vec<Value>) -> Verdict {
+    let mut simulator = simulator(fields);
+    let mut store = BTreeMap::new();
+    while !simulator.is_over() {
+        let mut orders = simulator.step(simulator.wakes_at_us(), Input::Clock);
+        while let Some(Order::Send(node, text)) = orders.pop() {
+            let asked: Value = text.parse().unwrap();
+            let mut answer = json!({
+                "src": asked["dst"], "dst": asked["src"], "leader": "0000", "type": "ok", "MID": asked["MID"],
+            });
+            if asked["type"] == "put" {
+                store.insert(asked["key"].to_string(), asked["value"].clone());
+            } else {
+                answer["value"] = store[&asked["key"].to_string()].clone();
+            }
+            for answer in spoil(&asked, answer) {
+                let text = answer.to_string();
+                orders.extend(simulator.step(
+                    simulator.now_us + 100,
+                    Input::Datagram(node, text.as_bytes()),
+                ));
+            }
+        }
+    }
+    simulator.verdict()
+}
+
+fn failure(spoil: impl FnMut(&Value, Value) -> Vec<Value>) -> Failure {
+    run(&json!({}), spoil).run.failure.expect("it fails")
+}
+
+fn with(mut message: Value, name: &str, value: impl Into<Value>) -> Value {
+    message[name] = value.into();
+    message
+}
+
+#[test]
+fn fails_and_second_answers_are_counted_and_pass() {
+    let mut sendings = 0;
+    let Verdict { run, outcome } = run(&json!({}), |asked, answer| {
+        assert_eq!(
+            ["MID", "key"].map(|it| asked[it].as_str().unwrap().len()),
+            [16, 32]
+        );
+        sendings += 1;
+        match sendings {
+            1..=3 => vec![with(answer, "type", "fail")],
+            4..=1_000 => vec![with(answer, "type", "redirect")],
+            1_001 | 1_002 => vec![answer; 2],
+            _ => vec![answer],
+        }
+    });
+    assert_eq!(run.failure, None);
+    let tally = outcome.unwrap().tally;
+    assert_eq!(
+        (tally.failures(), tally.duplicates, tally.total_msgs),
+        (3, 2, 0)
+    );
+    assert_eq!(tally.median_latency_us, Some(100));
+    // Of the thousand rounds only the first are kept.
+    assert_eq!((run.operations.len(), run.messages.len()), (200, 417));
+}
+
+#[test]
+fn an_old_value_is_told_with_both_puts() {
+    let mut first = BTreeMap::new();
+    let failure = failure(|asked, answer| {
+        let value = first
+            .entry(asked["key"].to_string())
+            .or_insert_with(|| asked["value"].clone());
+        vec![with(answer, "value", value.clone())]
+    });
+    assert_eq!(failure.title, "0000 gave an old answer");
+    assert_eq!((failure.contradicting.len(), failure.steps.len()), (3, 3));
+}
+
+#[test]
+fn the_value_of_a_put_without_its_ok_is_wrong_in_the_course() {
+    let mut keys = std::collections::BTreeSet::new();
+    let failure = failure(|asked, answer| {
+        let is_answered = asked["type"] == "get" || keys.insert(asked["key"].to_string());
+        Vec::from_iter(is_answered.then_some(answer))
+    });
+    assert_eq!(
+        failure.title,
+        "0000 gave a value before its put was answered"
+    );
+}
+
+#[test]
+fn a_malformed_answer_is_told_with_the_field_and_the_datagram() {
+    for name in ["src", "dst", "leader", "type", "MID", "value"] {
+        let Failure { what, .. } = failure(|_, mut answer| {
+            answer.as_object_mut().unwrap().remove(name);
+            vec![answer]
+        });
+        assert!(what.contains(&format!("without `{name}`: {{")), "{what}");
+    }
+    for (name, value, said) in [
+        ("leader", Value::Null, "`leader` is no string of four"),
+        ("src", json!(1000), "`src` is no string of four"),
+        ("dst", json!("0ABC"), "no replica and no client"),
+        ("dst", json!("0015"), "another client"),
+        ("type", json!("okay"), "none of ok, fail and redirect"),
+        (
+            "type",
+            json!("redirect"),
+            "had its redirect or fail already",
+        ),
+        ("MID", json!(7), "that nobody sent"),
+    ] {
+        let Failure { kind, what, .. } = failure(|_, it| vec![with(it, name, value.clone()); 2]);
+        assert!(kind == "form" && what.contains(said), "{what}");
+    }
+}
+
+#[test]
+fn a_datagram_is_what_python_reads_as_one_object() {
+    let odd = r#"{"src":"0000","dst":"0001","leader":"ffff","type":3,"t":-Infinity,"n":1e999}"#;
+    let orders = simulator(&json!({})).step(0, Input::Datagram(0, odd.as_bytes()));
+    assert_eq!(orders, [Order::Send(1, odd.into())]);
+    for bytes in [&b""[..], b"[]", b"{}{}", b"\xff", &vec![b'['; 65_000]] {
+        let mut simulator = simulator(&json!({}));
+        simulator.step(0, Input::Datagram(0, bytes));
+        assert_eq!(simulator.verdict().run.failure.unwrap().kind, "form");
+    }
+}
+
+#[test]
+fn silence_leads_to_the_first_request() {
+    let failure = failure(|_, _| Vec::new());
+    assert_eq!(failure.what, "nothing was stored");
+    assert!(failure.operations[0].ends_with("did not answer"));
+}
+
+#[test]
+fn gets_without_a_key_fail_a_run_unless_no_replica_could_pass() {
+    let few = run(&json!({ "requests": 10, "mix": 0.9 }), |_, it| vec![it]);
+    assert!(few.run.failure.is_none() && few.outcome.unwrap().unlucky.is_some());
+    let (mut held, mut count) = (Vec::new(), 0);
+    let slow = run(&json!({}), |_, answer| {
+        held.push(answer);
+        count += 1;
+        if count < 60 {
+            Vec::new()
+        } else {
+            mem::take(&mut held)
+        }
+    });
+    assert!(matches!(
+        slow.outcome.unwrap().faults[..],
+        [Shortfall::GetsNotMade { .. }]
+    ));
+}
+
+#[test]
+fn the_leader_is_whom_the_majority_named_last() {
+    let kinds = ["kill_leader", "part_easy", "kill_leader", "part_end"];
+    let events: Vec<Value> = kinds
+        .iter()
+        .zip(1..)
+        .map(|(kind, time)| json!({ "type": kind, "time": time }))
+        .collect();
+    let it = &mut simulator(&json!({ "requests": 0, "events": events }));
+    assert_eq!(it.step(1_000_000, Input::Clock), []);
+    assert_eq!(say(it, 3, NOBODY, "0003", "beat").len(), 4);
+    it.step(2_000_000, Input::Clock);
+    assert_eq!(say(it, 3, NOBODY, "0003", "beat").len(), 2);
+    let outside = it.recorder.run.faults[0].nodes[0];
+    assert_eq!(say(it, outside, NOBODY, NOBODY, "vote").len(), 1);
+    assert_eq!(it.step(4_000_000, Input::Clock), [Order::Kill(3)]);
+    assert_eq!(say(it, 3, NOBODY, "0003", "beat"), []);
+    assert_eq!(say(it, outside, NOBODY, NOBODY, "vote").len(), 3);
+    // Lost or not, a broadcast counts once for each other replica.
+    assert_eq!((it.tally.total_msgs, it.tally.events_skipped), (16, 1));
+}
+
+#[test]
+fn drops_spare_the_clients_and_a_storm_ends_a_run_without_failing_it() {
+    let lossy = json!({ "drops": 1, "max_packets": 8 });
+    assert_eq!(
+        run(&lossy, |_, it| vec![it])
+            .outcome
+            .unwrap()
+            .tally
+            .failures(),
+        0
+    );
+    let mut simulator = simulator(&lossy);
+    for is_over in [false, true] {
+        assert_eq!(say(&mut simulator, 0, NOBODY, NOBODY, "beat"), []);
+        assert_eq!(simulator.is_over(), is_over);
+    }
+    assert_eq!(simulator.verdict().run.failure, None);
+}

@@ -1,0 +1,201 @@
+//! What is said of a run: its figures, and in a sentence what was wrong.
+
+use std::fmt::Write as _;
+
+use super::clients::{SENDINGS_SHOWN, brief};
+use super::{Life, Simulator};
+use crate::course::outcome::{Fault, Outcome, exceeds};
+use crate::judge::run::{Failure, FaultKind, Run, Step};
+use crate::judge::{seconds, short};
+
+const OLD: &str = "gave an old answer";
+
+/// What came of a run.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// All that happened. It has passed unless this has a failure.
+    pub run: Run,
+    /// Its figures and grades, unless a failure cut it short. Elections are not counted.
+    pub outcome: Option<Outcome>,
+}
+
+impl Simulator {
+    /// The verdict on a run that [is over](Self::is_over).
+    pub fn verdict(mut self) -> Verdict {
+        let outcome = self.recorder.run.failure.is_none().then(|| self.outcome());
+        if let Some(outcome) = outcome.as_ref().filter(|it| !it.passed()) {
+            self.recorder
+                .fail(None, self.now_us, self.too_little(&outcome.faults));
+        }
+        let run = &mut self.recorder.run;
+        run.seed = Some(self.seed);
+        let sendings = self.requests.all.iter().map(|it| it.sendings).max();
+        if let Some(most) = sendings.filter(|&it| it > SENDINGS_SHOWN) {
+            run.notes.push(format!(
+                "Requests were sent up to {most} times, after each redirect or fail; a report has the first {SENDINGS_SHOWN} of each."
+            ));
+        }
+        Verdict {
+            run: self.recorder.finish(self.now_us),
+            outcome,
+        }
+    }
+
+    fn outcome(&self) -> Outcome {
+        let mut tally = self.tally.clone();
+        tally.stored = u32::try_from(self.clients.stored()).unwrap_or(u32::MAX);
+        // Of two in the middle the upper one.
+        let latencies_us = &self.requests.latencies_us;
+        let (half, mut seen) = (latencies_us.values().sum::<u64>() / 2, 0);
+        tally.median_latency_us = latencies_us.iter().find_map(|(&us, count)| {
+            seen += count;
+            (seen > half).then_some(us)
+        });
+        tally.latency_us_max = latencies_us.last_key_value().map_or(0, |it| *it.0);
+        // Gets without a key are excused only where no replica at all could have passed.
+        let early = self.clients.early();
+        if exceeds(
+            early.before_any_put,
+            self.gets_drawn,
+            self.file.get_generation_fail_max(),
+        ) {
+            tally.gets_before_any_put = early.before_any_put;
+            tally.gets_while_puts_waited = early.while_puts_waited;
+        }
+        Outcome {
+            seed: self.seed,
+            faults: tally.faults(&self.file, self.gets_drawn),
+            unlucky: tally.unlucky(&self.file, self.gets_drawn),
+            grades: tally.grades(&self.file),
+            tally,
+        }
+    }
+
+    /// The counts fall short of what the file asks. Where answers are missing, it leads to the first.
+    fn too_little(&self, faults: &[Fault]) -> Failure {
+        let (title, lacks_answers) = match faults[0] {
+            Fault::NothingStored => ("Nothing was stored", true),
+            Fault::TooFewMessages { .. } => ("Too few messages between the replicas", false),
+            Fault::GetsNotMade { .. } => ("The first puts took too long", true),
+            _ => ("Too few requests were answered", true),
+        };
+        let mut operations = self.recorder.run.operations.iter();
+        // What was asked of a replica that was then killed says little.
+        let first = operations.position(|it| {
+            it.ended_us.is_none()
+                && it
+                    .node
+                    .is_some_and(|node| self.lives[node] == Life::Running)
+        });
+        let steps = Vec::from_iter(first.filter(|_| lacks_answers).map(|it| self.step_of(it)));
+        Failure {
+            kind: "test",
+            title: title.into(),
+            what: faults[0].to_string(),
+            operations: steps.iter().map(line).collect(),
+            steps,
+            ..Failure::default()
+        }
+    }
+
+    /// A replica has answered a get with another value than that of the put that was acknowledged last.
+    pub(super) fn wrong_value(&self, put: usize, get: usize, by: usize, value: &str) -> Failure {
+        let (run, requests, id) = (&self.recorder.run, &self.requests.all, &self.ids[by]);
+        let is_source = |&it: &usize| {
+            requests[it].key == requests[get].key && requests[it].value.as_deref() == Some(value)
+        };
+        let source = (0..requests.len()).rfind(is_source);
+        let acknowledged_us = run.operations[put].ended_us.unwrap_or_default();
+        let (title, check) = match source {
+            Some(it) if run.operations[it].ended_us.is_none() => (
+                "gave a value before its put was answered",
+                "That may be linearizable, but the course wants a put's `ok` before any get sees it. Does a new leader answer the puts that it commits for the old one?",
+            ),
+            Some(_) if acknowledged_us > requests[get].sent_us => (
+                "gave a value that was overtaken",
+                "That may be linearizable, but the course wants the value of the last `ok`. Is the value read at the moment that the get is answered?",
+            ),
+            None if !value.is_empty() => (
+                "gave a value that was not put there",
+                "Is a get answered with the very string that was put under its key?",
+            ),
+            _ => (
+                OLD,
+                "Is a put answered only once a majority has it (§5.3)? Is a get answered only by a leader that has committed an entry of its term, and knows that it still leads (§8)?",
+            ),
+        };
+        let mut what = format!(
+            "Client {} got {} for key {} from {id} at {}, though {} was the last to be acknowledged, at {}",
+            self.ids[run.operations[get].client],
+            // A value that nobody put may differ from the right one anywhere.
+            if source.is_none() && !value.is_empty() {
+                short(value)
+            } else {
+                brief(value)
+            },
+            run.operations[get].key,
+            seconds(self.now_us),
+            brief(requests[put].value.as_deref().unwrap_or_default()),
+            seconds(acknowledged_us),
+        );
+        let mut contradicting: Vec<usize> = source.into_iter().chain([put, get]).collect();
+        contradicting.sort_by_key(|&it| self.step_of(it).at_us);
+        let mut steps: Vec<Step> = contradicting.iter().map(|&it| self.step_of(it)).collect();
+        let operations = steps.iter().map(line).collect();
+        // The fault that may explain it: the replica could not hear of the put, or who took it is gone.
+        let cause = run.faults.iter().rev().find_map(|fault| {
+            let (node, how) = match fault.kind {
+                FaultKind::Cut => (by, "cut off"),
+                _ => (run.operations[put].answered_by?, "killed"),
+            };
+            (fault.nodes.contains(&node) && fault.until_us >= acknowledged_us).then(|| Step {
+                at_us: fault.from_us,
+                lane: Some(node),
+                text: format!("{} was {how}", self.ids[node]),
+            })
+        });
+        if let Some(cause) = cause.filter(|_| title == OLD) {
+            let _ = write!(what, "; {} at {}", cause.text, seconds(cause.at_us));
+            steps.insert(steps.partition_point(|it| it.at_us < cause.at_us), cause);
+        }
+        Failure {
+            kind: "test",
+            title: format!("{id} {title}"),
+            what,
+            at_us: self.now_us,
+            node: Some(id.clone()),
+            operations,
+            contradicting,
+            steps,
+            check: Some(check),
+            ..Failure::default()
+        }
+    }
+
+    /// An operation at its answer, or at its beginning if it has none.
+    fn step_of(&self, place: usize) -> Step {
+        let it = &self.recorder.run.operations[place];
+        let id = |node: Option<usize>| node.map_or("nobody", |node| &self.ids[node]);
+        let end = match (it.answered_by, self.requests.all[place].sendings) {
+            (Some(_), _) => format!("{} answered {}", id(it.answered_by), it.answer),
+            (None, 0 | 1) => format!("{} did not answer", id(it.node)),
+            (None, sendings) => format!(
+                "sent {sendings} times without an `ok`, last to {}",
+                id(it.node)
+            ),
+        };
+        Step {
+            at_us: it.ended_us.unwrap_or(it.called_us),
+            lane: Some(it.client),
+            text: format!(
+                "Client {}, key {}, {}: {end}",
+                self.ids[it.client], it.key, it.asked
+            ),
+        }
+    }
+}
+
+fn line(step: &Step) -> String {
+    format!("{}  {}", seconds(step.at_us), step.text)
+}

@@ -1,0 +1,151 @@
+//! Programs that misbehave under the course's protocol. `src/judge/course/tests.rs` has the rules themselves.
+
+use std::fs;
+use std::process::{Command, Stdio};
+
+use serde_json::{Value, json};
+
+use super::{folder, judge, run_in};
+
+/// What the course's starter code does, and logs on standard output as it.
+const STARTER: &str = r#"
+import json, os, signal, socket, sys
+port, me = int(sys.argv[1]), sys.argv[2]
+wire = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+def send(dst, type, **more):
+    message = {"src": me, "dst": dst, "leader": "FFFF", "type": type, **more}
+    wire.sendto(json.dumps(message).encode(), ("127.0.0.1", port))
+print("here is", me, flush=True)
+send("FFFF", "hello")
+while True:
+    asked = json.loads(wire.recv(65535))
+"#;
+
+fn command(name: &str, options: &[&str]) -> Command {
+    let file = json!({ "lifetime": 60, "replicas": 3, "requests": 6000, "start_wait": 0 });
+    let mut command = judge(name, &[("one", file.clone()), ("two", file)]);
+    command.args(options).arg("--");
+    command
+}
+
+fn said(command: &mut Command, status: i32) -> String {
+    let output = command
+        .stdin(Stdio::null())
+        .output()
+        .expect("it can be started");
+    let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    assert_eq!(output.status.code(), Some(status), "{said}");
+    said
+}
+
+/// What is said of the starter code that does this with each datagram.
+fn starter(name: &str, does: &str, status: i32) -> String {
+    let script = format!("{STARTER}    {does}");
+    said(
+        command(name, &["--wait", "60", "--seed", "7"]).args(["python3", "-c", &script]),
+        status,
+    )
+}
+
+fn has(said: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(said.contains(part), "{part}\n{said}");
+    }
+}
+
+#[test]
+fn a_store_that_forgets_gets_a_sentence_and_a_report_for_each_file() {
+    let said = starter(
+        "forgets",
+        r#"send(asked["src"], "ok", MID=asked["MID"], value="")"#,
+        1,
+    );
+    has(
+        &said,
+        &[
+            "got nothing for key",
+            "judge --protocol course --seed 7 two.json -- python3 -c '",
+            "one   NO",
+        ],
+    );
+    for name in ["one", "two"] {
+        let run: Value = run_in(&folder("forgets").join(format!("raftarium-report-{name}.html")));
+        let wrong = run["failure"]["contradicting"][1].to_string();
+        assert_eq!(
+            run.pointer(&format!("/operations/{wrong}/answer")),
+            Some(&json!("nothing"))
+        );
+    }
+}
+
+#[test]
+fn a_malformed_answer_is_told_with_the_datagram_and_the_last_lines() {
+    let said = starter("form", r#"send(asked["src"], "ok")"#, 1);
+    has(
+        &said,
+        &[
+            r#"sent an answer without `MID`: {"src": "000"#,
+            ":\n    here is 000",
+        ],
+    );
+}
+
+#[test]
+fn a_crash_is_told_with_its_traceback() {
+    has(
+        &starter("crash", "asked[7]", 1),
+        &["ended with exit status: 1", "KeyError: 7"],
+    );
+}
+
+#[test]
+fn a_flood_ends_as_a_packet_storm() {
+    let said = starter(
+        "flood",
+        r#"while True: send("FFFF", "beat"); print("x" * 99)"#,
+        1,
+    );
+    has(
+        &said,
+        &["nothing was stored", "the run ended at 20000 messages"],
+    );
+}
+
+#[test]
+fn an_interrupted_run_is_no_pass() {
+    // The judge is its parent. Once is enough: afterwards it waits to be killed.
+    let does = r#"if me == "0000": os.kill(JUDGE, signal.SIGINT); signal.pause()"#;
+    let script = format!("import os\nJUDGE = os.getppid(){STARTER}    {does}");
+    let said = said(
+        command("interrupted", &["--wait", "60"]).args(["python3", "-c", &script]),
+        3,
+    );
+    has(&said, &["one   not run", "two   not run"]);
+}
+
+#[test]
+fn without_a_hello_no_other_file_is_tried() {
+    let said = said(
+        command("mute", &["--wait", "1"]).args(["sh", "-c", "sleep 60"]),
+        1,
+    );
+    has(&said, &["0000 has sent no `hello`", "two   not run"]);
+}
+
+#[test]
+fn bad_arguments_and_files_are_no_verdict() {
+    has(
+        &said(command("bad", &[]).arg("./no-such-program"), 2),
+        &["./no-such-program: "],
+    );
+    has(
+        &said(command("bad", &["--nodes", "5"]).arg("true"), 2),
+        &["--nodes"],
+    );
+    let mut malformed = command("bad", &[]);
+    fs::write(folder("bad").join("one.json"), "{}").expect("it can be written");
+    has(
+        &said(malformed.arg("true"), 2),
+        &["one.json: lifetime: is missing", "two   NO"],
+    );
+}
