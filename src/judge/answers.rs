@@ -10,7 +10,7 @@ const STEPS_MAX: u64 = 5_000_000;
 const AFTERMATH_US: u64 = 200_000;
 
 const CHECK_LEADS: &str = "Before a replica answers a read, it must hear from a majority that its leader still leads, or send the read through the log. Raft thesis, §6.4";
-const CHECK_DISK: &str = "Answer a write only when a majority has it on the disk. After a kill, a replica needs its term, its vote and its log again, and must catch up before it answers. Raft paper, Figure 2";
+const CHECK_DISK: &str = "Answer a write only when a majority has it on the disk. After a kill, a replica needs its term, its vote and its log again, and a new leader must commit an entry from its own term before it answers a read. Raft paper, Figure 2 and §8";
 const CHECK_ORDER: &str = "Answer a request only when its entry is committed and applied, reads too. Apply each request once, even if it arrives twice. Raft paper, §5.3 and §8";
 const CHECK_REFUSAL: &str = "Refuse a request only if it can never take effect. An entry that is in any log may still be committed, so its outcome is unknown. Raft thesis, §6.3";
 
@@ -351,6 +351,9 @@ impl Case<'_> {
         let (newer, new) = held.rfind(|(record, new)| *new != value && is_newer(record))?;
         let (client, node, at) = self.parties(newer);
         let words = match written(newer) {
+            Some(_) if *value == Value::Null => {
+                format!("though {node} had acknowledged the value {new:#} at {at}")
+            }
             Some(_) => format!("though {node} had acknowledged the newer value {new:#} at {at}"),
             None => format!("though {client} had already seen the newer value {new:#} at {at}"),
         };
@@ -400,13 +403,13 @@ impl Case<'_> {
                 it.answered_by
                     .is_some_and(|node| fault.nodes.contains(&node))
             };
-            let is_on = fault.until_us >= wrong.called_us;
+            // Whoever was away while the newer value was written, or was killed since, has reason not to know it.
+            let explains = fault.from_us <= end_us(first) || fault.kind == FaultKind::Kill;
             (
                 fault.kind != FaultKind::Loss,
+                explains,
                 befalls(wrong),
-                is_on,
                 befalls(first),
-                fault.kind == FaultKind::Kill,
             )
         })
     }
@@ -428,10 +431,10 @@ impl Case<'_> {
             FaultKind::Loss => "the network had been losing messages".into(),
             FaultKind::Pause => format!("{names} had been paused"),
             FaultKind::Kill => return format!("{names} had been killed at {from}"),
-            FaultKind::Other => format!(
-                "there had been a fault ({})",
-                short(fault.text.as_deref().unwrap_or(&names))
-            ),
+            FaultKind::Other => match short(fault.text.as_deref().unwrap_or(&names)) {
+                text if text.starts_with("no ") => format!("there had been {text}"),
+                text => format!("there had been a fault ({text})"),
+            },
         };
         if fault.until_us >= at_us {
             format!("{what} since {from}")
