@@ -1,1 +1,272 @@
+//! The judge over clusters that are a few lines long, in lock-step.
 
+use std::collections::VecDeque;
+
+use serde_json::{Value as Json, json};
+
+use super::services::Services;
+use crate::judge::compare::first_difference;
+use crate::judge::lock_step::{self, Nodes};
+use crate::judge::run::{Failure, FaultKind, Lost};
+use crate::judge::shrink::shrink;
+use crate::judge::{Allowed, Run, Said, Settings};
+
+/// Nodes that answer `init`, and write what a function makes of each message.
+struct Scripted<F>(F, VecDeque<Json>);
+
+impl<F: FnMut(usize, &Json) -> Vec<Json>> Nodes for Scripted<F> {
+    fn start(&mut self, _: usize) {}
+
+    fn kill(&mut self, _: usize) {}
+
+    fn send(&mut self, node: usize, line: &str) {
+        let message: Json = serde_json::from_str(line).expect("it is a message");
+        if message["body"]["type"] == "init" {
+            self.1
+                .push_back(reply(&message, json!({ "type": "init_ok" })));
+        }
+        self.1.extend(self.0(node, &message));
+        self.1.push_back(json!({ "done": true }));
+    }
+
+    fn hear(&mut self, _: usize) -> Option<Said> {
+        Some(Said::Out(self.1.pop_front()?.to_string()))
+    }
+}
+
+fn reply(message: &Json, mut body: Json) -> Json {
+    body["in_reply_to"] = message["body"]["msg_id"].clone();
+    json!({ "dest": message["src"], "body": body })
+}
+
+fn run(settings: &Settings, node: impl FnMut(usize, &Json) -> Vec<Json>) -> Run {
+    lock_step::run(settings, &mut Scripted(node, VecDeque::new())).expect("nobody stops it")
+}
+
+/// One store for all nodes: nothing can be wrong.
+fn store() -> impl FnMut(usize, &Json) -> Vec<Json> {
+    let mut store = Services::default();
+    move |_, message| vec![reply(message, store.serve("", &message["body"]))]
+}
+
+/// That store, with each answer to a request of this type tampered with.
+fn tampered(kind: &str, change: impl Fn(&mut Json)) -> Failure {
+    let mut store = store();
+    let run = run(&Settings::new(1), |node, message| {
+        let mut answers = store(node, message);
+        if message["body"]["type"] == kind {
+            change(&mut answers[0]);
+        }
+        answers
+    });
+    run.failure.expect("it is broken")
+}
+
+#[track_caller]
+fn tells(failure: &Failure, kind: &str, words: &str) {
+    assert!(
+        failure.kind == kind && failure.what.contains(words),
+        "{failure:?}"
+    );
+}
+
+#[test]
+fn a_right_store_passes_and_a_seed_goes_as_it_went() {
+    let [one, again, other] = [1, 1, 2].map(|seed| run(&Settings::new(seed), store()));
+    assert_eq!(one.failure, None);
+    assert!(one.operations.len() > 100);
+    assert_eq!(one, again);
+    assert_eq!(first_difference(&one, &again), None);
+    let difference = first_difference(&one, &other).expect("the clients differ");
+    assert!(difference.starts_with("message 3 of n"), "{difference}");
+}
+
+#[test]
+fn a_lost_write_is_told_and_shrinks_to_one_key_without_faults() {
+    let apart = |settings: &Settings| {
+        let mut stores = [store(), store(), store()];
+        run(settings, |node, message| stores[node](node, message))
+    };
+    let (settings, first) = (Settings::new(1), apart(&Settings::new(1)));
+    let failure = first.failure.clone().expect("the stores differ");
+    tells(&failure, "linearizability", ", though n");
+    let [.., newer, wrong] = failure.contradicting[..] else {
+        panic!("{failure:?}");
+    };
+    assert_eq!(first.operations[wrong].ended_us, Some(failure.at_us));
+    assert_ne!(first.operations[wrong].node, first.operations[newer].node);
+    let requests = first.operations.len();
+    let small = shrink(&settings, first, 1, |all| all.iter().map(apart).collect());
+    assert_eq!((small.settings.keys, small.run.faults.len()), (1, 0));
+    assert!(small.run.operations.len() * 10 < requests);
+    assert_eq!(small.run, apart(&small.settings));
+}
+
+#[test]
+fn wrong_answers_are_told_by_what_is_wrong_with_them() {
+    let error = |code: u32| {
+        move |it: &mut Json| {
+            (it["body"]["type"], it["body"]["code"]) = ("error".into(), code.into())
+        }
+    };
+    for (failure, words) in [
+        (
+            tampered("read", |it| it["body"]["value"] = 7.into()),
+            "though nobody ever wrote 7 there",
+        ),
+        (tampered("write", error(11)), "had been refused"),
+        (tampered("read", error(20)), "does not exist, though"),
+        (tampered("cas", error(22)), "and nothing newer was written"),
+    ] {
+        tells(&failure, "linearizability", words);
+    }
+}
+
+#[test]
+fn a_bad_form_is_told_with_the_message() {
+    for (failure, words) in [
+        (
+            tampered("write", |it| it["body"]["in_reply_to"] = Json::Null),
+            "without the number `in_reply_to`: {",
+        ),
+        (
+            tampered("write", |it| it["body"]["type"] = "ok".into()),
+            "with what is no answer to it: {",
+        ),
+        (
+            tampered("write", |it| it["dest"] = "n4".into()),
+            "to \"n4\", which does not exist: {",
+        ),
+        (
+            tampered("write", |it| *it = json!({ "disk": "flush" })),
+            "but not \"flush\"",
+        ),
+    ] {
+        tells(&failure, "form", words);
+    }
+}
+
+#[test]
+fn silence_and_floods_fail() {
+    let fails = |node: &mut dyn FnMut(usize, &Json) -> Vec<Json>| {
+        run(&Settings::new(1), node)
+            .failure
+            .expect("it is no store")
+    };
+    tells(
+        &fails(&mut |_, _| Vec::new()),
+        "silent",
+        "no request was answered at all",
+    );
+    let refusal = json!({ "type": "error", "code": 11, "text": "no leader" });
+    tells(
+        &fails(&mut |_, it| vec![reply(it, refusal.clone())]),
+        "silent",
+        "no leader",
+    );
+    let mut store = store();
+    let deaf = fails(&mut |node, it| {
+        if node == 1 {
+            Vec::new()
+        } else {
+            store(node, it)
+        }
+    });
+    tells(&deaf, "silent", "n2 has sent nothing since 0.000 s");
+    tells(
+        &fails(&mut |_, _| vec![json!({ "dest": "n2", "body": {} }); 100]),
+        "form",
+        "floods the network",
+    );
+}
+
+#[test]
+fn a_kill_loses_what_was_not_synced() {
+    let settings = Settings {
+        nodes: 1,
+        allowed: Allowed {
+            kill: true,
+            ..Allowed::default()
+        },
+        ..Settings::new(1)
+    };
+    let failure = |syncs: bool| {
+        let mut store = Services::default();
+        let run = run(&settings, |_, message| {
+            let body = &message["body"];
+            if let Some(records) = body["disk"].as_array() {
+                store = Services::default();
+                for record in records {
+                    store.serve("", record);
+                }
+                return Vec::new();
+            }
+            let mut lines = vec![json!({ "disk": { "append": body } })];
+            lines.extend(syncs.then(|| json!({ "disk": "sync" })));
+            lines.push(reply(message, store.serve("", body)));
+            lines
+        });
+        run.failure
+    };
+    assert_eq!(failure(true), None);
+    tells(
+        &failure(false).expect("writes are lost"),
+        "linearizability",
+        "; n1 had been killed at",
+    );
+}
+
+#[test]
+fn a_node_may_leave_the_work_to_a_service() {
+    let mut asked = Vec::new();
+    let run = run(&Settings::new(1), |_, message| {
+        let mut body = message["body"].clone();
+        if let Ok(place) = serde_json::from_value::<usize>(body["in_reply_to"].clone()) {
+            return vec![reply(&asked[place], body)];
+        }
+        body["msg_id"] = asked.len().into();
+        asked.push(message.clone());
+        vec![json!({ "dest": "lin-kv", "body": body })]
+    });
+    assert_eq!((run.failure, run.notes.len()), (None, 1));
+}
+
+#[test]
+fn nothing_crosses_a_cut_or_reaches_a_paused_node() {
+    let (mut cut, mut waited) = (0, 0);
+    for seed in 1..5 {
+        let mut store = store();
+        let run = run(&Settings::new(seed), |node, message| {
+            match message["body"]["key"] {
+                Json::Null => Vec::new(),
+                _ => [
+                    store(node, message),
+                    vec![json!({ "dest": format!("n{}", (node + 1) % 3 + 1), "body": {} })],
+                ]
+                .concat(),
+            }
+        });
+        for fault in &run.faults {
+            let (during, has) = (fault.from_us..fault.until_us, |lane| {
+                fault.nodes.contains(&lane)
+            });
+            for it in run
+                .messages
+                .iter()
+                .filter(|it| during.contains(&it.sent_us) && it.from.max(it.to) < 3)
+            {
+                if fault.kind == FaultKind::Cut && has(it.from) != has(it.to) {
+                    assert_eq!(it.arrived_us, None);
+                    cut += usize::from(it.lost == Some(Lost::Cut));
+                } else if let Some(at_us) = it
+                    .arrived_us
+                    .filter(|_| fault.kind == FaultKind::Pause && has(it.to))
+                {
+                    assert!(at_us >= fault.until_us);
+                    waited += 1;
+                }
+            }
+        }
+    }
+    assert!(cut > 0 && waited > 0, "{cut} {waited}");
+}

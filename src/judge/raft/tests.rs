@@ -1,1 +1,236 @@
+//! Steps that Raft forbids, each with its sentence, and odd ones that it allows.
 
+use crate::judge::{Recorder, Run, Settings};
+
+/// Step k is at k seconds. It has the number of a replica, then `!` for a restart or the fields that it tells, with
+/// `'` for quotes. Before that all three tell of an empty beginning.
+fn told(steps: &[&str]) -> Run {
+    let mut recorder = Recorder::new(Settings::new(1).names(), Vec::new());
+    for node in 0..3 {
+        recorder.line(
+            node,
+            0,
+            r#"{"raft":{"term":0,"vote":null,"commit":0,"log":[]}}"#,
+        );
+    }
+    for (second, step) in (1..).zip(steps) {
+        let (node, at_us) = (usize::from(step.as_bytes()[0] - b'1'), second * 1_000_000);
+        match step[2..].replace('\'', "\"").as_str() {
+            "!" => recorder.restarted(node, at_us),
+            fields => recorder.line(node, at_us, &format!(r#"{{"raft":{{{fields}}}}}"#)),
+        }
+    }
+    recorder.finish(60_000_000)
+}
+
+#[track_caller]
+fn breaks(steps: &[&str], sentence: &str) {
+    let what = told(steps).failure.map(|it| it.what.replace(".000 s", ""));
+    assert_eq!(what.as_deref(), Some(sentence));
+}
+
+#[track_caller]
+fn allowed(steps: &[&str]) {
+    assert_eq!(told(steps).failure, None);
+}
+
+#[test]
+fn each_property_of_figure_3_is_judged() {
+    breaks(
+        &[
+            "1 'term':1,'role':'leader'",
+            "2 'term':1,'role':'StateLeader'",
+        ],
+        "n2 became the leader of term 1 at 2, though n1 had become the leader of term 1 at 1",
+    );
+    breaks(
+        &["1 'term':2,'role':'leader','log':[1,1]", "1 'log':[1,2]"],
+        "n1 dropped entry 2 from term 1 at 2, though it led term 2",
+    );
+    breaks(
+        &["1 'term':3,'log':[1,3]", "2 'term':3,'log':[2,3]"],
+        "n2 stored entry 2 from term 3 behind an entry from term 2 at 2, though n1 had stored entry 2 from term 3 behind an entry from term 1 at 1",
+    );
+    breaks(
+        &[
+            "1 'term':1,'log':[{'term':1,'command':'x=1'}]",
+            "2 'Term':1,'Log':[{'Term':1,'Op':'x=2'}]",
+        ],
+        "n2 stored entry 1 from term 1 (x=2) at 2, though n1 had stored entry 1 from term 1 (x=1) at 1",
+    );
+    breaks(
+        &[
+            "1 'term':1,'log':[1],'commit':1",
+            "3 'term':2,'role':'leader'",
+        ],
+        "n3 led term 2 without entry 1 from term 1 at 2, though n1 had committed entry 1 at 1",
+    );
+    breaks(
+        &[
+            "3 'term':2,'role':'leader'",
+            "1 'term':1,'log':[1],'commit':1",
+        ],
+        "n3 led term 2 without entry 1 from term 1 at 2, though n1 had committed entry 1 at 2",
+    );
+    breaks(
+        &[
+            "1 'term':1,'log':[1],'commit':1",
+            "3 'term':2,'log':[2],'commit':1",
+        ],
+        "n3 committed entry 1 from term 2 at 2, though n1 had committed entry 1 from term 1 at 1",
+    );
+}
+
+#[test]
+fn terms_and_votes_keep_to_the_rules() {
+    breaks(
+        &["1 'term':2", "1 'term':1"],
+        "n1 went to term 1 at 2, though it had been in term 2 at 1",
+    );
+    breaks(
+        &["1 'term':1,'vote':'n1'", "1 'vote':''", "1 'vote':'n2'"],
+        "n1 voted for n2 in term 1 at 3, though it had voted for itself in term 1 at 1",
+    );
+    breaks(
+        &[
+            "1 'term':2,'log':[2]",
+            "2 'term':3,'role':'candidate','log':[1,1]",
+            "1 'term':3,'vote':'n2'",
+        ],
+        "n1 had a log up to entry 1 from term 2 and voted for n2 in term 3 at 3, though n2 had asked for votes with only a log up to entry 2 from term 1 at 2",
+    );
+    breaks(
+        &["2 'term':1,'vote':'n1'", "1 'term':2,'role':'leader'"],
+        "n1 became the leader of term 2 at 2, though only 1 of 3 replicas (n1) had voted for it",
+    );
+}
+
+#[test]
+fn logs_and_commits_keep_to_the_rules() {
+    breaks(
+        &["1 'term':2,'log':[2,1]"],
+        "n1 stored entry 2 from term 1 at 1, though the entry before it is from term 2",
+    );
+    breaks(
+        &["1 'term':1,'log':[2]"],
+        "n1 stored entry 1 from term 2 at 1, though it was only in term 1",
+    );
+    breaks(
+        &["1 'term':1,'log':[1,1]", "1 'from':2,'log':[]"],
+        "n1 dropped entry 2 from term 1 at 2, though it was still in term 1, whose leader counts on that copy",
+    );
+    breaks(
+        &["1 'term':2,'log':[1],'commit':1", "1 'log':[2]"],
+        "n1 dropped entry 1 from term 1 at 2, though it had committed that entry",
+    );
+    breaks(
+        &["1 'commit':1"],
+        "n1 committed up to entry 1 at 1, though its log ended at index 0",
+    );
+    breaks(
+        &["1 'term':1,'log':[1],'commit':1", "1 'commit':0"],
+        "n1 lowered its commit index to 0 at 2, though it had committed up to entry 1 at 1",
+    );
+    breaks(
+        &["1 'term':1,'log':[1],'commit':1"],
+        "n1 committed entry 1 from term 1 at 1, though only 1 of 3 replicas (n1) had stored it",
+    );
+    breaks(
+        &[
+            "1 'term':4,'role':'leader','log':[2]",
+            "2 'term':4,'log':[2]",
+            "1 'commit':1",
+        ],
+        "n1 committed entry 1 from term 2 at 3, though it led term 4 and had committed no entry from that term",
+    );
+}
+
+#[test]
+fn what_a_kill_makes_a_replica_forget_is_named() {
+    for (back, sentence) in [
+        ("1 'term':0", "in term 0 at 3, though it had been in term 1"),
+        (
+            "1 'vote':null",
+            "without a vote at 3, though it had voted for n2 in term 1",
+        ),
+        (
+            "1 'log':null",
+            "without entry 1 from term 1 at 3, though it had held that entry",
+        ),
+    ] {
+        breaks(
+            &["1 'term':1,'vote':'n2','log':[1]", "1 !", back],
+            &format!("n1 came back from a kill {sentence} at 1"),
+        );
+    }
+}
+
+#[test]
+fn what_only_looks_wrong_is_allowed() {
+    // A vote is heard late; the loser notes the winner as its vote.
+    allowed(&[
+        "3 'term':1,'vote':'n3'",
+        "1 'term':1,'role':'leader'",
+        "2 'term':1,'vote':'n1'",
+        "3 'vote':'n1'",
+    ]);
+    // An entry on a majority is overwritten (Figure 8).
+    allowed(&[
+        "1 'term':4,'log':[2]",
+        "2 'term':4,'log':[2]",
+        "2 'term':5,'log':[3]",
+    ]);
+    let committed = [
+        "2 'term':2,'log':[2,2]",
+        "1 'term':2,'log':[2,2],'commit':2",
+    ];
+    for then in [
+        &["1 !", "1 'commit':0,'from':0,'log':[0,2,2]"][..],
+        &[
+            "1 'snapshot':2,'log':[]",
+            "3 'term':2,'snapshot':2,'log':[2],'commit':2",
+        ],
+        &["3 'term':2,'snapshot':9000000000000,'log':[],'commit':9000000000000"],
+    ] {
+        allowed(&[&committed, then].concat());
+    }
+    // A leader of an older term need not have what a later one has committed.
+    allowed(
+        &[
+            &["2 'term':1,'vote':'n3'"][..],
+            &committed,
+            &["3 'term':1,'role':'leader'"],
+        ]
+        .concat(),
+    );
+}
+
+#[test]
+fn of_a_whole_log_only_the_news_are_kept() {
+    let run = told(&["1 'term':2,'log':[1,1]", "1 'log':[1,1]", "1 'log':[1,2,2]"]);
+    let logs = run.states[3..]
+        .iter()
+        .map(|it| it.log.as_ref().map(|it| (it.from, it.entries.len())));
+    assert_eq!(logs.collect::<Vec<_>>(), [Some((1, 2)), Some((2, 2))]);
+}
+
+#[test]
+fn a_bad_field_is_named_and_other_lines_stay_text() {
+    for field in ["term", "role", "vote", "commit", "log"] {
+        let failure = told(&[&format!("1 '{field}':-1")])
+            .failure
+            .expect("it is none");
+        assert!(
+            failure.what.contains(&format!("but \"{field}\" must be")),
+            "{failure:?}"
+        );
+    }
+    let mut recorder = Recorder::new(vec!["n1".into()], Vec::new());
+    recorder.line(0, 1, r#"12:00:01 {"raft": {"term": 3}}"#);
+    recorder.line(0, 2, r#"got {"body":{"raft":{"term":1}}}"#);
+    let run = recorder.finish(3);
+    assert_eq!(
+        (run.states.len(), run.lines.len(), run.failure),
+        (1, 1, None)
+    );
+}
