@@ -11,6 +11,7 @@ const AFTERMATH_US: u64 = 200_000;
 
 const CHECK_LEADS: &str = "Before a replica answers a read, it must hear from a majority that its leader still leads, or send the read through the log. Raft thesis, §6.4";
 const CHECK_DISK: &str = "Answer a write only when a majority has it on the disk. After a kill, a replica needs its term, its vote and its log again, and a new leader must commit an entry from its own term before it answers a read. Raft paper, Figure 2 and §8";
+const CHECK_ONE_LEADER: &str = "Did two replicas lead at once? They can if a voter forgets its vote in a kill, and votes again in the same term. If their terms differ, the older leader must not answer without a majority. Raft paper, §5.2 and §8";
 const CHECK_ORDER: &str = "Answer a request only when its entry is committed and applied, reads too. Apply each request once, even if it arrives twice. Raft paper, §5.3 and §8";
 const CHECK_REFUSAL: &str = "Refuse a request only if it can never take effect. An entry that is in any log may still be committed, so its outcome is unknown. Raft thesis, §6.3";
 
@@ -139,6 +140,13 @@ impl Case<'_> {
             text: told.clone(),
         });
         let is_apart = |fault: &Fault| node.is_some_and(|node| fault.nodes.contains(&node));
+        let others_are_killed = |fault: &Fault| {
+            let mut kills = run
+                .faults
+                .iter()
+                .filter(|it| it.kind == FaultKind::Kill && !is_apart(it));
+            kills.any(|it| (fault.from_us..at_us).contains(&it.from_us))
+        };
         Failure {
             kind: "linearizability",
             title: format!(
@@ -155,6 +163,7 @@ impl Case<'_> {
             check: Some(match fault {
                 _ if reason.title == REFUSED => CHECK_REFUSAL,
                 Some(fault) if fault.kind == FaultKind::Kill => CHECK_DISK,
+                Some(fault) if is_apart(fault) && others_are_killed(fault) => CHECK_ONE_LEADER,
                 Some(fault)
                     if is_apart(fault)
                         && reason.title == OLD

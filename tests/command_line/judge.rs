@@ -146,7 +146,11 @@ fn each_planted_fault_is_found_by_its_name() {
 
 #[test]
 fn a_forgotten_vote_is_found_in_a_replica_that_tells_nothing() {
-    let said = planted("forgets-vote", &["--seed", "SEED"], "2>/dev/null");
+    let said = planted(
+        "forgets-vote",
+        &["--seed", "2", "--time", "3"],
+        "2>/dev/null",
+    );
     assert_eq!(said["failures"][0]["kind"], "linearizability", "{said}");
 }
 
