@@ -96,6 +96,8 @@ test("code that can't go on is told why and where, and other code runs after it"
   for (const [code, verdict] of [
     [handler("let a = ;"), /syntax error\s+Line 2: /],
     [handler("if (from) {"), /a bracket above is not closed/],
+    [handler("send(from, {});"), /Answer a client with reply/],
+    [`${handler("")} const onShow = () => ({ term: 0 });`, /never showed a leader/],
     ["let a;", /no function onMessage/],
     [handler("body.no.term;"), /threw an error\s+Line 2: TypeError.*term/],
     [`async ${handler("await 1; fetch;")}`, /Line 2: .*'fetch' is not defined/],

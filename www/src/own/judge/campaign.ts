@@ -1,7 +1,7 @@
 /** Many runs of one replica's code, with the seeds from 1 on, and the one among them that is shown. */
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import type { Run } from "../../report/run.js";
-import { say } from "../../text/say.js";
+import { inOwnWords } from "./advice.js";
 import type { Crash, Settings } from "./protocol.js";
 import { ask } from "./workers.js";
 
@@ -97,7 +97,7 @@ export class Campaign {
     }
     const run = { ...judged, notes, source: this.#name };
     const crash = run.failure?.kind === "ended" ? done.crash : undefined;
-    return { run: crash ? withCrash(run, crash) : run, crash };
+    return { run: inOwnWords(run, crash), crash };
   }
 }
 
@@ -108,35 +108,4 @@ function isPlain({ run, crash }: Result): boolean {
 
 function unlessStopped<T>(work: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
   return work.catch((error: unknown) => (signal.aborted ? undefined : Promise.reject(error)));
-}
-
-/** Some of the interpreter's messages tell a person little. */
-function plainly(message: string): string {
-  const plain = new Map([
-    ["SyntaxError: unexpected token in expression: ''", words.ends_early],
-    ["SyntaxError: unsupported keyword: export", words.no_modules],
-    ["ReferenceError: 'require' is not defined", words.no_modules],
-    ["TypeError: not a function", words.no_function],
-    ["TypeError: cannot convert to object", words.no_object],
-  ]);
-  return plain.get(message) ?? message;
-}
-
-/** The judge knows only that a replica ended. This says why. */
-function withCrash(run: Run, { kind, message, lines: [line] }: Crash): Run {
-  const { failure } = run;
-  if (!failure) {
-    return run;
-  }
-  const node = failure.node ?? "";
-  const { title, reason } = {
-    syntax: { title: words.syntax_error, reason: plainly(message) },
-    thrown: { title: say(words.threw, { node }), reason: plainly(message) },
-    endless: { title: say(words.hangs, { node }), reason: words.endless },
-    memory: { title: say(words.is_full, { node }), reason: words.memory },
-  }[kind];
-  const what = line === undefined ? reason : say(words.in_line, { line, reason });
-  const last = { at_us: failure.at_us, lane: run.nodes.indexOf(node), text: what };
-  const steps = [...failure.steps.slice(0, -1), last];
-  return { ...run, failure: { ...failure, title, what, steps } };
 }

@@ -41,6 +41,13 @@ export const EXAMPLES = {
   right: { name: words.right, about: words.right_about, code: right, hints: [] },
 } satisfies Record<string, Example>;
 
+/** Where to go on once a puzzle is solved. */
+export const AFTER = new Map([
+  ["puzzle-1", "puzzle-2"],
+  ["puzzle-2", "puzzle-3"],
+  ["puzzle-3", "skeleton"],
+]);
+
 export function exampleOf(id: string | undefined): Example | undefined {
   return Object.entries(EXAMPLES).find(([name]) => name === id)?.[1];
 }

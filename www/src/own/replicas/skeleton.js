@@ -3,7 +3,8 @@
 //
 // 1. Elect a leader. The others answer clients with error 11.
 // 2. Put each request into the leader's log, and copy the log to the others.
-// 3. Carry a request out when a majority has it. Only then answer.
+// 3. Commit an entry of the leader's term, and all before it, when a majority has it.
+//    Carry committed requests out. Only then answer.
 // 4. Keep term, vote and log with disk.save(). From then on replicas are killed, too.
 let me, others;
 let term = 0;
@@ -30,7 +31,7 @@ function onMessage(from, body) {
   }
 }
 
-// The report draws this, and the judge holds it against the rules of Raft.
+// The report draws this, and the judge checks it against the rules of Raft.
 function onShow() {
   return { term, role, vote, commit, log };
 }

@@ -12,11 +12,12 @@ import { errorText } from "../../core/world/errors.js";
 import { counted, say } from "../../text/say.js";
 import { linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
+import { reached } from "../judge/advice.js";
 import { Campaign, type Result } from "../judge/campaign.js";
 import type { Settings } from "../judge/protocol.js";
 import { manual } from "../manual.js";
 import { common } from "../own.css.js";
-import { EXAMPLES, exampleOf } from "../replicas/examples.js";
+import { AFTER, EXAMPLES, exampleOf } from "../replicas/examples.js";
 import { type Draft, Drafts } from "./drafts.js";
 import { Editor } from "./editor.js";
 import { CODE_BYTES_MAX, fragmentOf, linkedIn, SETTINGS } from "./link.js";
@@ -135,7 +136,7 @@ export class RaftWorkshop extends LitElement {
     const isJudged = result && !result.crash && this.#isCurrent;
     return html`<div class="side">
         <div class="controls">
-          ${this.#menu()} ${about ? html`<p class="muted">${about}</p>` : nothing}
+          ${this.#menu()} ${about && !this.#next ? html`<p class="muted">${about}</p>` : nothing}
           <button
             class=${work || isJudged ? "big" : "big primary"}
             aria-keyshortcuts="Control+Enter"
@@ -163,6 +164,16 @@ export class RaftWorkshop extends LitElement {
   /** Whether the verdict is on what there is now. */
   get #isCurrent(): boolean {
     return this.#campaign?.code === this.opened.code && this.#campaign.settings === this.settings;
+  }
+
+  /** The next example, if this is a puzzle and it is solved. With gentler settings its bug may hide. */
+  get #next(): string | undefined {
+    const { tried = [], failed = [], undecided } = this.#campaign ?? {};
+    const { nodes, faults } = this.settings;
+    const isHard = nodes >= SETTINGS.nodes && faults.length === SETTINGS.faults.length;
+    const passes = tried.length >= SETTINGS.runs && failed.length === 0 && !undecided;
+    const isSolved = this.result && this.#isCurrent && isHard && passes;
+    return isSolved ? AFTER.get(this.opened.example ?? "") : undefined;
   }
 
   #menu() {
@@ -198,17 +209,21 @@ export class RaftWorkshop extends LitElement {
         </label>`;
   }
 
-  #verdict({ run: { failure, notes }, crash }: Result) {
+  #verdict({ run, crash }: Result) {
     if (!this.#campaign) {
       return nothing;
     }
     const { tried, failed, undecided, settings } = this.#campaign;
+    const { failure, notes } = run;
+    const { example = "" } = this.opened;
+    const next = this.#next;
+    const steps = failure && !crash && example === "skeleton" ? reached(run) : [];
     const passed = counted(words.passed, tried.length - undecided);
     const isWhole = tried.length === settings.runs && undecided === 0;
     const sentences = failure
       ? [sentence(failure.what)]
       : [
-          tried.length < settings.runs ? words.stopped : words.passed_about,
+          tried.length < settings.runs ? words.stopped : next ? words.solved : words.passed_about,
           ...(undecided > 0 ? [counted(words.undecided, undecided)] : []),
           ...notes,
         ];
@@ -219,14 +234,24 @@ export class RaftWorkshop extends LitElement {
     return html`<div class="verdict ${failure ? "failed" : isWhole ? "passed" : ""}">
       <h2>${failure?.title ?? passed}</h2>
       ${sentences.map((text) => html`<p>${text}</p>`)}
-      ${failure && !crash ? html`<p class="muted">${say(words.failed, { failed: failed.length, count: tried.length })}</p>` : nothing}
+      ${steps.length > 0 ? html`<ul>${steps.map((step) => html`<li>✓ ${step}</li>`)}</ul>` : nothing}
+      ${failure?.check && !AFTER.has(example) ? html`<p class="check">${failure.check}</p>` : nothing}
+      ${
+        failure && !crash
+          ? html`<p class="muted">
+              ${say(words.failed, { failed: failed.length, count: tried.length })}
+              ${tried.length < settings.runs ? words.ended_early : nothing}
+            </p>`
+          : nothing
+      }
       ${this.#isCurrent ? nothing : html`<p class="muted">${words.changed_since}</p>`}
       <div class="row">
+        ${next ? html`<a class="button primary" href="#own.write.${next}">${AFTER.has(next) ? words.next_puzzle : words.write_your_own}</a>` : nothing}
         ${crash?.lines.map(line)}
         ${
           crash?.kind === "syntax"
             ? nothing
-            : html`<a class="button ${!crash && this.#isCurrent ? "primary" : ""}" href="#own.report" @click=${this.#report}>${words.see_report}</a>`
+            : html`<a class="button ${!crash && !next && this.#isCurrent ? "primary" : ""}" href="#own.report" @click=${this.#report}>${words.see_report}</a>`
         }
       </div>
     </div>`;
@@ -234,7 +259,7 @@ export class RaftWorkshop extends LitElement {
 
   #hints() {
     const hints = exampleOf(this.opened.example)?.hints ?? [];
-    if (hints.length === 0) {
+    if (hints.length === 0 || this.#next) {
       return nothing;
     }
     const left = hints.length - this.hints;

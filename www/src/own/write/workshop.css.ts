@@ -58,7 +58,11 @@ export const layout = css`
   .passed {
     --_mood: var(--_success);
   }
-  .hints p {
+  .verdict ul {
+    color: var(--_success);
+  }
+  .hints p,
+  .check {
     margin-block-end: 0.5rem;
     padding: 0.75rem 1rem;
     border-radius: 12px;
