@@ -227,7 +227,7 @@ fn the_report_holds_the_run_and_what_a_replica_wrote_stays_text() {
     );
     let page = fs::read_to_string(report).expect("it was written");
     let (_, rest) = page
-        .split_once(r#"id="raftarium-run">"#)
+        .split_once(r#"application/json" id="raftarium-run">"#)
         .expect("it has a run");
     let (run, _) = rest.split_once("</script>").expect("that ends");
     let run: Json = serde_json::from_str(run).expect("it is whole");
@@ -235,5 +235,19 @@ fn the_report_holds_the_run_and_what_a_replica_wrote_stays_text() {
     assert_eq!(
         run["campaign"][0]["failure"],
         "n1 wrote something that is no message"
+    );
+}
+
+/// Node.js does that by itself.
+#[test]
+fn a_node_whose_standard_error_is_full_and_does_not_block_is_heard() {
+    let flood =
+        "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes; done'], stdout=2)";
+    let script = OLD_VALUES.replace("    print(", "    os.set_blocking(2, False)\n    print(");
+    let options = ["--seed", "1", "--time", "1", "--wait", "30", "--nodes", "1"];
+    let said = wrong(&options, &["python3", "-c", &format!("{flood}{script}")]);
+    assert!(
+        said.contains("n1 had acknowledged the newer value"),
+        "{said}"
     );
 }

@@ -77,7 +77,7 @@ pub(super) fn listen(
 ) {
     let (marked, outputs) = mpsc::sync_channel(2);
     thread::spawn(move || {
-        let mut pass = |heard| marked.send(heard).is_ok() && marks.write_all(&[MARK]).is_ok();
+        let mut pass = |heard| marked.send(heard).is_ok() && mark(&mut marks);
         let mut lines = Lines::default();
         read(out, |bytes| pass(Heard::Lines(lines.add(bytes, Said::Out))));
         pass(Heard::Closed(lines.rest()));
@@ -92,7 +92,7 @@ pub(super) fn listen(
                 match marked.and_then(|_| outputs.try_recv().ok()) {
                     Some(Heard::Lines(output)) => said.extend(output),
                     Some(closed) => {
-                        _ = tell(Heard::Lines(std::mem::take(&mut said))) && tell(closed)
+                        _ = tell(Heard::Lines(std::mem::take(&mut said))) && tell(closed);
                     }
                     None => {}
                 }
@@ -103,6 +103,18 @@ pub(super) fn listen(
         let last = lines.rest().filter(|it| !it.contains("\"raft\""));
         _ = tell(Heard::Lines(last.map(Said::Log).into_iter().collect())) && tell(Heard::End);
     });
+}
+
+/// Node.js makes its standard error non-blocking, and with it our end of that pipe. It would then hold lines back
+/// while the pipe is full, and our mark would fail.
+fn mark(pipe: &mut PipeWriter) -> bool {
+    loop {
+        system::let_block(pipe);
+        match pipe.write_all(&[MARK]) {
+            Err(error) if error.kind() == ErrorKind::WouldBlock => {}
+            written => return written.is_ok(),
+        }
+    }
 }
 
 fn read(mut pipe: impl Read, mut go_on: impl FnMut(&[u8]) -> bool) {

@@ -5,10 +5,11 @@ pub(super) use this::*;
 #[cfg(unix)]
 mod this {
     use std::fs;
+    use std::io::PipeWriter;
     use std::os::unix::process::CommandExt as _;
     use std::process::{Child, ChildStdin, Command};
 
-    use rustix::io::ioctl_fionread;
+    use rustix::io::{ioctl_fionbio, ioctl_fionread};
     use rustix::process::{Pid, Signal, getpgid, kill_process, kill_process_group};
 
     /// What can't be done here, for a report.
@@ -31,6 +32,10 @@ mod this {
 
     pub(crate) fn has_unread(pipe: &ChildStdin) -> bool {
         ioctl_fionread(pipe).is_ok_and(|bytes| bytes > 0)
+    }
+
+    pub(crate) fn let_block(pipe: &PipeWriter) {
+        let _ = ioctl_fionbio(pipe, false);
     }
 
     /// Ends the processes that have inherited a variable with this beginning, and are in none of these groups.
@@ -83,6 +88,8 @@ mod this {
         let _ = Command::new("taskkill").args(tree).output();
         let _ = child.kill();
     }
+
+    pub(crate) fn let_block(_: &std::io::PipeWriter) {}
 
     pub(crate) fn pause(_: &Child, _: bool) {}
 
