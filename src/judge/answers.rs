@@ -326,19 +326,30 @@ impl Case<'_> {
             return impossible(words, Some(source)).filter(|_| is_only);
         }
         let value = seen(last)?;
+        let wanted =
+            |it: &Record| matches!(&it.operation, Operation::Cas { new, .. } if new == value);
+        let source = self.part.source(self.history);
+        if matches!(
+            source,
+            Some(Record {
+                ended: Some((_, Completion::Fail)),
+                ..
+            })
+        ) || value != self.history.initial_of(&self.part.key)
+            && others.clone().any(wanted)
+            && others.clone().all(|it| written(it) != Some(value))
+        {
+            let words =
+                format!("though the client that wanted to write {value:#} had been refused");
+            return Some(Reason {
+                title: REFUSED,
+                words,
+                overlooked: None,
+            });
+        }
         if all.len() == 1 {
-            return match self.part.source(self.history) {
+            return match source {
                 None => impossible(format!("though nobody ever wrote {value:#} there"), None),
-                Some(Record {
-                    ended: Some((_, Completion::Fail)),
-                    ..
-                }) => Some(Reason {
-                    title: REFUSED,
-                    words: format!(
-                        "though the client that wanted to write {value:#} had been refused"
-                    ),
-                    overlooked: None,
-                }),
                 Some(source) if is_before(last, source) => {
                     impossible(format!("before anybody had asked to write {value:#}"), None)
                 }

@@ -15,11 +15,11 @@ pub struct Settings {
     pub keys: u32,
     /// The longest rest of a client between two requests.
     pub think_us: u64,
-    /// How long faults come. With 0 the run ends at the cluster's first answer.
+    /// How long faults come. With 0 the run only times two elections: the first, and one after a cut.
     pub time_us: u64,
     /// How long the cluster, or the answer to an `init`, may be waited for.
     pub wait_us: u64,
-    /// Faults last so many times as long, for replicas that take seconds to elect a leader.
+    /// Faults last, and clients wait, so many times as long, for replicas that take seconds to elect a leader.
     pub stretch: u64,
     /// The kinds of faults that may come.
     pub allowed: Allowed,

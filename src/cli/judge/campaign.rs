@@ -1,14 +1,15 @@
 //! Many runs of a Maelstrom node: a first look at it, the seeds, and shrinking what fails.
 
 use std::ops::ControlFlow;
+use std::time::Instant;
 
 use raftarium::judge::compare::first_difference;
 use raftarium::judge::shrink::{Shrunk, fails_alike, shrink};
-use raftarium::judge::{Run, Settings, seconds};
+use raftarium::judge::{Run, Settings};
 
 use super::runner::Runner;
 use super::summary::{Failing, Smaller, Summary, Twice};
-use super::{Fault, bar};
+use super::{Fault, bar, system};
 
 /// After so many failing runs, more would say nothing new.
 const FAILURES_MAX: usize = 10;
@@ -16,7 +17,7 @@ const FAILURES_MAX: usize = 10;
 const TRIES: usize = 4;
 
 /// Makes all runs. Returns what is to be said, and the run to show: the first that fails, or else the first.
-pub(super) fn run(runner: &Runner) -> Result<(Summary, Run), Fault> {
+pub(super) fn run(runner: &mut Runner) -> Result<(Summary, Run), Fault> {
     let options = runner.options;
     let seeds = options.seeds();
     let runs_asked = if options.twice {
@@ -78,24 +79,33 @@ pub(super) fn run(runner: &Runner) -> Result<(Summary, Run), Fault> {
     Ok((summary, run))
 }
 
-/// Runs the cluster until its first answer, to fit the settings to a node that was written for Maelstrom. Returns
-/// that run too if it fails.
-fn first_look(runner: &Runner, notes: &mut Vec<String>) -> Result<(Settings, Option<Run>), Fault> {
+/// Runs the cluster through two elections, to fit the settings to a node that was written for Maelstrom. Returns
+/// that run too if it fails at its start.
+fn first_look(
+    runner: &mut Runner,
+    notes: &mut Vec<String>,
+) -> Result<(Settings, Option<Run>), Fault> {
     let options = runner.options;
     let settings = options.settings(1);
     // Who speaks lock-step has read our manual, and those runs hang on nothing but their command.
     if options.lock_step {
         return Ok((settings, None));
     }
-    let look = |first_node| {
-        runner
+    let look = |first_node| -> Result<Option<Run>, Fault> {
+        let run = runner
             .all(&[Settings {
                 time_us: 0,
                 first_node,
                 ..settings.clone()
-            }])
-            .map(|mut it| it.pop())
+            }])?
+            .pop();
+        // What fails later is for the seeds to find: no command makes this run again.
+        Ok(run.map(|run| Run {
+            failure: run.failure.filter(|it| it.is_at_start),
+            ..run
+        }))
     };
+    let begin = Instant::now();
     let mut first_node = settings.first_node;
     let Some(mut run) = look(first_node)? else {
         return Ok((settings, None));
@@ -118,18 +128,21 @@ fn first_look(runner: &Runner, notes: &mut Vec<String>) -> Result<(Settings, Opt
     if run.failure.is_some() {
         return Ok((settings, Some(run)));
     }
+    // Some nodes wait in a busy loop. Several of their clusters would starve each other.
+    let hunger = system::processor_time_of_children().as_secs_f64() / begin.elapsed().as_secs_f64();
+    runner.threads = options.threads(hunger);
     // A partition that ends before anybody misses the leader tests nothing.
     let asked_us = run.operations.first().map_or(0, |it| it.called_us);
-    let stretch = match run.end_us - asked_us {
+    let cut_us = run.faults.first().map_or(run.end_us, |it| it.from_us);
+    let stretch = match (cut_us - asked_us).max(run.end_us - cut_us) {
         _ if options.stretch.is_some() => 1,
         ..1_200_000 => 1,
         1_200_000..2_000_000 => 2,
         _ => 3,
     };
     if stretch > 1 {
-        let took = seconds(run.end_us - asked_us);
         notes.push(format!(
-            "the first answer took {took}, so faults last {stretch} times as long"
+            "an election takes more than a second, so faults last {stretch} times as long"
         ));
     }
     Ok((

@@ -35,7 +35,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     if let Some(job) = options.course_job()? {
         return course::run(&job, &stop, out);
     }
-    let (mut summary, mut shown) = campaign::run(&Runner { options, stop })?;
+    let (mut summary, mut shown) = campaign::run(&mut Runner {
+        options,
+        threads: options.threads(0.0),
+        stop,
+    })?;
     shown.campaign = std::mem::take(&mut summary.campaign);
     summary.report = write_report(&shown, options);
     if options.json {

@@ -36,7 +36,7 @@ pub(in crate::cli) struct Options {
     /// Write the report there, also if all runs pass [default: raftarium-report.html, if a run fails].
     #[arg(long, value_name = "FILE")]
     pub(super) report: Option<PathBuf>,
-    /// Number of runs at a time [default: two per core, in real time 8 at most].
+    /// Number of runs at a time [default: two per core, fewer if the replicas keep the cores busy].
     #[arg(long, value_name = "N", value_parser = number_in(1..=64usize))]
     threads: Option<usize>,
     /// Print the summary as one JSON value.
@@ -69,7 +69,7 @@ pub(in crate::cli) struct Options {
     /// How long `init`, `done`, or an answer of the whole cluster may take, in seconds [default: 10 times the stretch].
     #[arg(long, help_heading = WORLD, value_name = "SECONDS", value_parser = number_in(1..=600u64))]
     wait: Option<u64>,
-    /// Let faults last so many times as long [default: 1, or more if the first election takes seconds].
+    /// Let faults last, and clients wait, so many times as long [default: 1, or more if an election takes seconds].
     #[arg(long, help_heading = WORLD, value_name = "N", value_parser = number_in(1..=20u64))]
     pub(super) stretch: Option<u64>,
     /// What may go wrong [default: all but duplicate].
@@ -122,11 +122,13 @@ impl Options {
             .unwrap_or(usual)
     }
 
-    /// A run mostly waits, for the clock or for a pipe.
-    pub(super) fn threads(&self) -> usize {
+    /// How many runs to make at a time, if one keeps `hunger` cores busy. Most wait, for the clock or for a pipe.
+    pub(super) fn threads(&self, hunger: f64) -> usize {
         let cores = thread::available_parallelism().map_or(1, usize::from);
-        self.threads
-            .unwrap_or((2 * cores).min(if self.lock_step { 16 } else { 8 }))
+        let cores = u16::try_from(cores).unwrap_or(u16::MAX);
+        let most = 2 * cores.min(if self.lock_step { 8 } else { 4 });
+        let fitting = (1..=most).rfind(|&runs| f64::from(runs) * hunger <= f64::from(cores));
+        self.threads.unwrap_or(fitting.map_or(1, usize::from))
     }
 
     /// The settings of the first seed, with this stretch unless another was asked for.

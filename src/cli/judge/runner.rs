@@ -22,6 +22,8 @@ const UNHEARD_BYTES_MAX: usize = 32 << 20;
 
 pub(super) struct Runner<'a> {
     pub(super) options: &'a Options,
+    /// How many runs are made at a time.
+    pub(super) threads: usize,
     /// Set by Ctrl-C.
     pub(super) stop: Arc<AtomicBool>,
 }
@@ -43,7 +45,7 @@ impl Runner<'_> {
         };
         let made = thread::scope(|scope| {
             let (sender, results) = mpsc::sync_channel(0);
-            for _ in 0..self.options.threads() {
+            for _ in 0..self.threads {
                 let sender = sender.clone();
                 scope.spawn(move || {
                     while let Some(settings) = next()

@@ -1,6 +1,24 @@
 //! What differs between operating systems: how processes are grouped, killed and paused.
 
+use std::time::Duration;
+
 pub(super) use this::*;
+
+/// What the processes that have ended have used. Only Linux tells it without unsafe code; elsewhere it is nothing.
+pub(super) fn processor_time_of_children() -> Duration {
+    let stat = std::fs::read_to_string("/proc/self/stat").unwrap_or_default();
+    let fields = stat
+        .rsplit(')')
+        .next()
+        .unwrap_or_default()
+        .split_whitespace();
+    // `cutime` and `cstime` of proc(5), in hundredths of a second.
+    let ticks = fields
+        .skip(13)
+        .take(2)
+        .filter_map(|it| it.parse::<u64>().ok());
+    Duration::from_millis(10 * ticks.sum::<u64>())
+}
 
 #[cfg(unix)]
 mod this {

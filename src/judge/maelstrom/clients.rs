@@ -1,5 +1,7 @@
 //! Clients: one request at a time each, and what the answers mean.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value as Json;
 
 use super::faults::index;
@@ -10,6 +12,8 @@ use crate::rng::Pcg32;
 
 /// A client waits so long for an answer, as Maelstrom's do.
 const ANSWER_US_MAX: u64 = 1_000_000;
+/// And so long while an election is timed, so that somebody is free to ask the new leader.
+const IMPATIENT_US: u64 = 200_000;
 
 const CHECK_ANSWER: &str = "An answer goes to the request's `src`, has its `msg_id` as `in_reply_to`, and its `type` is that of the request with `_ok`, or `error`.";
 
@@ -22,6 +26,8 @@ pub(super) struct Client {
     requests: u64,
     /// The key and the operation that it waits for.
     open: Option<(u32, Operation)>,
+    /// The requests for which it has waited in vain.
+    given_up: BTreeSet<u64>,
     /// The node that carried out its last request.
     served_by: Option<usize>,
     /// When it asks next, or gives up waiting.
@@ -35,6 +41,7 @@ impl Client {
             rng: Pcg32::fork(seed, "judge: client", number),
             requests: 0,
             open: None,
+            given_up: BTreeSet::new(),
             served_by: None,
             wakes_at_us: 0,
         }
@@ -95,7 +102,11 @@ impl Judge {
         let (kind, msg_id) = (operation.name(), client.requests);
         let body = format!(r#"{{"type":"{kind}","msg_id":{msg_id},"key":{key}{more}}}"#);
         client.open = Some((key, operation.clone()));
-        client.wakes_at_us = self.now_us + ANSWER_US_MAX;
+        client.wakes_at_us = self.now_us
+            + match self.phase {
+                Phase::Deposed => IMPATIENT_US,
+                _ => ANSWER_US_MAX * self.settings.stretch,
+            };
         let called = self
             .history
             .invoke(client.number, i64::from(key).into(), operation);
@@ -140,7 +151,7 @@ impl Judge {
                     );
                 }
                 Some(_) if message.kind != "init_ok" => {
-                    malformed(self, "answered `init` with something else than `init_ok`")
+                    malformed(self, "answered `init` with something else than `init_ok`");
                 }
                 Some(_) => {
                     self.nodes[from].init = None;
@@ -156,7 +167,9 @@ impl Judge {
             .filter(|_| in_reply_to == Some(client.requests))
         else {
             let stray = || format!("{}, for which no client was waiting", short(&message.body));
-            self.refused.get_or_insert_with(stray);
+            self.progress.refused.get_or_insert_with(stray);
+            let is_late = in_reply_to.is_some_and(|it| self.clients[place].given_up.remove(&it));
+            self.progress.late += u64::from(is_late && message.kind == "write_ok");
             return;
         };
         let Some(completion) = completion(&operation, &body) else {
@@ -167,7 +180,8 @@ impl Judge {
             );
         };
         if let Completion::Ok(answer) = &completion {
-            self.answered += 1;
+            self.progress.answered += 1;
+            self.progress.written += u64::from(matches!(answer, Answer::Done | Answer::Swapped));
             self.network.idle_messages = 0;
             if let (
                 Operation::Write(value) | Operation::Cas { new: value, .. },
@@ -178,7 +192,7 @@ impl Judge {
                 self.known[key as usize] = value.to_string().parse().ok();
             }
         } else {
-            self.refused = Some(short(&message.body));
+            self.progress.refused = Some(short(&message.body));
         }
         self.end(place, Some(from), completion);
     }
@@ -188,6 +202,9 @@ impl Judge {
         let client = &mut self.clients[place];
         let think_us = self.settings.think_us;
         client.open = None;
+        client
+            .given_up
+            .extend(node.is_none().then_some(client.requests));
         client.served_by = node.filter(|_| matches!(completion, Completion::Ok(_)));
         client.wakes_at_us = self.now_us + client.rng.between(think_us / 20, think_us);
         let ended = self.history.end(client.number, completion);

@@ -139,8 +139,7 @@ impl Judge {
                 .pop_front_if(|it| self.since_us + it.at_us <= self.now_us)
         {
             let count = self.nodes.len();
-            let busiest = (0..count).max_by_key(|&node| self.nodes[node].sent);
-            let first = next.first.or(busiest).unwrap_or(0);
+            let first = next.first.unwrap_or(self.busiest());
             let nodes = (0..next.nodes).map(|more| (first + more) % count);
             let until_us = self.now_us + next.for_us;
             if next.kind.is_none() && self.nodes.iter().all(|node| node.keeps) {
@@ -153,6 +152,13 @@ impl Judge {
                 );
             }
         }
+    }
+
+    /// The node that sends most, which is mostly the leader.
+    pub(super) fn busiest(&self) -> usize {
+        (0..self.nodes.len())
+            .max_by_key(|&node| self.nodes[node].sent)
+            .unwrap_or(0)
     }
 
     /// Begins a fault, for those of the nodes that it can befall.

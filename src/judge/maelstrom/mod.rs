@@ -3,7 +3,7 @@
 //! Whoever runs the nodes lets the [`Judge`] [hear](Judge::hear) what they write, tells it the time by
 //! [`Judge::proceed`], and carries out its [`Order`]s.
 //!
-//! A run has four phases: each node answers `init`; clients ask until the cluster first answers; faults
+//! A run has four phases: each node answers `init`; clients ask until the cluster first acknowledges a write; faults
 //! come and go; all is whole again, and the cluster has to answer once more. All that the judge draws
 //! comes from the seed, in streams of their own for each link, each client and the faults.
 
@@ -35,7 +35,7 @@ pub(super) use faults::plan;
 use faults::{Active, Planned};
 use message::{Lines, Message, Written};
 use network::Network;
-use phases::Phase;
+use phases::{Phase, Progress};
 use services::Services;
 
 /// The name under which the judge itself speaks.
@@ -113,9 +113,7 @@ pub struct Judge {
     history: History,
     /// By event of the history.
     moments: Vec<Moment>,
-    /// How many requests were carried out in this phase, and the last answer to one that was not.
-    answered: u64,
-    refused: Option<String>,
+    progress: Progress,
     recorder: Recorder,
     orders: Vec<Order>,
 }
@@ -154,8 +152,7 @@ impl Judge {
             ambush: None,
             history: History::new(Value::Null),
             moments: Vec::new(),
-            answered: 0,
-            refused: None,
+            progress: Progress::default(),
             recorder,
             orders: Vec::new(),
             settings,
@@ -167,7 +164,7 @@ impl Judge {
     /// Does all that is due, and says what is to be done with the nodes. All that a killed node said has to be heard
     /// before the next call.
     pub fn proceed(&mut self, now_us: u64) -> Vec<Order> {
-        self.now_us = self.now_us.max(now_us);
+        self.advance(now_us);
         self.settle();
         if !self.is_over() {
             self.end_faults();
@@ -183,7 +180,7 @@ impl Judge {
 
     /// Takes in what a node said. Its log is welcome also when the run is over.
     pub fn hear(&mut self, now_us: u64, node: usize, said: &Said) {
-        self.now_us = self.now_us.max(now_us);
+        self.advance(now_us);
         match said {
             Said::Log(text) => self.recorder.line(node, self.now_us, text),
             _ if self.is_over() => {}
@@ -254,6 +251,7 @@ impl Judge {
             lane,
             go_on,
         );
+        run.undecided &= run.failure.is_none();
         run
     }
 
@@ -270,6 +268,15 @@ impl Judge {
         if let Some((node, input)) = self.busy.take() {
             let did = format!("did not say `done` after this input: {}", short(&input));
             self.blame("silent", node, "hangs", &did, CHECK_DONE);
+        }
+    }
+
+    /// The plan of faults waits while a process starts, or a slow one would sleep through all of it.
+    fn advance(&mut self, now_us: u64) {
+        let passed_us = now_us.saturating_sub(self.now_us);
+        self.now_us += passed_us;
+        if self.phase == Phase::Faults && self.nodes.iter().any(|it| it.init.is_some()) {
+            self.since_us += passed_us;
         }
     }
 

@@ -1,6 +1,7 @@
 //! The phases of a run, and the verdict on nodes that never let one end.
 
 use super::{Failure, Judge, Settings, Status};
+use crate::judge::run::{FaultKind, Role};
 use crate::judge::seconds;
 
 /// How long the end of a run takes at least, so that all keys are asked for once more.
@@ -9,12 +10,32 @@ const END_US: u64 = 1_000_000;
 const END_ANSWERS: u64 = 3;
 /// A node is called deaf only after so many requests.
 const UNHEARD_MIN: u64 = 3;
+/// When an election is timed: how long answers of the old leader may still come, and how long it may take.
+const ECHO_US: u64 = 120_000;
+const ELECTION_US_MAX: u64 = 2_000_000;
+
+const CHECK_ELECTION: &str = "Does anybody come to lead? Election timeouts must be random, and begin anew only for a granted vote or a message of the leader. If somebody leads: does it send again what was lost, commit, and answer? Raft paper, §5.2 and §5.3";
+const CHECK_COMMIT: &str = "A leader puts each request into its log, and sends again what a follower lacks. It commits an entry from its own term once a majority has it, and then applies it and answers. Raft paper, §5.3";
+
+/// What clients have got in this phase.
+#[derive(Debug, Default)]
+pub(super) struct Progress {
+    pub(super) answered: u64,
+    /// Only writes show that a cluster works: a lone node can answer reads.
+    pub(super) written: u64,
+    /// Writes that were acknowledged after their client had given up.
+    pub(super) late: u64,
+    /// The last answer that was of no use.
+    pub(super) refused: Option<String>,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
     Starting,
-    /// Until the cluster first answers.
+    /// Until the cluster first acknowledges a write.
     Waking,
+    /// In place of faults: the leader is cut off, until another acknowledges a write.
+    Deposed,
     Faults,
     /// All faults are over.
     Whole,
@@ -28,26 +49,32 @@ impl Judge {
         } = self.settings;
         self.check_inits();
         let passed_us = self.now_us - self.since_us;
-        let is_late = passed_us >= wait_us;
+        let (is_late, writes) = (passed_us >= wait_us, self.progress.written > 0);
         match self.phase {
             Phase::Starting if self.is_ready() => self.enter(Phase::Waking),
-            Phase::Waking if self.answered > 0 && time_us == 0 => self.enter(Phase::Over),
-            Phase::Waking if self.answered > 0 => self.enter(Phase::Faults),
+            Phase::Waking if writes && time_us > 0 => self.enter(Phase::Faults),
+            Phase::Waking if writes && self.nodes.len() > 2 && self.settings.allowed.partition => {
+                self.begin(FaultKind::Cut, vec![self.busiest()], u64::MAX);
+                self.enter(Phase::Deposed);
+            }
+            Phase::Deposed if passed_us < ECHO_US => self.progress.written = 0,
+            Phase::Waking | Phase::Deposed if writes => self.enter(Phase::Over),
+            Phase::Deposed if passed_us >= ELECTION_US_MAX => self.enter(Phase::Over),
             Phase::Faults if passed_us >= time_us => {
                 self.heal();
                 self.enter(Phase::Whole);
             }
-            Phase::Waking | Phase::Whole if is_late && self.answered == 0 => self.fail_silent(),
+            Phase::Waking | Phase::Whole if is_late && !writes => self.fail_silent(),
             Phase::Whole if self.is_ready() && is_late => {
                 self.check_deaf();
                 self.enter(Phase::Over);
             }
-            Phase::Whole if self.is_ready() && passed_us >= END_US => {
+            Phase::Whole if self.is_ready() && writes && passed_us >= END_US => {
                 let all_speak = self
                     .nodes
                     .iter()
                     .all(|it| it.spoke_us > self.since_us + END_US / 2);
-                if all_speak && self.answered >= END_ANSWERS * self.clients.len() as u64 {
+                if all_speak && self.progress.answered >= END_ANSWERS * self.clients.len() as u64 {
                     self.enter(Phase::Over);
                 }
             }
@@ -58,8 +85,7 @@ impl Judge {
     fn enter(&mut self, phase: Phase) {
         self.phase = phase;
         self.since_us = self.now_us;
-        self.answered = 0;
-        self.refused = None;
+        self.progress = Progress::default();
     }
 
     fn check_inits(&mut self) {
@@ -95,23 +121,51 @@ impl Judge {
         }
     }
 
+    /// Who has told that it leads, for the last second at least, and how far it has come.
+    fn steady_leader(&self) -> Option<String> {
+        let states = &self.recorder.run.states;
+        let term = states.iter().map(|it| it.term).max()?;
+        let first = states
+            .iter()
+            .find(|it| it.term == term && it.role == Role::Leader)?;
+        let last = states.iter().rfind(|it| it.node == first.node)?;
+        let commit = last
+            .commit
+            .map_or_else(String::new, |it| format!(", and its commit index is {it}"));
+        let (name, since) = (self.name(first.node), seconds(first.at_us));
+        (last.role == Role::Leader && first.at_us + END_US < self.now_us)
+            .then(|| format!("{name} has led term {term} since {since}{commit}"))
+    }
+
     fn fail_silent(&mut self) {
+        // A busy machine may be to blame for that, so it is no verdict.
+        if self.progress.late > 1 && !self.is_lock_step() {
+            self.recorder.run.undecided = true;
+            self.recorder.run.note("Writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch.");
+            return self.enter(Phase::Over);
+        }
         let begun = match self.phase {
             Phase::Waking => "all nodes had answered `init`",
             _ => "the last fault had ended",
         };
-        let refused = match &self.refused {
-            Some(last) => format!("the last answer was {last}"),
-            None => "no request was answered at all".into(),
+        let Progress {
+            answered, refused, ..
+        } = &self.progress;
+        let (sign, check) = match (self.steady_leader(), refused) {
+            (Some(leader), _) => (leader, CHECK_COMMIT),
+            (None, Some(last)) => (format!("the last answer was {last}"), CHECK_ELECTION),
+            (None, None) if *answered > 0 => {
+                ("writes were not answered at all".into(), CHECK_COMMIT)
+            }
+            (None, None) => ("no request was answered at all".into(), CHECK_ELECTION),
         };
+        let request = if *answered > 0 { "write" } else { "request" };
         let wait = seconds(self.settings.wait_us);
         let failure = Failure {
             kind: "silent",
-            title: "The cluster carries out no request".into(),
-            what: format!("the cluster carried out no request for {wait} after {begun}: {refused}"),
-            check: Some(
-                "Does anybody come to lead? Election timeouts must be random, and begin anew only for a granted vote or a message of the leader. A leader must send again what was lost. Raft paper, §5.2 and §5.3",
-            ),
+            title: format!("The cluster carries out no {request}"),
+            what: format!("the cluster carried out no {request} for {wait} after {begun}: {sign}"),
+            check: Some(check),
             ..Failure::default()
         };
         self.recorder.fail(None, self.now_us, failure);

@@ -116,7 +116,7 @@ fn wrong_answers_are_told_by_what_is_wrong_with_them() {
         ),
         (tampered("write", error(11)), "had been refused"),
         (tampered("read", error(20)), "does not exist, though"),
-        (tampered("cas", error(22)), "and nothing newer was written"),
+        (tampered("cas", error(22)), "had been refused"),
     ] {
         tells(&failure, "linearizability", words);
     }
@@ -172,6 +172,15 @@ fn silence_and_floods_fail() {
             store(node, it)
         }
     });
+    let mut store = self::store();
+    let reads_only = fails(&mut |node, it| {
+        if it["body"]["type"] == "read" {
+            store(node, it)
+        } else {
+            Vec::new()
+        }
+    });
+    tells(&reads_only, "silent", "carried out no write for 10.000 s");
     tells(&deaf, "silent", "n2 has sent nothing since 0.000 s");
     tells(
         &fails(&mut |_, _| vec![json!({ "dest": "n2", "body": {} }); 100]),
