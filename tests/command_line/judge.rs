@@ -94,7 +94,14 @@ fn what_is_no_message_is_told_at_once_with_the_line() {
 
 #[test]
 fn a_process_that_ends_is_told_with_its_last_words() {
-    let said = wrong(&[], &["sh", "-c", "echo no more memory >&2; exit 3"]);
+    let said = wrong(
+        &[],
+        &[
+            "sh",
+            "-c",
+            "echo panic: no more memory >&2; seq 20 >&2; exit 3",
+        ],
+    );
     assert!(said.contains("ended with exit status: 3"), "{said}");
     assert!(said.contains("no more memory"), "{said}");
 }

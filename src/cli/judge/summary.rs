@@ -9,6 +9,13 @@ use serde::Serialize;
 
 /// How many lines of a node's standard error are shown.
 const LOG_LINES: usize = 8;
+const REASONS: [&str; 5] = [
+    "panic:",
+    "panicked at",
+    "fatal error:",
+    "Exception",
+    "Error:",
+];
 const NOTES_MAX: usize = 10;
 
 #[derive(Default, Serialize)]
@@ -204,7 +211,16 @@ impl Failing {
                 .iter()
                 .rev()
                 .filter(|it| it.lane == Some(node) && it.at_us <= until_us);
-            let mut last: Vec<String> = lines.take(LOG_LINES).map(|it| short(&it.text)).collect();
+            let mut lines = lines.map(|it| short(&it.text));
+            let mut last: Vec<String> = lines.by_ref().take(LOG_LINES).collect();
+            // In Go, Java and Rust the reason stands above a long list of frames.
+            let is_reason = |line: &String| REASONS.iter().any(|it| line.contains(it));
+            if failure.kind == "ended"
+                && !last.iter().any(is_reason)
+                && let Some(reason) = lines.take(500).find(is_reason)
+            {
+                last.extend(["…".into(), reason]);
+            }
             last.reverse();
             (!last.is_empty() && failure.node.as_ref().is_none_or(|it| it == name))
                 .then(|| (name.clone(), last))

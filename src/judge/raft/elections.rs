@@ -107,8 +107,18 @@ impl Watch {
             && theirs < own
             && !has_won
         {
-            let did = format!("had {} and {}", ending(own), voted(candidate));
-            let done = format!("asked for votes with only {}", ending(theirs));
+            let did = voted(candidate);
+            let done = if theirs.0 < own.0 {
+                format!(
+                    "asked with an older log (its last entry is from term {}, the voter's from term {})",
+                    theirs.0, own.0
+                )
+            } else {
+                format!(
+                    "asked with an older log (it ends at index {}, the voter's at {}, both in term {})",
+                    theirs.1, own.1, own.0
+                )
+            };
             return self.contradicts(&VOTES_FOR_OLDER_LOG, when, &did, then, &done);
         }
         self.votes
@@ -131,12 +141,5 @@ impl Watch {
                 &format!("only {voters} had voted for it"),
             )
         })
-    }
-}
-
-fn ending((term, index): (u64, u64)) -> String {
-    match index {
-        0 => "an empty log".into(),
-        _ => format!("a log up to entry {index} from term {term}"),
     }
 }

@@ -97,7 +97,7 @@ fn terms_and_votes_keep_to_the_rules() {
             "2 'term':3,'role':'candidate','log':[1,1]",
             "1 'term':3,'vote':'n2'",
         ],
-        "n1 had a log up to entry 1 from term 2 and voted for n2 in term 3 at 3, though n2 had asked for votes with only a log up to entry 2 from term 1 at 2",
+        "n1 voted for n2 in term 3 at 3, though n2 had asked with an older log (its last entry is from term 1, the voter's from term 2) at 2",
     );
     breaks(
         &["2 'term':1,'vote':'n1'", "1 'term':2,'role':'leader'"],
