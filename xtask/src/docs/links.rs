@@ -33,7 +33,11 @@ const ROOMS: &[&str] = &[
 const MADE: &[&str] = &["www/dist", "www/pkg", "www/node_modules"];
 
 /// What the site has around the manual, as a page of that names it.
-const SITE: &[&str] = &["../#laboratory", "../raftarium.js"];
+const SITE: &[&str] = &[
+    "../#laboratory",
+    "../?scenario=first-election",
+    "../raftarium.js",
+];
 
 /// What a page points at.
 #[derive(Debug, Default, PartialEq)]
