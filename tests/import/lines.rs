@@ -236,3 +236,26 @@ fn roles(run: &Run) -> Vec<(u64, usize, String)> {
         })
         .collect()
 }
+
+#[test]
+fn a_leader_does_not_get_the_term_that_deposes_it() {
+    let log = "000100 INFO S1 has term 3
+000110 LOG2 S2 received AppendEntries from S1 in term 3
+000120 INFO S1 has term 4";
+    assert_eq!(leaders(&read(Form::Lines, log)), [("S1", 3, 11)]);
+}
+
+#[test]
+fn two_leaders_that_call_each_other_do_not_answer_each_other() {
+    let log = "001000 LEAD S0 becomes leader T1
+002000 TEST disconnect(0)
+005000 LEAD S1 becomes leader T2
+005010 LOG1 S1 -> S0 AppendEntries T2
+005020 LOG1 S0 -> S1 AppendEntries T1
+007000 TEST connect(0)
+007010 TERM S0 steps down at T2";
+    assert_eq!(
+        lost(&read(Form::Lines, log)),
+        [("S1", "S0", Lost::Cut), ("S0", "S1", Lost::Cut)]
+    );
+}

@@ -67,6 +67,13 @@ impl<'a> Calls<'a> {
         // Leaders and candidates call, and followers answer. Where both call, the later call is meant.
         let calls = match (draft.state(node).role, talk.kind) {
             (Role::Follower, _) | (Role::Candidate, Some(Kind::Append | Kind::Snapshot)) => false,
+            // Across a partition two leaders call each other, and neither answers.
+            (Role::Leader, Some(Kind::Append | Kind::Snapshot))
+                if talk.part.is_none()
+                    && others.is_some_and(|it| self.all[it].arrived_us.is_none()) =>
+            {
+                talk.way == Way::Out
+            }
             _ => others <= own,
         };
         match (talk.way, talk.part) {
@@ -97,7 +104,7 @@ impl<'a> Calls<'a> {
                 self.announced.insert(kind);
                 self.hears_heartbeats |= talk.is_heartbeat;
                 if matches!(kind, Some(Kind::Append | Kind::Snapshot)) {
-                    roles.follow(draft, node, peer, said.at_us);
+                    roles.follow(draft, said, peer);
                 }
             }
             (Way::Out, Some(Part::Request)) => self.send(peer, said, talk),

@@ -97,12 +97,18 @@ impl Roles {
     }
 
     /// A server has heard from a leader. If that was elected after it took its own role, it follows (§5.2).
-    pub(super) fn follow(&mut self, draft: &mut Draft, node: usize, leader: usize, at_us: u64) {
+    pub(super) fn follow(&mut self, draft: &mut Draft, said: &Said, leader: usize) {
+        let (node, at_us) = (said.node, said.at_us);
         if !self.announced.contains(&Role::Leader)
             && (draft.state(leader).role == Role::Candidate
                 || !self.announced.contains(&Role::Candidate))
         {
-            self.elect(draft, &Said::found(leader, at_us, Role::Leader, None));
+            // A term that both have named is certain, so a higher one later means that it has stepped down.
+            let term = said
+                .meaning
+                .term
+                .filter(|&it| it == draft.state(leader).term);
+            self.elect(draft, &Said::found(leader, at_us, Role::Leader, term));
         }
         self.called_us.insert(leader, at_us);
         let (own, other) = (draft.state(node), draft.state(leader));
@@ -142,11 +148,14 @@ impl Roles {
             .retain(|&it, _| draft.state(it).role == Role::Leader);
         if !self.announced.contains(&Role::Follower) {
             for &old in self.leaders.keys().filter(|&&it| it != node) {
+                let is_rival = said.source == Source::Tester
+                    && said.meaning.term == Some(draft.state(old).term);
                 // One that is cut off goes on calling.
-                if self
-                    .called_us
-                    .get(&old)
-                    .is_none_or(|us| us + SOON_US < at_us)
+                if !is_rival
+                    && self
+                        .called_us
+                        .get(&old)
+                        .is_none_or(|us| us + SOON_US < at_us)
                 {
                     draft.steps_down(old, at_us);
                     draft.note("Nobody tells of stepping down, so a leader that has fallen silent is shown until the next is known.");
