@@ -1,7 +1,7 @@
 //! The pages of MIT 6.5840's tester.
 
 use raftarium::judge::import::Form;
-use raftarium::judge::run::{Clock, FaultKind};
+use raftarium::judge::run::{Clock, FaultKind, Role};
 use serde_json::{Value, json};
 
 use super::{failure, leaders, read};
@@ -128,4 +128,16 @@ fn the_wrong_answer_is_named_in_each_model() {
             None
         );
     }
+}
+
+#[test]
+fn two_leaders_that_the_tester_found_both_lead() {
+    let check = json!({
+        "Tag": "$ Checker", "Start": 100, "End": 9000, "BackgroundColor": "#FFCDD2",
+        "Description": "multiple leaders", "Details": "multiple leaders in term 4 = [0 2]",
+    });
+    let run = read(Form::Porcupine, &page(&json!({"Annotations": [check]})));
+    assert_eq!(run.clock, Clock::Order);
+    assert_eq!(leaders(&run), [("S0", 4, 1), ("S2", 4, 1)]);
+    assert!(run.states.iter().all(|it| it.role == Role::Leader));
 }

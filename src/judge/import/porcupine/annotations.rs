@@ -40,8 +40,8 @@ pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
                     prose::lane(draft, server);
                 }
             }
-            if let Some((term, server)) = leader(&item.description) {
-                said.push(Said::leads(prose::lane(draft, server), until_us, term));
+            if let Some((term, nodes)) = leaders(draft, text) {
+                said.extend(nodes.into_iter().map(|it| Said::leads(it, until_us, term)));
                 draft.note("The tester looks for a leader only now and then: one that it found was elected earlier, and others may be missing.");
             }
         } else {
@@ -107,10 +107,18 @@ fn title(text: &str) -> Option<(&str, u64)> {
     Some((name, servers.parse().ok()?))
 }
 
-/// `leader in term 3 = 1`.
-fn leader(text: &str) -> Option<(u64, u64)> {
-    let (term, rest) = number(text.strip_prefix("leader in term ")?)?;
-    Some((term, number(rest.strip_prefix(" = ")?)?.0))
+/// `leader in term 3 = 1`, or `multiple leaders in term 3 = [0 1]`.
+fn leaders(draft: &mut Draft, text: &str) -> Option<(u64, Vec<usize>)> {
+    let (_, rest) = text
+        .split_once("leader in term ")
+        .or_else(|| text.split_once("leaders in term "))?;
+    let (term, rest) = number(rest)?;
+    let servers = start(rest.strip_prefix(" = ")?, 100);
+    let nodes = match number(servers) {
+        Some((server, _)) => vec![prose::lane(draft, server)],
+        None => groups(draft, servers).concat(),
+    };
+    Some((term, nodes))
 }
 
 /// The tester tells the whole state of the network at each change. A fault that goes on stays one.

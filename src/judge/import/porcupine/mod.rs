@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use super::draft::Draft;
 use super::text::{Text, start};
-use super::time::Scale;
+use super::time::{STEP_US, Scale};
 use super::{Form, Reading};
 use crate::judge::run::Clock;
 
@@ -146,7 +146,8 @@ impl Times {
             .map(|it| it.1.abs_diff(first) / 1000)
             .max()
             .unwrap_or(0);
-        if span_us < known.len() as u64 {
+        // No test is that quick: these are ranks.
+        if span_us < STEP_US.max(known.len() as u64) {
             known.clear();
             draft.run.clock = Clock::Order;
         } else if is_estimated {
