@@ -180,3 +180,36 @@ fn another_workload_has_maelstroms_verdict_or_none() {
         .ends_with("under :workload")
     );
 }
+
+#[test]
+fn an_error_is_shown_on_its_clients_lane() {
+    for history in [
+        "0\t:invoke\t:read\t[0 nil]\n0\t:info\t:read\t[0 nil]\tindeterminate: the disk is full\n\n{:key 0}\n\nTry later.\n",
+        "{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read :error [:abort \"the disk is full\"]}",
+    ] {
+        let run = read(Form::History, history);
+        assert_eq!(run.lines[0].lane, Some(0));
+        assert!(run.lines[0].text.contains("the disk is full"));
+    }
+}
+
+#[test]
+fn a_verdict_alone_tells_its_reason() {
+    let results =
+        "{:stats {:valid? false :by-f {:cas {:ok-count 0} :read {:ok-count 2}}} :valid? false}";
+    let log = "jepsen.core: Test crashed!\nNode n1 wrote:\n\nno such table\n\tat maelstrom.process";
+    for (text, end) in [
+        (results, "No cas ever succeeded"),
+        (log, "Node n1 wrote: no such table"),
+    ] {
+        let run = read(Form::Maelstrom, text);
+        assert!(failure(&run).ends_with(end), "{}", failure(&run));
+    }
+}
+
+#[test]
+fn a_nodes_log_alone_keeps_its_seconds() {
+    let log = file("node-logs/n0.log", "10:00:00.100 up\n10:00:00.350 down");
+    let run = read_all(Form::Maelstrom, &[log]);
+    assert_eq!((run.clock, run.end_us), (Clock::Real, 250_000));
+}

@@ -126,6 +126,7 @@ impl<'a> Calls<'a> {
 
     /// Has the operations judged, or only listed if they are not those of a key-value store.
     pub(super) fn tell(&self, draft: &mut Draft) -> Result<(), ImportError> {
+        self.tell_errors(draft);
         let is_known = |f: &&str| {
             matches!(
                 *f,
@@ -193,6 +194,28 @@ impl<'a> Calls<'a> {
         }
         draft.answers = Some(answers);
         Ok(())
+    }
+
+    /// An operation shows only that it failed. Why it did goes on its client's lane, unless that is an answer.
+    fn tell_errors(&self, draft: &mut Draft) {
+        let is_trouble = |it: &Event| {
+            let name = fields::items(it.error).next().unwrap_or(it.error);
+            it.kind != "ok"
+                && !matches!(
+                    name,
+                    "" | "nil" | "null" | ":key-does-not-exist" | ":precondition-failed"
+                )
+        };
+        for call in &self.all {
+            if let Some(end) = call.ended.filter(is_trouble) {
+                let client = draft.client(&call.worker);
+                draft.line(
+                    Some(client),
+                    end.at_us,
+                    &format!("{}: {}", end.f, end.error),
+                );
+            }
+        }
     }
 
     fn history(&self, draft: &mut Draft) -> Result<History, ImportError> {
@@ -295,6 +318,8 @@ fn of_line(line: &str, zero_us: u64) -> Option<(Event<'_>, Option<u64>)> {
         .filter(|it| *it == ":nemesis" || it.parse::<u64>().is_ok())?;
     let mut forms = fields::forms(&line[at..]);
     let [kind, f, value, error] = [(); 4].map(|()| forms.next().unwrap_or_default());
+    // In the last column, an error may be a sentence without quotes.
+    let error = line[at..].splitn(4, '\t').nth(3).map_or(error, str::trim);
     let event = Event {
         at_us: 0,
         process: bare(process),

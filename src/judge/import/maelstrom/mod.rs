@@ -82,7 +82,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         Some(calls) if !is_store && logs.is_empty() => {
             Draft::new(Form::History, [calls.file].into_iter().chain(results))
         }
-        None if !is_store => return Ok(None),
+        None if !is_store && results.is_none() => return Ok(None),
         _ => Draft::new(Form::Maelstrom, texts),
     };
     let log = log.map_or("", |it| &it.body);
@@ -127,7 +127,8 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     } else {
         draft.note("There is no history, so no answers are judged.");
     }
-    if !calls.map_or(account.has_times, |it| it.has_times) {
+    let is_stamped = || account.sightings.is_empty() && logs.iter().any(|it| it.stamps().is_some());
+    if !calls.map_or_else(|| account.has_times || is_stamped(), |it| it.has_times) {
         draft.run.clock = Clock::Order;
     }
     network.take_account(&mut draft, &account);
@@ -196,6 +197,16 @@ fn account(draft: &mut Draft, texts: &[Text], log: &str) -> Account {
     account
 }
 
+/// What `:stats` objects to: the kinds of operations of which none succeeded.
+fn never_succeeded(results: &str) -> Option<String> {
+    let parts: Vec<&str> = fields::items(Fields::of(results).raw("by-f")?).collect();
+    let failed = parts
+        .chunks_exact(2)
+        .filter(|it| Fields::of(it[1]).number("ok-count") == Some(0));
+    let names: Vec<&str> = failed.map(|it| bare(it[0])).collect();
+    (!names.is_empty()).then(|| format!(". No {} ever succeeded", names.join(" or ")))
+}
+
 /// What Maelstrom found.
 fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
     let is_invalid = |map: &str| Fields::of(map).word("valid?") == Some("false");
@@ -211,13 +222,20 @@ fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
         draft.report(
             at_us,
             "Jepsen's checks failed",
-            &format!("results.edn calls the run invalid{by}"),
+            &format!(
+                "results.edn calls the run invalid{by}{}",
+                never_succeeded(results).unwrap_or_default()
+            ),
         );
     } else if let Some((_, after)) = log.split_once("Test crashed!") {
-        let reason = after
+        // What a crashed node wrote follows on further lines, up to Java's stack.
+        let lines = start(after, 2000)
             .lines()
-            .find(|it| !it.trim().is_empty())
-            .unwrap_or_default();
+            .take_while(|it| !it.trim_start().starts_with("at "));
+        let reason = lines
+            .flat_map(str::split_whitespace)
+            .collect::<Vec<_>>()
+            .join(" ");
         draft.report(
             at_us,
             "The test crashed",

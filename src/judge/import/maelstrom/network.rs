@@ -43,6 +43,16 @@ impl<'a> NodeLog<'a> {
             sightings,
         }
     }
+
+    /// The time of day of each line, if the lines have stamps.
+    pub(super) fn stamps(&self) -> Option<Vec<u64>> {
+        let stamps: Vec<_> = self
+            .lines
+            .iter()
+            .map(|it| time::wall(it).map(|it| it.0))
+            .collect();
+        time::filled(&stamps).filter(|_| stamps.iter().flatten().count() * 4 > stamps.len())
+    }
 }
 
 /// The lines of a log. A map that is printed over several is one.
@@ -174,14 +184,7 @@ impl<'a> Network<'a> {
         /// Time zones differ by quarters of an hour.
         const ZONE_US: u64 = 900 * SECOND_US;
         let count = log.lines.len() as u64;
-        let stamps: Vec<_> = log
-            .lines
-            .iter()
-            .map(|it| time::wall(it).map(|it| it.0))
-            .collect();
-        if let Some(mut times) =
-            time::filled(&stamps).filter(|_| stamps.iter().flatten().count() * 4 > stamps.len())
-        {
+        if let Some(mut times) = log.stamps() {
             let is_coarse = time::spread(&mut times);
             let by_message = known
                 .get(known.len() / 2)
