@@ -5,7 +5,7 @@ use raftarium::judge::import::Form;
 use raftarium::judge::run::Lost;
 use serde_json::json;
 
-use super::{exported, failure, leaders, lost, read};
+use super::{exported, failure, file, leaders, lost, read, read_all};
 
 pub(super) const ETCD_LOG: &str = r#"2025-03-01 10:00:00.000000 I | rafthttp: peer b2 became active
 raft2025/03/01 10:00:01 INFO: raft.node: a1 elected leader b2 at term 2
@@ -188,4 +188,43 @@ fn our_own_exports_agree() {
         answers(&read(Form::History, &export("history"))),
         answers(&run)
     );
+}
+
+#[test]
+fn a_message_that_was_overtaken_is_lost_even_in_a_short_trace() {
+    let slow = etcd().replace(".032", ".049");
+    assert_eq!(
+        lost(&read(Form::EtcdTrace, &slow)),
+        [("1", "2", Lost::Unknown)]
+    );
+}
+
+#[test]
+fn the_traces_of_two_tests_are_not_one_run() {
+    let trace = |leader: u8| {
+        let events = [
+            ("InitState", 1, "Follower", 0),
+            ("InitState", 2, "Follower", 0),
+            ("BecomeLeader", leader, "Leader", 1),
+        ];
+        let lines = events.map(|(name, id, role, term)| {
+            json!({"name": name, "nid": id, "role": format!("State{role}"), "state": {"term": term}}).to_string()
+        });
+        file(&format!("test{leader}"), lines.join("\n"))
+    };
+    let run = read_all(Form::EtcdTrace, &[trace(1), trace(2)]);
+    assert_eq!((leaders(&run), failure(&run)), (vec![("1", 1, 3)], ""));
+    assert!(run.notes.iter().any(|it| it.ends_with("test2.")));
+}
+
+#[test]
+fn numbers_in_an_events_text_are_no_clock() {
+    let log = r#"clientA {"clientA":1}
+sending off a put
+y {"clientA":1, "y":1}
+BecameLeader {"Term":4}"#;
+    let run = read(Form::ShiViz, log);
+    assert_eq!(leaders(&run), [("y", 4, 2)]);
+    assert_eq!(run.clients, ["clientA"]);
+    assert_eq!(run.messages[0].kind, "put");
 }

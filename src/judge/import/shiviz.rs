@@ -91,7 +91,8 @@ pub(super) fn read(texts: &[Text]) -> Reading {
 
 fn is_client(host: &str) -> bool {
     let name = host.trim_end_matches(|it: char| !it.is_alphabetic());
-    name.eq_ignore_ascii_case("client") || name.eq_ignore_ascii_case("c") && name != host
+    start(name, "client".len()).eq_ignore_ascii_case("client")
+        || name.eq_ignore_ascii_case("c") && name != host
 }
 
 fn lane(draft: &mut Draft, host: &str) -> usize {
@@ -109,7 +110,7 @@ fn kind(text: &str) -> String {
         .skip_while(|it| !matches!(&*it.to_lowercase(), "send" | "sends" | "sending" | "sent"))
         .skip(1);
     words
-        .find(|it| !matches!(*it, "" | "a" | "an" | "the"))
+        .find(|it| !matches!(*it, "" | "a" | "an" | "the" | "off" | "out" | "back"))
         .filter(|it| *it != "to")
         .unwrap_or("message")
         .into()
@@ -184,7 +185,16 @@ fn events(text: &str) -> Option<Vec<Event<'_>>> {
         .map(str::trim)
         .filter(|it| !it.is_empty() && !it.contains("(?<clock>"))
         .collect();
-    let clocks: Vec<_> = lines.iter().map(|it| clock_in(it)).collect();
+    // An event's text may have a map of numbers too. Only a clock has one of its hosts beside it.
+    let hosted = |at: usize| {
+        let (before, clock, after) = clock_in(lines[at])?;
+        let host = variable(&lines, at, "Host")
+            .filter(|it| clock.contains_key(it))
+            .or_else(|| host_in(before, &clock))
+            .or_else(|| host_in(after, &clock))?;
+        Some((host, before, clock, after))
+    };
+    let clocks: Vec<_> = (0..lines.len()).map(hosted).collect();
     let has_clock: Vec<bool> = clocks.iter().map(Option::is_some).collect();
     let text_is_first = match (text.find("(?<event>"), text.find("(?<clock>")) {
         (Some(event), Some(clock)) => event < clock,
@@ -193,17 +203,7 @@ fn events(text: &str) -> Option<Vec<Event<'_>>> {
     let plain = |at: usize| (has_clock.get(at) == Some(&false)).then(|| lines[at]);
     let mut events: Vec<Event> = Vec::new();
     let mut taken = None;
-    for (at, clock) in clocks.into_iter().enumerate() {
-        let found = clock.and_then(|(before, clock, after)| {
-            let host = variable(&lines, at, "Host").filter(|it| clock.contains_key(it));
-            Some((
-                host.or_else(|| host_in(before, &clock))
-                    .or_else(|| host_in(after, &clock))?,
-                before,
-                clock,
-                after,
-            ))
-        });
+    for (at, found) in clocks.into_iter().enumerate() {
         let Some((host, before, clock, after)) = found else {
             if let Some(last) = events.last_mut().filter(|_| taken != Some(at)) {
                 last.more.push(lines[at]);

@@ -1,7 +1,7 @@
 //! The state trace that etcd's Raft writes when it is built `with_tla`: an event a line, in JSON, bare or
 //! wrapped by a logger.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::judge::import::draft::Draft;
 use crate::judge::import::fields::{self, Fields};
@@ -10,16 +10,23 @@ use crate::judge::import::text::Text;
 use crate::judge::import::time::LAST_US;
 use crate::judge::import::trace::{ENTRIES_MAX, role};
 use crate::judge::import::{Form, Reading};
-use crate::judge::run::{Entry, LogChange, Role};
+use crate::judge::run::{Entry, LogChange, Lost, Message, Role};
 
 #[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
 pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
-    let files: Vec<(&Text, Vec<&str>)> = texts
+    let mut files: Vec<(&Text, Vec<&str>)> = texts
         .iter()
         .filter_map(|it| Some((it, records(&it.body)?)))
         .collect();
     if files.is_empty() {
         return Ok(None);
+    }
+    // A folder may hold the traces of many tests.
+    if files.len() > 1
+        && let Some(first) = files.iter().position(|it| founds_cluster(&it.1))
+        && files[first + 1..].iter().any(|it| founds_cluster(&it.1))
+    {
+        files = vec![files.swap_remove(first)];
     }
     let mut trace = Trace {
         draft: Draft::new(Form::EtcdTrace, files.iter().map(|it| it.0)),
@@ -52,9 +59,33 @@ pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
         mut draft, post, ..
     } = trace;
     draft.run.messages = post.settle(true).into_iter().map(|it| it.0).collect();
+    lose_overtaken(&mut draft.run.messages);
     draft.note("A message counts as lost if the trace has its sending, goes on, and has no arrival. It does not tell why.");
     draft.note("The trace has no requests of clients and no commands, so no answers are judged.");
     Ok(Some(draft))
+}
+
+/// Whether a file has several members before their first election.
+fn founds_cluster(records: &[&str]) -> bool {
+    let events = records.iter().filter_map(|it| Event::of(it));
+    let early = events.take_while(|it| it.term <= 1 && it.role == Role::Follower);
+    early.map(|it| it.id).collect::<BTreeSet<_>>().len() > 1
+}
+
+/// A link keeps the order of each kind of message. One that is missing between two that came is lost, even if the
+/// trace ends soon after: that of a test lasts only milliseconds.
+fn lose_overtaken(messages: &mut [Message]) {
+    let mut missing: BTreeMap<_, Vec<&mut Option<Lost>>> = BTreeMap::new();
+    for it in messages {
+        let link = (it.from, it.to, &it.kind);
+        if it.arrived_us.is_some() {
+            for lost in missing.entry(link).or_default().drain(..) {
+                *lost = Some(Lost::Unknown);
+            }
+        } else if let Some(missing) = missing.get_mut(&link) {
+            missing.push(&mut it.lost);
+        }
+    }
 }
 
 /// The lines of a trace, or its objects if they are laid out otherwise.
