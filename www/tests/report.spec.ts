@@ -175,7 +175,7 @@ test("of a long run little is drawn and listed, all is found, and text stays tex
   const { strokes, texts } = await page.evaluate(() => drawn);
   const pictures = texts.filter((it) => it.text === "What the clients saw").length;
   expect(strokes / pictures).toBeLessThan(2000);
-  await button(page, "All lines").click();
+  await button(page, "Printed lines").click();
   expect(await page.locator("samp").count()).toBeLessThanOrEqual(200);
   await page.getByRole("searchbox").fill("(NEEDLE");
   await page.locator("samp").click();

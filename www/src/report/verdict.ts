@@ -137,7 +137,12 @@ function contradiction(lanes: Lanes, lookAt: LookAt) {
       : operations.map((text) => html`<li><p>${text}</p></li>`);
   if (trigger) {
     const { kind, from, to } = trigger;
-    const text = say(words.trigger, { name: lanes.name(to), kind, other: lanes.name(from) });
+    const text = say(words.trigger, {
+      name: lanes.name(to),
+      kind,
+      other: lanes.name(from),
+      sent: lanes.time(trigger.sent_us),
+    });
     rows.push(
       row(
         { kind: "message", at: run.messages.indexOf(trigger), lane: to, us: arrival(trigger) },

@@ -131,9 +131,9 @@
 
   function labelOf(entry) {
     const command = entry.command ?? entry.request ?? entry.body ?? entry.op;
-    if (command?.type === "read") return `read ${command.key}`;
-    if (command?.type === "write") return `${command.key}=${command.value}`;
-    if (command?.type === "cas") return `${command.key}=${command.from}→${command.to}`;
+    if (command?.type === "read") return `read k${command.key}`;
+    if (command?.type === "write") return `k${command.key}=${command.value}`;
+    if (command?.type === "cas") return `k${command.key}=${command.from}→${command.to}`;
     return command === undefined || command === null ? undefined : textOf(command);
   }
 
