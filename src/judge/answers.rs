@@ -326,19 +326,10 @@ impl Case<'_> {
             return impossible(words, Some(source)).filter(|_| is_only);
         }
         let value = seen(last)?;
-        let wanted =
-            |it: &Record| matches!(&it.operation, Operation::Cas { new, .. } if new == value);
         let source = self.part.source(self.history);
-        if matches!(
-            source,
-            Some(Record {
-                ended: Some((_, Completion::Fail)),
-                ..
-            })
-        ) || value != self.history.initial_of(&self.part.key)
-            && others.clone().any(wanted)
-            && others.clone().all(|it| written(it) != Some(value))
-        {
+        if source.is_some_and(|it| {
+            written(it).is_none() || matches!(it.ended, Some((_, Completion::Fail)))
+        }) {
             let words =
                 format!("though the client that wanted to write {value:#} had been refused");
             return Some(Reason {
