@@ -77,7 +77,7 @@ pub fn judge(
                     part: &part,
                 }
                 .failure(),
-            )
+            );
         }
         Verdict::Undecided { .. } => run.undecided = run.failure.is_none(),
     }

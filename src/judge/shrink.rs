@@ -32,7 +32,7 @@ pub fn shrink(
         settings: settings.clone(),
         run,
     };
-    let mut tried = vec![settings.clone()];
+    let mut seen = vec![settings.clone()];
     loop {
         let before = best.settings.clone();
         for smaller in [
@@ -43,12 +43,12 @@ pub fn shrink(
             fewer_clients,
             fewer_requests,
         ] {
-            while let Some(settings) = smaller(&best).into_iter().find(|it| !tried.contains(it)) {
+            while let Some(settings) = smaller(&best).into_iter().find(|it| !seen.contains(it)) {
                 let runs = make(&vec![settings.clone(); tries]);
-                if runs.len() < tries || tried.len() > ATTEMPTS_MAX {
+                if runs.len() < tries || seen.len() > ATTEMPTS_MAX {
                     return best;
                 }
-                tried.push(settings.clone());
+                seen.push(settings.clone());
                 let mut failing: Vec<Run> = runs
                     .into_iter()
                     .filter(|it| fails_alike(it, &best.run))

@@ -106,7 +106,7 @@ fn a_lost_write_is_told_and_shrinks_to_one_key_without_faults() {
 fn wrong_answers_are_told_by_what_is_wrong_with_them() {
     let error = |code: u32| {
         move |it: &mut Json| {
-            (it["body"]["type"], it["body"]["code"]) = ("error".into(), code.into())
+            (it["body"]["type"], it["body"]["code"]) = ("error".into(), code.into());
         }
     };
     for (failure, words) in [
