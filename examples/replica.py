@@ -266,7 +266,7 @@ def label(entry):
     body = entry.get("request")
     if not body:
         return "no-op"
-    form = {"read": "read {key}", "write": "{key}={value}", "cas": "{key}:{from}>{to}"}
+    form = {"read": "k{key}?", "write": "k{key}={value}", "cas": "k{key}={to} if {from}"}
     return form[body["type"]].format_map(body)
 
 
