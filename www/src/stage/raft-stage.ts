@@ -274,7 +274,9 @@ export class RaftStage extends Part {
   readonly #movedTo = (subject: Subject | undefined) => {
     // Only the keyboard's focus is shown: a mouse shows by itself where it is.
     this.pointed = subject;
-    if (subject && !this.plain && !this.#keysTold) {
+    // The focus also comes back from a menu that a finger closed.
+    const twin = this.renderRoot.querySelector("raft-stage-a11y")?.shadowRoot;
+    if (subject && !this.plain && !this.#keysTold && twin?.querySelector(":focus-visible")) {
       this.#keysTold = true;
       this.controller.say(words.stage_keys);
     }
