@@ -398,7 +398,19 @@ test("on a phone the stage, play and the story are in sight together", async ({
     }
     expect(parts[0]?.height).toBeGreaterThan(300);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+    // The timeline is right under Play, and fits on one screen with the stage.
+    const timeline = await boxOf(cluster.locator("raft-scrubber"));
+    expect(timeline.y - (await boxOf(play)).y).toBeLessThan(60);
+    expect(timeline.y + timeline.height - (parts[0]?.y ?? 0)).toBeLessThan(740);
   }
+  // A finger is not told the keys.
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 500_000);
+  const { x, y, width, height } = await boxOf(replica(cluster, 2));
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+  await cluster.getByRole("menuitem", { name: "Crash" }).tap();
+  await expect(replica(cluster, 2)).toBeFocused();
+  expect(await call(cluster, ({ controller }) => controller.state.status)).not.toContain("Arrows");
   await context.close();
 });
 

@@ -29,6 +29,13 @@ export class RaftTransport extends Part {
         display: flex;
         gap: 0.25rem;
       }
+      /* A box of its own only where the layout parts it from the buttons. */
+      .pace {
+        display: contents;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: inherit;
+      }
       .play {
         min-width: 5.75rem;
       }
@@ -78,25 +85,27 @@ export class RaftTransport extends Part {
         ${readouts}`;
     }
     return html`
-      <div class="buttons" role="group" aria-label=${words.run}>
+      <div class="buttons" part="buttons" role="group" aria-label=${words.run}>
         ${button(COMMANDS.stepBack, stepBackIcon)} ${play} ${button(COMMANDS.step, stepIcon)}
         ${button(COMMANDS.stepOverTicks, skipIcon)}
       </div>
-      <label class="speed">
-        ${words.speed}
-        <input
-          type="range"
-          min="0"
-          max=${STOPS.length - 1}
-          .value=${String(stopOf(speed))}
-          aria-valuetext=${say(words.of_real_time, { speed: speedText(speed) })}
-          @input=${this.#slide}
-        />
-        <output title=${slipping ? words.no_faster : nothing}>
-          ${slipping ? say(words.up_to, { speed: speedText(speed) }) : speedText(speed)}
-        </output>
-      </label>
-      ${readouts} ${button(COMMANDS.help, helpIcon)}
+      <div class="pace" part="pace">
+        <label class="speed">
+          ${words.speed}
+          <input
+            type="range"
+            min="0"
+            max=${STOPS.length - 1}
+            .value=${String(stopOf(speed))}
+            aria-valuetext=${say(words.of_real_time, { speed: speedText(speed) })}
+            @input=${this.#slide}
+          />
+          <output title=${slipping ? words.no_faster : nothing}>
+            ${slipping ? say(words.up_to, { speed: speedText(speed) }) : speedText(speed)}
+          </output>
+        </label>
+        ${readouts} ${button(COMMANDS.help, helpIcon)}
+      </div>
     `;
   }
 

@@ -85,7 +85,7 @@ export const layout = css`
   /* On a phone the stage, the form, play and what the story says now are in sight together. */
   @container (max-width: 36rem) {
     .cluster.full raft-stage {
-      flex-basis: clamp(19rem, calc(100dvh - 22.25rem), 36rem);
+      flex-basis: clamp(19rem, calc(100dvh - 25rem), 36rem);
     }
     .cluster.full.flawed raft-stage {
       flex-basis: clamp(19rem, calc(100dvh - 25.25rem), 36rem);
@@ -129,11 +129,25 @@ export const layout = css`
       padding: 0.125rem 0.5rem;
       background: var(--_surface);
     }
-    .cluster.full :is(raft-client-form, raft-transport) {
+    /* The timeline comes right under Play, before the speed: the ring is seen while one goes back. */
+    @media screen {
+      .cluster.full raft-transport {
+        display: contents;
+      }
+    }
+    .cluster.full raft-client-form,
+    .cluster.full raft-transport::part(buttons) {
       order: 1;
     }
-    .cluster.full :is(raft-timeline, raft-share, .status, .sides) {
+    .cluster.full :is(raft-timeline, .status) {
       order: 2;
+    }
+    .cluster.full raft-transport::part(pace) {
+      display: flex;
+      order: 2;
+    }
+    .cluster.full :is(raft-share, .sides) {
+      order: 3;
     }
     .cluster.full raft-now {
       display: block;
