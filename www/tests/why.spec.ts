@@ -59,6 +59,12 @@ test("an entry that is not committed says who would have to confirm it", async (
     return [cutOff?.id ?? 0, (cutOff?.commit_index ?? 0) + 1] as const;
   });
   expect(leader).toBeGreaterThan(0);
+  // With nothing selected, the key asks about the entry; the timeline's button about the last mark.
+  const asked = why(cluster).getByRole("button", { pressed: true });
+  await cluster.getByRole("button", { name: "Why?", exact: true }).click();
+  await expect(asked).toContainText("What happened last");
+  await page.keyboard.press("w");
+  await expect(asked).toContainText(/Why is entry \d+ not committed/);
   await clickOnStage(cluster, leader);
   await why(cluster)
     .getByRole("button", { name: `Why is entry ${index} not committed?` })

@@ -418,8 +418,13 @@ export class Controller {
       this.askWhy(subject.replica, subject.index);
       return;
     }
-    const replicas = this.frame?.view.replicas ?? [];
-    const replica = replicas.find(({ id }) => subject?.kind === "replica" && id === subject.id);
+    const view = this.frame?.view;
+    // With nothing selected: a leader whose entry waits, unless a broken guarantee matters more.
+    const replica = view?.replicas.find(({ id, role, log, commit_index }) =>
+      subject
+        ? subject.kind === "replica" && id === subject.id
+        : !view.violation && role === "leader" && log.last_index > commit_index,
+    );
     if (replica && replica.log.last_index > 0) {
       this.askWhy(replica.id, Math.min(replica.commit_index + 1, replica.log.last_index));
     } else {

@@ -68,6 +68,8 @@ export class RaftTimeline extends Part {
     const { controller } = this;
     const { markKind, seeking, span, branches } = controller.state;
     const shown = branches?.branches.find(({ id }) => id === branches.shown);
+    // Beside the marks it asks about the last mark, whether or not an entry waits.
+    const why = { ...COMMANDS.why, run: () => controller.askWhyNow() };
     const differs = shown?.differs_from_us;
     const button = (command: Command, icon: unknown) =>
       commandButton(command, controller, { icon, named: false });
@@ -86,7 +88,7 @@ export class RaftTimeline extends Part {
             </select>
           </label>
           ${button(COMMANDS.nextMark, nextMarkIcon)}
-          ${this.reasons ? commandButton(COMMANDS.why, controller) : nothing}
+          ${this.reasons ? commandButton(why, controller) : nothing}
         </div>
         <div class="group" role="group" aria-label=${words.zoom}>
           ${button(COMMANDS.zoomOut, zoomOutIcon)} ${button(COMMANDS.zoomIn, zoomInIcon)}
