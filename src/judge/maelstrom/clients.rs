@@ -20,7 +20,7 @@ const CHECK_ANSWER: &str = "An answer goes to the request's `src`, has its `msg_
 #[derive(Debug)]
 pub(super) struct Client {
     /// `c1` is 1.
-    number: u64,
+    pub(super) number: u64,
     rng: Pcg32,
     /// How many it has made, which is the `msg_id` of the last.
     requests: u64,

@@ -243,7 +243,8 @@ impl Judge {
         if let Some(failure) = &mut run.failure {
             failure.is_at_start = matches!(self.phase, Phase::Starting | Phase::Waking);
         }
-        let lane = |client| self.nodes.len() + usize::try_from(client - 1).expect("there are few");
+        let lane =
+            |client| self.nodes.len() + self.clients.partition_point(|it| it.number < client);
         answers::judge(
             &mut run,
             &self.history,
