@@ -248,8 +248,7 @@ fn the_report_holds_the_run_and_what_a_replica_wrote_stays_text() {
 /// Node.js does that by itself.
 #[test]
 fn a_node_whose_standard_error_is_full_and_does_not_block_is_heard() {
-    let flood =
-        "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes; done'], stdout=2)";
+    let flood = "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes $(seq 300); done'], stdout=2)";
     let script = OLD_VALUES.replace("    print(", "    os.set_blocking(2, False)\n    print(");
     let options = ["--seed", "1", "--time", "1", "--wait", "30", "--nodes", "1"];
     let said = wrong(&options, &["python3", "-c", &format!("{flood}{script}")]);
