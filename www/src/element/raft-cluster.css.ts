@@ -129,13 +129,8 @@ export const layout = css`
       padding: 0.125rem 0.5rem;
       background: var(--_surface);
     }
-    /* The timeline comes right under Play, before the speed: the ring is seen while one goes back. */
-    @media screen {
-      .cluster.full raft-transport {
-        display: contents;
-      }
-    }
-    .cluster.full raft-client-form,
+    /* Where a page dissolves the transport's box, as ours does, the timeline comes between its parts. */
+    .cluster.full :is(raft-client-form, raft-transport),
     .cluster.full raft-transport::part(buttons) {
       order: 1;
     }
