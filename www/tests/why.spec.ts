@@ -63,6 +63,7 @@ test("an entry that is not committed says who would have to confirm it", async (
   const asked = why(cluster).getByRole("button", { pressed: true });
   await cluster.getByRole("button", { name: "Why?", exact: true }).click();
   await expect(asked).toContainText("What happened last");
+  await expect(why(cluster).getByRole("button", { name: /entry \d+ not committed/ })).toBeVisible();
   await page.keyboard.press("w");
   await expect(asked).toContainText(/Why is entry \d+ not committed/);
   await clickOnStage(cluster, leader);

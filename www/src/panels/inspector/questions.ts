@@ -46,7 +46,12 @@ export function questionsOf(
         question: { moment: {} },
       };
       const first = view.violation || wonder === "moment" ? [last, leads] : [leads, last];
-      return [...first, ...change];
+      // Also when nothing waits, or the button would come and go with each write.
+      const leaders = view.replicas.filter(
+        ({ role, log }) => role === "leader" && log.last_index > 0,
+      );
+      const leader = leaders.find((it) => it.log.last_index > it.commit_index) ?? leaders[0];
+      return [...first, ...change, ...(leader ? [ofNextEntry(leader)] : [])];
     }
   }
 }
@@ -71,6 +76,11 @@ function ofEntry({ id, commit_index, status }: ReplicaView, index: number): Aske
   };
 }
 
+/** The first entry that waits, or else the last. */
+function ofNextEntry(replica: ReplicaView): Asked {
+  return ofEntry(replica, Math.min(replica.commit_index + 1, replica.log.last_index));
+}
+
 function ofReplica(
   replica: ReplicaView,
   { protocol: { reads } }: View,
@@ -93,7 +103,7 @@ function ofReplica(
           : say(words.why_is_no_leader_yet, { name });
   all.push({ label: what, question: { replica: { replica: id } } });
   if (log.last_index > 0) {
-    all.push(entry(Math.min(commit_index + 1, log.last_index)));
+    all.push(ofNextEntry(replica));
     if (commit_index > 0) {
       all.push(entry(commit_index));
     }
