@@ -403,6 +403,14 @@ test("on a phone the stage, play and the story are in sight together", async ({
     expect(timeline.y - (await boxOf(play)).y).toBeLessThan(60);
     expect(timeline.y + timeline.height - (parts[0]?.y ?? 0)).toBeLessThan(740);
   }
+  // Going back to before the story leaves the buttons where they are.
+  const first = await openPage(page, "?scenario=agreement");
+  const heights = [];
+  for (const us of [1_015_000, 900_000]) {
+    await goTo(first, us);
+    heights.push((await boxOf(first.locator("raft-now"))).height);
+  }
+  expect(heights[1]).toBeCloseTo(heights[0] ?? 0, -1);
   // A finger is not told the keys.
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);

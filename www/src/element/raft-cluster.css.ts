@@ -90,6 +90,10 @@ export const layout = css`
     .cluster.full.flawed raft-stage {
       flex-basis: clamp(19rem, calc(100dvh - 25.25rem), 36rem);
     }
+    /* The banner of a broken rule leaves room for three lines only. */
+    .cluster.full.flawed raft-now {
+      --_story-height: 4.4em;
+    }
     /* What went wrong takes the place of the story. */
     .cluster.full .banner {
       order: 1;

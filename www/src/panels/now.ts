@@ -14,9 +14,9 @@ export class RaftNow extends Part {
   static override styles = [
     shared,
     css`
-      /* Nearly all steps have three lines or fewer: what is below stays where it is. */
+      /* Nearly all steps have four lines or fewer: what is below stays where it is. */
       p {
-        min-height: 4.4em;
+        min-height: var(--_story-height, 5.8em);
         padding-inline-start: 0.5rem;
         border-inline-start: 4px solid var(--_accent);
         font-size: 0.8125rem;
@@ -32,7 +32,10 @@ export class RaftNow extends Part {
       return html`<p><button @click=${this.#look}>${asked.label} ↓</button></p>`;
     }
     const story = run && storyNow(run, branches?.shown);
-    const text = story ? story.steps[story.came - 1]?.say : run?.scenario.story;
+    // Before the first step the title holds the place, or the buttons would move under the finger.
+    const text = story
+      ? (story.steps[story.came - 1]?.say ?? run.scenario.title)
+      : run?.scenario.story;
     if (!run || typeof text !== "string" || text === "") {
       return nothing;
     }
