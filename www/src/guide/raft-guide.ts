@@ -339,7 +339,8 @@ export class RaftGuide extends Part {
 function answer(state: GuideState) {
   const { lesson, at, phase, solved, hints, notYet, guessed, place, exercise, did } = state;
   const task = lesson.steps[at]?.task;
-  if (!task || (guessed && (phase === "showing" || place?.blind))) {
+  // The end of a lesson tells what was learned itself.
+  if (!task || (place && phase === "over") || (guessed && (phase === "showing" || place?.blind))) {
     return nothing;
   }
   if (guessed) {
