@@ -30,6 +30,11 @@ for (const name of ["scenario", "seed"] as const) {
 const show = cluster ? keepAddress(cluster) : (face: Face) => showFace(face, null);
 if (cluster) {
   listenEverywhere(cluster);
+  const { controller } = cluster;
+  controller.instruments = {
+    define: () => import("./lab/raft-instrument.js"),
+    breakIt: async () => controller.showTab("search"),
+  };
 }
 // Files, and the table for the course's, come after all that is seen first.
 const seen = ["raft-help", "raft-own"].map((name) => customElements.whenDefined(name));

@@ -14,6 +14,7 @@ import { type Frame, Session, type SessionEvents } from "./session.js";
 import { inverseOf } from "./settings.js";
 import {
   FIRST_SCENARIO,
+  isInstrument,
   SIGHTS,
   type Sight,
   type State,
@@ -56,6 +57,14 @@ export type Send = <Name extends keyof RaftClusterEventMap>(
   detail: RaftClusterEventMap[Name]["detail"],
 ) => void;
 
+/** What the page adds to the element. Both fetch their code first. */
+export interface Instruments {
+  /** Defines `<raft-instrument>`. */
+  define(): Promise<unknown>;
+  /** Searches the futures of the shown moment for a broken property. */
+  breakIt(): Promise<unknown>;
+}
+
 /** Nothing in here throws but `apply`. */
 export class Controller {
   readonly #send: Send;
@@ -66,6 +75,8 @@ export class Controller {
   /** Leads through the story. */
   readonly guide: Guide;
   readonly logs: LogMover;
+  /** Set by the page before the first world begins. An embedded element has none. */
+  instruments: Instruments | undefined;
   readonly #observers = new Set<Observer>();
   #state: State;
   /** The seed that was asked for. */
@@ -476,6 +487,11 @@ export class Controller {
     this.#set({ opened: undefined });
   }
 
+  /** Whether this element has that tab or sight. */
+  offers(name: string): boolean {
+    return this.instruments !== undefined || !isInstrument(name);
+  }
+
   showTab(tab: Tab): void {
     // Whoever looks there looks away from the menu.
     this.#set({ tab, opened: undefined });
@@ -544,8 +560,8 @@ export class Controller {
       if (this.time.isHeavy) {
         this.say(words.long_run);
       }
-      const tab = TABS.find((name) => name === view.tab) ?? this.#state.tab;
-      const sight = SIGHTS.find((name) => name === view.sight) ?? "ring";
+      const tab = TABS.find((name) => name === view.tab && this.offers(name)) ?? this.#state.tab;
+      const sight = SIGHTS.find((name) => name === view.sight && this.offers(name)) ?? "ring";
       this.#set({
         tab,
         sight,

@@ -12,14 +12,23 @@ import type { RunningWorld, WorldSource } from "./world/running-world.js";
 /** Runs if nothing else is asked for. */
 export const FIRST_SCENARIO = "first-election";
 
-export const TABS = ["story", "inspect", "table", "settings", "legend"] as const;
+/** The tabs and sights that only the page has: see `lab/parts.ts`. `flaws` is the second half of `rules`. */
+const LAB_TABS = ["search", "rules", "flaws"] as const;
+const LAB_SIGHTS = ["clients", "plots", "comparison"] as const;
+export type Instrument = (typeof LAB_TABS | typeof LAB_SIGHTS)[number];
+
+export function isInstrument(name: string): name is Instrument {
+  return [...LAB_TABS, ...LAB_SIGHTS].includes(name as Instrument);
+}
+
+export const TABS = ["story", "inspect", "table", "settings", "legend", ...LAB_TABS] as const;
 export type Tab = (typeof TABS)[number];
 
 /** What somebody asks why of, beside what is inspected: an entry, or what happened last. */
 export type Wonder = { readonly replica: number; readonly index: number } | "moment";
 
-/** How the world is shown: the ring with the logs, the space-time diagram, or both. */
-export const SIGHTS = ["ring", "both", "spacetime"] as const;
+/** How the world is shown: the ring with the logs, the space-time diagram, both, or by an instrument. */
+export const SIGHTS = ["ring", "both", "spacetime", ...LAB_SIGHTS] as const;
 export type Sight = (typeof SIGHTS)[number];
 
 /** Of everything that happened, what is told. */

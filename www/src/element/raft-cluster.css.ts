@@ -46,10 +46,18 @@ export const layout = css`
     gap: 0.5rem;
     justify-content: space-between;
   }
+  .break {
+    margin-inline-start: auto;
+    font-weight: 600;
+  }
   .sights {
     display: flex;
+    overflow-x: auto;
   }
   .sights button {
+    flex: none;
+    padding-inline: min(0.5rem, 1.2cqi);
+    outline-offset: -2px;
     border: 0;
     border-block-end: 3px solid transparent;
     border-radius: 0;
@@ -145,7 +153,8 @@ export const layout = css`
       display: flex;
       order: 2;
     }
-    .cluster.full :is(raft-share, .sides) {
+    .cluster.full :is(.break, raft-share, .sides) {
+      margin: 0;
       order: 3;
     }
     .cluster.full raft-now {
@@ -167,6 +176,10 @@ export const layout = css`
   raft-compare {
     position: absolute;
   }
+  raft-instrument {
+    overflow: auto;
+  }
+  raft-instrument,
   raft-spacetime {
     flex: 1 0 auto;
     min-height: 22rem;
@@ -307,7 +320,7 @@ export const layout = css`
     .cluster.sided raft-stage {
       flex: 1;
     }
-    .cluster.sided raft-spacetime {
+    .cluster.sided :is(raft-instrument, raft-spacetime) {
       flex: 1;
       min-height: 0;
     }
@@ -390,6 +403,7 @@ export const layout = css`
     raft-client-form,
     raft-side-panel,
     .sights,
+    .break,
     .banner,
     .status,
     .cluster.replaced {

@@ -18,6 +18,7 @@
  */
 import { html, LitElement, nothing, type PropertyValues } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
+import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import language from "../../../src/text/en/language.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode, Simulation } from "../../pkg/raftarium.js";
 import { banner } from "../controls/banner.js";
@@ -25,7 +26,7 @@ import { acceptDrops } from "../controls/scenario-file.js";
 import { Controller } from "../core/controller.js";
 import type { RaftClusterEventMap } from "../core/events.js";
 import type { Frame } from "../core/session.js";
-import type { Sight, State } from "../core/state.js";
+import { isInstrument, type Sight, type State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
 import { errorText } from "../core/world/errors.js";
 import { loadCore } from "../core/world/load.js";
@@ -59,6 +60,9 @@ const SIGHTS: Record<Sight, string> = {
   ring: words.ring,
   both: words.both,
   spacetime: words.spacetime,
+  clients: lab.clients,
+  plots: lab.plots,
+  comparison: lab.comparison,
 };
 
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: only overloads of its methods are added.
@@ -434,6 +438,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     const sided = parts.has("story") || parts.has("narration");
     const full = controls === "all" && hasStage(parts);
     const steps = controls === "steps" || controls === "all";
+    const ringed = sight === "ring" || sight === "both";
     // After all else, or in a place of their own: a new branch must not move the stage.
     const branches = html`<raft-branches hidden .controller=${controller}></raft-branches>
       <raft-compare .controller=${controller}></raft-compare>`;
@@ -461,7 +466,7 @@ export class RaftCluster extends anyDocument(LitElement) {
           ? html`<div class="line">
               <raft-situation .controller=${controller}></raft-situation>
               ${said}
-              <raft-partition .controller=${controller} .offers=${sight !== "spacetime"}></raft-partition>
+              <raft-partition .controller=${controller} .offers=${ringed}></raft-partition>
             </div>`
           : nothing
       }
@@ -474,11 +479,12 @@ export class RaftCluster extends anyDocument(LitElement) {
                 .controller=${controller}
                 .shown=${this.#shownOf(parts)}
                 .bare=${full}
-                ?hidden=${full && sight === "spacetime"}
+                ?hidden=${full && !ringed}
               ></raft-stage>`
             : nothing
         }
-        ${full && sight !== "ring" ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
+        ${full && isInstrument(sight) ? html`<raft-instrument .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
+        ${full && (sight === "both" || sight === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
       </div>
       ${full ? form : nothing}
       ${
@@ -573,18 +579,21 @@ export class RaftCluster extends anyDocument(LitElement) {
   #tools() {
     const { controller } = this;
     const shown = controller.state.sight;
+    const { instruments } = controller;
+    const sights = Object.entries(SIGHTS).filter(([sight]) => controller.offers(sight));
     return html`<div class="tools">
       <div class="sights" role="group" aria-label=${words.show}>
-      ${Object.entries(SIGHTS).map(
+      ${sights.map(
         ([sight, name]) => html`<button
           aria-pressed=${sight === shown}
-          title=${`${sight === "both" ? words.both_about : name} (D)`}
+          title=${isInstrument(sight) ? nothing : `${sight === "both" ? words.both_about : name} (D)`}
           @click=${() => controller.showAs(sight as Sight)}
         >
           ${name}
         </button>`,
       )}
       </div>
+      ${instruments && html`<button class="break" title=${lab.break_it_about} @click=${() => this.#load(instruments.breakIt)}>${lab.break_it}</button>`}
       <raft-share .controller=${controller}></raft-share>
     </div>`;
   }
@@ -614,6 +623,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#later = true;
     this.#loadLaboratory();
     this.#load(defineLater);
+    this.#load(async () => this.controller.instruments?.define());
   }
 
   #loadLaboratory(): void {
@@ -623,7 +633,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     }
   }
 
-  #load(define: () => Promise<void>): void {
+  #load(define: () => Promise<unknown>): void {
     define().catch((error: unknown) => {
       const message = say(words.part_not_loaded, { reason: errorText(error) });
       this.controller.fail({ message, code: "page" });

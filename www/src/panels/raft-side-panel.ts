@@ -1,19 +1,20 @@
 /** The panels beside the stage, one at a time. */
 import { css, html } from "lit";
+import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../src/text/en/panels.json" with { type: "json" };
 import type { State, Tab } from "../core/state.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
-const TABS: Record<Tab, string> = {
+const TABS: Partial<Record<Tab, string>> = {
   story: words.story,
   inspect: words.why,
+  search: lab.search,
+  rules: lab.rules,
   table: words.table,
   settings: words.settings,
   legend: words.legend,
 };
-
-const ORDER = Object.keys(TABS) as Tab[];
 
 export class RaftSidePanel extends Part {
   static override readonly draws = ["tab"] as const;
@@ -33,7 +34,8 @@ export class RaftSidePanel extends Part {
       }
       [role="tab"] {
         flex: 1 0 auto;
-        padding-inline: 0.25rem;
+        padding-inline: 0.125rem;
+        font-size: min(1em, 3.5cqi);
         border: 0;
         border-radius: 0;
         background: none;
@@ -77,11 +79,20 @@ export class RaftSidePanel extends Part {
     }
   }
 
+  get #order(): Tab[] {
+    return (Object.keys(TABS) as Tab[]).filter((tab) => this.controller.offers(tab));
+  }
+
+  get #selected(): Tab {
+    const { tab } = this.controller.state;
+    return tab === "flaws" ? "rules" : tab;
+  }
+
   override render() {
-    const shown = this.controller.state.tab;
+    const shown = this.#selected;
     return html`
       <div role="tablist" aria-label=${words.a_closer_look} @keydown=${this.#keydown}>
-        ${ORDER.map(
+        ${this.#order.map(
           (tab) => html`<button
             role="tab"
             id=${`tab-${tab}`}
@@ -95,7 +106,7 @@ export class RaftSidePanel extends Part {
         )}
       </div>
       <div role="tabpanel" id="panel" tabindex="0" aria-labelledby=${`tab-${shown}`}>
-        ${this.#panel(shown)}
+        ${this.#panel(this.controller.state.tab)}
       </div>
     `;
   }
@@ -117,6 +128,8 @@ export class RaftSidePanel extends Part {
           <raft-network-panel .controller=${controller}></raft-network-panel>`;
       case "legend":
         return html`<raft-legend .controller=${controller}></raft-legend>`;
+      default:
+        return html`<raft-instrument .controller=${controller} .name=${tab}></raft-instrument>`;
     }
   }
 
@@ -125,14 +138,15 @@ export class RaftSidePanel extends Part {
   }
 
   #keydown(event: KeyboardEvent) {
-    const here = ORDER.indexOf(this.controller.state.tab);
+    const order = this.#order;
+    const here = order.indexOf(this.#selected);
     const places: Record<string, number> = {
-      ArrowRight: (here + 1) % ORDER.length,
-      ArrowLeft: (here - 1 + ORDER.length) % ORDER.length,
+      ArrowRight: (here + 1) % order.length,
+      ArrowLeft: (here - 1 + order.length) % order.length,
       Home: 0,
-      End: ORDER.length - 1,
+      End: order.length - 1,
     };
-    const tab = ORDER[places[event.key] ?? -1];
+    const tab = order[places[event.key] ?? -1];
     if (tab) {
       event.preventDefault();
       this.#show(tab);

@@ -1,0 +1,13 @@
+/** The laboratory's instruments. Each is fetched when somebody first turns to it. */
+import type { Part } from "../ui/part.js";
+
+export type PartName = "clients" | "plots" | "comparison" | "search" | "properties" | "flaws";
+
+/** The class of `<raft-NAME>`, by its name. */
+export const PARTS: Partial<Record<PartName, () => Promise<new () => Part>>> = {
+  // In place of the ring: the clients' lanes and the plots …
+  // … and two settings side by side.
+  // The tab “Search”.
+  // The tab “Rules”: what holds …
+  // … and the switches that break a rule.
+};

@@ -1,0 +1,96 @@
+/** The place of an instrument, on the stage or in a tab: fetches its part, and shows it. */
+import { css, html, nothing } from "lit";
+import controls from "../../../src/text/en/controls.json" with { type: "json" };
+import words from "../../../src/text/en/instruments.json" with { type: "json" };
+import type { Instrument } from "../core/state.js";
+import { errorText } from "../core/world/errors.js";
+import { say } from "../text/say.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/shared.css.js";
+import { PARTS, type PartName } from "./parts.js";
+
+/** The two halves of the tab “Rules”. Each is a long list, so one is shown at a time. */
+const RULES = { properties: words.properties, flaws: words.flaws };
+
+export class RaftInstrument extends Part {
+  static override properties = { name: {} };
+  declare name: Instrument;
+
+  /** What stands for each part that was asked for: the part itself, or why it is not there. */
+  readonly #parts = new Map<PartName, unknown>();
+
+  static override styles = [
+    shared,
+    css`
+      :host {
+        display: flex;
+        flex-direction: column;
+      }
+      :host > :last-child {
+        flex: 1 1 auto;
+        min-height: 0;
+      }
+      p {
+        padding: 0.75rem;
+      }
+      [role="group"] {
+        position: sticky;
+        z-index: 1;
+        inset-block-start: 0;
+        display: flex;
+        gap: 0.25rem;
+        padding: 0.5rem 0.75rem;
+        background: var(--_surface);
+      }
+      button {
+        flex: 1;
+      }
+      [aria-pressed="true"] {
+        border-color: var(--_accent);
+        background: var(--_tint);
+        font-weight: 650;
+      }
+    `,
+  ];
+
+  override render() {
+    const name = this.name === "rules" ? "properties" : this.name;
+    if (!this.#parts.has(name)) {
+      void this.#load(name);
+    }
+    return html`${name in RULES ? this.#halves(name) : nothing}${this.#parts.get(name)}`;
+  }
+
+  #halves(shown: PartName) {
+    return html`<div role="group" aria-label=${words.rules}>
+      ${Object.entries(RULES).map(
+        ([name, label]) => html`<button
+          aria-pressed=${name === shown}
+          @click=${() => this.controller.showTab(name === "flaws" ? name : "rules")}
+        >
+          ${label}
+        </button>`,
+      )}
+    </div>`;
+  }
+
+  async #load(name: PartName): Promise<void> {
+    this.#parts.set(name, html`<p class="muted">${words.loading}</p>`);
+    try {
+      const part = await PARTS[name]?.();
+      if (!part) {
+        return;
+      }
+      if (!customElements.get(`raft-${name}`)) {
+        customElements.define(`raft-${name}`, part);
+      }
+      this.#parts.set(name, Object.assign(new part(), { controller: this.controller }));
+    } catch (error) {
+      const message = say(controls.part_not_loaded, { reason: errorText(error) });
+      this.#parts.set(name, html`<p role="alert">${message}</p>`);
+    }
+    this.requestUpdate();
+  }
+}
+
+customElements.define("raft-instrument", RaftInstrument);
