@@ -11,7 +11,7 @@ mod scenarios;
 mod seeds;
 mod timeline;
 mod why;
-mod world;
+mod world_api;
 
 use std::sync::OnceLock;
 

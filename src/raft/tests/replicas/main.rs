@@ -3,6 +3,6 @@
 #[path = "../support/mod.rs"]
 mod support;
 
-mod bare;
 mod leases;
 mod library;
+mod raft_random;

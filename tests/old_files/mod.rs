@@ -11,7 +11,7 @@ use raftarium::sim::{BranchId, Recording, SeekRequest, SeekTo, Timeline};
 
 fn raftarium(arguments: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_raftarium"))
-        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/older"))
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/old_files"))
         .args(arguments)
         .output()
         .expect("it can be started")
