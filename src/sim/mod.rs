@@ -59,6 +59,7 @@
 //! Each purpose has a stream of its own, forked from the seed: each link, each disk,
 //! each client, each life of each replica, the phases of the clocks, the workload, and
 //! the choice of who "any replica" is. A change in one place moves no draw in another.
+//! The action `reseed` forks all streams anew, so one past can have many futures.
 //! There are no floats, no hash maps and no clocks but the virtual one. So the same
 //! scenario, seed and actions give the same world, natively and in every browser, and
 //! [`World::digest`] proves it: a chain of hashes over all that has happened.

@@ -10,6 +10,7 @@ mod door;
 mod leases;
 mod network;
 mod notices;
+mod reseeding;
 mod stuck;
 
 use raftarium::kv::{Answer, Operation};

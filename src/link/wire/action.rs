@@ -51,6 +51,7 @@ choice!(Action, "an action" {
     42: ForgetVote { 1: replica },
     43: LoseEntries { 1: replica, 2: count },
     44: HoldNext { 1: from, 2: to, 3: for_us },
+    45: Reseed { 1: seed },
 });
 
 names!(UnfinishedWrite, "what a crash leaves of a write" { 0: Lost, 1: Torn, 2: Kept });

@@ -48,7 +48,7 @@ pub(super) struct Core {
     /// Commands that it appended as a leader, and whose fate it does not know.
     pub(super) undecided: VecDeque<(LogIndex, Term)>,
     /// Draws election timeouts, and nothing else.
-    rng: Pcg32,
+    pub(super) rng: Pcg32,
 }
 
 impl Core {

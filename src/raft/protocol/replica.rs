@@ -94,6 +94,11 @@ impl Replica {
         self.release_log(effects);
     }
 
+    /// Later election timeouts are drawn from `rng`. The running timer keeps its timeout.
+    pub fn reseed(&mut self, rng: Pcg32) {
+        self.core.rng = rng;
+    }
+
     // Questions from outside.
 
     /// Its name.

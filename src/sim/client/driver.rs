@@ -57,6 +57,7 @@ pub(in crate::sim) enum ClientInput {
     SetWorkload(Workload),
     /// How reads are served that ask for nothing else.
     SetReads(ReadMode),
+    Reseed(u64),
 }
 
 /// Receives what comes out of clients.
@@ -160,6 +161,13 @@ impl Clients {
                 self.plan_offer(out);
             }
             ClientInput::SetReads(reads) => self.reads = reads,
+            ClientInput::Reseed(seed) => {
+                self.seed = seed;
+                self.load.reseed(seed);
+                for client in &mut self.all {
+                    client.reseed(seed);
+                }
+            }
         }
     }
 

@@ -98,6 +98,10 @@ impl Client {
         }
     }
 
+    fn reseed(&mut self, seed: u64) {
+        self.dice = Self::new(self.id, self.replicas, seed).dice;
+    }
+
     pub(super) fn id(&self) -> ClientId {
         self.id
     }

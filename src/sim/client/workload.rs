@@ -37,6 +37,10 @@ impl Load {
         }
     }
 
+    pub(super) fn reseed(&mut self, seed: u64) {
+        self.dice = Self::new(self.settings, 0, seed).dice;
+    }
+
     pub(in crate::sim) fn settings(&self) -> Workload {
         self.settings
     }

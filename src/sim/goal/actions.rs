@@ -4,7 +4,7 @@ use crate::sim::scenario::action::Action;
 use crate::sim::scenario::{ScenarioError, echo};
 
 /// The name of each action, in the order of their [tags](Action::tag), and the group to which it belongs.
-const ACTIONS: [(&str, &str); 45] = [
+const ACTIONS: [(&str, &str); 46] = [
     ("tick", ""),
     ("deliver", ""),
     ("drop", ""),
@@ -50,6 +50,7 @@ const ACTIONS: [(&str, &str); 45] = [
     ("forget_vote", ""),
     ("lose_entries", ""),
     ("hold_next", ""),
+    ("reseed", ""),
 ];
 
 /// Whether an action has this name, or belongs to the group of this name.

@@ -93,6 +93,23 @@ impl Links {
         self.of_clients.push(links.collect());
     }
 
+    /// Each link gets the dice that it would have in a new world of this seed.
+    pub(in crate::sim) fn reseed(&mut self, seed: u64) {
+        let mut fresh = Self::new(seed, self.replicas, self.quality, self.client_quality, &[]);
+        for client in (1..).take(self.of_clients.len()) {
+            fresh.add_client(ClientId(client));
+        }
+        for (link, fresh) in self.all_mut().zip(fresh.all_mut()) {
+            link.dice = fresh.dice.clone();
+        }
+        self.seed = seed;
+    }
+
+    fn all_mut(&mut self) -> impl Iterator<Item = &mut Link> {
+        let of_clients = self.of_clients.iter_mut().flatten();
+        self.between_replicas.iter_mut().chain(of_clients)
+    }
+
     pub(in crate::sim) fn is_cut(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.between_replicas[self.place(from, to)].cut
     }

@@ -81,6 +81,7 @@ pub(super) fn is_fault(action: &Action) -> bool {
             | Action::SetTiming { .. }
             | Action::SetSnapshots { .. }
             | Action::SetWorkload { .. }
+            | Action::Reseed { .. }
     )
 }
 

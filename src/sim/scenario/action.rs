@@ -339,6 +339,12 @@ pub enum Action {
         /// As `workload` in a scenario.
         workload: Workload,
     },
+    /// From here on, all chance comes from another seed. What was drawn already stays: running timers, writes
+    /// under way and messages in flight.
+    Reseed {
+        /// The new seed; at most 2^53 − 1.
+        seed: u64,
+    },
 }
 
 impl Action {
@@ -399,6 +405,7 @@ impl Action {
             Self::ForgetVote { .. } => 42,
             Self::LoseEntries { .. } => 43,
             Self::HoldNext { .. } => 44,
+            Self::Reseed { .. } => 45,
         }
     }
 }

@@ -51,6 +51,11 @@ impl Disk {
         }
     }
 
+    pub(super) fn reseed(&mut self, id: ReplicaId, seed: u64) {
+        let fresh = Self::new(self.settings, id, seed);
+        (self.dice, self.tears) = (fresh.dice, fresh.tears);
+    }
+
     /// What was durable is gone. What is left can still be read, so nobody notices.
     pub(super) fn lose(&mut self, loss: DiskLoss) {
         let Durable {

@@ -107,6 +107,7 @@ pub(super) enum ServerInput {
     SetProtocol(Protocol),
     SetTimers(Timers),
     SetSnapshots(SnapshotSettings),
+    Reseed(u64),
 }
 
 impl Server {
@@ -208,16 +209,14 @@ impl Server {
                 self.snapshots = snapshots;
                 self.configure();
             }
+            ServerInput::Reseed(seed) => self.reseed(seed),
         }
     }
 
     // --- its life ---
 
     fn start(&mut self, out: &mut impl Output) {
-        // Each life draws from a stream of its own: what it draws does not depend on
-        // how much the one before has drawn.
-        let life = u64::from(self.id.0) | self.restarts << 16;
-        let rng = Pcg32::fork(self.seed, "replica", life);
+        let rng = self.timeout_dice();
         let founders = (1..=self.scenario.replicas).map(ReplicaId);
         let config = Config {
             id: self.id,
@@ -227,6 +226,21 @@ impl Server {
         };
         self.volatile = Some(Volatile::new(config, &self.disk, &self.scenario, rng));
         out.fact(self, Fact::Started);
+    }
+
+    /// Each life draws from a stream of its own, so its timeouts do not depend on how many the life before drew.
+    fn timeout_dice(&self) -> Pcg32 {
+        let life = u64::from(self.id.0) | self.restarts << 16;
+        Pcg32::fork(self.seed, "replica", life)
+    }
+
+    fn reseed(&mut self, seed: u64) {
+        self.seed = seed;
+        self.disk.reseed(self.id, seed);
+        let rng = self.timeout_dice();
+        if let Some(volatile) = &mut self.volatile {
+            volatile.replica.reseed(rng);
+        }
     }
 
     /// All that was not durable is gone.

@@ -186,6 +186,7 @@ impl Watchdog {
             | Action::Return { .. }
             | Action::Mislead { .. }
             | Action::SetWorkload { .. }
+            | Action::Reseed { .. }
             | Action::ChangeMembership { .. }
             | Action::TakeSnapshot { .. }
             | Action::SetSnapshots { .. }

@@ -260,7 +260,7 @@ impl World {
         self.observers.digest.value()
     }
 
-    /// The seed of all chance in this world.
+    /// The seed that this world began with. [`Action::Reseed`] does not change it.
     pub fn seed(&self) -> u64 {
         self.seed
     }

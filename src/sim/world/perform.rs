@@ -5,6 +5,7 @@ use super::resolve::wish;
 use super::{World, wipe};
 use crate::kv::ClientId;
 use crate::raft::ReplicaId;
+use crate::rng::Pcg32;
 use crate::sim::client::ClientInput;
 use crate::sim::scenario::action::{Action, Target};
 use crate::sim::scenario::{Protocol, Timers};
@@ -112,6 +113,7 @@ impl World {
             Action::SetWorkload { workload } => {
                 self.step_clients(ClientInput::SetWorkload(*workload));
             }
+            Action::Reseed { seed } => self.reseed(*seed),
 
             // To a client.
             Action::Request {
@@ -163,6 +165,14 @@ impl World {
             self.timers = timing;
         }
         self.step_each(replica, || ServerInput::SetTimers(timing));
+    }
+
+    /// `self.seed` stays, because a recording begins with it.
+    fn reseed(&mut self, seed: u64) {
+        self.faults = Pcg32::fork(seed, "faults", 0);
+        self.network.links.reseed(seed);
+        self.step_each(None, || ServerInput::Reseed(seed));
+        self.step_clients(ClientInput::Reseed(seed));
     }
 
     // --- to a replica ---

@@ -135,7 +135,8 @@ pub(super) fn resolve(world: &World, action: Action, dice: &mut Pcg32) -> Result
         | Action::SetProtocol { .. }
         | Action::SetTiming { .. }
         | Action::SetSnapshots { .. }
-        | Action::SetWorkload { .. } => action,
+        | Action::SetWorkload { .. }
+        | Action::Reseed { .. } => action,
     })
 }
 

@@ -562,6 +562,7 @@ const ACTIONS: { readonly [Kind in Tag<Action>]: ActionRecord<Payload<Action, Ki
       say(words.set_workload, { requests: counted(counts.requests, operations_per_second ?? 0) }),
     routine: true,
   },
+  reseed: { told: ({ seed }) => say(words.reseed, { seed: String(seed) }) },
 };
 
 /** An action as a sentence. */

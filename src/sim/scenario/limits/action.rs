@@ -4,8 +4,8 @@
 //! here: the world refuses it when it comes to that.
 
 use super::{
-    DELAY_US_MAX, KEY_BYTES_MAX, Seen, VALUE_BYTES_MAX, Valid, WORKING_CLIENTS_MAX, apart, rate,
-    replica, size, within,
+    DELAY_US_MAX, KEY_BYTES_MAX, NUMBER_MAX, Seen, VALUE_BYTES_MAX, Valid, WORKING_CLIENTS_MAX,
+    apart, rate, replica, size, within,
 };
 use crate::kv::{ClientId, Operation};
 use crate::raft::ReplicaId;
@@ -117,6 +117,7 @@ pub fn validate_action(action: &Action, replicas: u16) -> Valid {
         Action::SetWorkload { workload } => workload
             .validate()
             .map_err(|e| e.within("set_workload.workload")),
+        Action::Reseed { seed } => within("reseed.seed", *seed, 0..=NUMBER_MAX),
         Action::Request {
             client,
             operation,
