@@ -50,15 +50,18 @@ pub mod course;
 pub mod document;
 pub mod export;
 pub mod history;
-#[cfg(not(target_family = "wasm"))]
+#[cfg(any(not(target_family = "wasm"), feature = "workers"))]
 #[doc(hidden)]
 pub mod judge;
+#[cfg(any(not(target_family = "wasm"), feature = "workers"))]
+#[doc(hidden)]
+pub mod lab;
 pub mod lesson;
 pub mod link;
 mod order;
 pub mod sim;
 pub mod text;
-#[cfg(target_family = "wasm")]
+#[cfg(all(target_family = "wasm", not(feature = "workers")))]
 pub mod wasm;
 
 /// # How soon they are found, and how short they can be shown

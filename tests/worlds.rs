@@ -5,6 +5,7 @@ mod causality;
 mod digests;
 mod flaws;
 mod goals;
+mod lab;
 mod lessons;
 mod scenarios;
 #[path = "../src/raft/tests/support/seeds.rs"]

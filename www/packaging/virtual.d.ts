@@ -4,8 +4,8 @@ declare module "virtual:raftarium-core" {
   export default packed;
 }
 
-/** The modules of the judge's worker, as gzip, in base64. */
-declare module "virtual:raftarium-judge" {
-  const packed: { judge: string; interpreter: string };
+/** The modules of the workers, as gzip, in base64. */
+declare module "virtual:raftarium-workers" {
+  const packed: { workers: string; interpreter: string };
   export default packed;
 }

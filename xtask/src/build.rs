@@ -71,12 +71,12 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     run(&mut vite)
 }
 
-/// Makes the judge, for which the first picture does not wait, and both modules anew whenever a file
+/// Makes the workers' module, for which the first picture does not wait, and both modules anew whenever a file
 /// changes that they are made of. Vite sees a new module, and reloads the page.
 fn rebuild_on_change(mut seen: Sources) {
     loop {
         match make(&QUICK) {
-            Ok(()) => println!("  the core and the judge are built"),
+            Ok(()) => println!("  the core and the workers' module are built"),
             // The compiler has said what is wrong; the page keeps what it has.
             Err(failure) => eprintln!("error: {failure}"),
         }
@@ -147,11 +147,11 @@ const CORE: Module = Module {
     mark: ".made-from",
 };
 
-/// For “Your own Raft”.
-const JUDGE: Module = Module {
-    package: "raftarium-judge",
-    name: "judge",
-    mark: ".judge-made-from",
+/// The judge, and the laboratory's instruments.
+const WORKERS: Module = Module {
+    package: "raftarium-workers",
+    name: "workers",
+    mark: ".workers-made-from",
 };
 
 /// A way to build them.
@@ -177,10 +177,10 @@ const QUICK: Build = Build {
 
 fn make(build: &Build) -> Outcome {
     let core = compile(&CORE, build)?;
-    // `wasm-opt` has work for one processor: the judge is compiled meanwhile.
+    // `wasm-opt` has work for one processor: the other module is compiled meanwhile.
     thread::scope(|scope| {
-        let judge = scope.spawn(|| finish(&JUDGE, build, &compile(&JUDGE, build)?));
-        finish(&CORE, build, &core).and(judge.join().expect("it returns its failure"))
+        let workers = scope.spawn(|| finish(&WORKERS, build, &compile(&WORKERS, build)?));
+        finish(&CORE, build, &core).and(workers.join().expect("it returns its failure"))
     })
 }
 
@@ -199,15 +199,14 @@ fn compile(module: &Module, build: &Build) -> Result<PathBuf, Failure> {
     if build.is_shipped {
         cargo.args(["--config", &same_paths()?]);
     } else {
-        // Optimised, our part of it would take twice as long; the replicas themselves are, and the judge.
+        // Optimised, the core would take twice as long to build. The replicas are, and what workers run.
         cargo
             .env("CARGO_PROFILE_DEV_DEBUG", "false")
             .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
-            .args(["--config", "profile.dev.package.raftarium-raft.opt-level=1"])
-            .args([
-                "--config",
-                "profile.dev.package.raftarium-judge.opt-level=1",
-            ]);
+            .args(["--config", "profile.dev.package.raftarium-raft.opt-level=1"]);
+        if *module == WORKERS {
+            cargo.args(["--config", "profile.dev.package.raftarium.opt-level=1"]);
+        }
     }
     run(&mut cargo)?;
     let file = format!("{}.wasm", module.package.replace('-', "_"));
@@ -233,7 +232,7 @@ fn finish(module: &Module, build: &Build, raw: &PathBuf) -> Outcome {
     let _ = fs::remove_file(&mark);
     bind(module, build, raw, &package)?;
     let wasm = package.join(format!("{}_bg.wasm", module.name));
-    // No first picture waits for the judge: its last bytes are not worth the time.
+    // No first picture waits for the workers' module: its last bytes are not worth the time.
     if build.is_shipped && *module == CORE {
         run(node_tool("wasm-opt")
             .args(["--flatten", "--rereloop", "-Oz", "-Oz"])

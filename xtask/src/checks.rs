@@ -314,24 +314,19 @@ fn lint() -> Result<Vec<Command>, Failure> {
 
 fn lint_wasm() -> Result<Vec<Command>, Failure> {
     setup::wasm_target()?;
-    Ok(vec![cargo_with(&[
-        "clippy",
-        "--package",
-        "raftarium",
-        "--package",
-        "raftarium-in-browsers",
-        "--package",
-        "raftarium-judge",
-        "--lib",
-        "--test",
-        "wasm",
-        "--target",
-        setup::WASM,
-        "--locked",
-        "--",
-        "-D",
-        "warnings",
-    ])])
+    // Apart, since the workers' module wants the library without the core's exports.
+    let targets = [
+        "--package raftarium --package raftarium-in-browsers --lib --test wasm",
+        "--package raftarium-workers",
+    ];
+    let lint = |targets: &str| {
+        let mut cargo = cargo_with(&["clippy", "--locked", "--target", setup::WASM]);
+        cargo
+            .args(targets.split(' '))
+            .args(["--", "-D", "warnings"]);
+        cargo
+    };
+    Ok(targets.map(lint).into())
 }
 
 fn packages() -> Result<Vec<Command>, Failure> {

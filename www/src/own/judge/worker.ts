@@ -5,7 +5,7 @@ import {
   newVariant,
   type QuickJSWASMModule,
 } from "quickjs-emscripten-core";
-import init, { Logs, judge as runJudged } from "../../../pkg/judge.js";
+import init, { Logs, judge as runJudged } from "../../../pkg/workers.js";
 import { errorText } from "../../core/world/errors.js";
 import type { Done, FromWorker, NamedFile, ToWorker } from "./protocol.js";
 import { Replicas } from "./replica.js";

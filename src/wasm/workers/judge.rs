@@ -1,43 +1,9 @@
-//! The judge in the page: a module of its own, fetched when somebody drops a log or runs a replica.
-//! `www/src/own/judge/worker.ts` calls it.
-//!
-//! It takes the library's `judge` and `history` in as sources, with the few files that those use. To depend on the
-//! library would compile the whole simulator a second time, and bring all exports of the core along.
+//! The judge in the page. `www/src/own/judge/worker.ts` calls it.
 
-#![cfg(target_family = "wasm")]
-
-#[path = "../../history/mod.rs"]
-pub mod history;
-#[path = "../../judge/mod.rs"]
-pub mod judge;
-mod replicas;
-
-#[path = "../../document/utf_16.rs"]
-pub mod document;
-#[path = "../../order.rs"]
-#[allow(dead_code, reason = "the simulator uses the rest")]
-mod order;
-#[path = "../../sim"]
-mod sim {
-    pub(crate) mod scenario {
-        pub(crate) mod plain;
-        #[path = "reader/by_hand.rs"]
-        mod reader;
-        pub(crate) use reader::{by_hand, comment};
-    }
-}
-
-use raftarium_raft::{self as raft, kv, rng};
+use raftarium::judge::{Allowed, Settings, import, lock_step, shrink};
 use wasm_bindgen::prelude::*;
 
-use judge::{Allowed, Settings, import, lock_step, shrink};
-pub use replicas::Replicas;
-
-/// Panics become readable messages on the console.
-#[wasm_bindgen(start)]
-pub fn start() {
-    console_error_panic_hook::set_once();
-}
+use crate::replicas::Replicas;
 
 /// One run of the replicas, as JSON. `faults` has names, with commas between them. If `wanted` is `verdict`, a
 /// run that passes is not handed over; if it is `shrunk`, one that fails is made as simple as it can be.

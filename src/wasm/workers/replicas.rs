@@ -2,10 +2,9 @@
 
 use std::collections::VecDeque;
 
+use raftarium::judge::Said;
+use raftarium::judge::lock_step::Nodes;
 use wasm_bindgen::prelude::*;
-
-use crate::judge::Said;
-use crate::judge::lock_step::Nodes;
 
 #[wasm_bindgen]
 extern "C" {

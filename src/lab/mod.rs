@@ -1,0 +1,17 @@
+//! The laboratory's instruments: jobs that take a recording and play its world, often many times over.
+//!
+//! The page runs them in workers (`src/wasm/workers`). They know no clock and no I/O, so the same order gives
+//! the same result, natively and in every browser.
+
+use serde::de::DeserializeOwned;
+
+use crate::sim::Recording;
+use crate::sim::scenario::{ScenarioError, from_json_of_size};
+
+/// Reads an order, as files are read.
+///
+/// # Errors
+/// The first fault in it, with its field.
+pub fn read<T: DeserializeOwned>(order: &str) -> Result<T, ScenarioError> {
+    from_json_of_size(order, Recording::JSON_BYTES_MAX)
+}
