@@ -9,6 +9,7 @@ import {
   goTo,
   leaderOf,
   openPage,
+  share,
   speedUp,
   test,
 } from "./cluster.js";
@@ -113,9 +114,9 @@ for (const colorScheme of ["light", "dark"] as const) {
       expect(await violations(page, "raft-side-panel"), `${tab}, all of it`).toEqual([]);
     }
     for (const name of ["Export", "Embed"]) {
-      await cluster.getByRole("button", { name, exact: true }).click();
+      await share(cluster, name);
       await expect(cluster.getByRole("dialog")).toBeVisible();
-      expect(await violations(page, "raft-timeline"), name).toEqual([]);
+      expect(await violations(page, "raft-share"), name).toEqual([]);
       await page.keyboard.press("Escape");
     }
     await cluster.getByRole("button", { name: "Both", exact: true }).click();

@@ -1,7 +1,7 @@
 /** The address and links: what one did is in them, whole. */
 import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, leaderOf, openPage, ready, speedUp, test, view } from "./cluster.js";
+import { call, expect, leaderOf, openPage, ready, share, speedUp, test, view } from "./cluster.js";
 
 const stateOf = (cluster: Locator) =>
   call(cluster, (element) => ({
@@ -221,10 +221,7 @@ test("a damaged link is told, and left in the address to be mended", async ({ pa
 test("a saved file is opened with its branches", async ({ page }) => {
   const cluster = await play(page);
   const state = await stateOf(cluster);
-  const [download] = await Promise.all([
-    page.waitForEvent("download"),
-    cluster.getByRole("button", { name: "Save", exact: true }).click(),
-  ]);
+  const [download] = await Promise.all([page.waitForEvent("download"), share(cluster, "Save")]);
   await cluster.getByRole("combobox", { name: "Scenario" }).selectOption("bridge");
   await expect.poll(async () => (await stateOf(cluster)).tree?.length).toBe(1);
   await cluster.locator("input[type=file]").setInputFiles(await download.path());
@@ -234,10 +231,7 @@ test("a saved file is opened with its branches", async ({ page }) => {
 test("a saved file is opened by dropping it on the page", async ({ page }) => {
   const cluster = await play(page);
   const state = await stateOf(cluster);
-  const [download] = await Promise.all([
-    page.waitForEvent("download"),
-    cluster.getByRole("button", { name: "Save", exact: true }).click(),
-  ]);
+  const [download] = await Promise.all([page.waitForEvent("download"), share(cluster, "Save")]);
   const text = await readFile(await download.path(), "utf8");
   await cluster.getByRole("combobox", { name: "Scenario" }).selectOption("bridge");
   await expect.poll(async () => (await stateOf(cluster)).tree?.length).toBe(1);

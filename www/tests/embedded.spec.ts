@@ -2,7 +2,17 @@
 import type { Locator, Page } from "@playwright/test";
 import { planStage } from "../src/stage/paint/layout.js";
 import { logRow } from "../src/stage/paint/logs/grid.js";
-import { call, choose, clickOnStage, expect, openPage, ready, test, view } from "./cluster.js";
+import {
+  call,
+  choose,
+  clickOnStage,
+  expect,
+  openPage,
+  ready,
+  share,
+  test,
+  view,
+} from "./cluster.js";
 
 /** A page of another host; the element is known there. */
 async function host(page: Page, body: string, head = ""): Promise<Locator> {
@@ -511,7 +521,7 @@ test("“Embed this moment” gives what shows this very moment elsewhere", asyn
     element.apply({ crash: { replica: 2 } });
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   });
-  await cluster.getByRole("button", { name: "Embed" }).click();
+  await share(cluster, "Embed");
   const dialog = cluster.getByRole("dialog", { name: "Embed this moment" });
   const area = dialog.getByLabel("Code");
   const system = dialog.getByLabel("For");

@@ -41,8 +41,8 @@ export class RaftHow extends Part {
   ];
 
   override render() {
-    const names = (Object.keys(words.names) as DeedName[]).filter(
-      (name) => name !== "link" || this.controller.sharing.base !== undefined,
+    const names = (Object.keys(words.names) as DeedName[]).filter((name) =>
+      name === "link" ? this.controller.sharing.base !== undefined : this.controller.offers(name),
     );
     return html`<p class="muted">${words.about}</p>
       <div @keydown=${this.#keydown}>

@@ -31,6 +31,14 @@ export class RaftShare extends Part {
         inset-block-start: calc(100% + 0.25rem);
         inset-inline-end: 0;
         width: min(26rem, 90cqi);
+      }
+      [popover] {
+        position: absolute;
+        inset: var(--_below) 0.5rem auto;
+        margin: 0.25rem 0 0 auto;
+      }
+      .link,
+      [popover] {
         padding: 0.5rem;
         border: 1px solid var(--_edge);
         border-radius: 8px;
@@ -49,16 +57,23 @@ export class RaftShare extends Part {
   override render() {
     const { controller } = this;
     const { link } = controller.state;
+    const ways = html`<raft-embed-dialog .controller=${controller}></raft-embed-dialog>
+      <raft-export-dialog .controller=${controller}></raft-export-dialog>
+      <raft-exercise-dialog .controller=${controller}></raft-exercise-dialog>
+      ${commandButton(COMMANDS.save, controller, { icon: saveIcon })}`;
     return html`<div class="group" role="group" aria-label=${words.keep_and_share}>
         ${
           controller.sharing.base === undefined
             ? nothing
             : commandButton(COMMANDS.copyLink, controller, { icon: linkIcon })
         }
-        <raft-embed-dialog .controller=${controller}></raft-embed-dialog>
-        <raft-export-dialog .controller=${controller}></raft-export-dialog>
-        <raft-exercise-dialog .controller=${controller}></raft-exercise-dialog>
-        ${commandButton(COMMANDS.save, controller, { icon: saveIcon })}
+        ${
+          // The page's tool bar needs the room for its instruments.
+          controller.instruments
+            ? html`<button popovertarget="ways" @click=${this.#place}>${words.share}</button>
+                <div id="ways" popover><div class="group">${ways}</div></div>`
+            : ways
+        }
       </div>
       ${
         link === undefined
@@ -71,6 +86,11 @@ export class RaftShare extends Part {
               </button>
             </label>`
       }`;
+  }
+
+  /** A popover is placed in the page, not in its parent. */
+  #place(): void {
+    this.style.setProperty("--_below", `${this.getBoundingClientRect().bottom + scrollY}px`);
   }
 
   override updated(changed: PropertyValues): void {

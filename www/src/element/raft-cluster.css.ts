@@ -127,11 +127,16 @@ export const layout = css`
       max-height: none;
       margin-block-start: 0.25rem;
     }
-    /* Beside the ways to look at it there is room for a few words. */
+    /* The corner of the stage has room for a few words, unless something was just said there. */
     .line > raft-situation {
       position: absolute;
-      inset-inline-end: 0.75rem;
-      translate: 0 -2.5rem;
+      inset-inline-end: 1rem;
+      max-width: 28%;
+      text-align: end;
+    }
+    .line:has(> .status:not(:empty)) > raft-situation,
+    .line:has(+ .stage > raft-stage[hidden]) > raft-situation {
+      opacity: 0;
     }
     .line > raft-partition {
       flex: 0 1 auto;
@@ -330,6 +335,7 @@ export const layout = css`
     }
     raft-scenario-bar {
       grid-area: bar;
+      align-self: start;
     }
     .tools {
       grid-area: tools;
