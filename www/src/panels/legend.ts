@@ -11,7 +11,7 @@ import {
   type LegendKind,
   type OtherKind,
 } from "../stage/paint/marks/legend-shapes.js";
-import { MESSAGES } from "../text/messages.js";
+import { messageMeaning } from "../text/messages.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -152,7 +152,7 @@ export class RaftLegend extends Part {
           (kind) => kind,
           (kind) => html`<li>
             <canvas data-kind=${kind} aria-hidden="true"></canvas>
-            <span>${isMessage(kind) ? MESSAGES[kind].meaning : MEANINGS[kind]}</span>
+            <span>${isMessage(kind) ? messageMeaning(kind) : MEANINGS[kind]}</span>
           </li>`,
         )}
       </ul>

@@ -8,7 +8,13 @@ import { configurationOf, standingIn } from "../core/membership.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
-import { type ActionItem, actionItems, type MenuGroup } from "../text/actions.js";
+import {
+  type ActionItem,
+  clientActions,
+  linkActions,
+  messageActions,
+  replicaActions,
+} from "../text/action-menus.js";
 import { messageText } from "../text/messages.js";
 import { clientName, replicaName, stateName } from "../text/names.js";
 import { say } from "../text/say.js";
@@ -16,7 +22,7 @@ import { say } from "../text/say.js";
 /** One line of a menu: an action on the world, or a command. */
 export type MenuItem = (
   | ActionItem
-  | { label: string; command: Command; group: MenuGroup; what: string }
+  | { label: string; command: Command; group: string; what: string }
 ) & {
   /** Why it can't be done now; none: it can. */
   refused?: string | undefined;
@@ -45,13 +51,13 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
       return (
         replica && {
           title: replicaTitle(replica, view),
-          items: withSelection(actionItems("replica", { replica, view, selected }), state, subject),
+          items: withSelection(replicaActions(replica, view, selected), state, subject),
         }
       );
     }
     case "message": {
       const message = findMessage(messages, subject.id);
-      return message && { title: messageText(message), items: actionItems("message", message) };
+      return message && { title: messageText(message), items: messageActions(message) };
     }
     case "entry":
       return undefined;
@@ -61,13 +67,13 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
           a: replicaName(subject.from),
           b: replicaName(subject.to),
         }),
-        items: linkItems(subject, view),
+        items: linkActions(subject, view),
       };
     case "client": {
       const client = view.clients.find(({ id }) => id === subject.id);
       return {
         title: say(words.client, { name: clientName(subject.id) }),
-        items: client ? actionItems("client", { client, view }) : [],
+        items: client ? clientActions(client, view) : [],
       };
     }
   }
@@ -90,16 +96,4 @@ function withSelection(items: readonly ActionItem[], state: State, on: Subject):
   const before = [actions.group_machine, actions.group_clock, actions.group_network];
   const after = items.findLastIndex(({ group }) => before.includes(group));
   return [...items.slice(0, after + 1), item, ...items.slice(after + 1)];
-}
-
-function linkItems({ from, to }: Subject & { kind: "link" }, { cuts, clogs }: View): MenuItem[] {
-  const ways = [
-    { from, to },
-    { from: to, to: from },
-  ] as const;
-  return actionItems("link", {
-    ways,
-    isCut: (way) => cuts.some((cut) => cut.from === way.from && cut.to === way.to),
-    isClogged: (way) => clogs.some((clog) => clog.from === way.from && clog.to === way.to),
-  });
 }

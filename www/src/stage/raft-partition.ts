@@ -3,7 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { COMMANDS } from "../core/commands.js";
 import type { State } from "../core/state.js";
-import { partitionItem } from "../text/actions.js";
+import { partitionItem } from "../text/action-menus.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";

@@ -8,7 +8,7 @@ import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { type Subject, sameSubject, watchedIn } from "../core/subject.js";
 import type { Details } from "../core/world/details.js";
-import type { ActionItem } from "../text/actions.js";
+import type { ActionItem } from "../text/action-menus.js";
 import { entryLine, holdersText } from "../text/entries.js";
 import { clientText, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";

@@ -3,66 +3,21 @@ import words from "../../../src/text/en/exports.json" with { type: "json" };
 import type { ExportFormat } from "../../pkg/raftarium.js";
 import { say } from "./say.js";
 
-export interface ExportText {
-  readonly title: string;
-  /** What it is for. */
-  readonly about: string;
-  readonly file: (seed: number) => string;
-  readonly type: string;
+/** `about` says what the format is for; `type` is its media type. */
+function format(title: string, about: string, ending: string, type = "text/plain") {
+  return { title, about, type, file: (seed: number) => `raftarium-seed-${seed}.${ending}` };
 }
 
-const named = (ending: string) => (seed: number) => `raftarium-seed-${seed}.${ending}`;
+const SHIVIZ = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)";
 
-export const EXPORTS: Record<ExportFormat, ExportText> = {
-  svg: {
-    title: words.svg,
-    about: words.svg_about,
-    file: named("svg"),
-    type: "image/svg+xml",
-  },
-  svg_dark: {
-    title: words.svg_dark,
-    about: words.svg_dark_about,
-    file: named("dark.svg"),
-    type: "image/svg+xml",
-  },
-  mermaid: {
-    title: words.mermaid,
-    about: words.mermaid_about,
-    file: named("mmd"),
-    type: "text/plain",
-  },
-  chrome: {
-    title: words.chrome,
-    about: words.chrome_about,
-    file: named("trace.json"),
-    type: "application/json",
-  },
-  shiviz: {
-    title: words.shiviz,
-    about: say(words.shiviz_about, {
-      expression: "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)",
-    }),
-    file: named("shiviz.log"),
-    type: "text/plain",
-  },
-  jsonl: {
-    title: words.jsonl,
-    about: words.jsonl_about,
-    file: named("jsonl"),
-    type: "application/jsonl",
-  },
-  tla: {
-    title: words.tla,
-    about: words.tla_about,
-    // A module has the name of its file.
-    file: () => "RaftariumTrace.tla",
-    type: "text/plain",
-  },
-  history: {
-    title: words.history,
-    about: words.history_about,
-    file: named("history.jsonl"),
-    type: "application/jsonl",
-  },
+export const EXPORTS: Record<ExportFormat, ReturnType<typeof format>> = {
+  svg: format(words.svg, words.svg_about, "svg", "image/svg+xml"),
+  svg_dark: format(words.svg_dark, words.svg_dark_about, "dark.svg", "image/svg+xml"),
+  mermaid: format(words.mermaid, words.mermaid_about, "mmd"),
+  chrome: format(words.chrome, words.chrome_about, "trace.json", "application/json"),
+  shiviz: format(words.shiviz, say(words.shiviz_about, { expression: SHIVIZ }), "shiviz.log"),
+  jsonl: format(words.jsonl, words.jsonl_about, "jsonl", "application/jsonl"),
+  // A TLA+ module must have the name of its file.
+  tla: { ...format(words.tla, words.tla_about, "tla"), file: () => "RaftariumTrace.tla" },
+  history: format(words.history, words.history_about, "history.jsonl", "application/jsonl"),
 };

@@ -1,7 +1,4 @@
-/**
- * One record for each kind of message: its name, what it means, and its shape. A new message is a compile
- * error until it has one.
- */
+/** The name, the meaning and the shape of each kind of message. A new kind is a compile error until it has all three. */
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/messages.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
@@ -37,124 +34,44 @@ export interface MessageShape {
   readonly signSize?: number;
 }
 
-interface MessageRecord {
-  readonly name: string;
-  /** For the legend. */
-  readonly meaning: string;
-  readonly shape: MessageShape;
-}
-
 /** In the order of the legend. */
-export const MESSAGES: Record<MessageKind, MessageRecord> = {
-  request_vote: {
-    name: words.request_vote,
-    meaning: words.request_vote_meaning,
-    shape: { outline: "triangle", sign: "question", signAt: -0.3, signSize: 0.8 },
-  },
-  vote_granted: {
-    name: words.vote_granted,
-    meaning: words.vote_granted_meaning,
-    shape: { outline: "drop", sign: "check" },
-  },
-  vote_denied: {
-    name: words.vote_denied,
-    meaning: words.vote_denied_meaning,
-    shape: { outline: "drop", hollow: true, sign: "cross" },
-  },
-  heartbeat: {
-    name: words.heartbeat,
-    meaning: words.heartbeat_meaning,
-    shape: { outline: "drop", size: 0.62, hollow: true },
-  },
-  append_entries: {
-    name: words.append_entries,
-    meaning: words.append_entries_meaning,
-    shape: { outline: "card" },
-  },
-  append_accepted: {
-    name: words.append_accepted,
-    meaning: words.append_accepted_meaning,
-    shape: { outline: "arrow", sign: "check", signAt: 0.05, signSize: 0.85 },
-  },
-  append_rejected: {
-    name: words.append_rejected,
-    meaning: words.append_rejected_meaning,
-    shape: { outline: "arrow", hollow: true, sign: "cross", signAt: 0.05, signSize: 0.85 },
-  },
-  client_request: {
-    name: words.client_request,
-    meaning: words.client_request_meaning,
-    shape: { outline: "diamond", sign: "dot", signAt: 0.05, signSize: 0.8 },
-  },
-  client_answer: {
-    name: words.client_answer,
-    meaning: words.client_answer_meaning,
-    shape: { outline: "diamond", sign: "check", signAt: 0.05, signSize: 0.85 },
-  },
-  client_redirect: {
-    name: words.client_redirect,
-    meaning: words.client_redirect_meaning,
-    shape: { outline: "diamond", hollow: true, sign: "turn", signAt: 0.05, signSize: 0.75 },
-  },
+export const MESSAGES: Record<MessageKind, MessageShape> = {
+  request_vote: { outline: "triangle", sign: "question", signAt: -0.3, signSize: 0.8 },
+  vote_granted: { outline: "drop", sign: "check" },
+  vote_denied: { outline: "drop", hollow: true, sign: "cross" },
+  heartbeat: { outline: "drop", size: 0.62, hollow: true },
+  append_entries: { outline: "card" },
+  append_accepted: { outline: "arrow", sign: "check", signAt: 0.05, signSize: 0.85 },
+  append_rejected: { outline: "arrow", hollow: true, sign: "cross", signAt: 0.05, signSize: 0.85 },
+  client_request: { outline: "diamond", sign: "dot", signAt: 0.05, signSize: 0.8 },
+  client_answer: { outline: "diamond", sign: "check", signAt: 0.05, signSize: 0.85 },
+  client_redirect: { outline: "diamond", hollow: true, sign: "turn", signAt: 0.05, signSize: 0.75 },
   request_pre_vote: {
-    name: words.request_pre_vote,
-    meaning: words.request_pre_vote_meaning,
-    shape: { outline: "triangle", dotted: true, sign: "question", signAt: -0.3, signSize: 0.8 },
+    outline: "triangle",
+    dotted: true,
+    sign: "question",
+    signAt: -0.3,
+    signSize: 0.8,
   },
-  pre_vote_granted: {
-    name: words.pre_vote_granted,
-    meaning: words.pre_vote_granted_meaning,
-    shape: { outline: "drop", dotted: true, sign: "check" },
-  },
-  pre_vote_denied: {
-    name: words.pre_vote_denied,
-    meaning: words.pre_vote_denied_meaning,
-    shape: { outline: "drop", dotted: true, sign: "cross" },
-  },
-  install_snapshot: {
-    name: words.install_snapshot,
-    meaning: words.install_snapshot_meaning,
-    shape: { outline: "pages", sign: "lines", signAt: -0.1, signSize: 0.8 },
-  },
-  snapshot_received: {
-    name: words.snapshot_received,
-    meaning: words.snapshot_received_meaning,
-    shape: { outline: "arrow", sign: "lines", signAt: 0.1, signSize: 0.6 },
-  },
-  read_index: {
-    name: words.read_index,
-    meaning: words.read_index_meaning,
-    shape: { outline: "hexagon", sign: "question", signAt: 0.05, signSize: 0.8 },
-  },
-  read_index_answer: {
-    name: words.read_index_answer,
-    meaning: words.read_index_answer_meaning,
-    shape: { outline: "hexagon", sign: "check", signAt: 0.05, signSize: 0.85 },
-  },
-  timeout_now: {
-    name: words.timeout_now,
-    meaning: words.timeout_now_meaning,
-    shape: { outline: "chevron", sign: "bang", signAt: 0.4, signSize: 0.8 },
-  },
-  fetch_log: {
-    name: words.fetch_log,
-    meaning: words.fetch_log_meaning,
-    shape: { outline: "card", dotted: true, sign: "question", signAt: 0.05, signSize: 0.8 },
-  },
-  fetched_entries: {
-    name: words.fetched_entries,
-    meaning: words.fetched_entries_meaning,
-    shape: { outline: "card", dotted: true },
-  },
-  fetched_snapshot: {
-    name: words.fetched_snapshot,
-    meaning: words.fetched_snapshot_meaning,
-    shape: { outline: "pages", dotted: true, sign: "lines", signAt: -0.1, signSize: 0.8 },
-  },
+  pre_vote_granted: { outline: "drop", dotted: true, sign: "check" },
+  pre_vote_denied: { outline: "drop", dotted: true, sign: "cross" },
+  install_snapshot: { outline: "pages", sign: "lines", signAt: -0.1, signSize: 0.8 },
+  snapshot_received: { outline: "arrow", sign: "lines", signAt: 0.1, signSize: 0.6 },
+  read_index: { outline: "hexagon", sign: "question", signAt: 0.05, signSize: 0.8 },
+  read_index_answer: { outline: "hexagon", sign: "check", signAt: 0.05, signSize: 0.85 },
+  timeout_now: { outline: "chevron", sign: "bang", signAt: 0.4, signSize: 0.8 },
+  fetch_log: { outline: "card", dotted: true, sign: "question", signAt: 0.05, signSize: 0.8 },
+  fetched_entries: { outline: "card", dotted: true },
+  fetched_snapshot: { outline: "pages", dotted: true, sign: "lines", signAt: -0.1, signSize: 0.8 },
 };
 
 export function messageName(kind: MessageKind): string {
-  return MESSAGES[kind].name;
+  return words[kind];
+}
+
+/** For the legend. */
+export function messageMeaning(kind: MessageKind): string {
+  return words[`${kind}_meaning`];
 }
 
 /** "AppendEntries from R1 to R2, term 3, 2 entries, held". */

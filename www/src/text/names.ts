@@ -140,7 +140,7 @@ export function stateName({ status, role, corrupt }: ReplicaView, standing: Memb
 }
 
 /** "voters R1, R2 and R3, learner R4". */
-export function membershipText(membership: MembershipView): string {
+export function membershipText(membership: Omit<MembershipView, "index" | "wish">): string {
   const { voters, outgoing, learners } = membership;
   const members = isJoint(membership)
     ? say(words.joint, { outgoing: replicaNames(outgoing), voters: replicaNames(voters) })

@@ -8,18 +8,10 @@ import { type Cases, match } from "../../core/match.js";
 import { PERSON } from "../../core/person.js";
 import { actionText } from "../actions.js";
 import { messageName } from "../messages.js";
-import {
-  answerText,
-  clientName,
-  count,
-  operationText,
-  replicaName,
-  roleName,
-  sentenceCase,
-} from "../names.js";
+import { answerText, clientName, count, operationText, roleName, sentenceCase } from "../names.js";
 import { say } from "../say.js";
 import { decisionText } from "./decisions.js";
-import { LOSS_CAUSES, noticeText } from "./notices.js";
+import { endpointName, LOSS_CAUSES, noticeText } from "./notices.js";
 import { refusalText } from "./refusals.js";
 
 /** What happened, as a sentence that names the place. */
@@ -31,28 +23,23 @@ export function happeningText({ place, what, at_us, event }: Happening): string 
 
 /** Where it happened. */
 export function placeName(place: Place): string {
-  return typeof place === "string"
-    ? place === "network"
-      ? words.the_network
-      : words.outside
-    : "replica" in place
-      ? replicaName(place.replica)
-      : clientName(place.client);
+  if (typeof place !== "string") {
+    return endpointName(place);
+  }
+  return place === "network" ? words.the_network : words.outside;
 }
 
-type Told = Cases<What, string>;
-
-const SENTENCES = (who: string, when: { at_us: number; event: number }): Told => {
+const SENTENCES = (who: string, when: { at_us: number; event: number }): Cases<What, string> => {
   const you = who === names.you;
   return {
     // --- messages ---
     sent: (letter) =>
       you
-        ? say(words.you_sent, { message: letterText(letter), to: endOf(letter.to) })
-        : say(words.sent, { who, message: letterText(letter), to: endOf(letter.to) }),
+        ? say(words.you_sent, { message: letterText(letter), to: endpointName(letter.to) })
+        : say(words.sent, { who, message: letterText(letter), to: endpointName(letter.to) }),
     received: ({ letter, outcome: came }) => {
       const message = letterText(letter);
-      const from = endOf(letter.from);
+      const from = endpointName(letter.from);
       const outcome = match(came, OUTCOMES);
       return you
         ? say(words.you_received, { message, from, outcome })
@@ -61,8 +48,8 @@ const SENTENCES = (who: string, when: { at_us: number; event: number }): Told =>
     lost: ({ letter, cause }) =>
       say(notices.message_lost, {
         message: letterText(letter),
-        from: endOf(letter.from),
-        to: endOf(letter.to),
+        from: endpointName(letter.from),
+        to: endpointName(letter.to),
         cause: LOSS_CAUSES[cause],
       }),
 
@@ -181,10 +168,6 @@ const OUTCOMES: Cases<Outcome, string> = {
   not_asked: ({ role }) => say(words.received_not_asked, { role: roleName(role) }),
   nothing_new: () => words.received_nothing_new,
 };
-
-function endOf(end: Letter["from"]): string {
-  return "replica" in end ? replicaName(end.replica) : clientName(end.client);
-}
 
 function range(first: number, last: number): string {
   return first === last

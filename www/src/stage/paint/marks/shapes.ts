@@ -44,7 +44,7 @@ const CORNERS: Record<Outline, readonly number[] | undefined> = {
 
 /** The shape of a kind of message. */
 export function shapeOf(kind: MessageKind): Shape {
-  const shape: MessageShape = MESSAGES[kind].shape;
+  const shape: MessageShape = MESSAGES[kind];
   return {
     corners: CORNERS[shape.outline],
     size: shape.size ?? 1,

@@ -1,0 +1,185 @@
+/** What a person can do to a replica, a link, a message or a client: the lines of its menu, in order. */
+import words from "../../../src/text/en/actions.json" with { type: "json" };
+import type { Action, ClientView, LinkView, ReplicaView, View } from "../../pkg/raftarium.js";
+import type { InFlight } from "../core/in-flight.js";
+import { configurationOf, type Place, placed, placeIn, wishOf } from "../core/membership.js";
+import { duration, replicaName, replicaNames } from "./names.js";
+import { say } from "./say.js";
+
+/** A line of a menu that does something to the world. */
+export interface ActionItem {
+  label: string;
+  /** Shown in place of the label, which a screen reader still gets. */
+  short?: string;
+  action: Action;
+  /** The heading that the line stands under. */
+  group: string;
+  /** What the action leads to, in a sentence. */
+  what: string;
+}
+
+type Line = Omit<ActionItem, "group">;
+
+/** How far a clock jumps from the menu, and how long it stalls. */
+const JUMP_TICKS = 10;
+const STALL_US = 1_000_000;
+/** How long the next message on a link is held from the menu. */
+const HOLD_US = 200_000;
+
+/** The requests to the leader to change the place of a replica. */
+const PLACES: Record<Place, string> = {
+  voter: words.make_voter_line,
+  learner: words.make_learner_line,
+  outsider: words.make_outsider_line,
+};
+
+export function replicaActions(
+  replica: ReplicaView,
+  view: View,
+  selected: readonly number[],
+): ActionItem[] {
+  const { id, status, role, corrupt, writing, voted_for, log, snapshot_index } = replica;
+  const it = { replica: id };
+  const running = status === "running";
+  const crashed = status === "crashed";
+  const cuts = view.cuts.filter(({ from, to }) => from === id || to === id).length;
+  const isolated = cuts >= 2 * (view.replicas.length - 1);
+  const jump = say(words.jump_clock_line, { ticks: JUMP_TICKS });
+  const stall = say(words.stall_clock_line, { time: duration(STALL_US) });
+  return [
+    ...under(words.group_machine, [
+      crashed && !corrupt && line(words.restart_line, words.restart_what, { restart: it }),
+      crashed && !corrupt && line(words.corrupt_line, words.corrupt_what, { corrupt: it }),
+      crashed && line(words.format_line, words.format_what, { format: it }),
+      !crashed && line(words.crash_line, words.crash_what, { crash: it }),
+      !crashed &&
+        writing &&
+        line(words.power_cut_line, words.crash_what, { crash: { ...it, write: "torn" } }),
+      running && line(words.pause_line, words.pause_what, { pause: it }),
+      status === "paused" && line(words.resume_line, words.resume_what, { resume: it }),
+      voted_for !== undefined &&
+        !corrupt &&
+        line(words.forget_vote_line, words.forget_vote_what, { forget_vote: it }),
+      log.last_index > snapshot_index &&
+        !corrupt &&
+        line(words.lose_entries_line, words.lose_entries_what, {
+          lose_entries: { ...it, count: 1 },
+        }),
+    ]),
+    ...under(words.group_clock, [
+      running &&
+        role !== "leader" &&
+        line(words.time_out_line, words.time_out_what, { time_out: it }),
+      running && line(jump, words.jump_clock_what, { jump_clock: { ...it, ticks: JUMP_TICKS } }),
+      running && line(stall, words.stall_clock_what, { stall_clock: { ...it, for_us: STALL_US } }),
+    ]),
+    ...under(words.group_network, [
+      !isolated && line(words.isolate_line, words.isolate_what, { isolate: it }),
+      cuts > 0 && line(words.rejoin_line, words.rejoin_what, { rejoin: it }),
+      selected.includes(id) && selected.length < view.replicas.length && partitionItem(selected),
+    ]),
+    ...under(words.group_cluster, requestsToLeader(id, view)),
+    ...under(words.group_log, [
+      running && line(words.take_snapshot_line, words.take_snapshot_what, { take_snapshot: it }),
+    ]),
+  ];
+}
+
+/** For both directions of a link. */
+export function linkActions({ from, to }: LinkView, { cuts, clogs }: View): ActionItem[] {
+  const there = { from, to };
+  const ways = [there, { from: to, to: from }];
+  const among = (links: readonly LinkView[]) =>
+    ways.filter((way) => links.some((link) => link.from === way.from && link.to === way.to));
+  const except = (these: LinkView[]) => ways.filter((way) => !these.includes(way));
+  const [cut, clogged] = [among(cuts), among(clogs)];
+  const one = (way: LinkView) => ({ ...way, both: false });
+  const both = { ...there, both: true };
+  const holdNext = (way: LinkView) =>
+    line(named(words.hold_next_line, way), words.hold_next_what, {
+      hold_next: { ...way, for_us: HOLD_US },
+    });
+  return [
+    ...under(words.group_network, [
+      ...except(cut).map((way) =>
+        line(named(words.cut_line, way), words.cut_what, { cut: one(way) }),
+      ),
+      cut.length < ways.length && line(words.cut_both_line, words.cut_what, { cut: both }),
+      ...cut.map((way) => line(named(words.heal_line, way), words.heal_what, { heal: one(way) })),
+      cut.length > 0 && line(words.heal_both_line, words.heal_what, { heal: both }),
+      ...except(clogged).map((way) =>
+        line(named(words.clog_line, way), words.clog_what, { clog: one(way) }),
+      ),
+      ...clogged.map((way) =>
+        line(named(words.unclog_line, way), words.unclog_what, { unclog: one(way) }),
+      ),
+    ]),
+    ...under(words.group_message, ways.map(holdNext)),
+  ];
+}
+
+export function messageActions({ id: message, held }: InFlight): ActionItem[] {
+  return under(words.group_message, [
+    line(words.drop_line, words.drop_what, { drop: { message } }),
+    line(words.duplicate_line, words.duplicate_what, { duplicate: { message } }),
+    line(words.deliver_line, words.deliver_what, { deliver: { message } }),
+    !held && line(words.hold_line, words.hold_what, { hold: { message } }),
+    held && line(words.release_line, words.release_what, { release: { message } }),
+  ]);
+}
+
+export function clientActions({ id: client, away }: ClientView, view: View): ActionItem[] {
+  const mislead = ({ id }: ReplicaView) => ({
+    label: say(words.mislead_line, { replica: replicaName(id) }),
+    short: replicaName(id),
+    what: words.mislead_what,
+    action: { mislead: { client, replica: id } },
+  });
+  return [
+    ...under(words.group_client, [
+      !away && line(words.leave_line, words.leave_what, { leave: { client } }),
+      away && line(words.return_line, words.return_what, { return: { client } }),
+    ]),
+    ...under(words.group_next_request, view.replicas.map(mislead)),
+  ];
+}
+
+/** The selected replicas in one group, the rest in another. */
+export function partitionItem(selected: readonly number[]): Line {
+  const label = say(words.partition_line, { replicas: replicaNames(selected) });
+  return line(label, words.partition_what, { partition: { groups: [[...selected]] } });
+}
+
+/** Only a leader can hand over or change the membership. */
+function requestsToLeader(id: number, view: View): (Line | false)[] {
+  const membership = configurationOf(view);
+  if (view.leader === undefined || !membership) {
+    return [];
+  }
+  const wish = wishOf(membership);
+  const handOver = (label: string, to?: number) =>
+    line(label, words.transfer_leadership_what, { transfer_leadership: { to } });
+  const moveTo = (place: Place) =>
+    line(PLACES[place], words.change_membership_what, {
+      change_membership: placed(wish, id, place),
+    });
+  return [
+    id === view.leader
+      ? handOver(words.hand_over_line)
+      : membership.voters.includes(id) && handOver(words.hand_over_to_line, id),
+    ...(Object.keys(PLACES) as Place[]).filter((place) => place !== placeIn(wish, id)).map(moveTo),
+  ];
+}
+
+function line(label: string, what: string, action: Action): Line {
+  return { label, what, action };
+}
+
+/** The lines that apply, under one heading. */
+function under(group: string, lines: readonly (Line | false)[]): ActionItem[] {
+  return lines.flatMap((it) => (it ? { ...it, group } : []));
+}
+
+function named(label: string, { from, to }: LinkView): string {
+  return say(label, { way: `${replicaName(from)} → ${replicaName(to)}` });
+}
