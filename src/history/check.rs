@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::impossible::first_impossible;
 use super::model::Model;
-use super::part::by_key;
-use super::search::{Found, search};
+use super::part::{Op, Part, by_key};
+use super::search::{Found, Watch, find_order};
 use super::shrink::{Shrunk, shrink};
 use super::{Answer, Completion, History, Operation, Record, Value};
 
@@ -136,24 +136,17 @@ impl History {
                     operations,
                 })
             };
-            if let Some(op) = first_impossible(&part, self.initial_of(key)) {
-                let shrunk = Shrunk {
-                    part: vec![op],
-                    breaks_at: op.answered_at(),
-                    minimal: true,
-                };
-                return Verdict::NotLinearizable(failing(key, &shrunk));
-            }
-            let found = Model::of(&part, self.initial_of(key)).map_or(Found::GivenUp, |model| {
-                search(&part, &model, &mut steps_max.clone(), watch_key)
-            });
-            match found {
-                Found::Order => {}
-                Found::GivenUp => {
+            match explain_key(
+                &part,
+                self.initial_of(key),
+                (steps_max, steps_max),
+                watch_key,
+            ) {
+                Explained::InOrder(_) => {}
+                Explained::GivenUp => {
                     undecided.get_or_insert(key);
                 }
-                Found::NoOrder => {
-                    let shrunk = shrink(&part, self.initial_of(key), steps_max, watch_key);
+                Explained::Contradiction(shrunk) => {
                     return Verdict::NotLinearizable(failing(key, &shrunk));
                 }
             }
@@ -169,7 +162,39 @@ impl History {
     }
 }
 
-fn failing(key: &Value, shrunk: &Shrunk) -> FailingPart {
+/// What a search makes of one key.
+pub(super) enum Explained<'a> {
+    InOrder(Part<'a>),
+    Contradiction(Shrunk<'a>),
+    GivenUp,
+}
+
+pub(super) fn explain_key<'a>(
+    part: &[Op<'a>],
+    initial: &Value,
+    (mut steps_to_search, steps_to_shrink): (u64, u64),
+    watch: &mut Watch,
+) -> Explained<'a> {
+    if let Some(op) = first_impossible(part, initial) {
+        return Explained::Contradiction(Shrunk {
+            part: vec![op],
+            breaks_at: op.answered_at(),
+            minimal: true,
+        });
+    }
+    let Ok(model) = Model::of(part, initial) else {
+        return Explained::GivenUp;
+    };
+    match find_order(part, &model, &mut steps_to_search, watch) {
+        (Found::Order, order) => Explained::InOrder(order.map(|op| part[op]).collect()),
+        (Found::NoOrder, _) => {
+            Explained::Contradiction(shrink(part, initial, steps_to_shrink, watch))
+        }
+        (Found::GivenUp, _) => Explained::GivenUp,
+    }
+}
+
+pub(super) fn failing(key: &Value, shrunk: &Shrunk) -> FailingPart {
     let operations = shrunk.part.iter().map(|op| Record {
         ended: match op.answer {
             Some((at, answer)) => Some((at, Completion::Ok(answer.clone()))),

@@ -108,6 +108,7 @@
 
 mod check;
 mod events;
+mod explain;
 mod former;
 mod harm;
 mod impossible;

@@ -67,11 +67,24 @@ const STEPS_WATCHED: u64 = 1024;
 /// Looks for an order of `part`, which `model` is of, and takes the steps that it needs
 /// for that from `steps_left`.
 pub(super) fn search(part: &[Op], model: &Model, steps_left: &mut u64, watch: &mut Watch) -> Found {
-    let mut search = Search::new(part, model);
-    if search.tally.hopeless(model) {
-        return Found::NoOrder;
-    }
-    search.run(steps_left, watch)
+    find_order(part, model, steps_left, watch).0
+}
+
+/// The same, with the order if there is one: places in `part`.
+pub(super) fn find_order(
+    part: &[Op],
+    model: &Model,
+    steps_left: &mut u64,
+    watch: &mut Watch,
+) -> (Found, impl Iterator<Item = usize> + use<>) {
+    let (mut search, mut choices) = (Search::new(part, model), Vec::new());
+    let found = if search.tally.hopeless(model) {
+        Found::NoOrder
+    } else {
+        search.run(&mut choices, steps_left, watch)
+    };
+    let taken = choices.into_iter().filter_map(|choice| choice.taken);
+    (found, taken.map(|(op, _)| op as usize))
 }
 
 /// A place in the list of events: 0 before all, then two for each operation that was answered.
@@ -220,9 +233,8 @@ impl<'a> Search<'a> {
         search
     }
 
-    fn run(&mut self, steps_left: &mut u64, watch: &mut Watch) -> Found {
+    fn run(&mut self, choices: &mut Vec<Choice>, steps_left: &mut u64, watch: &mut Watch) -> Found {
         let answered = self.left;
-        let mut choices: Vec<Choice> = Vec::new();
         loop {
             if self.left == 0 {
                 return Found::Order;

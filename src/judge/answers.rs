@@ -33,7 +33,7 @@ pub fn judge(
     history: &History,
     moment: impl Fn(usize) -> Moment,
     client: impl Fn(u64) -> usize,
-    mut go_on: impl FnMut() -> bool,
+    go_on: impl FnMut() -> bool,
 ) {
     let operation = |record: &Record| {
         let called = moment(record.called_at);
@@ -67,7 +67,9 @@ pub fn judge(
     {
         return;
     }
-    match history.check_watched(STEPS_MAX, |_| go_on()) {
+    let (verdict, order) = history.explain(STEPS_MAX, go_on);
+    run.order = order;
+    match verdict {
         Verdict::Linearizable => {}
         Verdict::NotLinearizable(part) => {
             run.failure = Some(

@@ -33,6 +33,9 @@ pub struct Run {
     pub messages: Vec<Message>,
     /// What clients asked and were told.
     pub operations: Vec<Operation>,
+    /// An order that explains the answers, up to the first wrong one: places in `operations`, key after key.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub order: Vec<usize>,
     /// What was done to the cluster.
     pub faults: Vec<Fault>,
     /// What the replicas wrote for people.
