@@ -1,1 +1,3 @@
 //! The laboratory's instruments.
+
+mod watch;

@@ -5,6 +5,7 @@
 
 #![cfg(target_family = "wasm")]
 
+pub mod follow;
 pub mod json;
 pub mod judge;
 pub mod replicas;

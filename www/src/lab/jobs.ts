@@ -1,6 +1,15 @@
 /** What runs inside a worker of the laboratory: `name(order, tell)` tells its progress, and returns its result. */
+import { Followers } from "../../pkg/workers.js";
+import type { Reports } from "./follow.js";
+
+let followers: Followers | undefined;
 
 export const JOBS = {
   /** Nothing: whoever is about to need the worker has it loaded meanwhile. */
   prepare: (_order: undefined) => undefined,
+  /** Catches up with the shown branch, from where the last call left off. */
+  follow: ({ name, json }: { name: keyof Reports; json: string }) => {
+    followers ??= new Followers();
+    return followers[name](json);
+  },
 };

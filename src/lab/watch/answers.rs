@@ -1,0 +1,277 @@
+//! What the clients asked and were told, as a judged [`Run`]: the form that a history from a file ends in, too.
+//!
+//! Of a long run only a window of operations around the shown moment is kept. From before the window, the writes stay
+//! whose values may still be read, so the window is judged without false alarms.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::backdrop::{Backdrop, lane};
+use crate::history::{self, Answer, Completion, History, Operation, Value};
+use crate::judge::{self, Run};
+use crate::kv::{self, ClientId};
+use crate::lab::follow::Observer;
+use crate::raft::ReplicaId;
+use crate::sim::notice::{Notice, TraceEvent};
+use crate::sim::{Moment, World};
+
+/// The window of the page.
+pub const WINDOW: usize = 3_000;
+/// The search for an order is given up when it has asked this often, beside once a key, whether it may go on. That is
+/// about half a million steps.
+const PATIENCE: usize = 500;
+
+/// What the lanes show.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Answers {
+    /// The operations with their order and their first contradiction, the faults and the leaders.
+    pub run: Run,
+    /// Since when all operations are there.
+    pub from_us: u64,
+    /// When the first wrong answer of the whole run came, even if that was before the window.
+    pub first_wrong_us: Option<u64>,
+}
+
+/// Gathers [`Answers`]. It keeps between `KEPT` and twice as many operations, and up to `KEPT` older writes.
+#[derive(Clone, Default)]
+pub struct Listener<const KEPT: usize = WINDOW> {
+    /// The operations that have ended, in the order of their ends.
+    window: Vec<Call>,
+    /// Where the window begins. What was called earlier is in `older`, or forgotten.
+    from_us: u64,
+    older: Vec<Call>,
+    /// Whether there were too many older writes to keep, so that nothing can be judged any more.
+    has_lost_track: bool,
+    /// Whether the search was given up in an earlier window.
+    was_undecided: bool,
+    first_wrong_us: Option<u64>,
+    last_ended: BTreeMap<ClientId, Instant>,
+    backdrop: Backdrop,
+}
+
+/// Virtual time, and the order within a microsecond: twice the number of the event, and one more for just after it.
+type Instant = (u64, u64);
+
+#[derive(Clone)]
+struct Call {
+    client: ClientId,
+    key: Value,
+    operation: Operation,
+    called: Instant,
+    ended: Option<(Instant, Completion)>,
+    answered_by: Option<ReplicaId>,
+}
+
+impl<const KEPT: usize> Observer for Listener<KEPT> {
+    type Report = Answers;
+
+    fn new(world: &World) -> Self {
+        Self {
+            backdrop: Backdrop::new(world),
+            ..Self::default()
+        }
+    }
+
+    fn after_event(&mut self, world: &World, notices: &[Notice]) {
+        self.backdrop.after_event(world, notices);
+        for Notice { at_us, event, what } in notices {
+            let (TraceEvent::Answered {
+                client,
+                operation,
+                took_us,
+                ..
+            }
+            | TraceEvent::GaveUp {
+                client,
+                operation,
+                took_us,
+                ..
+            }) = what
+            else {
+                continue;
+            };
+            let mut call = self.call(*client, operation, at_us - took_us);
+            let now = (*at_us, 2 * event).max(call.called);
+            call.ended = Some((now, Completion::Info));
+            if let TraceEvent::Answered {
+                replica, answer, ..
+            } = what
+            {
+                call.ended = Some((now, history::answered(answer)));
+                call.answered_by = Some(*replica);
+            }
+            self.last_ended.insert(*client, now);
+            if call.called.0 < self.from_us {
+                self.older.extend(call.into_write());
+            } else {
+                self.window.push(call);
+            }
+        }
+        if self.window.len() >= 2 * KEPT {
+            self.move_window(world);
+        }
+    }
+
+    /// A full window is moved only if the shown moment stays well within it.
+    fn looks_beyond(&self, shown: Moment) -> bool {
+        self.window.len() + 1 < 2 * KEPT || self.window[KEPT + KEPT / 2].called.0 < shown.at_us
+    }
+
+    fn remembers(&self, shown: Moment) -> bool {
+        self.from_us <= shown.at_us
+    }
+
+    fn report(&self, world: &World) -> Answers {
+        let mut run = self.judged(world);
+        let first_wrong_us = self
+            .first_wrong_us
+            .or(run.failure.as_ref().map(|it| it.at_us));
+        // A later contradiction may involve operations that are forgotten, and would be explained wrongly.
+        run.failure.take_if(|it| Some(it.at_us) != first_wrong_us);
+        run.undecided = first_wrong_us.is_none() && (run.undecided || self.was_undecided);
+        Answers {
+            run,
+            from_us: self.from_us,
+            first_wrong_us,
+        }
+    }
+}
+
+impl<const KEPT: usize> Listener<KEPT> {
+    /// An operation begins when its client has ended the one before, even if it was asked for earlier.
+    fn call(&self, client: ClientId, operation: &kv::Operation, since_us: u64) -> Call {
+        let (key, operation) = history::asked(operation);
+        let (free_us, order) = self.last_ended.get(&client).copied().unwrap_or_default();
+        let called = (since_us, 0).max((free_us, order + 1));
+        Call {
+            client,
+            key,
+            operation,
+            called,
+            ended: None,
+            answered_by: None,
+        }
+    }
+
+    /// The operations under way.
+    fn open(&self, world: &World) -> Vec<Call> {
+        let open = world.view().clients.into_iter().filter_map(|client| {
+            let request = client.current?;
+            let call = self.call(client.id, &request.operation, request.since_us);
+            if call.called.0 < self.from_us {
+                call.into_write()
+            } else {
+                Some(call)
+            }
+        });
+        open.collect()
+    }
+
+    fn judged(&self, world: &World) -> Run {
+        let open = self.open(world);
+        let calls: Vec<&Call> = self.older.iter().chain(&self.window).chain(&open).collect();
+        let (history, moments) = history_of(&calls);
+        let mut run = self.backdrop.run(world);
+        let clients = calls.iter().map(|it| it.client.0).max().unwrap_or(0);
+        run.clients = (1..=clients).map(|id| format!("C{id}")).collect();
+        let replicas = run.nodes.len();
+        let lane = |client: u64| replicas + usize::try_from(client).unwrap_or(1) - 1;
+        let mut patience = 0..PATIENCE + history.keys().len();
+        let go_on = || !self.has_lost_track && patience.next().is_some();
+        judge::answers::judge(&mut run, &history, |place| moments[place - 1], lane, go_on);
+        if self.has_lost_track {
+            (run.failure, run.order, run.undecided) = (None, Vec::new(), true);
+        }
+        // The judge would say that nobody ever wrote the value, but it has not seen all writes.
+        if let Some(failure) = &mut run.failure
+            && self.from_us > 0
+        {
+            failure.what = failure
+                .what
+                .replace("nobody ever wrote", "no recent operation wrote");
+        }
+        run
+    }
+
+    /// Judges the window for the last time, and forgets its older half.
+    fn move_window(&mut self, world: &World) {
+        if self.first_wrong_us.is_none() && !self.has_lost_track {
+            let run = self.judged(world);
+            self.first_wrong_us = run.failure.map(|it| it.at_us);
+            self.was_undecided |= run.undecided;
+        }
+        let mut calls_us: Vec<u64> = self.window.iter().map(|it| it.called.0).collect();
+        calls_us.sort_unstable();
+        let from_us = calls_us[KEPT - 1] + 1;
+        self.from_us = from_us;
+        let old = self.window.extract_if(.., |it| it.called.0 < from_us);
+        self.older.extend(old.filter_map(Call::into_write));
+
+        // A value is gone for good if another write began after its own and was acknowledged before the window.
+        let mut overwritten: BTreeMap<Value, Instant> = BTreeMap::new();
+        for write in &self.older {
+            if write.acknowledged().is_some_and(|(us, _)| us < from_us) {
+                let latest = overwritten.entry(write.key.clone()).or_default();
+                *latest = write.called.max(*latest);
+            }
+        }
+        self.older.retain(|it| {
+            let ends = it.acknowledged().zip(overwritten.get(&it.key));
+            ends.is_none_or(|(acknowledged, overwritten)| acknowledged >= *overwritten)
+        });
+        if self.older.len() > KEPT {
+            self.has_lost_track = true;
+            self.older.clear();
+        }
+    }
+}
+
+/// The calls and ends in the order of time, and the moment of each.
+fn history_of(calls: &[&Call]) -> (History, Vec<judge::answers::Moment>) {
+    let mut events = Vec::new();
+    for &call in calls {
+        events.push((call.called, call, None));
+        events.extend(call.ended.iter().map(|(at, how)| (*at, call, Some(how))));
+    }
+    events.sort_by_key(|(at, ..)| *at);
+    let (mut history, mut moments) = (History::default(), Vec::new());
+    for ((at_us, _), call, completion) in events {
+        let process = call.client.0.into();
+        let added = match completion {
+            None => history.invoke(process, call.key.clone(), call.operation.clone()),
+            // A flawed cluster may answer a read as if it were a write. Such an answer tells nothing.
+            Some(how) => history
+                .end(process, how.clone())
+                .or_else(|_| history.end(process, Completion::Info)),
+        };
+        added.expect("a client has one operation under way at a time");
+        let node = completion.and(call.answered_by).map(lane);
+        moments.push(judge::answers::Moment { at_us, node });
+    }
+    (history, moments)
+}
+
+impl Call {
+    fn acknowledged(&self) -> Option<Instant> {
+        match self.ended {
+            Some((at, Completion::Ok(_))) => Some(at),
+            _ => None,
+        }
+    }
+
+    /// Keeps only what the operation may have written: what it saw can't be explained without its forgotten neighbours.
+    fn into_write(mut self) -> Option<Self> {
+        match &mut self.ended {
+            Some((_, Completion::Fail | Completion::Ok(Answer::NotSwapped { .. }))) => return None,
+            Some((_, Completion::Ok(answer))) => *answer = Answer::Done,
+            _ => {}
+        }
+        self.operation = match self.operation {
+            Operation::Read => return None,
+            Operation::Cas { new, .. } => Operation::Write(new),
+            write => write,
+        };
+        Some(self)
+    }
+}

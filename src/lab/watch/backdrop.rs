@@ -1,0 +1,196 @@
+//! What is drawn behind lanes and plots: the faults, and who led. Both are told as in a judged [`Run`].
+
+use std::collections::{BTreeSet, VecDeque};
+
+use crate::judge::run::{Clock, Fault, FaultKind, Role, Run, State};
+use crate::raft::ReplicaId;
+use crate::sim::World;
+use crate::sim::action::Action;
+use crate::sim::notice::{Notice, TraceEvent};
+use crate::sim::scenario::LinkQuality;
+use crate::sim::view::{ReplicaView, RoleKind, Status, View};
+
+/// The newest this many faults are kept, and as many changes of who leads.
+const KEPT_MAX: usize = 2_000;
+/// Of cut links that make no partition, this many are named.
+const LINKS_NAMED: usize = 4;
+/// A clock within a tenth of the true rate is no fault.
+const USUAL_RATE_PPM: std::ops::RangeInclusive<u32> = 900_000..=1_100_000;
+
+/// A fault without its times: the kind, the replicas, the text.
+type Trouble = (FaultKind, Vec<usize>, Option<String>);
+
+#[derive(Clone, Default)]
+pub(super) struct Backdrop {
+    /// The faults that last, and since when.
+    lasting: Vec<(Trouble, u64)>,
+    ended: VecDeque<Fault>,
+    /// By replica, the term that it leads.
+    leads: Vec<Option<u64>>,
+    states: VecDeque<State>,
+    is_lossy: bool,
+    /// When a stalled clock goes on, which no notice tells.
+    stall_ends_us: Option<u64>,
+}
+
+/// The lane of a replica.
+pub(super) fn lane(id: ReplicaId) -> usize {
+    usize::from(id.0) - 1
+}
+
+fn loses(quality: &LinkQuality) -> bool {
+    quality.loss.parts().0 > 0
+}
+
+impl Backdrop {
+    pub(super) fn new(world: &World) -> Self {
+        let view = world.view();
+        let mut backdrop = Self {
+            leads: vec![None; view.replicas.len()],
+            is_lossy: loses(&world.scenario().network),
+            ..Self::default()
+        };
+        backdrop.look(&view);
+        backdrop
+    }
+
+    /// A view costs as much as many events, so one is taken only when something may have changed.
+    pub(super) fn after_event(&mut self, world: &World, notices: &[Notice]) {
+        let mut has_changed = self.stall_ends_us.is_some_and(|us| us <= world.now_us());
+        for notice in notices {
+            if let TraceEvent::Done {
+                action: Action::SetNetwork { quality },
+            } = &notice.what
+            {
+                self.is_lossy = loses(quality);
+            }
+            has_changed |= matches!(
+                notice.what,
+                TraceEvent::Done { .. }
+                    | TraceEvent::LeaderElected { .. }
+                    | TraceEvent::SteppedDown { .. }
+            );
+        }
+        if has_changed {
+            self.look(&world.view());
+        }
+    }
+
+    /// The run so far, without clients.
+    pub(super) fn run(&self, world: &World) -> Run {
+        let end_us = world.now_us();
+        let lasting = self.lasting.iter().map(|it| fault(it.clone(), end_us));
+        let mut faults: Vec<Fault> = self.ended.iter().cloned().chain(lasting).collect();
+        faults.sort_by_key(|it| it.from_us);
+        Run {
+            seed: Some(world.seed()),
+            clock: Clock::Virtual,
+            end_us,
+            nodes: (1..=self.leads.len()).map(|id| format!("R{id}")).collect(),
+            faults,
+            states: self.states.iter().cloned().collect(),
+            ..Run::default()
+        }
+    }
+
+    fn look(&mut self, view: &View) {
+        let at_us = view.now_us;
+        let mut troubles: Vec<Trouble> = view.replicas.iter().filter_map(trouble_of).collect();
+        troubles.extend(partitions(view));
+        troubles.extend(self.is_lossy.then(|| (FaultKind::Loss, Vec::new(), None)));
+        self.stall_ends_us = view
+            .replicas
+            .iter()
+            .filter_map(|it| it.stalled_until_us)
+            .min();
+
+        // Links that are cut one by one in the same moment are one fault. A crash counts however short it is.
+        let over = self
+            .lasting
+            .extract_if(.., |(it, _)| !troubles.contains(it));
+        let over = over.map(|it| fault(it, at_us));
+        self.ended
+            .extend(over.filter(|it| it.from_us < at_us || it.kind == FaultKind::Kill));
+        troubles.retain(|new| self.lasting.iter().all(|(it, _)| it != new));
+        self.lasting
+            .extend(troubles.into_iter().map(|it| (it, at_us)));
+
+        for (node, replica) in view.replicas.iter().enumerate() {
+            let term = replica.term.0;
+            let leads = (replica.role == RoleKind::Leader).then_some(term);
+            if std::mem::replace(&mut self.leads[node], leads) != leads {
+                let role = leads.map_or(Role::Follower, |_| Role::Leader);
+                self.states.push_back(State {
+                    node,
+                    at_us,
+                    term,
+                    role,
+                    ..State::default()
+                });
+            }
+        }
+        self.ended
+            .drain(..self.ended.len().saturating_sub(KEPT_MAX));
+        self.states
+            .drain(..self.states.len().saturating_sub(KEPT_MAX));
+    }
+}
+
+fn fault(((kind, nodes, text), from_us): (Trouble, u64), until_us: u64) -> Fault {
+    Fault {
+        kind,
+        nodes,
+        from_us,
+        until_us,
+        text,
+    }
+}
+
+/// The worst that is wrong with a replica itself.
+fn trouble_of(replica: &ReplicaView) -> Option<Trouble> {
+    let rate_ppm = replica.clock_rate_ppm;
+    let (kind, text) = match replica.status {
+        Status::Crashed => (FaultKind::Kill, None),
+        Status::Paused => (FaultKind::Pause, None),
+        _ if replica.stalled_until_us.is_some() => (FaultKind::Other, Some("stopped clock")),
+        _ if rate_ppm < *USUAL_RATE_PPM.start() => (FaultKind::Other, Some("slow clock")),
+        _ if rate_ppm > *USUAL_RATE_PPM.end() => (FaultKind::Other, Some("fast clock")),
+        Status::Running => return None,
+    };
+    Some((kind, vec![lane(replica.id)], text.map(String::from)))
+}
+
+/// Each island but the largest is cut off. Links that are blocked within an island are named one by one.
+fn partitions(view: &View) -> Vec<Trouble> {
+    let blocked = view.cuts.iter().chain(&view.clogs);
+    let blocked: BTreeSet<_> = blocked.map(|it| (lane(it.from), lane(it.to))).collect();
+    let are_apart = |a, b| blocked.contains(&(a, b)) && blocked.contains(&(b, a));
+    let mut islands: Vec<Vec<usize>> = Vec::new();
+    for node in 0..view.replicas.len() {
+        let joined = islands.extract_if(.., |it| it.iter().any(|&other| !are_apart(node, other)));
+        let mut island: Vec<usize> = joined.flatten().chain([node]).collect();
+        island.sort_unstable();
+        islands.push(island);
+    }
+
+    let within = blocked
+        .iter()
+        .filter(|(a, b)| islands.iter().any(|it| it.contains(a) && it.contains(b)));
+    let mut named = within.filter_map(|&(a, b)| {
+        if are_apart(a, b) {
+            (a < b).then(|| format!("between R{} and R{}", a + 1, b + 1))
+        } else {
+            Some(format!("from R{} to R{}", a + 1, b + 1))
+        }
+    });
+    let mut links: Vec<String> = named.by_ref().take(LINKS_NAMED).collect();
+    links.extend(named.next().map(|_| "…".into()));
+    let text = (!links.is_empty()).then(|| format!("no messages {}", links.join(", ")));
+
+    islands.sort_by_key(Vec::len);
+    islands.pop();
+    let cut_off = islands.into_iter().map(|it| (FaultKind::Cut, it, None));
+    cut_off
+        .chain(text.map(|it| (FaultKind::Other, Vec::new(), Some(it))))
+        .collect()
+}

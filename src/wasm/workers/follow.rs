@@ -1,0 +1,46 @@
+//! The followers of the shown branch. `www/src/lab/follow.ts` calls them.
+
+use raftarium::lab::follow::{Follower, Observer};
+use raftarium::lab::read;
+use raftarium::lab::watch::answers::Listener;
+use raftarium::lab::watch::series::Sampler;
+use serde::Serialize;
+use wasm_bindgen::prelude::*;
+
+/// A follower for each observer. Each method takes a `FollowOrder` and returns a `Followed`, both as JSON.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct Followers {
+    answers: Follower<Listener>,
+    series: Follower<Sampler>,
+}
+
+#[wasm_bindgen]
+#[allow(
+    clippy::missing_errors_doc,
+    reason = "each fails as `Follower::follow` does"
+)]
+impl Followers {
+    /// They have followed nothing yet.
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// For the clients' lanes.
+    pub fn answers(&mut self, order: &str) -> Result<String, JsError> {
+        follow(&mut self.answers, order)
+    }
+
+    /// For the plots.
+    pub fn series(&mut self, order: &str) -> Result<String, JsError> {
+        follow(&mut self.series, order)
+    }
+}
+
+fn follow(
+    follower: &mut Follower<impl Observer<Report: Serialize>>,
+    order: &str,
+) -> Result<String, JsError> {
+    Ok(serde_json::to_string(&follower.follow(read(order)?)?)?)
+}

@@ -1,0 +1,143 @@
+/**
+ * Keeps a part supplied with the report of an observer of the shown branch. A worker plays that branch a
+ * second time (`src/lab/follow.rs`), and lives only while the part is shown.
+ */
+import type { ReactiveController } from "lit";
+import words from "../../../src/text/en/watch.json" with { type: "json" };
+import type { Moment } from "../../pkg/raftarium.js";
+import type { RunningWorld } from "../core/world/running-world.js";
+import { say } from "../text/say.js";
+import type { Part } from "../ui/part.js";
+import { LabWorker } from "./lab-worker.js";
+import type { Answers, Series } from "./watch/reports.js";
+
+/** What each observer reports, by the name of its method in `src/wasm/workers/follow.rs`. */
+export interface Reports {
+  answers: Answers;
+  series: Series;
+}
+
+interface Followed<Report> {
+  readonly done: boolean;
+  readonly at: Moment;
+  readonly report: Report | null;
+}
+
+/** After a report the worker rests as long as it has worked, up to this, to leave the page its processor. */
+const REST_MS_MAX = 400;
+
+export class Follow<Name extends keyof Reports> implements ReactiveController {
+  /** The latest report on the running world. */
+  report: Reports[Name] | undefined;
+  /** Why the report is late or missing; empty if all is well. */
+  status = "";
+
+  readonly #part: Part;
+  readonly #name: Name;
+  readonly #worker = new LabWorker();
+  /** A part that is hidden has no box. */
+  readonly #sizes = new ResizeObserver(() =>
+    this.#part.getClientRects().length > 0 ? this.#start() : this.#stop(),
+  );
+  #leave: (() => void) | undefined;
+  #run: RunningWorld | undefined;
+  /** The branch and the moments that the worker knows, as texts to compare. */
+  #known: { branch?: string; moments?: string } = {};
+  #isBusy = false;
+  #hasFailed = false;
+
+  constructor(part: Part, name: Name) {
+    this.#part = part;
+    this.#name = name;
+    part.addController(this);
+  }
+
+  hostConnected(): void {
+    this.#sizes.observe(this.#part);
+  }
+
+  hostDisconnected(): void {
+    this.#sizes.disconnect();
+    this.#stop();
+  }
+
+  #start(): void {
+    // The state may change amid a call into the core, so the core is asked afterwards.
+    const stateChanged = () => queueMicrotask(() => this.#catchUp());
+    this.#leave ??= this.#part.controller.observe({ stateChanged });
+    stateChanged();
+  }
+
+  #stop(): void {
+    this.#leave?.();
+    this.#leave = undefined;
+    this.#forget();
+  }
+
+  #forget(): void {
+    this.#worker.stop();
+    this.#known = {};
+    this.#hasFailed = false;
+  }
+
+  /** One order is under way at a time, so that none pile up behind a slow worker. */
+  async #catchUp(): Promise<void> {
+    const { run } = this.#part.controller;
+    if (run !== this.#run) {
+      this.#run = run;
+      this.#forget();
+      this.#show(undefined, "");
+    }
+    const order = this.#leave && !this.#isBusy && !this.#hasFailed && this.#nextOrder();
+    if (!order) {
+      return;
+    }
+    this.#isBusy = true;
+    try {
+      const beganMs = performance.now();
+      const json = await this.#worker.run("follow", {
+        name: this.#name,
+        json: JSON.stringify(order),
+      });
+      const { done, at, report }: Followed<Reports[Name]> = JSON.parse(json);
+      if (done) {
+        this.#show(report ?? this.report, "");
+        const restMs = Math.min(REST_MS_MAX, performance.now() - beganMs);
+        await new Promise((resolve) => setTimeout(resolve, restMs));
+      } else {
+        this.#known.moments = "";
+        const percent = Math.floor((100 * at.events) / Math.max(at.events, order.end.events));
+        this.#show(this.report, say(words.catching_up, { percent }));
+      }
+    } catch (error) {
+      const { name, message } = error as Error;
+      if (name !== "AbortError") {
+        this.#hasFailed = true;
+        this.#show(undefined, say(words.failed, { error: message }));
+      }
+    }
+    this.#isBusy = false;
+    void this.#catchUp();
+  }
+
+  /** What the worker does not know yet, if there is anything. The moments that a seek passes are skipped. */
+  #nextOrder() {
+    if (this.#part.controller.state.seeking) {
+      return undefined;
+    }
+    return this.#run?.look((world) => {
+      const { shown: id, now: shown, branches } = world.branches();
+      const { end = shown, interventions } = branches.find((it) => it.id === id) ?? {};
+      const before = this.#known;
+      this.#known = { branch: `${id} ${interventions}`, moments: JSON.stringify([shown, end]) };
+      const recording = before.branch === this.#known.branch ? undefined : world.recording();
+      return (recording || before.moments !== this.#known.moments) && { recording, shown, end };
+    });
+  }
+
+  #show(report: Reports[Name] | undefined, status: string): void {
+    this.report = report;
+    this.status = status;
+    this.#part.requestUpdate();
+  }
+}

@@ -1,0 +1,26 @@
+/** What the observers in `src/lab/watch` report, where each field is explained. */
+import type { Counters } from "../../../pkg/raftarium.js";
+import type { Run } from "../../report/run.js";
+
+export interface Answers {
+  readonly run: Run;
+  readonly from_us: number;
+  readonly first_wrong_us: number | null;
+}
+
+export interface Series {
+  readonly width_us: number;
+  readonly samples: readonly Sample[];
+  readonly run: Run;
+}
+
+export interface Sample {
+  readonly to_us: number;
+  readonly latency_us: readonly [median: number, p99: number, longest: number] | null;
+  readonly levels: {
+    readonly counters: Counters;
+    readonly last_index: readonly [lowest: number, highest: number];
+    readonly snapshot_index: number;
+    readonly term: readonly [lowest: number, highest: number];
+  };
+}
