@@ -164,7 +164,7 @@ test("while it plays, a frame changes the canvases and moves the timeline's hand
   expect(changes.changed).toBeLessThanOrEqual(changes.ms / 125 + 2);
 });
 
-test("in a crowd replicas are copied and no curves, and the traces of messages are on a canvas of their own", async ({
+test("in a crowd replicas are plain discs, and the traces of messages are on a canvas of their own", async ({
   page,
 }) => {
   const scenario = {
@@ -179,32 +179,27 @@ test("in a crowd replicas are copied and no curves, and the traces of messages a
   await expect(between).toBeVisible();
   const drawn = await call(cluster, async () => {
     const prototype = CanvasRenderingContext2D.prototype;
-    const { arc, drawImage, clearRect } = prototype;
-    const drawn = { curves: 0, canvases: 0, traces: 0, frames: 0 };
+    const { arc, clearRect } = prototype;
+    const drawn = { curves: 0, traces: 0, frames: 0 };
     const isFront = ({ canvas }: CanvasRenderingContext2D) => canvas.className === "front";
     prototype.arc = function (...args) {
       drawn.curves += isFront(this) ? 1 : 0;
+      drawn.traces += this.canvas.className === "between" ? 1 : 0;
       arc.apply(this, args);
     };
     prototype.clearRect = function (...args) {
       drawn.frames += isFront(this) ? 1 : 0;
       clearRect.apply(this, args);
     };
-    prototype.drawImage = function (this: CanvasRenderingContext2D, ...args: unknown[]) {
-      drawn.canvases += isFront(this) && args[0] instanceof HTMLCanvasElement ? 1 : 0;
-      drawn.traces += this.canvas.className === "between" ? 1 : 0;
-      (drawImage as (...args: unknown[]) => void).apply(this, args);
-    } as typeof drawImage;
     for (let frame = 0; frame < 30; frame += 1) {
       await new Promise(requestAnimationFrame);
     }
-    Object.assign(prototype, { arc, drawImage, clearRect });
+    Object.assign(prototype, { arc, clearRect });
     return drawn;
   });
   expect(drawn.frames).toBeGreaterThan(2);
-  // The badges of a leader, and the flashes of what has just happened.
-  expect(drawn.curves / drawn.frames).toBeLessThan(51);
-  expect(drawn.canvases).toBe(0);
+  // A disc and a timer for each replica, and some badges and flashes.
+  expect(drawn.curves / drawn.frames).toBeLessThan(3 * 51);
   expect(drawn.traces).toBeGreaterThan(0);
 
   // Where messages can be followed, they are themselves, in front.

@@ -3,8 +3,9 @@ import { css, html, type PropertyValues } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };
 import { FOLLOWING } from "../core/log-window.js";
 import { BackPainter } from "../stage/paint/back.js";
+import { Brush } from "../stage/paint/brush.js";
 import { type Layout, planStage } from "../stage/paint/layout.js";
-import { ReplicaPainter } from "../stage/paint/world/replicas.js";
+import { drawReplicas } from "../stage/paint/world/replicas.js";
 import { say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
 import { canvasStyle, Drawn, type Look, type Sheet } from "./drawn.js";
@@ -49,7 +50,6 @@ export class ReportStage extends Drawn {
   ];
 
   readonly #back = new BackPainter();
-  readonly #replicas = new ReplicaPainter();
   #layout: Layout | undefined;
 
   /** Panning changes nothing here. */
@@ -75,7 +75,7 @@ export class ReportStage extends Drawn {
       <canvas role="img" aria-label=${told.join("; ")} @click=${this.#click}></canvas>`;
   }
 
-  protected draw({ ctx, theme, width, height, scale }: Sheet): void {
+  protected draw({ ctx, theme, width, height }: Sheet): void {
     const { lanes } = this;
     const { cursorUs, picked } = this.look;
     const { view, logs } = momentOf(lanes, cursorUs);
@@ -100,13 +100,9 @@ export class ReportStage extends Drawn {
       jumps: 0,
     };
     this.#layout = layout;
-    this.#back.draw(ctx, theme, layout, scale, picture, undefined);
-    for (const [at, replica] of view.replicas.entries()) {
-      const seat = layout.replicas[at];
-      if (seat) {
-        this.#replicas.draw(ctx, theme, seat, replica, undefined, cursorUs, scale);
-      }
-    }
+    const brush = new Brush(ctx, theme);
+    this.#back.draw(brush, layout, picture);
+    drawReplicas(brush, layout, view.replicas, cursorUs);
   }
 
   #click({ offsetX: x, offsetY: y }: MouseEvent): void {

@@ -1,6 +1,6 @@
 /**
- * Of very many happenings in little room only some are drawn: those that matter most, and of the
- * others each so-and-so-many-th. They are found without a look at all of them, so that a stretch with a
+ * Of very many happenings in little room only some are drawn: those that matter most, and every
+ * n-th of the rest. They are found without a look at all of them, so that a stretch with a
  * hundred thousand messages is drawn as quickly as one with some thousand.
  */
 import { HappeningField, HappeningKind, type MessageKind } from "../../pkg/raftarium.js";
@@ -62,18 +62,11 @@ export class Crowd {
   }
 
   #some(first: number, last: number, every: number): readonly number[] {
-    const telling = every === 1 ? [] : this.telling(first, last);
-    const rows: number[] = [];
-    let at = 0;
+    const rows = new Set(every === 1 ? [] : this.telling(first, last));
     for (let row = Math.ceil(first / every) * every; row < last; row += every) {
-      for (; (telling[at] ?? last) < row; at += 1) {
-        rows.push(telling[at] as number);
-      }
-      at += telling[at] === row ? 1 : 0;
-      rows.push(row);
+      rows.add(row);
     }
-    rows.push(...telling.slice(at));
-    return rows;
+    return [...rows].sort((a, b) => a - b);
   }
 
   /** The rows between two that matter most. */

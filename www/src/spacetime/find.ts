@@ -2,7 +2,8 @@
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
 import type { Span } from "../core/time/scale.js";
 import { OUTSIDE, type Trace } from "../core/time/trace.js";
-import { distance, flightOf, type Lanes, laneY, usAt, xOf } from "./layout.js";
+import { gapToLine, nearest } from "../stage/paint/hit.js";
+import { type Lanes, lineOf, spotOf, usAt } from "./layout.js";
 
 /** As near as this the pointer must be. */
 const NEAR_PX = 9;
@@ -19,21 +20,17 @@ export function happeningAt(
 ): number | undefined {
   const first = trace.firstFrom(usAt(lanes, span, x - NEAR_PX));
   const last = trace.firstFrom(usAt(lanes, span, x + NEAR_PX) + trace.longestUs);
-  let found: { row: number; far: number } | undefined;
-  for (let row = first; row < Math.min(last, first + SEARCHED_MAX); row += 1) {
-    const place = laneY(lanes, trace.at(row, HappeningField.Place));
-    const at = xOf(lanes, span, trace.at(row, HappeningField.AtUs));
-    const spot = place === undefined ? Number.POSITIVE_INFINITY : Math.hypot(at - x, place - y);
+  const rows = Array.from({ length: Math.min(last - first, SEARCHED_MAX) }, (_, at) => first + at);
+  return nearest(rows, NEAR_PX, (row) => {
     const kind = trace.kind(row);
     const isMessage = kind <= HappeningKind.Lost;
-    const flight = isMessage && kind !== HappeningKind.Sent ? flightOf(trace, row) : undefined;
-    const line = flight ? distance(lanes, span, flight, x, y) + 2 : Number.POSITIVE_INFINITY;
-    const far = Math.min(isMessage ? spot + 1 : spot, line);
-    if (far < NEAR_PX && (!found || far <= found.far)) {
-      found = { row, far };
-    }
-  }
-  return found?.row;
+    const spot = spotOf(trace, lanes, span, row);
+    const line = isMessage && kind !== HappeningKind.Sent && lineOf(trace, lanes, span, row);
+    return Math.min(
+      spot ? Math.hypot(spot.x - x, spot.y - y) + (isMessage ? 1 : 0) : Number.POSITIVE_INFINITY,
+      line ? gapToLine(line.from, line.to, x, y) + 2 : Number.POSITIVE_INFINITY,
+    );
+  });
 }
 
 /** The happening before or after one at the same place, or the nearest in time at another. */

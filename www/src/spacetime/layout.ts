@@ -1,5 +1,5 @@
 /** Where in the diagram things are: a lane for each replica and client, time from left to right. */
-import { HappeningField } from "../../pkg/raftarium.js";
+import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
 import { type Span, shareOf } from "../core/time/scale.js";
 import { OUTSIDE, type Trace } from "../core/time/trace.js";
 
@@ -31,15 +31,12 @@ export function heightOf({ places, laneHeight }: Lanes): number {
   return HEAD + FOOT + Math.ceil(places.length * laneHeight);
 }
 
-/** The middle of a lane; the head for what is done from outside; undefined: it has no lane. */
+/** The middle of a lane; the head for what is done from outside; `undefined` without a lane. */
 export function laneY(lanes: Lanes, place: number): number | undefined {
   if (place === OUTSIDE) {
     return HEAD / 2;
   }
-  const at =
-    place > 0 && place <= lanes.places.length && lanes.places[place - 1] === place
-      ? place - 1
-      : lanes.places.indexOf(place);
+  const at = lanes.places.indexOf(place);
   return at < 0 ? undefined : HEAD + (at + 0.5) * lanes.laneHeight;
 }
 
@@ -52,52 +49,30 @@ export function usAt(lanes: Lanes, span: Span, x: number): number {
   return span.from_us + share * (span.to_us - span.from_us);
 }
 
-/** A message on its way: from where it was sent to where it came, was lost, or has come so far. */
-export interface Flight {
-  readonly fromUs: number;
-  readonly toUs: number;
-  readonly from: number;
-  readonly to: number;
-}
-
-/** How near two places are on the diagram; a message is as near as its line. */
-export function distance(
-  lanes: Lanes,
-  span: Span,
-  { fromUs, toUs, from, to }: Flight,
-  x: number,
-  y: number,
-): number {
-  const [y1, y2] = [laneY(lanes, from), laneY(lanes, to)];
-  if (y1 === undefined || y2 === undefined) {
-    return Number.POSITIVE_INFINITY;
-  }
-  const [x1, x2] = [xOf(lanes, span, fromUs), xOf(lanes, span, toUs)];
-  const length = (x2 - x1) ** 2 + (y2 - y1) ** 2;
-  const along =
-    length === 0
-      ? 0
-      : Math.min(1, Math.max(0, ((x - x1) * (x2 - x1) + (y - y1) * (y2 - y1)) / length));
-  return Math.hypot(x - x1 - along * (x2 - x1), y - y1 - along * (y2 - y1));
-}
-
-/** The way of the message that a row is about; undefined: it is about none. */
-export function flightOf(trace: Trace, row: number): Flight | undefined {
-  if (trace.at(row, HappeningField.Message) < 0) {
-    return undefined;
-  }
+/**
+ * The line of the message that a row is about, from its sender to its receiver. It ends at the moment
+ * when the message arrived or was lost, or else with the trace. `undefined` if there is no such line.
+ */
+export function lineOf(trace: Trace, lanes: Lanes, span: Span, row: number) {
   const partner = trace.partner(row);
-  const place = trace.at(row, HappeningField.Place);
-  const other = trace.at(row, HappeningField.Other);
-  const at = trace.at(row, HappeningField.AtUs);
-  if (trace.kind(row) === 0) {
-    const toUs = partner < 0 ? trace.uptoUs : trace.at(partner, HappeningField.AtUs);
-    return { fromUs: at, toUs, from: place, to: other };
-  }
-  if (partner < 0) {
+  const [sent, ended] = trace.kind(row) === HappeningKind.Sent ? [row, partner] : [partner, row];
+  if (trace.at(row, HappeningField.Message) < 0 || sent < 0) {
     return undefined;
   }
-  const sender = trace.at(partner, HappeningField.Place);
-  const receiver = trace.at(partner, HappeningField.Other);
-  return { fromUs: trace.at(partner, HappeningField.AtUs), toUs: at, from: sender, to: receiver };
+  const fromUs = trace.at(sent, HappeningField.AtUs);
+  const toUs = ended < 0 ? trace.uptoUs : trace.at(ended, HappeningField.AtUs);
+  const from = pointOf(lanes, span, fromUs, trace.at(sent, HappeningField.Place));
+  const to = pointOf(lanes, span, toUs, trace.at(sent, HappeningField.Other));
+  return from && to && { from, to, us: toUs - fromUs };
+}
+
+/** Where a happening is; `undefined` if its place has no lane. */
+export function spotOf(trace: Trace, lanes: Lanes, span: Span, row: number) {
+  const us = trace.at(row, HappeningField.AtUs);
+  return pointOf(lanes, span, us, trace.at(row, HappeningField.Place));
+}
+
+function pointOf(lanes: Lanes, span: Span, us: number, place: number) {
+  const y = laneY(lanes, place);
+  return y === undefined ? undefined : { x: xOf(lanes, span, us), y };
 }

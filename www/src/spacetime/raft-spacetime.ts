@@ -5,16 +5,16 @@
  */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/spacetime.json" with { type: "json" };
-import type { MessageKind } from "../../pkg/raftarium.js";
 import { HappeningField } from "../../pkg/raftarium.js";
 import { commandOf } from "../core/commands.js";
+import { kindsByNumber } from "../core/in-flight.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { moved, type Span, ZOOM_STEP } from "../core/time/scale.js";
 import { Trace } from "../core/time/trace.js";
-import { messageKinds } from "../core/world/load.js";
+import { Brush } from "../stage/paint/brush.js";
 import { readTheme, type Theme } from "../stage/paint/palette.js";
-import { clientName, count, replicaName, seconds, sentenceCase } from "../text/names.js";
+import { count, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { fontScale } from "../ui/own-rem.js";
 import { Part } from "../ui/part.js";
@@ -23,7 +23,7 @@ import { styled } from "../ui/styled.js";
 import { Crowd } from "./crowd.js";
 import { happeningAt, nextOf } from "./find.js";
 import { heightOf, type Lanes, layOut, usAt, xOf } from "./layout.js";
-import { drawFrame, drawRing, drawTerms, type Picture } from "./paint.js";
+import { drawFrame, drawRing, drawTerms } from "./paint.js";
 import { spacetimeStyles } from "./raft-spacetime.css.js";
 import { Tiles } from "./tiles.js";
 import { about, list, type Told, textOf } from "./told.js";
@@ -53,7 +53,6 @@ export class RaftSpacetime extends Part {
   #lengthUs = SPAN_FIRST_US;
   #lanes: Lanes = layOut(0, 0, undefined);
   #theme: Theme | undefined;
-  #kinds: readonly MessageKind[] = [];
   #relations: Uint8Array | undefined;
   #crowd: Crowd | undefined;
   readonly #tiles = new Tiles();
@@ -358,9 +357,10 @@ export class RaftSpacetime extends Part {
     const wanted = Math.min(Math.max(frame.nowUs, span.to_us), end);
     let more = false;
     if (!trace.reaches(wanted)) {
-      const { uptoUs } = trace;
+      const [{ uptoUs }, selected] = [trace, this.selected];
       if (trace.advance(run, wanted)) {
-        this.#tiles.renewFrom(uptoUs - trace.longestUs, span, this.#lanes.width);
+        // A link may select a happening that is traced only now: that changes all tiles.
+        this.#tiles.forget(selected === this.selected ? uptoUs - trace.longestUs : undefined);
         this.#relate();
       }
       more = !trace.reaches(wanted) && !trace.done;
@@ -395,29 +395,17 @@ export class RaftSpacetime extends Part {
       canvas.style.height = `${this.#lanes.height * this.#scale}px`;
     }
     this.#theme ??= readTheme(canvas, ctx);
-    if (this.#kinds.length === 0) {
-      this.#kinds = this.controller.run?.look(() => messageKinds()) ?? [];
-    }
-    this.#crowd ??= new Crowd(trace, this.#kinds);
-    const span = this.#shown();
-    const picture: Picture = {
-      trace,
-      crowd: this.#crowd,
-      lanes: this.#lanes,
-      span,
-      theme: this.#theme,
-      kinds: this.#kinds,
-      relations: this.#relations,
-    };
+    const brush = new Brush(ctx, this.#theme);
     ctx.setTransform(pixels, 0, 0, pixels, 0, 0);
-    ctx.fillStyle = this.#theme.ground;
-    ctx.fillRect(0, 0, width, this.#lanes.height);
-    const key = `${trace.branch} ${trace.fromUs} ${this.selected ?? ""} ${this.#lanes.places.length}`;
-    const missing = this.#tiles.draw(ctx, picture, key, pixels);
-    drawTerms(ctx, picture);
-    drawFrame(ctx, picture, this.controller.frame?.nowUs ?? 0, laneName);
-    drawRing(ctx, picture, this.selected, 3);
-    drawRing(ctx, picture, this.hovered?.row, 1.5);
+    this.#crowd ??= new Crowd(trace, kindsByNumber());
+    const [lanes, span] = [this.#lanes, this.#shown()];
+    const picture = { trace, lanes, span, crowd: this.#crowd, relations: this.#relations };
+    brush.bar(0, 0, width, lanes.height, brush.theme.ground);
+    const missing = this.#tiles.draw(brush, picture);
+    drawTerms(brush, picture);
+    drawFrame(brush, picture, this.controller.frame?.nowUs ?? 0);
+    drawRing(brush, picture, this.selected, 3);
+    drawRing(brush, picture, this.hovered?.row, 1.5);
     return missing;
   }
 
@@ -581,10 +569,6 @@ export class RaftSpacetime extends Part {
       this.select(to, true);
     }
   }
-}
-
-function laneName(place: number): string {
-  return place > 0 ? replicaName(place) : sentenceCase(clientName(-place));
 }
 
 /** About how many events there were up to a moment. */

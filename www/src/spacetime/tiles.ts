@@ -1,109 +1,74 @@
-/**
- * The diagram in tiles: stretches of it that are drawn once and then moved. So what a frame costs
- * while one pans does not depend on how much there is to see.
- */
-import { type Span, shareOf } from "../core/time/scale.js";
-import { LABELS } from "./layout.js";
+import { Brush } from "../stage/paint/brush.js";
+import type { Theme } from "../stage/paint/palette.js";
+import { sizeCanvas } from "../ui/canvas.js";
+import { LABELS, xOf } from "./layout.js";
 import { drawStretch, type Picture } from "./paint.js";
 
 /** So narrow that one is drawn well within a frame: while one pans, a new one is needed again and again. */
 const TILE_PX = 64;
-/** Tiles beyond those that are seen are kept, so that one can pan back. */
-const KEPT = 96;
+/** So many tiles are kept on each side of those in sight, so that one can pan back. */
+const KEPT = 32;
 /** In each frame tiles are drawn for about this long; at least one. */
 const BUDGET_MS = 3;
 
-interface Tile {
-  readonly canvas: HTMLCanvasElement;
-  used: number;
-}
-
 export class Tiles {
-  readonly #tiles = new Map<number, Tile>();
-  /** What the tiles were drawn for. */
-  #key = "";
-  #frame = 0;
+  /** By their numbers, which count from the beginning of the run. */
+  readonly #tiles = new Map<number, HTMLCanvasElement>();
+  /** The sizes that the tiles were drawn for. */
+  #sizes = "";
+  #tileUs = 1;
 
-  /** All tiles are drawn anew. */
-  forget(): void {
-    this.#tiles.clear();
+  /** The tiles from a moment on, or all of them, have to be drawn anew. */
+  forget(fromUs = Number.NEGATIVE_INFINITY): void {
+    this.#keep((number) => (number + 1) * this.#tileUs < fromUs);
   }
 
-  /**
-   * Draws what is seen of the picture, and returns whether something is still missing. What changes
-   * in it besides the span is told by the key.
-   */
-  draw(ctx: CanvasRenderingContext2D, picture: Picture, key: string, pixels: number): boolean {
+  /** Draws the picture's span, and returns whether some of it had to wait for the next frame. */
+  draw(brush: Brush, picture: Picture): boolean {
     const { lanes, span } = picture;
-    const perPx = (span.to_us - span.from_us) / Math.max(1, lanes.width - LABELS);
-    const whole = `${key} ${perPx} ${lanes.width} ${lanes.height} ${pixels}`;
-    if (whole !== this.#key) {
-      this.#key = whole;
-      this.#tiles.clear();
-    }
-    this.#frame += 1;
-    const tileUs = TILE_PX * perPx;
-    const first = Math.floor(span.from_us / tileUs);
-    const last = Math.floor((span.to_us - 1) / tileUs);
-    const beganMs = performance.now();
-    let [missing, drawn] = [false, 0];
+    const scale = brush.ctx.getTransform().a;
+    this.#tileUs = (TILE_PX * (span.to_us - span.from_us)) / Math.max(1, lanes.width - LABELS);
+    // Panning changes the last digits of the span's length, which is no reason to draw anew.
+    const sizes = [this.#tileUs.toPrecision(10), lanes.height, lanes.places.length, scale].join();
+    const first = Math.floor(span.from_us / this.#tileUs);
+    const last = Math.floor((span.to_us - 1) / this.#tileUs);
+    this.#keep((number) => sizes === this.#sizes && number > first - KEPT && number < last + KEPT);
+    this.#sizes = sizes;
+    const untilMs = performance.now() + BUDGET_MS;
+    let [missing, late] = [false, false];
     for (let number = first; number <= last; number += 1) {
-      let tile = this.#tiles.get(number);
-      if (!tile) {
-        if (drawn > 0 && performance.now() - beganMs > BUDGET_MS) {
-          missing = true;
-          continue;
-        }
-        tile = this.#make(picture, number, tileUs, pixels);
-        drawn += 1;
+      if (!this.#tiles.has(number) && !late) {
+        this.#tiles.set(number, this.#make(brush.theme, picture, number, scale));
+        late = performance.now() > untilMs;
       }
-      tile.used = this.#frame;
-      const x = LABELS + shareOf(span, number * tileUs) * (lanes.width - LABELS);
-      // On whole pixels, or it would be blurred.
-      const place = Math.round(x * pixels) / pixels;
-      ctx.drawImage(tile.canvas, place, 0, TILE_PX, lanes.height);
+      const tile = this.#tiles.get(number);
+      if (tile) {
+        // On whole pixels, or the tile would be blurred.
+        const x = Math.round(xOf(lanes, span, number * this.#tileUs) * scale) / scale;
+        brush.ctx.drawImage(tile, x, 0, TILE_PX, lanes.height);
+      }
+      missing ||= !tile;
     }
-    this.#trim();
     return missing;
   }
 
-  /** The last tiles change as the world goes on. */
-  renewFrom(us: number, span: Span, width: number): void {
-    const tileUs = (TILE_PX * (span.to_us - span.from_us)) / Math.max(1, width - LABELS);
-    for (const number of this.#tiles.keys()) {
-      if ((number + 1) * tileUs >= us) {
-        this.#tiles.delete(number);
-      }
-    }
-  }
-
-  #make(picture: Picture, number: number, tileUs: number, pixels: number): Tile {
-    const { lanes } = picture;
+  /** A tile is drawn as a narrow diagram whose names lie outside the canvas. */
+  #make(theme: Theme, picture: Picture, number: number, scale: number): HTMLCanvasElement {
+    const lanes = { ...picture.lanes, width: LABELS + TILE_PX };
+    const span = { from_us: number * this.#tileUs, to_us: (number + 1) * this.#tileUs };
     const canvas = document.createElement("canvas");
-    canvas.width = Math.round(TILE_PX * pixels);
-    canvas.height = Math.round(lanes.height * pixels);
     const ctx = canvas.getContext("2d", { alpha: false });
     if (ctx) {
-      // As if the tile were what is seen.
-      const from_us = number * tileUs;
-      const tileSpan = { from_us, to_us: from_us + tileUs };
-      const width = TILE_PX + LABELS;
-      ctx.setTransform(pixels, 0, 0, pixels, -LABELS * pixels, 0);
-      const seen = { ...picture, lanes: { ...lanes, width }, span: tileSpan };
-      drawStretch(ctx, seen, LABELS, width);
+      sizeCanvas(ctx, TILE_PX, lanes.height, scale);
+      ctx.translate(-LABELS, 0);
+      drawStretch(new Brush(ctx, theme), { ...picture, lanes, span });
     }
-    const tile = { canvas, used: this.#frame };
-    this.#tiles.set(number, tile);
-    return tile;
+    return canvas;
   }
 
-  #trim(): void {
-    if (this.#tiles.size <= KEPT) {
-      return;
-    }
-    const oldest = [...this.#tiles].sort(([, a], [, b]) => a.used - b.used);
-    for (const [number, { used }] of oldest.slice(0, this.#tiles.size - KEPT)) {
-      if (used < this.#frame) {
+  #keep(wanted: (number: number) => boolean): void {
+    for (const number of this.#tiles.keys()) {
+      if (!wanted(number)) {
         this.#tiles.delete(number);
       }
     }

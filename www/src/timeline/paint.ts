@@ -5,9 +5,10 @@
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
 import type { Bucket, Notice, Overview, TraceEvent } from "../../pkg/raftarium.js";
 import { type Span, shareOf, ticks } from "../core/time/scale.js";
-import { fit, setFont, TEXT_MIN, textWidth, write } from "../stage/paint/canvas-text.js";
-import { traceCross, traceStar } from "../stage/paint/marks/shapes.js";
-import { type Theme, termPaint } from "../stage/paint/palette.js";
+import type { Brush } from "../stage/paint/brush.js";
+import { fit } from "../stage/paint/canvas-text.js";
+import { CROSS, STAR } from "../stage/paint/marks/shapes.js";
+import { termPaint } from "../stage/paint/palette.js";
 import { isAlarming } from "../text/events/notices.js";
 import { say } from "../text/say.js";
 
@@ -30,32 +31,30 @@ export interface ScrubberPicture {
   readonly marks: readonly Notice[];
   /** The furthest moment of the branch. */
   readonly endUs: number;
-  /** Where the branch leaves its parent; none: it has none. */
+  /** Where the branch leaves its parent; `undefined` for the first branch. */
   readonly leftUs: number | undefined;
 }
 
-export function drawScrubber(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  width: number,
-  picture: ScrubberPicture,
-): void {
+export function drawScrubber(brush: Brush, width: number, picture: ScrubberPicture): void {
+  const { theme } = brush;
   const { span, overview, marks } = picture;
   const place = (us: number) => shareOf(span, us) * width;
-  ctx.fillStyle = theme.ground;
-  ctx.fillRect(0, 0, width, SCRUBBER_HEIGHT);
+  brush.bar(0, 0, width, SCRUBBER_HEIGHT, theme.ground);
   // The line goes on beyond what has happened: empty, for what is to come.
-  ctx.fillStyle = theme.faint;
-  ctx.fillRect(0, BAND, width, BAND_HEIGHT);
+  brush.bar(0, BAND, width, BAND_HEIGHT, theme.faint);
   if (overview) {
-    drawTerms(ctx, theme, overview, picture.endUs, place);
-    drawCommits(ctx, theme, overview, place);
+    drawTerms(brush, overview, picture.endUs, place);
+    drawCommits(brush, overview, place);
   }
-  drawAxis(ctx, theme, width, span, place);
+  drawAxis(brush, width, span, place);
   if (picture.leftUs !== undefined) {
-    drawFork(ctx, theme, place(picture.leftUs));
+    // To the left of this line the branch and its parent are the same.
+    const x = place(picture.leftUs);
+    brush.line(x, BAND - 3, x, COMMITS + COMMITS_HEIGHT).stroke(theme.ink, 1.5, [3, 3]);
   }
-  drawPins(ctx, theme, marks, place);
+  for (const { mark, x } of choosePins(marks, place)) {
+    drawPin(brush, mark, x);
+  }
 }
 
 /** The pin at a place, if there is one. */
@@ -69,28 +68,26 @@ export function pinAt(
   return shown.find((pin) => Math.abs(pin.x - x) <= PIN_ROOM / 2)?.mark;
 }
 
+/** Where one of these changes, a new stretch of the band begins. */
+const REIGN = ["term", "leader", "leader_term", "rival"] as const;
+
 /** Stretches of one term in its colour, with the term and its leader in it, as far as there is room. */
 function drawTerms(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   { buckets, to_us }: Overview,
   endUs: number,
   place: (us: number) => number,
 ): void {
   const last = place(Math.min(to_us, endUs));
-  for (let at = 0; at < buckets.length; ) {
-    const first = buckets[at] as Bucket;
-    let next = at + 1;
-    while (next < buckets.length && sameReign(first, buckets[next] as Bucket)) {
-      next += 1;
-    }
+  const reigns = buckets.filter((bucket, at) =>
+    REIGN.some((field) => bucket[field] !== buckets[at - 1]?.[field]),
+  );
+  for (const [at, first] of reigns.entries()) {
     const left = Math.max(0, place(first.at_us));
-    const end = buckets[next];
-    const right = Math.min(last, end ? place(end.at_us) : place(to_us));
+    const right = Math.min(last, place(reigns[at + 1]?.at_us ?? to_us));
     if (right > left && first.term > 0) {
-      drawReign(ctx, theme, first, left, right);
+      drawReign(brush, first, left, right);
     }
-    at = next;
   }
   for (const [at, { at_us, dead, cut }] of buckets.entries()) {
     if (dead === 0 && !cut) {
@@ -101,48 +98,36 @@ function drawTerms(
     if (right <= left) {
       continue;
     }
-    // Below: how many are dead. Above, broken: the network is.
-    ctx.fillStyle = theme.danger.edge;
+    // The bar below grows with the crashed replicas; a broken line above stands for cut links.
     const high = Math.min(6, 2 * dead);
-    ctx.fillRect(left, BAND + BAND_HEIGHT - high, right - left, high);
+    brush.bar(left, BAND + BAND_HEIGHT - high, right - left, high, brush.theme.danger.edge);
     if (cut && at % 2 === 0) {
-      ctx.fillRect(left, BAND, right - left, 2.5);
+      brush.bar(left, BAND, right - left, 2.5, brush.theme.danger.edge);
     }
   }
 }
 
-function sameReign(one: Bucket, other: Bucket): boolean {
-  return (
-    one.term === other.term &&
-    one.leader === other.leader &&
-    one.leader_term === other.leader_term &&
-    one.rival === other.rival
-  );
-}
-
 function drawReign(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   { term, leader, leader_term, rival, rival_term }: Bucket,
   left: number,
   right: number,
 ): void {
+  const { theme } = brush;
   // Others may be in a higher term: they have not reached the leader.
   const paint = termPaint(theme, leader > 0 ? leader_term : term);
-  ctx.fillStyle = leader > 0 ? paint.fill : paint.tint;
-  ctx.fillRect(left, BAND, right - left, BAND_HEIGHT);
+  brush.bar(left, BAND, right - left, BAND_HEIGHT, leader > 0 ? paint.fill : paint.tint);
   if (leader === 0) {
     // Nobody leads: only the outline has the colour.
-    ctx.strokeStyle = paint.edge;
-    ctx.lineWidth = 1;
-    ctx.strokeRect(left + 0.5, BAND + 0.5, Math.max(0, right - left - 1), BAND_HEIGHT - 1);
+    brush.box(left + 0.5, BAND + 0.5, Math.max(0, right - left - 1), BAND_HEIGHT - 1);
+    brush.stroke(paint.edge);
   }
   if (rival > 0) {
-    // Who has not heard of it leads on, below.
-    ctx.fillStyle = termPaint(theme, rival_term).fill;
-    ctx.fillRect(left, BAND + BAND_HEIGHT - RIVAL_HEIGHT, right - left, RIVAL_HEIGHT);
+    // A leader that has not heard of the newer term leads on, in a band below.
+    const { fill } = termPaint(theme, rival_term);
+    brush.bar(left, BAND + BAND_HEIGHT - RIVAL_HEIGHT, right - left, RIVAL_HEIGHT, fill);
   }
-  setFont(ctx, theme.font, TEXT_MIN, 600);
+  brush.font("left", 600);
   const texts = [
     ...(rival > 0
       ? [say(words.two_leaders, { term: leader_term, leader, rival, rival_term })]
@@ -153,71 +138,48 @@ function drawReign(
       : []),
     `${leader > 0 ? leader_term : term}`,
   ];
-  const text = texts.find((each) => textWidth(ctx, each) + 8 <= right - left);
+  const text = texts.find((each) => brush.width(each) + 8 <= right - left);
   if (text !== undefined) {
-    ctx.textAlign = "left";
-    ctx.fillStyle = leader > 0 ? paint.ink : theme.ink;
     const height = BAND_HEIGHT - (rival > 0 ? RIVAL_HEIGHT : 0);
-    write(ctx, text, left + 4, BAND + height / 2, TEXT_MIN);
+    brush.text(text, left + 4, BAND + height / 2, leader > 0 ? paint.ink : theme.ink);
   }
 }
 
 function drawCommits(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   { buckets, to_us }: Overview,
   place: (us: number) => number,
 ): void {
   const most = buckets.reduce((max, { commits }) => Math.max(max, commits), 0);
-  ctx.fillStyle = theme.success.edge;
+  const { edge } = brush.theme.success;
   for (const [at, { at_us, commits }] of buckets.entries()) {
     if (commits > 0) {
       const left = place(at_us);
       const right = place(buckets[at + 1]?.at_us ?? to_us);
       const high = Math.max(2, (commits / most) * COMMITS_HEIGHT);
-      ctx.fillRect(left, COMMITS + COMMITS_HEIGHT - high, Math.max(1, right - left), high);
+      brush.bar(left, COMMITS + COMMITS_HEIGHT - high, Math.max(1, right - left), high, edge);
     }
   }
 }
 
-function drawAxis(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  width: number,
-  span: Span,
-  place: (us: number) => number,
-): void {
-  ctx.fillStyle = theme.muted;
-  ctx.textAlign = "center";
-  setFont(ctx, theme.font, TEXT_MIN);
+function drawAxis(brush: Brush, width: number, span: Span, place: (us: number) => number): void {
+  brush.font("center");
   for (const us of ticks(span, Math.max(2, Math.floor(width / 90)))) {
     const x = place(us);
-    ctx.fillRect(x, COMMITS + COMMITS_HEIGHT, 1, 3);
-    const text = fit(ctx, `${Number((us / 1e6).toFixed(3))} s`, 80);
-    const half = textWidth(ctx, text) / 2;
+    brush.bar(x, COMMITS + COMMITS_HEIGHT, 1, 3, brush.theme.muted);
+    const text = fit(brush.ctx, `${Number((us / 1e6).toFixed(3))} s`, 80);
+    const half = brush.width(text) / 2;
     if (x - half >= 0 && x + half <= width) {
-      write(ctx, text, x, AXIS, TEXT_MIN);
+      brush.text(text, x, AXIS, brush.theme.muted);
     }
   }
-}
-
-/** Where the branch leaves another: what is to the left of it is the other's, too. */
-function drawFork(ctx: CanvasRenderingContext2D, theme: Theme, x: number): void {
-  ctx.strokeStyle = theme.ink;
-  ctx.lineWidth = 1.5;
-  ctx.setLineDash([3, 3]);
-  ctx.beginPath();
-  ctx.moveTo(x, BAND - 3);
-  ctx.lineTo(x, COMMITS + COMMITS_HEIGHT);
-  ctx.stroke();
-  ctx.setLineDash([]);
 }
 
 /** What a pin looks like; the later ones matter more. */
 const LOOKS = ["mended", "election", "fault", "network", "alarm"] as const;
 type Look = (typeof LOOKS)[number];
 
-/** None: it has no pin. */
+/** `undefined` for an event without a pin. */
 function lookOf(what: TraceEvent): Look | undefined {
   if ("leader_elected" in what) {
     return "election";
@@ -257,73 +219,28 @@ function choosePins(marks: readonly Notice[], place: (us: number) => number): Pi
   });
 }
 
-function drawPins(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  marks: readonly Notice[],
-  place: (us: number) => number,
-): void {
-  for (const { mark, x } of choosePins(marks, place)) {
-    drawPin(ctx, theme, mark, x);
-  }
-}
-
 /** Elected: a star. Fault: a cross, or two bars for the network's. Mended: a ring. An alarm: a triangle with a bang. */
-function drawPin(ctx: CanvasRenderingContext2D, theme: Theme, mark: Notice, x: number): void {
-  ctx.strokeStyle = theme.line;
-  ctx.lineWidth = 1;
-  ctx.beginPath();
-  ctx.moveTo(x, PINS + 6);
-  ctx.lineTo(x, BAND);
-  ctx.stroke();
-  ctx.lineWidth = 2;
-  ctx.lineCap = "round";
-  ctx.beginPath();
+function drawPin(brush: Brush, mark: Notice, x: number): void {
+  const { ink, line, danger, success } = brush.theme;
+  brush.line(x, PINS + 6, x, BAND).stroke(line);
   switch (lookOf(mark.what)) {
     case "election":
-      traceStar(ctx, x, PINS, 6.5);
-      ctx.fillStyle = theme.ink;
-      ctx.fill();
+      brush.shape(STAR, x, PINS, 6.5).fill(ink);
       break;
     case "alarm":
-      drawAlarm(ctx, theme, x);
+      brush.shape("M0,-7 L7,6 H-7 z", x, PINS).fill(danger.fill);
+      brush.shape("M0,-2.5 V1 M0,3.8 V4", x, PINS).stroke(danger.ink, 1.75);
       break;
     case "mended":
-      ctx.strokeStyle = theme.success.edge;
-      ctx.arc(x, PINS, 4.5, 0, 2 * Math.PI);
-      ctx.stroke();
+      brush.circle(x, PINS, 4.5).stroke(success.edge, 2);
       break;
     case "network":
-      ctx.strokeStyle = theme.danger.edge;
-      for (const side of [-3, 3]) {
-        ctx.moveTo(x + side, PINS - 5);
-        ctx.lineTo(x + side, PINS + 5);
-      }
-      ctx.stroke();
+      brush.shape("M-3,-5 V5 M3,-5 V5", x, PINS).stroke(danger.edge, 2);
       break;
     case "fault":
-      ctx.strokeStyle = theme.danger.edge;
-      traceCross(ctx, x, PINS, 4.5);
-      ctx.stroke();
+      brush.shape(CROSS, x, PINS, 4.5).stroke(danger.edge, 2);
       break;
   }
-}
-
-function drawAlarm(ctx: CanvasRenderingContext2D, theme: Theme, x: number): void {
-  ctx.moveTo(x, PINS - 7);
-  ctx.lineTo(x + 7, PINS + 6);
-  ctx.lineTo(x - 7, PINS + 6);
-  ctx.closePath();
-  ctx.fillStyle = theme.danger.fill;
-  ctx.fill();
-  ctx.strokeStyle = theme.danger.ink;
-  ctx.lineWidth = 1.75;
-  ctx.beginPath();
-  ctx.moveTo(x, PINS - 2.5);
-  ctx.lineTo(x, PINS + 1);
-  ctx.moveTo(x, PINS + 3.8);
-  ctx.lineTo(x, PINS + 4);
-  ctx.stroke();
 }
 
 /** Actions on the network, and those that mend something, by their names. */

@@ -19,6 +19,7 @@ import {
   zoomed,
 } from "../core/time/scale.js";
 import type { RunningWorld } from "../core/world/running-world.js";
+import { Brush } from "../stage/paint/brush.js";
 import { readTheme, type Theme } from "../stage/paint/palette.js";
 import { noticeText } from "../text/events/notices.js";
 import { count, replicaName, seconds } from "../text/names.js";
@@ -317,7 +318,7 @@ export class RaftScrubber extends Part {
     canvas.height = Math.round(SCRUBBER_HEIGHT * scale);
     this.#theme ??= readTheme(canvas, ctx);
     ctx.setTransform(scale, 0, 0, scale, 0, 0);
-    drawScrubber(ctx, this.#theme, width / this.#zoom, picture);
+    drawScrubber(new Brush(ctx, this.#theme), width / this.#zoom, picture);
   }
 
   // --- pointer, wheel and keys ---

@@ -6,13 +6,13 @@
 import type { FollowerView, PairView, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { configurationOf, standingIn } from "../../core/membership.js";
 import type { Subject } from "../../core/subject.js";
+import type { Brush } from "./brush.js";
 import type { Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
 import { LogPainter, type LogSource } from "./logs/logs.js";
 import { StorePainter } from "./logs/stores.js";
 import type { Theme } from "./palette.js";
-import { LinkPainter } from "./world/links.js";
-import { drawLitLink } from "./world/selection.js";
+import { drawNetwork } from "./world/links.js";
 
 type Still = Pick<View, "now_us" | "leader" | "replicas" | "cuts" | "clogs">;
 
@@ -31,12 +31,10 @@ export interface BackPicture {
 }
 
 export class BackPainter {
-  readonly #links = new LinkPainter();
   readonly #logs = new LogPainter();
   readonly #stores = new StorePainter();
   #theme: Theme | undefined;
   #layout: Layout | undefined;
-  #scale = 0;
   /** What else the ring depends on: a lit link, and the links that are cut or clogged. */
   #ring = "";
 
@@ -45,36 +43,18 @@ export class BackPainter {
     return this.#layout?.logs ? this.#logs.grid : undefined;
   }
 
-  /** The canvas is empty: everything is drawn with the next frame. */
-  forget(): void {
-    this.#layout = undefined;
-  }
-
-  draw(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
-    layout: Layout,
-    scale: number,
-    { view, selected, focus, store, followers, logs, playing, jumps }: BackPicture,
-    cut: number | undefined,
-  ): void {
-    const ring = ringState(view, focus);
-    const fresh =
-      this.#theme !== theme ||
-      this.#layout !== layout ||
-      this.#scale !== scale ||
-      this.#ring !== ring;
+  /** `cut`: where a log has just been cut back. A new theme or layout has everything drawn anew. */
+  draw(brush: Brush, layout: Layout, picture: BackPicture, cut?: number): void {
+    const { view, selected, focus, store, followers, logs, playing, jumps } = picture;
+    const lit = focus?.kind === "link" ? focus : undefined;
+    const ring = JSON.stringify([lit, view.cuts, view.clogs]);
+    const fresh = this.#theme !== brush.theme || this.#layout !== layout || this.#ring !== ring;
     if (fresh) {
-      this.#theme = theme;
+      this.#theme = brush.theme;
       this.#layout = layout;
-      this.#scale = scale;
       this.#ring = ring;
-      ctx.setTransform(scale, 0, 0, scale, 0, 0);
-      ctx.fillStyle = theme.ground;
-      ctx.fillRect(0, 0, layout.width, layout.height);
-      this.#links.drawIslands(ctx, theme, layout, view.cuts);
-      drawLitLink(ctx, theme, layout, focus);
-      this.#links.drawLinks(ctx, theme, layout, view.cuts, view.clogs);
+      brush.bar(0, 0, layout.width, layout.height, brush.theme.ground);
+      drawNetwork(brush, layout, view, lit);
     }
 
     const membership = configurationOf(view);
@@ -87,11 +67,7 @@ export class BackPainter {
         progress: followers.find(({ id }) => id === replica.id),
         lit: isLit(replica.id),
       }));
-      this.#logs.draw(ctx, theme, layout.logs, rows, scale, fresh, logs, {
-        nowUs: view.now_us,
-        cut,
-        playing,
-      });
+      this.#logs.draw(brush, layout.logs, rows, logs, { fresh, nowUs: view.now_us, cut, playing });
     }
     if (layout.stores) {
       const shown = layout.stores.rows < view.replicas.length ? furthest(view) : view.replicas;
@@ -101,7 +77,7 @@ export class BackPainter {
         pairs: store(replica),
         lit: isLit(replica.id),
       }));
-      this.#stores.draw(ctx, theme, layout.stores, rows, { fresh, playing, jumps });
+      this.#stores.draw(brush, layout.stores, rows, { fresh, playing, jumps });
     }
   }
 }
@@ -111,15 +87,4 @@ function furthest({ leader, replicas }: Still): ReplicaView[] {
   const most = (a: ReplicaView, b: ReplicaView) => (b.last_applied > a.last_applied ? b : a);
   const leads = replicas.find(({ id }) => id === leader);
   return leads ? [leads] : replicas.slice(0, 1).map((first) => replicas.reduce(most, first));
-}
-
-function ringState({ cuts, clogs }: Still, focus: Subject | undefined): string {
-  const lit = focus?.kind === "link" ? `${focus.from}-${focus.to}` : "";
-  let hash = 0;
-  for (const links of [cuts, clogs]) {
-    for (const { from, to } of links) {
-      hash = (Math.imul(hash, 0x01000193) ^ (from * 64 + to)) | 0;
-    }
-  }
-  return `${lit} ${cuts.length} ${clogs.length} ${hash}`;
 }

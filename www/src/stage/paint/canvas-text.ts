@@ -8,7 +8,7 @@ const SHOWN_MAX = 200;
 /** After this many texts of one face, its memory starts anew. */
 const REMEMBERED_MAX = 4000;
 
-type Weight = 400 | 600 | 700;
+export type Weight = 400 | 600 | 700;
 
 /** A font, with what is known of texts in it. */
 class Face {

@@ -4,11 +4,13 @@ import type { Subject } from "../../core/subject.js";
 import type { Disc, Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
 import type { Flight } from "./world/flight.js";
-import { LINKED_MAX } from "./world/links.js";
+import { LINKED_MAX, pairsOf } from "./world/links.js";
 
 /** A finger's reach in pixels. */
 const REACH = 20;
 const LINK_REACH = 9;
+
+type Point = Pick<Disc, "x" | "y">;
 
 /** The subject at (x, y): replicas go before messages, messages before clients, clients before links. */
 export function hit(
@@ -19,64 +21,38 @@ export function hit(
   x: number,
   y: number,
 ): Subject | undefined {
-  const replica = nearest(layout.replicas, x, y, 4);
-  if (replica !== undefined) {
-    return { kind: "replica", id: replica };
-  }
-  const message = nearestMessage(flight, x, y, Math.max(12, layout.messageRadius + 6));
-  if (message !== undefined) {
-    return { kind: "message", id: message };
-  }
+  const gapTo = (point: Point) => Math.hypot(point.x - x, point.y - y);
+  const seated = (kind: "replica" | "client", reach = 0): Subject | undefined => {
+    const seats: readonly Disc[] = kind === "replica" ? layout.replicas : layout.clients;
+    const slack = Math.max(4, reach - (seats[0]?.r ?? 0));
+    const seat = nearest(seats, slack, (seat) => gapTo(seat) - seat.r);
+    return seat && { kind, id: seats.indexOf(seat) + 1 };
+  };
+  const message = nearest(flight, Math.max(12, layout.messageRadius + 6), gapTo);
   const entry = grid?.at(x, y);
-  if (entry?.kind === "entry") {
-    const { replica, index } = entry;
-    return { kind: "entry", replica, index };
-  }
   const row = rowAt(layout, grid, x, y);
-  if (row !== undefined) {
-    return { kind: "replica", id: row };
-  }
-  const client = nearest(layout.clients, x, y, 4);
-  if (client !== undefined) {
-    return { kind: "client", id: client };
-  }
-  return linkAt(layout, cuts, x, y) ?? replicaNear(layout, x, y);
+  return (
+    seated("replica") ??
+    (message && { kind: "message", id: message.id }) ??
+    (entry?.kind === "entry" ? entry : undefined) ??
+    (row === undefined ? undefined : { kind: "replica", id: row }) ??
+    seated("client") ??
+    linkAt(layout, cuts, x, y) ??
+    // Small replicas and clients can be hit beside them too, where nothing else is.
+    seated("replica", REACH) ??
+    seated("client", REACH)
+  );
 }
 
-/** The number of the disc at (x, y), or within `slack` of it. */
-function nearest(discs: readonly Disc[], x: number, y: number, slack: number): number | undefined {
-  let best: number | undefined;
-  let bestGap = slack;
-  for (const [at, disc] of discs.entries()) {
-    const gap = Math.hypot(disc.x - x, disc.y - y) - disc.r;
-    if (gap <= bestGap) {
-      best = at + 1;
-      bestGap = gap;
-    }
-  }
-  return best;
-}
-
-/** Small replicas and clients can be hit beside them too, where nothing else is. */
-function replicaNear(layout: Layout, x: number, y: number): Subject | undefined {
-  const r = layout.replicas[0]?.r ?? REACH;
-  const replica = nearest(layout.replicas, x, y, Math.max(4, REACH - r));
-  if (replica !== undefined) {
-    return { kind: "replica", id: replica };
-  }
-  const side = layout.clients[0]?.r ?? REACH;
-  const client = nearest(layout.clients, x, y, Math.max(4, REACH - side));
-  return client === undefined ? undefined : { kind: "client", id: client };
-}
-
-function nearestMessage(flight: Flight, x: number, y: number, reach: number): number | undefined {
-  let best: number | undefined;
-  let bestGap = reach;
-  for (let at = 0; at < flight.count; at += 1) {
-    const gap = Math.hypot((flight.x[at] ?? 0) - x, (flight.y[at] ?? 0) - y);
-    if (gap <= bestGap) {
-      best = flight.id[at];
-      bestGap = gap;
+/** The thing with the smallest gap, if that is within reach. Of equals the last, which is on top. */
+export function nearest<T>(things: readonly T[], reach: number, gapTo: (thing: T) => number) {
+  let best: T | undefined;
+  let least = reach;
+  for (const thing of things) {
+    const gap = gapTo(thing);
+    if (gap <= least) {
+      best = thing;
+      least = gap;
     }
   }
   return best;
@@ -109,32 +85,17 @@ function linkAt(
   x: number,
   y: number,
 ): Subject | undefined {
-  let best: Subject | undefined;
-  let bestGap = LINK_REACH;
-  const consider = (from: number, to: number) => {
-    const a = replicas[from - 1];
-    const b = replicas[to - 1];
-    const gap = a && b ? gapToLine(a, b, x, y) : Number.POSITIVE_INFINITY;
-    if (gap < bestGap) {
-      best = { kind: "link", from: Math.min(from, to), to: Math.max(from, to) };
-      bestGap = gap;
-    }
-  };
-  if (replicas.length > LINKED_MAX) {
-    for (const { from, to } of cuts) {
-      consider(from, to);
-    }
-    return best;
-  }
-  for (let from = 1; from <= replicas.length; from += 1) {
-    for (let to = from + 1; to <= replicas.length; to += 1) {
-      consider(from, to);
-    }
-  }
-  return best;
+  const links = replicas.length > LINKED_MAX ? cuts : pairsOf(replicas.length);
+  const link = nearest(links, LINK_REACH, ({ from, to }) => {
+    const [a, b] = [replicas[from - 1], replicas[to - 1]];
+    return a && b ? gapToLine(a, b, x, y) : Number.POSITIVE_INFINITY;
+  });
+  return (
+    link && { kind: "link", from: Math.min(link.from, link.to), to: Math.max(link.from, link.to) }
+  );
 }
 
-function gapToLine(a: Disc, b: Disc, x: number, y: number): number {
+export function gapToLine(a: Point, b: Point, x: number, y: number): number {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
   const share = ((x - a.x) * dx + (y - a.y) * dy) / Math.max(1, dx * dx + dy * dy);

@@ -1,18 +1,19 @@
 /** What a replica is called on the stage. */
 import type { ReplicaView } from "../../../pkg/raftarium.js";
+import type { Brush } from "./brush.js";
 import { fitEnds } from "./canvas-text.js";
 
 /** Somebody else's replica has a name of its own. */
 export interface Named extends ReplicaView {
-  readonly name?: string;
+  readonly name?: string | undefined;
 }
 
 /** A name of its own is cut short to `room`, in the font that is set. */
 export function nameOf(
-  ctx: CanvasRenderingContext2D,
-  { id, name }: Named,
+  brush: Brush,
+  { id, name }: Pick<Named, "id" | "name">,
   room: number,
   prefix = "R",
 ): string {
-  return name === undefined ? `${prefix}${id}` : fitEnds(ctx, name, room);
+  return name === undefined ? `${prefix}${id}` : fitEnds(brush.ctx, name, room);
 }

@@ -158,14 +158,9 @@ export function readTheme(canvas: HTMLCanvasElement, ctx: CanvasRenderingContext
   return theme;
 }
 
-/** The place of a term's colour among `terms`; minus one for term zero, which has none. */
-export function termPlace(theme: Theme, term: number): number {
-  return term > 0 ? (term - 1) % theme.terms.length : -1;
-}
-
-/** The colours of a term. */
+/** The colours of a term. Term zero has none of its own. */
 export function termPaint(theme: Theme, term: number): Paint {
-  return theme.terms[termPlace(theme, term)] ?? theme.plain;
+  return theme.terms[(term - 1) % theme.terms.length] ?? theme.plain;
 }
 
 /** Outlines lie on the ground as well as on the surface: they must stand out from both. */

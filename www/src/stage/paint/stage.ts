@@ -3,75 +3,58 @@
  * in front for what moves, and between them one for messages that are too fast to be followed. It
  * knows where everything is, has no loop and no clock of its own, and keeps only the last frame.
  */
-import type { FollowerView, Notice, PairView, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { Notice, View } from "../../../pkg/raftarium.js";
 import { configurationOf } from "../../core/membership.js";
 import { isFollowable } from "../../core/speed.js";
 import type { Subject } from "../../core/subject.js";
-import type { Held } from "../../core/world/details.js";
+import { pixelRatio, sizeCanvas } from "../../ui/canvas.js";
 import { fontScale } from "../../ui/own-rem.js";
-import { BackPainter } from "./back.js";
+import { BackPainter, type BackPicture } from "./back.js";
+import { Brush } from "./brush.js";
 import { forgetTexts } from "./canvas-text.js";
 import { hit } from "./hit.js";
 import { ALL_SHOWN, heightFor, type Layout, planStage, ringBox, type Shown } from "./layout.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
-import type { LogSource } from "./logs/logs.js";
 import { readTheme, type Theme } from "./palette.js";
 import { drawClient, drawClientTies } from "./world/clients.js";
 import { Flashes } from "./world/flashes.js";
-import { Flight } from "./world/flight.js";
+import { type Flight, placeMessages } from "./world/flight.js";
 import { LINKED_MAX } from "./world/links.js";
-import { drawHeaps, MessagePainter, type MessageStyle } from "./world/messages.js";
+import { drawHeaps, drawMessages } from "./world/messages.js";
 import { Mist } from "./world/mist.js";
-import { ReplicaPainter } from "./world/replicas.js";
+import { drawReplicas, type Plain } from "./world/replicas.js";
 import { drawSaid, SAID_MAX, SAID_RADIUS, SAID_RADIUS_PLAIN } from "./world/said.js";
 import { drawMarks, placeOf } from "./world/selection.js";
 
-/** What is told of a replica to whoever learns. */
-export interface Plain {
-  readonly timers: boolean;
-  readonly terms: boolean;
-  /** The newest value that a replica has; none: it has none, or that is not to be told. */
-  held(replica: ReplicaView): Held | undefined;
-}
-
 /** Everything that one picture needs. */
-export interface Picture {
+export interface Picture extends BackPicture {
   readonly view: View;
   /** The messages in flight, as the core hands them over. */
   readonly messages: Float64Array;
   /** The virtual clock; what moves is drawn where it is at this moment. */
   readonly nowUs: number;
-  /** The key-value store of a replica; the same array as long as nothing in it changes. */
-  store(replica: ReplicaView): readonly PairView[];
-  /** What the leader knows of its followers. */
-  readonly followers: readonly FollowerView[];
-  readonly logs: LogSource;
   /** Of a chunk in flight: the share of the snapshot that is there when it is. */
   chunk(message: number): number | undefined;
   /** What a message carries, in a few characters. */
   carried(message: number): string;
   /** For whoever learns: only what was explained is told of a replica, and what it holds. */
   readonly plain: Plain | undefined;
-  /** Replicas that are selected. */
-  readonly selected: readonly number[];
-  /** The subject that the pointer or the keyboard is on. */
-  readonly focus: Subject | undefined;
   /** What has happened in the last while, oldest first. */
   readonly recent: readonly Notice[];
   /** Virtual time per wall time: the faster it runs, the more of it a flash lasts. */
   readonly speed: number;
-  readonly playing: boolean;
-  /** How often another moment was gone to. */
-  readonly jumps: number;
   readonly reducedMotion: boolean;
 }
 
-/** More device pixels per CSS pixel cost time and show nothing. */
-const SCALE_MAX = 3;
 /** On a smaller canvas nothing could be recognised. */
 const SIDE_MIN = 60;
-/** With more messages than this, or smaller ones, their tails would be a fog. */
-const TAILED_MAX = 150;
+/**
+ * Among more replicas or messages than these nobody can tell moving shapes apart, and shapes would
+ * cost half of a frame. So messages are dots until time stands still.
+ */
+const SHAPED_REPLICAS_MAX = 25;
+const SHAPED_MESSAGES_MAX = 150;
+/** The tails of smaller messages would be a fog. */
 const TAILED_RADIUS = 6.5;
 /** On a canvas larger than this everything is drawn larger, so that it isn't lost in space. */
 const FULL_WIDTH = 1400;
@@ -85,11 +68,9 @@ export class Stage {
   readonly #canvas: HTMLCanvasElement;
   readonly #behind: CanvasRenderingContext2D;
   readonly #ctx: CanvasRenderingContext2D;
-  readonly #flight = new Flight();
+  #flight: Flight = [];
   readonly #back = new BackPainter();
-  readonly #messages = new MessagePainter();
   readonly #mist: Mist;
-  readonly #replicas = new ReplicaPainter();
   #theme: Theme;
   #layout: Layout;
   /** CSS pixels for a unit of the layout. */
@@ -120,12 +101,6 @@ export class Stage {
   /** The canvas' box or the screen's resolution has changed. */
   resize(): void {
     const { clientWidth, clientHeight } = this.#canvas;
-    const pixels = Math.min(SCALE_MAX, Math.max(1, devicePixelRatio));
-    for (const canvas of [this.#behind.canvas, this.#canvas]) {
-      canvas.width = Math.round(clientWidth * pixels);
-      canvas.height = Math.round(clientHeight * pixels);
-    }
-    this.#back.forget();
     const roomy = Math.min(clientWidth / FULL_WIDTH, clientHeight / FULL_HEIGHT);
     // In the guide the ring has to fit; elsewhere the stage is as high as it must be.
     const legible = Math.min(
@@ -133,7 +108,7 @@ export class Stage {
       this.#shown.round ? clientHeight / LEAST_HEIGHT : Number.POSITIVE_INFINITY,
     );
     this.#zoom = Math.max(1, Math.min(ZOOM_MAX, roomy), legible);
-    this.#scale = pixels * this.#zoom;
+    this.#scale = pixelRatio() * this.#zoom;
     this.#plan(this.#layout.count, this.#clientCount);
   }
 
@@ -164,90 +139,65 @@ export class Stage {
   draw(frame: Picture): void {
     const { view, selected, focus, reducedMotion } = frame;
     const layout = this.#arrange(view, frame.plain !== undefined);
-    this.#flight.place(frame.messages, frame.nowUs, layout);
+    this.#flight = placeMessages(frame.messages, frame.nowUs, layout);
     this.#view = view;
 
     // A canvas that is folded away has no place for anything.
     if (layout.width < SIDE_MIN || layout.height < SIDE_MIN) {
       return;
     }
-    const ctx = this.#ctx;
-    const theme = this.#theme;
-    const membership = configurationOf(view);
-    const flashes = new Flashes(frame.recent, frame.nowUs, frame.speed);
-    this.#back.draw(this.#behind, theme, layout, this.#scale, frame, flashes.cut);
-    ctx.setTransform(this.#scale, 0, 0, this.#scale, 0, 0);
-    ctx.clearRect(0, 0, layout.width, layout.height);
+    sizeCanvas(this.#behind, layout.width, layout.height, this.#scale);
+    sizeCanvas(this.#ctx, layout.width, layout.height, this.#scale);
+    const flashes = new Flashes(frame.recent, frame.nowUs, frame.speed, reducedMotion);
+    this.#back.draw(new Brush(this.#behind, this.#theme), layout, frame, flashes.cut);
+
     // From the ground up: what a person acts on is drawn last, so that nothing covers it.
-    drawClientTies(ctx, theme, layout, frame.plain ? [] : view.clients);
-    for (const client of frame.plain ? [] : view.clients) {
+    const brush = new Brush(this.#ctx, this.#theme);
+    brush.ctx.clearRect(0, 0, layout.width, layout.height);
+    drawClientTies(brush, layout, view.clients);
+    for (const client of view.clients) {
       const seat = layout.clients[client.id - 1];
       if (seat) {
-        drawClient(ctx, theme, seat, client, flashes.answer(client.id), frame.nowUs);
+        drawClient(brush, seat, client, flashes.answers.get(client.id), frame.nowUs);
       }
     }
-    flashes.drawBehind(ctx, theme, layout, view.replicas, reducedMotion);
+    flashes.drawBehind(brush, layout, view.replicas);
     const fast = frame.playing && !reducedMotion && !isFollowable(frame.speed);
-    const roomy = layout.messageRadius >= (frame.plain ? SAID_RADIUS_PLAIN : SAID_RADIUS);
-    const said = roomy && this.#flight.count <= SAID_MAX && !this.#flight.heaped;
-    const style = {
-      radius: layout.messageRadius,
-      carried: said ? (message: number) => frame.carried(message) : undefined,
-      scale: this.#scale,
-      chunk: (message: number) => frame.chunk(message),
-      tails:
-        !reducedMotion && this.#flight.count <= TAILED_MAX && layout.messageRadius >= TAILED_RADIUS,
-    };
-    if (fast) {
-      this.#mist.draw(layout, this.#scale, this.#zoom, (mist, strength) =>
-        this.#messages.drawShapes(mist, theme, this.#flight, style, strength),
-      );
-    } else {
-      this.#mist.hide();
-    }
-    // In a crowd messages pass over replicas that have nothing to do with them: behind them, then.
+    // In a crowd messages pass replicas that have nothing to do with them, so they go behind.
     const crowded = view.replicas.length > LINKED_MAX;
     if (crowded && !fast) {
-      this.#drawMessages(style);
+      this.#drawMessages(brush, frame);
     }
-    for (const replica of view.replicas) {
-      const seat = layout.replicas[replica.id - 1];
-      if (seat) {
-        this.#replicas.draw(
-          ctx,
-          theme,
-          seat,
-          replica,
-          membership,
-          frame.nowUs,
-          this.#scale,
-          frame.plain,
-        );
-      }
-    }
+    drawReplicas(brush, layout, view.replicas, frame.nowUs, configurationOf(view), frame.plain);
     if (!crowded && !fast) {
-      this.#drawMessages(style);
+      this.#drawMessages(brush, frame);
     }
-    if (!fast) {
-      drawHeaps(ctx, theme, this.#flight, layout.messageRadius);
+    if (fast) {
+      this.#mist.draw(this.#theme, layout, this.#flight, this.#scale, this.#zoom);
+    } else {
+      this.#mist.hide();
+      drawHeaps(brush, this.#flight, layout.messageRadius);
     }
-    flashes.draw(ctx, theme, layout, this.#back.grid, reducedMotion);
-    drawMarks(ctx, theme, layout, this.#flight, selected, focus, this.#back.grid);
+    flashes.draw(brush, layout, this.grid);
+    drawMarks(brush, layout, this.#flight, selected, focus, this.grid);
   }
 
-  #drawMessages(style: MessageStyle): void {
-    const ctx = this.#ctx;
+  #drawMessages(brush: Brush, { plain, playing, reducedMotion, chunk, carried }: Picture): void {
+    const flight = this.#flight;
+    const radius = this.#layout.messageRadius;
+    const many = this.#layout.count > SHAPED_REPLICAS_MAX || flight.length > SHAPED_MESSAGES_MAX;
+    const tails = !reducedMotion && !many && radius >= TAILED_RADIUS;
+    const style = { radius, chunk, tails, dots: many && playing };
+    const roomy = radius >= (plain ? SAID_RADIUS_PLAIN : SAID_RADIUS);
     const ring = ringBox(this.#layout);
-    ctx.save();
-    ctx.beginPath();
-    ctx.rect(0, 0, ring.width, ring.height);
-    ctx.clip();
-    if (style.carried) {
-      drawSaid(ctx, this.#theme, this.#flight, style, style.carried);
+    brush.ctx.save();
+    brush.box(0, 0, ring.width, ring.height).ctx.clip();
+    if (roomy && flight.length <= SAID_MAX && flight.every(({ many }) => many === 1)) {
+      drawSaid(brush, flight, style, carried);
     } else {
-      this.#messages.draw(ctx, this.#theme, this.#flight, style);
+      drawMessages(brush, flight, style);
     }
-    ctx.restore();
+    brush.ctx.restore();
   }
 
   /** The subject at a point, in CSS pixels from the canvas' upper left corner. */
@@ -272,7 +222,7 @@ export class Stage {
     return this.#zoom;
   }
 
-  /** Where a subject is now, in CSS pixels; none: it isn't on the stage. */
+  /** Where a subject is now, in CSS pixels; `undefined` if it isn't on the stage. */
   place(subject: Subject): { x: number; y: number; r: number } | undefined {
     const place = placeOf(this.#layout, this.#flight, subject, this.#back.grid);
     const zoom = this.#zoom;

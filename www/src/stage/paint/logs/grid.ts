@@ -1,7 +1,7 @@
 /** Where each entry is on the stage, and what is at a place of it. */
 import { HEADER, type LogsPlan, type Rect } from "../layout-tables.js";
 import type { SharedRow } from "./rows.js";
-import { columnOf, indexIn, type Pane } from "./window.js";
+import { indexIn, type Pane } from "./window.js";
 
 /** At least this much around the map can be hit: a finger is wide. */
 const MAP_REACH = 24;
@@ -41,10 +41,11 @@ export class LogGrid {
     this.rowsAway = rowsAway;
   }
 
-  /** The column where an index begins, in pixels from the left of the cells. */
-  xOf(index: number): number | undefined {
-    const column = columnOf(this.panes, index);
-    return column === undefined ? undefined : column * this.cellWidth;
+  /** The box of `count` cells of a row from a column on, without the gap after the last one. */
+  boxAt(row: Rect, column: number, count = 1): Rect {
+    const { plan, cellWidth } = this;
+    const x = row.x + plan.labelWidth + column * cellWidth;
+    return { x, y: row.y + cellTop(plan), w: count * cellWidth - 2, h: plan.cellHeight };
   }
 
   /** The row that a replica has, or shares. */
@@ -69,12 +70,8 @@ export class LogGrid {
     }
     const start = Math.max(from, pane.first);
     const end = Math.min(to, pane.first + pane.count - 1);
-    return {
-      x: row.x + this.plan.labelWidth + (pane.at + start - pane.first) * this.cellWidth,
-      y: row.y + cellTop(this.plan),
-      w: (end - start + 1) * this.cellWidth,
-      h: this.plan.cellHeight,
-    };
+    const box = this.boxAt(row, pane.at + start - pane.first, end - start + 1);
+    return { ...box, w: box.w + 2 };
   }
 
   /** In a row that several share, an entry is that of the longest log. */
@@ -99,22 +96,16 @@ export function columnsOf(plan: LogsPlan, cellWidth: number): number {
   return Math.floor((plan.columns * plan.cellWidth) / cellWidth);
 }
 
-/** A row, name and all. The first is 1, as the replicas are, which have the rows in their order unless they share them. */
-export function logRow(plan: LogsPlan, place: number): Rect | undefined {
-  const { area, rows, rowHeight, labelWidth, columns, cellWidth } = plan;
-  return place > rows
-    ? undefined
-    : {
-        x: area.x,
-        y: area.y + HEADER + (place - 1) * rowHeight,
-        w: labelWidth + columns * cellWidth + 4,
-        h: rowHeight,
-      };
+/** A row with its name. Places begin with 1, like the numbers of replicas. */
+export function logRow(plan: LogsPlan, place: number): Rect {
+  const { area, rowHeight, labelWidth, columns, cellWidth } = plan;
+  const y = area.y + HEADER + (place - 1) * rowHeight;
+  return { x: area.x, y, w: labelWidth + columns * cellWidth + 4, h: rowHeight };
 }
 
 /** With less room than this around a cell, marks are within it. */
 export const MARK_ROOM = 9;
 
-export function cellTop({ rowHeight, cellHeight }: LogsPlan): number {
+function cellTop({ rowHeight, cellHeight }: LogsPlan): number {
   return Math.floor((rowHeight - cellHeight) / 2) - (rowHeight - cellHeight >= MARK_ROOM ? 3 : 0);
 }

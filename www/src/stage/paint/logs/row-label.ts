@@ -1,69 +1,44 @@
 /** The name of a replica at the head of its row in a table, with a sign of its role. */
 import type { MemberKind, ReplicaView } from "../../../../pkg/raftarium.js";
-import { fit, setFont, TEXT_MIN, textWidth, write } from "../canvas-text.js";
+import { type Brush, DOT } from "../brush.js";
+import type { Disc } from "../layout.js";
 import type { Rect } from "../layout-tables.js";
-import { tracePages } from "../marks/pills.js";
-import { traceCross, tracePause, traceStar } from "../marks/shapes.js";
-import { nameOf } from "../name.js";
-import { type Theme, termPaint } from "../palette.js";
+import { CROSS, PAUSE, SHEET, STAR } from "../marks/shapes.js";
+import { type Named, nameOf } from "../name.js";
+import { termPaint } from "../palette.js";
 
 /** A label this wide is written large. */
 const WIDE = 60;
 /** A row this high has room for a second line below the name. */
 const NOTED = 30;
 
-export function drawRowLabel(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  replica: ReplicaView,
-  standing: MemberKind,
-  x: number,
-  y: number,
-  width: number,
-): void {
-  const wide = width >= WIDE;
-  const size = wide ? 13 : 11;
-  drawRoleSign(ctx, theme, replica, standing, x + 8, y, wide ? 5.5 : 5);
-  ctx.textAlign = "left";
-  ctx.fillStyle = replica.status === "crashed" || standing === "outsider" ? theme.muted : theme.ink;
-  setFont(ctx, theme.font, size, replica.role === "leader" ? 700 : 400);
-  write(ctx, nameOf(ctx, replica, width - 20), x + 18, y, size);
+type Labelled = Pick<Named, "id" | "name" | "status" | "role" | "term" | "snapshot_index">;
+
+export function drawRowLabel(brush: Brush, replica: Labelled, standing: MemberKind, box: Rect) {
+  const { theme } = brush;
+  const wide = box.w >= WIDE;
+  const y = box.y + box.h / 2;
+  const faint = replica.status === "crashed" || standing === "outsider";
+  drawRoleSign(brush, replica, standing, { x: box.x + 8, y, r: wide ? 5.5 : 5 });
+  brush.font("left", replica.role === "leader" ? 700 : 400, wide ? 13 : 11);
+  brush.text(nameOf(brush, replica, box.w - 20), box.x + 18, y, faint ? theme.muted : theme.ink);
 }
 
 /**
  * The same for the log table, and the snapshot, if there is one: its last index below the
  * name, or only its sign beside it if there is no room.
  */
-export function drawLogLabel(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  replica: ReplicaView,
-  standing: MemberKind,
-  row: Rect,
-  width: number,
-): void {
-  const middle = row.y + row.h / 2;
+export function drawLogLabel(brush: Brush, replica: Labelled, standing: MemberKind, box: Rect) {
+  const { theme } = brush;
+  const { x, y, w, h } = box;
   const covered = replica.snapshot_index;
-  const noted = covered > 0 && row.h >= NOTED && width >= WIDE;
-  drawRowLabel(ctx, theme, replica, standing, row.x, noted ? middle - 7 : middle, width);
-  if (covered === 0) {
-    return;
-  }
-  const right = row.x + width - 8;
-  const beside = row.x + 18 + textWidth(ctx, nameOf(ctx, replica, width - 20)) + 5 <= right;
-  if (!noted && !beside) {
-    return;
-  }
-  ctx.beginPath();
-  tracePages(ctx, noted ? row.x + 8 : right, noted ? middle + 9 : middle);
-  ctx.lineWidth = 1;
-  ctx.strokeStyle = theme.muted;
-  ctx.stroke();
+  const noted = covered > 0 && h >= NOTED && w >= WIDE;
+  drawRowLabel(brush, replica, standing, noted ? { ...box, y: y - 7 } : box);
   if (noted) {
-    ctx.textAlign = "left";
-    ctx.fillStyle = theme.muted;
-    setFont(ctx, theme.font, TEXT_MIN);
-    write(ctx, fit(ctx, String(covered), width - 20), row.x + 18, middle + 9, TEXT_MIN);
+    brush.shape(SHEET, x + 8, y + h / 2 + 9).stroke(theme.muted);
+    brush.font("left").text(String(covered), x + 18, y + h / 2 + 9, theme.muted, w - 20);
+  } else if (covered > 0 && brush.width(nameOf(brush, replica, w - 20)) + 31 <= w) {
+    brush.shape(SHEET, x + w - 8, y + h / 2).stroke(theme.muted);
   }
 }
 
@@ -73,56 +48,28 @@ export function drawLogLabel(
  * Crashed: a cross.
  */
 export function drawRoleSign(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   { status, role, term }: Pick<ReplicaView, "status" | "role" | "term">,
   standing: MemberKind,
-  x: number,
-  y: number,
-  r: number,
+  { x, y, r }: Disc,
 ): void {
-  ctx.lineCap = "butt";
-  ctx.lineWidth = 1.75;
-  ctx.fillStyle = theme.ink;
-  ctx.beginPath();
+  const { theme } = brush;
+  const { edge } = termPaint(theme, term);
   // A replica that does not run has no role worth showing.
   if (status === "crashed") {
-    ctx.strokeStyle = theme.danger.edge;
-    ctx.lineWidth = 2;
-    traceCross(ctx, x, y, r * 0.75);
-    ctx.stroke();
+    brush.shape(CROSS, x, y, r * 0.7).stroke(theme.danger.edge, 2);
   } else if (status === "paused") {
-    tracePause(ctx, x, y, r);
-    ctx.fill();
+    brush.shape(PAUSE, x, y, r).fill(theme.ink);
   } else if (role === "leader") {
-    traceStar(ctx, x, y, r * 1.25);
-    ctx.fill();
+    brush.shape(STAR, x, y, r * 1.25).fill(theme.ink);
   } else if (role === "follower" && standing === "learner") {
-    ctx.strokeStyle = termPaint(theme, term).edge;
-    ctx.fillStyle = ctx.strokeStyle;
-    ctx.lineWidth = 1;
-    ctx.arc(x, y, r * 0.95, 0, 2 * Math.PI);
-    ctx.stroke();
-    ctx.beginPath();
-    ctx.arc(x, y, r * 0.35, 0, 2 * Math.PI);
-    ctx.fill();
+    brush.circle(x, y, r * 0.95).stroke(edge);
+    brush.circle(x, y, r * 0.35).fill(edge);
   } else if (role === "follower" && standing === "outsider") {
-    ctx.strokeStyle = theme.muted;
-    ctx.lineWidth = 1.25;
-    ctx.arc(x, y, r * 0.95, 0, 2 * Math.PI);
-    ctx.moveTo(x - r * 0.5, y);
-    ctx.lineTo(x + r * 0.5, y);
-    ctx.stroke();
+    brush.circle(x, y, r * 0.95).stroke(theme.muted, 1.25);
+    brush.line(x - r / 2, y, x + r / 2, y).stroke(theme.muted, 1.25);
   } else {
-    ctx.strokeStyle = termPaint(theme, term).edge;
-    if (role === "candidate") {
-      ctx.setLineDash([r * 0.7, r * 0.55]);
-    } else if (role === "pre_candidate") {
-      ctx.lineCap = "round";
-      ctx.setLineDash([0.01, r * 0.6]);
-    }
-    ctx.arc(x, y, r * 0.85, 0, 2 * Math.PI);
-    ctx.stroke();
-    ctx.setLineDash([]);
+    const dashes = { candidate: [r * 0.7, r * 0.55], pre_candidate: [DOT, r * 0.6], follower: [] };
+    brush.circle(x, y, r * 0.85).stroke(edge, 1.75, dashes[role]);
   }
 }

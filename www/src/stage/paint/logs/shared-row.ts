@@ -5,17 +5,17 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { sharingText } from "../../../text/entries.js";
 import { replicaSpans } from "../../../text/names.js";
-import { fit, setFont, TEXT_MIN, write } from "../canvas-text.js";
+import type { Brush } from "../brush.js";
 import type { Rect } from "../layout-tables.js";
-import { type Theme, termPaint } from "../palette.js";
-import { drawFolded } from "./cells.js";
-import { cellTop, type LogGrid } from "./grid.js";
+import { termPaint } from "../palette.js";
+import { drawFolded, NUMBERED, writeTerm } from "./cells.js";
+import type { LogGrid } from "./grid.js";
 import type { LogRow } from "./logs.js";
 import type { SharedRow } from "./rows.js";
-import type { Pane } from "./window.js";
+import type { Pane, PaneCells } from "./window.js";
 
 /** How many of a row have an entry, and how many know it to be committed. */
-export interface Held {
+interface Held {
   readonly term: number;
   readonly have: number;
   readonly know: number;
@@ -23,12 +23,25 @@ export interface Held {
   readonly covered: number;
 }
 
-/** What a row's members have in the columns of a pane. `all`: what each replica has there, one after another. */
-export function heldBy(
+type SharedContent = ReturnType<typeof sharedRow>;
+
+/** All that the row shows, as plain data. */
+export function sharedRow(
+  { sharing, ids }: SharedRow,
   members: readonly LogRow[],
-  { first, count }: Pane,
-  all: Float64Array,
-): Held[] {
+  windows: readonly PaneCells[],
+) {
+  const ownNames = members.flatMap(({ replica }) => replica.name ?? []).join(", ");
+  return {
+    sharing,
+    ids,
+    ownNames,
+    snapshot: Math.min(...members.map(({ replica }) => replica.snapshot_index)),
+    parts: windows.map(({ pane, all }) => ({ pane, held: heldBy(members, pane, all) })),
+  };
+}
+
+function heldBy(members: readonly LogRow[], { first, count }: Pane, all: Float64Array): Held[] {
   return Array.from({ length: count }, (_, column) => {
     let [term, have, know, covered] = [0, 0, 0, 0];
     for (const { replica } of members) {
@@ -52,112 +65,55 @@ export function heldBy(
 const HINT = [words.sharing_hint, words.sharing_hint_on];
 
 /** In the rows that are free, the first being 0: what a row of several means. */
-export function drawSharingHint(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  { x, y, w, h }: Rect,
-  free: number,
-): void {
+export function drawSharingHint(brush: Brush, { x, y, w, h }: Rect, free: number): void {
   const text = HINT[free];
   if (text !== undefined) {
-    ctx.textAlign = "left";
-    ctx.fillStyle = theme.muted;
-    setFont(ctx, theme.font, TEXT_MIN);
-    write(ctx, fit(ctx, text, w - 4), x + 2, free === 0 ? y + h - 8 : y + 7, TEXT_MIN);
+    brush.font("left").text(text, x + 2, free === 0 ? y + h - 8 : y + 7, brush.theme.muted, w - 4);
   }
 }
 
 /** From this share on a cell is high enough for its number. */
 const NUMBERED_SHARE = 0.8;
 
-export function drawSharedRow(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  grid: LogGrid,
-  box: Rect,
-  row: SharedRow,
-  members: readonly LogRow[],
-  parts: readonly { readonly pane: Pane; readonly held: readonly Held[] }[],
-): void {
-  const { plan, cellWidth } = grid;
+export function drawSharedRow(brush: Brush, box: Rect, row: SharedContent, grid: LogGrid): void {
+  const { theme } = brush;
+  const { sharing, ids, ownNames } = row;
   const middle = box.y + box.h / 2;
   const noted = box.h >= 28;
-  ctx.textAlign = "left";
-  ctx.fillStyle = theme.ink;
-  setFont(ctx, theme.font, 12, 600);
-  const room = plan.labelWidth - 8;
-  write(
-    ctx,
-    fit(ctx, sharingText(row.sharing, row.ids.length), room),
-    box.x + 2,
-    noted ? middle - 7 : middle,
-    12,
-  );
+  const room = grid.plan.labelWidth - 8;
+  const title = sharingText(sharing, ids.length);
+  brush.font("left", 600, 12).text(title, box.x + 2, noted ? middle - 7 : middle, theme.ink, room);
   if (noted) {
-    const own = members.flatMap(({ replica }) => replica.name ?? []).join(", ");
-    ctx.fillStyle = theme.muted;
-    setFont(ctx, theme.font, TEXT_MIN);
-    write(
-      ctx,
-      fit(ctx, own || replicaSpans(row.ids).join(", ").replaceAll("–R", "–"), room),
-      box.x + 2,
-      middle + 8,
-      TEXT_MIN,
-    );
+    const names = ownNames || replicaSpans(ids).join(", ").replaceAll("–R", "–");
+    brush.font("left").text(names, box.x + 2, middle + 8, theme.muted, room);
   }
-  const x = box.x + plan.labelWidth;
-  const y = box.y + cellTop(plan);
-  const w = cellWidth - 2;
-  ctx.fillStyle = theme.faint;
-  ctx.fillRect(x, box.y + box.h - 1, box.w - plan.labelWidth - 4, 1);
-  for (const { pane, held } of parts) {
-    const left = x + pane.at * cellWidth;
-    // What all of them have in their snapshots is one closed block, as elsewhere.
-    const gone = held.findIndex(({ covered }) => covered < row.ids.length);
-    const closed = gone < 0 ? held.length : gone;
+  for (const { pane, held } of row.parts) {
+    // What all members have in their snapshots is one closed block, as in other rows.
+    const open = held.findIndex(({ covered }) => covered < ids.length);
+    const closed = open < 0 ? held.length : open;
     if (closed > 0) {
-      const last = Math.min(...members.map(({ replica }) => replica.snapshot_index));
-      drawFolded(ctx, theme, left, y, closed * cellWidth - 2, plan.cellHeight, last);
+      drawFolded(brush, grid.boxAt(box, pane.at, closed), row.snapshot);
     }
     for (const [column, cell] of held.entries()) {
       if (column >= closed && cell.have > 0) {
-        const at = left + column * cellWidth;
-        drawShare(ctx, theme, at, y, w, plan.cellHeight, cell, row.ids.length);
+        drawShare(brush, grid.boxAt(box, pane.at + column), cell, ids.length);
       }
     }
   }
 }
 
-function drawShare(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-  { term, have, know }: Held,
-  of: number,
-): void {
+function drawShare(brush: Brush, box: Rect, { term, have, know }: Held, of: number): void {
+  const { theme } = brush;
+  const { x, y, w, h } = box;
   const paint = termPaint(theme, term);
   const high = Math.max(3, Math.round((h * have) / of));
   const solid = Math.round((h * know) / of);
-  const top = y + h - high;
-  ctx.fillStyle = theme.surface;
-  ctx.fillRect(x + 0.5, top + 0.5, w - 1, high - 1);
-  ctx.fillStyle = paint.fill;
-  ctx.fillRect(x + 0.5, y + h - solid, w - 1, solid);
-  ctx.lineWidth = 1;
-  ctx.strokeStyle = paint.edge;
-  ctx.setLineDash(solid < high ? [4, 2.5] : []);
-  ctx.strokeRect(x + 0.5, top + 0.5, w - 1, high - 1);
-  ctx.setLineDash([]);
-  // Over the border of the two a number could not be read.
+  brush.box(x + 0.5, y + h - high + 0.5, w - 1, high - 1).fill(theme.surface);
+  brush.bar(x + 0.5, y + h - solid, w - 1, solid, paint.fill);
+  brush.stroke(paint.edge, 1, solid < high ? [4, 2.5] : []);
+  // A number could not be read on the border between the solid and the empty part.
   const even = know >= NUMBERED_SHARE * of || know <= (1 - NUMBERED_SHARE) * of;
-  if (term > 0 && w >= 16 && have >= NUMBERED_SHARE * of && even) {
-    const size = h >= 24 ? 13 : TEXT_MIN;
-    setFont(ctx, theme.font, size, 600);
-    ctx.textAlign = "center";
-    ctx.fillStyle = know >= NUMBERED_SHARE * of ? paint.ink : theme.ink;
-    ctx.fillText(String(term), x + w / 2, y + h / 2 + size * 0.36, w - 2);
+  if (term > 0 && w >= NUMBERED && have >= NUMBERED_SHARE * of && even) {
+    writeTerm(brush, box, String(term), know >= NUMBERED_SHARE * of ? paint.ink : theme.ink);
   }
 }

@@ -6,9 +6,9 @@
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { MemberKind, PairView, ReplicaView } from "../../../../pkg/raftarium.js";
-import { fit, fitEnds, setFont, TEXT_MIN, write } from "../canvas-text.js";
-import { HEADER, type StoresPlan } from "../layout-tables.js";
-import type { Theme } from "../palette.js";
+import type { Brush } from "../brush.js";
+import { fitEnds, TEXT_MIN } from "../canvas-text.js";
+import { HEADER, type Rect, type StoresPlan } from "../layout-tables.js";
 import { drawRowLabel } from "./row-label.js";
 import { CALM_MS } from "./window.js";
 
@@ -40,8 +40,7 @@ export class StorePainter {
    * flickers. `fresh`: the canvas is empty; `jumps`: how often another moment was gone to.
    */
   draw(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
+    brush: Brush,
     plan: StoresPlan,
     rows: readonly StoreRow[],
     { fresh, playing, jumps }: { fresh: boolean; playing: boolean; jumps: number },
@@ -62,11 +61,11 @@ export class StorePainter {
     const columns = (rests(this.#chosenMs) && this.#columns) || choose();
     const room = plan.w - plan.labelWidth - (columns.left > 0 ? 34 : 0);
     const pitch = Math.min(COLUMN_MAX, room / Math.max(1, columns.shown.length));
-    if (fresh || !sameColumns(columns, this.#columns)) {
+    if (fresh || JSON.stringify(columns) !== JSON.stringify(this.#columns)) {
       this.#columns = columns;
       this.#chosenMs = nowMs;
       this.#rows = [];
-      drawHeader(ctx, theme, plan, columns, pitch);
+      drawHeader(brush, plan, columns, pitch);
     }
     // A value counts as odd if it differs from the store that has applied most.
     const newest = newestStore(rows);
@@ -75,12 +74,13 @@ export class StorePainter {
         const value = heldAt(row.pairs, key);
         return { value, odd: value !== heldAt(newest, key) };
       });
-      const looks = fingerprint(row, values);
+      const { id, status, role, term } = row.replica;
+      const looks = JSON.stringify([id, status, role, term, row.standing, row.lit, values]);
       const known = this.#rows[place];
       if (known !== looks && (known === undefined || !rests(this.#drawnMs[place] ?? 0))) {
         this.#rows[place] = looks;
         this.#drawnMs[place] = nowMs;
-        drawRow(ctx, theme, plan, place, row, values, pitch, room);
+        drawRow(brush, plan, place, row, values, pitch, room);
       }
     }
   }
@@ -92,44 +92,30 @@ interface Held {
   readonly odd: boolean;
 }
 
-function fingerprint({ replica, standing, lit }: StoreRow, values: readonly Held[]): string {
-  const { status, role, term } = replica;
-  const held = values.map(({ value, odd }) => `${odd ? "≠" : "="}${value ?? "\0"}`);
-  return [status, role, term, standing, lit, ...held].join("\n");
-}
-
 /** The keys shown, and how many are left out. */
 function drawHeader(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   plan: StoresPlan,
   { shown, left }: KeyChoice,
   pitch: number,
 ): void {
+  const { theme } = brush;
   const x = plan.x + plan.labelWidth;
   const middle = plan.y + HEADER / 2 - 1;
-  ctx.fillStyle = theme.ground;
-  ctx.fillRect(plan.x, plan.y, plan.w, HEADER);
-  ctx.textAlign = "left";
-  ctx.fillStyle = theme.ink;
-  setFont(ctx, theme.font, 12, 600);
+  brush.bar(plan.x, plan.y, plan.w, HEADER, theme.ground);
   if (plan.labelWidth > 0 || shown.length === 0) {
-    write(ctx, words.store, plan.x + 2, middle, 12);
+    brush.font("left", 600, 12).text(words.store, plan.x + 2, middle, theme.ink);
   }
-  ctx.fillStyle = theme.muted;
-  setFont(ctx, theme.font, TEXT_MIN, 600);
   for (const [column, key] of shown.entries()) {
-    write(ctx, fit(ctx, key, pitch - 10), x + column * pitch + 5, middle, TEXT_MIN);
+    brush.font("left", 600).text(key, x + column * pitch + 5, middle, theme.muted, pitch - 10);
   }
   if (left > 0) {
-    ctx.textAlign = "right";
-    write(ctx, `+${left}`, plan.x + plan.w, middle, TEXT_MIN);
+    brush.font("right", 600).text(`+${left}`, plan.x + plan.w, middle, theme.muted);
   }
 }
 
 function drawRow(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   plan: StoresPlan,
   place: number,
   { replica, standing, lit }: StoreRow,
@@ -137,62 +123,34 @@ function drawRow(
   pitch: number,
   room: number,
 ): void {
+  const { theme } = brush;
   const x = plan.x + plan.labelWidth;
   const y = plan.y + HEADER + place * plan.rowHeight;
   const centre = y + plan.rowHeight / 2;
-  ctx.fillStyle = lit ? theme.accent.tint : theme.ground;
-  ctx.fillRect(plan.x - 2, y, plan.w + 2, plan.rowHeight);
-  ctx.fillStyle = theme.faint;
-  ctx.fillRect(plan.x, y, plan.w, 1);
+  brush.bar(plan.x - 2, y, plan.w + 2, plan.rowHeight, lit ? theme.accent.tint : theme.ground);
+  brush.bar(plan.x, y, plan.w, 1, theme.faint);
   if (plan.labelWidth > 0) {
-    drawRowLabel(ctx, theme, replica, standing, plan.x, centre, plan.labelWidth);
+    drawRowLabel(brush, replica, standing, { x: plan.x, y, w: plan.labelWidth, h: plan.rowHeight });
   }
-  const note = rowNote(replica, values.length);
-  if (note !== undefined) {
-    ctx.textAlign = "left";
-    ctx.fillStyle = theme.muted;
-    setFont(ctx, theme.font, TEXT_MIN);
-    write(ctx, fit(ctx, note, room), x + 5, centre, TEXT_MIN);
+  if (replica.status === "crashed" || values.length === 0) {
+    const note = replica.status === "crashed" ? words.gone : words.empty;
+    brush.font("left").text(note, x + 5, centre, theme.muted, room);
     return;
   }
-  for (const [column, { value, odd }] of values.entries()) {
-    drawValue(ctx, theme, value, odd, x + column * pitch, y, pitch, plan.rowHeight);
+  for (const [column, held] of values.entries()) {
+    drawValue(brush, held, { x: x + column * pitch, y, w: pitch, h: plan.rowHeight });
   }
 }
 
-function rowNote(replica: ReplicaView, keys: number): string | undefined {
-  if (replica.status === "crashed") {
-    return words.gone;
-  }
-  return keys === 0 ? words.empty : undefined;
-}
-
-function drawValue(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  value: string | undefined,
-  odd: boolean,
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-): void {
+function drawValue(brush: Brush, { value, odd }: Held, { x, y, w, h }: Rect): void {
+  const { theme } = brush;
   if (odd) {
-    ctx.beginPath();
-    ctx.roundRect(x + 1, y + 2.5, w - 4, h - 4, 3);
-    ctx.lineWidth = 1.25;
-    ctx.strokeStyle = theme.accent.edge;
-    ctx.setLineDash([3, 2]);
-    ctx.stroke();
-    ctx.setLineDash([]);
+    brush.box(x + 1, y + 2.5, w - 4, h - 4, 3).stroke(theme.accent.edge, 1.25, [3, 2]);
   }
-  const size = h >= 26 ? 13 : TEXT_MIN;
-  ctx.textAlign = "left";
-  setFont(ctx, theme.font, size, odd ? 600 : 400);
-  ctx.fillStyle = value === undefined ? theme.muted : theme.ink;
+  brush.font("left", odd ? 600 : 400, h >= 26 ? 13 : TEXT_MIN);
   const text = value === undefined ? "–" : value === "" ? "“”" : value;
-  const shown = odd ? fitEnds(ctx, text, w - 10) : fit(ctx, text, w - 10);
-  write(ctx, shown, x + 5, y + h / 2, size);
+  const shown = odd ? fitEnds(brush.ctx, text, w - 10) : text;
+  brush.text(shown, x + 5, y + h / 2, value === undefined ? theme.muted : theme.ink, w - 10);
 }
 
 function heldAt(pairs: readonly PairView[] | undefined, key: string): string | undefined {
@@ -215,12 +173,6 @@ function newestStore(rows: readonly StoreRow[]): readonly PairView[] | undefined
 interface KeyChoice {
   readonly shown: readonly string[];
   readonly left: number;
-}
-
-function sameColumns(one: KeyChoice, other: KeyChoice | undefined): boolean {
-  return (
-    one === other || (one.left === other?.left && one.shown.join("\n") === other.shown.join("\n"))
-  );
 }
 
 /**

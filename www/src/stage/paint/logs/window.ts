@@ -29,6 +29,12 @@ export interface Pane {
   readonly at: number;
 }
 
+/** What all replicas have in the columns of a pane; see `Simulation.logWindow`. */
+export interface PaneCells {
+  readonly pane: Pane;
+  readonly all: Float64Array;
+}
+
 /** The ends of the logs keep at least this many columns, or half of them if there are fewer than eight. */
 const TAIL_MIN = 4;
 
@@ -108,7 +114,7 @@ export function columnOf(panes: readonly Pane[], index: number): number | undefi
   return pane && pane.at + index - pane.first;
 }
 
-/** The index in a column; none: what is there is folded. */
+/** The index in a column; `undefined` for a fold. */
 export function indexIn(panes: readonly Pane[], column: number): number | undefined {
   const pane = panes.find(({ at, count }) => column >= at && column < at + count);
   return pane && pane.first + column - pane.at;

@@ -4,9 +4,11 @@
  */
 import type { MemberKind, MessageKind, RoleKind } from "../../../../pkg/raftarium.js";
 import { MESSAGES } from "../../../text/messages.js";
+import { pixelRatio, sizeCanvas } from "../../../ui/canvas.js";
+import { Brush } from "../brush.js";
 import type { Disc } from "../layout.js";
 import {
-  type CellState,
+  type Cell,
   drawAppliedMark,
   drawCell,
   drawCommitBar,
@@ -15,12 +17,11 @@ import {
   drawMatchMark,
   drawNextMark,
 } from "../logs/cells.js";
-import { writeCommand } from "../logs/commands.js";
 import { drawRoleSign } from "../logs/row-label.js";
-import { readTheme, type Theme, termPaint } from "../palette.js";
+import { readTheme, termPaint } from "../palette.js";
 import { drawLost } from "../world/flashes.js";
 import { drawClog, drawCutBothWays, drawCutOneWay } from "../world/links.js";
-import { drawEntryCount, drawMessageShape, drawOuterLine, drawShare } from "../world/messages.js";
+import { drawEntryCount, drawMessageShape, drawShare } from "../world/messages.js";
 import {
   drawCorruptBadge,
   drawCrossBadge,
@@ -38,54 +39,8 @@ import {
   drawWaitingPill,
 } from "./pills.js";
 
-const OTHER_KINDS = [
-  "leader",
-  "candidate",
-  "pre_candidate",
-  "follower",
-  "learner",
-  "outsider",
-  "joint",
-  "paused",
-  "clock_stalled",
-  "clock_rate",
-  "crashed",
-  "votes",
-  "lease",
-  "handover",
-  "waiting",
-  "receiving",
-  "disk_write",
-  "disk_corrupt",
-  "election_timer",
-  "heartbeat_timer",
-  "entry_committed",
-  "entry_uncommitted",
-  "entry_not_durable",
-  "entry_noop",
-  "entry_configuration",
-  "commit_index",
-  "compacted",
-  "covered",
-  "applied",
-  "match_index",
-  "next_index",
-  "message_held",
-  "message_duplicate",
-  "message_lost",
-  "link_cut",
-  "link_cut_one_way",
-  "link_clogged",
-] as const;
-
-export type OtherKind = (typeof OTHER_KINDS)[number];
+export type OtherKind = keyof typeof DRAWS;
 export type LegendKind = MessageKind | OtherKind;
-
-/** All there is to explain, messages first. */
-export const LEGEND_KINDS: readonly LegendKind[] = [
-  ...(Object.keys(MESSAGES) as MessageKind[]),
-  ...OTHER_KINDS,
-];
 
 /** The term in whose colour the shapes of a legend are drawn. */
 const TERM = 3;
@@ -101,17 +56,13 @@ export function drawLegendShape(canvas: HTMLCanvasElement, kind: LegendKind): vo
     return;
   }
   const { clientWidth: width, clientHeight: height } = canvas;
-  const scale = Math.max(1, devicePixelRatio);
-  canvas.width = Math.round(width * scale);
-  canvas.height = Math.round(height * scale);
-  ctx.setTransform(scale, 0, 0, scale, 0, 0);
-  ctx.lineJoin = "round";
-  ctx.lineCap = "round";
-  const theme = readTheme(canvas, ctx);
+  sizeCanvas(ctx, width, height, pixelRatio());
+  ctx.clearRect(0, 0, width, height);
+  const brush = new Brush(ctx, readTheme(canvas, ctx));
   if (isMessage(kind)) {
-    drawMessage(ctx, theme, kind, width / 2, height / 2);
+    drawMessage(brush, kind, width / 2, height / 2);
   } else {
-    DRAWS[kind](ctx, theme, width / 2, height / 2);
+    DRAWS[kind](brush, width / 2, height / 2);
   }
 }
 
@@ -119,88 +70,81 @@ export function isMessage(kind: LegendKind): kind is MessageKind {
   return Object.hasOwn(MESSAGES, kind);
 }
 
-function drawMessage(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  kind: MessageKind,
-  x: number,
-  y: number,
-): void {
+function drawMessage(brush: Brush, kind: MessageKind, x: number, y: number): void {
   const client = kind.startsWith("client_");
-  const paint = client ? theme.plain : termPaint(theme, TERM);
-  drawMessageShape(ctx, theme, paint, kind, x, y, 1, 0, MESSAGE_RADIUS);
+  const paint = client ? brush.theme.plain : termPaint(brush.theme, TERM);
+  drawMessageShape(brush, paint, { kind, x, y, angle: 0, duplicate: false }, MESSAGE_RADIUS);
   if (kind === "append_entries") {
-    drawEntryCount(ctx, theme, paint, 2, x, y);
+    drawEntryCount(brush, paint, 2, x, y);
   }
   if (kind === "install_snapshot") {
-    drawShare(ctx, theme, 0.37, x + 27, y + MESSAGE_RADIUS + 7, MESSAGE_RADIUS);
+    drawShare(brush, 0.37, x + 27, y + MESSAGE_RADIUS + 7, MESSAGE_RADIUS);
   }
 }
 
 /** Draws a kind around (x, y). */
-type Draw = (ctx: CanvasRenderingContext2D, theme: Theme, x: number, y: number) => void;
+type Draw = (brush: Brush, x: number, y: number) => void;
 
-const DRAWS: Record<OtherKind, Draw> = {
+/** In the order of the legend. */
+const DRAWS = {
   leader: role("leader"),
   candidate: role("candidate"),
   pre_candidate: role("pre_candidate"),
   follower: role("follower"),
   learner: role("follower", "learner"),
   outsider: role("follower", "outsider"),
-  joint: (ctx, theme, x, y) => drawHalvesPill(ctx, theme, { old: true, new: true }, x, y),
-  paused: (ctx, theme, x, y) => drawPauseBadge(ctx, theme, x, y, 9),
-  clock_rate: (ctx, theme, x, y) => drawRateBadge(ctx, theme, x, y, 9, 2_000_000),
-  clock_stalled: (ctx, theme, x, y) => drawStalledBadge(ctx, theme, x, y, 9),
-  crashed: (ctx, theme, x, y) => drawCrossBadge(ctx, theme, x, y, 9),
-  votes: (ctx, theme, x, y) =>
-    drawVotesPill(ctx, theme, [{ voters: [1, 2, 3, 4, 5], needed: 3 }], [1, 2], x, y),
-  lease: (ctx, theme, x, y) => drawLeasePill(ctx, theme, 83_000, x, y),
-  handover: (ctx, theme, x, y) => drawHandoverPill(ctx, theme, 3, x, y),
-  waiting: (ctx, theme, x, y) => drawWaitingPill(ctx, theme, 2, x, y),
-  receiving: (ctx, theme, x, y) => drawReceivingPill(ctx, theme, 0.37, x, y),
-  disk_write: (ctx, theme, x, y) => drawDiskBadge(ctx, theme, x, y, 9),
-  disk_corrupt: (ctx, theme, x, y) => drawCorruptBadge(ctx, theme, x, y, 9),
-  election_timer: (ctx, theme, x, y) => drawArc(ctx, theme.muted, 4, [], x, y),
-  heartbeat_timer: (ctx, theme, x, y) => drawArc(ctx, theme.ink, 2, [3, 2], x, y),
+  joint: (brush, x, y) => drawHalvesPill(brush, { old: true, new: true }, x, y),
+  paused: (brush, x, y) => drawPauseBadge(brush, x, y, 9),
+  clock_stalled: (brush, x, y) => drawStalledBadge(brush, x, y, 9),
+  clock_rate: (brush, x, y) => drawRateBadge(brush, x, y, 9, 2_000_000),
+  crashed: (brush, x, y) => drawCrossBadge(brush, x, y, 9),
+  votes: (brush, x, y) =>
+    drawVotesPill(brush, [{ voters: [1, 2, 3, 4, 5], needed: 3 }], [1, 2], x, y),
+  lease: (brush, x, y) => drawLeasePill(brush, 83_000, x, y),
+  handover: (brush, x, y) => drawHandoverPill(brush, 3, x, y),
+  waiting: (brush, x, y) => drawWaitingPill(brush, 2, x, y),
+  receiving: (brush, x, y) => drawReceivingPill(brush, 0.37, x, y),
+  disk_write: (brush, x, y) => drawDiskBadge(brush, x, y, 9),
+  disk_corrupt: (brush, x, y) => drawCorruptBadge(brush, x, y, 9),
+  election_timer: (brush, x, y) => brush.circle(x, y, 8, 0.75).stroke(brush.theme.muted, 4),
+  heartbeat_timer: (brush, x, y) => brush.circle(x, y, 8, 0.75).stroke(brush.theme.ink, 2, [3, 2]),
   entry_committed: entry("x=1"),
   entry_uncommitted: entry("x=1", { committed: false }),
   entry_not_durable: entry("x=1", { committed: false, durable: false }),
   entry_noop: entry("no-op"),
   entry_configuration: entry("R1–R3", { configuration: true }),
-  compacted: (ctx, theme, x, y) => drawFolded(ctx, theme, x - 28, y - 9, 56, 18, 120),
-  covered: (ctx, theme, x, y) => drawCovered(ctx, theme, x - 24, y - 2, 48),
-  applied: (ctx, theme, x, y) => drawAppliedMark(ctx, theme, x, y - 3),
-  match_index: (ctx, theme, x, y) => drawMatchMark(ctx, theme, x, y - 3),
-  next_index: (ctx, theme, x, y) => drawNextMark(ctx, theme, x - 2, y - 3),
-  commit_index: (ctx, theme, x, y) => drawCommitBar(ctx, theme, x - 1.5, y - 10, 20),
-  message_held: (ctx, theme, x, y) => {
-    drawMessage(ctx, theme, "append_accepted", x, y);
-    drawPauseBadge(ctx, theme, x + 8, y - 6, 5.5);
+  commit_index: (brush, x, y) => drawCommitBar(brush, x - 1.5, y - 10, 20),
+  compacted: (brush, x, y) => drawFolded(brush, { x: x - 28, y: y - 9, w: 56, h: 18 }, 120),
+  covered: (brush, x, y) => drawCovered(brush, x - 24, y - 2, 48),
+  applied: (brush, x, y) => drawAppliedMark(brush, x, y - 3),
+  match_index: (brush, x, y) => drawMatchMark(brush, x, y - 3),
+  next_index: (brush, x, y) => drawNextMark(brush, x - 2, y - 3),
+  message_held: (brush, x, y) => {
+    drawMessage(brush, "append_accepted", x, y);
+    drawPauseBadge(brush, x + 8, y - 6, 5.5);
   },
-  message_duplicate: (ctx, theme, x, y) => {
-    const kind = "append_accepted";
-    const paint = termPaint(theme, TERM);
-    drawOuterLine(ctx, theme, paint, kind, x, y, 1, 0, MESSAGE_RADIUS - 2);
-    drawMessageShape(ctx, theme, paint, kind, x, y, 1, 0, MESSAGE_RADIUS - 2);
+  message_duplicate: (brush, x, y) => {
+    const copy = { kind: "append_accepted", x, y, angle: 0, duplicate: true } as const;
+    drawMessageShape(brush, termPaint(brush.theme, TERM), copy, MESSAGE_RADIUS - 2);
   },
-  message_lost: (ctx, theme, x, y) => drawLost(ctx, theme, x, y, 7, 0.2),
-  link_cut: (ctx, theme, x, y) => drawCutBothWays(ctx, theme, ...ends(x, y)),
-  link_cut_one_way: (ctx, theme, x, y) => drawCutOneWay(ctx, theme, ...ends(x, y)),
-  link_clogged: (ctx, theme, x, y) => drawClog(ctx, theme, ...ends(x, y)),
-};
+  message_lost: (brush, x, y) => drawLost(brush, x, y, 7, 0.2),
+  link_cut: (brush, x, y) => drawCutBothWays(brush, ...ends(x, y)),
+  link_cut_one_way: (brush, x, y) => drawCutOneWay(brush, ...ends(x, y)),
+  link_clogged: (brush, x, y) => drawClog(brush, ...ends(x, y)),
+} satisfies Record<string, Draw>;
+
+/** All there is to explain, messages first. */
+export const LEGEND_KINDS = [...Object.keys(MESSAGES), ...Object.keys(DRAWS)] as LegendKind[];
 
 function role(kind: RoleKind, standing: MemberKind = "voter"): Draw {
-  return (ctx, theme, x, y) =>
-    drawRoleSign(ctx, theme, { status: "running", role: kind, term: TERM }, standing, x, y, 7);
+  return (brush, x, y) =>
+    drawRoleSign(brush, { status: "running", role: kind, term: TERM }, standing, { x, y, r: 7 });
 }
 
-function entry(text: string, change: Partial<CellState> = {}): Draw {
-  const state = { committed: true, durable: true, configuration: false, ...change };
-  return (ctx, theme, x, y) => {
-    const box = [x - 25, y - 11, 50, 22] as const;
-    drawCell(ctx, theme, ...box, TERM, state);
-    writeCommand(ctx, theme, ...box, TERM, text, state);
-  };
+function entry(text: string, change: Partial<Cell> = {}): Draw {
+  const cell = { term: TERM, text, committed: true, durable: true, configuration: false };
+  return (brush, x, y) =>
+    drawCell(brush, { x: x - 25, y: y - 11, w: 50, h: 22 }, { ...cell, ...change });
 }
 
 /** The ends of a link that is as long as the canvas is wide. */
@@ -209,22 +153,4 @@ function ends(x: number, y: number): [Disc, Disc] {
     { x: 2, y, r: 0 },
     { x: 2 * x - 2, y, r: 0 },
   ];
-}
-
-function drawArc(
-  ctx: CanvasRenderingContext2D,
-  colour: string,
-  wide: number,
-  dash: number[],
-  x: number,
-  y: number,
-): void {
-  ctx.lineCap = "butt";
-  ctx.lineWidth = wide;
-  ctx.strokeStyle = colour;
-  ctx.setLineDash(dash);
-  ctx.beginPath();
-  ctx.arc(x, y, 8, -Math.PI / 2, Math.PI);
-  ctx.stroke();
-  ctx.setLineDash([]);
 }

@@ -1,8 +1,8 @@
 /** Small plates with a few characters at the rim of a replica, for what badges can't tell. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Half } from "../../../core/membership.js";
-import { setFont, TEXT_MIN, textWidth, write } from "../canvas-text.js";
-import type { Theme } from "../palette.js";
+import type { Brush } from "../brush.js";
+import { SHEET } from "./shapes.js";
 
 const HEIGHT = 17;
 const PAD = 6;
@@ -11,192 +11,91 @@ const GLYPH = 9;
 const PIPS_MAX = 3;
 const PIP = 3;
 
-/** Strokes a sign of 9 × 9 pixels around (x, y). */
-type Glyph = (ctx: CanvasRenderingContext2D, x: number, y: number) => void;
+const CLOCK = "M-4.5,0 a4.5,4.5 0 0 0 9,0 a4.5,4.5 0 0 0 -9,0 M0,-2.8 V0 L2,1.2";
+const ARROW = "M-4.5,0 h9 M1,-3.5 L4.5,0 1,3.5";
+const HOURGLASS = "M-3.5,-4.5 h7 l-7,9 h7 z";
 
-/** A plate around (x, y): a sign, if there is one, and a text. */
-function drawPill(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  glyph: Glyph | undefined,
-  text: string,
-  x: number,
-  y: number,
-): void {
-  setFont(ctx, theme.font, TEXT_MIN, 700);
-  const glyphWidth = glyph ? GLYPH + 4 : 0;
-  const width = textWidth(ctx, text) + glyphWidth + 2 * PAD;
-  const left = x - width / 2;
-  drawPlate(ctx, theme, left, y, width);
-  if (glyph) {
-    ctx.beginPath();
-    glyph(ctx, left + PAD + GLYPH / 2, y);
-    ctx.lineWidth = 1.25;
-    ctx.lineCap = "round";
-    ctx.stroke();
-  }
-  ctx.textAlign = "right";
-  ctx.fillStyle = theme.ink;
-  write(ctx, text, left + width - PAD, y, TEXT_MIN);
+/** A plate around (x, y), with a sign and a text. */
+function drawPill(brush: Brush, glyph: string, text: string, x: number, y: number): void {
+  const left = drawPlate(brush, text, x, y, GLYPH + 4);
+  brush.shape(glyph, left + GLYPH / 2, y).stroke(brush.theme.ink, 1.25);
 }
 
-function drawPlate(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  left: number,
-  y: number,
-  width: number,
-): void {
-  ctx.beginPath();
-  ctx.roundRect(left, y - HEIGHT / 2, width, HEIGHT, HEIGHT / 2);
-  ctx.fillStyle = theme.surface;
-  ctx.fill();
-  ctx.lineWidth = 1.5;
-  ctx.strokeStyle = theme.ink;
-  ctx.stroke();
+/** A plate with `room` left free before its text. Returns where that room begins. */
+function drawPlate(brush: Brush, text: string, x: number, y: number, room: number): number {
+  const { theme } = brush;
+  const width = brush.font("right", 700).width(text) + room + 2 * PAD;
+  brush.box(x - width / 2, y - HEIGHT / 2, width, HEIGHT, HEIGHT / 2);
+  brush.fill(theme.surface).stroke(theme.ink, 1.5);
+  brush.text(text, x + width / 2 - PAD, y, theme.ink);
+  return x - width / 2 + PAD;
 }
 
 /** The votes of a candidate, of those it needs in each half: pips, and the numbers beside them. */
 export function drawVotesPill(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   halves: readonly Pick<Half, "voters" | "needed">[],
   votes: readonly number[],
   x: number,
   y: number,
 ): void {
+  const { theme } = brush;
   const got = ({ voters }: Pick<Half, "voters">) =>
     voters.filter((id) => votes.includes(id)).length;
   const text = halves.map((half) => `${got(half)}/${half.needed}`).join(" ");
   const [only, second] = halves;
   const needed = only?.needed ?? 0;
-  if (!only || second || needed > PIPS_MAX) {
-    drawPill(ctx, theme, undefined, text, x, y);
-    return;
-  }
-  setFont(ctx, theme.font, TEXT_MIN, 700);
+  const pips = second || needed > PIPS_MAX ? 0 : needed;
   const pitch = 2 * PIP + 2;
-  const width = textWidth(ctx, text) + needed * pitch + 15;
-  const left = x - width / 2;
-  drawPlate(ctx, theme, left, y, width);
-  ctx.lineWidth = 1.25;
-  for (let pip = 0; pip < needed; pip += 1) {
-    ctx.beginPath();
-    ctx.arc(left + PAD + PIP + pip * pitch, y, PIP, 0, 2 * Math.PI);
-    if (pip < got(only)) {
-      ctx.fillStyle = theme.ink;
-      ctx.fill();
-    }
-    ctx.stroke();
+  const left = drawPlate(brush, text, x, y, pips > 0 ? pips * pitch + 3 : 0);
+  for (let pip = 0; only && pip < pips; pip += 1) {
+    brush.circle(left + PIP + pip * pitch, y, PIP);
+    brush.fill(pip < got(only) ? theme.ink : theme.surface).stroke(theme.ink, 1.25);
   }
-  ctx.textAlign = "right";
-  ctx.fillStyle = theme.ink;
-  write(ctx, text, left + width - PAD, y, TEXT_MIN);
 }
 
 /** In a joint configuration: in which halves a replica votes. The half without it is struck out. */
 export function drawHalvesPill(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   votesIn: { readonly old: boolean; readonly new: boolean },
   x: number,
   y: number,
 ): void {
-  setFont(ctx, theme.font, TEXT_MIN, 700);
-  const half = Math.max(textWidth(ctx, words.old), textWidth(ctx, words.new)) / 2 + PAD;
-  drawPlate(ctx, theme, x - 2 * half, y, 4 * half);
-  for (const [name, from] of [
-    ["old", x - 2 * half],
-    ["new", x],
-  ] as const) {
+  const { theme } = brush;
+  brush.font("center", 700);
+  const half = Math.max(brush.width(words.old), brush.width(words.new)) + 2 * PAD;
+  const r = HEIGHT / 2;
+  brush.box(x - half, y - r, 2 * half, HEIGHT, r);
+  brush.fill(theme.surface).stroke(theme.ink, 1.5);
+  const drawHalf = (name: "old" | "new", left: number, fill: string, ink: string) => {
     const votes = votesIn[name];
     if (votes) {
-      ctx.beginPath();
-      const [outer, inner] = [HEIGHT / 2, 0];
-      const corners = name === "old" ? [outer, inner, inner, outer] : [inner, outer, outer, inner];
-      ctx.roundRect(from, y - HEIGHT / 2, 2 * half, HEIGHT, corners);
-      ctx.fillStyle = name === "old" ? theme.ink : theme.accent.fill;
-      ctx.fill();
+      brush.box(left, y - r, half, HEIGHT, name === "old" ? [r, 0, 0, r] : [0, r, r, 0]).fill(fill);
     }
-    ctx.textAlign = "center";
-    ctx.fillStyle = votes ? (name === "old" ? theme.ground : theme.accent.ink) : theme.muted;
-    write(ctx, votes ? (name === "old" ? words.old : words.new) : "–", from + half, y, TEXT_MIN);
-  }
+    const text = name === "old" ? words.old : words.new;
+    brush.text(votes ? text : "–", left + half / 2, y, votes ? ink : theme.muted);
+  };
+  drawHalf("old", x - half, theme.ink, theme.ground);
+  drawHalf("new", x, theme.accent.fill, theme.accent.ink);
 }
 
 /** How long a leader's lease still holds. */
-export function drawLeasePill(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  leftUs: number,
-  x: number,
-  y: number,
-): void {
+export function drawLeasePill(brush: Brush, leftUs: number, x: number, y: number): void {
   const text = leftUs < 1e6 ? `${Math.ceil(leftUs / 1e3)} ms` : `${(leftUs / 1e6).toFixed(1)} s`;
-  drawPill(ctx, theme, traceClock, text, x, y);
+  drawPill(brush, CLOCK, text, x, y);
 }
 
 /** The replica that a leader is handing over to. */
-export function drawHandoverPill(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  to: number,
-  x: number,
-  y: number,
-): void {
-  drawPill(ctx, theme, traceArrow, `R${to}`, x, y);
+export function drawHandoverPill(brush: Brush, to: number, x: number, y: number): void {
+  drawPill(brush, ARROW, `R${to}`, x, y);
 }
 
 /** How much of a snapshot has been received. */
-export function drawReceivingPill(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  share: number,
-  x: number,
-  y: number,
-): void {
-  drawPill(ctx, theme, tracePages, `${Math.floor(share * 100)} %`, x, y);
+export function drawReceivingPill(brush: Brush, share: number, x: number, y: number): void {
+  drawPill(brush, SHEET, `${Math.floor(share * 100)} %`, x, y);
 }
 
 /** How many reads and requests wait at a replica. */
-export function drawWaitingPill(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  waiting: number,
-  x: number,
-  y: number,
-): void {
-  drawPill(ctx, theme, traceHourglass, waiting > 99 ? "99+" : String(waiting), x, y);
-}
-
-function traceClock(ctx: CanvasRenderingContext2D, x: number, y: number): void {
-  ctx.arc(x, y, 4.5, 0, 2 * Math.PI);
-  ctx.moveTo(x, y - 2.8);
-  ctx.lineTo(x, y);
-  ctx.lineTo(x + 2, y + 1.2);
-}
-
-function traceArrow(ctx: CanvasRenderingContext2D, x: number, y: number): void {
-  ctx.moveTo(x - 4.5, y);
-  ctx.lineTo(x + 4.5, y);
-  ctx.moveTo(x + 1, y - 3.5);
-  ctx.lineTo(x + 4.5, y);
-  ctx.lineTo(x + 1, y + 3.5);
-}
-
-/** A sheet with lines: a snapshot, folded. */
-export function tracePages(ctx: CanvasRenderingContext2D, x: number, y: number): void {
-  ctx.rect(x - 3.5, y - 4.5, 7, 9);
-  for (const line of [-2, 0, 2]) {
-    ctx.moveTo(x - 1.5, y + line);
-    ctx.lineTo(x + 1.5, y + line);
-  }
-}
-
-function traceHourglass(ctx: CanvasRenderingContext2D, x: number, y: number): void {
-  ctx.moveTo(x - 3.5, y - 4.5);
-  ctx.lineTo(x + 3.5, y - 4.5);
-  ctx.lineTo(x - 3.5, y + 4.5);
-  ctx.lineTo(x + 3.5, y + 4.5);
-  ctx.closePath();
+export function drawWaitingPill(brush: Brush, waiting: number, x: number, y: number): void {
+  drawPill(brush, HOURGLASS, waiting > 99 ? "99+" : String(waiting), x, y);
 }

@@ -7,40 +7,42 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Endpoint, Notice, ReplicaView, TraceEvent } from "../../../../pkg/raftarium.js";
 import { flashKind, lifeUs } from "../../../core/time/flash-kinds.js";
-import { setFont, textWidth, write } from "../canvas-text.js";
+import type { Brush } from "../brush.js";
 import type { Disc, Layout } from "../layout.js";
+import type { Rect } from "../layout-tables.js";
 import type { LogGrid } from "../logs/grid.js";
 import { drawCrossBadge } from "../marks/badges.js";
-import { traceCross } from "../marks/shapes.js";
-import type { Theme } from "../palette.js";
+import { CROSS } from "../marks/shapes.js";
 import { answerText } from "./clients.js";
-import { type Spot, spotOnTrack } from "./tracks.js";
+import { spotOnTrack } from "./tracks.js";
 
 /** More than this at once would show nothing more. */
 const FLASHES_MAX = 96;
 /** Each lasts 0.7 s: with more of them at a time, more than three a second would come and go. */
 const COMMITTED_MAX = 2;
 
-/** Something that flashes: its share of its life, 0 to 1, is over. */
-type Flash = { readonly age: number } & (
-  | { readonly kind: "lost"; readonly from: Endpoint; readonly to: Endpoint; readonly way: number }
-  | { readonly kind: "elected" | "stale"; readonly replica: number }
-  | {
-      readonly kind: "committed" | "truncated";
-      readonly replica: number;
-      readonly from: number;
-      readonly to: number;
-    }
-  | { readonly kind: "answer"; readonly client: number; readonly text: string }
-);
+/** With reduced motion the same signs appear, but they keep the size that they have at this age. */
+const STILL_AGE = 0.35;
+
+interface Flash {
+  readonly what: TraceEvent;
+  readonly opacity: number;
+  /** How far it has grown, from 0 to 1. */
+  readonly growth: number;
+  /** For a commit, the replica's commit index before it: that tells which entries are new. */
+  readonly before: number | undefined;
+}
 
 /** What flashes at `nowUs`, of what has happened since then, oldest first. */
 export class Flashes {
-  readonly #flashes: Flash[] = [];
-  readonly #answers = new Map<number, string>();
+  /** The answer that each client has just received. */
+  readonly answers = new Map<number, string>();
+  /** Where a log has just been cut back. */
+  readonly cut: number | undefined;
+  readonly #flashes: Flash[];
 
-  constructor(recent: readonly Notice[], nowUs: number, speed: number) {
-    // What a leader had committed before tells how many entries are new.
+  constructor(recent: readonly Notice[], nowUs: number, speed: number, still: boolean) {
+    const flashes: Flash[] = [];
     const committed = new Map<number, number>();
     for (const { at_us, what } of recent) {
       const kind = flashKind(what);
@@ -52,220 +54,100 @@ export class Flashes {
       if ("committed" in what) {
         committed.set(what.committed.replica, what.committed.commit_index);
       }
-      if (age < 1) {
-        this.#add(flashOf(what, age, before));
+      if (age < 1 && "answered" in what) {
+        this.answers.set(what.answered.client, answerText(what.answered.answer));
+      } else if (age < 1) {
+        flashes.push({ what, before, opacity: 1 - age * age, growth: still ? STILL_AGE : age });
+        this.cut = "log_truncated" in what ? what.log_truncated.last_index + 1 : this.cut;
       }
     }
-    this.#calm();
-  }
-
-  /** So many frames around entries at once; more would be a flicker. */
-  #calm(): void {
-    const committed = this.#flashes.filter(({ kind }) => kind === "committed");
-    if (committed.length > COMMITTED_MAX) {
-      const rest = this.#flashes.filter(({ kind }) => kind !== "committed");
-      this.#flashes.splice(0, this.#flashes.length, ...rest);
-    }
-  }
-
-  /** Where a log has just been cut back. */
-  get cut(): number | undefined {
-    const last = this.#flashes.findLast(({ kind }) => kind === "truncated");
-    return last?.kind === "truncated" ? last.from : undefined;
-  }
-
-  /** The answer that a client has just received. */
-  answer(client: number): string | undefined {
-    return this.#answers.get(client);
+    const latest = flashes.slice(-FLASHES_MAX);
+    const calm = latest.filter(({ what }) => !("committed" in what));
+    this.#flashes = latest.length - calm.length > COMMITTED_MAX ? calm : latest;
   }
 
   /** Goes before the replicas: the rings that must not hide what is at their rims. */
-  drawBehind(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
-    { replicas }: Layout,
-    views: readonly ReplicaView[],
-    still: boolean,
-  ): void {
-    for (const flash of this.#flashes) {
-      if (flash.kind !== "stale" && flash.kind !== "elected") {
-        continue;
-      }
-      const seat = replicas[flash.replica - 1];
-      const stale = flash.kind === "stale";
-      if (seat && (stale || leads(views[flash.replica - 1]))) {
-        // With reduced motion the same signs appear, but none of them grows.
-        const radius = stale ? seat.r + 8 : seat.r * (1.1 + 0.8 * (still ? 0.35 : flash.age));
-        ctx.globalAlpha = opacity(flash.age);
-        ctx.beginPath();
-        ctx.arc(seat.x, seat.y, radius, 0, 2 * Math.PI);
-        ctx.lineWidth = stale ? 6 : 3;
-        ctx.strokeStyle = (stale ? theme.danger : theme.success).edge;
-        ctx.stroke();
+  drawBehind(brush: Brush, { replicas }: Layout, views: readonly ReplicaView[]): void {
+    const { danger, success } = brush.theme;
+    for (const { what, opacity, growth } of this.#flashes) {
+      const ring = ({ x, y }: Disc, r: number, colour: string, width: number) =>
+        brush.faded(opacity, () => brush.circle(x, y, r).stroke(colour, width));
+      const stale = "stale_read" in what && replicas[what.stale_read.replica - 1];
+      const elected = "leader_elected" in what ? views[what.leader_elected.replica - 1] : undefined;
+      const seat = elected && replicas[elected.id - 1];
+      if (stale) {
+        ring(stale, stale.r + 8, danger.edge, 6);
+      } else if (seat && elected.role === "leader" && elected.status !== "crashed") {
+        // A leader that has crashed or stepped down since is not celebrated any more.
+        ring(seat, seat.r * (1.1 + 0.8 * growth), success.edge, 3);
       }
     }
-    ctx.globalAlpha = 1;
   }
 
-  draw(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
-    layout: Layout,
-    grid: LogGrid | undefined,
-    still: boolean,
-  ): void {
+  draw(brush: Brush, layout: Layout, grid: LogGrid | undefined): void {
     for (const flash of this.#flashes) {
-      ctx.globalAlpha = opacity(flash.age);
-      drawFlash(ctx, theme, layout, grid, flash, still ? 0.35 : flash.age);
-    }
-    ctx.globalAlpha = 1;
-  }
-
-  #add(flash: Flash | undefined): void {
-    if (flash?.kind === "answer") {
-      this.#answers.set(flash.client, flash.text);
-    } else if (flash) {
-      if (this.#flashes.length >= FLASHES_MAX) {
-        this.#flashes.shift();
-      }
-      this.#flashes.push(flash);
+      brush.faded(flash.opacity, () => drawFlash(brush, layout, grid, flash));
     }
   }
 }
 
-function flashOf(what: TraceEvent, age: number, committed: number | undefined): Flash | undefined {
+function drawFlash(brush: Brush, layout: Layout, grid: LogGrid | undefined, flash: Flash): void {
+  const { what, growth, before } = flash;
+  const frame = ({ x, y, w, h }: Rect) => brush.box(x - 2, y - 2, w + 2, h + 4, 4);
   if ("message_lost" in what) {
-    const { from, to, way_ppm } = what.message_lost;
-    return { kind: "lost", age, from, to, way: way_ppm / 1e6 };
-  }
-  if ("leader_elected" in what) {
-    return { kind: "elected", age, replica: what.leader_elected.replica };
-  }
-  if ("stale_read" in what) {
-    return { kind: "stale", age, replica: what.stale_read.replica };
-  }
-  if ("log_truncated" in what) {
-    const { replica, last_index } = what.log_truncated;
-    return { kind: "truncated", age, replica, from: last_index + 1, to: last_index + 1 };
-  }
-  if ("committed" in what) {
+    const [from, to] = [
+      discOf(layout, what.message_lost.from),
+      discOf(layout, what.message_lost.to),
+    ];
+    if (from && to) {
+      const { x, y } = spotOnTrack(from, to, what.message_lost.way_ppm / 1e6);
+      drawLost(brush, x, y, layout.messageRadius, growth);
+    }
+  } else if ("stale_read" in what) {
+    const seat = layout.replicas[what.stale_read.replica - 1];
+    if (seat) {
+      drawStale(brush, seat);
+    }
+  } else if ("committed" in what) {
     const { replica, commit_index: to } = what.committed;
-    return { kind: "committed", age, replica, from: Math.min(to, (committed ?? to - 1) + 1), to };
-  }
-  if ("answered" in what) {
-    const { client, answer } = what.answered;
-    return { kind: "answer", age, client, text: answerText(answer) };
-  }
-  return undefined;
-}
-
-function drawFlash(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  layout: Layout,
-  grid: LogGrid | undefined,
-  flash: Flash,
-  age: number,
-): void {
-  switch (flash.kind) {
-    case "lost": {
-      const from = discOf(layout, flash.from);
-      const to = discOf(layout, flash.to);
-      if (from && to) {
-        const spot: Spot = { x: 0, y: 0, cos: 1, sin: 0, along: 0 };
-        spotOnTrack(from, to, flash.way, 0, spot);
-        drawLost(ctx, theme, spot.x, spot.y, layout.messageRadius, age);
-      }
-      break;
+    const cells = grid?.cells(replica, Math.min(to, (before ?? to) + 1), to);
+    if (cells) {
+      frame(cells).stroke(brush.theme.success.edge, 2.5);
     }
-    case "stale": {
-      const seat = layout.replicas[flash.replica - 1];
-      if (seat) {
-        drawStale(ctx, theme, seat);
-      }
-      break;
+  } else if ("log_truncated" in what) {
+    const { replica, last_index } = what.log_truncated;
+    const cell = grid?.cells(replica, last_index + 1, last_index + 1);
+    if (cell) {
+      frame(cell).stroke(brush.theme.danger.edge, 2.5);
+      // At the corner: within the frame is the entry that has replaced the lost one.
+      drawCrossBadge(brush, cell.x + cell.w - 3, cell.y, 7);
     }
-    case "committed":
-    case "truncated": {
-      const { replica, from, to } = flash;
-      const cells = grid?.cells(replica, from, to);
-      if (cells) {
-        const lost = flash.kind === "truncated";
-        ctx.beginPath();
-        ctx.roundRect(cells.x - 2, cells.y - 2, cells.w + 2, cells.h + 4, 4);
-        ctx.lineWidth = 2.5;
-        ctx.strokeStyle = (lost ? theme.danger : theme.success).edge;
-        ctx.stroke();
-        if (lost) {
-          // At the corner: within the frame is what came in its place.
-          drawCrossBadge(ctx, theme, cells.x + cells.w - 3, cells.y, 7);
-        }
-      }
-      break;
-    }
-    case "elected":
-      // It is all behind the replica.
-      break;
-    case "answer":
-      // The client itself says it.
-      break;
   }
-}
-
-/** Whoever has crashed or stepped down since is not celebrated any more. */
-function leads(replica: ReplicaView | undefined): boolean {
-  return replica?.role === "leader" && replica.status !== "crashed";
 }
 
 function discOf({ replicas, clients }: Layout, end: Endpoint): Disc | undefined {
   return "replica" in end ? replicas[end.replica - 1] : clients[end.client - 1];
 }
 
-function opacity(age: number): number {
-  return Math.max(0, 1 - age * age);
-}
-
 /**
  * A stale read: words across the lower rim of the replica that served it. What explains the read, a
  * lease or a handover, is at the upper rim; the ring is behind the replica.
  */
-function drawStale(ctx: CanvasRenderingContext2D, theme: Theme, { x, y, r }: Disc): void {
-  const text = words.stale_read;
-  setFont(ctx, theme.font, 13, 700);
-  const width = textWidth(ctx, text) + 16;
-  ctx.beginPath();
-  const middle = y + r + 2;
-  ctx.roundRect(x - width / 2, middle - 12, width, 24, 4);
-  ctx.fillStyle = theme.danger.fill;
-  ctx.fill();
-  ctx.textAlign = "center";
-  ctx.fillStyle = theme.danger.ink;
-  write(ctx, text, x, middle, 13);
+function drawStale(brush: Brush, { x, y, r }: Disc): void {
+  const width = brush.font("center", 700, 13).width(words.stale_read) + 16;
+  brush.box(x - width / 2, y + r - 10, width, 24, 4).fill(brush.theme.danger.fill);
+  brush.text(words.stale_read, x, y + r + 2, brush.theme.danger.ink);
 }
 
 /** A message bursts: an ✕, and splinters that fly apart. */
-export function drawLost(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  x: number,
-  y: number,
-  radius: number,
-  age: number,
-): void {
-  ctx.lineCap = "round";
-  ctx.strokeStyle = theme.danger.edge;
-  ctx.lineWidth = 1.5;
-  ctx.beginPath();
-  for (let splinter = 0; splinter < 8; splinter += 1) {
-    const angle = ((splinter + 0.5) / 8) * 2 * Math.PI;
-    const from = radius * (1 + 1.1 * age);
-    const to = from + radius * 0.5;
-    ctx.moveTo(x + from * Math.cos(angle), y + from * Math.sin(angle));
-    ctx.lineTo(x + to * Math.cos(angle), y + to * Math.sin(angle));
+export function drawLost(brush: Brush, x: number, y: number, radius: number, age: number): void {
+  const { edge } = brush.theme.danger;
+  const from = radius * (1 + 1.1 * age);
+  const to = from + radius / 2;
+  for (let angle = Math.PI / 8; angle < 2 * Math.PI; angle += Math.PI / 4) {
+    const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+    brush.line(x + from * cos, y + from * sin, x + to * cos, y + to * sin, "round");
+    brush.stroke(edge, 1.5);
   }
-  ctx.stroke();
-  ctx.lineWidth = Math.max(2.5, radius * 0.3);
-  ctx.beginPath();
-  traceCross(ctx, x, y, radius * 0.7);
-  ctx.stroke();
+  brush.shape(CROSS, x, y, radius * 0.7).stroke(edge, Math.max(2.5, radius * 0.3));
 }

@@ -1,259 +1,120 @@
 /** Draws the links between the replicas, cut and clogged ones too, and the islands of a partition. */
-import type { LinkView } from "../../../../pkg/raftarium.js";
-import type { Disc, Layout, Seat } from "../layout.js";
-import type { Theme } from "../palette.js";
-import { convexHull, findPartition, type Partition } from "./partitions.js";
-import { type Spot, spotOnTrack, traceTrack } from "./tracks.js";
+import type { LinkView, View } from "../../../../pkg/raftarium.js";
+import { type Brush, DOT } from "../brush.js";
+import type { Disc, Layout } from "../layout.js";
+import { convexHull, cutsIn, groupsOf } from "./partitions.js";
+import { spotOnTrack, trackOf } from "./tracks.js";
 
 /** With more replicas than this the links would be a grey disc, and are left out. */
 export const LINKED_MAX = 9;
 /** With more cuts than this the islands alone tell enough. */
 const CUTS_MAX = 120;
 
-/** Knows the links of one layout and one set of cuts, and draws them in a few calls. */
-export class LinkPainter {
-  #key = "";
-  #layout: Layout | undefined;
-  #partition: Partition | undefined;
-  #whole = new Path2D();
-  #islands: Path2D[] = [];
+/** A bar across the direction of travel. */
+const BAR = "M0,-1 V1";
 
-  /** Goes first: the islands lie under everything. */
-  drawIslands(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
-    layout: Layout,
-    cuts: readonly LinkView[],
-  ): void {
-    this.#prepare(layout, cuts);
-    const r = layout.replicas[0]?.r ?? 0;
-    // As wide a shore as there is room for between neighbours.
-    const shore = Math.max(r + 5, Math.min(r + 16, layout.spacing / 2 - 4));
-    ctx.lineJoin = "round";
-    ctx.lineCap = "round";
-    for (const [at, island] of this.#islands.entries()) {
-      const soil = theme.islands[at % theme.islands.length] ?? theme.faint;
-      ctx.strokeStyle = theme.rim;
-      ctx.lineWidth = 2 * shore;
-      ctx.stroke(island);
-      ctx.strokeStyle = soil;
-      ctx.fillStyle = soil;
-      ctx.lineWidth = 2 * shore - 2.5;
-      ctx.stroke(island);
-      ctx.fill(island);
-    }
-  }
-
-  drawLinks(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
-    layout: Layout,
-    cuts: readonly LinkView[],
-    clogs: readonly LinkView[],
-  ): void {
-    this.#prepare(layout, cuts);
-    ctx.lineWidth = 1;
-    ctx.strokeStyle = theme.rim;
-    ctx.stroke(this.#whole);
-    this.#drawCuts(ctx, theme, layout, cuts);
-    for (const { from, to } of clogs.slice(0, CUTS_MAX)) {
-      const start = layout.replicas[from - 1];
-      const end = layout.replicas[to - 1];
-      if (start && end) {
-        drawClog(ctx, theme, start, end);
+/** `lit`: the link that the pointer or the keyboard is on. */
+export function drawNetwork(
+  brush: Brush,
+  layout: Layout,
+  { cuts, clogs }: Pick<View, "cuts" | "clogs">,
+  lit: LinkView | undefined,
+): void {
+  const { theme } = brush;
+  const seats = layout.replicas;
+  const ids = seats.map((_, at) => at + 1);
+  const crowded = ids.length > LINKED_MAX;
+  const isCut = cutsIn(cuts);
+  // One direction that works is enough to be on the same island.
+  const islands = groupsOf(ids, (a, b) => !isCut(a, b) || !isCut(b, a));
+  const isApart = ({ from, to }: LinkView) =>
+    !islands.some((island) => island.includes(from) && island.includes(to));
+  const each = (links: readonly LinkView[], draw: (a: Disc, b: Disc, link: LinkView) => void) => {
+    for (const link of links.slice(0, CUTS_MAX)) {
+      const [a, b] = [seats[link.from - 1], seats[link.to - 1]];
+      if (a && b) {
+        draw(a, b, link);
       }
     }
-  }
+  };
 
-  #prepare(layout: Layout, cuts: readonly LinkView[]): void {
-    const key = cuts.map(({ from, to }) => from * 64 + to).join();
-    if (this.#layout === layout && this.#key === key) {
-      return;
-    }
-    this.#layout = layout;
-    this.#key = key;
-    const seats = layout.replicas;
-    const partition = findPartition(cuts, seats.length);
-    this.#partition = partition;
-
-    this.#whole = new Path2D();
-    if (seats.length <= LINKED_MAX) {
-      for (let a = 0; a < seats.length; a += 1) {
-        for (let b = a + 1; b < seats.length; b += 1) {
-          this.#addWhole(layout, partition, a, b);
-        }
-      }
-    }
-
-    this.#islands = [];
-    if (partition.islands > 1) {
-      const islands = Array.from({ length: partition.islands }, (_, island) =>
-        seats.filter((_, at) => partition.island[at] === island),
-      );
-      // A small island that lies before a large one is still seen.
-      islands.sort((a, b) => b.length - a.length);
-      this.#islands = islands.map(outline);
-    }
-  }
-
-  /** A link that works both ways is a line; of one that works one way, that way is a curve. */
-  #addWhole(layout: Layout, partition: Partition, a: number, b: number): void {
-    const one = layout.replicas[a];
-    const other = layout.replicas[b];
-    if (!one || !other) {
-      return;
-    }
-    const there = !partition.isCut(a + 1, b + 1);
-    const back = !partition.isCut(b + 1, a + 1);
+  drawIslands(brush, layout, islands.length > 1 ? islands : []);
+  each(lit ? [lit] : [], (a, b) => {
+    brush.line(a.x, a.y, b.x, b.y).stroke(theme.accent.edge, 16).stroke(theme.accent.tint, 12);
+  });
+  // A link that works both ways is a line. If only one way works, that way is a curve.
+  each(crowded ? [] : pairsOf(ids.length), (a, b, { from, to }) => {
+    const [there, back] = [!isCut(from, to), !isCut(to, from)];
     if (there && back) {
-      this.#whole.moveTo(one.x, one.y);
-      this.#whole.lineTo(other.x, other.y);
+      brush.line(a.x, a.y, b.x, b.y).stroke(theme.rim);
     } else if (there || back) {
-      traceTrack(this.#whole, there ? one : other, there ? other : one);
+      brush.path(there ? trackOf(a, b) : trackOf(b, a)).stroke(theme.rim);
     }
-  }
-
-  #drawCuts(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
-    layout: Layout,
-    cuts: readonly LinkView[],
-  ): void {
-    const partition = this.#partition;
-    if (!partition || cuts.length === 0) {
-      return;
+  });
+  const once = cuts.filter(({ from, to }) => from < to || !isCut(to, from));
+  each(crowded ? once.filter((link) => !isApart(link)) : once, (a, b, link) => {
+    if (isCut(link.to, link.from)) {
+      drawCutBothWays(brush, a, b, isApart(link) ? 0.45 : 1);
+    } else {
+      drawCutOneWay(brush, a, b);
     }
-    const crowded = layout.replicas.length > LINKED_MAX;
-    let drawn = 0;
-    for (const { from, to } of cuts) {
-      const start = layout.replicas[from - 1];
-      const end = layout.replicas[to - 1];
-      const both = partition.isCut(to, from);
-      const apart = partition.island[from - 1] !== partition.island[to - 1];
-      if (!start || !end || (both && from > to) || (crowded && apart) || drawn >= CUTS_MAX) {
-        continue;
-      }
-      drawn += 1;
-      if (both) {
-        drawCutBothWays(ctx, theme, start, end, apart ? 0.45 : 1);
-      } else {
-        drawCutOneWay(ctx, theme, start, end);
-      }
-    }
-  }
+  });
+  each(clogs, (a, b) => drawClog(brush, a, b));
 }
 
-/** The path that a broad brush follows to paint an island. */
-function outline(seats: readonly Seat[]): Path2D {
-  const path = new Path2D();
-  const [first, ...others] = convexHull(seats);
-  if (!first) {
-    return path;
-  }
-  path.moveTo(first.x, first.y);
-  // A line without any length would leave no trace.
-  path.lineTo(first.x + 0.1, first.y);
-  for (const { x, y } of others) {
-    path.lineTo(x, y);
-  }
-  path.closePath();
-  return path;
+/** Each link among that many replicas once, from the lower number to the higher. */
+export function pairsOf(count: number): LinkView[] {
+  const ids = Array.from({ length: count }, (_, at) => at + 1);
+  return ids.flatMap((from) => ids.slice(from).map((to) => ({ from, to })));
 }
 
-const spot: Spot = { x: 0, y: 0, cos: 1, sin: 0, along: 0 };
+/** An island is a very broad line around its replicas. */
+function drawIslands(brush: Brush, { replicas, spacing }: Layout, islands: number[][]): void {
+  const { theme } = brush;
+  const r = replicas[0]?.r ?? 0;
+  // As wide a shore as there is room for between neighbours.
+  const shore = Math.max(r + 5, Math.min(r + 16, spacing / 2 - 4));
+  // The largest first, so that a small island that lies before it is still seen.
+  for (const [at, ids] of islands.toSorted((a, b) => b.length - a.length).entries()) {
+    const hull = convexHull(ids.flatMap((id) => replicas[id - 1] ?? []));
+    const soil = theme.islands[at % theme.islands.length] ?? theme.faint;
+    // The small step at the end is for a single replica: a line without length leaves no trace.
+    brush.path(new Path2D(`M${hull.map(({ x, y }) => `${x},${y}`).join(" ")} h.1 z`), "round");
+    brush.stroke(theme.rim, 2 * shore);
+    brush.stroke(soil, 2 * shore - 2.5).fill(soil);
+  }
+}
 
 /**
  * A dashed line with a gap in the middle, and a bar on each side of the gap. `strength`
  * is that of the line: between islands there are many, and the water tells the same.
  */
-export function drawCutBothWays(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  a: Disc,
-  b: Disc,
-  strength = 1,
-): void {
-  const dx = b.x - a.x;
-  const dy = b.y - a.y;
-  const length = Math.max(1, Math.hypot(dx, dy));
-  const gap = Math.min(7, length * 0.06) / length;
-  ctx.strokeStyle = theme.danger.edge;
-  ctx.lineWidth = 1.5;
-  ctx.setLineDash([5, 5]);
-  ctx.beginPath();
-  ctx.moveTo(a.x, a.y);
-  ctx.lineTo(a.x + dx * (0.5 - gap), a.y + dy * (0.5 - gap));
-  ctx.moveTo(b.x, b.y);
-  ctx.lineTo(a.x + dx * (0.5 + gap), a.y + dy * (0.5 + gap));
-  ctx.globalAlpha = strength;
-  ctx.stroke();
-  ctx.globalAlpha = 1;
-  ctx.setLineDash([]);
-  ctx.lineWidth = 2.5;
-  ctx.beginPath();
-  for (const side of [0.5 - gap, 0.5 + gap]) {
-    traceBar(ctx, a.x + dx * side, a.y + dy * side, dx / length, dy / length, 6);
+export function drawCutBothWays(brush: Brush, a: Disc, b: Disc, strength = 1): void {
+  const { edge } = brush.theme.danger;
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const gap = Math.min(7 / Math.hypot(dx, dy), 0.06);
+  for (const end of [a, b]) {
+    const share = end === a ? 0.5 - gap : 0.5 + gap;
+    const [x, y] = [a.x + dx * share, a.y + dy * share];
+    brush.faded(strength, () => brush.line(end.x, end.y, x, y, "round").stroke(edge, 1.5, [5, 5]));
+    brush.shape(BAR, x, y, 6, Math.atan2(dy, dx)).stroke(edge, 2.5);
   }
-  ctx.stroke();
 }
 
 /** The track of the direction that is cut: dashed, with an arrow that runs into a bar. */
-export function drawCutOneWay(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  from: Disc,
-  to: Disc,
-): void {
-  ctx.strokeStyle = theme.danger.edge;
-  ctx.lineWidth = 1.5;
-  ctx.setLineDash([5, 5]);
-  ctx.beginPath();
-  traceTrack(ctx, from, to);
-  ctx.stroke();
-  ctx.setLineDash([]);
-  spotOnTrack(from, to, 0.55, 0, spot);
-  const { x, y, cos, sin } = spot;
-  ctx.fillStyle = theme.danger.edge;
-  ctx.beginPath();
-  ctx.moveTo(x - 2 * cos, y - 2 * sin);
-  ctx.lineTo(x - 14 * cos - 6 * sin, y - 14 * sin + 6 * cos);
-  ctx.lineTo(x - 14 * cos + 6 * sin, y - 14 * sin - 6 * cos);
-  ctx.fill();
-  ctx.lineWidth = 3;
-  ctx.beginPath();
-  traceBar(ctx, x + 1.5 * cos, y + 1.5 * sin, cos, sin, 8);
-  ctx.stroke();
+export function drawCutOneWay(brush: Brush, from: Disc, to: Disc): void {
+  const { edge } = brush.theme.danger;
+  const { x, y, angle } = spotOnTrack(from, to, 0.55);
+  brush.path(trackOf(from, to), "round").stroke(edge, 1.5, [5, 5]);
+  brush.shape("M-3.5,0 l-12,6 v-12 z", x, y, 1, angle).fill(edge);
+  brush.shape(BAR, x, y, 8, angle).stroke(edge, 3);
 }
 
 /** The track of the direction that is clogged: dots that queue before a bar. */
-export function drawClog(ctx: CanvasRenderingContext2D, theme: Theme, from: Disc, to: Disc): void {
-  ctx.strokeStyle = theme.ink;
-  ctx.fillStyle = theme.ink;
-  ctx.lineWidth = 1;
-  ctx.beginPath();
-  traceTrack(ctx, from, to);
-  ctx.stroke();
-  spotOnTrack(from, to, 0.75, 0, spot);
-  const { x, y, cos, sin } = spot;
-  ctx.lineWidth = 3;
-  ctx.beginPath();
-  traceBar(ctx, x, y, cos, sin, 8);
-  ctx.stroke();
-  for (const behind of [7, 14, 21]) {
-    ctx.beginPath();
-    ctx.arc(x - behind * cos, y - behind * sin, 2.5, 0, 2 * Math.PI);
-    ctx.fill();
-  }
-}
-
-function traceBar(
-  ctx: CanvasRenderingContext2D,
-  x: number,
-  y: number,
-  cos: number,
-  sin: number,
-  half: number,
-): void {
-  ctx.moveTo(x - half * sin, y + half * cos);
-  ctx.lineTo(x + half * sin, y - half * cos);
+export function drawClog(brush: Brush, from: Disc, to: Disc): void {
+  const { theme } = brush;
+  const { x, y, angle } = spotOnTrack(from, to, 0.75);
+  brush.path(trackOf(from, to)).stroke(theme.ink);
+  brush.shape(BAR, x, y, 8, angle).stroke(theme.ink, 3);
+  brush.shape("M-7,0 h-15", x, y, 1, angle).stroke(theme.ink, 5, [DOT, 7]);
 }

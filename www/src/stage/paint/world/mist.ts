@@ -4,7 +4,13 @@
  * is seen is where there is how much traffic. That is kept on a canvas of its own, no larger than the
  * ring: copied into another one, it would cost more than all that is drawn there.
  */
+
+import { sizeCanvas } from "../../../ui/canvas.js";
+import { Brush } from "../brush.js";
 import { type Layout, ringBox } from "../layout.js";
+import type { Theme } from "../palette.js";
+import type { Flight } from "./flight.js";
+import { drawDot } from "./messages.js";
 
 /** Traces fade to a third in this time. */
 const FADE_MS = 300;
@@ -27,26 +33,10 @@ export class Mist {
     this.#ctx.canvas.hidden = true;
   }
 
-  /**
-   * `paint` draws the messages of this frame with the opacity that it is given. A unit of the layout
-   * is `scale` device pixels and `zoom` CSS pixels.
-   */
-  draw(
-    layout: Layout,
-    scale: number,
-    zoom: number,
-    paint: (mist: CanvasRenderingContext2D, strength: number) => void,
-  ): void {
-    const mist = this.#ctx;
-    const { canvas } = mist;
-    const ring = ringBox(layout);
-    const [width, height] = [Math.round(ring.width * scale), Math.round(ring.height * scale)];
-    if (canvas.width !== width || canvas.height !== height) {
-      canvas.width = width;
-      canvas.height = height;
-      canvas.style.width = `${(width * zoom) / scale}px`;
-      canvas.style.height = `${(height * zoom) / scale}px`;
-    }
+  /** A unit of the layout is `scale` device pixels and `zoom` CSS pixels. */
+  draw(theme: Theme, layout: Layout, flight: Flight, scale: number, zoom: number): void {
+    const ctx = this.#ctx;
+    const { canvas } = ctx;
     const nowMs = performance.now();
     if (!canvas.hidden && nowMs - this.#drawnMs < PERIOD_MS) {
       return;
@@ -54,12 +44,18 @@ export class Mist {
     const share = canvas.hidden ? 1 : 1 - Math.exp((this.#drawnMs - nowMs) / FADE_MS);
     this.#drawnMs = nowMs;
     canvas.hidden = false;
-    mist.setTransform(1, 0, 0, 1, 0, 0);
-    mist.globalAlpha = share;
-    mist.globalCompositeOperation = "destination-out";
-    mist.fillRect(0, 0, width, height);
-    mist.globalCompositeOperation = "source-over";
-    mist.setTransform(scale, 0, 0, scale, 0, 0);
-    paint(mist, Math.min(TRACE_MAX, 3 * share));
+    const { width, height } = ringBox(layout);
+    sizeCanvas(ctx, width, height, scale);
+    canvas.style.width = `${width * zoom}px`;
+    canvas.style.height = `${height * zoom}px`;
+    const brush = new Brush(ctx, theme);
+    ctx.globalCompositeOperation = "destination-out";
+    brush.faded(share, () => ctx.fillRect(0, 0, width, height));
+    ctx.globalCompositeOperation = "source-over";
+    brush.faded(Math.min(TRACE_MAX, 3 * share), () => {
+      for (const message of flight) {
+        drawDot(brush, message, layout.messageRadius);
+      }
+    });
   }
 }

@@ -1,44 +1,32 @@
-/**
- * The groups of replicas that can still reach one another. Replicas joined by links that
- * work in at least one direction, directly or over others, are on one island.
- */
+/** The groups of replicas that can still reach one another, and the outline around a group. */
 import type { LinkView } from "../../../../pkg/raftarium.js";
 import type { Disc } from "../layout.js";
 
-export interface Partition {
-  /** The island of each replica, in the order of their numbers: 0, 1, 2 … */
-  readonly island: readonly number[];
-  readonly islands: number;
-  isCut(from: number, to: number): boolean;
+/** Looks up whether one direction of a link is among the cuts. */
+export function cutsIn(cuts: readonly LinkView[]): (from: number, to: number) => boolean {
+  const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+  return (from, to) => cut.has(`${from} ${to}`);
 }
 
-export function findPartition(cuts: readonly LinkView[], count: number): Partition {
-  const cut = new Uint8Array((count + 1) * (count + 1));
-  for (const { from, to } of cuts) {
-    cut[from * (count + 1) + to] = 1;
-  }
-  const isCut = (from: number, to: number) => cut[from * (count + 1) + to] === 1;
-
-  const island: number[] = new Array(count).fill(-1);
-  let islands = 0;
-  for (let first = 0; first < count; first += 1) {
-    if (island[first] !== -1) {
-      continue;
-    }
-    const shore = [first];
-    island[first] = islands;
-    for (let at = shore.pop(); at !== undefined; at = shore.pop()) {
-      for (let other = 0; other < count; other += 1) {
-        const joined = !isCut(at + 1, other + 1) || !isCut(other + 1, at + 1);
-        if (island[other] === -1 && joined) {
-          island[other] = islands;
-          shore.push(other);
+/** The groups of replicas that are joined, directly or over others. */
+export function groupsOf(ids: readonly number[], joined: (a: number, b: number) => boolean) {
+  const left = new Set(ids);
+  const groups: number[][] = [];
+  for (const first of left) {
+    left.delete(first);
+    const group = [first];
+    // The group grows while it is gone through.
+    for (const member of group) {
+      for (const other of left) {
+        if (joined(member, other)) {
+          left.delete(other);
+          group.push(other);
         }
       }
     }
-    islands += 1;
+    groups.push(group);
   }
-  return { island, islands, isCut };
+  return groups;
 }
 
 /** The smallest convex polygon around the centres, by Andrew's monotone chain. */

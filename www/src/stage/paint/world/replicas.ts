@@ -13,8 +13,9 @@ import type {
 import { halvesOf, isJoint, standingIn } from "../../../core/membership.js";
 import type { Held } from "../../../core/world/details.js";
 import { say } from "../../../text/say.js";
-import { fit, setFont, TEXT_MIN, textWidth, write } from "../canvas-text.js";
-import { NAMED_INSIDE, type Seat, TERM_INSIDE } from "../layout.js";
+import type { Brush } from "../brush.js";
+import { TEXT_MIN } from "../canvas-text.js";
+import { type Disc, type Layout, NAMED_INSIDE, type Seat, TERM_INSIDE } from "../layout.js";
 import {
   drawCorruptBadge,
   drawCrossBadge,
@@ -32,10 +33,10 @@ import {
   drawVotesPill,
   drawWaitingPill,
 } from "../marks/pills.js";
-import { traceCross } from "../marks/shapes.js";
+import { CROSS } from "../marks/shapes.js";
 import { nameOf } from "../name.js";
-import { type Paint, type Theme, termPlace } from "../palette.js";
-import { DiscStamps, drawDisc, drawTimer, timerOf } from "./discs.js";
+import { type Paint, termPaint } from "../palette.js";
+import { drawDisc, drawTimer } from "./discs.js";
 
 /** Nodes smaller than this have two lines of text instead of three. */
 const ROLE_INSIDE = 30;
@@ -53,84 +54,65 @@ interface Member {
   readonly replica: ReplicaView;
   readonly standing: MemberKind;
   readonly membership: MembershipView | undefined;
+  readonly paint: Paint;
+  /** The colour of the texts on its disc. */
+  readonly ink: string;
 }
 
 /** What of a replica is told to whoever learns. */
-interface Told {
+export interface Plain {
   readonly timers: boolean;
   readonly terms: boolean;
+  /** The newest value that a replica has; `undefined` if there is none to show. */
   held(replica: ReplicaView): Held | undefined;
 }
 
-/** Draws replicas. Keeps what it has drawn of small ones, which are many, from frame to frame. */
-export class ReplicaPainter {
-  #stamps: DiscStamps | undefined;
-
-  /**
-   * Draws one replica as it is at `nowUs`, in a cluster of this configuration. A unit is `scale` device
-   * pixels. `plain`: only that is told of it.
-   */
-  draw(
-    ctx: CanvasRenderingContext2D,
-    theme: Theme,
-    seat: Seat,
-    replica: ReplicaView,
-    membership: MembershipView | undefined,
-    nowUs: number,
-    scale: number,
-    plain?: Told,
-  ): void {
+/** Draws the replicas as they are at `nowUs`, in a cluster of this configuration. */
+export function drawReplicas(
+  brush: Brush,
+  layout: Layout,
+  replicas: readonly ReplicaView[],
+  nowUs: number,
+  membership?: MembershipView,
+  plain?: Plain,
+): void {
+  const { theme } = brush;
+  for (const replica of replicas) {
+    const seat = layout.replicas[replica.id - 1];
     const standing = standingIn(membership, replica.id);
-    const member = { replica, standing, membership };
-    const { status, role, term } = replica;
-    const crashed = status === "crashed";
-    const outside = standing === "outsider";
-    const place = crashed || outside ? -1 : termPlace(theme, term);
-    const paint = theme.terms[place] ?? theme.plain;
-    const votes = standing === "voter" || standing === "outgoing";
-    const look = { place, role, crashed, outside, votes };
-    const running = plain?.timers === false ? undefined : timerOf(replica, nowUs);
-    const timer = running?.kind === "leader" ? undefined : running;
-    if (seat.r < NAMED_INSIDE) {
-      this.#stamps = DiscStamps.for(this.#stamps, theme, seat.r, scale);
-      this.#stamps.draw(ctx, seat, look, timer);
-    } else {
-      if (timer) {
-        drawTimer(ctx, theme, seat, timer);
-      }
-      drawDisc(ctx, theme, seat, look);
-    }
-    drawReceived(ctx, theme, seat, replica);
-    if (plain && seat.r >= NAMED_INSIDE) {
-      drawPlainTexts(ctx, theme, seat, member, paint, plain);
-    } else {
-      drawTexts(ctx, theme, seat, member, paint);
-    }
-    drawBadges(ctx, theme, seat, replica, paint);
-    if (seat.r >= NAMED_INSIDE && !crashed) {
-      drawPills(ctx, theme, seat, member, nowUs);
+    const faint = replica.status === "crashed" || standing === "outsider";
+    const paint = faint ? theme.plain : termPaint(theme, replica.term);
+    const ink = faint ? theme.muted : replica.role === "leader" ? paint.ink : theme.ink;
+    if (seat) {
+      drawReplica(brush, seat, { replica, standing, membership, paint, ink }, nowUs, plain);
     }
   }
 }
 
-/** A follower that starts anew from a snapshot fills up along its rim. */
-function drawReceived(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  { x, y, r }: Seat,
-  { receiving }: ReplicaView,
-): void {
-  if (!receiving) {
-    return;
+function drawReplica(brush: Brush, seat: Seat, member: Member, nowUs: number, plain?: Plain): void {
+  const { replica, standing, paint } = member;
+  const small = seat.r < NAMED_INSIDE;
+  if (plain?.timers !== false) {
+    drawTimer(brush, seat, replica, nowUs);
   }
-  const share = receiving.received / Math.max(1, receiving.total);
-  const top = -Math.PI / 2;
-  ctx.beginPath();
-  ctx.arc(x, y, r - (r < NAMED_INSIDE ? 2.5 : 4), top, top + share * 2 * Math.PI);
-  ctx.lineCap = "butt";
-  ctx.lineWidth = r < NAMED_INSIDE ? 2.5 : 4;
-  ctx.strokeStyle = theme.accent.edge;
-  ctx.stroke();
+  drawDisc(brush, seat, replica, standing, paint);
+  if (replica.receiving) {
+    // A follower that starts anew from a snapshot fills up along its rim.
+    const share = replica.receiving.received / Math.max(1, replica.receiving.total);
+    const width = small ? 2.5 : 4;
+    brush.circle(seat.x, seat.y, seat.r - width, share).stroke(brush.theme.accent.edge, width);
+  }
+  if (small) {
+    drawSmallTexts(brush, seat, member);
+  } else if (plain) {
+    drawPlainTexts(brush, seat, member, plain);
+  } else {
+    drawTexts(brush, seat, member);
+  }
+  drawBadges(brush, seat, replica, paint);
+  if (!small && replica.status !== "crashed") {
+    drawPills(brush, seat, member, nowUs);
+  }
 }
 
 /** What a replica does, for whoever has not heard of roles yet; a follower does nothing special. */
@@ -142,14 +124,8 @@ const DOES: Record<RoleKind, string | undefined> = {
 };
 
 /** Its name, what it does, and the value that it holds: solid if it knows that this is committed. */
-function drawPlainTexts(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  { x, y, r }: Seat,
-  { replica, standing }: Member,
-  paint: Paint,
-  { terms, held }: Told,
-): void {
+function drawPlainTexts(brush: Brush, { x, y, r }: Seat, member: Member, { terms, held }: Plain) {
+  const { replica, paint, ink } = member;
   const crashed = replica.status === "crashed";
   const leads = replica.role === "leader" && !crashed;
   const value = crashed ? undefined : held(replica);
@@ -171,115 +147,64 @@ function drawPlainTexts(
   const pitch = small * 1.25;
   const box = value ? r * 0.44 : 0;
   let middle = y - (box + (lines.length - 1) * pitch) / 2;
-  ctx.textAlign = "center";
-  ctx.fillStyle = leads ? paint.ink : crashed || standing === "outsider" ? theme.muted : theme.ink;
   for (const [place, line] of lines.entries()) {
-    const high = place === 0 ? size : small;
-    setFont(ctx, theme.font, high, place === 0 || leads ? 700 : 400);
-    write(ctx, fit(ctx, line, 1.9 * r), x, middle, high);
+    brush.font("center", place === 0 || leads ? 700 : 400, place === 0 ? size : small);
+    brush.text(line, x, middle, ink, 1.9 * r);
     middle += place === 0 ? size * 0.5 + pitch * 0.55 : pitch;
   }
   if (value) {
-    drawHeld(ctx, theme, paint, value, x, middle - pitch / 2 + 2, r);
+    drawHeld(brush, paint, value, { x, y: middle - pitch / 2 + 2, r });
   }
 }
 
-/** A plate from its upper edge on. */
-function drawHeld(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  paint: Paint,
-  { text, sure }: Held,
-  x: number,
-  top: number,
-  r: number,
-): void {
+/** A plate with its upper edge at `y`, for a replica of the radius `r`. */
+function drawHeld(brush: Brush, paint: Paint, { text, sure }: Held, { x, y, r }: Disc): void {
   const size = Math.max(TEXT_MIN, r * 0.27);
   const [width, height] = [Math.max(34, r * 1.1), size + Math.max(4, r * 0.16)];
-  ctx.beginPath();
-  ctx.roundRect(x - width / 2, top, width, height, r * 0.11);
-  ctx.fillStyle = theme.surface;
-  ctx.fill();
+  brush.box(x - width / 2, y, width, height, r * 0.11).fill(brush.theme.surface);
   if (!sure) {
-    ctx.lineWidth = 1.75;
-    ctx.strokeStyle = paint.edge;
-    ctx.setLineDash([4, 3]);
-    ctx.stroke();
-    ctx.setLineDash([]);
+    brush.stroke(paint.edge, 1.75, [4, 3]);
   }
-  setFont(ctx, theme.font, size, 700);
-  ctx.fillStyle = theme.ink;
-  write(ctx, fit(ctx, text, width - 6), x, top + height / 2, size);
+  brush.font("center", 700, size).text(text, x, y + height / 2, brush.theme.ink, width - 6);
 }
 
-function drawTexts(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  seat: Seat,
-  member: Member,
-  paint: Paint,
-): void {
-  const { x, y, r } = seat;
-  const { replica } = member;
-  const faint = replica.status === "crashed" || member.standing === "outsider";
-  const leads = replica.role === "leader" && !faint;
-  const ink = faint ? theme.muted : leads ? paint.ink : theme.ink;
-  ctx.textAlign = "center";
-  ctx.fillStyle = ink;
+function drawTexts(brush: Brush, { x, y, r }: Seat, member: Member): void {
+  const { replica, ink } = member;
   if (r >= ROLE_INSIDE) {
     const pitch = Math.max(12.5, r * 0.37);
     const size = Math.max(12, Math.min(21, r * 0.36));
     const below = Math.max(TEXT_MIN, Math.min(15, r * 0.26));
-    setFont(ctx, theme.font, size, 700);
-    write(ctx, nameOf(ctx, replica, 1.6 * r), x, y - pitch, size);
-    setFont(ctx, theme.font, below, replica.role === "follower" ? 400 : 600);
-    write(ctx, roleWord(ctx, member, 2 * r - 8), x, y + 1, below);
-    setFont(ctx, theme.font, below);
-    write(ctx, fit(ctx, say(words.term, { term: replica.term }), 1.5 * r), x, y + pitch + 1, below);
-  } else if (r >= NAMED_INSIDE) {
-    setFont(ctx, theme.font, 12, 700);
-    write(ctx, nameOf(ctx, replica, 1.8 * r), x, y - 6.5, 12);
-    setFont(ctx, theme.font, TEXT_MIN);
-    write(ctx, fit(ctx, `t${replica.term}`, 1.7 * r), x, y + 7, TEXT_MIN);
+    brush.font("center", 700, size).text(nameOf(brush, replica, 1.6 * r), x, y - pitch, ink);
+    brush.font("center", replica.role === "follower" ? 400 : 600, below);
+    brush.text(roleWord(brush, member, 2 * r - 8), x, y + 1, ink);
+    brush.font("center", 400, below);
+    brush.text(say(words.term, { term: replica.term }), x, y + pitch + 1, ink, 1.5 * r);
   } else {
-    drawSmallTexts(ctx, theme, seat, replica);
+    brush.font("center", 700, 12).text(nameOf(brush, replica, 1.8 * r), x, y - 6.5, ink);
+    brush.font("center").text(`t${replica.term}`, x, y + 7, ink, 1.7 * r);
   }
 }
 
 /** The term inside, the name outside, as far as there is room for them. */
-function drawSmallTexts(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  { x, y, r, labelX, labelY }: Seat,
-  replica: ReplicaView,
-): void {
+function drawSmallTexts(brush: Brush, { x, y, r, labelX, labelY }: Seat, { replica, ink }: Member) {
+  const { theme } = brush;
+  const follows = replica.role === "follower";
+  const term = String(replica.term);
+  brush.font("center", follows ? 400 : 700);
   if (replica.status === "crashed") {
-    ctx.strokeStyle = theme.muted;
-    ctx.lineWidth = 2;
-    ctx.beginPath();
-    traceCross(ctx, x, y, r * 0.45);
-    ctx.stroke();
-  } else if (r >= TERM_INSIDE) {
-    setFont(ctx, theme.font, TEXT_MIN, replica.role === "follower" ? 400 : 700);
-    const term = String(replica.term);
-    if (textWidth(ctx, term) <= 2 * r - 4) {
-      write(ctx, term, x, y, TEXT_MIN);
-    }
+    brush.shape(CROSS, x, y, r * 0.4).stroke(theme.muted, 2);
+  } else if (r >= TERM_INSIDE && brush.width(term) <= 2 * r - 4) {
+    brush.text(term, x, y, ink);
   }
-  const tellsName = r >= 11 || replica.role !== "follower";
-  if (tellsName) {
-    setFont(ctx, theme.font, TEXT_MIN, replica.role === "leader" ? 700 : 400);
-    ctx.fillStyle = replica.role === "follower" ? theme.muted : theme.ink;
-    const off = r + 6 + 8;
-    write(ctx, nameOf(ctx, replica, 30, ""), x + labelX * off, y + labelY * off, TEXT_MIN);
+  if (r >= 11 || !follows) {
+    const [nameX, nameY] = [x + labelX * (r + 14), y + labelY * (r + 14)];
+    brush.font("center", replica.role === "leader" ? 700 : 400);
+    brush.text(nameOf(brush, replica, 30, ""), nameX, nameY, follows ? theme.muted : theme.ink);
   }
 }
 
-function roleWord(
-  ctx: CanvasRenderingContext2D,
-  { replica: { status, role, corrupt }, standing }: Member,
-  room: number,
-): string {
+function roleWord(brush: Brush, { replica, standing }: Member, room: number): string {
+  const { status, role, corrupt } = replica;
   if (status === "crashed") {
     return corrupt ? words.corrupt : words.crashed;
   }
@@ -290,16 +215,10 @@ function roleWord(
     return words.outside;
   }
   const names = ROLE_NAMES[role];
-  return names.find((name) => textWidth(ctx, name) <= room) ?? names.at(-1) ?? "";
+  return names.find((name) => brush.width(name) <= room) ?? names.at(-1) ?? "";
 }
 
-function drawBadges(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  { x, y, r }: Seat,
-  replica: ReplicaView,
-  paint: Paint,
-): void {
+function drawBadges(brush: Brush, { x, y, r }: Seat, replica: ReplicaView, paint: Paint): void {
   const small = r < NAMED_INSIDE;
   // Half past ten: what is left of a timer is seen longest on the other side.
   const reach = (small ? r + 1 : r + 3) * Math.SQRT1_2;
@@ -308,34 +227,33 @@ function drawBadges(
   const size = small ? 5.5 : Math.max(8, Math.min(11, r * 0.23));
   if (replica.status === "crashed") {
     if (!small) {
-      drawCrossBadge(ctx, theme, left, top, size);
+      drawCrossBadge(brush, left, top, size);
     }
     if (replica.corrupt) {
-      drawCorruptBadge(ctx, theme, x + reach + 2, y + reach + 2, size);
+      drawCorruptBadge(brush, x + reach + 2, y + reach + 2, size);
     }
     return;
   }
   if (replica.role === "leader") {
-    drawStarBadge(ctx, theme, paint, left, top, size);
+    drawStarBadge(brush, paint, left, top, size);
   }
   if (replica.status === "paused") {
-    drawPauseBadge(ctx, theme, x + reach, top, size);
+    drawPauseBadge(brush, x + reach, top, size);
   } else if (replica.stalled_until_us !== undefined) {
-    drawStalledBadge(ctx, theme, x + reach, top, size);
+    drawStalledBadge(brush, x + reach, top, size);
   } else if (replica.clock_rate_ppm !== 1_000_000 && replica.status === "running") {
     // At three o'clock: above there may be a lease, and it is this clock that decides when that ends.
     const side = small ? x + reach : x + r + 12;
-    drawRateBadge(ctx, theme, side, small ? top : y, size, replica.clock_rate_ppm);
+    drawRateBadge(brush, side, small ? top : y, size, replica.clock_rate_ppm);
   }
   if (replica.writing && !small) {
-    drawDiskBadge(ctx, theme, x + reach + 2, y + reach + 2, size);
+    drawDiskBadge(brush, x + reach + 2, y + reach + 2, size);
   }
 }
 
 /** Above: what belongs to the role. Below: the halves of a joint configuration. At the side: waiting requests. */
 function drawPills(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   { x, y, r }: Seat,
   { replica, membership }: Member,
   nowUs: number,
@@ -347,24 +265,24 @@ function drawPills(
   if ((role === "candidate" || role === "pre_candidate") && isCounted) {
     // Wider than a badge: further up, where it hides no name.
     const halves = halvesOf(replica.membership);
-    drawVotesPill(ctx, theme, halves, replica.votes, x - 0.45 * r, above);
+    drawVotesPill(brush, halves, replica.votes, x - 0.45 * r, above);
   } else if (receiving) {
     const share = receiving.received / Math.max(1, receiving.total);
-    drawReceivingPill(ctx, theme, share, x - 0.45 * r, above);
+    drawReceivingPill(brush, share, x - 0.45 * r, above);
   } else if (successor !== undefined) {
-    drawHandoverPill(ctx, theme, successor, x + 0.35 * r, above);
+    drawHandoverPill(brush, successor, x + 0.35 * r, above);
   } else if (leaseUs !== undefined && leaseUs > nowUs) {
-    drawLeasePill(ctx, theme, leaseUs - nowUs, x + 0.35 * r, above);
+    drawLeasePill(brush, leaseUs - nowUs, x + 0.35 * r, above);
   }
   const waiting = replica.waiting_reads + replica.waiting_requests;
   if (waiting > 0) {
-    drawWaitingPill(ctx, theme, waiting, x - r - 2, y + 0.3 * r);
+    drawWaitingPill(brush, waiting, x - r - 2, y + 0.3 * r);
   }
   if (membership && isJoint(membership)) {
     const { id } = replica;
     const votesIn = { old: membership.outgoing.includes(id), new: membership.voters.includes(id) };
     if (votesIn.old || votesIn.new) {
-      drawHalvesPill(ctx, theme, votesIn, x, y + r + 5);
+      drawHalvesPill(brush, votesIn, x, y + r + 5);
     }
   }
 }

@@ -1,11 +1,12 @@
 /** Where there is room for words, a message says what it is: `x=7`, `vote?`, `yes`. A heartbeat is a heart. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { MessageKind } from "../../../../pkg/raftarium.js";
-import { kindsByNumber } from "../../../core/in-flight.js";
-import { fit, setFont, TEXT_MIN, textWidth, write } from "../canvas-text.js";
-import { type Paint, type Theme, termPaint } from "../palette.js";
-import type { Flight } from "./flight.js";
+import type { Brush } from "../brush.js";
+import { fit, TEXT_MIN } from "../canvas-text.js";
+import { type Paint, termPaint } from "../palette.js";
+import type { Flight, PlacedMessage } from "./flight.js";
 import type { MessageStyle } from "./messages.js";
+import type { Spot } from "./tracks.js";
 
 /** Of more messages than these nobody reads each. */
 export const SAID_MAX = 32;
@@ -15,8 +16,9 @@ export const SAID_RADIUS = 9;
 export const SAID_RADIUS_PLAIN = 7;
 const WIDTH_MAX = 96;
 const TAIL = 44;
+const HEART = "M0,.9 C-1.7,-.2 -.8,-1.3 0,-.4 C.8,-1.3 1.7,-.2 0,.9";
 
-/** What a message says by its kind alone; none: that is in what it carries. */
+/** What a message says by its kind alone; `undefined` if it says what it carries. */
 const WORDS: Record<MessageKind, string | undefined> = {
   request_vote: words.says_request_vote,
   vote_granted: words.says_vote_granted,
@@ -53,104 +55,48 @@ const HOLLOW: readonly MessageKind[] = [
 
 /** Draws the messages; `carried` is what one carries, in a few characters. */
 export function drawSaid(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
+  brush: Brush,
   flight: Flight,
   { tails, radius }: Pick<MessageStyle, "tails" | "radius">,
   carried: (id: number) => string,
 ): void {
+  const { theme } = brush;
   const size = Math.max(TEXT_MIN, Math.min(14, radius * 1.4));
-  for (let at = 0; at < flight.count; at += 1) {
-    const kind = kindsByNumber()[flight.kind[at] ?? 0] ?? "heartbeat";
-    const paint = termPaint(theme, flight.term[at] ?? 0);
-    const [x, y] = [flight.x[at] ?? 0, flight.y[at] ?? 0];
-    const [cos, sin] = [flight.cos[at] ?? 1, flight.sin[at] ?? 0];
-    ctx.globalAlpha = [1, 0.75, 0.5][flight.fade[at] ?? 0] ?? 1;
-    if (tails && flight.held[at] === 0) {
-      drawTail(ctx, paint, x, y, cos, sin, kind === "heartbeat" ? 0.5 : 1);
-    }
-    if (kind === "heartbeat") {
-      drawHeart(ctx, theme, paint, x, y);
-    } else {
-      drawPlate(
-        ctx,
-        theme,
-        paint,
-        WORDS[kind] ?? carried(flight.id[at] ?? 0),
-        HOLLOW.includes(kind),
-        x,
-        y,
-        size,
-      );
-    }
+  for (const message of flight) {
+    const { id, kind, x, y } = message;
+    const paint = termPaint(theme, message.term);
+    brush.faded(message.opacity, () => {
+      if (tails && !message.held) {
+        drawTail(brush, paint, message, kind === "heartbeat" ? 0.5 : 1);
+      }
+      if (kind === "heartbeat") {
+        brush.shape(HEART, x, y, 8).fill(paint.fill).stroke(theme.ground, 1.5);
+      } else {
+        drawPlate(brush, paint, message, WORDS[kind] ?? carried(id), size);
+      }
+    });
   }
-  ctx.globalAlpha = 1;
 }
 
 /** Where it comes from: a streak that fades away behind it. */
-function drawTail(
-  ctx: CanvasRenderingContext2D,
-  paint: Paint,
-  x: number,
-  y: number,
-  cos: number,
-  sin: number,
-  strength: number,
-): void {
-  const [endX, endY] = [x - cos * TAIL * strength, y - sin * TAIL * strength];
-  const fade = ctx.createLinearGradient(endX, endY, x, y);
+function drawTail(brush: Brush, paint: Paint, { x, y, angle }: Spot, strength: number): void {
+  const length = TAIL * strength;
+  const [endX, endY] = [x - Math.cos(angle) * length, y - Math.sin(angle) * length];
+  const fade = brush.ctx.createLinearGradient(endX, endY, x, y);
   fade.addColorStop(0, "transparent");
   fade.addColorStop(1, paint.edge);
-  ctx.strokeStyle = fade;
-  ctx.lineWidth = 5 * strength;
-  ctx.lineCap = "round";
-  ctx.beginPath();
-  ctx.moveTo(endX, endY);
-  ctx.lineTo(x, y);
-  ctx.stroke();
+  brush.line(endX, endY, x, y, "round").stroke(fade, 5 * strength);
 }
 
-function drawPlate(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  paint: Paint,
-  text: string,
-  hollow: boolean,
-  x: number,
-  y: number,
-  size: number,
-): void {
-  setFont(ctx, theme.font, size, 700);
-  const said = fit(ctx, text, WIDTH_MAX);
+function drawPlate(brush: Brush, paint: Paint, message: PlacedMessage, text: string, size: number) {
+  const { theme } = brush;
+  const { x, y, kind } = message;
+  const hollow = HOLLOW.includes(kind);
+  brush.font("center", 700, size);
+  const said = fit(brush.ctx, text, WIDTH_MAX);
   const height = size + 9;
-  const width = Math.max(height, textWidth(ctx, said) + size + 2);
-  ctx.beginPath();
-  ctx.roundRect(x - width / 2, y - height / 2, width, height, height / 2);
-  ctx.fillStyle = hollow ? theme.surface : paint.fill;
-  ctx.fill();
-  ctx.lineWidth = 2;
-  ctx.strokeStyle = hollow ? paint.edge : theme.ground;
-  ctx.stroke();
-  ctx.textAlign = "center";
-  ctx.fillStyle = hollow ? theme.ink : paint.ink;
-  write(ctx, said, x, y, size);
-}
-
-function drawHeart(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  paint: Paint,
-  x: number,
-  y: number,
-): void {
-  const s = 8;
-  ctx.beginPath();
-  ctx.moveTo(x, y + s * 0.9);
-  ctx.bezierCurveTo(x - s * 1.7, y - s * 0.2, x - s * 0.8, y - s * 1.3, x, y - s * 0.4);
-  ctx.bezierCurveTo(x + s * 0.8, y - s * 1.3, x + s * 1.7, y - s * 0.2, x, y + s * 0.9);
-  ctx.fillStyle = paint.fill;
-  ctx.fill();
-  ctx.lineWidth = 1.5;
-  ctx.strokeStyle = theme.ground;
-  ctx.stroke();
+  const width = Math.max(height, brush.width(said) + size + 2);
+  brush.box(x - width / 2, y - height / 2, width, height, height / 2);
+  brush.fill(hollow ? theme.surface : paint.fill).stroke(hollow ? paint.edge : theme.ground, 2);
+  brush.text(said, x, y, hollow ? theme.ink : paint.ink);
 }

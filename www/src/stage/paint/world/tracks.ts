@@ -4,15 +4,14 @@
  */
 import type { Disc } from "../layout.js";
 
-/** A place on a track. One is made once and written over again and again. */
+/** A place on a track. */
 export interface Spot {
-  x: number;
-  y: number;
-  /** The direction of travel. */
-  cos: number;
-  sin: number;
+  readonly x: number;
+  readonly y: number;
+  /** The direction of travel, in radians. */
+  readonly angle: number;
   /** How far along the track, in pixels. */
-  along: number;
+  readonly along: number;
 }
 
 /** A message leaves from the rim, and has arrived when its nose is there. */
@@ -28,7 +27,7 @@ function bend(length: number): number {
  * The place at `share` (0 to 1) of the way from `from` to `to`, `aside` pixels to the
  * right of the track.
  */
-export function spotOnTrack(from: Disc, to: Disc, share: number, aside: number, spot: Spot): void {
+export function spotOnTrack(from: Disc, to: Disc, share: number, aside = 0): Spot {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.max(1, Math.hypot(dx, dy));
@@ -37,24 +36,24 @@ export function spotOnTrack(from: Disc, to: Disc, share: number, aside: number, 
   const t = start + (end - start) * share;
   const middle = bend(length);
   const lateral = 4 * t * (1 - t) * middle + aside;
-  const cos = dx / length;
-  const sin = dy / length;
-  spot.x = from.x + dx * t - sin * lateral;
-  spot.y = from.y + dy * t + cos * lateral;
   const slope = (4 * (1 - 2 * t) * middle) / length;
-  const norm = Math.hypot(1, slope);
-  spot.cos = (cos - sin * slope) / norm;
-  spot.sin = (sin + cos * slope) / norm;
-  spot.along = t * length;
+  return {
+    x: from.x + dx * t - (dy / length) * lateral,
+    y: from.y + dy * t + (dx / length) * lateral,
+    angle: Math.atan2(dy, dx) + Math.atan(slope),
+    along: t * length,
+  };
 }
 
-/** Adds the whole track to the current path, as a curve. */
-export function traceTrack(path: CanvasPath, from: Disc, to: Disc): void {
+/** The whole track, as a curve. */
+export function trackOf(from: Disc, to: Disc): Path2D {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.max(1, Math.hypot(dx, dy));
   // A quadratic curve passes its control point at half the distance.
   const off = (2 * bend(length)) / length;
+  const path = new Path2D();
   path.moveTo(from.x, from.y);
   path.quadraticCurveTo(from.x + dx / 2 - dy * off, from.y + dy / 2 + dx * off, to.x, to.y);
+  return path;
 }
