@@ -26,47 +26,34 @@ impl Recording {
             let fault = ReplayFault::OutOfOrder;
             return Err(ReplayError::Intervention { number, fault });
         }
-        check_branch("", &self.name, self.interventions.len(), &self.digests)?;
-        check_moment("end", self.end)?;
+        check_branch("", &self.name, self.done_on(0))?;
+        check_moment("", "end", self.end)?;
         for (number, branch) in self.branches.iter().enumerate() {
-            let within = |field: &str| format!("branches[{number}].{field}");
-            let fault = |field: &str, fault| {
-                let path = within(field);
-                Err(ReplayError::Branch { path, fault })
-            };
+            let prefix = format!("branches[{number}].");
             let parent = usize::try_from(branch.parent).unwrap_or(usize::MAX);
             if parent > number {
-                return fault("parent", BranchFault::NoSuchBranch);
+                return fault(&prefix, "parent", BranchFault::NoSuchBranch);
             }
             let left_at = branch.left_at;
             let of_parent = parent
                 .checked_sub(1)
                 .map(|place| self.branches[place].left_at);
             if of_parent.is_some_and(|of_parent| left_at < of_parent) {
-                return fault("left_at", BranchFault::BeforeItsParent);
+                return fault(&prefix, "left_at", BranchFault::BeforeItsParent);
             }
             if let Some(number) = out_of_order(left_at.events, &branch.interventions) {
                 let field = format!("interventions[{number}]");
-                return fault(&field, BranchFault::OutOfOrder);
+                return fault(&prefix, &field, BranchFault::OutOfOrder);
             }
-            let prefix = within("");
-            check_branch(
-                &prefix,
-                &branch.name,
-                branch.interventions.len(),
-                &branch.digests,
-            )?;
-            check_moment(&within("left_at"), Some(left_at))?;
-            check_moment(&within("end"), branch.end)?;
+            check_branch(&prefix, &branch.name, self.done_on(number + 1))?;
+            check_moment(&prefix, "left_at", Some(left_at))?;
+            check_moment(&prefix, "end", branch.end)?;
         }
         if let Some(shown) = self.shown {
             if usize::try_from(shown.branch).unwrap_or(usize::MAX) > self.branches.len() {
-                return Err(ReplayError::Branch {
-                    path: "shown.branch".to_owned(),
-                    fault: BranchFault::NoSuchBranch,
-                });
+                return fault("shown.", "branch", BranchFault::NoSuchBranch);
             }
-            check_moment("shown", Some(shown.moment()))?;
+            check_moment("", "shown", Some(shown.moment()))?;
         }
         Ok(())
     }
@@ -89,18 +76,13 @@ fn out_of_order(after: u64, interventions: &[Intervention]) -> Option<usize> {
 fn check_branch(
     prefix: &str,
     name: &str,
-    interventions: usize,
-    digests: &[u32],
+    (interventions, digests): (&[Intervention], &[u32]),
 ) -> Result<(), ReplayError> {
-    let fault = |field: &str, fault| {
-        let path = format!("{prefix}{field}");
-        Err(ReplayError::Branch { path, fault })
-    };
     if !is_name(name) {
-        return fault("name", BranchFault::Name);
+        return fault(prefix, "name", BranchFault::Name);
     }
-    if digests.len() > interventions {
-        return fault("digests", BranchFault::TooManyDigests);
+    if digests.len() > interventions.len() {
+        return fault(prefix, "digests", BranchFault::TooManyDigests);
     }
     Ok(())
 }
@@ -110,13 +92,14 @@ pub(super) fn is_name(name: &str) -> bool {
     name.chars().count() <= NAME_CHARS_MAX && !name.chars().any(char::is_control)
 }
 
-fn check_moment(path: &str, moment: Option<Moment>) -> Result<(), ReplayError> {
-    let numbers = moment.map_or([0, 0], |it| [it.events, it.at_us]);
-    if numbers.iter().all(|number| *number <= NUMBER_MAX) {
-        return Ok(());
+fn check_moment(prefix: &str, field: &str, moment: Option<Moment>) -> Result<(), ReplayError> {
+    if moment.is_some_and(|it| it.events.max(it.at_us) > NUMBER_MAX) {
+        return fault(prefix, field, BranchFault::Beyond);
     }
-    Err(ReplayError::Branch {
-        path: path.to_owned(),
-        fault: BranchFault::Beyond,
-    })
+    Ok(())
+}
+
+fn fault(prefix: &str, field: &str, fault: BranchFault) -> Result<(), ReplayError> {
+    let path = format!("{prefix}{field}");
+    Err(ReplayError::Branch { path, fault })
 }

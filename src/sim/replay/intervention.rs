@@ -40,13 +40,18 @@ pub(super) fn repeat(
 }
 
 impl Intervention {
+    /// An action that is about to be applied to `world`.
+    pub(super) fn now(world: &World, action: Action) -> Self {
+        Self {
+            after_events: world.events(),
+            at_us: world.now_us(),
+            action,
+        }
+    }
+
     /// Does the same again.
     pub(crate) fn repeat(&self, world: &mut World) -> Result<(), ReplayFault> {
-        let Self {
-            after_events,
-            at_us,
-            ref action,
-        } = *self;
+        let (after_events, at_us) = (self.after_events, self.at_us);
         if after_events != world.events() {
             return Err(ReplayFault::OutOfOrder);
         }
@@ -59,6 +64,6 @@ impl Intervention {
                 at_us,
             });
         }
-        Ok(world.apply(action.clone())?)
+        Ok(world.apply(self.action.clone())?)
     }
 }

@@ -19,6 +19,12 @@ pub struct Moment {
 }
 
 impl Moment {
+    /// Later than any moment that a world reaches.
+    pub(super) const NEVER: Self = Self {
+        events: u64::MAX,
+        at_us: u64::MAX,
+    };
+
     /// The moment at which a world is.
     pub fn of(world: &World) -> Self {
         Self {

@@ -137,13 +137,10 @@ impl Recording {
     }
 
     /// What was done on a branch, and the digests after it.
-    fn done_on(&self, place: usize) -> (&[Intervention], &[u32]) {
+    pub(super) fn done_on(&self, place: usize) -> (&[Intervention], &[u32]) {
         match place.checked_sub(1) {
             None => (&self.interventions, &self.digests),
-            Some(at) => {
-                let branch = &self.branches[at];
-                (&branch.interventions, &branch.digests)
-            }
+            Some(at) => (&self.branches[at].interventions, &self.branches[at].digests),
         }
     }
 
@@ -202,13 +199,13 @@ impl CarriedOver {
     /// Does again what was done, if it can be.
     fn intervene(&mut self, way: &mut Way, recorded: &Recording, place: usize, number: usize) {
         let (interventions, digests) = recorded.done_on(place);
-        let (now, action) = (Moment::of(&way.world), &interventions[number].action);
-        let done = way.world.apply(action.clone()).is_ok();
+        let again = Intervention::now(&way.world, interventions[number].action.clone());
+        let done = way.world.apply(again.action.clone()).is_ok();
         way.world.drop_notices();
         let digest = short(way.world.digest());
         let digests = digests.get(number);
         let is_same = digests.is_none_or(|it| is_same_digest(*it, digest, recorded.digest_bits));
-        way.compare(done && is_same, now.at_us);
+        way.compare(done && is_same, again.at_us);
         let (interventions, digests) = match place.checked_sub(1) {
             None => (
                 &mut self.recording.interventions,
@@ -227,11 +224,7 @@ impl CarriedOver {
             self.left_out += 1;
             return;
         }
-        interventions.push(Intervention {
-            after_events: now.events,
-            at_us: now.at_us,
-            action: action.clone(),
-        });
+        interventions.push(again);
         digests.push(digest);
     }
 }

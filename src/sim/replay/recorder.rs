@@ -58,7 +58,7 @@ impl Recorder {
     /// must be seen again, too. If it changes nothing, it is to be [taken back](Self::take_back).
     pub(crate) fn attempt(&mut self, action: Action) -> Result<(), Refused> {
         // Before it is done: should the core panic over it, that must be seen again.
-        let intervention = self.intervention(action.clone());
+        let intervention = Intervention::now(&self.world, action.clone());
         self.interventions.push(intervention);
         self.world.apply(action)
     }
@@ -66,15 +66,6 @@ impl Recorder {
     /// Forgets the last [attempt](Self::attempt).
     pub(crate) fn take_back(&mut self) {
         self.interventions.pop();
-    }
-
-    /// An action as it would be written down now.
-    fn intervention(&self, action: Action) -> Intervention {
-        Intervention {
-            after_events: self.world.events(),
-            at_us: self.world.now_us(),
-            action,
-        }
     }
 
     /// [`World::step`].

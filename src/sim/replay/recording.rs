@@ -131,9 +131,7 @@ impl Shown {
             at_us: self.at_us,
         }
     }
-}
 
-impl Shown {
     /// Whether a world that has come to the moment is the one that was shown, as far as that is
     /// known.
     pub fn is_as_shown(&self, world: &World) -> bool {

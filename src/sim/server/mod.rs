@@ -425,6 +425,12 @@ impl Server {
         self.volatile.as_mut().filter(|volatile| !volatile.paused)
     }
 
+    /// The replica's term; after a crash, the term on its disk.
+    pub(super) fn term(&self) -> Term {
+        self.volatile()
+            .map_or(self.disk.durable.term, |it| it.replica.term())
+    }
+
     pub(super) fn is_running(&self) -> bool {
         self.running().is_some()
     }

@@ -109,13 +109,10 @@ impl Timeline {
     /// [`TimelineError::NoSuchBranch`], [`TimelineError::FirstBranch`].
     pub fn delete(&mut self, branch: BranchId) -> Result<(), TimelineError> {
         let known = self.tree.known(branch)?;
-        let (parent, left_at) = (
-            known.parent.ok_or(TimelineError::FirstBranch)?,
-            known.left_at,
-        );
+        let parent = known.parent.ok_or(TimelineError::FirstBranch)?;
         let gone = self.tree.with_descendants(branch);
         if gone.contains(&self.shown()) {
-            let events = left_at.events.min(self.world().events());
+            let events = known.left_at.events.min(self.world().events());
             let to = SeekTo::Events(events);
             self.seek(SeekRequest::on(parent, to))?.finish();
         }
@@ -124,7 +121,7 @@ impl Timeline {
             self.copies.forget(branch, &mut self.attic);
         }
         self.tree.delete(&gone);
-        self.arrive();
+        self.find_copies();
         Ok(())
     }
 

@@ -12,10 +12,13 @@
 
 use std::mem::{Discriminant, discriminant};
 
+use serde::Serialize;
+
 use super::{is_well_before, moment_of};
 use crate::kv::ClientId;
 use crate::sim::replay::moment::{MarkKind, is_fault};
 use crate::sim::scenario::action::Action;
+use crate::sim::server::Server;
 use crate::sim::view::Status;
 use crate::sim::view::trace::{LossCause, Notice, TraceEvent};
 use crate::sim::world::World;
@@ -47,56 +50,67 @@ pub(super) struct Chronicle {
 
 /// What happened in a stretch of time.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Slot {
-    /// How many events had happened when it began.
-    pub(super) events: u64,
-    pub(super) counts: Counts,
-    /// By its end.
-    pub(super) state: State,
+struct Slot {
+    /// The counts, and how things stood at its end. Its `events` are those that had happened when the slot began.
+    summary: Bucket,
     /// The first and the last event of each kind, if there was one.
-    pub(super) marks: [Option<(u64, u64)>; MarkKind::NOTICED.len()],
+    marks: [Option<(u64, u64)>; MarkKind::NOTICED.len()],
 }
 
-/// How often what happened.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Counts {
-    pub(super) elections: u32,
-    pub(super) elected: u32,
-    pub(super) commits: u32,
-    pub(super) crashes: u32,
-    pub(super) restarts: u32,
-    pub(super) partitions: u32,
-    pub(super) faults: u32,
-    pub(super) requests: u32,
-    pub(super) violations: u32,
-    pub(super) stuck: u32,
-    pub(super) stale_reads: u32,
-    pub(super) snapshots: u32,
-}
-
-/// What an overview shows of a moment.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct State {
-    /// The highest term.
-    pub(super) term: u64,
-    /// The leader, and the term that it leads; zero: nobody.
-    pub(super) leader: (u16, u64),
-    /// Another that still takes itself for the leader, likewise: of an older term.
-    pub(super) rival: (u16, u64),
-    /// How many replicas are dead.
-    pub(super) dead: u16,
-    /// Whether a link is cut or clogged.
-    pub(super) cut: bool,
+/// A stretch of a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Bucket {
+    /// When it begins, in microseconds.
+    pub at_us: u64,
+    /// About how many events had happened by its end.
+    pub events: u64,
+    /// The highest term by its end.
+    pub term: u64,
+    /// Who led at its end; 0: nobody.
+    pub leader: u16,
+    /// The term that it led. Others may have been in a higher one.
+    pub leader_term: u64,
+    /// Who still took itself for the leader then, of an older term; 0: nobody.
+    pub rival: u16,
+    /// The term that this one led.
+    pub rival_term: u64,
+    /// How many replicas were dead at its end.
+    pub dead: u16,
+    /// Whether a link was cut or clogged at its end.
+    pub cut: bool,
+    /// How often a replica stood for election.
+    pub elections: u32,
+    /// How often one was elected.
+    pub elected: u32,
+    /// How often a leader moved its commit index.
+    pub commits: u32,
+    /// How often a replica crashed.
+    pub crashes: u32,
+    /// How often one was restarted.
+    pub restarts: u32,
+    /// How often links were cut or clogged.
+    pub partitions: u32,
+    /// How often anything went wrong, or was mended, these included.
+    pub faults: u32,
+    /// How often an operation was asked for by hand.
+    pub requests: u32,
+    /// How many properties were broken.
+    pub violations: u32,
+    /// How often something was found stuck.
+    pub stuck: u32,
+    /// How many stale reads were served.
+    pub stale_reads: u32,
+    /// How many snapshots were taken or installed.
+    pub snapshots: u32,
 }
 
 impl Chronicle {
     /// Of a branch whose first event has just happened.
     pub(super) fn beginning(world: &World) -> Self {
-        let slot = Slot {
-            events: world.events().saturating_sub(1),
-            state: State::of(world),
-            ..Slot::default()
-        };
+        let mut slot = Slot::default();
+        slot.summary.events = world.events().saturating_sub(1);
+        slot.summary.look_at(world);
         Self {
             shift: SHIFT_FIRST,
             first: world.now_us() >> SHIFT_FIRST,
@@ -113,13 +127,10 @@ impl Chronicle {
     pub(super) fn note(&mut self, world: &World, notices: &[Notice]) {
         let events_before = world.events() - 1;
         let place = self.slot_at(world.now_us(), events_before);
-        if notices.is_empty() {
-            return;
-        }
         let slot = &mut self.slots[place];
         let mut changes = false;
         for notice in notices {
-            slot.counts.count(&notice.what);
+            slot.summary.count(&notice.what);
             if let Some(kind) = MarkKind::of(notice) {
                 let mark = &mut slot.marks[kind as usize];
                 let first = mark.map_or(notice.event, |(first, _)| first);
@@ -128,15 +139,10 @@ impl Chronicle {
             changes |= changes_state(&notice.what);
         }
         if changes {
-            let term = slot.state.term;
-            slot.state = State::of(world);
-            // A disk may have been replaced.
-            slot.state.term = slot.state.term.max(term);
+            slot.summary.look_at(world);
         }
-        for notice in notices {
-            if matters(notice) {
-                self.keep(notice.clone());
-            }
+        for notice in notices.iter().filter(|it| matters(it)) {
+            self.keep(notice.clone());
         }
     }
 
@@ -150,12 +156,11 @@ impl Chronicle {
                 return self.slots.len() - 1;
             }
             if place < SLOTS_MAX {
-                let state = self.slots.last().map_or(State::default(), |it| it.state);
-                let empty = Slot {
-                    events,
-                    state,
-                    ..Slot::default()
-                };
+                let mut empty = Slot::default();
+                if let Some(last) = self.slots.last() {
+                    empty.summary = last.summary.without_counts();
+                }
+                empty.summary.events = events;
                 self.slots.resize(place + 1, empty);
                 return place;
             }
@@ -236,10 +241,10 @@ impl Chronicle {
     }
 
     /// The slots with the moments at which they begin.
-    pub(super) fn slots(&self) -> impl DoubleEndedIterator<Item = (u64, &Slot)> {
+    pub(super) fn slots(&self) -> impl DoubleEndedIterator<Item = (u64, &Bucket)> {
         let at_us = move |place: usize| (self.first + place as u64) << self.shift;
         let slots = self.slots.iter().enumerate();
-        slots.map(move |(place, slot)| (at_us(place), slot))
+        slots.map(move |(place, slot)| (at_us(place), &slot.summary))
     }
 
     /// The notices that matter, in order, as far as they are kept.
@@ -247,23 +252,10 @@ impl Chronicle {
         &self.journal
     }
 
-    /// The first and the last event of a kind, if slots know of it, in the first slot in which one comes after so many
-    /// events.
-    pub(super) fn next(&self, kind: MarkKind, after: u64) -> Option<(u64, u64)> {
-        let mut marks = self
-            .slots
-            .iter()
-            .filter_map(|it| *it.marks.get(kind as usize)?);
-        marks.find(|&(_, last)| last > after)
-    }
-
-    /// The same of the last slot in which one comes before that event.
-    pub(super) fn previous(&self, kind: MarkKind, before: u64) -> Option<(u64, u64)> {
-        let mut marks = self
-            .slots
-            .iter()
-            .filter_map(|it| *it.marks.get(kind as usize)?);
-        marks.rfind(|&(first, _)| first < before)
+    /// The first and the last event of a kind, for each slot that has one. Slots know nothing of messages.
+    pub(super) fn marks(&self, kind: MarkKind) -> impl DoubleEndedIterator<Item = (u64, u64)> {
+        let slots = self.slots.iter();
+        slots.filter_map(move |it| *it.marks.get(kind as usize)?)
     }
 
     /// How many slots it has.
@@ -280,8 +272,9 @@ impl Chronicle {
 impl Slot {
     /// What follows becomes part of it.
     fn take_in(&mut self, next: &Self) {
-        self.counts.add(&next.counts);
-        self.state = next.state;
+        let events = self.summary.events;
+        self.summary.take_in(&next.summary);
+        self.summary.events = events;
         for (mark, next) in self.marks.iter_mut().zip(next.marks) {
             *mark = match (*mark, next) {
                 (Some((first, _)), Some((_, last))) => Some((first, last)),
@@ -291,7 +284,7 @@ impl Slot {
     }
 }
 
-impl Counts {
+impl Bucket {
     fn count(&mut self, what: &TraceEvent) {
         let counted = match what {
             TraceEvent::ElectionStarted { .. } => &mut self.elections,
@@ -321,54 +314,58 @@ impl Counts {
         *counted = counted.saturating_add(1);
     }
 
-    pub(super) fn add(&mut self, other: &Self) {
-        let pairs = [
-            (&mut self.elections, other.elections),
-            (&mut self.elected, other.elected),
-            (&mut self.commits, other.commits),
-            (&mut self.crashes, other.crashes),
-            (&mut self.restarts, other.restarts),
-            (&mut self.partitions, other.partitions),
-            (&mut self.faults, other.faults),
-            (&mut self.requests, other.requests),
-            (&mut self.violations, other.violations),
-            (&mut self.stuck, other.stuck),
-            (&mut self.stale_reads, other.stale_reads),
-            (&mut self.snapshots, other.snapshots),
-        ];
-        for (sum, more) in pairs {
-            *sum = sum.saturating_add(more);
+    fn counts(&mut self) -> [&mut u32; 12] {
+        [
+            &mut self.elections,
+            &mut self.elected,
+            &mut self.commits,
+            &mut self.crashes,
+            &mut self.restarts,
+            &mut self.partitions,
+            &mut self.faults,
+            &mut self.requests,
+            &mut self.violations,
+            &mut self.stuck,
+            &mut self.stale_reads,
+            &mut self.snapshots,
+        ]
+    }
+
+    /// Adds the stretch that follows: the counts add up, and the later state replaces the earlier one.
+    pub(super) fn take_in(&mut self, next: &Self) {
+        let mut before = std::mem::replace(self, *next);
+        for (sum, more) in self.counts().into_iter().zip(before.counts()) {
+            *sum = sum.saturating_add(*more);
         }
     }
-}
 
-impl State {
-    fn of(world: &World) -> Self {
-        let terms = world.servers.iter().map(|server| {
-            let volatile = server.volatile().map(|it| it.replica.term());
-            volatile.unwrap_or(server.disk().durable.term).0
-        });
-        let dead = world.servers.iter();
-        let dead = dead
-            .filter(|server| server.status() == Status::Crashed)
-            .count();
+    /// A stretch that follows this one, and in which nothing happens.
+    pub(super) fn without_counts(mut self) -> Self {
+        for count in self.counts() {
+            *count = 0;
+        }
+        self
+    }
+
+    /// Notes how things stand in the world.
+    fn look_at(&mut self, world: &World) {
+        // The highest term stays, even if the only disk that had it is replaced.
+        let terms = world.servers.iter().map(|server| server.term().0);
+        self.term = terms.fold(self.term, u64::max);
+        let statuses = world.servers.iter().map(Server::status);
+        self.dead = statuses.map(|it| u16::from(it == Status::Crashed)).sum();
         let links = &world.network.links;
-        let (mut leader, mut rival): ((u16, u64), (u16, u64)) = Default::default();
+        self.cut = links.cuts().next().is_some() || links.clogs().next().is_some();
+        let (mut leader, mut rival) = ((0, 0), (0, 0));
         for (term, id) in world.leaders() {
-            let (next, term) = (id.0, term.0);
-            if term > leader.1 {
-                (leader, rival) = ((next, term), leader);
-            } else if term > rival.1 {
-                rival = (next, term);
+            if term.0 > leader.1 {
+                (leader, rival) = ((id.0, term.0), leader);
+            } else if term.0 > rival.1 {
+                rival = (id.0, term.0);
             }
         }
-        Self {
-            term: terms.max().unwrap_or(0),
-            leader,
-            rival,
-            dead: u16::try_from(dead).unwrap_or(u16::MAX),
-            cut: links.cuts().next().is_some() || links.clogs().next().is_some(),
-        }
+        (self.leader, self.leader_term) = leader;
+        (self.rival, self.rival_term) = rival;
     }
 }
 

@@ -40,7 +40,6 @@ pub struct CompareProgress {
 /// A comparison under way; see [`Timeline::compare`].
 #[derive(Clone, Debug)]
 pub struct Compare {
-    branches: [BranchId; 2],
     sides: [Follower; 2],
     /// As far as each was ever run.
     ends: [Moment; 2],
@@ -79,9 +78,6 @@ impl Timeline {
     ///
     /// # Errors
     /// [`TimelineError::NoSuchBranch`].
-    ///
-    /// # Panics
-    /// Never: the beginning of a world is always kept.
     pub fn compare(
         &self,
         a: BranchId,
@@ -91,16 +87,8 @@ impl Timeline {
         let ends = [self.tree.known(a)?.end, self.tree.known(b)?.end];
         let at_us = at_us.unwrap_or(ends[0].at_us.min(ends[1].at_us));
         let from = self.may_differ_after(a, b);
-        // They are the same up to there, and both are at hand somewhere before.
-        let begins = |branch| {
-            let line = self.tree.line(branch);
-            let copy = self.copies.last(&line, |it| it.events <= from);
-            let world = copy.expect("the beginning is kept").world.clone();
-            Follower::new(world, line, &self.tree)
-        };
         Ok(Compare {
-            branches: [a, b],
-            sides: [begins(a), begins(b)],
+            sides: [a, b].map(|branch| self.follower(branch, |it| it.events <= from)),
             ends,
             at_us,
             phase: Phase::Reach(from),
@@ -118,11 +106,8 @@ impl Timeline {
         loop {
             let one = self.tree.intervention(&a, number);
             let other = self.tree.intervention(&b, number);
-            if one.is_none() && other.is_none() {
-                // Only how far they were run may differ.
-                return u64::MAX;
-            }
-            if one != other {
+            // If both lists end together, only how far the branches were run may differ.
+            if one != other || one.is_none() {
                 let after = [one, other].into_iter().flatten().map(|it| it.after_events);
                 return after.min().unwrap_or(u64::MAX);
             }
@@ -180,12 +165,8 @@ impl Compare {
 
     /// Until an event differs.
     fn go_together(&mut self, timeline: &Timeline, budget: &mut u64) -> bool {
-        loop {
-            let pairs = self.sides.iter().zip(&self.ends);
-            let ended = pairs.map(|(side, end)| side.world.events() >= end.events);
-            if ended.into_iter().any(|ended| ended) {
-                break;
-            }
+        let goes_on = |(side, end): (&Follower, Moment)| side.world.events() < end.events;
+        while self.sides.iter().zip(self.ends).all(goes_on) {
             if *budget < 2 {
                 *budget = 0;
                 return false;
@@ -224,10 +205,7 @@ impl Compare {
         }
         self.told = TellTale::default();
         for side in &mut self.sides {
-            let line = side.line.clone();
-            let copy = timeline.copies.last(&line, |it| it.at_us <= self.at_us);
-            let world = copy.expect("the beginning is kept").world.clone();
-            *side = Follower::new(world, line, &timeline.tree);
+            *side = timeline.follower(side.line.branch(), |it| it.at_us <= self.at_us);
         }
     }
 
@@ -270,7 +248,7 @@ impl Compare {
         let side = |number: usize| {
             let world = &self.sides[number].world;
             Side {
-                branch: self.branches[number],
+                branch: self.sides[number].line.branch(),
                 now: Moment::of(world),
                 digest: format!("{:016x}", world.digest()),
                 leader: world.leader(),

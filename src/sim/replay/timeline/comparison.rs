@@ -141,18 +141,7 @@ pub(super) fn compared(
         entries.take(ENTRIES_MAX).map(EntryView::of).collect()
     });
 
-    let (mut store, mut store_more) = (Vec::new(), 0);
-    for (key, one, other) in unlike_pairs(a, b, id) {
-        if store.len() < PAIRS_MAX {
-            store.push(ComparedPair {
-                key: key.to_owned(),
-                a: one.map(str::to_owned),
-                b: other.map(str::to_owned),
-            });
-        } else {
-            store_more += 1;
-        }
-    }
+    let (store, store_more) = unlike_pairs([a, b], id);
     ComparedReplica {
         id,
         a: of_a,
@@ -165,32 +154,22 @@ pub(super) fn compared(
     }
 }
 
-/// The pairs of a replica's store that are not the same in both worlds, by key.
-fn unlike_pairs<'a>(
-    a: &'a World,
-    b: &'a World,
-    id: ReplicaId,
-) -> Vec<(&'a str, Option<&'a str>, Option<&'a str>)> {
-    let pairs = |world: &'a World| {
-        let volatile = world.server(id).volatile();
-        let store = volatile.map(|volatile| volatile.store.pairs());
-        store.into_iter().flatten().peekable()
-    };
-    let (mut one, mut other) = (pairs(a), pairs(b));
-    let mut unlike = Vec::new();
-    loop {
-        let keys = (one.peek().map(|it| it.0), other.peek().map(|it| it.0));
-        let (Some(key), first) = (match keys {
-            (Some(a), Some(b)) => (Some(a.min(b)), keys),
-            (a, b) => (a.or(b), keys),
-        }) else {
-            return unlike;
-        };
-        let value_a = (first.0 == Some(key)).then(|| one.next()).flatten();
-        let value_b = (first.1 == Some(key)).then(|| other.next()).flatten();
-        let (value_a, value_b) = (value_a.map(|it| it.1), value_b.map(|it| it.1));
-        if value_a != value_b {
-            unlike.push((key, value_a, value_b));
-        }
-    }
+/// The first pairs of a replica's store that differ between two worlds, by key, and how many more differ.
+fn unlike_pairs(worlds: [&World; 2], id: ReplicaId) -> (Vec<ComparedPair>, u64) {
+    let [mut a, mut b] = worlds.map(|world| {
+        let volatile = world.server(id).volatile().into_iter();
+        volatile.flat_map(|it| it.store.pairs()).peekable()
+    });
+    // Both stores are sorted by key, so one pass over them finds every difference.
+    let merged = std::iter::from_fn(|| {
+        let (key, _) = *a.peek().into_iter().chain(b.peek()).min()?;
+        let values = [&mut a, &mut b].map(|pairs| Some(pairs.next_if(|it| it.0 == key)?.1));
+        Some((key, values))
+    });
+    let mut unlike = merged.filter(|(_, [a, b])| a != b);
+    let first = unlike.by_ref().take(PAIRS_MAX).map(|(key, values)| {
+        let (key, [a, b]) = (key.to_owned(), values.map(|it| it.map(str::to_owned)));
+        ComparedPair { key, a, b }
+    });
+    (first.collect(), unlike.count() as u64)
 }

@@ -9,6 +9,8 @@
 //! Nothing is freed while one seeks: a world that has a long log takes as long to drop as some
 //! hundred events to happen. What is not needed any more waits in the [attic](Attic).
 
+use litemap::LiteMap;
+
 use super::tree::{BranchId, Line, ROOT, Tree};
 use crate::sim::footprint::Footprint;
 use crate::sim::replay::moment::Moment;
@@ -88,10 +90,6 @@ impl Kept {
         self.world.events()
     }
 
-    pub(super) fn moment(&self) -> Moment {
-        Moment::of(&self.world)
-    }
-
     fn place(&self) -> (BranchId, u64) {
         (self.branch, self.events())
     }
@@ -119,29 +117,20 @@ impl Copies {
         &self.kept[first..end.max(first)]
     }
 
-    /// The last copy on a line for which `before` holds, in a line in which it holds for all up
-    /// to some moment.
-    pub(super) fn last<'a>(
-        &'a self,
-        line: &'a Line,
-        before: impl Fn(Moment) -> bool,
-    ) -> Option<&'a Kept> {
-        for part in line.parts().iter().rev() {
-            let until = part.until.map_or(u64::MAX, |until| until.events);
-            let copies = self.of(part.branch, until);
-            let count = copies.partition_point(|it| before(it.moment()));
-            if let Some(last) = count.checked_sub(1) {
-                return copies.get(last);
-            }
-        }
-        None
+    /// The last copy on a line for which `before` holds, or else the beginning. `before` must hold up to some
+    /// moment and never after it.
+    pub(super) fn last(&self, line: &Line, before: impl Fn(Moment) -> bool) -> &World {
+        let last = line.parts().iter().rev().find_map(|part| {
+            let copies = self.of(part.branch, part.until.events);
+            copies[..copies.partition_point(|it| before(Moment::of(&it.world)))].last()
+        });
+        last.map_or(self.beginning(), |it| &it.world)
     }
 
     /// The first copy on a line after so many events.
     pub(super) fn next<'a>(&'a self, line: &'a Line, after: u64) -> Option<&'a Kept> {
         line.parts().iter().find_map(|part| {
-            let until = part.until.map_or(u64::MAX, |until| until.events);
-            let copies = self.of(part.branch, until);
+            let copies = self.of(part.branch, part.until.events);
             copies.get(copies.partition_point(|it| it.events() <= after))
         })
     }
@@ -150,17 +139,11 @@ impl Copies {
     /// it if there are too many.
     pub(super) fn remember(&mut self, world: &World, line: &Line, tree: &Tree, attic: &mut Attic) {
         let branch = line.part_at(world.events()).branch;
-        let copy = Kept::of(world.clone(), branch);
-        let place = self.kept.partition_point(|it| it.place() < copy.place());
-        if self
-            .kept
-            .get(place)
-            .is_some_and(|it| it.place() == copy.place())
-        {
-            return;
+        let key = (branch, world.events());
+        if let Err(place) = self.kept.binary_search_by_key(&key, Kept::place) {
+            self.kept.insert(place, Kept::of(world.clone(), branch));
+            self.thin_out(world, line, tree, attic);
         }
-        self.kept.insert(place, copy);
-        self.thin_out(world, line, tree, attic);
     }
 
     /// Forgets copies until those that are left keep the bounds.
@@ -169,14 +152,9 @@ impl Copies {
         while self.kept.len() > 1
             && (self.kept.len() > COPIES_MAX || self.bytes_by(world, &partings) > COPIES_BYTES_MAX)
         {
-            // The copies of a branch lie together, so that it is looked up once.
-            let mut of = (ROOT, tree.get(ROOT), partings.of(ROOT));
             let costs = (1..self.kept.len()).map(|place| {
                 let copy = &self.kept[place];
-                if of.0 != copy.branch {
-                    of = (copy.branch, tree.get(copy.branch), partings.of(copy.branch));
-                }
-                let (_, branch, parted) = of;
+                let (branch, parted) = (tree.get(copy.branch), partings[&copy.branch]);
                 let before = &self.kept[place - 1];
                 let begin = if before.branch == copy.branch {
                     before.events()
@@ -211,33 +189,21 @@ impl Copies {
 
     /// Where each branch that has copies parts from what is shown, at the latest now.
     fn partings(&self, world: &World, line: &Line, tree: &Tree) -> Partings {
-        let mut parted: Vec<(BranchId, u64)> = Vec::new();
-        for copy in &self.kept {
-            if parted.last().is_some_and(|(it, _)| *it == copy.branch) {
-                continue;
-            }
-            let shown = line.parts().iter().any(|part| part.branch == copy.branch);
-            let shared = tree.line(copy.branch).shared_with(line).unwrap_or(u64::MAX);
+        let mut parted = Partings::new();
+        for copies in self.kept.chunk_by(|one, next| one.branch == next.branch) {
+            let branch = copies[0].branch;
+            let shown = line.parts().iter().any(|part| part.branch == branch);
+            let shared = tree.line(branch).shared_with(line).min(world.events());
             // On the line that is shown what is to come lies beyond nothing.
-            let events = if shown {
-                u64::MAX
-            } else {
-                shared.min(world.events())
-            };
-            parted.push((copy.branch, events));
+            parted.insert(branch, if shown { u64::MAX } else { shared });
         }
-        Partings(parted)
+        parted
     }
 
     /// Forgets the copies of a branch.
     pub(super) fn forget(&mut self, branch: BranchId, attic: &mut Attic) {
-        let mut place = 0;
-        while place < self.kept.len() {
-            if self.kept[place].branch == branch {
-                attic.put(self.kept.remove(place).world);
-            } else {
-                place += 1;
-            }
+        for copy in self.kept.extract_if(.., |it| it.branch == branch) {
+            attic.put(copy.world);
         }
     }
 
@@ -257,7 +223,7 @@ impl Copies {
             {
                 return copy.footprint.beyond(&next.footprint);
             }
-            let parted = partings.of(copy.branch);
+            let parted = partings[&copy.branch];
             if copy.events() <= parted {
                 return copy.footprint.beyond(&now) + copy.footprint.since(&now);
             }
@@ -280,14 +246,7 @@ impl Copies {
 }
 
 /// Where branches part from what is shown.
-struct Partings(Vec<(BranchId, u64)>);
-
-impl Partings {
-    fn of(&self, branch: BranchId) -> u64 {
-        let found = self.0.iter().find(|(it, _)| *it == branch);
-        found.map_or(u64::MAX, |(_, events)| *events)
-    }
-}
+type Partings = LiteMap<BranchId, u64>;
 
 /// How dear a gap is: its length, for how far away it is.
 fn cost(gap: u64, age: u64) -> u64 {

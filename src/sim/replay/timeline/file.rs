@@ -44,20 +44,17 @@ impl Timeline {
             let parent = Some(BranchId(recorded.parent));
             let mut branch = Branch::beginning(parent, recorded.left_at);
             branch.name = recorded.name;
-            branch.end = recorded
-                .end
-                .unwrap_or(recorded.left_at)
-                .max(recorded.left_at);
+            branch.end = branch.end.max(recorded.end.unwrap_or_default());
             tree.add(opened(branch, recorded.interventions, recorded.digests));
         }
         for (branch, differs_from_us) in (0..).map(BranchId).zip(differs) {
             tree.get_mut(branch).differs_from_us = differs_from_us;
         }
-        let mut timeline = Self::of(world.clone(), world, tree);
+        let mut timeline = Self::of(world, tree);
         (timeline.recorded, timeline.digest_bits) = (recording.shown, recording.digest_bits);
         let shown = recording.shown.map_or(ROOT, |shown| BranchId(shown.branch));
         timeline.now.line = timeline.tree.line(shown);
-        timeline.arrive();
+        timeline.find_copies();
         Ok(timeline)
     }
 
@@ -74,13 +71,8 @@ impl Timeline {
     pub fn tree(&self) -> Recording {
         let world = self.world();
         let mut recording = Recording::new(world.scenario().clone(), world.seed(), Vec::new());
-        let places: Vec<BranchId> = self.tree.iter().map(|(id, _)| id).collect();
-        let place = |id: BranchId| {
-            let place = places.iter().position(|it| *it == id);
-            place
-                .and_then(|place| u32::try_from(place).ok())
-                .unwrap_or(0)
-        };
+        // Deleted branches leave gaps among the numbers, and a file has none.
+        let place = |id| self.tree.iter().map(|(it, _)| u32::from(it < id)).sum();
         for (_, branch) in self.tree.iter() {
             let cut = |digest: u32| digest & (u32::MAX >> (u32::BITS - self.digest_bits));
             let digests = branch.digests.iter().map_while(|it| it.map(cut)).collect();
@@ -113,10 +105,7 @@ impl Timeline {
     /// An intervention was repeated: was it so when it was recorded?
     pub(super) fn compare_digest(&mut self, number: usize) {
         let (digest, now_us) = (self.short_digest(), self.world().now_us());
-        let parts = self.now.line.parts().iter();
-        let Some(part) = parts.rev().find(|part| part.before <= number) else {
-            return;
-        };
+        let part = self.now.line.part_of(number);
         let bits = self.digest_bits;
         let branch = self.tree.get_mut(part.branch);
         let Some(recorded) = branch.digests.get_mut(number - part.before) else {
@@ -131,12 +120,10 @@ impl Timeline {
     /// The moment is shown that a recording was written at: is it as it was then?
     pub(super) fn compare_shown(&mut self) {
         let now = Moment::of(self.world());
-        let (digest, branch) = (self.short_digest(), self.shown());
+        let branch = self.shown();
         let there = |it: &mut Shown| it.moment() == now && BranchId(it.branch) == branch;
-        let Some(recorded) = self.recorded.take_if(there) else {
-            return;
-        };
-        if recorded.digest.is_some_and(|recorded| recorded != digest) {
+        let recorded = self.recorded.take_if(there);
+        if recorded.is_some_and(|it| !it.is_as_shown(self.world())) {
             let branch = self.tree.get_mut(branch);
             branch.differs_from_us.get_or_insert(now.at_us);
         }

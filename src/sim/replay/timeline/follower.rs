@@ -1,9 +1,9 @@
 //! A world that follows a line: what was done on it is done again at its time.
 
+use super::error::TimelineError;
 use super::tree::{Line, Tree};
-use crate::sim::replay::fault::ReplayFault;
 use crate::sim::replay::intervention::Intervention;
-use crate::sim::world::{Due, Refused, World};
+use crate::sim::world::{Due, World};
 
 #[derive(Clone, Debug)]
 pub(super) struct Follower {
@@ -11,15 +11,6 @@ pub(super) struct Follower {
     pub(super) line: Line,
     /// How many of the line's interventions are done.
     pub(super) done: usize,
-}
-
-/// Why a world does not go on.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Halt {
-    /// It has stopped.
-    Refused(Refused),
-    /// The next intervention can't be done here.
-    Fault(ReplayFault),
 }
 
 impl Follower {
@@ -55,11 +46,12 @@ impl Follower {
     }
 
     /// What is due next happens, in the world, or as it was recorded.
-    pub(super) fn step(&mut self, tree: &Tree) -> Result<Option<Due>, Halt> {
+    pub(super) fn step(&mut self, tree: &Tree) -> Result<Option<Due>, TimelineError> {
         let Some(next) = self.recorded_next(tree) else {
-            return self.world.step().map_err(Halt::Refused);
+            return Ok(self.world.step()?);
         };
-        next.repeat(&mut self.world).map_err(Halt::Fault)?;
+        next.repeat(&mut self.world)
+            .map_err(TimelineError::OtherThanRecorded)?;
         self.done += 1;
         Ok(Some(Due {
             at_us: next.at_us,

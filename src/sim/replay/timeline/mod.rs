@@ -49,12 +49,12 @@ use std::collections::VecDeque;
 use serde::Serialize;
 
 use self::copies::{Attic, Copies, SPACING_EACH, SPACING_MIN, SPACING_SHARE};
-use self::follower::{Follower, Halt};
+use self::follower::Follower;
 use self::seek::{Course, LOOK_BACK_EVENTS, LOOK_BACK_US};
 use self::tree::{Branch, ROOT, Tree};
 use super::intervention::Intervention;
 use super::moment::Moment;
-use super::recording::{INTERVENTIONS_BYTES_MAX, Shown};
+use super::recording::Shown;
 use crate::sim::goal::Goal;
 use crate::sim::scenario::action::Action;
 use crate::sim::scenario::{Scenario, ScenarioError};
@@ -62,10 +62,11 @@ use crate::sim::view::trace::Notice;
 use crate::sim::world::{Due, World};
 
 pub use self::branches::{BranchView, Branches, DeletedBranch};
+pub use self::chronicle::Bucket;
 pub use self::compare::{Compare, CompareProgress};
 pub use self::comparison::{ComparedPair, ComparedReplica, Comparison, Side, Told, ToldApart};
 pub use self::error::TimelineError;
-pub use self::overview::{Bucket, Overview};
+pub use self::overview::Overview;
 pub use self::seek::{Seek, SeekProgress, SeekRequest, SeekTo};
 pub use self::tracing::{TraceProgress, Tracing};
 pub use self::tree::BranchId;
@@ -119,12 +120,11 @@ impl Timeline {
     /// If the scenario is not [valid](Scenario::validate).
     pub fn new(scenario: Scenario, seed: u64) -> Self {
         let root = Branch::beginning(None, Moment::default());
-        let world = World::new(scenario, seed);
-        Self::of(world.clone(), world, Tree::new(root))
+        Self::of(World::new(scenario, seed), Tree::new(root))
     }
 
-    fn of(world: World, beginning: World, tree: Tree) -> Self {
-        let copies = Copies::new(beginning);
+    fn of(world: World, tree: Tree) -> Self {
+        let copies = Copies::new(world.clone());
         let line = tree.line(ROOT);
         Self {
             now: Follower::new(world, line, &tree),
@@ -196,13 +196,8 @@ impl Timeline {
             return self.step().map(drop);
         }
         let before = Moment::of(self.world());
-        let intervention = Intervention {
-            after_events: before.events,
-            at_us: before.at_us,
-            action: action.clone(),
-        };
-        let bytes = weight(&intervention);
-        if !self.tree.has_room(bytes, INTERVENTIONS_BYTES_MAX) {
+        let intervention = Intervention::now(self.world(), action.clone());
+        if !self.tree.has_room(weight(&intervention)) {
             let branches = self
                 .tree
                 .iter()
@@ -211,20 +206,15 @@ impl Timeline {
             return Err(TimelineError::RecordingFull { actions });
         }
         let owner = self.now.line.part_at(before.events).branch;
-        let parts = owner != self.shown() || {
-            let branch = self.tree.get(owner);
-            branch.end.events > before.events
-                || self
-                    .tree
-                    .intervention(&self.now.line, self.now.done)
-                    .is_some()
-        };
-        if parts && self.tree.room() == 0 {
+        let later = self.tree.intervention(&self.now.line, self.now.done);
+        let has_future = self.tree.get(owner).end.events > before.events || later.is_some();
+        let forks = owner != self.shown() || has_future;
+        if forks && self.tree.room() == 0 {
             return Err(TimelineError::TooManyBranches);
         }
         self.now.world.apply(action)?;
-        if parts {
-            let branch = self.tree.fork(owner, before);
+        if forks {
+            let branch = self.tree.add(Branch::beginning(Some(owner), before));
             self.now.line = self.tree.line(branch);
             self.now.done = self.tree.done(&self.now.line, before.events);
             self.next_copy = None;
@@ -258,15 +248,11 @@ impl Timeline {
 
     fn go_on(&mut self) -> Result<Option<Due>, TimelineError> {
         let number = self.now.done;
-        let due = self.now.step(&self.tree).map_err(|halt| match halt {
-            Halt::Refused(refused) => TimelineError::Refused(refused),
-            Halt::Fault(fault) => {
-                let line = &self.now.line;
-                let next = self.tree.intervention(line, number);
+        let due = self.now.step(&self.tree).inspect_err(|error| {
+            if let TimelineError::OtherThanRecorded(_) = error {
+                let next = self.tree.intervention(&self.now.line, number);
                 let at_us = next.map_or(0, |next| next.at_us);
-                let line = line.clone();
-                self.tree.give_up(&line, number, at_us);
-                TimelineError::OtherThanRecorded(fault)
+                self.tree.give_up(&self.now.line, number, at_us);
             }
         })?;
         if due.is_some() {
@@ -290,21 +276,17 @@ impl Timeline {
             let longer = chronicle.len() > slots && chronicle.len().is_multiple_of(TRIM_EVERY);
             let branch = self.tree.get_mut(part);
             branch.reach(now);
-            if branch.violation.is_none() && self.now.world.violation().is_some() {
+            if branch.violation.is_none() {
                 branch.violation = self.now.world.violation().cloned();
             }
             if longer {
                 self.tree.trim_chronicles();
             }
         }
-        for notice in &self.heard {
-            self.outbox.push_back(notice.clone());
-            self.recent.push_back(notice.clone());
-        }
-        let is_old = |it: &Notice| it.event + NOTICES_EVENTS <= now.events;
-        while self.outbox.front().is_some_and(is_old) {
-            self.outbox.pop_front();
-        }
+        self.outbox.extend(self.heard.iter().cloned());
+        self.recent.extend(self.heard.iter().cloned());
+        let is_old = |it: &mut Notice| it.event + NOTICES_EVENTS <= now.events;
+        while self.outbox.pop_front_if(is_old).is_some() {}
         self.trim_recent();
         self.remember(now.events);
     }
@@ -316,13 +298,8 @@ impl Timeline {
             && (first.event + RECENT_EVENTS <= now || self.recent.len() > RECENT_MAX)
         {
             let then = moment_of(first);
-            while self
-                .recent
-                .front()
-                .is_some_and(|it| it.event == then.events)
-            {
-                self.recent.pop_front();
-            }
+            let same_event = |it: &mut Notice| it.event == then.events;
+            while self.recent.pop_front_if(same_event).is_some() {}
             self.recent_from = then;
         }
     }
@@ -348,17 +325,16 @@ impl Timeline {
         if self.next_copy == Some(events) {
             let line = &self.now.line;
             let kept = self.copies.last(line, |it| it.events <= events);
-            if let Some(kept) = kept.filter(|it| it.events() == events) {
+            if kept.events() == events {
                 assert_eq!(
-                    kept.world.digest(),
+                    kept.digest(),
                     self.now.world.digest(),
                     "what has happened once happens again"
                 );
-                let world = kept.world.clone();
-                self.attic
-                    .put(std::mem::replace(&mut self.now.world, world));
+                let replayed = std::mem::replace(&mut self.now.world, kept.clone());
+                self.attic.put(replayed);
             }
-            self.find_copies(events);
+            self.find_copies();
         }
         let seen = self.tree.get(self.shown()).seen.events;
         let replicas = self.world().servers.len() as u64;
@@ -375,11 +351,16 @@ impl Timeline {
     }
 
     /// Finds the copies before and after the moment.
-    fn find_copies(&mut self, events: u64) {
-        let line = &self.now.line;
+    fn find_copies(&mut self) {
+        let (line, events) = (&self.now.line, self.now.world.events());
         self.next_copy = self.copies.next(line, events).map(copies::Kept::events);
-        let last = self.copies.last(line, |it| it.events <= events);
-        self.last_copy = last.map_or(0, copies::Kept::events);
+        self.last_copy = self.copies.last(line, |it| it.events <= events).events();
+    }
+
+    /// A world of its own on the line of `branch`, at the last copy for which `before` holds.
+    fn follower(&self, branch: BranchId, before: impl Fn(Moment) -> bool) -> Follower {
+        let line = self.tree.line(branch);
+        Follower::new(self.copies.last(&line, before).clone(), line, &self.tree)
     }
 
     /// [`World::advance`], but not beyond what was recorded either.
@@ -417,9 +398,8 @@ impl Timeline {
         self.leave_seek();
         let now = Moment::of(self.world());
         let outbox = std::mem::take(&mut self.outbox);
-        self.copies = Copies::new(world.clone());
-        let line = self.now.line.clone();
-        self.jump(Follower::new(world, line, &self.tree));
+        self.copies = Copies::new(world);
+        self.jump(self.follower(self.shown(), |_| true));
         if let Ok(seek) = self.seek(SeekRequest::to(SeekTo::Moment(now))) {
             seek.finish();
         }
@@ -453,7 +433,7 @@ impl Timeline {
 
     /// Shows another moment.
     fn jump(&mut self, to: Follower) {
-        let shared = to.line.shared_with(&self.now.line).unwrap_or(u64::MAX);
+        let shared = to.line.shared_with(&self.now.line);
         let known = self.recent_from.events..=self.world().events().min(shared);
         let before = std::mem::replace(&mut self.now, to);
         self.attic.put(before.world);
@@ -466,12 +446,7 @@ impl Timeline {
             self.recent.clear();
             self.recent_from = now;
         }
-        self.arrive();
-    }
-
-    /// Another moment is shown, or another line from the same one.
-    fn arrive(&mut self) {
-        self.find_copies(self.now.world.events());
+        self.find_copies();
     }
 
     /// About how many bytes of memory the world takes, and its past.

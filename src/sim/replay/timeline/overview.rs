@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::chronicle::{Counts, State, includes};
+use super::chronicle::{Bucket, includes};
 use super::tree::BranchId;
 use super::{Timeline, TimelineError};
 use crate::sim::replay::moment::MarkKind;
@@ -23,86 +23,6 @@ pub struct Overview {
     pub resolution_us: u64,
     /// Stretches of equal length, in order.
     pub buckets: Vec<Bucket>,
-}
-
-/// A stretch of a run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct Bucket {
-    /// When it begins, in microseconds.
-    pub at_us: u64,
-    /// About how many events had happened by its end.
-    pub events: u64,
-    /// The highest term by its end.
-    pub term: u64,
-    /// Who led at its end; 0: nobody.
-    pub leader: u16,
-    /// The term that it led. Others may have been in a higher one.
-    pub leader_term: u64,
-    /// Who still took itself for the leader then, of an older term; 0: nobody.
-    pub rival: u16,
-    /// The term that this one led.
-    pub rival_term: u64,
-    /// How many replicas were dead at its end.
-    pub dead: u16,
-    /// Whether a link was cut or clogged at its end.
-    pub cut: bool,
-    /// How often a replica stood for election.
-    pub elections: u32,
-    /// How often one was elected.
-    pub elected: u32,
-    /// How often a leader moved its commit index.
-    pub commits: u32,
-    /// How often a replica crashed.
-    pub crashes: u32,
-    /// How often one was restarted.
-    pub restarts: u32,
-    /// How often links were cut or clogged.
-    pub partitions: u32,
-    /// How often anything went wrong, or was mended, these included.
-    pub faults: u32,
-    /// How often an operation was asked for by hand.
-    pub requests: u32,
-    /// How many properties were broken.
-    pub violations: u32,
-    /// How often something was found stuck.
-    pub stuck: u32,
-    /// How many stale reads were served.
-    pub stale_reads: u32,
-    /// How many snapshots were taken or installed.
-    pub snapshots: u32,
-}
-
-impl Bucket {
-    fn take(&mut self, counts: &Counts) {
-        let pairs = [
-            (&mut self.elections, counts.elections),
-            (&mut self.elected, counts.elected),
-            (&mut self.commits, counts.commits),
-            (&mut self.crashes, counts.crashes),
-            (&mut self.restarts, counts.restarts),
-            (&mut self.partitions, counts.partitions),
-            (&mut self.faults, counts.faults),
-            (&mut self.requests, counts.requests),
-            (&mut self.violations, counts.violations),
-            (&mut self.stuck, counts.stuck),
-            (&mut self.stale_reads, counts.stale_reads),
-            (&mut self.snapshots, counts.snapshots),
-        ];
-        for (sum, more) in pairs {
-            *sum = sum.saturating_add(more);
-        }
-    }
-
-    /// So it stands at its end.
-    fn stand(&mut self, state: State, events: u64) {
-        self.events = events;
-        self.term = state.term;
-        (self.leader, self.leader_term) = state.leader;
-        (self.rival, self.rival_term) = state.rival;
-        self.dead = state.dead;
-        self.cut = state.cut;
-    }
 }
 
 impl Timeline {
@@ -131,44 +51,33 @@ impl Timeline {
             let after = span * place as u128 / buckets as u128;
             from_us + u64::try_from(after).expect("it is less than the span")
         };
-        let mut all: Vec<Bucket> = (0..buckets)
-            .map(|place| Bucket {
-                at_us: begin_us(place),
-                ..Bucket::default()
-            })
-            .collect();
-        // How things stood before, and the first bucket of which nothing was said yet.
-        let (mut state, mut events, mut next) = (State::default(), 0, 0);
+        let mut all: Vec<Bucket> = Vec::with_capacity(buckets);
+        // A bucket without a slot of its own shows how things stood after the slot before it.
+        let mut quiet = Bucket::default();
         let mut resolution_us = 0;
         for part in self.tree.line(branch).parts() {
             let Some(chronicle) = &self.tree.get(part.branch).chronicle else {
                 continue;
             };
             resolution_us = resolution_us.max(chronicle.width_us());
-            let until_us = part.until.map_or(u64::MAX, |until| until.at_us);
             for (at_us, slot) in chronicle.slots() {
                 // A branch begins within a slot.
                 let at_us = at_us.max(part.from.at_us);
-                if at_us > until_us || at_us >= to_us {
+                if at_us > part.until.at_us || at_us >= to_us {
                     break;
                 }
                 if at_us >= from_us {
                     let place = u128::from(at_us - from_us) * buckets as u128 / span;
                     let place = usize::try_from(place).unwrap_or(0).min(buckets - 1);
-                    if place >= next {
-                        for bucket in &mut all[next..=place] {
-                            bucket.stand(state, events);
-                        }
-                        next = place + 1;
-                    }
-                    all[place].take(&slot.counts);
-                    all[place].stand(slot.state, slot.events);
+                    all.resize(all.len().max(place + 1), quiet);
+                    all[place].take_in(slot);
                 }
-                (state, events) = (slot.state, slot.events);
+                quiet = slot.without_counts();
             }
         }
-        for bucket in &mut all[next..] {
-            bucket.stand(state, events);
+        all.resize(buckets, quiet);
+        for (place, bucket) in all.iter_mut().enumerate() {
+            bucket.at_us = begin_us(place);
         }
         Ok(Overview {
             from_us,
@@ -230,7 +139,7 @@ impl Timeline {
         parts.into_iter().flat_map(move |part| {
             let chronicle = self.tree.get(part.branch).chronicle.as_ref();
             let journal = chronicle.map_or(&[][..], |it| it.journal());
-            let upto = part.until.map_or(upto, |until| until.events.min(upto));
+            let upto = upto.min(part.until.events);
             &journal[..journal.partition_point(|it| it.event <= upto)]
         })
     }

@@ -60,7 +60,7 @@ impl Timeline {
             let events = self.world().events();
             let after = search.after.max(events);
             if events >= search.until {
-                let seen = self.tree.get(self.now.line.branch()).seen.events;
+                let seen = self.tree.get(self.shown()).seen.events;
                 match self.next_mark(search.sought.kind, after) {
                     _ if events >= seen || search.sought.kind == MarkKind::Message => {
                         search.until = u64::MAX;
@@ -77,17 +77,9 @@ impl Timeline {
                 }
                 continue;
             }
-            let due_us = self.now.next_due_us(&self.tree);
-            if due_us.is_none_or(|due_us| due_us > search.until_us) {
-                return Found::Nothing;
-            }
-            if *budget == 0 {
-                return Found::NotYet;
-            }
-            *budget -= 1;
             let probe = Probe::before(&self.now, &self.tree, search.sought);
-            if let Err(TimelineError::Refused(_)) = self.go_on() {
-                return Found::Nothing;
+            if let Err(end) = self.search_step(search.until_us, budget) {
+                return end;
             }
             let is_it = self.world().events() > search.after
                 && probe.is_met(search.sought, self.world(), &self.heard);
@@ -103,24 +95,29 @@ impl Timeline {
             if let Some(came) = self.world().story().get(step) {
                 return Found::At(came.events);
             }
-            let due_us = self.now.next_due_us(&self.tree);
-            if due_us.is_none_or(|due_us| due_us > until_us) {
-                return Found::Nothing;
+            if let Err(end) = self.search_step(until_us, budget) {
+                return end;
             }
-            if *budget == 0 {
-                return Found::NotYet;
-            }
-            *budget -= 1;
-            if let Err(TimelineError::Refused(_)) = self.go_on() {
-                return Found::Nothing;
-            }
+        }
+    }
+
+    /// Plays the next event if it is due by `until_us` and the budget allows. If not, says how the search stands.
+    pub(super) fn search_step(&mut self, until_us: u64, budget: &mut u64) -> Result<(), Found> {
+        if self.due_at().is_none_or(|due_us| due_us > until_us) {
+            return Err(Found::Nothing);
+        }
+        *budget = budget.checked_sub(1).ok_or(Found::NotYet)?;
+        match self.go_on() {
+            Err(TimelineError::Refused(_)) => Err(Found::Nothing),
+            // Where a recording can't be followed, the world goes on without it.
+            _ => Ok(()),
         }
     }
 
     /// Shows a kept moment before that many events, if that saves something.
     fn skip_to(&mut self, events: u64) {
         if events > self.world().events() + LOOK_BACK_EVENTS {
-            self.approach(self.now.line.branch(), Target::Events(events));
+            self.approach(self.shown(), Target::Events(events));
         }
     }
 
@@ -128,7 +125,6 @@ impl Timeline {
         loop {
             let Some(follower) = &mut search.world else {
                 // The next stretch, before the one that was looked at.
-                let line = self.now.line.clone();
                 let kind = search.sought.kind;
                 let from = if kind == MarkKind::Message {
                     search.until.checked_sub(2)
@@ -146,11 +142,9 @@ impl Timeline {
                 let Some(from) = from else {
                     return Found::Nothing;
                 };
-                let copy = self.copies.last(&line, |it| it.events <= from);
-                let world = copy.expect("the beginning is kept").world.clone();
-                search.from = world.events();
-                search.last = None;
-                search.world = Some(Follower::new(world, line, &self.tree));
+                let follower = self.follower(self.shown(), |it| it.events <= from);
+                search.from = follower.world.events();
+                search.world = Some(follower);
                 continue;
             };
             let ends = follower.world.events() + 1 >= search.until;
@@ -159,14 +153,13 @@ impl Timeline {
                 return Found::NotYet;
             }
             if ends || !matches!(follower.step(&self.tree), Ok(Some(_))) {
-                let (last, from) = (search.last, search.from);
                 if let Some(world) = search.world.take() {
                     self.attic.put(world.world);
                 }
-                if let Some(last) = last {
+                if let Some(last) = search.last {
                     return Found::At(last);
                 }
-                search.until = from + 1;
+                search.until = search.from + 1;
                 continue;
             }
             *budget -= 1;
@@ -181,9 +174,9 @@ impl Timeline {
     /// many events, on the line that is shown.
     fn next_mark(&self, kind: MarkKind, after: u64) -> Option<(u64, u64)> {
         self.now.line.parts().iter().find_map(|part| {
-            let until = part.until.map_or(u64::MAX, |until| until.events);
+            let until = part.until.events;
             let chronicle = self.tree.get(part.branch).chronicle.as_ref()?;
-            let (first, last) = chronicle.next(kind, after)?;
+            let (first, last) = chronicle.marks(kind).find(|&(_, last)| last > after)?;
             (first <= until && last.min(until) > after).then_some((first, last.min(until)))
         })
     }
@@ -191,9 +184,10 @@ impl Timeline {
     /// The same of the last stretch in which one comes before that event.
     fn previous_mark(&self, kind: MarkKind, before: u64) -> Option<(u64, u64)> {
         self.now.line.parts().iter().rev().find_map(|part| {
-            let until = part.until.map_or(u64::MAX, |until| until.events);
+            let until = part.until.events;
             let chronicle = self.tree.get(part.branch).chronicle.as_ref()?;
-            let (first, last) = chronicle.previous(kind, before.min(until.saturating_add(1)))?;
+            let in_time = |&(first, _): &_| first < before && first <= until;
+            let (first, last) = chronicle.marks(kind).rfind(in_time)?;
             // Beyond where the next branch leaves it there may be others.
             let last = if last > until { before } else { last };
             Some((first, last))
@@ -202,9 +196,10 @@ impl Timeline {
 }
 
 /// What is known of an event before it happens.
+#[derive(Default)]
 struct Probe {
     /// The ends of the message that it is about.
-    message: Option<(Endpoint, Endpoint)>,
+    message: Option<[Endpoint; 2]>,
     /// How many messages had been sent.
     sent: u64,
 }
@@ -212,10 +207,7 @@ struct Probe {
 impl Probe {
     fn before(follower: &Follower, tree: &Tree, sought: Sought) -> Self {
         if sought.kind != MarkKind::Message {
-            return Self {
-                message: None,
-                sent: 0,
-            };
+            return Self::default();
         }
         let network = &follower.world.network;
         let due = follower.next_due(tree).map(|due| due.action);
@@ -225,7 +217,7 @@ impl Probe {
         };
         let (between_replicas, of_clients) = network.sent();
         Self {
-            message: message.map(|packet| (packet.from, packet.to)),
+            message: message.map(|packet| [packet.from, packet.to]),
             sent: between_replicas + of_clients,
         }
     }
@@ -234,19 +226,12 @@ impl Probe {
     fn is_met(&self, sought: Sought, world: &World, heard: &[Notice]) -> bool {
         let Sought { kind, replica } = sought;
         if kind != MarkKind::Message {
-            let of_kind = heard.iter().filter(|it| MarkKind::of(it) == Some(kind));
-            return of_kind
-                .into_iter()
-                .any(|it| replica.is_none_or(|replica| is_about(it, replica)));
+            let mut of_kind = heard.iter().filter(|it| MarkKind::of(it) == Some(kind));
+            return of_kind.any(|it| replica.is_none_or(|replica| is_about(it, replica)));
         }
-        let fits = |from, to| {
-            replica.is_none_or(|id| {
-                let id = Endpoint::Replica(id);
-                from == id || to == id
-            })
-        };
-        let sent = world.network.packets().filter(|it| it.id.0 > self.sent);
-        self.message.is_some_and(|(from, to)| fits(from, to))
-            || sent.into_iter().any(|it| fits(it.from, it.to))
+        let fits =
+            |ends: [Endpoint; 2]| replica.is_none_or(|id| ends.contains(&Endpoint::Replica(id)));
+        let mut sent = world.network.packets().filter(|it| it.id.0 > self.sent);
+        self.message.is_some_and(fits) || sent.any(|it| fits([it.from, it.to]))
     }
 }

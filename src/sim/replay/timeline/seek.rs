@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::follower::Follower;
 use super::search::{Backward, Forward, Found, Sought};
-use super::tree::BranchId;
+use super::tree::{Branch, BranchId};
 use super::{Timeline, TimelineError, is_well_before};
 use crate::raft::{NUMBER_MAX, ReplicaId};
 use crate::sim::replay::moment::{MarkKind, Moment};
@@ -206,12 +206,9 @@ impl Timeline {
     /// [`TimelineError::NoSuchBranch`], [`TimelineError::NoSuchReplica`], or
     /// [`TimelineError::Beyond`] for a moment that no world comes to. Then nothing was changed.
     pub fn seek(&mut self, request: SeekRequest) -> Result<Seek<'_>, TimelineError> {
-        let shown = self.now.line.branch();
+        let shown = self.shown();
         let branch = request.branch.unwrap_or(shown);
-        let (seen, end) = {
-            let branch = self.tree.known(branch)?;
-            (branch.seen, branch.end)
-        };
+        let &Branch { seen, end, .. } = self.tree.known(branch)?;
         if let Some(replica) = request.replica
             && !(1..=self.world().scenario().total()).contains(&replica.0)
         {
@@ -301,16 +298,9 @@ impl Timeline {
 
     fn seek_progress(&self) -> SeekProgress {
         let now = Moment::of(self.world());
-        let Some(course) = &self.course else {
-            return SeekProgress {
-                done: true,
-                found: true,
-                now,
-                replayed: 0,
-                left: 0,
-            };
-        };
-        let left = match &course.aim {
+        let course = self.course.as_ref();
+        let aim = course.map_or(&Aim::Reached, |it| &it.aim);
+        let left = match aim {
             Aim::Reached => 0,
             Aim::At(Target::Time(at_us)) => self.events_until(*at_us),
             Aim::At(Target::Events(events) | Target::Moment(Moment { events, .. })) => {
@@ -324,10 +314,10 @@ impl Timeline {
             Aim::Recall(it) => it.until.saturating_sub(it.world.world.events()).max(1),
         };
         SeekProgress {
-            done: matches!(course.aim, Aim::Reached),
-            found: course.found,
+            done: matches!(aim, Aim::Reached),
+            found: course.is_none_or(|it| it.found),
             now,
-            replayed: course.replayed,
+            replayed: course.map_or(0, |it| it.replayed),
             left,
         }
     }
@@ -335,7 +325,7 @@ impl Timeline {
     /// About how many events there are until then, by how many there were so far.
     fn events_until(&self, at_us: u64) -> u64 {
         let now = Moment::of(self.world());
-        let seen = self.tree.get(self.now.line.branch()).seen;
+        let seen = self.tree.get(self.shown()).seen;
         let base = seen.max(now);
         let ahead = u128::from(at_us.saturating_sub(now.at_us));
         let events = ahead * u128::from(base.events) / u128::from(base.at_us.max(1));
@@ -349,32 +339,7 @@ impl Timeline {
         // A search that has found something becomes a way to there.
         while let Some(mut course) = self.course.take() {
             let before = budget;
-            let next = match &mut course.aim {
-                Aim::Reached => Some(Aim::Reached),
-                Aim::At(target) => self.run_to(*target, &mut budget).then(|| self.there()),
-                Aim::Forward(search) => match self.search_forward(search, &mut budget) {
-                    Found::At(_) => Some(self.there()),
-                    Found::NotYet => None,
-                    Found::Nothing => Some(self.go_back(&mut course)),
-                },
-                Aim::Story { step, until_us } => {
-                    match self.search_story(*step, *until_us, &mut budget) {
-                        Found::At(_) => Some(self.there()),
-                        Found::NotYet => None,
-                        Found::Nothing => Some(self.go_back(&mut course)),
-                    }
-                }
-                Aim::Backward(search) => match self.search_backward(search, &mut budget) {
-                    Found::At(events) => {
-                        let target = Target::Events(events);
-                        self.approach(self.now.line.branch(), target);
-                        Some(Aim::At(target))
-                    }
-                    Found::NotYet => None,
-                    Found::Nothing => Some(self.go_back(&mut course)),
-                },
-                Aim::Recall(recall) => self.recall(recall, &mut budget).then_some(Aim::Reached),
-            };
+            let next = self.next_aim(&mut course, &mut budget);
             course.replayed += before - budget;
             self.replayed += before - budget;
             let goes_on = matches!(next, Some(Aim::At(_) | Aim::Recall(_)));
@@ -385,6 +350,28 @@ impl Timeline {
             }
         }
         self.seek_progress()
+    }
+
+    /// Works towards the aim of a seek. Returns the aim that follows, or `None` if the budget is spent first.
+    fn next_aim(&mut self, course: &mut Course, budget: &mut u64) -> Option<Aim> {
+        let found = match &mut course.aim {
+            Aim::Reached => return Some(Aim::Reached),
+            Aim::At(target) => return self.run_to(*target, budget).then(|| self.there()),
+            Aim::Recall(recall) => return self.recall(recall, budget).then_some(Aim::Reached),
+            Aim::Forward(search) => self.search_forward(search, budget),
+            Aim::Backward(search) => self.search_backward(search, budget),
+            Aim::Story { step, until_us } => self.search_story(*step, *until_us, budget),
+        };
+        match found {
+            // A search backwards has played worlds of its own: the one that is shown has not moved yet.
+            Found::At(events) if matches!(course.aim, Aim::Backward(_)) => {
+                self.approach(self.shown(), Target::Events(events));
+                Some(Aim::At(Target::Events(events)))
+            }
+            Found::At(_) => Some(self.there()),
+            Found::NotYet => None,
+            Found::Nothing => Some(self.go_back(course)),
+        }
     }
 
     /// The moment is shown; what happened right before it may have to be found out.
@@ -399,13 +386,10 @@ impl Timeline {
             return None;
         }
         let now = Moment::of(self.world());
-        let line = &self.now.line;
-        let before = self.copies.last(line, |it| is_well_before(it, now));
-        let before = before.or(self.copies.last(line, |it| it.events == 0));
-        let world = before.expect("the beginning is kept").world.clone();
+        let world = self.follower(self.shown(), |it| is_well_before(it, now));
         Some(Box::new(Recall {
-            from: Moment::of(&world),
-            world: Follower::new(world, line.clone(), &self.tree),
+            from: Moment::of(&world.world),
+            world,
             until: self.recent_from.events,
             heard: Vec::new(),
         }))
@@ -413,13 +397,8 @@ impl Timeline {
 
     /// Goes on with finding out what happened right before. Returns whether all of it is known.
     fn recall(&mut self, recall: &mut Recall, budget: &mut u64) -> bool {
-        let Recall {
-            world,
-            from,
-            until,
-            heard,
-        } = recall;
-        while world.world.events() < *until {
+        let Recall { world, heard, .. } = recall;
+        while world.world.events() < recall.until {
             if *budget == 0 {
                 return false;
             }
@@ -429,7 +408,7 @@ impl Timeline {
             }
             heard.append(&mut world.world.take_notices());
         }
-        self.know_recent_from(*from, std::mem::take(heard));
+        self.know_recent_from(recall.from, std::mem::take(heard));
         true
     }
 
@@ -437,7 +416,7 @@ impl Timeline {
     fn go_back(&mut self, course: &mut Course) -> Aim {
         course.found = false;
         let (branch, moment) = course.origin;
-        if (self.now.line.branch(), Moment::of(self.world())) == course.origin {
+        if (self.shown(), Moment::of(self.world())) == course.origin {
             return self.there();
         }
         self.approach(branch, Target::Moment(moment));
@@ -448,24 +427,21 @@ impl Timeline {
     pub(super) fn approach(&mut self, branch: BranchId, target: Target) {
         let line = self.tree.line(branch);
         let here = Moment::of(self.world());
-        let shared = line.shared_with(&self.now.line).unwrap_or(u64::MAX);
+        let shared = line.shared_with(&self.now.line);
         let on_the_way = here.events <= shared
             && match target {
-                Target::Time(at_us) => here.at_us <= at_us,
                 // After the last event time may have gone on.
                 Target::Events(events) => here.events < events,
-                Target::Moment(moment) => here <= moment,
+                _ => target.is_from(here),
             };
         let start = self.copies.last(&line, |it| target.is_from(it));
-        let start = start.expect("the beginning is kept");
         // A bit more of the way takes no longer than to look back afterwards.
         if on_the_way && here.events + LOOK_BACK_EVENTS >= start.events() {
             self.now.line = line;
             self.now.done = self.tree.done(&self.now.line, here.events);
-            self.arrive();
+            self.find_copies();
         } else {
-            let world = start.world.clone();
-            self.jump(Follower::new(world, line, &self.tree));
+            self.jump(Follower::new(start.clone(), line, &self.tree));
         }
     }
 
@@ -481,20 +457,11 @@ impl Timeline {
                 }
                 _ => u64::MAX,
             };
-            let due_us = self.now.next_due_us(&self.tree);
-            if due_us.is_none_or(|due_us| due_us > until_us) {
-                if let Target::Time(at_us) = target {
+            if let Err(end) = self.search_step(until_us, budget) {
+                if let (Found::Nothing, Target::Time(at_us)) = (&end, target) {
                     self.pass(at_us);
                 }
-                return true;
-            }
-            if *budget == 0 {
-                return false;
-            }
-            *budget -= 1;
-            // Where a recording can't be followed the world goes on without it.
-            if let Err(TimelineError::Refused(_)) = self.go_on() {
-                return true;
+                return !matches!(end, Found::NotYet);
             }
         }
     }

@@ -2,7 +2,7 @@ use super::copies::{COPIES_BYTES_MAX, COPIES_MAX};
 use super::*;
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
-use crate::sim::replay::recording::Recording;
+use crate::sim::replay::recording::{INTERVENTIONS_BYTES_MAX, Recording};
 use crate::sim::scenario::Workload;
 use crate::sim::scenario::action::Target;
 

@@ -29,7 +29,6 @@ pub struct TraceProgress {
 /// An event graph that is being made; see [`Timeline::trace`].
 #[derive(Clone, Debug)]
 pub struct Tracing {
-    branch: BranchId,
     follower: Follower,
     from_us: u64,
     to_us: u64,
@@ -44,9 +43,6 @@ impl Timeline {
     ///
     /// # Errors
     /// [`TimelineError::NoSuchBranch`].
-    ///
-    /// # Panics
-    /// Never: the beginning of a world is always kept.
     pub fn trace(
         &self,
         branch: BranchId,
@@ -54,14 +50,8 @@ impl Timeline {
         to_us: u64,
     ) -> Result<Tracing, TimelineError> {
         self.tree.known(branch)?;
-        let line = self.tree.line(branch);
-        let copy = self
-            .copies
-            .last(&line, |it| it.at_us < from_us || it.events == 0);
-        let world = copy.expect("the beginning is kept").world.clone();
         Ok(Tracing {
-            branch,
-            follower: Follower::new(world, line, &self.tree),
+            follower: self.follower(branch, |it| it.at_us < from_us),
             from_us,
             to_us,
             room: HAPPENINGS_MAX,
@@ -97,12 +87,17 @@ impl Tracing {
 
     /// The branch that it is about.
     pub fn branch(&self) -> BranchId {
-        self.branch
+        self.follower.line.branch()
     }
 
     /// When the stretch begins, in microseconds.
     pub fn from_us(&self) -> u64 {
         self.from_us
+    }
+
+    /// When the stretch ends, in microseconds.
+    pub fn to_us(&self) -> u64 {
+        self.to_us
     }
 
     /// What happened, as far as it has come.
@@ -141,7 +136,7 @@ impl Tracing {
 
     /// When the next event of the stretch is, if there is one that was run, and room for it.
     fn next_us(&self, timeline: &Timeline) -> Option<u64> {
-        let branch = timeline.tree.known(self.branch).ok()?;
+        let branch = timeline.tree.known(self.branch()).ok()?;
         let events = self.follower.world.events();
         if events >= branch.seen.events.max(branch.end.events) || self.graph().is_full() {
             return None;

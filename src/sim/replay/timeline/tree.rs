@@ -15,7 +15,7 @@ use crate::sim::property::violation::Violation;
 use crate::sim::replay::check::is_name;
 use crate::sim::replay::intervention::Intervention;
 use crate::sim::replay::moment::Moment;
-use crate::sim::replay::recording::BRANCHES_MAX;
+use crate::sim::replay::recording::{BRANCHES_MAX, INTERVENTIONS_BYTES_MAX};
 use crate::sim::world::World;
 
 /// This many of the newest deletions can be undone.
@@ -78,8 +78,8 @@ pub(super) struct Part {
     pub(super) branch: BranchId,
     /// How many interventions the line has before it.
     pub(super) before: usize,
-    /// Where the next part leaves it; none for the last.
-    pub(super) until: Option<Moment>,
+    /// Where the next part leaves the branch; `Moment::NEVER` for the last part.
+    pub(super) until: Moment,
     /// Where it leaves the part before.
     pub(super) from: Moment,
 }
@@ -166,10 +166,7 @@ impl Tree {
 
     /// The way from the beginning to the end of a branch.
     pub(super) fn line(&self, id: BranchId) -> Line {
-        let mut way = vec![id];
-        while let Some(parent) = self.get(way[way.len() - 1]).parent {
-            way.push(parent);
-        }
+        let mut way: Vec<_> = std::iter::successors(Some(id), |&it| self.get(it).parent).collect();
         way.reverse();
         let mut before = 0;
         let parts = way.iter().enumerate().map(|(place, &branch)| {
@@ -177,12 +174,11 @@ impl Tree {
             let part = Part {
                 branch,
                 before,
-                until: next,
+                until: next.unwrap_or(Moment::NEVER),
                 from: self.get(branch).left_at,
             };
-            let until = next.map_or(u64::MAX, |next| next.events);
             let own = &self.get(branch).interventions;
-            before += own.partition_point(|it| it.after_events < until);
+            before += own.partition_point(|it| it.after_events < part.until.events);
             part
         });
         Line {
@@ -192,7 +188,7 @@ impl Tree {
 
     /// The intervention of this number on a line.
     pub(super) fn intervention(&self, line: &Line, number: usize) -> Option<&Intervention> {
-        let part = line.parts.iter().rfind(|part| part.before <= number)?;
+        let part = line.part_of(number);
         let own = &self.all.get(&part.branch)?.interventions;
         own.get(number - part.before)
     }
@@ -206,16 +202,7 @@ impl Tree {
 
     // --- changing ---
 
-    /// Begins a branch.
-    pub(super) fn fork(&mut self, parent: BranchId, left_at: Moment) -> BranchId {
-        let id = BranchId(self.made);
-        self.made += 1;
-        let branch = Branch::beginning(Some(parent), left_at);
-        self.all.insert(id, branch);
-        id
-    }
-
-    /// A branch of a file takes its place.
+    /// Gives a new branch its number.
     pub(super) fn add(&mut self, branch: Branch) -> BranchId {
         let id = BranchId(self.made);
         self.made += 1;
@@ -234,14 +221,7 @@ impl Tree {
 
     /// What a line has from that intervention on can't be done, and is not followed any more.
     pub(super) fn give_up(&mut self, line: &Line, number: usize, at_us: u64) {
-        let Some(part) = line
-            .parts
-            .iter()
-            .rfind(|part| part.before <= number)
-            .copied()
-        else {
-            return;
-        };
+        let part = line.part_of(number);
         let branch = self.get_mut(part.branch);
         let weight_before = branch.weight();
         branch.interventions.truncate(number - part.before);
@@ -303,8 +283,8 @@ impl Tree {
     }
 
     /// Makes room for interventions of so many bytes, at the cost of what was deleted.
-    pub(super) fn has_room(&mut self, bytes: usize, bytes_max: usize) -> bool {
-        while self.bytes + bytes > bytes_max {
+    pub(super) fn has_room(&mut self, bytes: usize) -> bool {
+        while self.bytes + bytes > INTERVENTIONS_BYTES_MAX {
             if !self.forget_deletion() {
                 return false;
             }
@@ -382,19 +362,22 @@ impl Line {
         part.unwrap_or(&self.parts[0])
     }
 
+    /// The part that has the intervention of this number.
+    pub(super) fn part_of(&self, number: usize) -> &Part {
+        let part = self.parts.iter().rfind(|part| part.before <= number);
+        part.unwrap_or(&self.parts[0])
+    }
+
     /// The branch that it is the line of.
     pub(super) fn branch(&self) -> BranchId {
         self.parts[self.parts.len() - 1].branch
     }
 
-    /// How many events it has in common with another.
-    pub(super) fn shared_with(&self, other: &Self) -> Option<u64> {
+    /// How many events two lines have in common; `u64::MAX` if they are the same line.
+    pub(super) fn shared_with(&self, other: &Self) -> u64 {
         let pairs = self.parts.iter().zip(&other.parts);
         let same = pairs.take_while(|(one, other)| one.branch == other.branch);
-        let (one, other) = same.last()?;
-        match (one.until, other.until) {
-            (Some(one), Some(other)) => Some(one.events.min(other.events)),
-            (one, other) => one.or(other).map(|until| until.events),
-        }
+        let (one, other) = same.last().expect("all lines begin with the root");
+        one.until.events.min(other.until.events)
     }
 }
