@@ -5,11 +5,11 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::error::{argument, argument_error};
-use super::values::{give, json_text, small, whole};
+use super::values::{give, json_text, small, take, whole};
 use crate::course::{Choice, Progress, Row, Table, TestFile, formats, shipped};
 use crate::document::{Document, Kind};
 use crate::sim::Recording;
-use crate::sim::scenario::{Scenario, from_json};
+use crate::sim::scenario::Scenario;
 
 /// A file's name is this long at most, in bytes of UTF-8.
 const NAME_BYTES_MAX: usize = 1_024;
@@ -60,9 +60,7 @@ impl CourseTable {
         #[wasm_bindgen(unchecked_param_type = "Choice[]")] choices: &JsValue,
         seeds: Option<f64>,
     ) -> Result<Self, JsValue> {
-        let text = json_text(choices, "choices", Scenario::JSON_BYTES_MAX)?;
-        let choices: Vec<Choice> =
-            from_json(&text).map_err(|error| argument_error(error.within("choices")))?;
+        let choices: Vec<Choice> = take(choices, "choices", Scenario::JSON_BYTES_MAX)?;
         let seeds = seeds.map(|seeds| whole(seeds, "seeds")).transpose()?;
         let table = Table::new(&choices, seeds).map_err(argument_error)?;
         Ok(Self { table })

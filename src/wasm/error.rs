@@ -1,6 +1,6 @@
 //! The one place where errors become JavaScript's.
 
-use js_sys::{Error, Reflect};
+use js_sys::{Error, Object};
 use serde::Serialize;
 use tsify::Tsify;
 use wasm_bindgen::prelude::*;
@@ -43,11 +43,8 @@ pub struct SimulationError {
 }
 
 pub(super) fn argument(path: &str, fault: &str) -> JsValue {
-    throw(
-        SimulationErrorCode::Argument,
-        Some(path.to_owned()),
-        format!("{path}: {fault}"),
-    )
+    let message = format!("{path}: {fault}");
+    throw(SimulationErrorCode::Argument, Some(path.into()), message)
 }
 
 pub(super) fn scenario_error(error: ScenarioError) -> JsValue {
@@ -71,12 +68,10 @@ pub(super) fn not_followed(error: &ReplayError) -> JsValue {
 }
 
 /// An error that names no field is about the argument as a whole.
-fn fault(code: SimulationErrorCode, whole: &str, error: ScenarioError) -> JsValue {
-    let error = if error.path.is_empty() {
-        error.within(whole)
-    } else {
-        error
-    };
+fn fault(code: SimulationErrorCode, whole: &str, mut error: ScenarioError) -> JsValue {
+    if error.path.is_empty() {
+        error = error.within(whole);
+    }
     let message = error.to_string();
     throw(code, Some(error.path), message)
 }
@@ -111,13 +106,7 @@ pub(super) fn throw(code: SimulationErrorCode, path: Option<String>, message: St
         path,
     };
     if let Ok(fields) = give(&fields) {
-        let fields = js_sys::Object::from(JsValue::from(fields));
-        for key in js_sys::Object::keys(&fields) {
-            if let Ok(value) = Reflect::get(&fields, &key) {
-                // Setting a field of an ordinary object does not fail.
-                let _ = Reflect::set(&error, &key, &value);
-            }
-        }
+        Object::<JsValue>::assign(&error, fields.js_value().unchecked_ref());
     }
     error.into()
 }

@@ -10,18 +10,11 @@ use super::simulation::Simulation;
 use super::timeline::branch_id;
 use super::values::{events_at_once, give, whole};
 use crate::export::{ExportFormat, Stretch};
+use crate::sim::TraceProgress;
 use crate::sim::causality::Happening;
-use crate::sim::{TraceProgress, Tracing};
 
 /// A text of more happenings than these takes too much of the memory that a page has.
 const HAPPENINGS_MAX: u32 = 100_000;
-
-/// The stretch that is to be handed over.
-pub(super) struct Exporting {
-    tracing: Tracing,
-    from_us: u64,
-    to_us: u64,
-}
 
 #[wasm_bindgen]
 impl Simulation {
@@ -43,14 +36,8 @@ impl Simulation {
             ));
         }
         let tracing = self.timeline.trace(branch, from_us, to_us);
-        let tracing = tracing.map_err(refused)?;
-        let progress = tracing.progress(&self.timeline);
-        self.exporting = Some(Exporting {
-            tracing,
-            from_us,
-            to_us,
-        });
-        give(&progress)
+        let tracing = self.exporting.insert(tracing.map_err(refused)?);
+        give(&tracing.progress(&self.timeline))
     }
 
     /// Goes on with that, by at most this many events. Throws if more happened than a page can hand
@@ -58,10 +45,8 @@ impl Simulation {
     #[wasm_bindgen(js_name = exportOn)]
     pub fn export_on(&mut self, events: f64) -> Result<Ts<TraceProgress>, JsValue> {
         let events = events_at_once(events, "events")?;
-        let Some(exporting) = &mut self.exporting else {
-            return Err(nothing_begun());
-        };
-        let progress = exporting.tracing.advance(&self.timeline, events);
+        let exporting = self.exporting.as_mut().ok_or_else(nothing_begun)?;
+        let progress = exporting.advance(&self.timeline, events);
         if progress.happenings > HAPPENINGS_MAX {
             self.exporting = None;
             let fault = format!(
@@ -83,16 +68,14 @@ impl Simulation {
             let names = known.map(ExportFormat::name).join(", ");
             return Err(argument("format", &format!("must be one of {names}")));
         };
-        let Some(exporting) = self.exporting.take() else {
-            return Err(nothing_begun());
-        };
+        let exporting = self.exporting.take().ok_or_else(nothing_begun)?;
         let world = self.timeline.world();
         let stretch = Stretch {
-            graph: exporting.tracing.graph(),
+            graph: exporting.graph(),
             title: &world.scenario().title,
             seed: world.seed(),
-            from_us: exporting.from_us,
-            to_us: exporting.to_us,
+            from_us: exporting.from_us(),
+            to_us: exporting.to_us(),
             json,
         };
         let text = format.write(&stretch);

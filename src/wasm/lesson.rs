@@ -4,12 +4,12 @@ use js_sys::{JSON, Reflect};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use super::error::{SimulationErrorCode, action_error, argument_error, scenario_error, throw};
+use super::error::{SimulationErrorCode, argument_error, scenario_error, throw};
 use super::simulation::Simulation;
-use super::values::{give, json_text, whole};
+use super::values::{give, json_text, take, take_action, whole};
 use crate::lesson::{self, Lesson, Sheet};
 use crate::sim::action::Action;
-use crate::sim::scenario::{ScenarioError, from_json};
+use crate::sim::scenario::ScenarioError;
 use crate::sim::{Goal, GoalView, goal};
 
 /// A lesson, from the name of a scenario that ships, whose story it is then, as an object or JSON text, or from the link
@@ -85,9 +85,7 @@ pub fn is_called(
     #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue,
     name: &str,
 ) -> Result<bool, JsValue> {
-    let text = json_text(action, "action", Action::JSON_BYTES_MAX)?;
-    let action = Action::from_json(&text).map_err(action_error)?;
-    Ok(goal::is_called(&action, name))
+    Ok(goal::is_called(&take_action(action)?, name))
 }
 
 #[wasm_bindgen]
@@ -110,12 +108,9 @@ impl Simulation {
         #[wasm_bindgen(unchecked_param_type = "Goal[]")] goals: &JsValue,
         from_us: f64,
     ) -> Result<(), JsValue> {
-        let text = json_text(goals, "goals", Action::JSON_BYTES_MAX)?;
-        let from_us = whole(from_us, "from_us")?;
-        let goals: Result<Vec<Goal>, _> = from_json(&text);
-        goals
-            .and_then(|goals| self.timeline.pursue(goals, from_us))
-            .map_err(|error| argument_error(error.within("goals")))
+        let goals: Vec<Goal> = take(goals, "goals", Action::JSON_BYTES_MAX)?;
+        let pursued = self.timeline.pursue(goals, whole(from_us, "from_us")?);
+        pursued.map_err(|error| argument_error(error.within("goals")))
     }
 
     /// How the goals stand at the moment that is shown, in their order.

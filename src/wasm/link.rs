@@ -3,12 +3,11 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use super::error::{SimulationErrorCode, argument_error, throw};
+use super::error::{SimulationErrorCode, throw};
 use super::simulation::Simulation;
-use super::values::{give, json_text};
+use super::values::{give, json_text, take};
 use crate::link::{self, Address, LinkError, Shared, SharedView};
 use crate::sim::action::Action;
-use crate::sim::scenario;
 
 /// What a link says: a whole address, or its fragment with or without the `#`.
 #[wasm_bindgen(js_name = openLink)]
@@ -43,9 +42,7 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_param_type = "SharedView")] view: &JsValue,
     ) -> Result<Ts<Address>, JsValue> {
-        let text = json_text(view, "view", Action::JSON_BYTES_MAX)?;
-        let view: SharedView =
-            scenario::from_json(&text).map_err(|error| argument_error(error.within("view")))?;
+        let view: SharedView = take(view, "view", Action::JSON_BYTES_MAX)?;
         link_to(&Shared {
             recording: self.timeline.tree(),
             view,

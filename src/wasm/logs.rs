@@ -14,7 +14,7 @@ use crate::sim::view::{EntryView, LogsView, StoryMoment};
 impl Simulation {
     /// All logs side by side: where they differ, and the terms of the most up-to-date one.
     pub fn logs(&self) -> Result<Ts<LogsView>, JsValue> {
-        give(&self.timeline.world().logs())
+        give(&self.world().logs())
     }
 
     /// For each replica, in the order of their numbers, what is at `count` indices from `first`
@@ -24,7 +24,7 @@ impl Simulation {
     pub fn log_window(&self, first: f64, count: f64) -> Result<Float64Array, JsValue> {
         let first = LogIndex(whole(first, "first")?);
         let count = usize::from(small(count, "count")?);
-        let cells = self.timeline.world().log_window(first, count);
+        let cells = self.world().log_window(first, count);
         let number = |cell: i64| {
             let size = js_number(cell.unsigned_abs());
             if cell < 0 { -size } else { size }
@@ -41,22 +41,19 @@ impl Simulation {
     pub fn log_commands(&self, id: f64, first: f64, count: f64) -> Result<Vec<String>, JsValue> {
         let first = LogIndex(whole(first, "first")?);
         let count = usize::from(small(count, "count")?);
-        let commands = self
-            .timeline
-            .world()
-            .log_commands(replica_id(id)?, first, count);
+        let commands = self.world().log_commands(replica_id(id)?, first, count);
         commands.map_err(refused)
     }
 
     /// An entry of a replica's log; `undefined` if it isn't there.
     pub fn entry(&self, id: f64, index: f64) -> Result<Option<Ts<EntryView>>, JsValue> {
         let index = LogIndex(whole(index, "index")?);
-        let entry = self.timeline.world().entry(replica_id(id)?, index);
+        let entry = self.world().entry(replica_id(id)?, index);
         entry.map_err(refused)?.as_ref().map(give).transpose()
     }
 
     /// When the steps of the scenario's story came, as far as they did.
     pub fn story(&self) -> Result<Vec<Ts<StoryMoment>>, JsValue> {
-        self.timeline.world().story().iter().map(give).collect()
+        self.world().story().iter().map(give).collect()
     }
 }

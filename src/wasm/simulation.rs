@@ -5,16 +5,18 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use super::error::{action_error, argument, not_followed, refused, scenario_error};
-use super::export::Exporting;
-use super::values::{events_at_once, give, js_number, json_text, replica_id, small, whole};
+use super::trace::endpoint;
+use super::values::{
+    events_at_once, give, js_number, json_text, replica_id, small, take_action, whole,
+};
 use crate::document::Document;
 use crate::kv::{ClientId, Operation};
 use crate::raft::ReplicaId;
 use crate::sim::action::{Action, MessageId};
 use crate::sim::notice::Notice;
 use crate::sim::scenario::{self, ReadMode, Scenario, Shipped};
-use crate::sim::view::{Endpoint, MessageDetail, MessageView, PairView, ReplicaDetail, View};
-use crate::sim::{BranchId, Compare, Recording, SeekRequest, SeekTo, Timeline, Tracing};
+use crate::sim::view::{MessageDetail, MessageKind, MessageView, PairView, ReplicaDetail, View};
+use crate::sim::{BranchId, Compare, Recording, SeekRequest, SeekTo, Timeline, Tracing, World};
 
 /// The kind of the next due event.
 #[wasm_bindgen]
@@ -69,7 +71,7 @@ pub struct Simulation {
     /// The event graph that is being made, or is made.
     pub(super) tracing: Option<Tracing>,
     /// Another one, which is to be handed over as a file.
-    pub(super) exporting: Option<Exporting>,
+    pub(super) exporting: Option<Tracing>,
     /// The numbers of the last `messages()`, kept for their memory.
     numbers: Vec<f64>,
 }
@@ -103,31 +105,31 @@ impl Simulation {
     /// The seed of this world.
     #[wasm_bindgen(getter)]
     pub fn seed(&self) -> f64 {
-        js_number(self.timeline.world().seed())
+        js_number(self.world().seed())
     }
 
     /// The virtual time of this world, in microseconds.
     #[wasm_bindgen(getter, js_name = nowUs)]
     pub fn now_us(&self) -> f64 {
-        js_number(self.timeline.world().now_us())
+        js_number(self.world().now_us())
     }
 
     /// How many events have happened in this world.
     #[wasm_bindgen(getter)]
     pub fn events(&self) -> f64 {
-        js_number(self.timeline.world().events())
+        js_number(self.world().events())
     }
 
     /// The scenario of this world, with all defaults filled in.
     pub fn scenario(&self) -> Result<Ts<Scenario>, JsValue> {
-        give(self.timeline.world().scenario())
+        give(self.world().scenario())
     }
 
     /// Why the rule that is broken on purpose makes no difference as the protocol is set now; `undefined`: it can
     /// make one, or there is none.
     #[wasm_bindgen(js_name = idleFlaw)]
     pub fn idle_flaw(&self) -> Option<String> {
-        self.timeline.world().idle_flaw().map(str::to_owned)
+        self.world().idle_flaw().map(str::to_owned)
     }
 
     /// The kind of the next event, if it is due at `until_us` or before.
@@ -192,8 +194,8 @@ impl Simulation {
     pub fn proceed_until(&mut self, until_us: f64, most_events: f64) -> Result<f64, JsValue> {
         let until_us = whole(until_us, "until_us")?;
         let most_events = events_at_once(most_events, "most_events")?;
-        let before = self.timeline.world().events();
-        while self.timeline.world().events() - before < most_events
+        let before = self.world().events();
+        while self.world().events() - before < most_events
             && self
                 .timeline
                 .due_at()
@@ -201,7 +203,7 @@ impl Simulation {
         {
             self.timeline.step().map_err(refused)?;
         }
-        Ok(js_number(self.timeline.world().events() - before))
+        Ok(js_number(self.world().events() - before))
     }
 
     /// Time passes until `to_us`, but never beyond the next due event.
@@ -215,9 +217,7 @@ impl Simulation {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue,
     ) -> Result<(), JsValue> {
-        let text = json_text(action, "action", Action::JSON_BYTES_MAX)?;
-        let action = Action::from_json(&text).map_err(action_error)?;
-        self.enter(action)
+        self.enter(take_action(action)?)
     }
 
     /// Why an action could not be done now; `undefined`: it could. Nothing happens.
@@ -225,9 +225,7 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue,
     ) -> Result<Option<String>, JsValue> {
-        let text = json_text(action, "action", Action::JSON_BYTES_MAX)?;
-        let action = Action::from_json(&text).map_err(action_error)?;
-        let refused = self.timeline.world().refusal(&action);
+        let refused = self.world().refusal(&take_action(action)?);
         Ok(refused.map(|refused| refused.to_string()))
     }
 
@@ -243,10 +241,7 @@ impl Simulation {
         let text = json_text(operation, "operation", Action::JSON_BYTES_MAX)?;
         let operation: Operation =
             scenario::from_json(&text).map_err(|error| action_error(error.within("operation")))?;
-        let client = match client {
-            Some(client) => ClientId(small(client, "client")?),
-            None => ClientId(1),
-        };
+        let client = ClientId(small(client.unwrap_or(1.0), "client")?);
         let reads: Option<ReadMode> = if reads.is_undefined() {
             None
         } else {
@@ -258,19 +253,19 @@ impl Simulation {
             operation,
             reads,
         })?;
-        let sequence = self.timeline.world().last_sequence(client);
+        let sequence = self.world().last_sequence(client);
         Ok(js_number(sequence.unwrap_or_default()))
     }
 
     /// The world at this moment, without the messages.
     pub fn view(&self) -> Result<Ts<View>, JsValue> {
-        give(&self.timeline.world().view())
+        give(&self.world().view())
     }
 
     /// The same, with what the entries of the logs hold: `replicas[].log.commands`, as `logCommands` has it.
     #[wasm_bindgen(js_name = viewWithCommands)]
     pub fn view_with_commands(&self) -> Result<Ts<View>, JsValue> {
-        give(&self.timeline.world().view_with_commands())
+        give(&self.world().view_with_commands())
     }
 
     /// The messages in flight, `MessageField.Stride` numbers each.
@@ -292,19 +287,13 @@ impl Simulation {
     pub fn replica(&self, id: f64, entries: f64) -> Result<Ts<ReplicaDetail>, JsValue> {
         let id = self.known_replica(id)?;
         let entries = usize::from(small(entries, "entries")?);
-        give(
-            &self
-                .timeline
-                .world()
-                .replica_detail(id, entries)
-                .map_err(refused)?,
-        )
+        give(&self.world().replica_detail(id, entries).map_err(refused)?)
     }
 
     /// All of one message; `undefined` if it is not in flight any more.
     pub fn message(&self, id: f64) -> Result<Option<Ts<MessageDetail>>, JsValue> {
         let id = MessageId(whole(id, "id")?);
-        let Some(detail) = self.timeline.world().message_detail(id) else {
+        let Some(detail) = self.world().message_detail(id) else {
             return Ok(None);
         };
         let told = give(&detail)?;
@@ -316,13 +305,13 @@ impl Simulation {
     pub fn store(&self, id: f64, limit: f64) -> Result<Vec<Ts<PairView>>, JsValue> {
         let id = self.known_replica(id)?;
         let limit = usize::from(small(limit, "limit")?);
-        let pairs = self.timeline.world().store(id, limit).map_err(refused)?;
+        let pairs = self.world().store(id, limit).map_err(refused)?;
         pairs.iter().map(give).collect()
     }
 
     /// The digest of all that happened so far, in 16 hexadecimal digits.
     pub fn digest(&self) -> String {
-        format!("{:016x}", self.timeline.world().digest())
+        format!("{:016x}", self.world().digest())
     }
 
     /// Goes back to the world as it was after `events` events, all the way at once. What was done
@@ -338,13 +327,17 @@ impl Simulation {
         give(&self.timeline.recording())
     }
 
+    pub(super) fn world(&self) -> &World {
+        self.timeline.world()
+    }
+
     fn enter(&mut self, action: Action) -> Result<(), JsValue> {
         self.timeline.apply(action).map_err(refused)
     }
 
     fn known_replica(&self, id: f64) -> Result<ReplicaId, JsValue> {
         let id = replica_id(id)?;
-        if (1..=self.timeline.world().scenario().total()).contains(&id.0) {
+        if (1..=self.world().scenario().total()).contains(&id.0) {
             Ok(id)
         } else {
             Err(argument("id", &format!("there is no replica {}", id.0)))
@@ -370,7 +363,7 @@ fn timeline(text: &str, seed: Option<u64>, fresh_seed: Option<u64>) -> Result<Ti
     };
     if let Some(other) = seed.filter(|&seed| seed != recording.seed) {
         // Nothing was done to it: then it is no more than its scenario.
-        if recording.interventions.is_empty() && recording.branches.is_empty() {
+        if recording.is_untouched() {
             recording.scenario.validate().map_err(scenario_error)?;
             return Ok(Timeline::new(recording.scenario, other));
         }
@@ -391,10 +384,6 @@ fn timeline(text: &str, seed: Option<u64>, fresh_seed: Option<u64>) -> Result<Ti
 
 /// A message as the numbers of [`MessageField`].
 fn numbers(message: &MessageView) -> [f64; MessageField::Stride as usize] {
-    let endpoint = |endpoint| match endpoint {
-        Endpoint::Replica(id) => f64::from(id.0),
-        Endpoint::Client(id) => -f64::from(id.0),
-    };
     let moment = |us: Option<u64>| us.map_or(-1.0, js_number);
     [
         js_number(message.id.0),
@@ -415,29 +404,13 @@ fn numbers(message: &MessageView) -> [f64; MessageField::Stride as usize] {
 /// for them inside.
 fn put_load_into_body(told: &JsValue, detail: &MessageDetail) -> Result<(), JsValue> {
     let get = |from: &JsValue, name: &str| Reflect::get(from, &name.into());
-    let body = get(told, "body")?;
-    for (kind, name, load) in [
-        ("append_entries", "entries", get(told, "entries")?),
-        ("fetched_entries", "entries", get(told, "entries")?),
-        (
-            "install_snapshot",
-            "bytes",
-            js_number(detail.chunk_bytes).into(),
-        ),
-        (
-            "fetched_snapshot",
-            "bytes",
-            js_number(detail.chunk_bytes).into(),
-        ),
-    ] {
-        let carried = if body.is_object() {
-            get(&body, kind)?
-        } else {
-            JsValue::UNDEFINED
-        };
-        if carried.is_object() {
-            Reflect::set(&carried, &name.into(), &load)?;
-        }
-    }
-    Ok(())
+    let (kind, name) = match detail.view.kind {
+        MessageKind::Heartbeat | MessageKind::AppendEntries => ("append_entries", "entries"),
+        MessageKind::FetchedEntries => ("fetched_entries", "entries"),
+        MessageKind::InstallSnapshot => ("install_snapshot", "bytes"),
+        MessageKind::FetchedSnapshot => ("fetched_snapshot", "bytes"),
+        _ => return Ok(()),
+    };
+    let load = get(told, if name == "bytes" { "chunk_bytes" } else { name })?;
+    Reflect::set(&get(&get(told, "body")?, kind)?, &name.into(), &load).map(drop)
 }

@@ -3,11 +3,11 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use super::error::{argument, argument_error, refused};
+use super::error::{argument, refused};
 use super::simulation::Simulation;
-use super::values::{events_at_once, give, js_number, json_text, small, whole};
+use super::values::{events_at_once, give, js_number, small, take, whole};
 use crate::sim::notice::Notice;
-use crate::sim::scenario::{Scenario, from_json};
+use crate::sim::scenario::Scenario;
 use crate::sim::{BranchId, Branches, Overview, Recording, SeekProgress, SeekRequest};
 
 #[wasm_bindgen]
@@ -24,9 +24,7 @@ impl Simulation {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "SeekRequest")] request: &JsValue,
     ) -> Result<Ts<SeekProgress>, JsValue> {
-        let text = json_text(request, "request", Scenario::JSON_BYTES_MAX)?;
-        let request: SeekRequest =
-            from_json(&text).map_err(|error| argument_error(error.within("request")))?;
+        let request: SeekRequest = take(request, "request", Scenario::JSON_BYTES_MAX)?;
         let seek = self.timeline.seek(request).map_err(refused)?;
         give(&seek.progress())
     }

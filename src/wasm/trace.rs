@@ -268,7 +268,7 @@ fn row(
     let cause = graph.causes(id).next();
     let letter = happening.letter();
     let other = letter.map_or(0.0, |letter| {
-        let ends = [letter.from, letter.to].map(end);
+        let ends = [letter.from, letter.to].map(endpoint);
         ends[usize::from(matches!(happening.what, What::Sent(_)))]
     });
     let (kind, term, number, detail) = what(&happening.what);
@@ -287,7 +287,7 @@ fn row(
     ]
 }
 
-fn end(endpoint: Endpoint) -> f64 {
+pub(super) fn endpoint(endpoint: Endpoint) -> f64 {
     place(endpoint.into())
 }
 
@@ -302,14 +302,10 @@ fn place(place: Place) -> f64 {
 
 /// Its kind, its term, its number, and a detail.
 fn what(what: &What) -> (HappeningKind, u64, u64, u32) {
-    let of = |letter: &Letter| (letter.term.0, letter.number);
+    let of = |kind, letter: &Letter, detail| (kind, letter.term.0, letter.number, detail);
     match what {
-        What::Sent(letter) => {
-            let (term, number) = of(letter);
-            (HappeningKind::Sent, term, number, letter.entries)
-        }
+        What::Sent(letter) => of(HappeningKind::Sent, letter, letter.entries),
         What::Received { letter, outcome } => {
-            let (term, number) = of(letter);
             let outcome = match outcome {
                 Outcome::Taken => 0,
                 Outcome::Refused(_) => 1,
@@ -317,14 +313,11 @@ fn what(what: &What) -> (HappeningKind, u64, u64, u32) {
                 Outcome::NotAsked { .. } => 3,
                 Outcome::NothingNew => 4,
             };
-            (HappeningKind::Received, term, number, outcome)
+            of(HappeningKind::Received, letter, outcome)
         }
         What::Lost {
             letter, way_ppm, ..
-        } => {
-            let (term, number) = of(letter);
-            (HappeningKind::Lost, term, number, *way_ppm)
-        }
+        } => of(HappeningKind::Lost, letter, *way_ppm),
         What::Started {} => (HappeningKind::Started, 0, 0, 0),
         What::Crashed {} => (HappeningKind::Crashed, 0, 0, 0),
         What::Paused {} => (HappeningKind::Paused, 0, 0, 0),

@@ -1,12 +1,14 @@
 //! Values on their way in and out, checked.
 
 use js_sys::{JSON, JsString, Number, Object};
-use serde::Serialize;
+use serde::{Serialize, de::DeserializeOwned};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use super::error::{SimulationErrorCode, argument, throw};
+use super::error::{SimulationErrorCode, action_error, argument, argument_error, throw};
 use crate::raft::{NUMBER_MAX, ReplicaId};
+use crate::sim::action::Action;
+use crate::sim::scenario::from_json;
 
 /// Plain data, handed over.
 pub(super) fn give<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
@@ -39,6 +41,21 @@ pub(super) fn json_text(value: &JsValue, what: &str, bytes_max: usize) -> Result
         return Err(argument(what, &fault));
     }
     Ok(text.into())
+}
+
+/// Reads a value from JavaScript as a file is read. The path of an error begins with `name`.
+pub(super) fn take<T: DeserializeOwned>(
+    value: &JsValue,
+    name: &str,
+    bytes_max: usize,
+) -> Result<T, JsValue> {
+    let text = json_text(value, name, bytes_max)?;
+    from_json(&text).map_err(|error| argument_error(error.within(name)))
+}
+
+pub(super) fn take_action(action: &JsValue) -> Result<Action, JsValue> {
+    let text = json_text(action, "action", Action::JSON_BYTES_MAX)?;
+    Action::from_json(&text).map_err(action_error)
 }
 
 /// An integer of the core as JavaScript's number, which is exact up to [`NUMBER_MAX`].

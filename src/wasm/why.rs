@@ -3,13 +3,11 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use super::error::argument_error;
 use super::simulation::Simulation;
-use super::values::{give, json_text};
+use super::values::{give, take};
 use crate::sim::Tracing;
 use crate::sim::causality::Trail;
 use crate::sim::scenario::action::Action;
-use crate::sim::scenario::from_json;
 use crate::sim::why::{Question, Why};
 
 #[wasm_bindgen]
@@ -20,9 +18,7 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Question")] question: &JsValue,
     ) -> Result<Option<Ts<Why>>, JsValue> {
-        let text = json_text(question, "question", Action::JSON_BYTES_MAX)?;
-        let question: Question =
-            from_json(&text).map_err(|error| argument_error(error.within("question")))?;
+        let question: Question = take(question, "question", Action::JSON_BYTES_MAX)?;
         let traced = self.tracing.as_ref().map(Tracing::graph);
         let why = self.timeline.why(question, traced);
         why.as_ref().map(give).transpose()
@@ -35,13 +31,8 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Trail")] trail: &JsValue,
     ) -> Result<Option<u32>, JsValue> {
-        let text = json_text(trail, "trail", Action::JSON_BYTES_MAX)?;
-        let trail: Trail =
-            from_json(&text).map_err(|error| argument_error(error.within("trail")))?;
-        let Some(tracing) = &self.tracing else {
-            return Ok(None);
-        };
-        let event = self.timeline.world().events();
-        Ok(tracing.graph().find(trail, event).map(|id| id.0))
+        let trail: Trail = take(trail, "trail", Action::JSON_BYTES_MAX)?;
+        let traced = self.tracing.as_ref().map(Tracing::graph);
+        Ok(traced.and_then(|it| Some(it.find(trail, self.world().events())?.0)))
     }
 }
