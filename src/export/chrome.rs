@@ -2,13 +2,14 @@
 //! client, one for the role of each replica, and flow arrows for messages.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use std::fmt::{Display, Write as _};
 
 use serde_json::{Value, json};
 
-use super::name::name;
+use super::words::name;
 use super::{Stretch, words};
-use crate::sim::causality::{CausalGraph, HappeningId, Letter, Place, What};
+use crate::order;
+use crate::sim::causality::{HappeningId, Letter, Place, What};
 
 /// One process is the whole cluster.
 const PID: u32 = 1;
@@ -17,11 +18,17 @@ const PID: u32 = 1;
 struct Events(String);
 
 impl Events {
-    fn push(&mut self, event: &Value) {
-        self.add(&event.to_string());
+    fn describe(&mut self, tid: u32, what: &str, args: &Value) {
+        self.push(&json!({"ph": "M", "name": what, "pid": PID, "tid": tid, "args": args}));
     }
 
-    fn add(&mut self, event: &str) {
+    fn thread(&mut self, tid: u32, name: &str) {
+        self.describe(tid, "thread_name", &json!({"name": name}));
+        // Viewers put threads in an order of their own unless they are told one.
+        self.describe(tid, "thread_sort_index", &json!({"sort_index": tid}));
+    }
+
+    fn push(&mut self, event: &dyn Display) {
         let comma = if self.0.ends_with('}') { "," } else { "" };
         write!(self.0, "{comma}\n{event}").expect("it is a string");
     }
@@ -31,26 +38,19 @@ impl Events {
 pub fn chrome(stretch: &Stretch<'_>) -> String {
     let graph = stretch.graph;
     let mut events = Events("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[".into());
-    events.push(&json!({
-        "ph": "M", "name": "process_name", "pid": PID, "tid": 0,
-        "args": {"name": format!("{} (seed {})", stretch.title, stretch.seed)},
-    }));
+    let process = format!("{} (seed {})", stretch.title, stretch.seed);
+    events.describe(0, "process_name", &json!({"name": process}));
+
+    // Places get the even numbers, so that the thread of a replica's role can follow the replica's own.
     let mut threads: BTreeMap<Place, u32> = BTreeMap::new();
-    for (_, happening) in graph.iter() {
-        threads.entry(happening.place).or_default();
-    }
-    for (number, (place, tid)) in (1..).zip(&mut threads) {
-        *tid = 2 * number;
-        events.push(&json!({
-            "ph": "M", "name": "thread_name", "pid": PID, "tid": *tid,
-            "args": {"name": words::place(*place)},
-        }));
-        events.push(&sorted(*tid));
+    for (number, place) in (1..).zip(order::set(graph.iter().map(|(_, it)| it.place))) {
+        threads.insert(place, 2 * number);
+        events.thread(2 * number, &words::place(place));
     }
     roles(stretch, &threads, &mut events);
     let mut arrows: BTreeMap<HappeningId, Vec<HappeningId>> = BTreeMap::new();
     for (id, _) in graph.iter() {
-        if let Some(sent) = sending(graph, id) {
+        if let Some(sent) = stretch.sending(id) {
             arrows.entry(sent).or_default().push(id);
         }
     }
@@ -58,7 +58,7 @@ pub fn chrome(stretch: &Stretch<'_>) -> String {
         let tid = threads[&happening.place];
         let ts = happening.at_us;
         let args = stretch.json_with(&format!("\"id\":{}", id.0), happening);
-        events.add(&format!(
+        events.push(&format!(
             "{{\"ph\":\"X\",\"pid\":{PID},\"tid\":{tid},\"ts\":{ts},\"dur\":1,\"name\":{},\"cat\":{},\"args\":{args}}}",
             json!(words::label(happening)),
             json!(name(&happening.what)),
@@ -70,7 +70,7 @@ pub fn chrome(stretch: &Stretch<'_>) -> String {
         for letter in letters {
             events.push(&end_of_arrow("s", letter, tid, ts));
         }
-        if let (Some(_), Some(letter)) = (sending(graph, id), happening.letter()) {
+        if let (Some(_), Some(letter)) = (stretch.sending(id), happening.letter()) {
             let mut event = end_of_arrow("f", letter, tid, ts);
             // It ends at the slice around it, not at the next one.
             event["bp"] = "e".into();
@@ -83,16 +83,6 @@ pub fn chrome(stretch: &Stretch<'_>) -> String {
         }));
     }
     events.0 + "\n]}\n"
-}
-
-/// Where a message that was received or lost then was sent, if that is known.
-fn sending(graph: &CausalGraph, id: HappeningId) -> Option<HappeningId> {
-    let what = |id| graph.get(id).map(|it| &it.what);
-    if !matches!(what(id)?, What::Received { .. } | What::Lost { .. }) {
-        return None;
-    }
-    let mut causes = graph.causes(id);
-    causes.find(|&it| matches!(what(it), Some(What::Sent(_))))
 }
 
 fn end_of_arrow(ph: &str, letter: &Letter, tid: u32, ts: u64) -> Value {
@@ -109,21 +99,16 @@ fn roles(stretch: &Stretch<'_>, threads: &BTreeMap<Place, u32>, events: &mut Eve
         let Some(tid) = threads.get(&place).map(|tid| tid + 1) else {
             continue;
         };
-        events.push(&json!({
-            "ph": "M", "name": "thread_name", "pid": PID, "tid": tid,
-            "args": {"name": format!("{} role", replica.id)},
-        }));
-        events.push(&sorted(tid));
+        events.thread(tid, &format!("{} role", replica.id));
         let mut since = stretch.from_us;
         let mut name = format!("{} {}, term {}", replica.status, replica.role, replica.term);
         let own = stretch.graph.iter().filter(|(_, it)| it.place == place);
         for (_, it) in own {
             let next = match &it.what {
                 What::Became { role, term, .. } => format!("{role}, term {term}"),
-                What::Crashed {} => "crashed".into(),
-                What::Paused {} => "paused".into(),
-                What::Started {} => "started".into(),
-                What::Resumed {} => "resumed".into(),
+                What::Crashed {} | What::Paused {} | What::Started {} | What::Resumed {} => {
+                    words::name(&it.what).into()
+                }
                 _ => continue,
             };
             events.push(&stay(tid, since, it.at_us, &name));
@@ -131,14 +116,6 @@ fn roles(stretch: &Stretch<'_>, threads: &BTreeMap<Place, u32>, events: &mut Eve
         }
         events.push(&stay(tid, since, stretch.end_us().max(since), &name));
     }
-}
-
-/// Viewers put threads in an order of their own unless they are told one.
-fn sorted(tid: u32) -> Value {
-    json!({
-        "ph": "M", "name": "thread_sort_index", "pid": PID, "tid": tid,
-        "args": {"sort_index": tid},
-    })
 }
 
 fn stay(tid: u32, from_us: u64, to_us: u64, name: &str) -> Value {

@@ -18,7 +18,6 @@ mod chrome;
 mod history;
 mod lines;
 mod mermaid;
-mod name;
 mod shiviz;
 mod svg;
 mod tla;
@@ -34,7 +33,7 @@ pub use tla::tla;
 
 use serde::Serialize;
 
-use crate::sim::causality::{CausalGraph, Happening};
+use crate::sim::causality::{CausalGraph, Happening, HappeningId, What};
 
 /// One of the formats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -74,16 +73,7 @@ impl ExportFormat {
 
     /// Its name, by which it is asked for.
     pub fn name(self) -> &'static str {
-        match self {
-            Self::Jsonl => "jsonl",
-            Self::Chrome => "chrome",
-            Self::Shiviz => "shiviz",
-            Self::Mermaid => "mermaid",
-            Self::Svg => "svg",
-            Self::SvgDark => "svg_dark",
-            Self::Tla => "tla",
-            Self::History => "history",
-        }
+        words::name(&self)
     }
 
     /// From when on it leaves out what happened, in microseconds of virtual time, if it does: the graph
@@ -151,6 +141,20 @@ impl Stretch<'_> {
         Some(format!(
             "the end is left out: from {from} on there was no more room"
         ))
+    }
+
+    /// The same as the end of a heading; empty if nothing is left out.
+    fn left_out_clause(&self) -> String {
+        self.left_out()
+            .map_or_else(String::new, |it| format!("; {it}"))
+    }
+
+    /// Where the message was sent that is received or lost in this happening, if the graph has that.
+    fn sending(&self, id: HappeningId) -> Option<HappeningId> {
+        let what = |id| self.graph.get(id).map(|it| &it.what);
+        let ends = matches!(what(id)?, What::Received { .. } | What::Lost { .. });
+        let mut causes = self.graph.causes(id);
+        causes.find(|&it| ends && matches!(what(it), Some(What::Sent(_))))
     }
 
     /// A happening as a JSON object that begins with these fields, which are written already.

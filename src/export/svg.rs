@@ -19,15 +19,14 @@ const LANE: u64 = 56;
 
 /// The stretch as an SVG file, for a light ground or a dark one.
 pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
-    let (ground, ink, muted, danger, success, accent) = if dark {
-        (
-            "#0f141a", "#e9eef4", "#9aa7b4", "#ff6b73", "#4cc974", "#a594ff",
-        )
-    } else {
-        (
-            "#ffffff", "#161b22", "#57606a", "#c4162a", "#15803d", "#5b3fd6",
-        )
-    };
+    let colours = Colours::of(dark);
+    let Colours {
+        ground,
+        ink,
+        muted,
+        danger,
+        ..
+    } = colours;
     let places = places(stretch);
     let end_us = stretch.end_us();
     let height = TOP + LANE * places.len() as u64 + 30;
@@ -48,9 +47,7 @@ pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
         stretch.seed,
         crate::text::seconds(stretch.from_us),
         crate::text::seconds(end_us),
-        stretch
-            .left_out()
-            .map_or_else(String::new, |it| format!("; {it}")),
+        stretch.left_out_clause(),
     );
     let mut add = |line: String| writeln!(out, "{line}").expect("it is a string");
     for &place in &places {
@@ -70,7 +67,7 @@ pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
         let Some(at) = y(stay.place) else { continue };
         let (from, to) = (x(stay.from_us), x(stay.to_us));
         let width = to.saturating_sub(from);
-        let colour = TERMS[usize::try_from(stay.term.saturating_sub(1)).unwrap_or(0) % TERMS.len()];
+        let colour = colour_of(stay.term);
         add(if stay.dead {
             format!(
                 "<g><rect x=\"{from}\" y=\"{}\" width=\"{width}\" height=\"10\" fill=\"{ground}\"/><line x1=\"{from}\" y1=\"{at}\" x2=\"{to}\" y2=\"{at}\" stroke=\"{danger}\" stroke-dasharray=\"3 5\"/></g>",
@@ -85,23 +82,9 @@ pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
             )
         });
     }
-    let colours = Colours {
-        ink,
-        muted,
-        danger,
-        success,
-        accent,
-    };
     for (id, happening) in stretch.graph.iter() {
-        let ends = matches!(happening.what, What::Received { .. } | What::Lost { .. });
-        if ends {
-            let mut sent = stretch
-                .graph
-                .causes(id)
-                .filter_map(|it| stretch.graph.get(it));
-            if let Some(sent) = sent.find(|it| matches!(it.what, What::Sent(_))) {
-                line(happening, sent, &x, &y, &colours, &mut add);
-            }
+        if let Some(sent) = stretch.sending(id).and_then(|it| stretch.graph.get(it)) {
+            line(happening, sent, &x, &y, &colours, &mut add);
         } else {
             mark(happening, &x, &y, &colours, height, &mut add);
         }
@@ -113,21 +96,37 @@ pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
 /// Who has a lane: the replicas, and the clients that did something.
 fn places(stretch: &Stretch<'_>) -> Vec<Place> {
     let replicas = stretch.graph.beginning().replicas.iter();
-    let mut places: Vec<Place> = replicas.map(|it| Place::Replica(it.id)).collect();
+    let replicas = replicas.map(|it| Place::Replica(it.id));
     let acting = stretch.graph.iter().map(|(_, it)| it.place);
-    let mut clients: Vec<Place> = acting.filter(|it| matches!(it, Place::Client(_))).collect();
-    order::sort(&mut clients);
-    clients.dedup();
-    places.extend(clients);
-    places
+    let clients = order::set(acting.filter(|it| matches!(it, Place::Client(_))));
+    replicas.chain(clients).collect()
 }
 
 struct Colours {
+    ground: &'static str,
     ink: &'static str,
     muted: &'static str,
     danger: &'static str,
     success: &'static str,
     accent: &'static str,
+}
+
+impl Colours {
+    fn of(dark: bool) -> Self {
+        let pick = |on_light, on_dark| if dark { on_dark } else { on_light };
+        Self {
+            ground: pick("#ffffff", "#0f141a"),
+            ink: pick("#161b22", "#e9eef4"),
+            muted: pick("#57606a", "#9aa7b4"),
+            danger: pick("#c4162a", "#ff6b73"),
+            success: pick("#15803d", "#4cc974"),
+            accent: pick("#5b3fd6", "#a594ff"),
+        }
+    }
+}
+
+fn colour_of(term: u64) -> &'static str {
+    TERMS[usize::try_from(term.saturating_sub(1)).unwrap_or(0) % TERMS.len()]
 }
 
 /// What a replica was for some time.
@@ -159,17 +158,9 @@ fn stays(stretch: &Stretch<'_>) -> Vec<Stay> {
                 What::Started {} => (now.term, false, false),
                 _ => continue,
             };
-            let next = Stay {
-                from_us: it.at_us,
-                term,
-                leads,
-                dead,
-                ..now
-            };
-            all.push(Stay {
-                to_us: it.at_us,
-                ..std::mem::replace(&mut now, next)
-            });
+            let to_us = it.at_us;
+            all.push(Stay { to_us, ..now });
+            (now.from_us, now.term, now.leads, now.dead) = (to_us, term, leads, dead);
         }
         all.push(now);
     }
@@ -208,10 +199,7 @@ fn line(
             (colours.accent, "")
         }
         MessageKind::AppendAccepted => (colours.success, ""),
-        MessageKind::AppendEntries => (
-            TERMS[usize::try_from(letter.term.0.saturating_sub(1)).unwrap_or(0) % TERMS.len()],
-            "",
-        ),
+        MessageKind::AppendEntries => (colour_of(letter.term.0), ""),
         _ => (colours.muted, ""),
     };
     add(format!(

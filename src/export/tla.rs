@@ -6,10 +6,9 @@
 //! is told by the `kind` of a message that it does not have (a pre-vote, a snapshot, a read index),
 //! so that it can be filtered out. A crash is no step: `Restart` is, where the replica runs again.
 
-use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use super::name::name;
+use super::words::name;
 use super::{Stretch, words};
 use crate::order;
 use crate::sim::causality::{Happening, Letter, Place, What};
@@ -25,17 +24,22 @@ pub fn tla(stretch: &Stretch<'_>) -> String {
         stretch.seed,
         stretch.from_us,
         stretch.end_us(),
-        stretch
-            .left_out()
-            .map_or_else(String::new, |it| format!("; {it}")),
+        stretch.left_out_clause(),
         names.join(", ")
     );
     let leaders = servers.iter().filter(|it| it.role == RoleKind::Leader);
     let mut leaders = order::set(leaders.map(|it| Place::Replica(it.id)));
     let mut steps = Vec::new();
     for (_, happening) in stretch.graph.iter() {
-        note(happening, &mut leaders);
-        step(happening, &leaders, &mut steps);
+        match happening.what {
+            What::Became {
+                role: RoleKind::Leader,
+                ..
+            } => leaders.insert(happening.place),
+            What::Became { .. } | What::Crashed {} => leaders.remove(&happening.place),
+            _ => false,
+        };
+        step(happening, leaders.contains(&happening.place), &mut steps);
     }
     let steps: Vec<String> = steps.iter().map(|it| format!("    {it}")).collect();
     module += &steps.join(",\n");
@@ -43,25 +47,8 @@ pub fn tla(stretch: &Stretch<'_>) -> String {
     module
 }
 
-/// Who leads after this.
-fn note(happening: &Happening, leaders: &mut BTreeSet<Place>) {
-    match happening.what {
-        What::Became {
-            role: RoleKind::Leader,
-            ..
-        } => {
-            leaders.insert(happening.place);
-        }
-        What::Became { .. } | What::Crashed {} => {
-            leaders.remove(&happening.place);
-        }
-        _ => {}
-    }
-}
-
 /// The steps of the specification that it is, if any.
-fn step(happening: &Happening, leaders: &BTreeSet<Place>, steps: &mut Vec<String>) {
-    let leads = leaders.contains(&happening.place);
+fn step(happening: &Happening, leads: bool, steps: &mut Vec<String>) {
     let mut take = |action, fields: &str| steps.push(record(happening.place, action, fields));
     match &happening.what {
         What::Sent(letter) => match letter.kind {

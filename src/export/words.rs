@@ -3,11 +3,16 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use super::name::name;
-use crate::raft::Decision;
+use serde::Serialize;
+
 use crate::sim::causality::{Happening, Letter, Outcome, Place, What};
 use crate::sim::view::RoleKind;
 use crate::text;
+
+/// The name of an enum's variant, as serde writes it.
+pub(super) fn name(value: &impl Serialize) -> &'static str {
+    serde_variant::to_variant_name(value).unwrap_or_default()
+}
 
 /// “R1”, “C2”, “network”, “outside”.
 pub(super) fn place(place: Place) -> String {
@@ -21,7 +26,7 @@ pub(super) fn place(place: Place) -> String {
 
 /// A message at a glance.
 pub(super) fn letter(letter: &Letter) -> String {
-    let mut label = name(&letter.kind);
+    let mut label = name(&letter.kind).to_owned();
     if letter.term.0 > 0 {
         write!(label, " term {}", letter.term).expect("it is a string");
     }
@@ -94,7 +99,10 @@ fn what(happening: &Happening) -> String {
             role: RoleKind::Leader,
         } => "heartbeat due".into(),
         What::TimedOut { .. } => "timer".into(),
-        What::Decided(decision) => decided(happening, decision),
+        What::Decided(decision) => match happening.replica() {
+            Some(id) => text::decision(id, decision),
+            None => name(decision).into(),
+        },
         What::Became { role, term, .. } => format!("{role} in term {term}"),
         What::Appended { first, last, term } => format!("append {first} to {last} of term {term}"),
         What::Truncated { last_index } => format!("truncate after {last_index}"),
@@ -105,7 +113,7 @@ fn what(happening: &Happening) -> String {
         What::SnapshotTaken { index } => format!("snapshot to {index}"),
         What::ReadServed { index, .. } => format!("read at {index}"),
         What::Done(action) => format!("done: {}", name(&**action)),
-        What::Noted(event) => text::event(event).unwrap_or_else(|| name(&**event)),
+        What::Noted(event) => text::event(event).unwrap_or_else(|| name(&**event).into()),
         What::Asked { operation, .. } => format!("ask: {}", text::asked(operation)),
         What::Told {
             operation, answer, ..
@@ -119,9 +127,19 @@ fn what(happening: &Happening) -> String {
     }
 }
 
-fn decided(happening: &Happening, decision: &Decision) -> String {
-    match happening.replica() {
-        Some(id) => text::decision(id, decision),
-        None => name(decision),
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::ReplicaId;
+    use crate::sim::scenario::action::Action;
+    use crate::sim::view::MessageKind;
+
+    #[test]
+    fn each_kind_of_variant_has_its_name() {
+        let replica = ReplicaId(1);
+        assert_eq!(name(&MessageKind::RequestVote), "request_vote");
+        assert_eq!(name(&Action::Tick { replica }), "tick");
+        assert_eq!(name(&What::Started {}), "started");
+        assert_eq!(name(&Place::Replica(replica)), "replica");
     }
 }
