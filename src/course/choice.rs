@@ -114,51 +114,37 @@ impl Choice {
         settings.hop_us = self.hop_us;
         Ok(settings)
     }
+
+    /// Each setting with its value.
+    fn words(&self) -> Vec<String> {
+        let replication = match self.replication {
+            ReplicationMode::Eager => "eager",
+            ReplicationMode::QuorumFirst => "quorum-first",
+        };
+        let reads = match self.reads {
+            Reads::Log => "log",
+            Reads::ReadIndex => "read-index",
+            Reads::Lease => "lease",
+        };
+        vec![
+            format!("replication {replication}"),
+            format!("reads {reads}"),
+            format!("heartbeat {} ms", self.heartbeat_ms),
+            format!("retry {} ms", self.retry_ms),
+            format!("election {} ms", self.election_ms),
+            format!("batch {}", self.batch),
+            format!("window {}", self.window),
+            format!("hop {} us", self.hop_us),
+        ]
+    }
 }
 
 /// In what it differs from the default.
 impl fmt::Display for Choice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let default = Self::default();
-        let mut words = Vec::new();
-        if self.replication != default.replication {
-            words.push(match self.replication {
-                ReplicationMode::Eager => "replication eager".to_owned(),
-                ReplicationMode::QuorumFirst => "replication quorum-first".to_owned(),
-            });
-        }
-        if self.reads != default.reads {
-            words.push(match self.reads {
-                Reads::Log => "reads log".to_owned(),
-                Reads::ReadIndex => "reads read-index".to_owned(),
-                Reads::Lease => "reads lease".to_owned(),
-            });
-        }
-        for (is_other, word) in [
-            (
-                self.heartbeat_ms != default.heartbeat_ms,
-                format!("heartbeat {} ms", self.heartbeat_ms),
-            ),
-            (
-                self.retry_ms != default.retry_ms,
-                format!("retry {} ms", self.retry_ms),
-            ),
-            (
-                self.election_ms != default.election_ms,
-                format!("election {} ms", self.election_ms),
-            ),
-            (self.batch != default.batch, format!("batch {}", self.batch)),
-            (
-                self.window != default.window,
-                format!("window {}", self.window),
-            ),
-            (
-                self.hop_us != default.hop_us,
-                format!("hop {} us", self.hop_us),
-            ),
-        ] {
-            words.extend(is_other.then_some(word));
-        }
+        let default = Self::default().words();
+        let mut words = self.words();
+        words.retain(|it| !default.contains(it));
         if words.is_empty() {
             return f.write_str("default");
         }

@@ -173,15 +173,14 @@ impl Clients {
         let register = self.each[client].registers.get(key);
         let puts = register.map_or(&[][..], |it| &it.puts);
         let confirmed = register.and_then(|it| it.confirmed);
-        let possible =
-            |&(place, (_, known)): &(usize, &(String, bool))| !known || Some(place) == confirmed;
+        let mut values = Vec::new();
+        for (place, (value, known)) in puts.iter().enumerate() {
+            if !known || Some(place) == confirmed {
+                values.push(value.clone());
+            }
+        }
         Expected {
-            values: puts
-                .iter()
-                .enumerate()
-                .filter(possible)
-                .map(|(_, (value, _))| value.clone())
-                .collect(),
+            values,
             puts: puts.len(),
         }
     }

@@ -17,19 +17,14 @@ pub struct Decimal {
 }
 
 const MILLION: u64 = 1_000_000;
-const MILLIONTHS_MAX: u64 = NUMBER_MAX;
 
 impl Decimal {
     /// The largest number.
-    pub(super) const MAX: Self = Self {
-        millionths: MILLIONTHS_MAX,
-    };
+    pub(super) const MAX: Self = Self::of_millionths(NUMBER_MAX);
 
     /// A whole number.
     pub const fn whole(number: u32) -> Self {
-        Self {
-            millionths: number as u64 * MILLION,
-        }
+        Self::of_millionths(number as u64 * MILLION)
     }
 
     /// So many millionths.
@@ -41,7 +36,7 @@ impl Decimal {
     pub(super) fn of_float(number: f64) -> Option<Self> {
         let millionths = (number * 1e6).round();
         #[expect(clippy::cast_precision_loss, reason = "2^53 - 1 is a float")]
-        if !(0.0..=MILLIONTHS_MAX as f64).contains(&millionths) {
+        if !(0.0..=NUMBER_MAX as f64).contains(&millionths) {
             return None;
         }
         #[expect(
@@ -107,7 +102,7 @@ mod tests {
 
     #[test]
     fn what_is_written_is_the_same_number() {
-        for millionths in [0, 1, 100_000, 1_000_000, 4_350_000, MILLIONTHS_MAX - 5] {
+        for millionths in [0, 1, 100_000, 1_000_000, 4_350_000, NUMBER_MAX - 5] {
             let number = Decimal::of_millionths(millionths);
             for text in [
                 serde_json::to_string(&number).expect("it is a number"),

@@ -18,11 +18,8 @@ pub fn text(rows: &[Row]) -> String {
     let table = columns(rows, printed);
     let widths = widths(&table);
     let mut text = String::new();
-    let mut lines = table.iter();
-    if let Some(heads) = lines.next() {
-        line(heads, &widths, &mut text);
-    }
-    for (cells, row) in lines.zip(rows) {
+    line(&table[0], &widths, &mut text);
+    for (cells, row) in table[1..].iter().zip(rows) {
         line(cells, &widths, &mut text);
         for remark in &row.remarks {
             let _ = writeln!(text, "{:1$}  {2}", "", widths[0], printed(remark));
@@ -78,17 +75,11 @@ pub fn csv(rows: &[Row]) -> String {
             row.passed.clone(),
         ];
         for place in 0..FIGURES.len() {
-            values.extend(match row.cells.get(place) {
-                None => [const { String::new() }; 3],
-                Some(Cell {
-                    value, tier, next, ..
-                }) => [
-                    value.clone(),
-                    tier.map_or_else(String::new, |it| it.to_string()),
-                    next.as_ref()
-                        .map_or_else(String::new, |it| it.below.clone()),
-                ],
-            });
+            let cell = row.cells.get(place);
+            let value = cell.map(|it| it.value.clone());
+            let tier = cell.and_then(|it| Some(it.tier?.to_string()));
+            let below = cell.and_then(|it| Some(it.next.as_ref()?.below.clone()));
+            values.extend([value, tier, below].map(Option::unwrap_or_default));
         }
         values.push(no_formula(&row.remarks.join("; ")));
         values.push(match row.unlucky {
@@ -127,13 +118,9 @@ fn columns(rows: &[Row], file: impl Fn(&str) -> String) -> Vec<Vec<String>> {
 }
 
 fn widths(table: &[Vec<String>]) -> Vec<usize> {
-    let mut widths = vec![0; table.first().map_or(0, Vec::len)];
-    for line in table {
-        for (width, cell) in widths.iter_mut().zip(line) {
-            *width = (*width).max(cell.chars().count());
-        }
-    }
-    widths
+    let widths = |column: usize| table.iter().map(move |line| line[column].chars().count());
+    let widest = |column| widths(column).max().unwrap_or(0);
+    (0..table[0].len()).map(widest).collect()
 }
 
 fn line(cells: &[String], widths: &[usize], text: &mut String) {

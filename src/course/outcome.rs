@@ -204,20 +204,7 @@ impl Tally {
             faults.push(Fault::NothingStored);
         }
         let tests = &file.tests;
-        for (kind, asked, unanswered, share_max) in [
-            (
-                "gets",
-                gets_drawn,
-                self.gets - self.gets_answered,
-                tests.maximum_get_fail_fraction,
-            ),
-            (
-                "puts",
-                file.requests - gets_drawn,
-                self.puts - self.puts_answered,
-                tests.maximum_put_fail_fraction,
-            ),
-        ] {
+        let mut check = |kind, asked, unanswered, share_max| {
             if exceeds(unanswered, asked, share_max) {
                 faults.push(Fault::Unanswered {
                     kind,
@@ -226,7 +213,11 @@ impl Tally {
                     share_max,
                 });
             }
-        }
+        };
+        let lost = self.gets - self.gets_answered;
+        check("gets", gets_drawn, lost, tests.maximum_get_fail_fraction);
+        let (puts_drawn, lost) = (file.requests - gets_drawn, self.puts - self.puts_answered);
+        check("puts", puts_drawn, lost, tests.maximum_put_fail_fraction);
         let not_made = self.gets_not_made - self.gets_too_early();
         let share_max = file.get_generation_fail_max();
         if exceeds(not_made, gets_drawn, share_max) {
@@ -256,50 +247,42 @@ impl Tally {
 
     /// The grades of the four figures.
     pub fn grades(&self, file: &TestFile) -> Vec<Grade> {
-        let count = |number: u64| Some(Decimal::of_millionths(number * 1_000_000));
-        let latency = self.median_latency_us.map(Decimal::of_millionths);
-        let tiers = &file.tests.benchmarks;
-        vec![
-            Grade::new(Figure::TotalMsgs, count(self.total_msgs), tiers.total_msgs),
-            Grade::new(
-                Figure::Failures,
-                count(self.failures().into()),
-                tiers.failures,
-            ),
-            Grade::new(Figure::Duplicates, count(self.duplicates), tiers.duplicates),
-            Grade::new(Figure::MedianLatency, latency, tiers.median_latency),
-        ]
+        median_of(file, [self].into_iter())
+    }
+
+    /// A figure in millionths; `None` if there is nothing to measure.
+    fn millionths(&self, figure: Figure) -> Option<u64> {
+        let count = match figure {
+            Figure::TotalMsgs => self.total_msgs,
+            Figure::Failures => self.failures().into(),
+            Figure::Duplicates => self.duplicates,
+            Figure::MedianLatency => return self.median_latency_us,
+        };
+        Some(count * 1_000_000)
     }
 }
 
 /// The median of each figure over several runs of a file, graded.
 pub fn median_of<'a>(file: &TestFile, runs: impl Iterator<Item = &'a Tally>) -> Vec<Grade> {
-    let runs: Vec<Vec<Grade>> = runs.map(|tally| tally.grades(file)).collect();
-    let tiers = &file.tests.benchmarks;
-    let figures = [
-        (Figure::TotalMsgs, tiers.total_msgs),
-        (Figure::Failures, tiers.failures),
-        (Figure::Duplicates, tiers.duplicates),
-        (Figure::MedianLatency, tiers.median_latency),
-    ];
-    let grade = |(place, (figure, tiers)): (usize, (Figure, Option<[Decimal; 3]>))| {
-        let values = runs.iter().filter_map(|grades| grades[place].value);
-        let mut millionths: Vec<u64> = values.map(|value| value.millionths).collect();
-        order::sort(&mut millionths);
-        let value = median(&millionths).map(Decimal::of_millionths);
-        Grade::new(figure, value, tiers)
+    let runs: Vec<&Tally> = runs.collect();
+    let grade = |figure, tiers| {
+        let mut values = runs.iter().filter_map(|it| it.millionths(figure)).collect();
+        order::sort(&mut values);
+        Grade::new(figure, median(&values).map(Decimal::of_millionths), tiers)
     };
-    figures.into_iter().enumerate().map(grade).collect()
+    let tiers = &file.tests.benchmarks;
+    vec![
+        grade(Figure::TotalMsgs, tiers.total_msgs),
+        grade(Figure::Failures, tiers.failures),
+        grade(Figure::Duplicates, tiers.duplicates),
+        grade(Figure::MedianLatency, tiers.median_latency),
+    ]
 }
 
 /// The median of what is sorted; of an even number, the mean of the two in the middle.
 fn median(sorted: &[u64]) -> Option<u64> {
-    let middle = sorted.len() / 2;
-    let upper = *sorted.get(middle)?;
-    if sorted.len() % 2 == 1 {
-        return Some(upper);
-    }
-    Some(u64::midpoint(sorted[middle - 1], upper))
+    let upper = *sorted.get(sorted.len() / 2)?;
+    Some(u64::midpoint(sorted[(sorted.len() - 1) / 2], upper))
 }
 
 /// Whether `part` is a larger share of `whole` than allowed. No share of nothing is too large.
@@ -310,26 +293,19 @@ pub(crate) fn exceeds(part: u32, whole: u32, share_max: Decimal) -> bool {
 impl Grade {
     /// Holds a figure against its three tiers, strictly below; without tiers it has no grade.
     pub fn new(figure: Figure, value: Option<Decimal>, tiers: Option<[Decimal; 3]>) -> Self {
-        let Some(tiers) = tiers else {
-            return Self {
-                figure,
-                value,
-                tier: None,
-                next_below: None,
-            };
-        };
-        let place = value.and_then(|value| tiers.iter().position(|&tier| value < tier));
-        let (tier, next) = match place {
-            Some(0) => (Tier::Bonus, None),
-            Some(1) => (Tier::Full, Some(tiers[0])),
-            Some(_) => (Tier::Partial, Some(tiers[1])),
-            None => (Tier::None, Some(tiers[2])),
+        let is_below = |bound| value.is_some_and(|value| value < bound);
+        let (tier, next_below) = match tiers {
+            None => (None, None),
+            Some([bonus, ..]) if is_below(bonus) => (Some(Tier::Bonus), None),
+            Some([bonus, full, _]) if is_below(full) => (Some(Tier::Full), Some(bonus)),
+            Some([_, full, partial]) if is_below(partial) => (Some(Tier::Partial), Some(full)),
+            Some([.., partial]) => (Some(Tier::None), Some(partial)),
         };
         Self {
             figure,
             value,
-            tier: Some(tier),
-            next_below: next,
+            tier,
+            next_below,
         }
     }
 }

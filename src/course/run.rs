@@ -176,11 +176,7 @@ impl Run {
         let length_us = self.file.length_us();
         let planned_us = self.planned.front().map_or(length_us, |&(at_us, _)| at_us);
         let until_us = planned_us.min(length_us);
-        if self
-            .world
-            .next_due()
-            .is_some_and(|due| due.at_us <= until_us)
-        {
+        if self.world.due_at().is_some_and(|at_us| at_us <= until_us) {
             let stopped = self.world.step().is_err();
             self.hear();
             let storm = self.file.is_storm(self.world.counters().replica_messages);

@@ -8,7 +8,6 @@ use super::file::TestFile;
 use super::outcome::{Grade, Outcome, median_of};
 use super::row::{Row, Standing};
 use super::run::Run;
-use super::settings::Settings;
 use crate::sim::Recording;
 use crate::sim::scenario::ScenarioError;
 
@@ -23,7 +22,7 @@ const TITLE_BYTES_MAX: usize = 256;
 /// Test files, and what came of them so far.
 #[derive(Clone, Debug)]
 pub struct Table {
-    choices: Vec<(Choice, Settings)>,
+    choices: Vec<Choice>,
     seeds: Option<u64>,
     files: usize,
     lines: Vec<Line>,
@@ -76,11 +75,11 @@ impl Table {
             let fault = format!("must be 1 to {SEEDS_MAX}");
             return Err(ScenarioError::new("seeds", fault));
         }
-        let choices = choices
-            .iter()
-            .map(|choice| Ok((*choice, choice.settings()?)));
+        for choice in choices {
+            choice.settings()?;
+        }
         Ok(Self {
-            choices: choices.collect::<Result<_, _>>()?,
+            choices: choices.to_vec(),
             seeds,
             files: 0,
             lines: Vec::new(),
@@ -117,7 +116,7 @@ impl Table {
             Ok(_) => (self.choices.len(), self.seeds.unwrap_or(1)),
             Err(_) => (1, 0),
         };
-        for (choice, _) in self.choices.iter().take(choices) {
+        for choice in self.choices.iter().take(choices) {
             self.lines.push(Line {
                 name: name.to_owned(),
                 choice: *choice,
@@ -140,9 +139,7 @@ impl Table {
         };
         let run = match &mut self.running {
             Some(run) => run,
-            None => self
-                .running
-                .insert(self.lines[line].begin(self.seeds, &self.choices)?),
+            None => self.running.insert(self.lines[line].begin(self.seeds)?),
         };
         if !run.advance(events_max) {
             self.lines[line].end(run);
@@ -187,16 +184,8 @@ impl Line {
         self.outcomes.len() as u64 >= self.runs
     }
 
-    fn begin(
-        &self,
-        seeds: Option<u64>,
-        choices: &[(Choice, Settings)],
-    ) -> Result<Run, ScenarioError> {
+    fn begin(&self, seeds: Option<u64>) -> Result<Run, ScenarioError> {
         let file = self.file.as_ref().expect("no other is run");
-        let (_, settings) = choices
-            .iter()
-            .find(|(choice, _)| *choice == self.choice)
-            .expect("it is one of them");
         let seed = match seeds {
             Some(_) => self.outcomes.len() as u64 + 1,
             None => file.seed.unwrap_or(1),
@@ -204,7 +193,7 @@ impl Line {
         // Of a long path the end says most.
         let spare = self.name.len().saturating_sub(TITLE_BYTES_MAX);
         let title = &self.name[self.name.ceil_char_boundary(spare)..];
-        Run::new(file.clone(), settings, seed, title)
+        Run::new(file.clone(), &self.choice.settings()?, seed, title)
     }
 
     fn end(&mut self, run: &Run) {

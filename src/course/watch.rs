@@ -2,9 +2,9 @@
 
 use super::clients::Clients;
 use super::file::{EventKind, TestFile};
+use super::plan::{Planned, plan};
 use super::settings::Settings;
 use crate::kv::{ClientId, Operation};
-use crate::order;
 use crate::sim::action::{Action, Target};
 use crate::sim::scenario::{ClientSettings, Scenario, ScenarioError, TimedAction};
 
@@ -18,35 +18,16 @@ impl TestFile {
     ///
     /// # Errors
     /// If it has more actions than a scenario may have, or a setting is beyond its limits.
-    ///
-    /// # Panics
-    /// Never: there are eight clients.
     pub fn scenario(&self, settings: &Settings) -> Result<Scenario, ScenarioError> {
         let mut clients = Clients::new(self.seed.unwrap_or(1));
-        let mut actions: Vec<TimedAction> = Vec::new();
-        for event in self.events.iter().filter(|event| self.happens(event)) {
-            actions.push(TimedAction {
-                at_us: self.event_us(event),
-                action: befalls(event.kind, self.replicas),
-            });
+        let mut actions = Vec::new();
+        for (at_us, planned) in plan(self, &mut clients).0 {
+            let action = match planned {
+                Planned::Event(kind) => befalls(kind, self.replicas),
+                Planned::Request { is_get } => request(&mut clients, is_get),
+            };
+            actions.push(TimedAction { at_us, action });
         }
-        for number in 0..self.requests {
-            let is_get = clients.draw_get(self.mix.ratio());
-            let turn = clients.turn(is_get);
-            if let Operation::Put { key, value } = &turn.operation {
-                clients.confirm(turn.client, key, value);
-            }
-            let client = u16::try_from(turn.client).expect("there are eight");
-            actions.push(TimedAction {
-                at_us: self.request_us(number),
-                action: Action::Request {
-                    client: Some(ClientId(FIRST + client)),
-                    operation: turn.operation,
-                    reads: None,
-                },
-            });
-        }
-        order::sort_by_key(&mut actions, |action| action.at_us);
         let scenario = Scenario {
             story: self.remarks.join("\n\n").into(),
             clients: ClientSettings::default(),
@@ -55,6 +36,19 @@ impl TestFile {
         };
         scenario.validate()?;
         Ok(scenario)
+    }
+}
+
+fn request(clients: &mut Clients, is_get: bool) -> Action {
+    let turn = clients.turn(is_get);
+    if let Operation::Put { key, value } = &turn.operation {
+        clients.confirm(turn.client, key, value);
+    }
+    let client = u16::try_from(turn.client).expect("there are eight");
+    Action::Request {
+        client: Some(ClientId(FIRST + client)),
+        operation: turn.operation,
+        reads: None,
     }
 }
 

@@ -6,7 +6,7 @@ use super::exercise::is_exercise;
 use crate::link::{self, EXERCISE};
 
 /// A line of such a text.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Line {
     /// What else stands there, such as a name.
     pub(super) who: String,
@@ -27,11 +27,7 @@ pub(super) fn lines(text: &str) -> (Vec<Line>, Vec<Line>) {
     let mut begin = 0;
     while begin < text.len() {
         let mut end = begin + record(&text[begin..]);
-        let mut line = Line {
-            who: String::new(),
-            codes: Vec::new(),
-            whole: String::new(),
-        };
+        let mut line = Line::default();
         let mut rest = begin;
         while let Some((place, code)) = codes.next_if(|(place, _)| place.start < end) {
             let before = &text[rest..place.start];

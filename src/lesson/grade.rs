@@ -23,6 +23,17 @@ pub struct Graded {
     pub done: Vec<Intervention>,
 }
 
+impl Graded {
+    /// No run was read, for this reason.
+    pub(super) fn unread(why: &str) -> Self {
+        Self {
+            seed: None,
+            solved: Err(why.into()),
+            done: Vec::new(),
+        }
+    }
+}
+
 /// How an exercise was solved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -85,22 +96,15 @@ impl<'a> Grader<'a> {
 
     /// Whether the last code that was graded says the same as another, and hardly by chance: something was done later
     /// than at the very moment when the task begins. Where everybody has a number, the same number is enough.
-    pub(super) fn is_copy(&self, last: &Graded, other: Option<&Graded>) -> bool {
-        if self.exercise.own_seed {
-            return last.seed.is_some() && other.is_some_and(|other| other.seed == last.seed);
-        }
+    pub(super) fn is_copy(&self, last: &Graded, other: &Graded) -> bool {
         let later = last.done.iter().any(|it| it.at_us > self.begun.at_us);
-        let same = other.is_some_and(|other| other.seed == last.seed && other.done == last.done);
-        later && last.done.len() > 1 && same
+        let same_actions = later && last.done.len() > 1 && other.done == last.done;
+        last.seed.is_some() && other.seed == last.seed && (self.exercise.own_seed || same_actions)
     }
 
     /// Grades a code from a line in which that stands, too.
     pub(super) fn grade(&mut self, code: &str, who: &str) -> Graded {
-        let mut graded = Graded {
-            seed: None,
-            solved: Err(String::new()),
-            done: Vec::new(),
-        };
+        let mut graded = Graded::unread("");
         graded.solved = self.judge(code, who, &mut graded);
         graded
     }

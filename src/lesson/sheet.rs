@@ -29,8 +29,7 @@ struct Row {
     /// Its place in the columns.
     line: usize,
     who: String,
-    /// None: there is no code.
-    graded: Option<Graded>,
+    graded: Graded,
     /// Who did the same before.
     same_as: Option<String>,
 }
@@ -65,7 +64,7 @@ impl Sheet {
                 rows.push(Row {
                     line,
                     who: who.clone(),
-                    graded: None,
+                    graded: Graded::unread("there is no code in this line"),
                     same_as: None,
                 });
             }
@@ -74,12 +73,12 @@ impl Sheet {
                 let result = grader.grade(&code, &who);
                 let same = rows[..before]
                     .iter()
-                    .find(|row| grader.is_copy(&result, row.graded.as_ref()));
+                    .find(|row| grader.is_copy(&result, &row.graded));
                 rows.push(Row {
                     line,
                     who: who.clone(),
                     same_as: same.map(|row| row.who.clone()),
-                    graded: Some(result),
+                    graded: result,
                 });
             }
         }
@@ -105,16 +104,14 @@ impl Sheet {
         for row in &self.rows {
             let _ = write!(text, "{:width$}  ", row.who);
             // That of somebody else is told below.
-            let number = row.seed().filter(|it| codes::may_be_of(&row.who, *it));
+            let number = row.graded.seed.filter(|it| codes::may_be_of(&row.who, *it));
             if let Some(number) = number.filter(|_| self.own_seed) {
                 let _ = write!(text, "with the number {number}  ");
             }
             let _ = match row.solved() {
-                Ok(Solved { at_us, actions: 1 }) => {
-                    write!(text, "solved at {} with 1 action", seconds(at_us))
-                }
                 Ok(Solved { at_us, actions }) => {
-                    write!(text, "solved at {} with {actions} actions", seconds(at_us))
+                    let noun = if actions == 1 { "action" } else { "actions" };
+                    write!(text, "solved at {} with {actions} {noun}", seconds(at_us))
                 }
                 Err(why) => write!(text, "not solved: {}", printed(why)),
             };
@@ -158,7 +155,7 @@ impl Sheet {
                 told(solved.ok().map(|it| it.actions)),
                 no_formula(solved.err().unwrap_or_default()),
                 no_formula(row.same_as.as_deref().unwrap_or_default()),
-                told(row.seed()),
+                told(row.graded.seed),
             ];
             add(row.line, values);
         }
@@ -168,13 +165,6 @@ impl Sheet {
 
 impl Row {
     fn solved(&self) -> Result<Solved, &str> {
-        match &self.graded {
-            Some(graded) => graded.solved.as_ref().copied().map_err(String::as_str),
-            None => Err("there is no code in this line"),
-        }
-    }
-
-    fn seed(&self) -> Option<u64> {
-        self.graded.as_ref()?.seed
+        self.graded.solved.as_ref().copied().map_err(String::as_str)
     }
 }

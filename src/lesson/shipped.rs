@@ -6,7 +6,7 @@
 use super::{Lesson, Step, is_exercise};
 use crate::link;
 use crate::sim::Recording;
-use crate::sim::scenario::{ScenarioError, Shipped, StoryStep, from_json_of_size};
+use crate::sim::scenario::{ScenarioError, Shipped, from_json_of_size};
 
 /// The files of the folder `stories`.
 static STORIES: &[(&str, &str)] = {
@@ -68,19 +68,8 @@ impl Lesson {
                 let fault = "the story says what is told, and when";
                 return Err(ScenarioError::new(format!("[{number}]"), fault));
             }
-            let StoryStep {
-                say,
-                at_us,
-                on,
-                replica,
-            } = told.clone();
-            *step = Step {
-                say,
-                at_us,
-                on,
-                replica,
-                ..std::mem::take(step)
-            };
+            step.say.clone_from(&told.say);
+            (step.at_us, step.on, step.replica) = (told.at_us, told.on, told.replica);
         }
         let lesson = Self {
             title: scenario.title.clone(),

@@ -16,6 +16,9 @@ const SECONDS_MAX: u32 = 600;
 const REQUESTS_MAX: u64 = 10_000;
 const EVENTS_MAX: usize = 1_000;
 const PACKETS_MAX: u64 = 1_000_000;
+
+/// The field that files have inside `tests`, or outside.
+const GETS_NOT_MADE: &str = "maximum_get_generation_fail_fraction";
 /// A world's seed is a number that JavaScript can hold.
 pub(super) const SEED_MAX: u64 = (1 << 53) - 1;
 
@@ -53,31 +56,21 @@ fn read(tree: Tree, remarks: &mut Remarks) -> Result<TestFile, ScenarioError> {
     let lifetime = whole(&lifetime, &(5..=SECONDS_MAX.into()), remarks)?;
     let replicas = whole(&replicas, &(3..=21), remarks)?;
     let requests = whole(&requests, &(0..=REQUESTS_MAX), remarks)?;
-    let mut share = |fields: &mut Fields, name, default| match fields.optional(name, remarks) {
-        Some(value) => decimal(value, &CHANCE, remarks),
-        None => Ok(default),
-    };
-    let mix = share(&mut fields, "mix", Decimal::of_millionths(800_000))?;
-    let drops = share(&mut fields, "drops", Decimal::whole(0))?;
-    let mut wait = |name, default| match fields.optional(name, remarks) {
-        Some(value) => decimal(value, &SECONDS, remarks),
-        None => Ok(Decimal::whole(default)),
-    };
-    let start_wait = wait("start_wait", 5)?;
-    let end_wait = wait("end_wait", 2)?;
+    let mut optional = |name, range| decimal(&mut fields, name, &range, remarks);
+    let mix = optional("mix", CHANCE)?.unwrap_or(Decimal::of_millionths(800_000));
+    let drops = optional("drops", CHANCE)?.unwrap_or_default();
+    let start_wait = optional("start_wait", SECONDS)?.unwrap_or(Decimal::whole(5));
+    let end_wait = optional("end_wait", SECONDS)?.unwrap_or(Decimal::whole(2));
     let max_packets = match fields.optional("max_packets", remarks) {
         Some(value) => max_packets(&value, remarks)?,
         None => 20_000,
     };
-    let seed = match fields.take("seed", remarks) {
-        Some(value) => seed(value)?,
-        None => None,
-    };
+    let seed = fields.take("seed", remarks).map_or(Ok(None), seed)?;
     let (events, event_times) = match fields.optional("events", remarks) {
         Some(value) => events(value, remarks)?.into_iter().unzip(),
         None => (Vec::new(), Vec::new()),
     };
-    let misplaced = get_generation_fail_max(&mut fields, remarks)?;
+    let misplaced = decimal(&mut fields, GETS_NOT_MADE, &CHANCE, remarks)?;
     let tests = if let Some(value) = fields.optional("tests", remarks) {
         tests(value, remarks)?
     } else {
@@ -135,29 +128,18 @@ fn tests(value: Value, remarks: &mut Remarks) -> Result<Tests, ScenarioError> {
         remarks.add("tests has no benchmarks: nothing is graded");
         Benchmarks::default()
     };
-    let mut share = |name| match fields.optional(name, remarks) {
-        Some(value) => decimal(value, &CHANCE, remarks),
-        None => Ok(Decimal::of_millionths(500_000)),
-    };
+    let mut share = |name| decimal(&mut fields, name, &CHANCE, remarks);
+    let half = Decimal::of_millionths(500_000);
     let tests = Tests {
         benchmarks,
-        maximum_get_fail_fraction: share("maximum_get_fail_fraction")?,
-        maximum_put_fail_fraction: share("maximum_put_fail_fraction")?,
-        maximum_appends_batched_fraction: share("maximum_appends_batched_fraction")?,
-        maximum_get_generation_fail_fraction: get_generation_fail_max(&mut fields, remarks)?,
+        maximum_get_fail_fraction: share("maximum_get_fail_fraction")?.unwrap_or(half),
+        maximum_put_fail_fraction: share("maximum_put_fail_fraction")?.unwrap_or(half),
+        maximum_appends_batched_fraction: share("maximum_appends_batched_fraction")?
+            .unwrap_or(half),
+        maximum_get_generation_fail_fraction: share(GETS_NOT_MADE)?,
     };
     fields.end(remarks);
     Ok(tests)
-}
-
-fn get_generation_fail_max(
-    fields: &mut Fields,
-    remarks: &mut Remarks,
-) -> Result<Option<Decimal>, ScenarioError> {
-    let share = fields.optional("maximum_get_generation_fail_fraction", remarks);
-    share
-        .map(|value| decimal(value, &CHANCE, remarks))
-        .transpose()
 }
 
 fn benchmarks(value: Value, remarks: &mut Remarks) -> Result<Benchmarks, ScenarioError> {
@@ -237,7 +219,7 @@ fn events(value: Value, remarks: &mut Remarks) -> Result<Vec<(Event, Number)>, S
         let written = number(&time, remarks)?;
         let time = match written.decimal() {
             Some(time) => time,
-            None if written.is_negative() => return Err(negative(time.path, written)),
+            None if written.is_negative() => return Err(negative(&time.path, written)),
             // However late it is, it comes after the end.
             None => Decimal::MAX,
         };
@@ -339,10 +321,9 @@ fn parse(text: &str) -> Option<Number> {
 impl Number {
     fn decimal(self) -> Option<Decimal> {
         match self {
-            Self::Whole(number) => u32::try_from(number)
-                .ok()
-                .map(Decimal::whole)
-                .or_else(|| number.checked_mul(1_000_000).map(Decimal::of_millionths))
+            Self::Whole(number) => number
+                .checked_mul(1_000_000)
+                .map(Decimal::of_millionths)
                 .filter(|it| *it <= Decimal::MAX),
             Self::Other(number) => Decimal::of_float(number),
         }
@@ -360,15 +341,19 @@ impl Number {
     }
 }
 
-/// A number that may have decimals.
+/// An optional field with a number that may have decimals.
 fn decimal(
-    value: Value,
+    fields: &mut Fields,
+    name: &'static str,
     range: &RangeInclusive<Decimal>,
     remarks: &mut Remarks,
-) -> Result<Decimal, ScenarioError> {
-    let number = number(&value, remarks)?;
-    let decimal = number.decimal().filter(|it| range.contains(it));
-    decimal.ok_or_else(|| out_of_range(value.path, number, range))
+) -> Result<Option<Decimal>, ScenarioError> {
+    let read = fields.optional(name, remarks).map(|value| {
+        let number = number(&value, remarks)?;
+        let decimal = number.decimal().filter(|it| range.contains(it));
+        decimal.ok_or_else(|| out_of_range(&value.path, number, range))
+    });
+    read.transpose()
 }
 
 /// A whole number; decimals are cut off, as by Python's `int()`.
@@ -401,7 +386,7 @@ fn whole(
 }
 
 fn out_of_range<T: Display>(
-    path: impl Into<String>,
+    path: &str,
     number: Number,
     range: &RangeInclusive<T>,
 ) -> ScenarioError {
@@ -411,7 +396,7 @@ fn out_of_range<T: Display>(
 }
 
 /// A number that must not be below zero, and has no upper end.
-fn negative(path: impl Into<String>, number: Number) -> ScenarioError {
+fn negative(path: &str, number: Number) -> ScenarioError {
     let fault = format!("must not be negative, but is {}", number.told());
     ScenarioError::new(path, fault)
 }
