@@ -21,7 +21,8 @@ use std::fmt;
 use serde::de::{Deserialize, Deserializer, IgnoredAny, MapAccess, Visitor};
 
 use crate::adversary::Case;
-use crate::course::{Settings, TestFile};
+use crate::course::file::TestFile;
+use crate::course::settings::Settings;
 use crate::lesson::{self, Lesson};
 use crate::link::{self, Shared};
 use crate::sim::Recording;

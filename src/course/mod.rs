@@ -71,13 +71,13 @@
 mod choice;
 pub(crate) mod clients;
 mod decimal;
-mod file;
+pub(crate) mod file;
 pub mod formats;
 pub(crate) mod outcome;
 pub(crate) mod plan;
 mod row;
 mod run;
-mod settings;
+pub(crate) mod settings;
 mod shipped;
 mod table;
 #[cfg(test)]

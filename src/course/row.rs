@@ -5,11 +5,7 @@ use std::fmt;
 use serde::Serialize;
 
 use super::decimal::Decimal;
-use super::outcome::{Fault, Figure, Grade, Outcome, Tier};
-use super::table::Line;
-
-/// Of the runs that did not pass, and of those that were unlucky, this many are told of.
-const TOLD_MAX: usize = 3;
+use super::outcome::{Figure, Grade, Tier};
 
 /// A line in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -78,77 +74,6 @@ pub struct Next {
     pub above: Option<String>,
 }
 
-impl Standing {
-    pub(super) fn of(line: &Line) -> Self {
-        if line.file.is_err() {
-            Self::Malformed
-        } else if line.outcomes.is_empty() {
-            Self::NotRun
-        } else if line.outcomes.iter().all(Outcome::passed) {
-            Self::Passed
-        } else {
-            Self::Failed
-        }
-    }
-}
-
-impl Line {
-    /// It in words.
-    pub fn row(&self) -> Row {
-        let standing = Standing::of(self);
-        let done = self.outcomes.len() as u64;
-        let passed = self.outcomes.iter().filter(|it| it.passed()).count();
-        let passed = match standing {
-            Standing::Malformed => "malformed".to_owned(),
-            Standing::NotRun => "not run".to_owned(),
-            Standing::Passed if self.runs == 1 => "yes".to_owned(),
-            Standing::Failed if self.runs == 1 => "NO".to_owned(),
-            _ if done < self.runs => format!("{passed} of {done}, {} not run", self.runs - done),
-            _ => format!("{passed} of {done}"),
-        };
-        let mut remarks = Vec::new();
-        let failed = self.outcomes.iter().filter(|it| !it.passed());
-        for outcome in failed.take(TOLD_MAX) {
-            let told = outcome.faults.iter();
-            remarks.extend(told.map(|fault| format!("seed {}: {fault}", outcome.seed)));
-        }
-        let unlucky = |it: &Outcome| it.unlucky.map(|gets| (it.seed, gets));
-        for (seed, gets) in self.outcomes.iter().filter_map(unlucky).take(TOLD_MAX) {
-            remarks.push(format!(
-                "seed {seed}: unlucky: {gets} gets could not be made, since no put of their clients \
-                 was answered yet; that is no fault, but the course's simulator fails such a run"
-            ));
-        }
-        match &self.file {
-            Ok(file) => {
-                let ended = |it: &&Outcome| file.is_storm(it.tally.total_msgs);
-                let messages_max = file.max_packets;
-                let storm = Fault::PacketStorm { messages_max };
-                for Outcome { seed, .. } in self.outcomes.iter().filter(ended).take(TOLD_MAX) {
-                    remarks.push(format!("seed {seed}: {storm}, which is no fault"));
-                }
-                remarks.extend(file.contradiction());
-                remarks.extend_from_slice(&file.remarks);
-            }
-            Err(fault) => remarks.push(fault.clone()),
-        }
-        let unlucky = self.outcomes.iter().filter_map(|it| it.unlucky);
-        Row {
-            file: self.name.clone(),
-            settings: match standing {
-                Standing::Malformed => String::new(),
-                _ => self.choice.to_string(),
-            },
-            standing,
-            passed,
-            cells: self.medians().iter().map(Cell::new).collect(),
-            remarks,
-            unlucky: unlucky.map(u64::from).sum(),
-            watch_seed: self.recording().map(|it| it.seed),
-        }
-    }
-}
-
 impl Row {
     /// How the file stands, for people; where luck had its part, that too.
     pub(super) fn passed_told(&self) -> String {
@@ -160,7 +85,7 @@ impl Row {
 }
 
 impl Cell {
-    fn new(grade: &Grade) -> Self {
+    pub(super) fn new(grade: &Grade) -> Self {
         let (unit, thousandths) = match grade.figure {
             Figure::MedianLatency => ("ms", true),
             _ => ("", false),

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 use super::choice::Choice;
 use super::file::TestFile;
-use super::outcome::{Grade, Outcome, median_of};
-use super::row::{Row, Standing};
+use super::outcome::{Fault, Grade, Outcome, median_of};
+use super::row::{Cell, Row, Standing};
 use super::run::Run;
 use crate::sim::Recording;
 use crate::sim::scenario::ScenarioError;
@@ -15,6 +15,9 @@ use crate::sim::scenario::ScenarioError;
 pub const FILES_MAX: usize = 1_000;
 /// The most seeds that a file is run with.
 pub const SEEDS_MAX: u64 = 10_000;
+
+/// Of the runs that did not pass, and of those that were unlucky, this many are told of.
+const TOLD_MAX: usize = 3;
 
 /// The longest title of a run's world, in bytes.
 const TITLE_BYTES_MAX: usize = 256;
@@ -223,6 +226,77 @@ impl Line {
     /// All that is needed to watch the first run that did not pass, or else the first.
     pub fn recording(&self) -> Option<&Recording> {
         self.recording.as_ref()
+    }
+}
+
+impl Standing {
+    fn of(line: &Line) -> Self {
+        if line.file.is_err() {
+            Self::Malformed
+        } else if line.outcomes.is_empty() {
+            Self::NotRun
+        } else if line.outcomes.iter().all(Outcome::passed) {
+            Self::Passed
+        } else {
+            Self::Failed
+        }
+    }
+}
+
+impl Line {
+    /// It in words.
+    pub fn row(&self) -> Row {
+        let standing = Standing::of(self);
+        let done = self.outcomes.len() as u64;
+        let passed = self.outcomes.iter().filter(|it| it.passed()).count();
+        let passed = match standing {
+            Standing::Malformed => "malformed".to_owned(),
+            Standing::NotRun => "not run".to_owned(),
+            Standing::Passed if self.runs == 1 => "yes".to_owned(),
+            Standing::Failed if self.runs == 1 => "NO".to_owned(),
+            _ if done < self.runs => format!("{passed} of {done}, {} not run", self.runs - done),
+            _ => format!("{passed} of {done}"),
+        };
+        let mut remarks = Vec::new();
+        let failed = self.outcomes.iter().filter(|it| !it.passed());
+        for outcome in failed.take(TOLD_MAX) {
+            let told = outcome.faults.iter();
+            remarks.extend(told.map(|fault| format!("seed {}: {fault}", outcome.seed)));
+        }
+        let unlucky = |it: &Outcome| it.unlucky.map(|gets| (it.seed, gets));
+        for (seed, gets) in self.outcomes.iter().filter_map(unlucky).take(TOLD_MAX) {
+            remarks.push(format!(
+                "seed {seed}: unlucky: {gets} gets could not be made, since no put of their clients \
+                 was answered yet; that is no fault, but the course's simulator fails such a run"
+            ));
+        }
+        match &self.file {
+            Ok(file) => {
+                let ended = |it: &&Outcome| file.is_storm(it.tally.total_msgs);
+                let messages_max = file.max_packets;
+                let storm = Fault::PacketStorm { messages_max };
+                for Outcome { seed, .. } in self.outcomes.iter().filter(ended).take(TOLD_MAX) {
+                    remarks.push(format!("seed {seed}: {storm}, which is no fault"));
+                }
+                remarks.extend(file.contradiction());
+                remarks.extend_from_slice(&file.remarks);
+            }
+            Err(fault) => remarks.push(fault.clone()),
+        }
+        let unlucky = self.outcomes.iter().filter_map(|it| it.unlucky);
+        Row {
+            file: self.name.clone(),
+            settings: match standing {
+                Standing::Malformed => String::new(),
+                _ => self.choice.to_string(),
+            },
+            standing,
+            passed,
+            cells: self.medians().iter().map(Cell::new).collect(),
+            remarks,
+            unlucky: unlucky.map(u64::from).sum(),
+            watch_seed: self.recording().map(|it| it.seed),
+        }
     }
 }
 

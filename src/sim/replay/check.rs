@@ -2,8 +2,9 @@
 
 use super::fault::{BranchFault, ReplayError, ReplayFault};
 use super::intervention::Intervention;
+use super::limits::{BRANCHES_MAX, FORMAT, NAME_CHARS_MAX};
 use super::moment::Moment;
-use super::recording::{BRANCHES_MAX, FORMAT, NAME_CHARS_MAX, Recording};
+use super::recording::Recording;
 use crate::raft::NUMBER_MAX;
 
 impl Recording {

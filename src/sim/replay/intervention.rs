@@ -6,6 +6,9 @@ use super::fault::{ReplayError, ReplayFault};
 use crate::sim::scenario::action::Action;
 use crate::sim::world::World;
 
+/// An intervention takes about this many bytes beside what its action says.
+const INTERVENTION_BYTES: usize = 192;
+
 /// Something that was done from outside, and when.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -65,5 +68,20 @@ impl Intervention {
             });
         }
         Ok(world.apply(self.action.clone())?)
+    }
+}
+
+/// About how many bytes an intervention takes.
+pub(super) fn weight(intervention: &Intervention) -> usize {
+    INTERVENTION_BYTES + said(&intervention.action)
+}
+
+/// About how many bytes what an action says takes.
+pub(super) fn said(action: &Action) -> usize {
+    match action {
+        Action::Request { operation, .. } => operation.weight(),
+        Action::Partition { groups } => groups.iter().map(|group| 32 + 8 * group.len()).sum(),
+        Action::ChangeMembership { voters, learners } => 8 * (voters.len() + learners.len()),
+        _ => 0,
     }
 }

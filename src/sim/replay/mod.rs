@@ -2,24 +2,30 @@
 //! done.
 
 mod check;
+mod checkpoints;
+mod chronicle;
 mod fault;
+mod follower;
 mod intervention;
+mod limits;
 mod moment;
 mod older;
 mod recorder;
 mod recording;
 mod timeline;
+mod tree;
 
-pub use fault::{BranchFault, ReplayError, ReplayFault};
+pub use chronicle::Bucket;
+pub use fault::{BranchFault, ReplayError, ReplayFault, TimelineError};
 pub use intervention::Intervention;
+pub use limits::{BEHAVIOUR, BRANCHES_MAX, FORMAT, NAME_CHARS_MAX};
 pub use moment::{MarkKind, Moment};
 pub use older::CarriedOver;
 pub use recorder::Recorder;
-pub use recording::{
-    BEHAVIOUR, BRANCHES_MAX, FORMAT, NAME_CHARS_MAX, RecordedBranch, Recording, Shown,
-};
+pub use recording::{RecordedBranch, Recording, Shown};
 pub use timeline::{
-    BranchId, BranchView, Branches, Bucket, Compare, CompareProgress, ComparedPair,
-    ComparedReplica, Comparison, DeletedBranch, Overview, Seek, SeekProgress, SeekRequest, SeekTo,
-    Side, Timeline, TimelineError, Told, ToldApart, TraceProgress, Tracing, Weight,
+    BranchView, Branches, Compare, CompareProgress, ComparedPair, ComparedReplica, Comparison,
+    DeletedBranch, Overview, Seek, SeekProgress, SeekRequest, SeekTo, Side, Timeline, Told,
+    ToldApart, TraceProgress, Tracing, Weight,
 };
+pub use tree::BranchId;

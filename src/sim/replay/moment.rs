@@ -7,6 +7,11 @@ use crate::sim::scenario::action::Action;
 use crate::sim::view::trace::{Notice, TraceEvent};
 use crate::sim::world::World;
 
+/// What is shown at a moment depends on what happened this long before it.
+pub(super) const LOOK_BACK_US: u64 = 1_000_000;
+/// Or on this many events before it.
+pub(super) const LOOK_BACK_EVENTS: u64 = 4_096;
+
 /// A moment: so many events have happened, and it is that virtual time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -102,5 +107,18 @@ pub(super) fn is_about(notice: &Notice, id: ReplicaId) -> bool {
         // It concerns all.
         TraceEvent::Violated { .. } => true,
         _ => false,
+    }
+}
+
+/// Whether what happened then is so long ago that the stage shows nothing of it any more.
+pub(super) fn is_well_before(then: Moment, now: Moment) -> bool {
+    then.events + LOOK_BACK_EVENTS <= now.events || then.at_us + LOOK_BACK_US <= now.at_us
+}
+
+/// When it happened.
+pub(super) fn moment_of(notice: &Notice) -> Moment {
+    Moment {
+        events: notice.event,
+        at_us: notice.at_us,
     }
 }

@@ -3,8 +3,9 @@
 
 use super::fault::{ReplayError, ReplayFault};
 use super::intervention::Intervention;
+use super::limits::BEHAVIOUR;
 use super::moment::Moment;
-use super::recording::{BEHAVIOUR, Recording, Shown, is_same_digest, short};
+use super::recording::{Recording, Shown, is_same_digest, short};
 use crate::sim::world::World;
 
 /// So many events are played to find out how a recording goes here: hours of a usual world.

@@ -4,25 +4,11 @@ use serde::{Deserialize, Serialize};
 
 use super::fault::ReplayError;
 use super::intervention::{Intervention, repeat};
+use super::limits::BEHAVIOUR;
 use super::moment::Moment;
 use crate::raft::NUMBER_MAX;
 use crate::sim::scenario::{Scenario, ScenarioError, from_json_of_size, read_field};
 use crate::sim::world::World;
-
-/// Which behaviour worlds have in this version. Whoever has to change what happens in a world raises it, and
-/// keeps the old way as a switch beside the rule, for recordings and links of the behaviours before: from 4
-/// on they go as they always went.
-pub const BEHAVIOUR: u32 = 4;
-
-/// Which form recordings have in this version. Those of older forms are read too.
-pub const FORMAT: u32 = 2;
-
-/// A recording has at most this many branches, the first included.
-pub const BRANCHES_MAX: usize = 256;
-/// The name of a branch has at most this many characters.
-pub const NAME_CHARS_MAX: usize = 80;
-/// About how many bytes of memory the interventions of a timeline may take.
-pub(super) const INTERVENTIONS_BYTES_MAX: usize = 32 * 1024 * 1024;
 
 /// The behaviour, and the form, of the versions that did not count it yet.
 fn uncounted() -> u32 {
@@ -49,7 +35,7 @@ fn is_all_bits(bits: &u32) -> bool {
 #[serde(deny_unknown_fields)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Recording {
-    /// The [`FORMAT`] that it is written in; 1 if that is left out: without branches.
+    /// The [`FORMAT`](super::FORMAT) that it is written in; 1 if that is left out: without branches.
     #[serde(default = "uncounted", skip_serializing_if = "is_first_form")]
     pub format: u32,
     /// The [`BEHAVIOUR`] of the version that made it; 1 if that is left out. In another version

@@ -2,11 +2,12 @@
 
 use serde::Serialize;
 
-use super::seek::{SeekRequest, SeekTo};
-use super::tree::{Branch, BranchId};
-use super::{Timeline, TimelineError};
+use super::aim::{SeekRequest, SeekTo};
+use super::present::Timeline;
 use crate::sim::property::violation::Violation;
+use crate::sim::replay::fault::TimelineError;
 use crate::sim::replay::moment::Moment;
+use crate::sim::replay::tree::{Branch, BranchId};
 use crate::sim::scenario::action::Action;
 
 /// All branches, and the moment that is shown.
@@ -118,7 +119,7 @@ impl Timeline {
         }
         self.leave_seek();
         for &branch in &gone {
-            self.copies.forget(branch, &mut self.attic);
+            self.copies.forget(branch, &mut self.to_drop);
         }
         self.tree.delete(&gone);
         self.find_copies();

@@ -11,12 +11,13 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::comparison::{Comparison, Side, Told, ToldApart, compared};
-use super::follower::Follower;
-use super::tree::BranchId;
-use super::{Timeline, TimelineError};
+use super::present::Timeline;
 use crate::kv::{ClientId, Operation};
 use crate::order;
+use crate::sim::replay::fault::TimelineError;
+use crate::sim::replay::follower::Follower;
 use crate::sim::replay::moment::Moment;
+use crate::sim::replay::tree::BranchId;
 use crate::sim::scenario::action::Action;
 use crate::sim::view::trace::{Notice, TraceEvent};
 
@@ -48,7 +49,7 @@ pub struct Compare {
     replayed: u64,
     differ_after: Option<Moment>,
     first: [Option<Action>; 2],
-    told: TellTale,
+    told: AnswerDiff,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +65,7 @@ enum Phase {
 
 /// Who was told what on which side.
 #[derive(Clone, Debug, Default)]
-struct TellTale {
+struct AnswerDiff {
     /// Told on one side only, so far.
     waiting: BTreeMap<(ClientId, u64), (usize, Operation, Told)>,
     apart: Vec<ToldApart>,
@@ -95,7 +96,7 @@ impl Timeline {
             replayed: 0,
             differ_after: None,
             first: [None, None],
-            told: TellTale::default(),
+            told: AnswerDiff::default(),
         })
     }
 
@@ -203,7 +204,7 @@ impl Compare {
         {
             return;
         }
-        self.told = TellTale::default();
+        self.told = AnswerDiff::default();
         for side in &mut self.sides {
             *side = timeline.follower(side.line.branch(), |it| it.at_us <= self.at_us);
         }
@@ -269,7 +270,7 @@ impl Compare {
     }
 }
 
-impl TellTale {
+impl AnswerDiff {
     fn hear(&mut self, side: usize, notices: &[Notice]) {
         for notice in notices {
             let (client, sequence, operation, answer) = match &notice.what {

@@ -2,11 +2,11 @@
 
 use serde::Serialize;
 
-use super::tree::BranchId;
 use crate::kv::{Answer, ClientId, Operation};
 use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::property::violation::Violation;
 use crate::sim::replay::moment::Moment;
+use crate::sim::replay::tree::BranchId;
 use crate::sim::scenario::action::Action;
 use crate::sim::view::{Counters, EntryView, ReplicaView};
 use crate::sim::world::World;

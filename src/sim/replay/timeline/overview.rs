@@ -2,10 +2,11 @@
 
 use serde::Serialize;
 
-use super::chronicle::{Bucket, includes};
-use super::tree::BranchId;
-use super::{Timeline, TimelineError};
+use super::present::Timeline;
+use crate::sim::replay::chronicle::{Bucket, includes};
+use crate::sim::replay::fault::TimelineError;
 use crate::sim::replay::moment::MarkKind;
+use crate::sim::replay::tree::BranchId;
 use crate::sim::view::trace::{Notice, TraceEvent};
 
 /// An overview has at most this many buckets.

@@ -4,55 +4,16 @@
 //! over. Within a stretch events are played again until it is found. Messages are in no
 //! chronicle: they are everywhere.
 
-use super::follower::Follower;
-use super::seek::{LOOK_BACK_EVENTS, Target};
-use super::tree::Tree;
-use super::{Timeline, TimelineError};
-use crate::raft::ReplicaId;
-use crate::sim::replay::moment::{MarkKind, is_about};
+use super::aim::{Backward, Forward, Found, Sought, Target};
+use super::present::Timeline;
+use crate::sim::replay::fault::TimelineError;
+use crate::sim::replay::follower::Follower;
+use crate::sim::replay::moment::{LOOK_BACK_EVENTS, MarkKind, is_about};
+use crate::sim::replay::tree::Tree;
 use crate::sim::scenario::action::Action;
 use crate::sim::view::Endpoint;
 use crate::sim::view::trace::Notice;
 use crate::sim::world::World;
-
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Sought {
-    pub(super) kind: MarkKind,
-    pub(super) replica: Option<ReplicaId>,
-}
-
-/// A search forwards: what is shown runs on until there is such an event.
-#[derive(Clone, Debug)]
-pub(super) struct Forward {
-    pub(super) sought: Sought,
-    /// Such an event must come after so many.
-    pub(super) after: u64,
-    /// Up to here there may be one; then the chronicle is asked again.
-    pub(super) until: u64,
-    /// At the latest until then, in microseconds.
-    pub(super) until_us: u64,
-}
-
-/// A search backwards: stretch by stretch, each from its beginning.
-#[derive(Clone, Debug)]
-pub(super) struct Backward {
-    pub(super) sought: Sought,
-    /// It looks at a world of its own; none before it has begun with a stretch.
-    pub(super) world: Option<Follower>,
-    /// The stretch begins after so many events.
-    pub(super) from: u64,
-    /// And ends before that event.
-    pub(super) until: u64,
-    /// The last such event in it so far.
-    pub(super) last: Option<u64>,
-}
-
-/// What a search has come to.
-pub(super) enum Found {
-    At(u64),
-    Nothing,
-    NotYet,
-}
 
 impl Timeline {
     pub(super) fn search_forward(&mut self, search: &mut Forward, budget: &mut u64) -> Found {
@@ -154,7 +115,7 @@ impl Timeline {
             }
             if ends || !matches!(follower.step(&self.tree), Ok(Some(_))) {
                 if let Some(world) = search.world.take() {
-                    self.attic.put(world.world);
+                    self.to_drop.put(world.world);
                 }
                 if let Some(last) = search.last {
                     return Found::At(last);

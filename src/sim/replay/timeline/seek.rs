@@ -6,90 +6,23 @@
 //! is where it has come to. Only a search backwards looks at worlds of its own, and shows nothing
 //! before it has found something.
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
-use super::follower::Follower;
-use super::search::{Backward, Forward, Found, Sought};
-use super::tree::{Branch, BranchId};
-use super::{Timeline, TimelineError, is_well_before};
-use crate::raft::{NUMBER_MAX, ReplicaId};
-use crate::sim::replay::moment::{MarkKind, Moment};
-use crate::sim::view::trace::Notice;
+use super::aim::{
+    Aim, Backward, Forward, Found, Recall, SeekRequest, SeekState, SeekTo, Sought, Target,
+};
+use super::present::Timeline;
+use crate::raft::NUMBER_MAX;
+use crate::sim::replay::fault::TimelineError;
+use crate::sim::replay::follower::Follower;
+use crate::sim::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before};
+use crate::sim::replay::tree::{Branch, BranchId};
 
-/// What is shown at a moment depends on what happened this long before it.
-pub(super) const LOOK_BACK_US: u64 = 1_000_000;
-/// Or on this many events before it.
-pub(super) const LOOK_BACK_EVENTS: u64 = 4_096;
 /// A search for what nobody has seen yet goes this far beyond the end of what was seen.
 const SEARCH_BEYOND_US: u64 = 600_000_000;
 
 /// A step of the story that has not come by then is not to be expected.
 const STORY_BEYOND_US: u64 = 60_000_000;
-
-/// Where to go.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct SeekRequest {
-    /// To another branch than the one that is shown.
-    #[serde(default)]
-    pub branch: Option<BranchId>,
-    /// To which moment of it.
-    pub to: SeekTo,
-    /// Looking for an event: only one that is about this replica.
-    #[serde(default)]
-    pub replica: Option<ReplicaId>,
-}
-
-/// To which moment to go.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub enum SeekTo {
-    /// All that falls due up to this time has happened, and it is then, in microseconds.
-    TimeUs(u64),
-    /// Right after this many events.
-    Events(u64),
-    /// That very moment.
-    Moment(Moment),
-    /// Right after the next event of this kind.
-    Next(MarkKind),
-    /// Right after the last event of this kind before the present one.
-    Previous(MarkKind),
-    /// Right after this step of the scenario's story has come, the first being 0; only on from what is
-    /// shown.
-    StoryStep(u32),
-    /// The furthest that the branch was ever run.
-    End {},
-}
-
-impl SeekRequest {
-    /// To a moment of the branch that is shown.
-    pub fn to(to: SeekTo) -> Self {
-        Self {
-            branch: None,
-            to,
-            replica: None,
-        }
-    }
-
-    /// To a moment of that branch.
-    pub fn on(branch: BranchId, to: SeekTo) -> Self {
-        Self {
-            branch: Some(branch),
-            ..Self::to(to)
-        }
-    }
-
-    /// Only what is about this replica.
-    #[must_use]
-    pub fn about(self, replica: ReplicaId) -> Self {
-        Self {
-            replica: Some(replica),
-            ..self
-        }
-    }
-}
 
 /// How far a seek is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -113,51 +46,6 @@ pub struct SeekProgress {
 #[derive(Debug)]
 pub struct Seek<'a> {
     timeline: &'a mut Timeline,
-}
-
-/// What a timeline remembers of a seek.
-#[derive(Clone, Debug)]
-pub(super) struct Course {
-    aim: Aim,
-    /// Where it began.
-    origin: (BranchId, Moment),
-    replayed: u64,
-    found: bool,
-}
-
-#[derive(Clone, Debug)]
-enum Aim {
-    /// It is there.
-    Reached,
-    At(Target),
-    Forward(Forward),
-    Backward(Box<Backward>),
-    Story {
-        step: usize,
-        until_us: u64,
-    },
-    /// It is there, and looks back.
-    Recall(Box<Recall>),
-}
-
-/// What happened right before the moment that is shown.
-#[derive(Clone, Debug)]
-struct Recall {
-    /// A world that goes on from where it begins.
-    world: Follower,
-    from: Moment,
-    /// After so many events it is known.
-    until: u64,
-    heard: Vec<Notice>,
-}
-
-/// A moment that is asked for.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Target {
-    Time(u64),
-    Events(u64),
-    /// Where the seek began, at that very time.
-    Moment(Moment),
 }
 
 impl Seek<'_> {
@@ -184,17 +72,6 @@ impl Seek<'_> {
     /// Stays at the moment that is shown.
     pub fn cancel(self) {
         self.timeline.leave_seek();
-    }
-}
-
-impl Target {
-    /// Whether a moment is this one or before it.
-    fn is_from(self, moment: Moment) -> bool {
-        match self {
-            Self::Time(at_us) => moment.at_us <= at_us,
-            Self::Events(events) => moment.events <= events,
-            Self::Moment(target) => moment <= target,
-        }
     }
 }
 
@@ -266,7 +143,7 @@ impl Timeline {
             },
             _ => target.map_or(Aim::Reached, Aim::At),
         };
-        self.course = Some(Course {
+        self.seek = Some(SeekState {
             aim,
             origin,
             replayed: 0,
@@ -279,14 +156,14 @@ impl Timeline {
 
     /// The seek under way, if there is one.
     pub fn seeking(&mut self) -> Option<Seek<'_>> {
-        let course = self.course.as_ref();
-        let under_way = course.is_some_and(|it| !matches!(it.aim, Aim::Reached));
+        let seek = self.seek.as_ref();
+        let under_way = seek.is_some_and(|it| !matches!(it.aim, Aim::Reached));
         under_way.then_some(Seek { timeline: self })
     }
 
     /// Stays at the moment that is shown, and all that belongs to it.
     pub(super) fn leave_seek(&mut self) {
-        let recall = match self.course.take().map(|it| it.aim) {
+        let recall = match self.seek.take().map(|it| it.aim) {
             None | Some(Aim::Reached) => None,
             Some(Aim::Recall(recall)) => Some(recall),
             Some(_) => self.look_back(),
@@ -298,8 +175,8 @@ impl Timeline {
 
     fn seek_progress(&self) -> SeekProgress {
         let now = Moment::of(self.world());
-        let course = self.course.as_ref();
-        let aim = course.map_or(&Aim::Reached, |it| &it.aim);
+        let seek = self.seek.as_ref();
+        let aim = seek.map_or(&Aim::Reached, |it| &it.aim);
         let left = match aim {
             Aim::Reached => 0,
             Aim::At(Target::Time(at_us)) => self.events_until(*at_us),
@@ -315,9 +192,9 @@ impl Timeline {
         };
         SeekProgress {
             done: matches!(aim, Aim::Reached),
-            found: course.is_none_or(|it| it.found),
+            found: seek.is_none_or(|it| it.found),
             now,
-            replayed: course.map_or(0, |it| it.replayed),
+            replayed: seek.map_or(0, |it| it.replayed),
             left,
         }
     }
@@ -337,14 +214,14 @@ impl Timeline {
     pub(crate) fn seek_on(&mut self, events: u64) -> SeekProgress {
         let mut budget = events;
         // A search that has found something becomes a way to there.
-        while let Some(mut course) = self.course.take() {
+        while let Some(mut seek) = self.seek.take() {
             let before = budget;
-            let next = self.next_aim(&mut course, &mut budget);
-            course.replayed += before - budget;
+            let next = self.next_aim(&mut seek, &mut budget);
+            seek.replayed += before - budget;
             self.replayed += before - budget;
             let goes_on = matches!(next, Some(Aim::At(_) | Aim::Recall(_)));
-            course.aim = next.unwrap_or(course.aim);
-            self.course = Some(course);
+            seek.aim = next.unwrap_or(seek.aim);
+            self.seek = Some(seek);
             if !goes_on {
                 break;
             }
@@ -353,8 +230,8 @@ impl Timeline {
     }
 
     /// Works towards the aim of a seek. Returns the aim that follows, or `None` if the budget is spent first.
-    fn next_aim(&mut self, course: &mut Course, budget: &mut u64) -> Option<Aim> {
-        let found = match &mut course.aim {
+    fn next_aim(&mut self, seek: &mut SeekState, budget: &mut u64) -> Option<Aim> {
+        let found = match &mut seek.aim {
             Aim::Reached => return Some(Aim::Reached),
             Aim::At(target) => return self.run_to(*target, budget).then(|| self.there()),
             Aim::Recall(recall) => return self.recall(recall, budget).then_some(Aim::Reached),
@@ -364,13 +241,13 @@ impl Timeline {
         };
         match found {
             // A search backwards has played worlds of its own: the one that is shown has not moved yet.
-            Found::At(events) if matches!(course.aim, Aim::Backward(_)) => {
+            Found::At(events) if matches!(seek.aim, Aim::Backward(_)) => {
                 self.approach(self.shown(), Target::Events(events));
                 Some(Aim::At(Target::Events(events)))
             }
             Found::At(_) => Some(self.there()),
             Found::NotYet => None,
-            Found::Nothing => Some(self.go_back(course)),
+            Found::Nothing => Some(self.go_back(seek)),
         }
     }
 
@@ -413,10 +290,10 @@ impl Timeline {
     }
 
     /// Nothing was found: back to where it began.
-    fn go_back(&mut self, course: &mut Course) -> Aim {
-        course.found = false;
-        let (branch, moment) = course.origin;
-        if (self.shown(), Moment::of(self.world())) == course.origin {
+    fn go_back(&mut self, seek: &mut SeekState) -> Aim {
+        seek.found = false;
+        let (branch, moment) = seek.origin;
+        if (self.shown(), Moment::of(self.world())) == seek.origin {
             return self.there();
         }
         self.approach(branch, Target::Moment(moment));

@@ -1,10 +1,13 @@
-use super::copies::{COPIES_BYTES_MAX, COPIES_MAX};
 use super::*;
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
-use crate::sim::replay::recording::{INTERVENTIONS_BYTES_MAX, Recording};
-use crate::sim::scenario::Workload;
-use crate::sim::scenario::action::Target;
+use crate::sim::replay::checkpoints::{COPIES_BYTES_MAX, COPIES_MAX, Checkpoint};
+use crate::sim::replay::limits::INTERVENTIONS_BYTES_MAX;
+use crate::sim::replay::recording::Recording;
+use crate::sim::replay::tree::ROOT;
+use crate::sim::scenario::action::{Action, Target};
+use crate::sim::scenario::{Scenario, Workload};
+use crate::sim::{Moment, TimelineError};
 
 fn scenario() -> Scenario {
     Scenario {
@@ -178,7 +181,7 @@ fn the_copies_stay_few_and_lie_dense_near_by_and_sparse_far_away() {
     run(&mut timeline, 700_000);
     let gaps = |timeline: &Timeline| -> (u64, u64) {
         let now = timeline.world().events();
-        let events: Vec<u64> = timeline.copies.iter().map(copies::Kept::events).collect();
+        let events: Vec<u64> = timeline.copies.iter().map(Checkpoint::events).collect();
         assert!((COPIES_MAX - 1..=COPIES_MAX).contains(&events.len()));
         assert_eq!(events[0], 0);
         let (mut near, mut far) = (0, 0);

@@ -5,10 +5,11 @@
 
 use serde::Serialize;
 
-use super::follower::Follower;
-use super::tree::BranchId;
-use super::{Timeline, TimelineError};
+use super::present::Timeline;
 use crate::sim::causality::{CausalGraph, HAPPENINGS_MAX};
+use crate::sim::replay::fault::TimelineError;
+use crate::sim::replay::follower::Follower;
+use crate::sim::replay::tree::BranchId;
 
 /// How far a [`Tracing`] is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

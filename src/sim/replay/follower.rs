@@ -1,21 +1,21 @@
 //! A world that follows a line: what was done on it is done again at its time.
 
-use super::error::TimelineError;
-use super::tree::{Line, Tree};
-use crate::sim::replay::intervention::Intervention;
+use super::fault::TimelineError;
+use super::intervention::Intervention;
+use super::tree::{Lineage, Tree};
 use crate::sim::world::{Due, World};
 
 #[derive(Clone, Debug)]
 pub(super) struct Follower {
     pub(super) world: World,
-    pub(super) line: Line,
+    pub(super) line: Lineage,
     /// How many of the line's interventions are done.
     pub(super) done: usize,
 }
 
 impl Follower {
     /// A world that is at some moment of a line.
-    pub(super) fn new(world: World, line: Line, tree: &Tree) -> Self {
+    pub(super) fn new(world: World, line: Lineage, tree: &Tree) -> Self {
         let done = tree.done(&line, world.events());
         Self { world, line, done }
     }

@@ -9,13 +9,13 @@ use std::collections::VecDeque;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 
+use super::check::is_name;
 use super::chronicle::Chronicle;
-use super::{TimelineError, weight};
+use super::fault::TimelineError;
+use super::intervention::{Intervention, weight};
+use super::limits::{BRANCHES_MAX, INTERVENTIONS_BYTES_MAX};
+use super::moment::Moment;
 use crate::sim::property::violation::Violation;
-use crate::sim::replay::check::is_name;
-use crate::sim::replay::intervention::Intervention;
-use crate::sim::replay::moment::Moment;
-use crate::sim::replay::recording::{BRANCHES_MAX, INTERVENTIONS_BYTES_MAX};
 use crate::sim::world::World;
 
 /// This many of the newest deletions can be undone.
@@ -68,13 +68,13 @@ pub(super) struct Tree {
 
 /// The way from the beginning to the end of a branch.
 #[derive(Clone, Debug)]
-pub(super) struct Line {
-    parts: Vec<Part>,
+pub(super) struct Lineage {
+    parts: Vec<Segment>,
 }
 
 /// A part of a line: what it has of one branch.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Part {
+pub(super) struct Segment {
     pub(super) branch: BranchId,
     /// How many interventions the line has before it.
     pub(super) before: usize,
@@ -165,13 +165,13 @@ impl Tree {
     }
 
     /// The way from the beginning to the end of a branch.
-    pub(super) fn line(&self, id: BranchId) -> Line {
+    pub(super) fn line(&self, id: BranchId) -> Lineage {
         let mut way: Vec<_> = std::iter::successors(Some(id), |&it| self.get(it).parent).collect();
         way.reverse();
         let mut before = 0;
         let parts = way.iter().enumerate().map(|(place, &branch)| {
             let next = way.get(place + 1).map(|&next| self.get(next).left_at);
-            let part = Part {
+            let part = Segment {
                 branch,
                 before,
                 until: next.unwrap_or(Moment::NEVER),
@@ -181,20 +181,20 @@ impl Tree {
             before += own.partition_point(|it| it.after_events < part.until.events);
             part
         });
-        Line {
+        Lineage {
             parts: parts.collect(),
         }
     }
 
     /// The intervention of this number on a line.
-    pub(super) fn intervention(&self, line: &Line, number: usize) -> Option<&Intervention> {
+    pub(super) fn intervention(&self, line: &Lineage, number: usize) -> Option<&Intervention> {
         let part = line.part_of(number);
         let own = &self.all.get(&part.branch)?.interventions;
         own.get(number - part.before)
     }
 
     /// How many interventions a line has before that many events had happened.
-    pub(super) fn done(&self, line: &Line, events: u64) -> usize {
+    pub(super) fn done(&self, line: &Lineage, events: u64) -> usize {
         let part = line.part_at(events);
         let own = &self.get(part.branch).interventions;
         part.before + own.partition_point(|it| it.after_events < events)
@@ -220,7 +220,7 @@ impl Tree {
     }
 
     /// What a line has from that intervention on can't be done, and is not followed any more.
-    pub(super) fn give_up(&mut self, line: &Line, number: usize, at_us: u64) {
+    pub(super) fn give_up(&mut self, line: &Lineage, number: usize, at_us: u64) {
         let part = line.part_of(number);
         let branch = self.get_mut(part.branch);
         let weight_before = branch.weight();
@@ -350,20 +350,20 @@ impl Tree {
     }
 }
 
-impl Line {
-    pub(super) fn parts(&self) -> &[Part] {
+impl Lineage {
+    pub(super) fn parts(&self) -> &[Segment] {
         &self.parts
     }
 
     /// The part whose branch owns the moment after that many events: where two meet, the first.
-    pub(super) fn part_at(&self, events: u64) -> &Part {
+    pub(super) fn part_at(&self, events: u64) -> &Segment {
         let later = self.parts.iter().skip(1);
         let part = later.rev().find(|part| part.from.events < events);
         part.unwrap_or(&self.parts[0])
     }
 
     /// The part that has the intervention of this number.
-    pub(super) fn part_of(&self, number: usize) -> &Part {
+    pub(super) fn part_of(&self, number: usize) -> &Segment {
         let part = self.parts.iter().rfind(|part| part.before <= number);
         part.unwrap_or(&self.parts[0])
     }

@@ -14,9 +14,9 @@ use std::mem::{Discriminant, discriminant};
 
 use serde::Serialize;
 
-use super::{is_well_before, moment_of};
+use super::intervention::said;
+use super::moment::{MarkKind, is_fault, is_well_before, moment_of};
 use crate::kv::ClientId;
-use crate::sim::replay::moment::{MarkKind, is_fault};
 use crate::sim::scenario::action::Action;
 use crate::sim::server::Server;
 use crate::sim::view::Status;
@@ -424,7 +424,7 @@ pub(super) fn includes(notice: &Notice, before: &Notice) -> bool {
 /// About how many bytes a notice takes.
 fn weight(notice: &Notice) -> usize {
     let said = match &notice.what {
-        TraceEvent::Done { action } | TraceEvent::Skipped { action } => super::said(action),
+        TraceEvent::Done { action } | TraceEvent::Skipped { action } => said(action),
         TraceEvent::GaveUp { operation, .. } => operation.weight(),
         TraceEvent::Stuck { why, .. } => why.len(),
         _ => 0,

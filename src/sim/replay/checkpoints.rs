@@ -7,13 +7,13 @@
 //! moments they lie at, the past is the same.
 //!
 //! Nothing is freed while one seeks: a world that has a long log takes as long to drop as some
-//! hundred events to happen. What is not needed any more waits in the [attic](Attic).
+//! hundred events to happen. What is not needed any more waits in the [queue](DropQueue).
 
 use litemap::LiteMap;
 
-use super::tree::{BranchId, Line, ROOT, Tree};
+use super::moment::Moment;
+use super::tree::{BranchId, Lineage, ROOT, Tree};
 use crate::sim::footprint::Footprint;
-use crate::sim::replay::moment::Moment;
 use crate::sim::world::World;
 
 /// At most this many copies of the world are kept.
@@ -39,7 +39,7 @@ const COPY_BYTES_EACH: u64 = 8 * 1024;
 
 /// The world at an earlier moment, or a later one.
 #[derive(Clone, Debug)]
-pub(super) struct Kept {
+pub(super) struct Checkpoint {
     pub(super) world: World,
     /// The branch that owns the moment.
     pub(super) branch: BranchId,
@@ -48,23 +48,23 @@ pub(super) struct Kept {
 
 /// All copies, by branch and moment.
 #[derive(Clone, Debug)]
-pub(super) struct Copies {
-    kept: Vec<Kept>,
+pub(super) struct Checkpoints {
+    kept: Vec<Checkpoint>,
 }
 
 /// Worlds that are to be dropped when there is time for it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Attic {
+pub(super) struct DropQueue {
     worlds: Vec<World>,
 }
 
-/// The attic holds at most this many worlds.
-const ATTIC_MAX: usize = 16;
+/// The queue holds at most this many worlds.
+const QUEUED_MAX: usize = 16;
 
-impl Attic {
+impl DropQueue {
     pub(super) fn put(&mut self, world: World) {
         self.worlds.push(world);
-        if self.worlds.len() > ATTIC_MAX {
+        if self.worlds.len() > QUEUED_MAX {
             self.worlds.swap_remove(0);
         }
     }
@@ -75,7 +75,7 @@ impl Attic {
     }
 }
 
-impl Kept {
+impl Checkpoint {
     fn of(world: World, branch: BranchId) -> Self {
         let mut footprint = world.footprint();
         footprint.add(COPY_BYTES + COPY_BYTES_EACH * world.servers.len() as u64);
@@ -95,11 +95,11 @@ impl Kept {
     }
 }
 
-impl Copies {
+impl Checkpoints {
     /// A world at its beginning, which is always kept.
     pub(super) fn new(beginning: World) -> Self {
         Self {
-            kept: vec![Kept::of(beginning, ROOT)],
+            kept: vec![Checkpoint::of(beginning, ROOT)],
         }
     }
 
@@ -109,7 +109,7 @@ impl Copies {
     }
 
     /// The copies of a branch up to so many events.
-    fn of(&self, branch: BranchId, until: u64) -> &[Kept] {
+    fn of(&self, branch: BranchId, until: u64) -> &[Checkpoint] {
         let first = self.kept.partition_point(|it| it.branch < branch);
         let end = self
             .kept
@@ -119,7 +119,7 @@ impl Copies {
 
     /// The last copy on a line for which `before` holds, or else the beginning. `before` must hold up to some
     /// moment and never after it.
-    pub(super) fn last(&self, line: &Line, before: impl Fn(Moment) -> bool) -> &World {
+    pub(super) fn last(&self, line: &Lineage, before: impl Fn(Moment) -> bool) -> &World {
         let last = line.parts().iter().rev().find_map(|part| {
             let copies = self.of(part.branch, part.until.events);
             copies[..copies.partition_point(|it| before(Moment::of(&it.world)))].last()
@@ -128,7 +128,7 @@ impl Copies {
     }
 
     /// The first copy on a line after so many events.
-    pub(super) fn next<'a>(&'a self, line: &'a Line, after: u64) -> Option<&'a Kept> {
+    pub(super) fn next<'a>(&'a self, line: &'a Lineage, after: u64) -> Option<&'a Checkpoint> {
         line.parts().iter().find_map(|part| {
             let copies = self.of(part.branch, part.until.events);
             copies.get(copies.partition_point(|it| it.events() <= after))
@@ -137,17 +137,24 @@ impl Copies {
 
     /// Keeps a copy of the world, unless one lies near by on the line, and gives up others for
     /// it if there are too many.
-    pub(super) fn remember(&mut self, world: &World, line: &Line, tree: &Tree, attic: &mut Attic) {
+    pub(super) fn remember(
+        &mut self,
+        world: &World,
+        line: &Lineage,
+        tree: &Tree,
+        to_drop: &mut DropQueue,
+    ) {
         let branch = line.part_at(world.events()).branch;
         let key = (branch, world.events());
-        if let Err(place) = self.kept.binary_search_by_key(&key, Kept::place) {
-            self.kept.insert(place, Kept::of(world.clone(), branch));
-            self.thin_out(world, line, tree, attic);
+        if let Err(place) = self.kept.binary_search_by_key(&key, Checkpoint::place) {
+            self.kept
+                .insert(place, Checkpoint::of(world.clone(), branch));
+            self.thin_out(world, line, tree, to_drop);
         }
     }
 
     /// Forgets copies until those that are left keep the bounds.
-    fn thin_out(&mut self, world: &World, line: &Line, tree: &Tree, attic: &mut Attic) {
+    fn thin_out(&mut self, world: &World, line: &Lineage, tree: &Tree, to_drop: &mut DropQueue) {
         let partings = self.partings(world, line, tree);
         while self.kept.len() > 1
             && (self.kept.len() > COPIES_MAX || self.bytes_by(world, &partings) > COPIES_BYTES_MAX)
@@ -165,7 +172,7 @@ impl Copies {
                     .kept
                     .get(place + 1)
                     .filter(|it| it.branch == copy.branch);
-                let end = next.map_or(branch.seen.events.max(copy.events()), Kept::events);
+                let end = next.map_or(branch.seen.events.max(copy.events()), Checkpoint::events);
                 let age = if copy.events() <= parted {
                     world.events().abs_diff(copy.events())
                 } else {
@@ -183,12 +190,12 @@ impl Copies {
             let Some((_, place)) = costs.min() else {
                 return;
             };
-            attic.put(self.kept.remove(place).world);
+            to_drop.put(self.kept.remove(place).world);
         }
     }
 
     /// Where each branch that has copies parts from what is shown, at the latest now.
-    fn partings(&self, world: &World, line: &Line, tree: &Tree) -> Partings {
+    fn partings(&self, world: &World, line: &Lineage, tree: &Tree) -> Partings {
         let mut parted = Partings::new();
         for copies in self.kept.chunk_by(|one, next| one.branch == next.branch) {
             let branch = copies[0].branch;
@@ -201,14 +208,14 @@ impl Copies {
     }
 
     /// Forgets the copies of a branch.
-    pub(super) fn forget(&mut self, branch: BranchId, attic: &mut Attic) {
+    pub(super) fn forget(&mut self, branch: BranchId, to_drop: &mut DropQueue) {
         for copy in self.kept.extract_if(.., |it| it.branch == branch) {
-            attic.put(copy.world);
+            to_drop.put(copy.world);
         }
     }
 
     /// About how many bytes the copies take, beyond what the world takes anyway.
-    pub(super) fn bytes(&self, world: &World, line: &Line, tree: &Tree) -> u64 {
+    pub(super) fn bytes(&self, world: &World, line: &Lineage, tree: &Tree) -> u64 {
         self.bytes_by(world, &self.partings(world, line, tree))
     }
 
@@ -240,7 +247,7 @@ impl Copies {
     }
 
     #[cfg(test)]
-    pub(super) fn iter(&self) -> impl Iterator<Item = &Kept> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Checkpoint> {
         self.kept.iter()
     }
 }
