@@ -1,13 +1,12 @@
-//! The copies of the world from which a moment of the past is made again.
+//! Checkpoints: copies of the world, from which any other moment is played again.
 //!
-//! They lie dense around the moment that is shown and before the end of its branch, and sparse far
-//! from both: within about a minute they are up to eight times as close as an hour away, so that a step
-//! back is quick, and a jump to anywhere takes a few of these steps. They have a budget, in copies
-//! and in bytes; who goes first is who leaves the smallest gap for how far away it is. Whatever
-//! moments they lie at, the past is the same.
+//! Where the copies lie decides only how long a seek takes, never what it shows. People mostly step around the
+//! moment that is shown, or return to the end of its branch, so the copies are up to eight times as dense there as
+//! an hour away. They have a budget, in number and in bytes. Beyond it, the copy goes whose loss leaves the smallest
+//! gap for its distance.
 //!
-//! Nothing is freed while one seeks: a world that has a long log takes as long to drop as some
-//! hundred events to happen. What is not needed any more waits in the [queue](DropQueue).
+//! Dropping a world with a long log takes as long as some hundred events. A seek should not wait for that, so spent
+//! worlds go into a [`DropQueue`].
 
 use litemap::LiteMap;
 
@@ -18,11 +17,11 @@ use crate::sim::world::World;
 
 /// At most this many copies of the world are kept.
 pub(super) const COPIES_MAX: usize = 640;
-/// And together they take at most about this many bytes; the beginning is always kept.
+/// All copies together take at most about this many bytes; the beginning is always kept.
 pub(super) const COPIES_BYTES_MAX: u64 = 128 * 1024 * 1024;
 /// The fewest events between two copies.
 pub(super) const SPACING_MIN: u64 = 1_024;
-/// And for each replica: a copy of a large cluster costs as much as some hundred of its events.
+/// The fewest events between two copies, per replica: a copy of a large cluster costs as much as some hundred of its events.
 pub(super) const SPACING_EACH: u64 = 64;
 /// In the long run a copy is made each time the past has grown by this share, one in 4,096.
 pub(super) const SPACING_SHARE: u64 = 4_096;
@@ -30,11 +29,11 @@ pub(super) const SPACING_SHARE: u64 = 4_096;
 const NEAR: u64 = 1 << 17;
 /// Copies far away lie this much farther apart than those nearby.
 const FAR_FACTOR: u64 = 8;
-/// The binary places after the point of what a gap costs.
+/// Costs are fixed-point numbers with this many bits after the point: a world has no floats.
 const GAP_BITS: u32 = 23;
-/// What a copy takes beside that of which there may be much, in bytes: by measurement.
+/// The measured size of a copy without its logs, stores and messages, in bytes.
 const COPY_BYTES: u64 = 24 * 1024;
-/// And for each replica.
+/// What each replica adds to that size.
 const COPY_BYTES_EACH: u64 = 8 * 1024;
 
 /// The world at an earlier moment, or a later one.
@@ -64,12 +63,13 @@ const QUEUED_MAX: usize = 16;
 impl DropQueue {
     pub(super) fn put(&mut self, world: World) {
         self.worlds.push(world);
+        // Seek may follow seek without a pause, and then memory matters more than time.
         if self.worlds.len() > QUEUED_MAX {
             self.worlds.swap_remove(0);
         }
     }
 
-    /// Drops one of them. Returns whether there was one.
+    /// Drops one world. Returns whether there was one.
     pub(super) fn drop_one(&mut self) -> bool {
         self.worlds.pop().is_some()
     }
@@ -120,6 +120,7 @@ impl Checkpoints {
     /// The last copy on a line for which `before` holds, or else the beginning. `before` must hold up to some
     /// moment and never after it.
     pub(super) fn last(&self, line: &Lineage, before: impl Fn(Moment) -> bool) -> &World {
+        // An ancestor's copies count only up to the fork: its later ones show another history.
         let last = line.parts().iter().rev().find_map(|part| {
             let copies = self.of(part.branch, part.until.events);
             copies[..copies.partition_point(|it| before(Moment::of(&it.world)))].last()
@@ -135,8 +136,7 @@ impl Checkpoints {
         })
     }
 
-    /// Keeps a copy of the world, unless one lies near by on the line, and gives up others for
-    /// it if there are too many.
+    /// Keeps a copy of the world, unless this moment has one. Other copies go if the budget demands it.
     pub(super) fn remember(
         &mut self,
         world: &World,
@@ -144,6 +144,7 @@ impl Checkpoints {
         tree: &Tree,
         to_drop: &mut DropQueue,
     ) {
+        // A moment before a fork belongs to the ancestor, so that all its descendants can use the copy.
         let branch = line.part_at(world.events()).branch;
         let key = (branch, world.events());
         if let Err(place) = self.kept.binary_search_by_key(&key, Checkpoint::place) {
@@ -159,9 +160,11 @@ impl Checkpoints {
         while self.kept.len() > 1
             && (self.kept.len() > COPIES_MAX || self.bytes_by(world, &partings) > COPIES_BYTES_MAX)
         {
+            // Place 0 is the beginning, which stays: every moment must have a copy before it.
             let costs = (1..self.kept.len()).map(|place| {
                 let copy = &self.kept[place];
                 let (branch, parted) = (tree.get(copy.branch), partings[&copy.branch]);
+                // Without this copy, a seek may have to play the whole gap between its neighbours.
                 let before = &self.kept[place - 1];
                 let begin = if before.branch == copy.branch {
                     before.events()
@@ -173,12 +176,13 @@ impl Checkpoints {
                     .get(place + 1)
                     .filter(|it| it.branch == copy.branch);
                 let end = next.map_or(branch.seen.events.max(copy.events()), Checkpoint::events);
+                // The distance to another branch is measured through the tree: back to the fork, then forward.
                 let age = if copy.events() <= parted {
                     world.events().abs_diff(copy.events())
                 } else {
                     (world.events() - parted) + (copy.events() - parted)
                 };
-                // From the past one comes back to where the branch ends.
+                // People who look at the past soon return to the end of the branch, so the end is near too.
                 let to_end = branch.seen.events.abs_diff(copy.events());
                 let age = if copy.branch == line.branch() {
                     age.min(to_end)
@@ -194,14 +198,14 @@ impl Checkpoints {
         }
     }
 
-    /// Where each branch that has copies parts from what is shown, at the latest now.
+    /// For each branch with copies, how many events it shares with the world that is shown.
     fn partings(&self, world: &World, line: &Lineage, tree: &Tree) -> Partings {
         let mut parted = Partings::new();
         for copies in self.kept.chunk_by(|one, next| one.branch == next.branch) {
             let branch = copies[0].branch;
             let shown = line.parts().iter().any(|part| part.branch == branch);
             let shared = tree.line(branch).shared_with(line).min(world.events());
-            // On the line that is shown what is to come lies beyond nothing.
+            // The branches of the line that is shown never part from it, not even in its future.
             parted.insert(branch, if shown { u64::MAX } else { shared });
         }
         parted
@@ -219,8 +223,8 @@ impl Checkpoints {
         self.bytes_by(world, &self.partings(world, line, tree))
     }
 
-    /// Each copy shares with the next of its branch what both hold of the same lists, and the
-    /// last of a branch that parts from what is shown holds what came after that alone.
+    /// Copies share most of their entries, so the sum of their sizes would count one entry hundreds of times.
+    /// Each copy is charged only for what it alone keeps in memory.
     fn bytes_by(&self, world: &World, partings: &Partings) -> u64 {
         let alone: u64 = self.kept.iter().map(|it| it.footprint.alone).sum();
         let now = world.footprint();
@@ -228,12 +232,14 @@ impl Checkpoints {
             if let Some(next) = self.kept.get(place + 1)
                 && next.branch == copy.branch
             {
+                // Only the entries that the next copy has compacted away.
                 return copy.footprint.beyond(&next.footprint);
             }
             let parted = partings[&copy.branch];
             if copy.events() <= parted {
                 return copy.footprint.beyond(&now) + copy.footprint.since(&now);
             }
+            // The last copy of another branch pays for all that was appended since the fork.
             let own = self.of(copy.branch, copy.events());
             let common = own.partition_point(|it| it.events() <= parted);
             let earlier = &own[common.saturating_sub(1)];
@@ -255,8 +261,9 @@ impl Checkpoints {
 /// Where branches part from what is shown.
 type Partings = LiteMap<BranchId, u64>;
 
-/// How dear a gap is: its length, for how far away it is.
+/// The cost of a gap: its length divided by its distance.
 fn cost(gap: u64, age: u64) -> u64 {
+    // The distance is capped, or the far past would lose all its copies and a jump there would take minutes.
     let far = age.min(NEAR * (FAR_FACTOR - 1));
     (gap.min(u64::MAX >> GAP_BITS) << GAP_BITS) / (NEAR + far)
 }

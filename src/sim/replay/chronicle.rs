@@ -106,7 +106,7 @@ pub struct Bucket {
 }
 
 impl Chronicle {
-    /// Of a branch whose first event has just happened.
+    /// The chronicle of a branch whose first event has just happened.
     pub(super) fn beginning(world: &World) -> Self {
         let mut slot = Slot::default();
         slot.summary.events = world.events().saturating_sub(1);
@@ -196,7 +196,7 @@ impl Chronicle {
     }
 
     fn keep(&mut self, notice: Notice) {
-        // Whoever looks at a moment between two that are near sees the first among what happened last.
+        // A commit replaces the one just before it. Between the two, the timeline's recent notices show the first.
         let is_told = |last: &mut Notice| {
             includes(&notice, last) && !is_well_before(moment_of(last), moment_of(&notice))
         };

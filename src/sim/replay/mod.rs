@@ -1,5 +1,10 @@
-//! A world to be seen again: what was done to it, the way back, and what else might have been
-//! done.
+//! Replay: what was done to a world, the way back, and what else might have been done.
+//!
+//! - `recording` is the file, a list of `intervention`s. `check` validates one, `older` carries one over from
+//!   another version, and `recorder` writes one without keeping a past.
+//! - `tree` has the branches, `chronicle` what happened on each, and `checkpoints` the copies of the world.
+//!   A `follower` is a world that walks along a branch.
+//! - `timeline` puts these together: it shows one moment, seeks another, and compares two branches.
 
 mod check;
 mod checkpoints;

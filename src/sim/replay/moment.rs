@@ -9,7 +9,7 @@ use crate::sim::world::World;
 
 /// What is shown at a moment depends on what happened this long before it.
 pub(super) const LOOK_BACK_US: u64 = 1_000_000;
-/// Or on this many events before it.
+/// In a busy world, the stage looks back by no more than this many events.
 pub(super) const LOOK_BACK_EVENTS: u64 = 4_096;
 
 /// A moment: so many events have happened, and it is that virtual time.
@@ -104,7 +104,7 @@ pub(super) fn is_about(notice: &Notice, id: ReplicaId) -> bool {
         | TraceEvent::Committed { replica, .. }
         | TraceEvent::StaleRead { replica, .. } => *replica == id,
         TraceEvent::Done { action } => action.names(id),
-        // It concerns all.
+        // A broken property concerns every replica.
         TraceEvent::Violated { .. } => true,
         _ => false,
     }
@@ -115,7 +115,7 @@ pub(super) fn is_well_before(then: Moment, now: Moment) -> bool {
     then.events + LOOK_BACK_EVENTS <= now.events || then.at_us + LOOK_BACK_US <= now.at_us
 }
 
-/// When it happened.
+/// When the event of a notice happened.
 pub(super) fn moment_of(notice: &Notice) -> Moment {
     Moment {
         events: notice.event,

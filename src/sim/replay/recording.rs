@@ -49,11 +49,11 @@ pub struct Recording {
     /// What was done to it from outside, in order, on its first branch.
     #[serde(default)]
     pub interventions: Vec<Intervention>,
-    /// Of the first so many of these: the low 32 bits of the world's digest after it. Where that
-    /// is another when they are done again, the world goes differently.
+    /// The low 32 bits of the world's digest after each intervention; the list may end early. A replay that
+    /// finds another digest knows that the world goes differently.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub digests: Vec<u32>,
-    /// How many bits of these count, the lowest ones, 1 to 32: a link has fewer than a file.
+    /// How many bits of the digests count, the lowest ones, 1 to 32: a link has fewer than a file.
     #[serde(default = "all_bits", skip_serializing_if = "is_all_bits")]
     pub digest_bits: u32,
     /// The name of the first branch; empty if it has none.
@@ -175,8 +175,8 @@ impl Recording {
         recorded.is_none_or(|it| is_same_digest(*it, short(digest), self.digest_bits))
     }
 
-    /// One branch, by its place, as a recording without any others. None if there is no such
-    /// branch, or it leaves none that is there.
+    /// One branch, by its place, as a recording without any others. `None` if the branch or its parent
+    /// does not exist.
     pub fn line(&self, place: usize) -> Option<Self> {
         let mut way = Vec::new();
         let mut next = place;

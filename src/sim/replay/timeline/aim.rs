@@ -85,7 +85,7 @@ pub(super) struct SeekState {
 
 #[derive(Clone, Debug)]
 pub(super) enum Aim {
-    /// It is there.
+    /// The seek is over.
     Reached,
     At(Target),
     Forward(Forward),
@@ -94,17 +94,17 @@ pub(super) enum Aim {
         step: usize,
         until_us: u64,
     },
-    /// It is there, and looks back.
+    /// The moment is shown, and the notices right before it are being played again.
     Recall(Box<Recall>),
 }
 
 /// What happened right before the moment that is shown.
 #[derive(Clone, Debug)]
 pub(super) struct Recall {
-    /// A world that goes on from where it begins.
+    /// A world of its own, which starts at `from`.
     pub(super) world: Follower,
     pub(super) from: Moment,
-    /// After so many events it is known.
+    /// The timeline has the notices after this many events already.
     pub(super) until: u64,
     pub(super) heard: Vec<Notice>,
 }
@@ -151,7 +151,7 @@ pub(super) struct Forward {
 #[derive(Clone, Debug)]
 pub(super) struct Backward {
     pub(super) sought: Sought,
-    /// It looks at a world of its own; none before it has begun with a stretch.
+    /// The world that plays the current stretch; `None` between two stretches.
     pub(super) world: Option<Follower>,
     /// The stretch begins after so many events.
     pub(super) from: u64,

@@ -22,10 +22,9 @@ use crate::sim::world::{Due, World};
 
 /// Until somebody takes them, the notices of this many of the newest events are kept.
 const NOTICES_EVENTS: u64 = 1_000;
-/// The notices of this many of the last events are kept: with those nobody has to look back after
-/// a short way.
+/// The notices of this many of the last events are kept, so that a short step back need not play them again.
 const RECENT_EVENTS: u64 = 3 * LOOK_BACK_EVENTS;
-/// And at most this many.
+/// The most notices that are kept of those events.
 const RECENT_MAX: usize = 16_384;
 /// All chronicles together are looked at each time one has become this many slots longer.
 const TRIM_EVERY: usize = 256;
@@ -53,9 +52,9 @@ pub struct Timeline {
     pub(super) replayed: u64,
     /// The notices of the last event.
     pub(super) heard: Vec<Notice>,
-    /// Those that nobody has taken yet.
+    /// The notices that nobody has taken yet.
     pub(super) outbox: VecDeque<Notice>,
-    /// Those of the time before the moment, all of them from `recent_from` on.
+    /// The notices before the moment that is shown, complete from `recent_from` on.
     recent: VecDeque<Notice>,
     pub(super) recent_from: Moment,
 }
@@ -138,6 +137,7 @@ impl Timeline {
     pub fn apply(&mut self, action: Action) -> Result<(), TimelineError> {
         self.leave_seek();
         let next = self.now.recorded_next(&self.tree);
+        // An action that is due anyway is no intervention. The page drives ticks and deliveries through here.
         let as_recorded = next.map(|next| next.action == action);
         if as_recorded.unwrap_or_else(|| self.world().is_due(&action)) {
             return self.step().map(drop);
@@ -152,6 +152,7 @@ impl Timeline {
             let actions = branches.sum();
             return Err(TimelineError::RecordingFull { actions });
         }
+        // A future that was seen is never overwritten: acting in the past begins a branch.
         let owner = self.now.line.part_at(before.events).branch;
         let later = self.tree.intervention(&self.now.line, self.now.done);
         let has_future = self.tree.get(owner).end.events > before.events || later.is_some();
@@ -159,6 +160,7 @@ impl Timeline {
         if forks && self.tree.room() == 0 {
             return Err(TimelineError::TooManyBranches);
         }
+        // The world goes first, so that a refused action leaves neither a branch nor a record.
         self.now.world.apply(action)?;
         if forks {
             let branch = self.tree.add(Branch::beginning(Some(owner), before));
@@ -211,11 +213,12 @@ impl Timeline {
         Ok(due)
     }
 
-    /// An event has happened.
+    /// Takes note of the event that has just happened.
     fn hear(&mut self) {
         self.now.world.hand_notices_to(&mut self.heard);
         let now = Moment::of(self.world());
         let part = self.now.line.part_at(now.events).branch;
+        // Only the first run through an event writes the chronicle. A replay would count the event twice.
         if now.events > self.tree.get(part).seen.events {
             let chronicle = self.tree.chronicle(part, &self.now.world);
             let slots = chronicle.len();
@@ -245,13 +248,14 @@ impl Timeline {
             && (first.event + RECENT_EVENTS <= now || self.recent.len() > RECENT_MAX)
         {
             let then = moment_of(first);
+            // The notices of one event go together, or `recent_from` would promise more than is there.
             let same_event = |it: &mut Notice| it.event == then.events;
             while self.recent.pop_front_if(same_event).is_some() {}
             self.recent_from = then;
         }
     }
 
-    /// Takes what was heard from a moment on up to where the notices began so far.
+    /// Puts earlier notices in front of the recent ones, which are then complete from `from` on.
     pub(super) fn know_recent_from(&mut self, from: Moment, heard: Vec<Notice>) {
         for notice in heard.into_iter().rev() {
             self.recent.push_front(notice);
@@ -266,9 +270,10 @@ impl Timeline {
         from.events == 0 || is_well_before(from, Moment::of(self.world()))
     }
 
-    /// Keeps a copy of the world if the last one is old enough, or goes on with the copy that
-    /// was made here the last time: that shares its memory with what is kept of later.
+    /// Keeps a copy of the world if the last copy is old enough.
     fn remember(&mut self, events: u64) {
+        // A replay allocates its entries anew. Going on from the copy that the first run left here shares them with
+        // all later copies instead, and checks for free that the world is deterministic.
         if self.next_copy == Some(events) {
             let line = &self.now.line;
             let kept = self.copies.last(line, |it| it.events <= events);
@@ -283,6 +288,7 @@ impl Timeline {
             }
             self.find_copies();
         }
+        // The spacing grows with the run: closer copies would only be thinned out again.
         let seen = self.tree.get(self.shown()).seen.events;
         let replicas = self.world().servers.len() as u64;
         let spacing = SPACING_MIN
@@ -348,6 +354,7 @@ impl Timeline {
         world.pursue(goals, from_us)?;
         self.leave_seek();
         let now = Moment::of(self.world());
+        // The old copies know nothing of these goals, so they all go. The replay must not tell its notices again.
         let outbox = std::mem::take(&mut self.outbox);
         self.copies = Checkpoints::new(world);
         self.jump(self.follower(self.shown(), |_| true));
@@ -390,6 +397,7 @@ impl Timeline {
         self.to_drop.put(before.world);
         self.outbox.clear();
         let now = Moment::of(self.world());
+        // A short step back within the same history keeps the recent notices, which saves playing them again.
         if known.contains(&now.events) {
             let until = self.recent.partition_point(|it| it.event <= now.events);
             self.recent.truncate(until);
