@@ -52,10 +52,8 @@ impl Property {
         source: &'static str,
     ) -> Self {
         Self {
-            name,
-            statement,
-            source,
             kind: Kind::Sometimes,
+            ..Self::always(name, statement, source)
         }
     }
 }

@@ -10,11 +10,12 @@ use crate::sim::property::{self, Property};
 
 /// A property that the world saw broken, with who and where. The checkers that find it
 /// are in `checkers`; what each property says is in [`property`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub enum Violation {
     /// Breaks [`property::ELECTION_SAFETY`].
+    #[error("{first} and {second} were both elected in term {term}")]
     ElectionSafety {
         /// The term with two leaders.
         term: Term,
@@ -24,6 +25,7 @@ pub enum Violation {
         second: ReplicaId,
     },
     /// Breaks [`property::LEADER_APPEND_ONLY`].
+    #[error("{leader}, which leads term {term}, lost its entry {index}")]
     LeaderAppendOnly {
         /// The leader.
         leader: ReplicaId,
@@ -33,6 +35,9 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::LOG_MATCHING`].
+    #[error(
+        "entry {index} from term {term} in the log of {replica} differs from the same entry in other logs"
+    )]
     LogMatching {
         /// The replica whose entry differs from what stands elsewhere.
         replica: ReplicaId,
@@ -42,6 +47,9 @@ pub enum Violation {
         term: Term,
     },
     /// Breaks [`property::LEADER_COMPLETENESS`].
+    #[error(
+        "{leader} leads term {term}, but does not have entry {index}, which was committed in term {committed_in}"
+    )]
     LeaderCompleteness {
         /// The leader that lacks it.
         leader: ReplicaId,
@@ -53,6 +61,7 @@ pub enum Violation {
         committed_in: Term,
     },
     /// Breaks [`property::STATE_MACHINE_SAFETY`].
+    #[error("{replica} applied a different entry {index} than other replicas")]
     StateMachineSafety {
         /// The replica that applied something else.
         replica: ReplicaId,
@@ -60,6 +69,9 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::COMMITTED_STAYS`].
+    #[error(
+        "{replica} lost the committed entry {index}, or committed a different one in its place"
+    )]
     CommittedStays {
         /// The replica that committed something else, or compacted what no snapshot covers.
         replica: ReplicaId,
@@ -67,6 +79,7 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::COMMITTED_ON_QUORUM`].
+    #[error("{replica} treats entry {index} as committed, but it is not on a quorum of disks")]
     CommittedOnQuorum {
         /// The leader that takes it for committed, or whose disk gave it up.
         replica: ReplicaId,
@@ -74,6 +87,7 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::NEVER_BACK`].
+    #[error("the {what} of {replica} fell from {from} to {to}")]
     NeverBack {
         /// The replica.
         replica: ReplicaId,
@@ -85,6 +99,14 @@ pub enum Violation {
         to: u64,
     },
     /// Breaks [`property::PREPARED_SUCCESSOR`].
+    #[error(
+        "{leader}, whose log ends at entry {last}, told {successor} to start an election, {}",
+        if durable_index < last {
+            format!("whose disk has the log up to {durable_index} only")
+        } else {
+            "whose log ends in an older term".into()
+        }
+    )]
     PreparedSuccessor {
         /// Who hands over.
         leader: ReplicaId,
@@ -96,6 +118,10 @@ pub enum Violation {
         durable_index: LogIndex,
     },
     /// Breaks [`property::ONE_VOTE_A_TERM`].
+    #[error("{replica} {}", match second {
+        Some(second) => format!("voted in term {term} for {first}, and then for {second}"),
+        None => format!("forgot that it voted in term {term} for {first}"),
+    })]
     OneVoteATerm {
         /// The voter.
         replica: ReplicaId,
@@ -107,6 +133,13 @@ pub enum Violation {
         second: Option<ReplicaId>,
     },
     /// Breaks [`property::INDEX_ORDER`].
+    #[error("{replica} {}", if commit > last {
+        format!("treats all entries up to {commit} as committed, but its log ends at {last}")
+    } else if applied > commit {
+        format!("has applied all entries up to {applied}, but only those up to {commit} are committed")
+    } else {
+        format!("has a snapshot up to entry {snapshot}, but has applied only the entries up to {applied}")
+    })]
     IndexOrder {
         /// The replica.
         replica: ReplicaId,
@@ -120,6 +153,16 @@ pub enum Violation {
         last: LogIndex,
     },
     /// Breaks [`property::MATCH_INDEX`].
+    #[error(
+        "{leader} believes that {follower} has its log up to entry {match_index}, {}",
+        if match_index >= next_index {
+            format!("and would still send entry {next_index} next")
+        } else if durable_index < match_index {
+            format!("but the log on the disk there ends at {durable_index}")
+        } else {
+            "but the disk there has another entry in that place".into()
+        }
+    )]
     MatchIndex {
         /// The leader.
         leader: ReplicaId,
@@ -133,6 +176,7 @@ pub enum Violation {
         durable_index: LogIndex,
     },
     /// Breaks [`property::EQUAL_STATE`].
+    #[error("the store of {replica} at entry {index} differs from those of other replicas")]
     EqualState {
         /// The replica whose store differs from the one that was first at that index.
         replica: ReplicaId,
@@ -140,6 +184,10 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::ONE_UNCOMMITTED_MEMBERSHIP`].
+    #[error(
+        "the log of {replica} has a configuration at {second}, though the one at {first} is \
+         not committed"
+    )]
     OneUncommittedMembership {
         /// The replica whose log holds both.
         replica: ReplicaId,
@@ -149,6 +197,9 @@ pub enum Violation {
         second: LogIndex,
     },
     /// Breaks [`property::MEMBERSHIP_OF_LOG`].
+    #[error(
+        "{replica} uses the configuration at {index}, though the latest one in its log is at {latest}"
+    )]
     MembershipOfLog {
         /// The replica.
         replica: ReplicaId,
@@ -158,6 +209,9 @@ pub enum Violation {
         latest: LogIndex,
     },
     /// Breaks [`property::WRITE_BEFORE_SEND`].
+    #[error(
+        "{replica} sent {to} a message from term {term} before the {lacks} in it was on its disk"
+    )]
     WriteBeforeSend {
         /// The sender.
         replica: ReplicaId,
@@ -169,6 +223,11 @@ pub enum Violation {
         lacks: Lacking,
     },
     /// Breaks [`property::NO_PHANTOM_WRITES`].
+    #[error(
+        "entry {index} changed the store as request {sequence} of C{}, but the client never sent \
+         that request, or was told that nothing was done",
+        client.0
+    )]
     NoPhantomWrites {
         /// The index of the entry that changed the store.
         index: LogIndex,
@@ -178,6 +237,10 @@ pub enum Violation {
         sequence: u64,
     },
     /// Breaks [`property::EXACTLY_ONCE`].
+    #[error(
+        "entry {index} carried out request {sequence} of C{} a second time, or answered it differently",
+        client.0
+    )]
     ExactlyOnce {
         /// The index of the copy that had an effect, or another answer.
         index: LogIndex,
@@ -187,6 +250,10 @@ pub enum Violation {
         sequence: u64,
     },
     /// Breaks [`property::ACKNOWLEDGED_STAYS`].
+    #[error(
+        "C{} was told that its request {sequence} is done as entry {index}, but it is not",
+        client.0
+    )]
     AcknowledgedStays {
         /// The index at which the client was told it stands.
         index: LogIndex,
@@ -196,6 +263,11 @@ pub enum Violation {
         sequence: u64,
     },
     /// Breaks [`property::NO_STALE_READ`].
+    #[error(
+        "{replica} answered a read of C{} as of index {read_index}, though an earlier answer \
+         had included index {committed_index}, and nothing excuses that",
+        client.0
+    )]
     NoStaleRead {
         /// Who served it.
         replica: ReplicaId,
@@ -229,19 +301,13 @@ pub enum Ratchet {
 /// if none have.
 pub fn disks_fault(forgetful: &[ReplicaId]) -> String {
     let names: Vec<String> = forgetful.iter().map(ToString::to_string).collect();
-    let (disks, fault) = match names.len() {
+    let (disks, have, their) = match names.len() {
         0 => return String::new(),
-        1 => (
-            "The disk",
-            "has lost what was saved. What breaks after that is its",
-        ),
-        _ => (
-            "The disks",
-            "have lost what was saved. What breaks after that is their",
-        ),
+        1 => ("disk", "has", "its"),
+        _ => ("disks", "have", "their"),
     };
     format!(
-        " {disks} of {} {fault} fault, and not Raft's.",
+        " The {disks} of {} {have} lost what was saved. What breaks after that is {their} fault, and not Raft's.",
         names.join(", ")
     )
 }
@@ -285,216 +351,6 @@ impl Violation {
             Self::ExactlyOnce { .. } => property::EXACTLY_ONCE,
             Self::AcknowledgedStays { .. } => property::ACKNOWLEDGED_STAYS,
             Self::NoStaleRead { .. } => property::NO_STALE_READ,
-        }
-    }
-}
-
-/// What was seen, in a sentence.
-impl fmt::Display for Violation {
-    #[expect(clippy::too_many_lines, reason = "a sentence for each")]
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::ElectionSafety {
-                term,
-                first,
-                second,
-            } => write!(f, "{first} and {second} were both elected in term {term}"),
-            Self::LeaderAppendOnly {
-                leader,
-                term,
-                index,
-            } => write!(
-                f,
-                "{leader}, which leads term {term}, lost its entry {index}"
-            ),
-            Self::LogMatching {
-                replica,
-                index,
-                term,
-            } => write!(
-                f,
-                "entry {index} from term {term} in the log of {replica} differs from the same entry in other logs"
-            ),
-            Self::LeaderCompleteness {
-                leader,
-                term,
-                index,
-                committed_in,
-            } => write!(
-                f,
-                "{leader} leads term {term}, but does not have entry {index}, which was committed in term {committed_in}"
-            ),
-            Self::StateMachineSafety { replica, index } => {
-                write!(
-                    f,
-                    "{replica} applied a different entry {index} than other replicas"
-                )
-            }
-            Self::CommittedStays { replica, index } => write!(
-                f,
-                "{replica} lost the committed entry {index}, or committed a different one in its place"
-            ),
-            Self::CommittedOnQuorum { replica, index } => write!(
-                f,
-                "{replica} treats entry {index} as committed, but it is not on a quorum of disks"
-            ),
-            Self::NeverBack {
-                replica,
-                what,
-                from,
-                to,
-            } => write!(f, "the {what} of {replica} fell from {from} to {to}"),
-            Self::OneVoteATerm {
-                replica,
-                term,
-                first,
-                second: Some(second),
-            } => write!(
-                f,
-                "{replica} voted in term {term} for {first}, and then for {second}"
-            ),
-            Self::OneVoteATerm {
-                replica,
-                term,
-                first,
-                second: None,
-            } => write!(
-                f,
-                "{replica} forgot that it voted in term {term} for {first}"
-            ),
-            Self::IndexOrder {
-                replica,
-                commit,
-                last,
-                ..
-            } if commit > last => write!(
-                f,
-                "{replica} treats all entries up to {commit} as committed, but its log ends at {last}"
-            ),
-            Self::IndexOrder {
-                replica,
-                applied,
-                commit,
-                ..
-            } if applied > commit => write!(
-                f,
-                "{replica} has applied all entries up to {applied}, but only those up to {commit} are \
-                 committed"
-            ),
-            Self::IndexOrder {
-                replica,
-                snapshot,
-                applied,
-                ..
-            } => write!(
-                f,
-                "{replica} has a snapshot up to entry {snapshot}, but has applied only the entries up to \
-                 {applied}"
-            ),
-            Self::MatchIndex {
-                leader,
-                follower,
-                match_index,
-                next_index,
-                durable_index,
-            } => {
-                write!(
-                    f,
-                    "{leader} believes that {follower} has its log up to entry {match_index}, "
-                )?;
-                if match_index >= next_index {
-                    write!(f, "and would still send entry {next_index} next")
-                } else if durable_index < match_index {
-                    write!(f, "but the log on the disk there ends at {durable_index}")
-                } else {
-                    write!(f, "but the disk there has another entry in that place")
-                }
-            }
-            Self::EqualState { replica, index } => write!(
-                f,
-                "the store of {replica} at entry {index} differs from those of other replicas"
-            ),
-            Self::OneUncommittedMembership {
-                replica,
-                first,
-                second,
-            } => write!(
-                f,
-                "the log of {replica} has a configuration at {second}, though the one at {first} is \
-                 not committed"
-            ),
-            Self::MembershipOfLog {
-                replica,
-                index,
-                latest,
-            } => write!(
-                f,
-                "{replica} uses the configuration at {index}, though the latest one in its log is at {latest}"
-            ),
-            Self::WriteBeforeSend {
-                replica,
-                to,
-                term,
-                lacks,
-            } => write!(
-                f,
-                "{replica} sent {to} a message from term {term} before the {lacks} in it was on its disk"
-            ),
-            Self::PreparedSuccessor {
-                leader,
-                successor,
-                last,
-                durable_index,
-            } => {
-                write!(
-                    f,
-                    "{leader}, whose log ends at entry {last}, told {successor} to start an election, "
-                )?;
-                if durable_index < last {
-                    write!(f, "whose disk has the log up to {durable_index} only")
-                } else {
-                    write!(f, "whose log ends in an older term")
-                }
-            }
-            Self::NoStaleRead {
-                replica,
-                client,
-                committed_index,
-                read_index,
-            } => write!(
-                f,
-                "{replica} answered a read of C{} as of index {read_index}, though an earlier answer \
-                 had included index {committed_index}, and nothing excuses that",
-                client.0
-            ),
-            Self::NoPhantomWrites {
-                index,
-                client,
-                sequence,
-            } => write!(
-                f,
-                "entry {index} changed the store as request {sequence} of C{}, but the client never sent \
-                 that request, or was told that nothing was done",
-                client.0
-            ),
-            Self::ExactlyOnce {
-                index,
-                client,
-                sequence,
-            } => write!(
-                f,
-                "entry {index} carried out request {sequence} of C{} a second time, or answered it differently",
-                client.0
-            ),
-            Self::AcknowledgedStays {
-                index,
-                client,
-                sequence,
-            } => write!(
-                f,
-                "C{} was told that its request {sequence} is done as entry {index}, but it is not",
-                client.0
-            ),
         }
     }
 }
