@@ -1,10 +1,9 @@
 //! Vector clocks (Fidge and Mattern, 1988): of two happenings the one with the smaller vector
 //! happened before the other.
 
-use std::collections::BTreeMap;
-
 use super::graph::CausalGraph;
 use super::happening::{HappeningId, Place};
+use crate::order;
 
 /// The vector clock of each happening, in order: how many happenings of each place it knows of,
 /// its own included.
@@ -31,16 +30,8 @@ impl VectorClocks {
         graph: &CausalGraph,
         mut tell: impl FnMut(HappeningId, &[Place], &[u32]),
     ) -> Vec<Place> {
-        let mut numbers: BTreeMap<Place, usize> = BTreeMap::new();
-        for (_, happening) in graph.iter() {
-            if is_process(happening.place) {
-                numbers.insert(happening.place, 0);
-            }
-        }
-        for (number, (_, it)) in numbers.iter_mut().enumerate() {
-            *it = number;
-        }
-        let places: Vec<Place> = numbers.keys().copied().collect();
+        let places = graph.iter().map(|(_, it)| it.place);
+        let places = Vec::from_iter(order::set(places.filter(|&it| is_process(it))));
         let mut needed_until: Vec<u32> = vec![0; graph.len()];
         for (id, _) in graph.iter() {
             for cause in graph.direct_causes(id) {
@@ -49,13 +40,13 @@ impl VectorClocks {
         }
         let mut clocks: Vec<Vec<u32>> = vec![Vec::new(); graph.len()];
         for (id, happening) in graph.iter() {
-            let mut clock = vec![0; numbers.len()];
+            let mut clock = vec![0; places.len()];
             for cause in graph.direct_causes(id) {
                 for (known, &theirs) in clock.iter_mut().zip(&clocks[cause.0 as usize]) {
                     *known = theirs.max(*known);
                 }
             }
-            if let Some(&number) = numbers.get(&happening.place) {
+            if let Ok(number) = places.binary_search(&happening.place) {
                 clock[number] += 1;
             }
             tell(id, &places, &clock);

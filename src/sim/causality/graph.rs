@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::happening::{Happening, HappeningId};
+use super::happening::{Happening, HappeningId, What};
 use crate::raft::{ReplicaId, Term};
 use crate::sim::view::{LinkView, RoleKind, Status};
 
@@ -100,15 +100,13 @@ impl CausalGraph {
         Some(short(id))
     }
 
-    pub(super) fn get_mut(&mut self, id: u32) -> Option<&mut Happening> {
-        self.happenings.get_mut(id as usize)
+    pub(super) fn what_mut(&mut self, id: u32) -> Option<&mut What> {
+        Some(&mut self.happenings.get_mut(id as usize)?.what)
     }
 
     /// From now on other links are cut.
     pub(super) fn note_cuts(&mut self, at_us: u64, cuts: Vec<LinkView>) {
-        if self.cuts.last().is_none_or(|(_, before)| *before != cuts) {
-            self.cuts.push((at_us, cuts));
-        }
+        self.cuts.push((at_us, cuts));
     }
 
     // --- reading ---

@@ -8,7 +8,7 @@ use super::happening::{Happening, HappeningId, Letter, Outcome, Place, What};
 use super::letter::{is_worth_telling, listens, says_something};
 use crate::kv::ClientId;
 use crate::order;
-use crate::raft::{CommitDecision, Decision, LogIndex, ReplicaId, Term};
+use crate::raft::{CommitDecision, Decision, LogIndex, ReplicaId};
 use crate::sim::client::ClientFact;
 use crate::sim::network::packet::Packet;
 use crate::sim::scenario::action::{Action, MessageId, Target};
@@ -18,7 +18,7 @@ use crate::sim::view::trace::{LossCause, TraceEvent};
 use crate::sim::view::{Endpoint, LinkView, MessageKind, RoleKind};
 
 /// Looks on while a world runs, and writes its event graph.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Tracer {
     graph: CausalGraph,
     event: u64,
@@ -41,8 +41,8 @@ pub(in crate::sim) struct Tracer {
 /// What a tracer remembers of a replica in its present life.
 #[derive(Clone, Debug, Default)]
 struct Traced {
-    /// Steps that have not left it yet, by their number: what they were, and their write.
-    steps: BTreeMap<u64, Step>,
+    /// For each step whose messages have not left yet: the decision that explains it best, then its write.
+    steps: BTreeMap<u64, Vec<u32>>,
     /// Why it sends and applies what it does now.
     leaving: Vec<u32>,
     /// What set its timer the last time.
@@ -53,13 +53,6 @@ struct Traced {
     votes: Vec<u32>,
     /// As a leader: the answer by which each follower was last found to hold the most.
     matched: BTreeMap<ReplicaId, (LogIndex, u32)>,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct Step {
-    /// What came of it that says best why it was taken.
-    reason: Option<u32>,
-    wrote: Option<u32>,
 }
 
 impl Tracer {
@@ -75,7 +68,7 @@ impl Tracer {
             id: server.id(),
             status: server.status(),
             role: server.role(),
-            term: term_of(server),
+            term: server.term(),
         });
         let beginning = Beginning {
             at_us: now_us,
@@ -85,14 +78,7 @@ impl Tracer {
         let mut tracer = Self {
             graph: CausalGraph::new(beginning, cuts.collect(), room),
             event,
-            now_us,
-            ticks: false,
-            trigger: None,
-            last: BTreeMap::new(),
-            sent: BTreeMap::new(),
-            cut: BTreeMap::new(),
-            replicas: BTreeMap::new(),
-            asked: BTreeMap::new(),
+            ..Self::default()
         };
         // What is under way was sent before, nobody knows why.
         order::sort_by_key(&mut under_way, |&(sent_us, letter)| {
@@ -147,16 +133,16 @@ impl Tracer {
             return;
         }
         let id = server.id();
-        let step = self.replica(id).steps.get(&pending.step).copied();
+        let step = self.replica(id).steps.get(&pending.step);
+        let reason = step.and_then(|causes| causes.first().copied());
         let what = What::Wrote {
             last_index: server.disk().durable.log.last_index(),
             term: server.disk().durable.term,
             vote: write.vote.is_some(),
         };
-        let reason = step.and_then(|step| step.reason);
         let written = self.push(Place::Replica(id), what, reason);
         if let Some(step) = self.replica(id).steps.get_mut(&pending.step) {
-            step.wrote = written;
+            step.extend(written);
         }
     }
 
@@ -201,11 +187,7 @@ impl Tracer {
             traced.timer = step.or(traced.timer);
         }
         if !pending.is_empty() {
-            let step = Step {
-                reason,
-                wrote: None,
-            };
-            traced.steps.insert(pending.step, step);
+            traced.steps.insert(pending.step, Vec::from_iter(reason));
         }
     }
 
@@ -230,11 +212,7 @@ impl Tracer {
     /// What a receiver makes of a message.
     fn judge(&mut self, received: u32, stepped: &Stepped<'_>, does: bool) {
         let before = stepped.before;
-        let Some(Happening {
-            what: What::Received { letter, outcome },
-            ..
-        }) = self.graph.get_mut(received)
-        else {
+        let Some(What::Received { letter, outcome }) = self.graph.what_mut(received) else {
             return;
         };
         *outcome = if let Some(refusal) = stepped.pending.effects.refused {
@@ -243,11 +221,9 @@ impl Tracer {
             Outcome::OlderTerm {
                 current: before.term,
             }
-        } else if does {
-            Outcome::Taken
-        } else if letter.term == before.term && !listens(before.role, letter.kind) {
+        } else if !does && letter.term == before.term && !listens(before.role, letter.kind) {
             Outcome::NotAsked { role: before.role }
-        } else if says_something(letter.kind) {
+        } else if does || says_something(letter.kind) {
             Outcome::Taken
         } else {
             Outcome::NothingNew
@@ -341,18 +317,13 @@ impl Tracer {
             _ => None,
         };
         self.trigger = self.push(Place::Outside, What::Done(Box::new(action.clone())), about);
-        let stands = match *action {
-            Action::Pause {
-                replica: Target::Replica(id),
-            } => Some((id, What::Paused {})),
-            Action::Resume {
-                replica: Target::Replica(id),
-            } => Some((id, What::Resumed {})),
-            _ => None,
+        let (replica, what) = match *action {
+            Action::Pause { replica } => (replica, What::Paused {}),
+            Action::Resume { replica } => (replica, What::Resumed {}),
+            _ => return,
         };
-        if let Some((id, what)) = stands {
-            let role = self.push(Place::Replica(id), what, self.trigger);
-            self.replica(id).role = role;
+        if let Target::Replica(id) = replica {
+            self.replica(id).role = self.push(Place::Replica(id), what, self.trigger);
         }
     }
 
@@ -391,15 +362,14 @@ impl Tracer {
 
     /// A message, and the copies that the network makes of it, sets out.
     pub(in crate::sim) fn on_sent(&mut self, letter: Letter, messages: RangeInclusive<u64>) {
-        let (own, reasons) = match letter.from {
-            Endpoint::Replica(id) => (Place::Replica(id), self.replica(id).leaving.clone()),
+        let reasons = match letter.from {
+            Endpoint::Replica(id) => self.replica(id).leaving.clone(),
             Endpoint::Client(id) => {
                 let asked = self.asked.get(&id).copied();
-                let reasons = self.trigger.into_iter().chain(asked);
-                (Place::Client(id), reasons.collect())
+                self.trigger.into_iter().chain(asked).collect()
             }
         };
-        let sent = self.push(own, What::Sent(letter), reasons);
+        let sent = self.push(letter.from.into(), What::Sent(letter), reasons);
         if let Some(sent) = sent {
             self.sent
                 .extend(messages.map(|message| (MessageId(message), sent)));
@@ -419,9 +389,7 @@ impl Tracer {
             letter: Letter::of(packet),
             outcome: Outcome::Taken,
         };
-        let by_hand = self.trigger;
-        let received = self.push(packet.to.into(), what, sent.into_iter().chain(by_hand));
-        self.trigger = received;
+        self.trigger = self.push(packet.to.into(), what, sent.into_iter().chain(self.trigger));
     }
 
     /// A message is lost.
@@ -471,20 +439,11 @@ impl Tracer {
             Fact::Released { step } => {
                 let trigger = self.trigger;
                 let traced = self.replica(id);
-                traced.leaving = match traced.steps.get(step) {
-                    Some(step) => step.reason.into_iter().chain(step.wrote).collect(),
-                    None => trigger.into_iter().collect(),
-                };
-                traced.steps.remove(step);
+                let causes = traced.steps.remove(step);
+                traced.leaving = causes.unwrap_or_else(|| Vec::from_iter(trigger));
             }
-            Fact::Applied { entry, .. } => {
-                let what = What::Applied { index: entry.index };
-                self.leave(id, what);
-            }
-            Fact::Restored { last } => {
-                let what = What::Restored { index: last.index };
-                self.leave(id, what);
-            }
+            Fact::Applied { entry, .. } => self.leave(id, What::Applied { index: entry.index }),
+            Fact::Restored { last } => self.leave(id, What::Restored { index: last.index }),
             Fact::SnapshotTaken { index, .. } => {
                 let last = self.last.get(&place).copied();
                 self.push(place, What::SnapshotTaken { index: *index }, last);
@@ -551,9 +510,4 @@ impl Tracer {
             }
         }
     }
-}
-
-fn term_of(server: &Server) -> Term {
-    let volatile = server.volatile();
-    volatile.map_or(server.disk().durable.term, |it| it.replica.term())
 }

@@ -44,16 +44,9 @@ impl NeverBack {
         let id = replica.id();
         let seen = self.of.get_mut(id);
         let now = Ballot::of(replica);
-        let before = std::mem::replace(
-            seen,
-            Seen {
-                memory: now,
-                disk: now,
-                commit: replica.commit_index(),
-                applied,
-                matched: <(Term, LogIndex, LiteMap<ReplicaId, LogIndex>)>::default(),
-            },
-        );
+        let before = std::mem::take(seen);
+        (seen.memory, seen.disk) = (now, now);
+        (seen.commit, seen.applied) = (replica.commit_index(), applied);
         before.disk.rises_to(now, id, Ratchet::DurableTerm)
     }
 

@@ -1,28 +1,22 @@
 //! The properties at which a world does not stop, because its scenario says so. It is remembered that they are
 //! broken, and the other checkers go on as if they were not.
 
-use crate::sim::property::WATCHED;
+use std::sync::Arc;
+
 use crate::sim::property::violation::{Ratchet, Violation};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spared {
-    /// A bit for each of [`WATCHED`].
-    which: u32,
+    /// The names of the properties that stop the world; `None` if all do.
+    stopped_by: Option<Arc<[String]>>,
     broken: Vec<Violation>,
 }
 
 impl Spared {
-    /// All but these; none: no property is spared.
+    /// Spares all properties but these. With `None` no property is spared.
     pub(super) fn all_but(stopped_by: Option<&[String]>) -> Self {
-        let mut which = 0;
-        if let Some(names) = stopped_by {
-            for (place, property) in WATCHED.iter().enumerate() {
-                let spared = !names.iter().any(|name| name == property.name);
-                which |= u32::from(spared) << place;
-            }
-        }
         Self {
-            which,
+            stopped_by: stopped_by.map(Arc::from),
             broken: Vec::new(),
         }
     }
@@ -54,7 +48,7 @@ impl Spared {
                 }
         );
         let name = violation.property().name;
-        let place = WATCHED.iter().position(|it| it.name == name);
-        !lost && place.is_some_and(|place| self.which >> place & 1 == 1)
+        let stopped_by = self.stopped_by.as_ref();
+        !lost && stopped_by.is_some_and(|names| names.iter().all(|it| it != name))
     }
 }

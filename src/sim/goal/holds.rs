@@ -187,12 +187,8 @@ impl Sight<'_> {
 
     /// What is given of a write.
     fn is_written(&self, goal: &Goal, write: &Write) -> bool {
-        let logs = || {
-            self.world
-                .servers
-                .iter()
-                .map(|it| (it, self.world.log_of(it.id())))
-        };
+        let servers = || self.world.servers.iter();
+        let logs = || servers().map(|it| (it, self.world.log_of(it.id())));
         let places = || write.places.iter();
         goal.taken
             .is_none_or(|taken| taken != write.places.is_empty())

@@ -38,6 +38,7 @@ use std::sync::Arc;
 use litemap::LiteMap;
 
 use super::scenario::action::Action;
+use super::server::Server;
 use super::view::trace::{Stuck, TraceEvent};
 use crate::kv::ClientId;
 use crate::raft::{Leader, LogIndex, Membership, ProgressState, Replica, ReplicaId, Role, Term};
@@ -119,29 +120,19 @@ impl<K> Default for Wait<K> {
 }
 
 impl<K: PartialEq> Wait<K> {
-    /// It is like this now; none: all is well. If that has lasted for as long as may be, since
-    /// when.
+    /// Notes the present state, which is `None` if all is well. Returns since when the state has been the same,
+    /// once it has lasted too long.
     fn watch(&mut self, now_us: u64, like: Option<K>, patience_us: u64) -> Option<u64> {
-        let Some(like) = like else {
-            *self = Self::default();
-            return None;
-        };
-        let since_us = match &self.now {
-            Some((before, since_us)) if *before == like => *since_us,
-            _ => {
-                *self = Self {
-                    now: Some((like, now_us)),
-                    told: 0,
-                };
-                now_us
-            }
-        };
+        if self.now.as_ref().map(|(before, _)| before) != like.as_ref() {
+            (self.now, self.told) = (like.map(|like| (like, now_us)), 0);
+        }
+        let &(_, since_us) = self.now.as_ref()?;
         let is_due = now_us - since_us >= longer(patience_us, self.told);
         self.told += u32::from(is_due);
         is_due.then_some(since_us)
     }
 
-    /// Whether it has just begun.
+    /// Whether the waiting has just begun, or there is none.
     fn begins(&self, now_us: u64) -> bool {
         self.now.as_ref().is_none_or(|(_, since)| *since == now_us)
     }
@@ -211,9 +202,7 @@ impl Watchdog {
             self.committed = Some((index, Arc::clone(membership)));
         }
     }
-}
 
-impl Watchdog {
     /// Whether it is time to look.
     pub(super) fn is_due(&self, now_us: u64) -> bool {
         now_us >= self.next_us
@@ -233,8 +222,7 @@ impl Watchdog {
             Some(before) if (before.0, before.1) == (id, term) => before,
             _ => (id, term, now_us),
         });
-        let mut stuck = Vec::new();
-        self.look_for_leader(world, &reach, &patience, &mut stuck);
+        let mut stuck = Vec::from_iter(self.look_for_leader(world, &reach, &patience));
         let Some((replica, progress)) = leader.and_then(leading) else {
             self.commit = Wait::default();
             self.change = Wait::default();
@@ -247,16 +235,10 @@ impl Watchdog {
             return stuck;
         };
         let before = stuck.len();
-        self.look_at_commit(world, replica, &patience, &mut stuck);
-        self.look_at_change(world, &reach, (replica, progress), &patience, &mut stuck);
+        stuck.extend(self.look_at_commit(world, replica, &patience));
+        stuck.extend(self.look_at_change(world, &reach, (replica, progress), &patience));
         let told = stuck.len() > before || self.commit.told > 0;
-        self.look_at_requests(
-            world,
-            &reach,
-            replica,
-            (&patience, passed_us, told),
-            &mut stuck,
-        );
+        stuck.extend(self.look_at_requests(world, &reach, replica, (&patience, passed_us, told)));
         stuck
     }
 
@@ -267,32 +249,26 @@ impl Watchdog {
         world: &Sight<'_>,
         reach: &Reach,
         patience: &Patience,
-        stuck: &mut Vec<TraceEvent>,
-    ) {
+    ) -> Option<TraceEvent> {
         let now_us = world.now_us;
         let quorum = reach.quorum(self.committed.as_ref());
         let holds_out = self
             .led
             .is_some_and(|(_, _, since_us)| now_us - since_us >= patience.election_us);
         let like = quorum.as_ref().filter(|_| !holds_out);
-        let fetched = world
-            .servers
-            .iter()
-            .filter_map(|server| Some(server.volatile()?.fetched));
-        let fetched = fetched.sum();
+        let running = world.servers.iter().filter_map(Server::volatile);
+        let fetched = running.map(|it| it.fetched).sum();
         let like = like.map(|_| (world.last_applied, fetched));
         let since_us = self.election.watch(now_us, like, patience.elect_us);
         if self.election.begins(now_us) {
             self.before = Past::of(world);
         }
-        if let (Some(since_us), Some(quorum)) = (since_us, quorum) {
-            let why = words::nobody(world, reach, &quorum, &self.before, since_us);
-            stuck.push(TraceEvent::Stuck {
-                what: Stuck::Election { quorum },
-                since_us,
-                why,
-            });
-        }
+        let (since_us, quorum) = (since_us?, quorum?);
+        Some(TraceEvent::Stuck {
+            why: words::nobody(world, reach, &quorum, &self.before, since_us),
+            what: Stuck::Election { quorum },
+            since_us,
+        })
     }
 
     fn look_at_commit(
@@ -300,25 +276,20 @@ impl Watchdog {
         world: &Sight<'_>,
         leader: &Replica,
         patience: &Patience,
-        stuck: &mut Vec<TraceEvent>,
-    ) {
+    ) -> Option<TraceEvent> {
         let (id, term, index) = (leader.id(), leader.term(), leader.commit_index());
         let waits = leader.log().last_index() > index;
         let like = waits.then_some((id, term, index));
-        let since_us = self.commit.watch(world.now_us, like, patience.commit_us);
-        if let Some(since_us) = since_us {
-            let index = index.next();
-            let why = words::commit(world, leader, since_us);
-            stuck.push(TraceEvent::Stuck {
-                what: Stuck::Commit {
-                    leader: id,
-                    term,
-                    index,
-                },
-                since_us,
-                why,
-            });
-        }
+        let since_us = self.commit.watch(world.now_us, like, patience.commit_us)?;
+        Some(TraceEvent::Stuck {
+            why: words::commit(world, leader, since_us),
+            what: Stuck::Commit {
+                leader: id,
+                term,
+                index: index.next(),
+            },
+            since_us,
+        })
     }
 
     fn look_at_change(
@@ -327,27 +298,19 @@ impl Watchdog {
         reach: &Reach,
         (replica, leader): (&Replica, &Leader),
         patience: &Patience,
-        stuck: &mut Vec<TraceEvent>,
-    ) {
+    ) -> Option<TraceEvent> {
         let like = self.newcomers(reach, replica, leader);
-        let newcomers = like
-            .iter()
-            .flatten()
-            .map(|&(id, ..)| id)
-            .collect::<Vec<_>>();
+        let newcomers: Vec<_> = like.iter().flatten().map(|&(id, ..)| id).collect();
         let like = like.map(|newcomers| (replica.id(), replica.term(), newcomers));
-        let since_us = self.change.watch(world.now_us, like, patience.commit_us);
-        if let Some(since_us) = since_us {
-            let why = words::change(world, replica, leader, &newcomers, since_us);
-            stuck.push(TraceEvent::Stuck {
-                what: Stuck::Change {
-                    leader: replica.id(),
-                    newcomers,
-                },
-                since_us,
-                why,
-            });
-        }
+        let since_us = self.change.watch(world.now_us, like, patience.commit_us)?;
+        Some(TraceEvent::Stuck {
+            why: words::change(world, replica, leader, &newcomers, since_us),
+            what: Stuck::Change {
+                leader: replica.id(),
+                newcomers,
+            },
+            since_us,
+        })
     }
 
     /// How far those are who shall vote and don't yet, if a change waits for them and all of
@@ -398,11 +361,10 @@ impl Watchdog {
         reach: &Reach,
         leader: &Replica,
         (patience, passed_us, told): (&Patience, u64, bool),
-        stuck: &mut Vec<TraceEvent>,
-    ) {
+    ) -> Option<TraceEvent> {
         let Some(patience_us) = patience.answer_us else {
             self.requests.clear();
-            return;
+            return None;
         };
         // Count for how long each request has waited while it could have been answered.
         let now_us = world.now_us;
@@ -436,24 +398,23 @@ impl Watchdog {
             if self.requests.is_empty() {
                 (self.requests_again_us, self.requests_told) = (0, 0);
             }
-            return;
+            return None;
         };
         if told || now_us < self.requests_again_us {
-            return;
+            return None;
         }
         let others = late.count();
         self.requests_told += 1;
         self.requests_again_us = now_us + longer(patience_us, self.requests_told);
-        let why = words::request(world, leader, client, others, asked.since_us);
-        stuck.push(TraceEvent::Stuck {
+        Some(TraceEvent::Stuck {
+            why: words::request(world, leader, client, others, asked.since_us),
             what: Stuck::Request {
                 client,
                 sequence: asked.sequence,
                 leader: leader.id(),
             },
             since_us: asked.since_us,
-            why,
-        });
+        })
     }
 }
 

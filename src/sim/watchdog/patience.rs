@@ -21,12 +21,8 @@ pub(super) struct Patience {
 
 impl Patience {
     pub(super) fn of(world: &Sight<'_>, reach: &Reach) -> Self {
-        let members = || {
-            world
-                .servers
-                .iter()
-                .filter(|server| reach.is_member(server.id()))
-        };
+        let servers = || world.servers.iter();
+        let members = || servers().filter(|it| reach.is_member(it.id()));
         let election_us = members().filter_map(|server| {
             let settings = &server.running()?.replica.config().settings;
             Some(u64::from(settings.election_timeout_ticks_max) * server.clock().period_us())

@@ -119,16 +119,16 @@ impl<'a> Reach<'a> {
         around
     }
 
+    /// Whether a replica can talk with a quorum of its own configuration.
+    pub(super) fn has_quorum(&self, replica: &Replica) -> bool {
+        let around = self.around(replica.id());
+        replica.membership().is_quorum(|id| around.contains(id))
+    }
+
     /// The leader of the highest term among those who can talk with a quorum of their own
     /// configuration.
     pub(super) fn leader(&self) -> Option<&'a Replica> {
-        let leads = |it: &&Replica| {
-            let has_quorum = || {
-                let around = self.around(it.id());
-                it.membership().is_quorum(|id| around.contains(id))
-            };
-            matches!(it.role(), Role::Leader(_)) && has_quorum()
-        };
+        let leads = |it: &&Replica| matches!(it.role(), Role::Leader(_)) && self.has_quorum(it);
         self.able().filter(leads).max_by_key(|it| it.term())
     }
 

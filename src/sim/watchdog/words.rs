@@ -1,7 +1,5 @@
 //! What the watchdog says: in plain words, with the numbers and the rule.
 
-use std::fmt::Write as _;
-
 use super::Past;
 use super::reach::Reach;
 use super::sight::Sight;
@@ -10,8 +8,7 @@ use crate::raft::{
     CommitDecision, Decision, ElectionDecision, Leader, LogIndex, ProgressState, ReadDecision,
     Replica, ReplicaId, Role, VoteDecision, VotePurpose,
 };
-use crate::sim::server::{Server, Volatile};
-use crate::sim::view::DecisionView;
+use crate::sim::server::Volatile;
 
 /// At most this many replicas are named with their reasons.
 const REASONS_MAX: usize = 6;
@@ -24,81 +21,67 @@ pub(super) fn nobody(
     before: &Past,
     since_us: u64,
 ) -> String {
-    let mut said = format!(
-        "For {} there has been no leader that could commit, though {}.",
-        since(world, since_us),
-        match quorum {
-            [] | [_] => format!("{} alone is a quorum", names(quorum)),
-            [center, others @ ..] => format!(
-                "{center} can talk with {}, which makes a quorum",
-                names(others)
-            ),
-        }
-    );
-    let mut say = |sentence: String| {
-        said.push(' ');
-        said.push_str(&sentence);
+    let though = match quorum {
+        [] | [_] => format!("{} alone is a quorum", names(quorum)),
+        [center, others @ ..] => format!(
+            "{center} can talk with {}, which makes a quorum",
+            names(others)
+        ),
     };
+    let time = since(world, since_us);
+    let mut said = vec![format!(
+        "For {time} there has been no leader that could commit, though {though}."
+    )];
     // The symptoms: elections that led nowhere, leaders without a quorum.
     let won = world.elections_won - before.elections_won;
     if won > 0 {
-        say(format!(
+        said.push(format!(
             "{} won meanwhile, but no winner led for a whole election timeout or committed anything.",
             of_many(won, "election was", "elections were")
         ));
     }
-    for leader in reach.able().filter(|it| is_leader(it)) {
-        say(without_quorum(reach, leader));
-    }
+    let leaders = reach.able().filter(|it| is_leader(it));
+    said.extend(leaders.map(|it| without_quorum(reach, it)));
     // The causes: why others have started no election, and by which rule votes were refused.
     let nodes = || world.servers.iter().filter(|server| server.is_running());
     let of_quorum = nodes().filter(|server| quorum.contains(&server.id()));
     let memories = of_quorum.filter_map(|server| Some((server.id(), server.volatile()?)));
     let others = memories.filter(|(_, memory)| !is_leader(&memory.replica));
     for (id, memory) in others.take(REASONS_MAX) {
-        say(standing(world, id, memory, before));
+        said.push(standing(world, id, memory, before));
     }
     let denials = nodes().filter_map(|server| {
         let memory = server.volatile()?;
-        let denial = memory.latest.denial.as_ref();
-        Some((server, denial.filter(|it| it.at_us >= since_us)?))
+        let denial = memory.latest.denial.as_ref()?;
+        (denial.at_us >= since_us).then_some((&memory.replica, denial.decision))
     });
-    let denials: Vec<(&Server, &DecisionView)> = denials.take(REASONS_MAX).collect();
+    let denials: Vec<(&Replica, Decision)> = denials.take(REASONS_MAX).collect();
     let denied = denials.iter();
-    for sentence in denied.filter_map(|(server, it)| denied_by(server.id(), &it.decision)) {
-        say(sentence);
-    }
+    said.extend(denied.filter_map(|(voter, it)| denied_by(voter.id(), it)));
     // What the settings have to do with it.
-    if let Some(leader) = kept_by_pre_vote_alone(world, reach, &denials) {
-        say(format!(
+    if let Some(leader) = kept_by_pre_vote_alone(reach, &denials) {
+        said.push(format!(
             "The cause is pre-vote without check quorum: voters keep following {leader}, which never notices that it has lost its quorum. With check quorum it would step down (thesis §6.2, §9.6)."
         ));
     }
-    if let Some(sentence) = too_slow(world, reach) {
-        say(sentence);
-    }
+    said.extend(too_slow(world, reach));
     // And whom it concerns.
     let clients = world.clients.iter();
     let waiting = clients.filter(|it| it.current().is_some()).count();
     if waiting > 0 {
-        let waiting = u64::try_from(waiting).unwrap_or(u64::MAX);
-        say(format!(
-            "{}.",
-            of_many(waiting, "client waits", "clients wait")
-        ));
+        said.push(of_many(waiting as u64, "client waits.", "clients wait."));
     }
-    said
+    said.join(" ")
 }
 
 /// A leader that has been of no use.
 fn without_quorum(reach: &Reach, leader: &Replica) -> String {
     let (id, term) = (leader.id(), leader.term());
     let members = leader.membership();
-    let around = reach.around(id);
-    if members.is_quorum(|id| around.contains(id)) {
+    if reach.has_quorum(leader) {
         return format!("{id} leads term {term} now.");
     }
-    let others = around.iter();
+    let others = reach.around(id).iter();
     let others: Vec<ReplicaId> = others.filter(|&it| it != id && members.votes(it)).collect();
     let with = match &others[..] {
         [] => "with no other voter".into(),
@@ -109,18 +92,14 @@ fn without_quorum(reach: &Reach, leader: &Replica) -> String {
         .into_iter()
         .filter(|&it| members.votes(it));
     let reached = others.len() + usize::from(members.votes(id));
-    let mut said = format!(
+    let said = format!(
         "{id} leads term {term}, but can talk {with}: {reached} of {} voters.",
         voters.count()
     );
-    if !leader.config().settings.check_quorum {
-        write!(
-            said,
-            " Check quorum is off, so {id} does not notice that and goes on (thesis §6.2)."
-        )
-        .expect("it is a string");
+    if leader.config().settings.check_quorum {
+        return said;
     }
-    said
+    format!("{said} Check quorum is off, so {id} does not notice that and goes on (thesis §6.2).")
 }
 
 /// How many elections a replica has started, or why none.
@@ -199,20 +178,13 @@ fn denied_by(voter: ReplicaId, decision: &Decision) -> Option<String> {
             ours.index, ours.term, theirs.index, theirs.term
         ),
         VoteDecision::LeaderAlive {
-            leader: Some(leader),
+            leader,
             elapsed,
             keeps_for,
             ..
         } => format!(
-            "it had heard from {leader} {elapsed} ticks before, and refuses other candidates for {keeps_for} (thesis §4.2.3)"
-        ),
-        VoteDecision::LeaderAlive {
-            leader: None,
-            elapsed,
-            keeps_for,
-            ..
-        } => format!(
-            "it had heard from a leader {elapsed} ticks before, and refuses other candidates for {keeps_for} (thesis §4.2.3)"
+            "it had heard from {} {elapsed} ticks before, and refuses other candidates for {keeps_for} (thesis §4.2.3)",
+            leader.map_or("a leader".into(), |it| it.to_string())
         ),
         VoteDecision::Promised { ticks_left } => format!(
             "it has promised a leader its lease, or may have before it was restarted, and votes for no other replica for {ticks_left} more ticks (thesis §6.4.1)"
@@ -225,43 +197,21 @@ fn denied_by(voter: ReplicaId, decision: &Decision) -> Option<String> {
 }
 
 /// The leader without a quorum that voters keep to, though they only have a pre-vote.
-fn kept_by_pre_vote_alone(
-    world: &Sight<'_>,
-    reach: &Reach,
-    denials: &[(&Server, &DecisionView)],
-) -> Option<ReplicaId> {
-    let is_lost = |id: ReplicaId| {
-        let mut able = reach.able();
-        able.any(|it| {
-            let around = reach.around(id);
-            it.id() == id
-                && is_leader(it)
-                && !it.config().settings.check_quorum
-                && !it.membership().is_quorum(|id| around.contains(id))
-        })
-    };
-    let keeps_to = |it: &DecisionView| match it.decision {
+fn kept_by_pre_vote_alone(reach: &Reach, denials: &[(&Replica, Decision)]) -> Option<ReplicaId> {
+    let unchecked = |it: &Replica| !it.config().settings.check_quorum;
+    let is_lost = |it: &Replica| is_leader(it) && unchecked(it) && !reach.has_quorum(it);
+    let denials = denials.iter();
+    let denials = denials.filter(|(voter, _)| voter.config().settings.pre_vote && unchecked(voter));
+    let kept = denials.clone().filter_map(|(_, denial)| match *denial {
         Decision::Vote {
             decision: VoteDecision::LeaderAlive { leader, .. },
             ..
         } => leader,
         _ => None,
-    };
-    let pre_votes = |server: &Server| {
-        let settings = &server.running()?.replica.config().settings;
-        Some(settings.pre_vote && !settings.check_quorum)
-    };
-    let kept = denials.iter().find_map(|(server, denial)| {
-        let leader = keeps_to(denial)?;
-        (pre_votes(server) == Some(true) && is_lost(leader)).then_some(leader)
     });
-    // The leader itself may have been what was asked.
-    kept.or_else(|| {
-        let lost = |server: &&Server| is_lost(server.id()) && pre_votes(server) == Some(true);
-        let denied = denials.iter().map(|(server, _)| *server).find(lost);
-        denied.map(Server::id)
-    })
-    .filter(|&id| world.server(id).is_running())
+    // The voter that refused may be the leader itself.
+    let mut suspects = kept.chain(denials.map(|(voter, _)| voter.id()));
+    suspects.find(|&id| reach.able().any(|it| it.id() == id && is_lost(it)))
 }
 
 /// Whether votes come back too late.
@@ -289,14 +239,14 @@ fn too_slow(world: &Sight<'_>, reach: &Reach) -> Option<String> {
 /// A leader commits nothing.
 pub(super) fn commit(world: &Sight<'_>, leader: &Replica, since_us: u64) -> String {
     let (id, term, index) = (leader.id(), leader.term(), leader.commit_index().next());
-    let mut said = format!(
+    let mut said = vec![format!(
         "For {} {id}, which leads term {term} and can talk with a quorum, has committed nothing, though its log goes on to entry {}.",
         since(world, since_us),
         leader.log().last_index()
-    );
+    )];
     let memory = world.server(id).volatile();
     let latest = memory.and_then(|memory| memory.latest.commit.as_ref());
-    match latest.map(|it| it.decision) {
+    said.push(match latest.map(|it| it.decision) {
         Some(Decision::Commit {
             decision:
                 CommitDecision::OlderTerm {
@@ -304,13 +254,11 @@ pub(super) fn commit(world: &Sight<'_>, leader: &Replica, since_us: u64) -> Stri
                     term,
                     current,
                 },
-        }) => write!(
-            said,
-            " A quorum has stored entry {index}, but that is from term {term}, and a leader may only count copies of entries from its own term {current} (Raft §5.4.2)."
+        }) => format!(
+            "A quorum has stored entry {index}, but that is from term {term}, and a leader may only count copies of entries from its own term {current} (Raft §5.4.2)."
         ),
-        _ => write!(said, " It knows of no quorum that has stored entry {index} (Raft §5.3)."),
-    }
-    .expect("it is a string");
+        _ => format!("It knows of no quorum that has stored entry {index} (Raft §5.3)."),
+    });
     if let Role::Leader(it) = leader.role() {
         let voters = it.followers.iter();
         let voters = voters.filter(|(id, _)| leader.membership().votes(*id));
@@ -318,12 +266,12 @@ pub(super) fn commit(world: &Sight<'_>, leader: &Replica, since_us: u64) -> Stri
             .take(REASONS_MAX)
             .map(|(id, _)| held(id, it))
             .collect();
-        write!(said, " As far as it knows, {}.", held.join("; ")).expect("it is a string");
+        said.push(format!("As far as it knows, {}.", held.join("; ")));
     }
     if world.server(id).disk().is_writing() {
-        said.push_str(" Its own disk is still writing.");
+        said.push("Its own disk is still writing.".into());
     }
-    said
+    said.join(" ")
 }
 
 /// A change of the membership does not end.
@@ -383,67 +331,54 @@ pub(super) fn request(
         let is_read = matches!(request.operation, Operation::Get { .. });
         (words_of(&request.operation), request.attempts, is_read)
     });
-    let mut said = format!(
+    let mut said = vec![format!(
         "For {} client {} has waited for an answer to “{what}”, and has asked {}, though {id} leads term {term} and can talk with a quorum.",
         since(world, since_us),
         client.0,
-        of_many(u64::from(attempts), "time", "times"),
-    );
+        of_many(u64::from(attempts), "time", "times")
+    )];
     // Where it waits: as a read, or as an entry of the log.
     let memory = world.server(id).volatile();
     let read = memory.and_then(|memory| memory.latest.read.as_ref());
     let read = read.filter(|it| is_read && it.at_us >= since_us);
-    match read.map(|it| it.decision) {
+    said.push(match read.map(|it| it.decision) {
         Some(Decision::Read {
             decision: ReadDecision::NoOwnCommit { term },
-        }) => write!(
-            said,
-            " {id} has committed no entry from its own term {term}, so it can't know which entries a read must see, and makes reads wait (Raft §8; thesis §6.4)."
+        }) => format!(
+            "{id} has committed no entry from its own term {term}, so it can't know which entries a read must see, and makes reads wait (Raft §8; thesis §6.4)."
         ),
         Some(Decision::Read {
             decision: ReadDecision::Round { round, .. },
-        }) => write!(
-            said,
-            " {id} waits for a quorum to answer round {round} of heartbeats before it serves the read (thesis §6.4)."
+        }) => format!(
+            "{id} waits for a quorum to answer round {round} of heartbeats before it serves the read (thesis §6.4)."
         ),
-        _ => write!(
-            said,
-            " Its log goes up to entry {}, and is committed up to entry {}.",
+        _ => format!(
+            "Its log goes up to entry {}, and is committed up to entry {}.",
             leader.log().last_index(),
             leader.commit_index()
         ),
-    }
-    .expect("it is a string");
+    });
     // Why the leader may take nothing new.
     if let Role::Leader(it) = leader.role() {
         if let Some(transfer) = it.transfer {
             let to = transfer.to;
-            write!(
-                said,
-                " {id} is handing over to {to}, and takes no commands meanwhile (thesis §3.10)."
-            )
-            .expect("it is a string");
+            said.push(format!(
+                "{id} is handing over to {to}, and takes no commands meanwhile (thesis §3.10)."
+            ));
         }
         let bytes_max = leader.config().settings.uncommitted_bytes_max;
         if it.uncommitted_bytes >= bytes_max {
             let bytes = it.uncommitted_bytes;
-            write!(
-                said,
-                " {bytes} bytes of commands are not committed; beyond {bytes_max} it takes no more."
-            )
-            .expect("it is a string");
+            said.push(format!(
+                "{bytes} bytes of commands are not committed; beyond {bytes_max} it takes no more."
+            ));
         }
     }
     if others > 0 {
-        let others = u64::try_from(others).unwrap_or(u64::MAX);
-        write!(
-            said,
-            " {}.",
-            of_many(others, "other client waits", "other clients wait")
-        )
-        .expect("it is a string");
+        let others = of_many(others as u64, "other client waits", "other clients wait");
+        said.push(others + ".");
     }
-    said
+    said.join(" ")
 }
 
 // --- words ---
