@@ -3,6 +3,7 @@ import { css, html } from "lit";
 import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../src/text/en/panels.json" with { type: "json" };
 import type { State, Tab } from "../core/state.js";
+import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
@@ -139,14 +140,7 @@ export class RaftSidePanel extends Part {
 
   #keydown(event: KeyboardEvent) {
     const order = this.#order;
-    const here = order.indexOf(this.#selected);
-    const places: Record<string, number> = {
-      ArrowRight: (here + 1) % order.length,
-      ArrowLeft: (here - 1 + order.length) % order.length,
-      Home: 0,
-      End: order.length - 1,
-    };
-    const tab = order[places[event.key] ?? -1];
+    const tab = itemAfter(event.key, order, order.indexOf(this.#selected), "row");
     if (tab) {
       event.preventDefault();
       this.#show(tab);

@@ -38,20 +38,6 @@ export const spacetimeStyles = css`
     display: block;
     width: 100%;
   }
-  .tooltip {
-    position: absolute;
-    z-index: 2;
-    width: max-content;
-    max-width: 17rem;
-    padding: 0.25rem 0.5rem;
-    border-radius: 6px;
-    background: var(--_ink);
-    color: var(--_ground);
-    font-size: 0.8125rem;
-    overflow-wrap: anywhere;
-    pointer-events: none;
-    translate: -50% 0;
-  }
   section {
     flex: 0 1 auto;
     min-height: 5rem;
@@ -109,16 +95,6 @@ export const spacetimeStyles = css`
   @media (pointer: coarse) {
     li button {
       min-height: 2.5rem;
-    }
-  }
-  @media (forced-colors: active) {
-    canvas {
-      forced-color-adjust: none;
-      --raft-ground: Canvas;
-      --raft-surface: Canvas;
-      --raft-ink: CanvasText;
-      --raft-muted: CanvasText;
-      --raft-accent: Highlight;
     }
   }
 `;

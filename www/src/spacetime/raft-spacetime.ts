@@ -12,17 +12,17 @@ import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { moved, type Span, ZOOM_STEP } from "../core/time/scale.js";
 import { Trace } from "../core/time/trace.js";
-import { Brush } from "../stage/paint/brush.js";
-import { readTheme, type Theme } from "../stage/paint/palette.js";
 import { count, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
-import { fontScale } from "../ui/own-rem.js";
+import { TimeCanvas } from "../timeline/time-canvas.js";
+import { pixelRatio } from "../ui/canvas.js";
+import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
-import { styled } from "../ui/styled.js";
+import { tooltip, tooltipStyle } from "../ui/tooltip.js";
 import { Crowd } from "./crowd.js";
 import { happeningAt, nextOf } from "./find.js";
-import { heightOf, type Lanes, layOut, usAt, xOf } from "./layout.js";
+import { heightOf, type Lanes, layOut, usAt } from "./layout.js";
 import { drawFrame, drawRing, drawTerms } from "./paint.js";
 import { spacetimeStyles } from "./raft-spacetime.css.js";
 import { Tiles } from "./tiles.js";
@@ -48,32 +48,23 @@ export class RaftSpacetime extends Part {
   declare private listed: boolean;
 
   #trace: Trace | undefined;
-  /** What is seen; none: the present is followed. */
+  /** What is seen; `undefined` while the present is followed. */
   #span: Span | undefined;
   #lengthUs = SPAN_FIRST_US;
   #lanes: Lanes = layOut(0, 0, undefined);
-  #theme: Theme | undefined;
   #relations: Uint8Array | undefined;
   #crowd: Crowd | undefined;
   readonly #tiles = new Tiles();
   #drag: { id: number; x: number; span: Span; moved: boolean } | undefined;
-  #seen = false;
   /** The frame that is asked for. */
   #asked = 0;
-  /** How much room there is: to ask the page for it in each frame would lay it out each time. */
-  #room: { readonly width: number; readonly height: number } = { width: 0, height: 0 };
-  /** CSS pixels for a unit of the drawing. */
-  #scale = 1;
-  readonly #resized = new ResizeObserver(([box]) => {
-    const { width, height } = box?.contentRect ?? { width: 0, height: 0 };
-    this.#scale = fontScale(this);
-    this.#room = { width: width / this.#scale, height: height / this.#scale };
+  readonly #canvas = new TimeCanvas(this, () => {
     if (this.#draw()) {
       this.#redraw();
     }
   });
 
-  static override styles = [shared, spacetimeStyles];
+  static override styles = [shared, tooltipStyle, spacetimeStyles];
 
   constructor() {
     super();
@@ -81,28 +72,8 @@ export class RaftSpacetime extends Part {
     this.listed = false;
   }
 
-  override connectedCallback(): void {
-    super.connectedCallback();
-    this.#observe();
-    this.#seen = true;
-    this.#redraw();
-  }
-
-  override firstUpdated(): void {
-    this.#observe();
-  }
-
-  #observe(): void {
-    const box = this.renderRoot?.querySelector(".canvas");
-    if (box) {
-      this.#resized.observe(box);
-    }
-  }
-
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.#resized.disconnect();
-    this.#seen = false;
     cancelAnimationFrame(this.#asked);
     this.#asked = 0;
     this.#forget();
@@ -118,7 +89,6 @@ export class RaftSpacetime extends Part {
       this.#forget();
     }
     if (before.colours !== after.colours) {
-      this.#theme = undefined;
       this.#tiles.forget();
     }
     if (before.happening !== after.happening) {
@@ -131,7 +101,7 @@ export class RaftSpacetime extends Part {
   drawFrame(frame: Frame): void {
     cancelAnimationFrame(this.#asked);
     this.#asked = 0;
-    if (this.#seen && this.#look(frame)) {
+    if (this.isConnected && this.#look(frame)) {
       // There is more to be traced or drawn.
       this.#redraw();
     }
@@ -217,15 +187,9 @@ export class RaftSpacetime extends Part {
 
   #tooltip(trace: Trace, { row, x, y }: { row: number; x: number; y: number }) {
     const { width, height } = this.#lanes;
-    const low = y > height / 2;
-    const px = (place: number) => `${place * this.#scale}px`;
-    const place = {
-      left: px(Math.min(Math.max(x, 120), width - 120)),
-      ...(low ? { bottom: px(height - y + 14) } : { top: px(y + 14) }),
-    };
-    return html`<div class="tooltip" ${styled(place)} aria-hidden="true">
-      ${seconds(this.#at(row))}: ${textOf(this.#told(trace), row)}
-    </div>`;
+    const below = y <= height / 2;
+    const text = `${seconds(this.#at(row))}: ${textOf(this.#told(trace), row)}`;
+    return tooltip(text, x / width, (y + (below ? 14 : -14)) * this.#canvas.zoom, below);
   }
 
   /** The place in the list around which it is shown. */
@@ -375,32 +339,21 @@ export class RaftSpacetime extends Part {
 
   /** Returns whether something is still to be drawn. */
   #draw(): boolean {
-    const canvas = this.renderRoot.querySelector("canvas");
-    const ctx = canvas?.getContext("2d", { alpha: false });
     const trace = this.#trace;
-    if (!canvas || !ctx || !trace) {
-      return false;
-    }
-    const { width, height: room } = this.#room;
-    if (width < 80 || room < 40) {
+    const { width, height: room } = this.#canvas;
+    if (!trace || width < 80 || room < 40) {
       return false;
     }
     const fitted = layOut(width, room, trace);
     this.#lanes = { ...fitted, height: Math.max(room, heightOf(fitted)) };
-    const pixels = Math.min(2, Math.max(1, devicePixelRatio)) * this.#scale;
-    const [wide, high] = [Math.round(width * pixels), Math.round(this.#lanes.height * pixels)];
-    if (canvas.width !== wide || canvas.height !== high) {
-      canvas.width = wide;
-      canvas.height = high;
-      canvas.style.height = `${this.#lanes.height * this.#scale}px`;
+    const brush = this.#canvas.clear(this.#lanes.height, pixelRatio(2));
+    if (!brush) {
+      return false;
     }
-    this.#theme ??= readTheme(canvas, ctx);
-    const brush = new Brush(ctx, this.#theme);
-    ctx.setTransform(pixels, 0, 0, pixels, 0, 0);
+    brush.ctx.canvas.style.height = `${this.#lanes.height * this.#canvas.zoom}px`;
     this.#crowd ??= new Crowd(trace, kindsByNumber());
     const [lanes, span] = [this.#lanes, this.#shown()];
     const picture = { trace, lanes, span, crowd: this.#crowd, relations: this.#relations };
-    brush.bar(0, 0, width, lanes.height, brush.theme.ground);
     const missing = this.#tiles.draw(brush, picture);
     drawTerms(brush, picture);
     drawFrame(brush, picture, this.controller.frame?.nowUs ?? 0);
@@ -416,43 +369,26 @@ export class RaftSpacetime extends Part {
 
   // --- pointer, wheel and keys ---
 
-  #place(event: MouseEvent): { x: number; y: number } {
-    const canvas = this.renderRoot.querySelector("canvas");
-    const box = canvas?.getBoundingClientRect();
-    // A host may show the element scaled.
-    const shrunk = box && canvas ? canvas.clientWidth / Math.max(1, box.width) : 1;
-    const scale = shrunk / this.#scale;
-    return {
-      x: (event.clientX - (box?.left ?? 0)) * scale,
-      y: (event.clientY - (box?.top ?? 0)) * scale,
-    };
-  }
-
   #press(event: PointerEvent): void {
     if (event.button !== 0) {
       return;
     }
     (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
     this.hovered = undefined;
-    this.#drag = { id: event.pointerId, x: event.clientX, span: this.#shown(), moved: false };
+    const { x } = this.#canvas.pointOf(event);
+    this.#drag = { id: event.pointerId, x, span: this.#shown(), moved: false };
   }
 
   #move(event: PointerEvent): void {
     const drag = this.#drag;
-    if (drag && drag.id === event.pointerId) {
-      const px = (event.clientX - drag.x) / this.#scale;
-      if (Math.abs(px) > 3 || drag.moved) {
-        drag.moved = true;
-        const perPx =
-          (drag.span.to_us - drag.span.from_us) /
-          Math.max(1, this.#lanes.width - xOf(this.#lanes, drag.span, drag.span.from_us));
-        this.show({
-          from_us: drag.span.from_us - px * perPx,
-          to_us: drag.span.to_us - px * perPx,
-        });
+    const { x, y } = this.#canvas.pointOf(event);
+    if (drag?.id === event.pointerId) {
+      drag.moved ||= Math.abs(x - drag.x) > 3;
+      if (drag.moved) {
+        const by = usAt(this.#lanes, drag.span, drag.x) - usAt(this.#lanes, drag.span, x);
+        this.show({ from_us: drag.span.from_us + by, to_us: drag.span.to_us + by });
       }
     } else if (event.pointerType === "mouse") {
-      const { x, y } = this.#place(event);
       const row = this.#under(x, y);
       if (row !== this.hovered?.row) {
         this.hovered = row === undefined ? undefined : { row, x, y };
@@ -467,7 +403,7 @@ export class RaftSpacetime extends Part {
     if (!drag || drag.moved) {
       return;
     }
-    const { x, y } = this.#place(event);
+    const { x, y } = this.#canvas.pointOf(event);
     const row = this.#under(x, y);
     this.#span ??= this.#shown();
     if (row === undefined) {
@@ -486,28 +422,20 @@ export class RaftSpacetime extends Part {
     this.#drag = undefined;
   }
 
-  /** Zooms with Ctrl, or where the diagram has the focus; sideways it moves along. */
   #wheel(event: WheelEvent): void {
-    const sideways = event.shiftKey ? event.deltaY || event.deltaX : event.deltaX;
-    if (Math.abs(sideways) > Math.abs(event.shiftKey ? 0 : event.deltaY)) {
-      event.preventDefault();
-      const whole = {
-        from_us: -this.#lengthUs,
-        to_us: this.controller.time.endUs + this.#lengthUs,
-      };
-      this.show(moved(this.#shown(), whole, sideways / Math.max(1, this.#lanes.width)));
-    } else if (event.ctrlKey || event.metaKey || this.renderRoot.querySelector(".canvas:focus")) {
-      event.preventDefault();
-      const { x } = this.#place(event);
-      this.#zoom(event.deltaY < 0 ? ZOOM_STEP : 1 / ZOOM_STEP, usAt(this.#lanes, this.#shown(), x));
-    }
+    const whole = { from_us: -this.#lengthUs, to_us: this.controller.time.endUs + this.#lengthUs };
+    this.#canvas.wheel(
+      event,
+      (px) => this.show(moved(this.#shown(), whole, px / Math.max(1, this.#lanes.width))),
+      (by) => this.#zoom(by, usAt(this.#lanes, this.#shown(), this.#canvas.pointOf(event).x)),
+    );
   }
 
   #keydown(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) {
+    if (hasModifier(event)) {
       return;
     }
-    const own = this.#key(event.key);
+    const own = this.#keys()[event.key];
     const command = own ? undefined : commandOf(event.key, this.controller.state);
     if (own || command) {
       event.preventDefault();
@@ -517,40 +445,28 @@ export class RaftSpacetime extends Part {
     }
   }
 
-  #key(key: string): (() => void) | undefined {
+  #keys(): Record<string, () => void> {
     const { selected } = this;
-    switch (key) {
-      case "ArrowLeft":
-        return () => this.#step(-1, 0);
-      case "ArrowRight":
-        return () => this.#step(1, 0);
-      case "ArrowUp":
-        return () => this.#step(0, -1);
-      case "ArrowDown":
-        return () => this.#step(0, 1);
-      case "Enter":
-        return selected === undefined ? undefined : () => this.#goTo(selected);
-      case "c":
-        return selected === undefined
-          ? undefined
-          : () => {
-              const cause = this.#trace?.at(selected, HappeningField.Cause) ?? -1;
-              if (cause >= 0) {
-                this.select(cause, true);
-              }
-            };
-      case "+":
-      case "=":
-        return () => this.#zoom(ZOOM_STEP);
-      case "-":
-        return () => this.#zoom(1 / ZOOM_STEP);
-      case "0":
-        return () => this.#follow();
-      case "Escape":
-        return selected === undefined ? undefined : () => this.select(undefined);
-      default:
-        return undefined;
+    const always = {
+      ArrowLeft: () => this.#step(-1, 0),
+      ArrowRight: () => this.#step(1, 0),
+      ArrowUp: () => this.#step(0, -1),
+      ArrowDown: () => this.#step(0, 1),
+      "+": () => this.#zoom(ZOOM_STEP),
+      "=": () => this.#zoom(ZOOM_STEP),
+      "-": () => this.#zoom(1 / ZOOM_STEP),
+      "0": () => this.#follow(),
+    };
+    if (selected === undefined) {
+      return always;
     }
+    const cause = this.#trace?.at(selected, HappeningField.Cause) ?? -1;
+    return {
+      ...always,
+      Enter: () => this.#goTo(selected),
+      Escape: () => this.select(undefined),
+      c: () => cause >= 0 && this.select(cause, true),
+    };
   }
 
   /** To the happening before or after at the same place, or the nearest in time at another. */
@@ -559,11 +475,10 @@ export class RaftSpacetime extends Part {
     if (!trace || trace.count === 0) {
       return;
     }
-    const nowUs = this.controller.frame?.nowUs ?? 0;
     const { selected } = this;
     const to =
       selected === undefined
-        ? Math.max(0, trace.firstFrom(nowUs + 1) - 1)
+        ? this.#middle(trace)
         : nextOf(trace, this.#lanes, selected, along, across);
     if (to !== undefined) {
       this.select(to, true);

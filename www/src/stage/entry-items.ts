@@ -1,6 +1,7 @@
 /** The entries in sight, row by row, as the keyboard steps through them and a screen reader tells them. */
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
+import type { Details } from "../core/world/details.js";
 import { replicaNames } from "../text/names.js";
 import { say } from "../text/say.js";
 import type { LogGrid } from "./paint/logs/grid.js";
@@ -10,21 +11,13 @@ import type { Item } from "./raft-stage-a11y.js";
 /** More entries than this are too many to step through. */
 const ENTRIES_MAX = 150;
 
-/**
- * `look`: what all replicas have at so many indices; see `Simulation.logWindow`. `told`: what the entries of
- * one of them hold; see `Simulation.logCommands`.
- */
-export function entryItems(
-  { rows, panes }: LogGrid,
-  { replicas }: View,
-  look: (first: number, count: number) => Float64Array,
-  told: (replica: number, first: number, cells: Float64Array) => readonly string[],
-): Item[] {
-  const windows = panes.map(({ first, count }) => ({ first, count, all: look(first, count) }));
+export function entryItems({ rows, panes }: LogGrid, view: View, details: Details): Item[] {
+  const { replicas } = view;
   const itemsOf = (row: SharedRow) =>
-    windows.flatMap(({ first, count, all }) => {
+    panes.flatMap(({ first, count }) => {
+      const all = details.logWindow(view, first, count);
       const cells = (id: number) => all.subarray((id - 1) * count, id * count);
-      const commands = told(row.head, first, cells(row.head));
+      const commands = details.commands(row.head, first, cells(row.head));
       return [...cells(row.head)].flatMap((cell, at) => {
         const index = first + at;
         const having = row.ids.filter((id) => cells(id)[at] === cell).length;

@@ -3,6 +3,7 @@ import { css, html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../text/say.js";
 import { closeIcon } from "../ui/icons.js";
+import { itemAfter } from "../ui/keys.js";
 import { shared } from "../ui/shared.css.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
@@ -195,16 +196,9 @@ export class RaftActionMenu extends LitElement {
 
   #keydown(event: KeyboardEvent) {
     const items = this.#items();
-    const here = items.indexOf(event.target as HTMLElement);
-    const places: Record<string, number> = {
-      ArrowDown: (here + 1) % items.length,
-      ArrowUp: (here - 1 + items.length) % items.length,
-      Home: 0,
-      End: items.length - 1,
-    };
-    const next = places[event.key];
-    if (next !== undefined) {
-      items[next]?.focus();
+    const next = itemAfter(event.key, items, items.indexOf(event.target as HTMLElement), "column");
+    if (next) {
+      next.focus();
       event.preventDefault();
       event.stopPropagation();
     }

@@ -15,12 +15,12 @@ import { clientLabel, linkState, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";
 import { replicaName } from "../text/names.js";
 import { say } from "../text/say.js";
+import { hasModifier, itemAfter } from "../ui/keys.js";
 import { styled } from "../ui/styled.js";
+import { LINKED_MAX, pairsOf } from "./paint/world/links.js";
 
 /** More messages than this are too many to step through. */
 const MESSAGES_MAX = 100;
-/** Among more replicas than this, only the links that are cut have a place. */
-const LINKED_REPLICAS_MAX = 9;
 
 type Kind = Subject["kind"];
 const KINDS: readonly Kind[] = ["replica", "link", "message", "client", "entry"];
@@ -141,18 +141,13 @@ export class RaftStageA11y extends LitElement {
   /** Puts the focus where it was last. */
   override focus(): void {
     const key = this.current && subjectKey(this.current);
-    this.#button(key)?.focus();
+    this.renderRoot.querySelector<HTMLElement>(`[data-subject="${key}"]`)?.focus();
   }
 
   /** Puts the focus on a subject; if it is gone, on what is left of its kind. */
   focusOn(subject: Subject): void {
     this.current = subject;
     void this.updateComplete.then(() => this.focus());
-  }
-
-  #button(key: string | undefined): HTMLElement | undefined {
-    const buttons = this.renderRoot.querySelectorAll<HTMLElement>("button");
-    return [...buttons].find((button) => button.dataset.subject === key);
   }
 
   #arrive(subject: Subject) {
@@ -162,57 +157,40 @@ export class RaftStageA11y extends LitElement {
 
   #keydown(event: KeyboardEvent) {
     const { current } = this;
-    if (!current || event.ctrlKey || event.metaKey || event.altKey) {
+    if (!current || hasModifier(event)) {
       return;
     }
     const siblings = this.#items.filter(({ subject }) => subject.kind === current.kind);
     const here = siblings.findIndex(({ subject }) => sameSubject(subject, current));
-    const to = (item: Item | undefined) => {
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const item = by
+      ? this.#nextKind(current.kind, by)
+      : itemAfter(event.key, siblings, here, "row");
+    if (item) {
       event.preventDefault();
-      if (item) {
-        this.focusOn(item.subject);
-      }
-    };
-    switch (event.key) {
-      case "ArrowRight":
-        return to(siblings[(here + 1) % siblings.length]);
-      case "ArrowLeft":
-        return to(siblings[(here - 1 + siblings.length) % siblings.length]);
-      case "Home":
-        return to(siblings[0]);
-      case "End":
-        return to(siblings.at(-1));
-      case "ArrowDown":
-        return to(this.#nextKind(current.kind, 1));
-      case "ArrowUp":
-        return to(this.#nextKind(current.kind, -1));
+      this.focusOn(item.subject);
     }
   }
 
   /** The first of the next kind that there is something of. */
-  #nextKind(from: Kind, by: 1 | -1): Item | undefined {
+  #nextKind(from: Kind, by: number): Item | undefined {
     for (let steps = 1; steps < KINDS.length; steps += 1) {
       const kind = KINDS[(KINDS.indexOf(from) + by * steps + 2 * KINDS.length) % KINDS.length];
-      if (kind === "entry" && this.playing) {
-        const [first] = this.entries();
-        if (first) {
-          this.freeze();
-          return first;
-        }
-      }
-      if (kind === "message" && this.playing && this.frame) {
-        const first = messages(this.frame)[0];
-        if (first) {
-          this.freeze();
-          return first;
-        }
-      }
-      const first = this.#items.find(({ subject }) => subject.kind === kind);
+      const listed = this.#items.find(({ subject }) => subject.kind === kind);
+      // Messages and entries are listed only while time stands still.
+      const first = listed ?? this.#moving().find(({ subject }) => subject.kind === kind);
       if (first) {
+        if (!listed) {
+          this.freeze();
+        }
         return first;
       }
     }
     return undefined;
+  }
+
+  #moving(): Item[] {
+    return this.frame && this.playing ? [...messages(this.frame), ...this.entries()] : [];
   }
 
   #replica(replica: ReplicaView, view: View): Item {
@@ -226,15 +204,14 @@ export class RaftStageA11y extends LitElement {
 }
 
 function links({ view }: Frame): Item[] {
-  const ids = view.replicas.map(({ id }) => id);
+  const count = view.replicas.length;
   // Of many replicas only bad links are told: mostly there is none.
-  if (ids.length > LINKED_REPLICAS_MAX && view.cuts.length + view.clogs.length === 0) {
+  if (count > LINKED_MAX && view.cuts.length + view.clogs.length === 0) {
     return [];
   }
-  const pairs = ids.flatMap((from) => ids.filter((to) => from < to).map((to) => ({ from, to })));
-  return pairs
+  return pairsOf(count)
     .map(({ from, to }) => ({ from, to, state: linkState(from, to, view) }))
-    .filter(({ state }) => ids.length <= LINKED_REPLICAS_MAX || state !== "")
+    .filter(({ state }) => count <= LINKED_MAX || state !== "")
     .map(({ from, to, state }) => ({
       subject: { kind: "link", from, to },
       label: say(words.link, { from: replicaName(from), to: replicaName(to), state }),

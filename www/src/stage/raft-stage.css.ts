@@ -23,18 +23,6 @@ export const stageStyles = css`
   .between {
     inset: 0 auto auto 0;
   }
-  .tooltip {
-    position: absolute;
-    z-index: 2;
-    width: max-content;
-    max-width: min(18rem, 90%);
-    padding: 0.25rem 0.5rem;
-    border-radius: 6px;
-    background: var(--_ink);
-    color: var(--_ground);
-    font-size: 0.8125rem;
-    pointer-events: none;
-  }
   .logtools {
     position: absolute;
     z-index: 1;

@@ -3,20 +3,17 @@ import { html, nothing, type PropertyValues } from "lit";
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Notice } from "../../pkg/raftarium.js";
 import { commandOf } from "../core/commands.js";
-import { findMessage } from "../core/in-flight.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { type Subject, sameSubject, watchedIn } from "../core/subject.js";
 import type { Details } from "../core/world/details.js";
-import type { ActionItem } from "../text/action-menus.js";
-import { entryLine, holdersText } from "../text/entries.js";
-import { clientText, replicaLabel } from "../text/labels.js";
-import { messageText } from "../text/messages.js";
-import { replicaName } from "../text/names.js";
+import { pointOn } from "../ui/canvas.js";
+import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
-import { styled } from "../ui/styled.js";
+import { tooltip, tooltipStyle } from "../ui/tooltip.js";
 import { entryItems } from "./entry-items.js";
+import { hoverText } from "./hover-text.js";
 import { LogHands } from "./log-hands.js";
 import { logTools, placeLogTools } from "./log-tools.js";
 import { type MenuItem, menuFor } from "./menu-items.js";
@@ -75,7 +72,7 @@ export class RaftStage extends Part {
   #fitted = 0;
   readonly #motion = matchMedia("(prefers-reduced-motion: reduce)");
 
-  static override styles = [shared, stageStyles];
+  static override styles = [shared, tooltipStyle, stageStyles];
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -94,7 +91,6 @@ export class RaftStage extends Part {
 
   override firstUpdated(): void {
     this.#stage = new Stage(this.#canvas("back"), this.#canvas("between"), this.#canvas("front"));
-    this.#stage.resize();
     this.controller.redraw();
   }
 
@@ -179,11 +175,7 @@ export class RaftStage extends Part {
       },
       chunk: (message) => details.chunk(message),
       carried: (message) => details.carried(message),
-      plain: this.plain && {
-        timers: this.plain.timers,
-        terms: this.plain.terms,
-        held: (replica) => details.held(replica),
-      },
+      plain: this.plain && { ...this.plain, held: (replica) => details.held(replica) },
       reducedMotion: this.#motion.matches,
     });
     // A message has a place only once it is drawn, and its menu only then.
@@ -230,7 +222,7 @@ export class RaftStage extends Part {
         .playing=${playing}
         .selected=${selected}
         .place=${this.#place}
-        .open=${this.#openFromKeys}
+        .open=${(subject: Subject) => this.#turnTo(subject)}
         .moved=${this.#movedTo}
         .freeze=${this.#freeze}
         .entries=${this.#entries}
@@ -241,9 +233,6 @@ export class RaftStage extends Part {
   }
 
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
-  readonly #openFromKeys = (subject: Subject) => {
-    this.#turnTo(subject);
-  };
   #turnTo(subject: Subject): void {
     if (subject.kind === "replica" && this.controller.state.splitting) {
       this.controller.toggle(subject.id);
@@ -257,17 +246,7 @@ export class RaftStage extends Part {
   readonly #entries = (): Item[] => {
     const { frame, run } = this.controller.state;
     const grid = this.#stage?.grid;
-    if (!frame || !run || !grid) {
-      return [];
-    }
-    const { view } = frame;
-    const { details } = run;
-    return entryItems(
-      grid,
-      view,
-      (first, count) => details.logWindow(view, first, count),
-      (replica, first, cells) => details.commands(replica, first, cells),
-    );
+    return frame && run && grid ? entryItems(grid, frame.view, run.details) : [];
   };
   /** Whether whoever uses the keyboard was told what it does here. */
   #keysTold = false;
@@ -325,26 +304,18 @@ export class RaftStage extends Part {
 
   #tooltip() {
     const hovered = this.hovered ?? (this.pointed?.kind === "entry" ? this.pointed : undefined);
-    const { opened, frame } = this.controller.state;
-    if (!hovered || opened || !frame || (this.plain && hovered.kind !== "entry")) {
+    const { opened, frame, run } = this.controller.state;
+    if (!hovered || opened || !frame || !run || (this.plain && hovered.kind !== "entry")) {
       return nothing;
     }
-    const text = this.#hoverText(hovered, frame);
+    const text = hoverText(hovered, frame, run);
     const place = this.#anchor(hovered);
     if (!text || !place) {
       return nothing;
     }
     const at = { ...place, ...(hovered.kind === "entry" ? this.#rows() : undefined) };
     const below = at.y < at.height / 2;
-    const style = {
-      // It is shifted by as much of its width as its place is of the stage's, so no edge cuts it.
-      left: `${at.x}px`,
-      translate: `${(-100 * at.x) / at.width}% 0`,
-      ...(below
-        ? { top: `${at.y + at.r + 10}px` }
-        : { bottom: `${at.height - at.y + at.r + 10}px` }),
-    };
-    return html`<div class="tooltip" ${styled(style)} aria-hidden="true">${text}</div>`;
+    return tooltip(text, at.x / at.width, at.y + (below ? 1 : -1) * (at.r + 10), below);
   }
 
   /** All rows of the logs: what is said of an entry must not cover those that it is compared with. */
@@ -354,38 +325,11 @@ export class RaftStage extends Part {
     return { y: (y + h / 2) * zoom, r: (h * zoom) / 2 };
   }
 
-  #hoverText(subject: Subject, frame: Frame): string | undefined {
-    if (subject.kind === "entry") {
-      const { run } = this.controller;
-      const { replica, index } = subject;
-      const entry = run?.look((world) => world.entry(replica, index));
-      if (!run || !entry) {
-        return undefined;
-      }
-      const cells = [...run.details.logWindow(frame.view, index, 1)];
-      return `${entryLine(entry)} ${holdersText(index, entry.term, frame.view.replicas, cells)}`;
-    }
-    const text = hoverText(subject, frame);
-    if (subject.kind !== "message" || text === undefined) {
-      return text;
-    }
-    const carried = this.controller.run?.details.carried(subject.id) ?? "";
-    return carried === "" ? text : `${text}: ${carried}`;
-  }
-
-  #partition({ action }: ActionItem) {
-    if (this.controller.attempt(action)) {
-      this.controller.select([]);
-    }
-  }
-
   #do(item: MenuItem, subject: Subject) {
     if ("command" in item) {
       item.command.run(this.controller, subject);
-    } else if ("partition" in item.action) {
-      this.#partition(item);
-    } else {
-      this.controller.attempt(item.action);
+    } else if (this.controller.attempt(item.action) && "partition" in item.action) {
+      this.controller.select([]);
     }
     this.#close();
   }
@@ -405,13 +349,7 @@ export class RaftStage extends Part {
   }
 
   #onCanvas(event: MouseEvent): { x: number; y: number } {
-    const canvas = this.#canvas();
-    const box = canvas.getBoundingClientRect();
-    // A host may show the element scaled, as slides do.
-    return {
-      x: ((event.clientX - box.left) * canvas.clientWidth) / (box.width || 1),
-      y: ((event.clientY - box.top) * canvas.clientHeight) / (box.height || 1),
-    };
+    return pointOn(this.#canvas(), event);
   }
 
   #at(event: MouseEvent): Subject | undefined {
@@ -517,7 +455,7 @@ export class RaftStage extends Part {
   }
 
   #keydown(event: KeyboardEvent) {
-    if (this.plain || event.ctrlKey || event.metaKey || event.altKey) {
+    if (this.plain || hasModifier(event)) {
       return;
     }
     const { controller, pointed } = this;
@@ -525,27 +463,6 @@ export class RaftStage extends Part {
     if (command) {
       event.preventDefault();
       command.run(controller, pointed);
-    }
-  }
-}
-
-function hoverText(subject: Subject, { view, messages }: Frame): string | undefined {
-  switch (subject.kind) {
-    case "replica": {
-      const replica = view.replicas.find(({ id }) => id === subject.id);
-      return replica && replicaLabel(replica, view);
-    }
-    case "message": {
-      const message = findMessage(messages, subject.id);
-      return message && messageText(message);
-    }
-    case "entry":
-      return undefined;
-    case "link":
-      return `${replicaName(subject.from)} – ${replicaName(subject.to)}`;
-    case "client": {
-      const client = view.clients.find(({ id }) => id === subject.id);
-      return client && clientText(client);
     }
   }
 }

@@ -39,7 +39,6 @@ export function drawScrubber(brush: Brush, width: number, picture: ScrubberPictu
   const { theme } = brush;
   const { span, overview, marks } = picture;
   const place = (us: number) => shareOf(span, us) * width;
-  brush.bar(0, 0, width, SCRUBBER_HEIGHT, theme.ground);
   // The line goes on beyond what has happened: empty, for what is to come.
   brush.bar(0, BAND, width, BAND_HEIGHT, theme.faint);
   if (overview) {

@@ -11,6 +11,7 @@ import { shareOf, wholeRun } from "../core/time/scale.js";
 import { branchLabel, branchName, differsText } from "../text/branches.js";
 import { seconds } from "../text/names.js";
 import { commandButton } from "../ui/command-button.js";
+import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { styled } from "../ui/styled.js";
@@ -260,7 +261,7 @@ export class RaftBranches extends Part {
 
   #keydown(event: KeyboardEvent) {
     const { branches, picked } = this.controller.state;
-    if (!branches || event.ctrlKey || event.metaKey || event.altKey) {
+    if (!branches || hasModifier(event)) {
       return;
     }
     const rows = asTree(branches);

@@ -15,20 +15,18 @@ import {
   type Span,
   shareOf,
   showing,
-  ZOOM_STEP,
   zoomed,
 } from "../core/time/scale.js";
 import type { RunningWorld } from "../core/world/running-world.js";
-import { Brush } from "../stage/paint/brush.js";
-import { readTheme, type Theme } from "../stage/paint/palette.js";
 import { noticeText } from "../text/events/notices.js";
 import { count, replicaName, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
-import { fontScale } from "../ui/own-rem.js";
+import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
-import { styled } from "../ui/styled.js";
-import { drawScrubber, pinAt, SCRUBBER_HEIGHT, type ScrubberPicture } from "./paint.js";
+import { tooltip, tooltipStyle } from "../ui/tooltip.js";
+import { drawScrubber, pinAt, SCRUBBER_HEIGHT } from "./paint.js";
+import { TimeCanvas } from "./time-canvas.js";
 
 /** While the world runs, the run is looked at anew this often. */
 const RENEWED_MS = 400;
@@ -43,10 +41,9 @@ const LEAP = 0.1;
 export class RaftScrubber extends Part {
   static override properties = { pointed: { state: true } };
   static override readonly draws = ["frame", "branches", "span", "colours", "run"] as const;
-  /** The pin under the pointer, and where. */
-  declare private pointed: { mark: Notice; x: number } | undefined;
+  /** The pin under the pointer. */
+  declare private pointed: Notice | undefined;
 
-  #theme: Theme | undefined;
   #marks: readonly Notice[] = [];
   /** What the overview was taken for. */
   #seen = "";
@@ -56,18 +53,11 @@ export class RaftScrubber extends Part {
   #wantedUs: number | undefined;
   /** How finely the run is known; a long one more coarsely. */
   #slotUs = 1;
-  /** How wide the canvas is. */
-  #width = 0;
-  /** CSS pixels for a unit of the drawing. */
-  #zoom = 1;
-  readonly #resized = new ResizeObserver(() => {
-    this.#zoom = fontScale(this);
-    this.#width = this.#canvas()?.clientWidth ?? 0;
-    this.requestUpdate();
-  });
+  readonly #canvas = new TimeCanvas(this, () => this.requestUpdate());
 
   static override styles = [
     shared,
+    tooltipStyle,
     css`
       :host {
         position: relative;
@@ -109,54 +99,22 @@ export class RaftScrubber extends Part {
         border-radius: 5px;
         background: inherit;
       }
-      .tooltip {
-        position: absolute;
-        inset-block-end: calc(100% + 4px);
-        z-index: 2;
-        width: max-content;
-        max-width: 16rem;
-        padding: 0.25rem 0.5rem;
-        border-radius: 6px;
-        background: var(--_ink);
-        color: var(--_ground);
-        font-size: 0.8125rem;
-        pointer-events: none;
-        translate: -50% 0;
-      }
       @media (forced-colors: active) {
         .now {
           forced-color-adjust: none;
           background: Highlight;
         }
-        canvas {
-          forced-color-adjust: none;
-          --raft-ground: Canvas;
-          --raft-surface: Canvas;
-          --raft-ink: CanvasText;
-          --raft-muted: CanvasText;
-          --raft-line: Canvas;
-          --raft-accent: Highlight;
-          --raft-danger: CanvasText;
-          --raft-success: CanvasText;
-        }
       }
     `,
   ];
 
-  override connectedCallback(): void {
-    super.connectedCallback();
-    this.#resized.observe(this);
-  }
-
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.#resized.disconnect();
     this.#dragging = false;
   }
 
   override stateChanged(before: State, after: State): void {
     if (before.colours !== after.colours) {
-      this.#theme = undefined;
       this.#seen = "";
     }
     if (before.run !== after.run) {
@@ -207,13 +165,7 @@ export class RaftScrubber extends Part {
         <canvas aria-hidden="true"></canvas>
         <div class="now"></div>
       </div>
-      ${
-        pointed
-          ? html`<div class="tooltip" ${styled({ left: `${pointed.x}px` })} aria-hidden="true">
-              ${seconds(pointed.mark.at_us)}: ${noticeText(pointed.mark)}
-            </div>`
-          : nothing
-      }
+      ${pointed ? this.#tooltip(pointed) : nothing}
     `;
   }
 
@@ -241,8 +193,9 @@ export class RaftScrubber extends Part {
     return this.controller.state.span ?? this.controller.time.whole;
   }
 
-  #canvas(): HTMLCanvasElement | null {
-    return this.renderRoot.querySelector("canvas");
+  #tooltip(mark: Notice) {
+    const text = `${seconds(mark.at_us)}: ${noticeText(mark)}`;
+    return tooltip(text, shareOf(this.#span(), mark.at_us), -4, false);
   }
 
   /** The handle is where it is wanted, though the world may not be there yet. */
@@ -252,7 +205,8 @@ export class RaftScrubber extends Part {
       const share = shareOf(this.#span(), this.#wantedUs ?? nowUs);
       handle.hidden = share < 0 || share > 1;
       // By whole pixels of the screen: in a long run most frames then move nothing.
-      const x = Math.round(share * this.#width * devicePixelRatio) / devicePixelRatio;
+      const { width, zoom } = this.#canvas;
+      const x = Math.round(share * width * zoom * devicePixelRatio) / devicePixelRatio;
       const transform = `translateX(${x}px)`;
       if (handle.style.transform !== transform) {
         handle.style.transform = transform;
@@ -263,7 +217,7 @@ export class RaftScrubber extends Part {
   /** Looks at the run anew and draws it, if there is something else to see. */
   #look(): void {
     const { run, branches, playing, seeking } = this.controller.state;
-    const width = this.#width;
+    const { width } = this.#canvas;
     if (!run || !branches || width === 0) {
       return;
     }
@@ -282,13 +236,12 @@ export class RaftScrubber extends Part {
     const { from_us, to_us } = span;
     this.#marks = run.look((world) => world.marks(branches.shown, from_us, to_us, MARKS_MAX)) ?? [];
     const shown = branches.branches.find(({ id }) => id === branches.shown);
-    this.#draw(width, {
-      span,
-      overview: this.#overview(run, branches.shown, span, width),
-      marks: this.#marks,
-      endUs,
-      leftUs: shown?.parent === undefined ? undefined : shown.left_at.at_us,
-    });
+    const overview = this.#overview(run, branches.shown, span, width);
+    const leftUs = shown?.parent === undefined ? undefined : shown.left_at.at_us;
+    const brush = this.#canvas.clear(SCRUBBER_HEIGHT);
+    if (brush) {
+      drawScrubber(brush, width, { span, overview, marks: this.#marks, endUs, leftUs });
+    }
   }
 
   #overview(run: RunningWorld, branch: number, span: Span, width: number): Overview | undefined {
@@ -306,26 +259,10 @@ export class RaftScrubber extends Part {
     return look();
   }
 
-  #draw(width: number, picture: ScrubberPicture): void {
-    const canvas = this.#canvas();
-    const ctx = canvas?.getContext("2d", { alpha: false });
-    if (!canvas || !ctx) {
-      return;
-    }
-    const pixels = Math.min(3, Math.max(1, devicePixelRatio));
-    canvas.width = Math.round(width * pixels);
-    const scale = pixels * this.#zoom;
-    canvas.height = Math.round(SCRUBBER_HEIGHT * scale);
-    this.#theme ??= readTheme(canvas, ctx);
-    ctx.setTransform(scale, 0, 0, scale, 0, 0);
-    drawScrubber(new Brush(ctx, this.#theme), width / this.#zoom, picture);
-  }
-
   // --- pointer, wheel and keys ---
 
   #timeAt(event: MouseEvent): number {
-    const box = this.#canvas()?.getBoundingClientRect();
-    const share = box ? (event.clientX - box.left) / box.width : 0;
+    const share = this.#canvas.pointOf(event).x / Math.max(1, this.#canvas.width);
     return Math.max(0, momentAt(this.#span(), Math.min(1, Math.max(0, share))));
   }
 
@@ -346,30 +283,21 @@ export class RaftScrubber extends Part {
     this.#dragging = true;
     this.pointed = undefined;
     // A pin is met exactly, though a finger is not.
-    this.#want(this.#pinUnder(event)?.mark.at_us ?? this.#timeAt(event));
+    this.#want(this.#pinUnder(event)?.at_us ?? this.#timeAt(event));
   }
 
   #move(event: PointerEvent) {
     if (this.#dragging) {
       this.#want(this.#timeAt(event));
     } else if (event.pointerType === "mouse") {
-      const pin = this.#pinUnder(event);
-      if (pin?.mark !== this.pointed?.mark) {
-        this.pointed = pin;
-      }
+      this.pointed = this.#pinUnder(event);
     }
   }
 
-  #pinUnder(event: MouseEvent): { mark: Notice; x: number } | undefined {
-    const box = this.#canvas()?.getBoundingClientRect();
-    // A host may show the element scaled.
-    const scale = ((box?.width ?? 0) / (this.#width || 1)) * this.#zoom;
-    if (!box || scale === 0 || event.clientY - box.top > (scale * SCRUBBER_HEIGHT) / 3) {
-      return undefined;
-    }
-    const x = (event.clientX - box.left) / scale;
-    const mark = pinAt(this.#marks, this.#span(), this.#width / this.#zoom, x);
-    return mark && { mark, x: shareOf(this.#span(), mark.at_us) * this.#width };
+  #pinUnder(event: MouseEvent): Notice | undefined {
+    const { x, y } = this.#canvas.pointOf(event);
+    const amongPins = y <= SCRUBBER_HEIGHT / 3;
+    return amongPins ? pinAt(this.#marks, this.#span(), this.#canvas.width, x) : undefined;
   }
 
   #release() {
@@ -380,26 +308,17 @@ export class RaftScrubber extends Part {
     this.pointed = undefined;
   }
 
-  /** Zooms with Ctrl, or where the slider has the focus; else the wheel is the page's. Sideways it moves along. */
   #wheel(event: WheelEvent) {
-    const { controller } = this;
-    const sideways = event.shiftKey ? event.deltaY || event.deltaX : event.deltaX;
-    if (Math.abs(sideways) > Math.abs(event.shiftKey ? 0 : event.deltaY)) {
-      event.preventDefault();
-      controller.time.showSpan(
-        moved(this.#span(), this.controller.time.whole, Math.sign(sideways) * LEAP),
-      );
-    } else if (event.ctrlKey || event.metaKey || this.renderRoot.querySelector(":focus")) {
-      event.preventDefault();
-      const by = event.deltaY < 0 ? ZOOM_STEP : 1 / ZOOM_STEP;
-      controller.time.showSpan(
-        zoomed(this.#span(), this.controller.time.whole, this.#timeAt(event), by),
-      );
-    }
+    const { time } = this.controller;
+    this.#canvas.wheel(
+      event,
+      (px) => time.showSpan(moved(this.#span(), time.whole, Math.sign(px) * LEAP)),
+      (by) => time.showSpan(zoomed(this.#span(), time.whole, this.#timeAt(event), by)),
+    );
   }
 
   #keydown(event: KeyboardEvent) {
-    if (event.ctrlKey || event.metaKey || event.altKey) {
+    if (hasModifier(event)) {
       return;
     }
     const span = this.#span();

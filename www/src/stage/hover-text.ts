@@ -1,0 +1,37 @@
+/** What the stage says about the subject under the pointer. */
+
+import { findMessage } from "../core/in-flight.js";
+import type { Frame } from "../core/session.js";
+import type { Subject } from "../core/subject.js";
+import type { RunningWorld } from "../core/world/running-world.js";
+import { entryLine, holdersText } from "../text/entries.js";
+import { clientText, replicaLabel } from "../text/labels.js";
+import { messageText } from "../text/messages.js";
+import { replicaName } from "../text/names.js";
+
+/** `undefined` if the subject is gone. */
+export function hoverText(subject: Subject, { view, messages }: Frame, run: RunningWorld) {
+  switch (subject.kind) {
+    case "replica": {
+      const replica = view.replicas.find(({ id }) => id === subject.id);
+      return replica && replicaLabel(replica, view);
+    }
+    case "message": {
+      const message = findMessage(messages, subject.id);
+      const carried = message && run.details.carried(subject.id);
+      return message && messageText(message) + (carried ? `: ${carried}` : "");
+    }
+    case "entry": {
+      const { replica, index } = subject;
+      const entry = run.look((world) => world.entry(replica, index));
+      const cells = [...run.details.logWindow(view, index, 1)];
+      return entry && `${entryLine(entry)} ${holdersText(index, entry.term, view.replicas, cells)}`;
+    }
+    case "link":
+      return `${replicaName(subject.from)} – ${replicaName(subject.to)}`;
+    case "client": {
+      const client = view.clients.find(({ id }) => id === subject.id);
+      return client && clientText(client);
+    }
+  }
+}
