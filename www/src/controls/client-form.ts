@@ -7,6 +7,7 @@ import type { State } from "../core/state.js";
 import { answerText, operationText, replicaName } from "../text/names.js";
 import { driftOf, READ_MODES, type ReadModeName, readModeOf } from "../text/read-modes.js";
 import { say } from "../text/say.js";
+import { choicesOf, select } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
@@ -56,7 +57,6 @@ export class RaftClientForm extends Part {
         min-height: 1.45em;
         max-height: 5lh;
         overflow: auto;
-        overflow-wrap: anywhere;
         unicode-bidi: isolate;
       }
       /* On a phone a write has one line: the words beside its fields are left to those who can't see. */
@@ -80,10 +80,6 @@ export class RaftClientForm extends Part {
         output:empty {
           display: none;
         }
-      }
-      output b {
-        font-family: var(--_mono);
-        font-size: 0.875rem;
       }
       [data-state="failed"] {
         color: var(--_danger);
@@ -174,20 +170,11 @@ export class RaftClientForm extends Part {
 
   #readModes() {
     const choices = { as_set: words.as_in_the_settings, ...READ_MODES };
-    return html`<label>
+    return html`<label title=${words.read_about}>
       ${words.read}
-      <select
-        .value=${this.reads}
-        title=${words.read_about}
-        @change=${(event: Event) => {
-          this.reads = (event.target as HTMLSelectElement).value as Reads;
-        }}
-      >
-        ${Object.entries(choices).map(
-          ([name, text]) =>
-            html`<option value=${name} ?selected=${name === this.reads}>${text}</option>`,
-        )}
-      </select>
+      ${select(this.reads, choicesOf(choices), (reads) => {
+        this.reads = reads;
+      })}
     </label>`;
   }
 
@@ -244,11 +231,9 @@ function readOperation(kind: Kind, form: FormData): Operation {
     case "delete":
       return { delete: { key } };
     case "compare_and_set": {
-      const expected = field("expected");
-      const swap = { key, value: field("value") };
-      return {
-        compare_and_set: expected === "" ? { ...swap, expected: undefined } : { ...swap, expected },
-      };
+      // An empty field expects the key to be absent.
+      const expected = field("expected") || undefined;
+      return { compare_and_set: { key, value: field("value"), expected } };
     }
   }
 }

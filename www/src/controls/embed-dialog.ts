@@ -3,13 +3,12 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { pictureOf } from "../stage/picture.js";
 import { dialog } from "../ui/dialog.css.js";
-import { closeIcon } from "../ui/icons.js";
+import { dialogHeader } from "../ui/dialog.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
 export class RaftEmbedDialog extends Part {
   static override properties = { moment: { state: true } };
-  static override readonly draws = [] as const;
   /** As it was when the dialog was opened. */
   declare private moment: { readonly link: string; readonly picture: string } | undefined;
 
@@ -33,12 +32,7 @@ export class RaftEmbedDialog extends Part {
         ${words.embed}
       </button>
       <div popover role="dialog" aria-labelledby="title" @toggle=${this.#toggled}>
-        <header>
-          <h2 id="title">${words.embed_this_moment}</h2>
-          <button class="plain" aria-label=${words.close} @click=${() => this.#popover()?.hidePopover()}>
-            ${closeIcon}
-          </button>
-        </header>
+        ${dialogHeader(words.embed_this_moment, words.close, () => this.#popover()?.hidePopover())}
         ${
           moment
             ? html`<raft-snippet .controller=${controller} .link=${moment.link} .picture=${moment.picture}></raft-snippet>`

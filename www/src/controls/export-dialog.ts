@@ -7,8 +7,9 @@ import type { Span } from "../core/time/scale.js";
 import { errorText } from "../core/world/errors.js";
 import { EXPORTS } from "../text/exports.js";
 import { dialog } from "../ui/dialog.css.js";
+import { dialogHeader } from "../ui/dialog.js";
 import { choiceField, numberField } from "../ui/fields.js";
-import { closeIcon, saveIcon } from "../ui/icons.js";
+import { saveIcon } from "../ui/icons.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -26,7 +27,6 @@ export class RaftExportDialog extends Part {
     progress: { state: true },
     fault: { state: true },
   };
-  static override readonly draws = [] as const;
   declare private format: ExportFormat;
   declare private span: Span;
   /** How far the shown branch was run when the dialog was opened. */
@@ -56,7 +56,6 @@ export class RaftExportDialog extends Part {
       }
       .about {
         margin-top: 0.3rem;
-        overflow-wrap: anywhere;
       }
       .fault {
         color: var(--_danger);
@@ -81,10 +80,7 @@ export class RaftExportDialog extends Part {
         ${words.export}
       </button>
       <div popover role="dialog" aria-labelledby="title" @toggle=${this.#toggled}>
-        <header>
-          <h2 id="title">${words.export_what_happened}</h2>
-          <button class="plain" aria-label=${words.close} @click=${this.#close}>${closeIcon}</button>
-        </header>
+        ${dialogHeader(words.export_what_happened, words.close, () => this.#close())}
         ${choiceField(words.format, format, TITLES, (format) => {
           this.#stop();
           this.format = format;

@@ -3,7 +3,7 @@ import { css, html } from "lit";
 import words from "../../../src/text/en/help.json" with { type: "json" };
 import { COMMANDS, keyName, MOVES } from "../core/commands.js";
 import { dialog } from "../ui/dialog.css.js";
-import { closeIcon } from "../ui/icons.js";
+import { dialogHeader } from "../ui/dialog.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
@@ -62,16 +62,7 @@ export class RaftHelp extends Part {
 
   override render() {
     return html`<div popover role="dialog" aria-labelledby="title" @toggle=${this.#toggled}>
-      <header>
-        <h2 id="title">${words.what_you_can_do}</h2>
-        <button
-          class="plain"
-          aria-label=${words.close_the_help}
-          @click=${() => this.controller.showHelp(false)}
-        >
-          ${closeIcon}
-        </button>
-      </header>
+      ${dialogHeader(words.what_you_can_do, words.close_the_help, () => this.controller.showHelp(false))}
       <p>
         ${words.click}
       </p>

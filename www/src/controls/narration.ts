@@ -12,10 +12,12 @@ import type { State, Told } from "../core/state.js";
 import { Trace } from "../core/time/trace.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { happeningText } from "../text/events/happenings.js";
-import { SORTS, type Sort, sortOf } from "../text/events/sorts.js";
+import { SORTS, sortOf } from "../text/events/sorts.js";
 import { flawText } from "../text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
+import { checkBox, choicesOf, select } from "../ui/fields.js";
+import { momentStyle } from "../ui/moments.css.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -56,6 +58,7 @@ export class RaftNarration extends Part {
   static override styles = [
     shared,
     panel,
+    momentStyle,
     css`
       header {
         position: sticky;
@@ -101,7 +104,6 @@ export class RaftNarration extends Part {
       li span {
         max-height: 6lh;
         overflow: auto;
-        overflow-wrap: anywhere;
         unicode-bidi: isolate;
       }
       li.hum {
@@ -123,24 +125,8 @@ export class RaftNarration extends Part {
         content: "⚠ ";
         color: var(--_danger);
       }
-      li button {
-        min-height: 1.5rem;
-        min-width: 0;
-        padding: 0;
-        justify-content: start;
-        border-color: transparent;
-        background: none;
-        color: var(--_muted);
+      .moment {
         font-size: 0.75rem;
-        font-variant-numeric: tabular-nums;
-      }
-      li button:hover {
-        color: var(--_ink);
-      }
-      @media (pointer: coarse) {
-        li button {
-          min-height: 2.5rem;
-        }
       }
     `,
   ];
@@ -221,17 +207,7 @@ export class RaftNarration extends Part {
     return html`
       <header>
         <h2 id="heading">${words.what_happened}</h2>
-        <label>
-          <input
-            type="checkbox"
-            .checked=${told !== undefined}
-            @change=${({ target }: Event) => {
-              const { checked } = target as HTMLInputElement;
-              this.controller.tell(checked ? EVERYTHING : undefined);
-            }}
-          />
-          ${words.everything}
-        </label>
+        ${checkBox(words.everything, told !== undefined, (on) => this.controller.tell(on ? EVERYTHING : undefined))}
       </header>
       ${flaw === undefined ? nothing : html`<p class="flaw">${flawText(flaw)}</p>`}
       ${told ? this.#filters(told) : nothing}
@@ -241,8 +217,8 @@ export class RaftNarration extends Part {
         ${repeat(
           lines,
           ({ key }) => key,
-          (line) => html`<li class=${line.alarms ? "alarm" : line.weight > 0 ? "" : "hum"}>
-            <button
+          (line) => html`<li class=${line.alarms ? "alarm" : ""}>
+            <button class="moment"
               title=${words.back_to_this_moment}
               aria-label=${say(words.back_to, { time: seconds(line.atUs) })}
               @click=${() => this.controller.goTo(line.event)}
@@ -263,36 +239,15 @@ export class RaftNarration extends Part {
       ...(view?.replicas.map(({ id }) => [id, replicaName(id)] as const) ?? []),
       ...(view?.clients.map(({ id }) => [-id, sentenceCase(clientName(id))] as const) ?? []),
     ];
+    const tell = (change: Partial<typeof told>) => this.controller.tell({ ...told, ...change });
     return html`<div class="filters">
       <label>
         ${words.at}
-        <select
-          @change=${(event: Event) => {
-            const { value } = event.target as HTMLSelectElement;
-            this.controller.tell({ ...told, at: value === "" ? undefined : Number(value) });
-          }}
-        >
-          <option value="" ?selected=${told.at === undefined}>${words.all}</option>
-          ${places.map(
-            ([place, name]) =>
-              html`<option value=${place} ?selected=${place === told.at}>${name}</option>`,
-          )}
-        </select>
+        ${select(told.at, [[undefined, words.all], ...places], (at) => tell({ at }))}
       </label>
       <label>
         ${words.of}
-        <select
-          @change=${({ target }: Event) => {
-            const { value } = target as HTMLSelectElement;
-            this.controller.tell({ ...told, sort: value === "" ? undefined : (value as Sort) });
-          }}
-        >
-          <option value="" ?selected=${told.sort === undefined}>${words.all_kinds}</option>
-          ${Object.entries(SORTS).map(
-            ([sort, name]) =>
-              html`<option value=${sort} ?selected=${sort === told.sort}>${name}</option>`,
-          )}
-        </select>
+        ${select(told.sort, [[undefined, words.all_kinds], ...choicesOf(SORTS)], (sort) => tell({ sort }))}
       </label>
       <label>
         ${words.with}
@@ -300,9 +255,7 @@ export class RaftNarration extends Part {
           placeholder=${words.sought}
           maxlength=${SOUGHT_MAX}
           .value=${live(told.sought)}
-          @input=${(event: Event) => {
-            this.controller.tell({ ...told, sought: (event.target as HTMLInputElement).value });
-          }}
+          @input=${({ target }: Event) => tell({ sought: (target as HTMLInputElement).value })}
         />
       </label>
     </div>`;
@@ -345,7 +298,7 @@ export class RaftNarration extends Part {
       ({ row, text }) => {
         const at = seconds(trace.at(row, HappeningField.AtUs));
         return html`<li>
-          <button
+          <button class="moment"
             title=${words.go_to_this_moment}
             aria-label=${say(words.to, { time: at })}
             @click=${() => {

@@ -3,7 +3,8 @@ import { css, html, nothing, type PropertyValues } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { COMMANDS } from "../core/commands.js";
 import { commandButton } from "../ui/command-button.js";
-import { closeIcon, linkIcon, saveIcon } from "../ui/icons.js";
+import { closeButton } from "../ui/dialog.js";
+import { linkIcon, saveIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
@@ -81,9 +82,7 @@ export class RaftShare extends Part {
           : html`<label class="link">
               ${words.link}
               <input readonly .value=${link} @focus=${(event: Event) => (event.target as HTMLInputElement).select()} />
-              <button class="plain" aria-label=${words.close_the_link} @click=${() => controller.sharing.closeLink()}>
-                ${closeIcon}
-              </button>
+              ${closeButton(words.close_the_link, () => controller.sharing.closeLink())}
             </label>`
       }`;
   }

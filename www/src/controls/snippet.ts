@@ -3,6 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { download } from "../core/time/save.js";
 import { SYSTEMS, type System, snippet, takesPicture } from "../text/snippets.js";
+import { choicesOf, select } from "../ui/fields.js";
 import { saveIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -14,7 +15,6 @@ export class RaftSnippet extends Part {
     system: { state: true },
     pictured: { state: true },
   };
-  static override readonly draws = [] as const;
   /** What is to be shown, with its `#`. */
   declare link: string;
   /** An SVG of it. */
@@ -67,12 +67,9 @@ export class RaftSnippet extends Part {
     return html`<div class="buttons">
         <label>
           ${words.for}
-          <select @change=${this.#choose}>
-            ${Object.entries(SYSTEMS).map(
-              ([name, title]) =>
-                html`<option value=${name} ?selected=${name === system}>${title}</option>`,
-            )}
-          </select>
+          ${select(system, choicesOf(SYSTEMS), (system) => {
+            this.system = system;
+          })}
         </label>
         <button @click=${this.#copy}>${words.copy}</button>
         <label title=${words.embed_picture_about}>
@@ -98,10 +95,6 @@ export class RaftSnippet extends Part {
         ${system === "html" ? words.embed_hugo : nothing}
       </p>`;
   }
-
-  readonly #choose = (event: Event) => {
-    this.system = (event.target as HTMLSelectElement).value as System;
-  };
 
   readonly #choosePicture = (event: Event) => {
     this.pictured = (event.target as HTMLInputElement).checked;

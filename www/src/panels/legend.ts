@@ -9,9 +9,9 @@ import {
   isMessage,
   LEGEND_KINDS,
   type LegendKind,
-  type OtherKind,
 } from "../stage/paint/marks/legend-shapes.js";
 import { messageMeaning } from "../text/messages.js";
+import { checkBox } from "../ui/fields.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -27,46 +27,6 @@ const PINS = [
   ["▂▅", words.bar_commits],
   ["▔▁", words.bar_faults],
 ] as const;
-
-const MEANINGS: Record<OtherKind, string> = {
-  leader: words.leader,
-  candidate: words.candidate,
-  pre_candidate: words.pre_candidate,
-  follower: words.follower,
-  learner: words.learner,
-  outsider: words.outsider,
-  joint: words.joint,
-  paused: words.paused,
-  clock_rate: words.clock_rate,
-  clock_stalled: words.clock_stalled,
-  crashed: words.crashed,
-  votes: words.votes,
-  lease: words.lease,
-  handover: words.handover,
-  waiting: words.waiting,
-  receiving: words.receiving,
-  disk_write: words.disk_write,
-  disk_corrupt: words.disk_corrupt,
-  election_timer: words.election_timer,
-  heartbeat_timer: words.heartbeat_timer,
-  entry_committed: words.entry_committed,
-  entry_uncommitted: words.entry_uncommitted,
-  entry_not_durable: words.entry_not_durable,
-  entry_noop: words.entry_noop,
-  entry_configuration: words.entry_configuration,
-  commit_index: words.commit_index,
-  compacted: words.compacted,
-  covered: words.covered,
-  applied: words.applied,
-  match_index: words.match_index,
-  next_index: words.next_index,
-  message_held: words.message_held,
-  message_duplicate: words.message_duplicate,
-  message_lost: words.message_lost,
-  link_cut: words.link_cut,
-  link_cut_one_way: words.link_cut_one_way,
-  link_clogged: words.link_clogged,
-};
 
 export class RaftLegend extends Part {
   static override properties = { whole: { state: true } };
@@ -136,23 +96,16 @@ export class RaftLegend extends Part {
       <p class="muted">
         ${words.colours}
       </p>
-      <label>
-        <input
-          type="checkbox"
-          .checked=${this.whole}
-          @change=${({ target }: Event) => {
-            this.whole = (target as HTMLInputElement).checked;
-          }}
-        />
-        ${words.also_what_is_not_there}
-      </label>
+      ${checkBox(words.also_what_is_not_there, this.whole, (whole) => {
+        this.whole = whole;
+      })}
       <ul>
         ${repeat(
           this.#kinds(),
           (kind) => kind,
           (kind) => html`<li>
             <canvas data-kind=${kind} aria-hidden="true"></canvas>
-            <span>${isMessage(kind) ? messageMeaning(kind) : MEANINGS[kind]}</span>
+            <span>${isMessage(kind) ? messageMeaning(kind) : words[kind]}</span>
           </li>`,
         )}
       </ul>

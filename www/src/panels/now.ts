@@ -20,7 +20,6 @@ export class RaftNow extends Part {
         padding-inline-start: 0.5rem;
         border-inline-start: 4px solid var(--_accent);
         font-size: 0.8125rem;
-        overflow-wrap: anywhere;
       }
     `,
   ];

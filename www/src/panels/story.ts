@@ -10,6 +10,7 @@ import { flawStory, flawText } from "../text/flaws.js";
 import { seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
+import { momentStyle } from "../ui/moments.css.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -23,6 +24,7 @@ export class RaftStory extends Part {
   static override styles = [
     shared,
     panel,
+    momentStyle,
     css`
       h2,
       p,
@@ -100,26 +102,9 @@ export class RaftStory extends Part {
         font-size: 0.75rem;
         font-weight: 700;
       }
-      li span:first-child,
-      li button {
+      li span:first-child {
         color: var(--_muted);
         font-variant-numeric: tabular-nums;
-      }
-      li button {
-        min-height: 1.5rem;
-        min-width: 0;
-        padding: 0;
-        justify-content: start;
-        border-color: transparent;
-        background: none;
-      }
-      li button:hover {
-        color: var(--_ink);
-      }
-      @media (pointer: coarse) {
-        li button {
-          min-height: 2.5rem;
-        }
       }
     `,
   ];
@@ -207,7 +192,7 @@ export class RaftStory extends Part {
         const moment = moments[at];
         const us = step.on === undefined ? (step.at_us ?? moment?.at_us) : moment?.at_us;
         return html`<li class=${now ? "now" : told && at < came ? "past" : "to-come"}>
-          <button
+          <button class="moment"
             title=${at < came ? words.back_to_this_step : words.on_to_this_step}
             aria-current=${now ? "step" : nothing}
             @click=${() => this.controller.time.toStep(at)}
@@ -236,7 +221,7 @@ export class RaftStory extends Part {
         ${shown.map(
           ({ at_us, do: action }, at) => html`${from + at === done ? here : nothing}
             <li class=${at_us <= nowUs ? "past" : "to-come"}>
-              <button
+              <button class="moment"
                 title=${words.go_to_this_moment}
                 aria-label=${say(words.to, { time: seconds(at_us) })}
                 @click=${() => this.controller.time.seek({ to: { time_us: at_us } })}
@@ -264,7 +249,7 @@ export class RaftStory extends Part {
       <ol>
         ${plot.slice(0, ACTIONS_MAX).map(
           ({ after_events, at_us, action }) => html`<li>
-            <button
+            <button class="moment"
               title=${words.go_to_the_moment_before}
               aria-label=${say(words.to, { time: seconds(at_us) })}
               @click=${() => this.controller.goTo(after_events)}

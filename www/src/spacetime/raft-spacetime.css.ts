@@ -11,7 +11,8 @@ export const spacetimeStyles = css`
     min-height: 0;
     overflow-y: auto;
   }
-  .tools {
+  .tools,
+  .doing {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
@@ -52,9 +53,6 @@ export const spacetimeStyles = css`
   .about {
     flex: none;
   }
-  .about > p:first-child {
-    overflow-wrap: anywhere;
-  }
   h2 {
     font-size: 0.8125rem;
     color: var(--_muted);
@@ -64,10 +62,6 @@ export const spacetimeStyles = css`
     font-weight: 650;
   }
   .doing {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0.25rem 0.5rem;
     margin-block: 0.25rem;
   }
   .chains {
@@ -75,26 +69,7 @@ export const spacetimeStyles = css`
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr));
     gap: 0.25rem 1rem;
   }
-  li button {
-    display: block;
-    width: 100%;
-    min-height: 1.5rem;
-    padding: 0.0625rem 0.25rem;
-    border-color: transparent;
-    background: none;
-    text-align: start;
-    font-size: 0.8125rem;
-    overflow-wrap: anywhere;
-  }
-  li button:hover {
-    background: var(--_tint);
-  }
-  li button[aria-current] {
+  .cause[aria-current] {
     box-shadow: inset 3px 0 var(--_accent);
-  }
-  @media (pointer: coarse) {
-    li button {
-      min-height: 2.5rem;
-    }
   }
 `;

@@ -16,7 +16,9 @@ import { count, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { TimeCanvas } from "../timeline/time-canvas.js";
 import { pixelRatio } from "../ui/canvas.js";
+import { checkBox } from "../ui/fields.js";
 import { hasModifier } from "../ui/keys.js";
+import { momentStyle } from "../ui/moments.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
@@ -64,7 +66,7 @@ export class RaftSpacetime extends Part {
     }
   });
 
-  static override styles = [shared, tooltipStyle, spacetimeStyles];
+  static override styles = [shared, momentStyle, tooltipStyle, spacetimeStyles];
 
   constructor() {
     super();
@@ -132,16 +134,9 @@ export class RaftSpacetime extends Part {
         <button ?disabled=${this.#span === undefined} @click=${() => this.#follow()} title=${words.follow_the_present}>
           ${words.to_the_present}
         </button>
-        <label>
-          <input
-            type="checkbox"
-            .checked=${this.listed}
-            @change=${(event: Event) => {
-              this.listed = (event.target as HTMLInputElement).checked;
-            }}
-          />
-          ${words.as_a_list}
-        </label>
+        ${checkBox(words.as_a_list, this.listed, (listed) => {
+          this.listed = listed;
+        })}
         <span class="muted">${this.progress}</span>
       </div>
       <div

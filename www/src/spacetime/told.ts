@@ -96,7 +96,7 @@ function chain(told: Told, rows: readonly number[], label: string) {
 function line(told: Told, row: number) {
   return html`<li>
     <button
-      class="plain"
+      class="cause"
       aria-current=${row === told.selected ? "true" : nothing}
       @click=${() => told.select(row, true)}
     >

@@ -2,7 +2,7 @@
 import { css, html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../text/say.js";
-import { closeIcon } from "../ui/icons.js";
+import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
 import { shared } from "../ui/shared.css.js";
 import type { Menu, MenuItem } from "./menu-items.js";
@@ -129,9 +129,7 @@ export class RaftActionMenu extends LitElement {
     return html`
       <header>
         <span id="title">${menu.title}</span>
-        <button class="plain" aria-label=${words.close_the_menu} @click=${() => this.dismiss()}>
-          ${closeIcon}
-        </button>
+        ${closeButton(words.close_the_menu, this.dismiss)}
       </header>
       ${
         menu.items.length === 0

@@ -6,7 +6,6 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/comparison.json" with { type: "json" };
 import type { ComparedReplica, Comparison, EntryView, Side, Told } from "../../pkg/raftarium.js";
 import { standingIn } from "../core/membership.js";
-import type { State } from "../core/state.js";
 import { actionPhrase, branchNameOf, momentText } from "../text/branches.js";
 import { violationText } from "../text/events/violations.js";
 import {
@@ -19,7 +18,8 @@ import {
   stateName,
 } from "../text/names.js";
 import { counted, say, shown } from "../text/say.js";
-import { closeIcon } from "../ui/icons.js";
+import { dialog } from "../ui/dialog.css.js";
+import { dialogHeader } from "../ui/dialog.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
@@ -31,27 +31,14 @@ export class RaftCompare extends Part {
 
   static override styles = [
     shared,
+    dialog,
     css`
       dialog {
         width: min(64rem, calc(100vw - 1rem));
         max-height: calc(100dvh - 1rem);
-        overflow: auto;
         overscroll-behavior: contain;
         padding: 0.75rem 1rem 1rem;
-        border: 1px solid var(--_edge);
-        border-radius: 10px;
-        background: var(--_surface);
-        color: var(--_ink);
         box-shadow: 0 12px 40px rgb(0 0 0 / 30%);
-      }
-      dialog::backdrop {
-        background: rgb(0 0 0 / 30%);
-      }
-      header {
-        display: flex;
-        align-items: center;
-        justify-content: space-between;
-        gap: 0.5rem;
       }
       h3 {
         margin-block: 0.875rem 0.25rem;
@@ -109,10 +96,6 @@ export class RaftCompare extends Part {
     `,
   ];
 
-  override stateChanged(before: State, after: State): void {
-    super.stateChanged(before, after);
-  }
-
   override updated(): void {
     const dialog = this.renderRoot.querySelector("dialog");
     const wanted = this.controller.state.comparison !== undefined;
@@ -125,19 +108,11 @@ export class RaftCompare extends Part {
     const { comparison, branches } = this.controller.state;
     const a = branchNameOf(branches, comparison?.a ?? 0);
     const b = branchNameOf(branches, comparison?.b ?? 0);
-    return html`<dialog aria-labelledby="title" @close=${() => this.controller.time.closeComparison()}>
+    const close = () => this.controller.time.closeComparison();
+    return html`<dialog aria-labelledby="title" @close=${close}>
       ${
         comparison
-          ? html`<header>
-                <h2 id="title">${words.two_branches}</h2>
-                <button
-                  class="plain"
-                  aria-label=${words.close_the_comparison}
-                  @click=${() => this.controller.time.closeComparison()}
-                >
-                  ${closeIcon}
-                </button>
-              </header>
+          ? html`${dialogHeader(words.two_branches, words.close_the_comparison, close)}
               ${comparison.result ? this.#result(comparison.result, a, b) : this.#progress(comparison)}`
           : html`<h2 id="title" hidden></h2>`
       }

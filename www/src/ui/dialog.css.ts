@@ -2,6 +2,7 @@
 import { css } from "lit";
 
 export const dialog = css`
+  dialog,
   [popover] {
     max-height: calc(100dvh - 2rem);
     overflow: auto;
@@ -11,7 +12,7 @@ export const dialog = css`
     background: var(--_surface);
     color: var(--_ink);
   }
-  [popover]::backdrop {
+  ::backdrop {
     background: rgb(0 0 0 / 30%);
   }
   header,

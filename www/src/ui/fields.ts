@@ -68,22 +68,37 @@ export function choiceField<K extends string>(
   choices: Record<K, string>,
   set: (value: K) => void,
 ) {
-  const change = (event: Event) => set((event.target as HTMLSelectElement).value as K);
   return html`<label class="field">
     <span>${label}</span>
-    <select .value=${live(value)} @change=${change}>
-      ${Object.entries<string>(choices).map(
-        ([name, text]) => html`<option value=${name} ?selected=${name === value}>${text}</option>`,
-      )}
-    </select>
+    ${select(value, choicesOf(choices), set)}
   </label>`;
 }
 
 /** Yes or no. */
 export function checkField(label: string, value: boolean, set: (value: boolean) => void) {
+  return checkBox(label, value, set, "check");
+}
+
+/** Yes or no, in a line of text and not among a panel's fields. */
+export function checkBox(label: string, value: boolean, set: (value: boolean) => void, kind = "") {
   const change = (event: Event) => set((event.target as HTMLInputElement).checked);
-  return html`<label class="check">
+  return html`<label class=${kind}>
     <input type="checkbox" .checked=${live(value)} @change=${change} />
     <span>${label}</span>
   </label>`;
+}
+
+type Choice<T> = readonly [value: T, text: string];
+
+/** A bare list to choose from. The caller puts a label around it. */
+export function select<T>(value: T, choices: readonly Choice<T>[], set: (value: T) => void) {
+  const change = ({ target }: Event) =>
+    set((choices[(target as HTMLSelectElement).selectedIndex] as Choice<T>)[0]);
+  return html`<select .value=${live(String(value ?? ""))} @change=${change}>
+    ${choices.map(([it, text]) => html`<option value=${it ?? ""} ?selected=${it === value}>${text}</option>`)}
+  </select>`;
+}
+
+export function choicesOf<K extends string>(texts: Record<K, string>): Choice<K>[] {
+  return Object.entries(texts) as [K, string][];
 }

@@ -45,7 +45,6 @@ export class RaftInspector extends Part {
       }
       dd {
         font-variant-numeric: tabular-nums;
-        overflow-wrap: anywhere;
       }
       /* Two facts a line, but for long ones. */
       dl.pairs {

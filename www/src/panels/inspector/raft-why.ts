@@ -12,6 +12,7 @@ import { Trace } from "../../core/time/trace.js";
 import { happeningText } from "../../text/events/happenings.js";
 import { seconds } from "../../text/names.js";
 import { say } from "../../text/say.js";
+import { momentStyle } from "../../ui/moments.css.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
@@ -42,6 +43,7 @@ export class RaftWhy extends Part {
   static override styles = [
     shared,
     panel,
+    momentStyle,
     css`
       :host {
         padding: 0;
@@ -60,7 +62,8 @@ export class RaftWhy extends Part {
         gap: 0.25rem;
         margin-block-end: 0.25rem;
       }
-      .questions button {
+      .questions button,
+      .more {
         min-height: 1.5rem;
         padding: 0 0.3125rem;
         font-size: 0.75rem;
@@ -73,10 +76,6 @@ export class RaftWhy extends Part {
       .asked {
         font-size: 0.8125rem;
         font-weight: 650;
-      }
-      p,
-      li {
-        overflow-wrap: anywhere;
       }
       .rule {
         color: var(--_muted);
@@ -102,16 +101,6 @@ export class RaftWhy extends Part {
       h3 {
         margin-block-start: 0.375rem;
       }
-      .led button {
-        display: block;
-        width: 100%;
-        min-height: 1.5rem;
-        padding: 0.0625rem 0.25rem;
-        border-color: transparent;
-        background: none;
-        text-align: start;
-        font-size: 0.8125rem;
-      }
       .title {
         display: flex;
         flex-wrap: wrap;
@@ -119,17 +108,8 @@ export class RaftWhy extends Part {
         justify-content: space-between;
         gap: 0 0.5rem;
       }
-      .more {
-        min-height: 1.5rem;
-        padding: 0 0.3125rem;
-        font-size: 0.75rem;
-      }
-      .led button:hover {
-        background: var(--_tint);
-      }
       @media (pointer: coarse) {
-        .questions button,
-        .led button {
+        .questions button {
           min-height: 2.5rem;
         }
       }
@@ -243,7 +223,7 @@ export class RaftWhy extends Part {
           const happening = trace.detail(run, each);
           return happening
             ? html`<li>
-                <button title=${words.go_to_this_moment} @click=${() => this.#goTo(trace, each)}>
+                <button class="cause" title=${words.go_to_this_moment} @click=${() => this.#goTo(trace, each)}>
                   <span class="muted">${seconds(happening.at_us)}</span> ${happeningText(happening)}
                 </button>
               </li>`

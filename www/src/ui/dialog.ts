@@ -1,0 +1,12 @@
+/** What dialogs share beside their style, which is in `dialog.css.ts`. */
+import { html } from "lit";
+import { closeIcon } from "./icons.js";
+
+export function closeButton(label: string, close: () => void) {
+  return html`<button class="plain" aria-label=${label} @click=${close}>${closeIcon}</button>`;
+}
+
+/** The dialog names itself by `aria-labelledby="title"`. */
+export function dialogHeader(title: string, closeLabel: string, close: () => void) {
+  return html`<header><h2 id="title">${title}</h2>${closeButton(closeLabel, close)}</header>`;
+}
