@@ -32,7 +32,7 @@ import { errorText } from "../core/world/errors.js";
 import { loadCore } from "../core/world/load.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 import { isExercise } from "../exercise/exercise.js";
-import { ALL_SHOWN, type Shown } from "../stage/paint/layout.js";
+import { ALL_SHOWN, type StageParts } from "../stage/paint/layout.js";
 import { say } from "../text/say.js";
 import { anyDocument } from "../ui/any-document.js";
 import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
@@ -641,7 +641,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   /** The same object as long as nothing in it changes. */
-  #shownOf(parts: ReadonlySet<PartName>): Shown {
+  #shownOf(parts: ReadonlySet<PartName>): StageParts {
     const shown = {
       ring: parts.has("ring"),
       logs: parts.has("logs"),

@@ -4,7 +4,7 @@
  * Each kind of mark has a shape of its own.
  *
  * Lines of one look are one path, and of very many messages in little room only some are drawn; see
- * `crowd.ts`.
+ * `downsample.ts`.
  */
 import words from "../../../src/text/en/spacetime.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
@@ -18,7 +18,7 @@ import { termPaint } from "../stage/paint/palette.js";
 import { cutsIn, groupsOf } from "../stage/paint/world/partitions.js";
 import { clientName, replicaName, sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
-import type { Crowd } from "./crowd.js";
+import type { Downsampler } from "./downsample.js";
 import { FOOT, HEAD, LABELS, type Lanes, laneY, lineOf, spotOf, usAt, xOf } from "./layout.js";
 import { drawMarks } from "./marks.js";
 
@@ -30,7 +30,7 @@ export const FADED = 0.13;
 
 export interface Picture {
   readonly trace: Trace;
-  readonly crowd: Crowd;
+  readonly sampler: Downsampler;
   readonly lanes: Lanes;
   readonly span: Span;
   /** How each happening stands to the selected one; `undefined` if none is selected. */
@@ -68,19 +68,19 @@ const LOOK_OF: { readonly [Kind in MessageKind]: Look } = {
 
 /** Draws the picture's span, without the frame around it. */
 export function drawStretch(brush: Brush, picture: Picture): void {
-  const { trace, crowd, lanes, span } = picture;
+  const { trace, sampler, lanes, span } = picture;
   brush.bar(0, 0, lanes.width, lanes.height, brush.theme.ground);
   drawPartitions(brush, picture);
   drawLanes(brush, picture);
   // Marks just outside reach into the span, and so do messages that arrive after it.
   const endUs = usAt(lanes, span, lanes.width + 8);
   const [first, last] = [trace.firstFrom(usAt(lanes, span, LABELS - 8)), trace.firstFrom(endUs)];
-  const drawn = crowd.drawn(first, last);
-  const later = crowd.later(first, last, trace.firstFrom(endUs + trace.longestUs));
+  const drawn = sampler.drawn(first, last);
+  const later = sampler.later(first, last, trace.firstFrom(endUs + trace.longestUs));
   // Each message once: where it ends, or as one that is still on its way.
   const ended = [...drawn, ...later].filter((row) => ENDS.has(trace.kind(row)));
   drawMessages(brush, picture, [...ended, ...trace.underWay()], last - first < HEADS_MAX);
-  drawMarks(brush, picture, last - first > CROWD ? crowd.telling(first, last) : drawn);
+  drawMarks(brush, picture, last - first > CROWD ? sampler.telling(first, last) : drawn);
 }
 
 /** Of states that follow one another in time, those in sight, each with its left and right edge. */

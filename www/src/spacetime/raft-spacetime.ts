@@ -22,13 +22,13 @@ import { momentStyle } from "../ui/moments.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
-import { Crowd } from "./crowd.js";
+import { about, type Described, list, textOf } from "./descriptions.js";
+import { Downsampler } from "./downsample.js";
 import { happeningAt, nextOf } from "./find.js";
 import { heightOf, type Lanes, layOut, usAt } from "./layout.js";
 import { drawFrame, drawRing, drawTerms } from "./paint.js";
 import { spacetimeStyles } from "./raft-spacetime.css.js";
 import { Tiles } from "./tiles.js";
-import { about, list, type Told, textOf } from "./told.js";
 
 /** How much of what is seen lies before the present, while one follows it. */
 const PAST_SHARE = 0.92;
@@ -55,7 +55,7 @@ export class RaftSpacetime extends Part {
   #lengthUs = SPAN_FIRST_US;
   #lanes: Lanes = layOut(0, 0, undefined);
   #relations: Uint8Array | undefined;
-  #crowd: Crowd | undefined;
+  #sampler: Downsampler | undefined;
   readonly #tiles = new Tiles();
   #drag: { id: number; x: number; span: Span; moved: boolean } | undefined;
   /** The frame that is asked for. */
@@ -159,17 +159,17 @@ export class RaftSpacetime extends Part {
         ${hovered && trace ? this.#tooltip(trace, hovered) : nothing}
       </div>
       <p class="unseen" role="status">
-        ${selected !== undefined && trace ? textOf(this.#told(trace), selected) : ""}
+        ${selected !== undefined && trace ? textOf(this.#described(trace), selected) : ""}
       </p>
-      ${selected !== undefined && trace ? about(this.#told(trace), selected) : nothing}
-      ${this.listed && trace ? list(this.#told(trace), this.#middle(trace)) : nothing}
+      ${selected !== undefined && trace ? about(this.#described(trace), selected) : nothing}
+      ${this.listed && trace ? list(this.#described(trace), this.#middle(trace)) : nothing}
     `;
   }
 
   // --- what is told ---
 
   /** What the texts are made from. */
-  #told(trace: Trace): Told {
+  #described(trace: Trace): Described {
     return {
       trace,
       run: this.controller.run,
@@ -183,7 +183,7 @@ export class RaftSpacetime extends Part {
   #tooltip(trace: Trace, { row, x, y }: { row: number; x: number; y: number }) {
     const { width, height } = this.#lanes;
     const below = y <= height / 2;
-    const text = `${seconds(this.#at(row))}: ${textOf(this.#told(trace), row)}`;
+    const text = `${seconds(this.#at(row))}: ${textOf(this.#described(trace), row)}`;
     return tooltip(text, x / width, (y + (below ? 14 : -14)) * this.#canvas.zoom, below);
   }
 
@@ -285,7 +285,7 @@ export class RaftSpacetime extends Part {
 
   #forget(): void {
     this.#trace = undefined;
-    this.#crowd = undefined;
+    this.#sampler = undefined;
     this.hovered = undefined;
     this.#relations = undefined;
     this.#tiles.forget();
@@ -346,9 +346,9 @@ export class RaftSpacetime extends Part {
       return false;
     }
     brush.ctx.canvas.style.height = `${this.#lanes.height * this.#canvas.zoom}px`;
-    this.#crowd ??= new Crowd(trace, kindsByNumber());
+    this.#sampler ??= new Downsampler(trace, kindsByNumber());
     const [lanes, span] = [this.#lanes, this.#shown()];
-    const picture = { trace, lanes, span, crowd: this.#crowd, relations: this.#relations };
+    const picture = { trace, lanes, span, sampler: this.#sampler, relations: this.#relations };
     const missing = this.#tiles.draw(brush, picture);
     drawTerms(brush, picture);
     drawFrame(brush, picture, this.controller.frame?.nowUs ?? 0);

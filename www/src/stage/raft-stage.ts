@@ -14,10 +14,10 @@ import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
 import { entryItems } from "./entry-items.js";
 import { hoverText } from "./hover-text.js";
-import { LogHands } from "./log-hands.js";
+import { LogDrag } from "./log-drag.js";
 import { logTools, placeLogTools } from "./log-tools.js";
 import { type MenuItem, menuFor } from "./menu-items.js";
-import type { Shown } from "./paint/layout.js";
+import type { StageParts } from "./paint/layout.js";
 import { Stage } from "./paint/stage.js";
 import type { Anchor } from "./raft-action-menu.js";
 import { stageStyles } from "./raft-stage.css.js";
@@ -39,7 +39,7 @@ export class RaftStage extends Part {
   };
   static override readonly draws = ["frame", "playing", "selected", "opened", "logs"] as const;
   /** What of the stage is wanted; all unless given. */
-  declare shown: Shown | undefined;
+  declare shown: StageParts | undefined;
   /** The host has a place of its own for what can be done to links. */
   declare bare: boolean | undefined;
   /** For the guide: what is clicked is looked at, and has no menu. */
@@ -52,7 +52,7 @@ export class RaftStage extends Part {
   #stage: Stage | undefined;
   #press: { id: number; x: number; y: number; timer: ReturnType<typeof setTimeout> } | undefined;
   #swallowClick = false;
-  readonly #hands = new LogHands({
+  readonly #logDrag = new LogDrag({
     stage: () => this.#stage,
     logs: () => this.controller.logs,
     onCanvas: (event) => this.#onCanvas(event),
@@ -214,7 +214,7 @@ export class RaftStage extends Part {
         @pointercancel=${this.#endPress}
         @click=${this.#click}
         @contextmenu=${this.#context}
-        @wheel=${(event: WheelEvent) => this.#hands.wheel(event)}
+        @wheel=${(event: WheelEvent) => this.#logDrag.wheel(event)}
         aria-hidden="true"
       ></canvas>
       <raft-stage-a11y
@@ -368,7 +368,7 @@ export class RaftStage extends Part {
     if (this.#press && Math.hypot(event.x - this.#press.x, event.y - this.#press.y) > STILL_PX) {
       this.#endPress();
     }
-    if (this.#hands.pull(event)) {
+    if (this.#logDrag.pull(event)) {
       this.#swallowClick = true;
       return;
     }
@@ -389,7 +389,7 @@ export class RaftStage extends Part {
   #pressDown(event: PointerEvent) {
     this.#endPress();
     const subject = this.#at(event);
-    this.#swallowClick = this.#hands.take(event);
+    this.#swallowClick = this.#logDrag.take(event);
     if (event.pointerType === "mouse" || subject?.kind !== "replica" || this.plain) {
       return;
     }
@@ -403,7 +403,7 @@ export class RaftStage extends Part {
   }
 
   #endPress() {
-    this.#hands.letGo();
+    this.#logDrag.letGo();
     clearTimeout(this.#press?.timer);
     this.#press = undefined;
   }

@@ -35,14 +35,14 @@ export interface ClientSeat extends Disc {
 }
 
 /** What of the stage is wanted. */
-export interface Shown extends Tables {
+export interface StageParts extends Tables {
   /** The replicas on their ring, with messages and clients. */
   readonly ring: boolean;
   /** The ring is a circle, however wide the stage is. */
   readonly round?: boolean;
 }
 
-export const ALL_SHOWN: Shown = { ring: true, logs: true, stores: true };
+export const ALL_SHOWN: StageParts = { ring: true, logs: true, stores: true };
 
 export interface Layout {
   readonly width: number;
@@ -82,7 +82,7 @@ export function planStage(
   height: number,
   replicaCount: number,
   clientCount: number,
-  shown: Shown = ALL_SHOWN,
+  shown: StageParts = ALL_SHOWN,
 ): Layout {
   const inside = { x: MARGIN, y: MARGIN, w: width - 2 * MARGIN, h: height - 2 * MARGIN };
   const [besideTables, tableSide] = split(inside, replicaCount, shown);
@@ -154,7 +154,7 @@ const RING_CROWD = 25;
 const CROWDED_RING_MIN = 230;
 
 /** The smallest height in which nothing that is wanted is left out, at that width. */
-export function heightFor(width: number, replicaCount: number, shown: Shown): number {
+export function heightFor(width: number, replicaCount: number, shown: StageParts): number {
   const ring = shown.ring ? RING_MIN + 2 * MARGIN : 0;
   // The guide has one screen: what has no room there is left out.
   if (shown.round || (!shown.logs && !shown.stores)) {
@@ -174,7 +174,7 @@ const HEIGHT_STEP = 20;
 const HEIGHT_MAX = 1400;
 
 /** The ring's part, and the tables' if there is room for them. */
-function split(inside: Rect, replicaCount: number, shown: Shown): [Rect, Rect | undefined] {
+function split(inside: Rect, replicaCount: number, shown: StageParts): [Rect, Rect | undefined] {
   const gap = 18;
   if (!shown.logs && !shown.stores) {
     return [inside, undefined];

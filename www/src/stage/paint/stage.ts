@@ -13,7 +13,14 @@ import { BackPainter, type BackPicture } from "./back.js";
 import { Brush } from "./brush.js";
 import { forgetTexts } from "./canvas-text.js";
 import { hit } from "./hit.js";
-import { ALL_SHOWN, heightFor, type Layout, planStage, ringBox, type Shown } from "./layout.js";
+import {
+  ALL_SHOWN,
+  heightFor,
+  type Layout,
+  planStage,
+  ringBox,
+  type StageParts,
+} from "./layout.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
 import { readTheme, type Theme } from "./palette.js";
 import { drawClient, drawClientTies } from "./world/clients.js";
@@ -21,10 +28,10 @@ import { Flashes } from "./world/flashes.js";
 import { type Flight, placeMessages } from "./world/flight.js";
 import { LINKED_MAX } from "./world/links.js";
 import { drawHeaps, drawMessages } from "./world/messages.js";
-import { Mist } from "./world/mist.js";
 import { drawReplicas, type Plain } from "./world/replicas.js";
 import { drawSaid, SAID_MAX, SAID_RADIUS, SAID_RADIUS_PLAIN } from "./world/said.js";
 import { drawMarks, placeOf } from "./world/selection.js";
+import { TrafficDensity } from "./world/traffic-density.js";
 
 /** Everything that one picture needs. */
 export interface Picture extends BackPicture {
@@ -70,7 +77,7 @@ export class Stage {
   readonly #ctx: CanvasRenderingContext2D;
   #flight: Flight = [];
   readonly #back = new BackPainter();
-  readonly #mist: Mist;
+  readonly #traffic: TrafficDensity;
   #theme: Theme;
   #layout: Layout;
   /** CSS pixels for a unit of the layout. */
@@ -78,21 +85,21 @@ export class Stage {
   /** Device pixels for a unit of the layout. */
   #scale = 1;
   #view: View | undefined;
-  #shown: Shown = ALL_SHOWN;
+  #shown: StageParts = ALL_SHOWN;
   #clientCount = 0;
 
   /** Canvases at the same place, one behind the other. Throws if the browser has no more room for one. */
   constructor(back: HTMLCanvasElement, between: HTMLCanvasElement, front: HTMLCanvasElement) {
     const behind = back.getContext("2d", { alpha: false });
-    const mist = between.getContext("2d");
+    const traffic = between.getContext("2d");
     const ctx = front.getContext("2d");
-    if (!behind || !mist || !ctx) {
+    if (!behind || !traffic || !ctx) {
       throw new Error("This browser gives no drawing context for a canvas.");
     }
     this.#canvas = front;
     this.#behind = behind;
     this.#ctx = ctx;
-    this.#mist = new Mist(mist);
+    this.#traffic = new TrafficDensity(traffic);
     this.#theme = readTheme(front, ctx);
     this.#layout = planStage(0, 0, 0, 0);
     this.resize();
@@ -113,7 +120,7 @@ export class Stage {
   }
 
   /** What of it is wanted; all, unless said otherwise. */
-  set shown(shown: Shown) {
+  set shown(shown: StageParts) {
     this.#shown = shown;
     this.#plan(this.#layout.count, this.#clientCount);
   }
@@ -173,9 +180,9 @@ export class Stage {
       this.#drawMessages(brush, frame);
     }
     if (fast) {
-      this.#mist.draw(this.#theme, layout, this.#flight, this.#scale, this.#zoom);
+      this.#traffic.draw(this.#theme, layout, this.#flight, this.#scale, this.#zoom);
     } else {
-      this.#mist.hide();
+      this.#traffic.hide();
       drawHeaps(brush, this.#flight, layout.messageRadius);
     }
     flashes.draw(brush, layout, this.grid);

@@ -38,7 +38,7 @@ const TELLING: ReadonlySet<MessageKind> = new Set([
   "timeout_now",
 ]);
 
-export class Crowd {
+export class Downsampler {
   readonly #trace: Trace;
   readonly #kinds: readonly MessageKind[];
   /** The rows that matter most, as far as it has looked. */

@@ -5,7 +5,7 @@ import type { Stage } from "./paint/stage.js";
 /** So many pixels of a wheel are an entry. */
 const WHEEL_PX = 40;
 
-/** What the hands need of the canvas. */
+/** What dragging needs of the canvas. */
 export interface LogHost {
   logs(): LogMover;
   stage(): Stage | undefined;
@@ -15,7 +15,7 @@ export interface LogHost {
   capture(pointer: number): void;
 }
 
-export class LogHands {
+export class LogDrag {
   readonly #host: LogHost;
   /** The logs or their map, as they are held: where, and what was in their first column then. */
   #held: { kind: "entry" | "map"; x: number; first: number; moved: boolean } | undefined;

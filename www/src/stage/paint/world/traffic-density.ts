@@ -19,7 +19,7 @@ const PERIOD_MS = 30;
 /** A single message never changes a place by more than this share. */
 const TRACE_MAX = 0.12;
 
-export class Mist {
+export class TrafficDensity {
   readonly #ctx: CanvasRenderingContext2D;
   #drawnMs = 0;
 

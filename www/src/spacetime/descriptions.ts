@@ -13,7 +13,7 @@ const CHAIN_MAX = 24;
 /** The list shows so many happenings around the selected one. */
 const LISTED = 40;
 
-export interface Told {
+export interface Described {
   readonly trace: Trace;
   readonly run: RunningWorld | undefined;
   readonly selected: number | undefined;
@@ -26,42 +26,42 @@ export interface Told {
 }
 
 /** The sentence for a happening. */
-export function textOf({ run, trace }: Told, row: number): string {
+export function textOf({ run, trace }: Described, row: number): string {
   const detail = run && trace.detail(run, row);
   return detail ? happeningText(detail) : "";
 }
 
 /** A happening with what led to it and what came of it. */
-export function about(told: Told, row: number) {
-  const { run, trace } = told;
+export function about(described: Described, row: number) {
+  const { run, trace } = described;
   const led = run?.look((world) => [...world.ledHere(row, CHAIN_MAX)]) ?? [];
   const came = run?.look((world) => [...world.cameOf(row, CHAIN_MAX)]) ?? [];
   const broken =
     trace.at(row, HappeningField.Detail) === 1 && trace.kind(row) === HappeningKind.Decided;
   return html`<section class="about" aria-label=${words.the_selected_event}>
     <p>
-      <strong>${seconds(trace.at(row, HappeningField.AtUs))}</strong> ${textOf(told, row)}
+      <strong>${seconds(trace.at(row, HappeningField.AtUs))}</strong> ${textOf(described, row)}
       ${broken ? html`<span class="broken">${words.broken_on_purpose}</span>` : nothing}
     </p>
     <p class="doing">
-      <button @click=${() => told.goTo(row)}>${words.go_there}</button>
-      <button @click=${() => told.select(undefined)}>${words.clear_selection}</button>
-      ${relationText(told)}
+      <button @click=${() => described.goTo(row)}>${words.go_there}</button>
+      <button @click=${() => described.select(undefined)}>${words.clear_selection}</button>
+      ${relationText(described)}
     </p>
     <div class="chains">
       <div>
         <h2 id="led">${words.what_led_here}</h2>
-        ${led.length > 1 ? chain(told, led.slice(1), "led") : html`<p class="muted">${words.no_known_cause}</p>`}
+        ${led.length > 1 ? chain(described, led.slice(1), "led") : html`<p class="muted">${words.no_known_cause}</p>`}
       </div>
       <div>
         <h2 id="came">${words.what_followed_from_it}</h2>
-        ${came.length > 0 ? chain(told, came, "came") : html`<p class="muted">${words.nothing_yet}</p>`}
+        ${came.length > 0 ? chain(described, came, "came") : html`<p class="muted">${words.nothing_yet}</p>`}
       </div>
     </div>
   </section>`;
 }
 
-function relationText({ relations }: Told) {
+function relationText({ relations }: Described) {
   if (!relations) {
     return nothing;
   }
@@ -76,31 +76,31 @@ function relationText({ relations }: Told) {
 }
 
 /** The happenings around one, in their order. */
-export function list(told: Told, middle: number) {
-  const { trace } = told;
+export function list(described: Described, middle: number) {
+  const { trace } = described;
   const first = Math.max(0, middle - LISTED / 2);
   const length = Math.max(0, Math.min(LISTED, trace.count - first));
   const rows = Array.from({ length }, (_, at) => first + at);
   return html`<section class="list">
     <h2 id="all">${say(words.events, { first: count(first + 1), last: count(first + rows.length), count: count(trace.count) })}</h2>
-    ${chain(told, rows, "all")}
+    ${chain(described, rows, "all")}
   </section>`;
 }
 
-function chain(told: Told, rows: readonly number[], label: string) {
+function chain(described: Described, rows: readonly number[], label: string) {
   return html`<ol aria-labelledby=${label}>
-    ${rows.map((row) => line(told, row))}
+    ${rows.map((row) => line(described, row))}
   </ol>`;
 }
 
-function line(told: Told, row: number) {
+function line(described: Described, row: number) {
   return html`<li>
     <button
       class="cause"
-      aria-current=${row === told.selected ? "true" : nothing}
-      @click=${() => told.select(row, true)}
+      aria-current=${row === described.selected ? "true" : nothing}
+      @click=${() => described.select(row, true)}
     >
-      <span class="muted">${seconds(told.trace.at(row, HappeningField.AtUs))}</span> ${textOf(told, row)}
+      <span class="muted">${seconds(described.trace.at(row, HappeningField.AtUs))}</span> ${textOf(described, row)}
     </button>
   </li>`;
 }

@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { HappeningField, HappeningKind, type MessageKind } from "../pkg/raftarium.js";
 import type { Trace } from "../src/core/time/trace.js";
-import { Crowd } from "../src/spacetime/crowd.js";
+import { Downsampler } from "../src/spacetime/downsample.js";
 
 const KINDS: readonly MessageKind[] = ["heartbeat", "vote_denied"];
 
@@ -19,7 +19,7 @@ function crowd(count: number) {
     at: (row: number, field: HappeningField) =>
       field === HappeningField.MessageKind && isVote(row) ? 1 : 0,
   };
-  return { crowd: new Crowd(trace as unknown as Trace, KINDS), looked, isVote };
+  return { crowd: new Downsampler(trace as unknown as Trace, KINDS), looked, isVote };
 }
 
 test("few happenings are drawn all, and of very many as many as there is room for", () => {
