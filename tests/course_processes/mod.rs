@@ -1,5 +1,5 @@
 //! Our own core as processes, under `raftarium judge`: `examples/course_replica.rs` with test files of
-//! each family. `benches/processes.rs` has the figures.
+//! each family.
 
 #[cfg(unix)]
 mod broken;

@@ -1,4 +1,4 @@
-/** What is drawn of a crowd of happenings, without a browser. How long that takes: `benches/panning.mjs`. */
+/** What is drawn of a crowd of happenings, without a browser. */
 import { expect, test } from "@playwright/test";
 import { HappeningField, HappeningKind, type MessageKind } from "../pkg/raftarium.js";
 import type { Trace } from "../src/core/time/trace.js";

@@ -1,6 +1,6 @@
 /**
  * What a frame costs, as counts: calls into the core, and draws on the canvas behind. How long a
- * frame takes is for `benches/frames.mjs`, since machines differ.
+ * frame takes is not tested, since machines differ.
  */
 import type { Locator, Page } from "@playwright/test";
 import { call, expect, leaderOf, openPage, speedUp, test, view } from "./cluster.js";
