@@ -1,0 +1,62 @@
+import { call, expect, goTo, openPage, speedUp, test } from "./cluster.js";
+
+test("after a stop the next scenario plays; one that is paused says so", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=commits-older-term");
+  await speedUp(cluster, 10);
+  await expect.poll(() => call(cluster, (element) => element.playing)).toBe(false);
+  await cluster.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(
+    cluster.getByText(/The simulation has stopped because a property is broken/),
+  ).toBeVisible();
+  await cluster.locator("raft-scenario-bar select").selectOption({ label: "The bridge" });
+  await expect(cluster.getByRole("button", { name: "Pause" })).toBeVisible();
+
+  await page.keyboard.press("Escape");
+  await cluster.getByRole("button", { name: "Pause" }).click();
+  await cluster.locator("raft-scenario-bar select").selectOption({ label: "A split vote" });
+  const atStart = cluster.getByText("Paused at the start: press Play.");
+  await expect(atStart).toBeVisible();
+  await call(cluster, (element) => element.step());
+  await expect(atStart).toBeHidden();
+});
+
+test("what is done is told in plain sentences", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=diverging-log");
+  await goTo(cluster, 200_000);
+  const told = cluster.locator("raft-narration");
+  await expect(
+    told.getByRole("listitem").getByText("R1's election timer is made to run out early."),
+  ).toBeVisible();
+  await expect(told).not.toContainText(/by hand|is to be|You believe/);
+});
+
+test("with less motion it says why it is paused, and goes on in still pictures", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const cluster = await openPage(page);
+  await expect(cluster.getByText(/because your system asks for less motion/)).toBeVisible();
+  await cluster.getByRole("button", { name: "Play", exact: true }).click();
+  const pictures = await cluster.evaluate(async (element) => {
+    const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
+    const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.front");
+    const seen = new Set<string>();
+    const endMs = performance.now() + 1500;
+    while (canvas && performance.now() < endMs) {
+      await new Promise(requestAnimationFrame);
+      seen.add(canvas.toDataURL());
+    }
+    return seen.size;
+  });
+  expect(pictures).toBeLessThanOrEqual(5);
+  expect(pictures).toBeGreaterThan(1);
+});
+
+test("the status line does not speak of a moment that is gone", async ({ page }) => {
+  const cluster = await openPage(page);
+  await goTo(cluster, 300_000);
+  const status = cluster.locator("p.status");
+  await expect(status).toHaveText(/^At 0\.300 s/);
+  await call(cluster, (element) => element.play());
+  await expect(status).toHaveText("");
+});
