@@ -39,7 +39,6 @@ export function kindsOnStage(frame: Frame, watched: number | undefined): Set<Leg
     disk_write: some((it) => it.writing),
     disk_corrupt: view.replicas.some(({ corrupt }) => corrupt),
     election_timer: some(({ role }) => role !== "leader"),
-    heartbeat_timer: some(({ role }) => role === "leader"),
     entry_committed: some((it) => it.commit_index > 0),
     entry_uncommitted: some((it) => it.log.last_index > it.commit_index),
     entry_not_durable: some((it) => it.log.last_index > it.durable_index),

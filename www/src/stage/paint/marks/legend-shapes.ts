@@ -107,7 +107,6 @@ const DRAWS = {
   disk_write: (brush, x, y) => drawDiskBadge(brush, x, y, 9),
   disk_corrupt: (brush, x, y) => drawCorruptBadge(brush, x, y, 9),
   election_timer: (brush, x, y) => brush.circle(x, y, 8, 0.75).stroke(brush.theme.muted, 4),
-  heartbeat_timer: (brush, x, y) => brush.circle(x, y, 8, 0.75).stroke(brush.theme.ink, 2, [3, 2]),
   entry_committed: entry("x=1"),
   entry_uncommitted: entry("x=1", { committed: false }),
   entry_not_durable: entry("x=1", { committed: false, durable: false }),
