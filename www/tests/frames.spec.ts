@@ -3,7 +3,7 @@
  * frame takes is not tested, since machines differ.
  */
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, leaderOf, openPage, speedUp, test, view } from "./cluster.js";
+import { call, expect, goTo, leaderOf, openPage, speedUp, test, view } from "./cluster.js";
 
 test.use({ everyFrame: true });
 
@@ -205,4 +205,24 @@ test("in a crowd replicas are plain discs, and the traces of messages are on a c
   // Where messages can be followed, they are themselves, in front.
   await speedUp(cluster, 0.1);
   await expect(between).toBeHidden();
+});
+
+test("logs that are drawn row by row look as if they were drawn whole", async ({ page }) => {
+  const scenario = { replicas: 5, seed: 1, workload: { clients: 8, operations_per_second: 200 } };
+  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
+  const picture = () =>
+    cluster.locator("canvas.back").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  const drawWhole = () =>
+    call(cluster, async (element) => {
+      element.refreshTheme();
+      await new Promise(requestAnimationFrame);
+      await new Promise(requestAnimationFrame);
+    });
+  // At the end of a long log, the map's frame is at its narrowest.
+  for (const us of [9_000_000, 9_010_000, 9_020_000, 600_000]) {
+    await goTo(cluster, us);
+  }
+  const byRows = await picture();
+  await drawWhole();
+  expect(byRows === (await picture())).toBe(true);
 });

@@ -29,12 +29,13 @@ export function drawLogMap(
     brush.bar(from, y + 1, Math.max(1, to - from), h - 2, termPaint(theme, term).fill);
   }
   if (differ) {
-    const from = placeOf(differ.first_index - 1);
+    const from = Math.min(placeOf(differ.first_index - 1), x + w - 4);
     brush.bar(from, y + h, Math.max(4, placeOf(differ.last_index) - from), 3, theme.danger.edge);
   }
   brush.bar(placeOf(commit) - 1, y - 3, 2, h + 6, theme.ink);
   for (const { first, count } of panes) {
-    const from = placeOf(first - 1);
+    // The narrowest frame must not reach beyond the map, where nothing would wipe it.
+    const from = Math.min(placeOf(first - 1), x + w - 6);
     const to = placeOf(first + count - 1);
     brush.box(from, y - 2, Math.max(6, to - from), h + 4).stroke(theme.accent.edge, 2);
   }
