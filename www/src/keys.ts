@@ -4,6 +4,7 @@
  */
 import { commandOf } from "./core/commands.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
+import { PANELS_KEY, switchFocus } from "./ui/keys.js";
 
 /** Text is typed here, or the letters choose something. */
 const FIELDS =
@@ -43,6 +44,9 @@ export function listenEverywhere(cluster: RaftCluster): void {
         cluster.focusStage();
       }
       return;
+    }
+    if (event.key === PANELS_KEY && cluster.shadowRoot) {
+      switchFocus(cluster.shadowRoot);
     }
     const subject = controller.state.inspected;
     const command = commandOf(event.key, controller.state, subject);

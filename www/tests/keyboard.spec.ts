@@ -150,3 +150,20 @@ test("the events that matter are announced, not all of them", async ({ page }) =
   );
   expect(changes).toBeLessThan(8);
 });
+
+test("the side panel is one key away, and the first stop of the Tab key leads there", async ({
+  page,
+}) => {
+  const cluster = await openPage(page);
+  await call(cluster, (element) => element.pause());
+  const tab = cluster.getByRole("tab", { selected: true });
+  await expect(tab).toBeVisible();
+  for (const next of [tab, replica(cluster, 1), tab]) {
+    await page.keyboard.press("t");
+    await expect(next).toBeFocused();
+  }
+  await cluster.getByRole("button", { name: "How do I" }).press("Shift+Tab");
+  await expect(cluster.getByRole("button", { name: "Skip to the tabs" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(tab).toBeFocused();
+});

@@ -4,11 +4,13 @@ import words from "../../../src/text/en/help.json" with { type: "json" };
 import { COMMANDS, keyName, MOVES } from "../core/commands.js";
 import { dialog } from "../ui/dialog.css.js";
 import { dialogHeader } from "../ui/dialog.js";
+import { PANELS_KEY } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
 const KEYS: readonly { keys: readonly string[]; help: string }[] = [
   ...MOVES,
+  { keys: [PANELS_KEY], help: words.to_the_panels },
   // Of several keys for a command the first is enough.
   ...Object.values(COMMANDS)
     .filter(({ keys }) => keys.length > 0)

@@ -8,6 +8,7 @@ import { say } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
 import { dialog } from "../ui/dialog.css.js";
 import { closeIcon, diceIcon, fileIcon, linkIcon, moreIcon, restartIcon } from "../ui/icons.js";
+import { switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { openFile } from "./scenario-file.js";
@@ -37,6 +38,14 @@ export class RaftScenarioBar extends Part {
         position: relative;
         display: flex;
         gap: 0.375rem;
+      }
+      /* Seen only by whoever comes to it with the Tab key. */
+      .skip {
+        position: absolute;
+        z-index: 4;
+      }
+      .skip:not(:focus) {
+        clip-path: inset(50%);
       }
       .how {
         border-color: var(--_accent);
@@ -106,7 +115,7 @@ export class RaftScenarioBar extends Part {
     const { shipped, source, run, seed } = controller.state;
     const own = !shipped.some(({ name }) => name === source);
     return html`
-      ${this.whole ? this.#how() : nothing}
+      ${this.whole ? [this.#skip(), this.#how()] : nothing}
       <label class="scenario">
         <span class="unseen">${words.scenario}</span>
         <select @change=${this.#choose}>
@@ -153,6 +162,11 @@ export class RaftScenarioBar extends Part {
       }
       </div>
     `;
+  }
+
+  #skip() {
+    const skip = () => switchFocus(this.getRootNode() as ShadowRoot);
+    return html`<button class="skip primary" @click=${skip}>${words.skip_to_the_panels}</button>`;
   }
 
   #how() {

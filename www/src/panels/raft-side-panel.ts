@@ -80,6 +80,10 @@ export class RaftSidePanel extends Part {
     }
   }
 
+  override focus(): void {
+    this.renderRoot.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
+  }
+
   get #order(): Tab[] {
     return (Object.keys(TABS) as Tab[]).filter((tab) => this.controller.offers(tab));
   }

@@ -8,7 +8,7 @@ import type { State } from "../core/state.js";
 import { type Subject, sameSubject, watchedIn } from "../core/subject.js";
 import type { Details } from "../core/world/details.js";
 import { pointOn } from "../ui/canvas.js";
-import { hasModifier } from "../ui/keys.js";
+import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
@@ -463,6 +463,9 @@ export class RaftStage extends Part {
     if (command) {
       event.preventDefault();
       command.run(controller, pointed);
+    } else if (event.key === PANELS_KEY) {
+      event.preventDefault();
+      switchFocus(this.getRootNode() as ShadowRoot);
     }
   }
 }

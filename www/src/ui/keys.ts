@@ -17,3 +17,12 @@ export function itemAfter<T>(
   const place = places[key];
   return place === undefined ? undefined : items.at(place % items.length);
 }
+
+/** The side panel comes last for the Tab key, so it has a key of its own. */
+export const PANELS_KEY = "t";
+
+/** Moves the focus to the side panel, or from there to the stage. `root` is the cluster's. */
+export function switchFocus(root: ShadowRoot): void {
+  const panels = root.querySelector<HTMLElement>("raft-side-panel");
+  (root.activeElement === panels ? root.querySelector<HTMLElement>("raft-stage") : panels)?.focus();
+}
