@@ -92,6 +92,23 @@ test("a link can be read from `raft-ready` on, at every level of controls", asyn
   expect(told).toEqual(["none", "play", "steps", "all"].flatMap(() => ["#run.", true]));
 });
 
+test("a put is at most five calls from the form to Rust", async ({ page }) => {
+  const cluster = await openPage(page);
+  const calls = await call(cluster, (element) => {
+    const depth = () => new Error().stack?.split("\n").length ?? 0;
+    Error.stackTraceLimit = 100;
+    let binding = Number.NaN;
+    // The generated binding, whose own call into Rust is the last one.
+    Object.getPrototypeOf(element.simulation).request = () => {
+      binding = depth();
+    };
+    void element.controller.ask({ put: { key: "x", value: "1" } });
+    return binding - depth() + 1;
+  });
+  expect(calls).toBeGreaterThan(1);
+  expect(calls).toBeLessThanOrEqual(5);
+});
+
 test("a refused action throws to the host, and is told to the person", async ({ page }) => {
   const cluster = await openPage(page);
   await call(cluster, (element) => element.pause());

@@ -155,6 +155,9 @@ test("a trap tells what was given up, and offers what was done as a file", async
       .put("lost", "1")
       .catch(({ name, message }: Error) => `${name}: ${message}`);
     element.apply({ crash: { replica: 3 } });
+    // Looking is no action: these do not count as lost.
+    element.simulation?.branches();
+    element.simulation?.journal(1);
     let thrown = "";
     let later = "";
     const { simulation } = element;

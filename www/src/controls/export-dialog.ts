@@ -5,6 +5,7 @@ import type { ExportFormat, TraceProgress } from "../../pkg/raftarium.js";
 import { download } from "../core/time/save.js";
 import type { Span } from "../core/time/scale.js";
 import { errorText } from "../core/world/errors.js";
+import { forASlice } from "../core/world/slices.js";
 import { EXPORTS } from "../text/exports.js";
 import { dialog } from "../ui/dialog.css.js";
 import { dialogHeader } from "../ui/dialog.js";
@@ -184,18 +185,18 @@ export class RaftExportDialog extends Part {
     const wanted = this.#wanted;
     try {
       const fromUs = format === "history" ? 0 : span.from_us;
-      this.progress = run.timeline.export(branch, fromUs, span.to_us);
+      this.progress = run.call("export", branch, fromUs, span.to_us);
       while (!this.progress.done) {
         // A frame in between, even if this page is behind another.
         await new Promise((resolve) => setTimeout(resolve));
         if (this.#wanted !== wanted) {
           return;
         }
-        this.progress = run.timeline.exportOn();
+        this.progress = forASlice((events) => run.call("exportOn", events));
       }
       const { file, type } = EXPORTS[format];
       const name = file(run.seed);
-      const told = download(name, type, run.timeline.exported(format));
+      const told = download(name, type, run.call("exported", format));
       this.#close();
       controller.say(told);
     } catch (error) {

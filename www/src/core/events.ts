@@ -3,8 +3,9 @@
  * open another world, or bring about what it listens to, which ends some levels deep.
  */
 import type { Notice, Recording, Simulation } from "../../pkg/raftarium.js";
-import type { Subject } from "../core/subject.js";
 import type { Activity } from "./activity.js";
+import type { Subject } from "./subject.js";
+import { CoreError, errorText, isSimulationError, NoWorldError } from "./world/errors.js";
 
 /** A failure, for a host that wants to know. */
 export interface Failure {
@@ -19,6 +20,18 @@ export interface Failure {
   path?: string | undefined;
   /** If something of the world was given up: all that is needed to see what was done to it. */
   recording?: Recording | undefined;
+}
+
+/** An error as a host and a person are told of it. */
+export function failureOf(error: unknown): Failure {
+  const message = errorText(error);
+  if (isSimulationError(error)) {
+    return { message, code: error.code, path: error.path };
+  }
+  if (error instanceof NoWorldError) {
+    return { message, code: "refused" };
+  }
+  return { message, code: error instanceof CoreError ? "core" : "page" };
 }
 
 /** What somebody has solved an exercise with. */

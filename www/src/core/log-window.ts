@@ -1,4 +1,5 @@
 /** Which part of the logs is shown, as a person has set it, and what moves it. */
+import type { Controller } from "./controller.js";
 
 export interface LogWindow {
   /** The index in the first column; none: the columns follow what happens. */
@@ -25,19 +26,13 @@ export interface LogsInSight {
   readonly rowsAway: number;
 }
 
-/** The controller, as this file needs it. */
-interface Shown {
-  shown(): LogWindow;
-  show(logs: LogWindow): void;
-}
-
-export class LogMover {
+export class LogScroller {
   /** As the stage drew them last. */
   inSight: LogsInSight = { first: 1, columns: 1, last: 0, rows: 0, rowsAway: 0 };
-  readonly #shown: Shown;
+  readonly #controller: Controller;
 
-  constructor(shown: Shown) {
-    this.#shown = shown;
+  constructor(controller: Controller) {
+    this.#controller = controller;
   }
 
   /** The logs show the entries from this index on, and stay there; none: they follow what happens. */
@@ -56,22 +51,23 @@ export class LogMover {
 
   /** Entries so many times as wide. */
   zoom(by: number): void {
-    const zoom = Math.min(ZOOM_MAX, Math.max(ZOOM_MIN, this.#shown.shown().zoom * by));
+    const zoom = Math.min(ZOOM_MAX, Math.max(ZOOM_MIN, this.#controller.state.logs.zoom * by));
     this.#show({ zoom: Math.abs(zoom - 1) < 0.05 ? 1 : zoom });
   }
 
   /** On or back by so many of the rows that there is no room for. Returns whether there were any. */
   scroll(by: number): boolean {
-    const { row } = this.#shown.shown();
+    const { row } = this.#controller.state.logs;
     const next = Math.max(0, Math.min(row + by, this.inSight.rowsAway));
     this.#show({ row: next });
     return next !== row;
   }
 
   #show(change: Partial<LogWindow>): void {
-    const next = { ...this.#shown.shown(), ...change };
+    const next = { ...this.#controller.state.logs, ...change };
     // The usual window is always the same object.
     const usual = next.first === undefined && next.zoom === 1 && next.row === 0;
-    this.#shown.show(usual ? FOLLOWING : next);
+    this.#controller.set({ logs: usual ? FOLLOWING : next });
+    this.#controller.redraw();
   }
 }

@@ -1,39 +1,25 @@
 /**
- * The life of the world that an element shows, from the loading of the core to the last
- * frame: which world runs, its frame loop, what is asked of it, and what happens when
- * something fails. Whoever shows the world gets its `SessionEvents`.
+ * The life of an element's worlds: which one is wanted, when it begins, when it gives its memory
+ * back, and how it comes back after that, or after the core has failed.
+ *
+ * The host's listeners run in the middle of all this, and may open another world or remove the
+ * element. That is why the code asks again after each event whether its world is still the one.
  */
 import words from "../../../src/text/en/failures.json" with { type: "json" };
-import type {
-  Action,
-  Answer,
-  Notice,
-  Operation,
-  ReadMode,
-  SeekProgress,
-  SeekRequest,
-  ShippedTitle,
-  Simulation,
-  View,
-} from "../../pkg/raftarium.js";
-import { Due } from "../../pkg/raftarium.js";
-import { nextEventText } from "../text/events/next-event.js";
-import { isAlarming, noticeText } from "../text/events/notices.js";
-import { diskFaultText, lossText, violationText } from "../text/events/violations.js";
-import { blame, failureOf, givenUp, howFar, loadingText } from "../text/failures.js";
-import { count, sentenceCase } from "../text/names.js";
+import type { Notice, View } from "../../pkg/raftarium.js";
+import { givenUp, howFar, loadingText } from "../text/failures.js";
+import { count } from "../text/names.js";
 import { say } from "../text/say.js";
-import type { Failure, When } from "./events.js";
-import { FIRST_SPEED, SPEED_MAX, SPEED_MIN } from "./speed.js";
-import { RecentNotices } from "./time/recent-notices.js";
-import type { WorldTimeline } from "./time/timeline.js";
-import { CoreError, errorText, isSimulationError, NoWorldError } from "./world/errors.js";
-import { type Flow, FrameLoop } from "./world/frame-loop.js";
-import { loadCore, needRoom, plain, shippedTitles } from "./world/load.js";
+import type { Controller } from "./controller.js";
+import { failureOf } from "./events.js";
+import { Presenter } from "./presenter.js";
+import { FIRST_SCENARIO, OF_NEW_WORLD } from "./state.js";
+import { NO_TIME } from "./time/travel.js";
+import { CoreError, errorText, NoWorldError } from "./world/errors.js";
+import { FrameLoop } from "./world/frame-loop.js";
+import { loadCore, needRoom, shippedTitles } from "./world/load.js";
+import { leave, type Resident, settle } from "./world/residents.js";
 import { type Checkpoint, RunningWorld, type WorldSource } from "./world/running-world.js";
-
-/** After this many ticks in a row nothing else is to come. */
-const TICKS_MAX = 100_000;
 
 // What a host's code catches is in English in every language: people search for it.
 const NOT_YET = "The cluster is not there yet: wait for raft-ready.";
@@ -49,589 +35,359 @@ export interface Frame {
   recent: readonly Notice[];
 }
 
-export interface SessionEvents {
-  /** A world has begun. */
-  began(simulation: Simulation): void;
-  /** The world that was shown is gone. */
-  ended(): void;
-  /** A frame is to be drawn. */
-  frame(frame: Frame, notices: readonly Notice[]): void;
-  /** The world is on its way to another moment, or is there. */
-  moved(progress: SeekProgress, from: When | undefined): void;
-  /** Something that is shown beside the world has changed, such as the speed. */
-  changed(): void;
-  /** A sentence for the person. */
-  say(text: string): void;
-  /** Something small could not be done; the sentence is for the person. */
-  refused(failure: Failure): void;
-  /** Something went wrong that the person must know of. */
-  failed(failure: Failure): void;
-}
-
-export class Session {
-  /** The scenarios that ship; none before the core is loaded. */
-  shipped: readonly ShippedTitle[] = [];
-  /** The world as the last frame saw it. */
-  frame: Frame | undefined;
-  readonly #recent = new RecentNotices();
-
-  readonly #events: SessionEvents;
-  #run: RunningWorld | undefined;
-  #loop: FrameLoop | undefined;
-  #speed = FIRST_SPEED;
-  #playing: boolean;
-  /** Whether the world has paused by itself, at something that a person must see. */
-  #halted = false;
-  #visible = false;
-  /** The world that was left when the session was put to sleep. */
+export class Session implements Resident {
+  /** The seed that was asked for. */
+  seed: number | undefined;
+  inSight = false;
+  readonly #controller: Controller;
+  /** Whether the element is in the page. */
+  #attached = false;
+  /** Whether the element has come into sight since then, or was asked something. */
+  #awake = false;
+  /** Whether the running world is not yet the one that was asked for. */
+  #stale = false;
+  /** Counts how often a scenario or a seed was asked for. */
+  #wishes = 0;
+  /** The world that was left when the session fell asleep. */
   #checkpoint: Checkpoint | undefined;
-  /** The moment that was left for another one. */
-  #from: When | undefined;
-  /** Why no world is to be expected; `undefined`: there is one, or there soon will be. */
+  /** Why no world is to be expected; `undefined` if there is one, or soon will be. */
   #absent: string | undefined;
-  /** The error of the last frame of this world that could not be shown. */
-  #blamed: string | undefined;
-  /** Requests made before there is a world. */
-  #waiting: { ask(run: RunningWorld): void; reject(error: Error): void }[] = [];
+  /** What was asked before there was a world. */
+  readonly #waiting: { go(): void; reject(error: Error): void }[] = [];
 
-  constructor(events: SessionEvents, playing: boolean) {
-    this.#events = events;
-    this.#playing = playing;
+  constructor(controller: Controller) {
+    this.#controller = controller;
   }
 
-  get run(): RunningWorld | undefined {
-    return this.#run;
+  // --- the world, for those who act on it ---
+
+  /** Whether there is no world yet, but one is expected. */
+  get isComing(): boolean {
+    return !this.#controller.run && this.#absent === undefined;
   }
 
-  get playing(): boolean {
-    return this.#playing;
+  get attached(): boolean {
+    return this.#attached;
   }
 
-  set playing(playing: boolean) {
-    if (playing && this.frame?.view.violation) {
-      // It goes nowhere from here: it would only seem to play.
-      return;
-    }
-    this.#halted = false;
-    this.#playing = playing;
-    if (this.#loop) {
-      this.#loop.playing = playing;
-    }
-    this.#events.changed();
+  get awaited(): boolean {
+    return (this.#controller.run?.waiting ?? 0) > 0;
   }
 
-  get speed(): number {
-    return this.#speed;
-  }
-
-  set speed(speed: number) {
-    // NaN and non-positive speeds are ignored.
-    if (speed > 0) {
-      this.#speed = Math.min(Math.max(speed, SPEED_MIN), SPEED_MAX);
-      if (this.#loop) {
-        this.#loop.speed = this.#speed;
-      }
-      this.#events.changed();
-    }
-  }
-
-  /** Virtual time per wall time, as it is now. */
-  get tempo(): number {
-    return this.#loop?.tempo ?? this.#speed;
-  }
-
-  /** Plays to the end of a stretch, and pauses there. */
-  follow(flow: Flow): void {
-    this.playing = true;
-    this.#loop?.follow(flow);
-  }
-
-  /**
-   * Lets the world go on unseen, as far as `look` makes it, and comes back: what is done from here on is
-   * then done on another branch.
-   */
-  scout(look: (world: Simulation) => void): void {
-    this.#try((run) => {
-      const { events } = nowOf(run);
-      run.enter(() => look(run.core));
-      run.takeNotices();
-      run.rewind(events);
-      this.#loop?.resync();
+  /** Calls back as soon as there is a world. Rejects if there will be none. */
+  whenThere<T>(act: () => T | Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      this.#waiting.push({ go: () => resolve(act()), reject });
     });
   }
 
-  get slipping(): boolean {
-    return this.#loop?.slipping ?? false;
-  }
-
-  set visible(visible: boolean) {
-    this.#visible = visible;
-    if (this.#loop) {
-      this.#loop.visible = visible;
+  /** The world to act on. Throws a `NoWorldError` if there is none. */
+  world(): RunningWorld {
+    needRoom();
+    // The core may have failed in another cluster of the page.
+    this.recover();
+    if (!this.#controller.run) {
+      throw new NoWorldError(this.#absent ?? NOT_YET);
     }
+    return this.#controller.run;
   }
 
-  redraw(): void {
-    this.#loop?.redraw();
+  // --- which world runs ---
+
+  /** Whether a world can begin now. Before there is a core, or out of the page, one can only be wanted. */
+  get canOpen(): boolean {
+    const { run, state } = this.#controller;
+    return run !== undefined || (this.#awake && state.shipped.length > 0);
   }
 
-  /** Whether there is a world, or one will soon begin. */
-  get isExpected(): boolean {
-    return this.#absent === undefined;
+  /** The next world is made from these, and is not the one that was left. */
+  want(source: WorldSource, seed: number | undefined): void {
+    this.#checkpoint = undefined;
+    this.#note(source, seed);
   }
 
-  /** Calls back as soon as there is a world; never, if there will be none. */
-  whenThere(act: () => void): void {
-    this.#waiting.push({ ask: act, reject: () => undefined });
+  /** A host sets scenario and seed one after the other: the cluster starts anew once, after both. */
+  openSoon(source: WorldSource, seed: number | undefined): void {
+    this.want(source, seed);
+    this.#wishes += 1;
+    this.#stale = true;
+    queueMicrotask(() => {
+      const stale = this.#stale;
+      this.#stale = false;
+      if (stale && this.#controller.run) {
+        this.#controller.open(this.#controller.source, this.seed, "host");
+      }
+    });
   }
 
-  /** A world is to be expected: whoever asks it waits. */
-  expect(): void {
+  /** Another world begins. If it can't, the running one goes on, and the person is told why. */
+  open(source: WorldSource, seed: number | undefined): boolean {
+    const controller = this.#controller;
+    const before = { ...controller.state, seed: this.seed };
+    // Noted first, since a listener that hears of the new world may open another.
+    const wish = ++this.#wishes;
+    this.#stale = false;
+    this.#note(source, seed);
+    controller.closeFailure();
+    for (const observer of controller.observers) {
+      observer.leaving?.();
+    }
+    if (this.#start(source, seed)) {
+      controller.showOpened(source);
+      return true;
+    }
+    if (wish === this.#wishes) {
+      this.#note(before.source, before.seed);
+    }
+    const { failure = before.failure, givenUp = before.givenUp } = controller.state;
+    controller.set({ failure, givenUp });
+    return false;
+  }
+
+  // --- in and out of the page ---
+
+  /** The element is in the page; its world begins when it comes into sight, or is asked something. */
+  attach(): void {
+    this.#attached = true;
     this.#absent = undefined;
   }
 
-  /** Loads the core. Resolves to whether it is there; never rejects. */
-  async load(): Promise<boolean> {
+  /** The element has left the page: its memory is given back. */
+  detach(): void {
+    this.#attached = false;
+    leave(this);
+    this.#sleep();
+  }
+
+  doze(): void {
+    this.#sleep();
+    this.#absent = undefined;
+  }
+
+  /** Out of sight nothing moves and nothing is drawn, and no world begins. */
+  see(inSight: boolean): void {
+    this.inSight = inSight;
+    this.#controller.loop?.skipWallTime();
+    if (inSight) {
+      void this.wake();
+    }
+    if (this.#controller.run) {
+      settle(this);
+    }
+  }
+
+  /** Loads the core; then a world begins, or the one that was left goes on. */
+  async wake(): Promise<void> {
+    const controller = this.#controller;
+    if (this.#awake || !this.#attached) {
+      return;
+    }
+    this.#awake = true;
+    if (!(await this.#load()) || !this.#awake || controller.run || this.#resume()) {
+      return;
+    }
+    const { source } = controller;
+    if (this.#start(source, this.seed)) {
+      controller.showOpened(source);
+      return;
+    }
+    // Perhaps only the seed is wrong. If not, the first scenario is better than an empty stage.
+    const others = this.seed === undefined ? [FIRST_SCENARIO] : [controller.source, FIRST_SCENARIO];
+    for (const other of others) {
+      this.#note(other, undefined);
+      if (this.#start(other)) {
+        return;
+      }
+    }
+  }
+
+  /**
+   * If the core has failed, here or in another cluster of the page, plays the world again in the fresh
+   * core, up to its last frame.
+   */
+  recover(): void {
+    const controller = this.#controller;
+    const { run } = controller;
+    if (!run?.broken) {
+      return;
+    }
+    const { recording, events } = run.seen;
+    let what: string = words.core_failed_elsewhere;
+    if (run.cause !== undefined) {
+      const cause = run.cause instanceof CoreError ? run.cause.cause : run.cause;
+      what = say(words.core_failed, { event: count(events), error: errorText(cause) });
+      // Playing on would run into the same failure.
+      controller.pause();
+    }
+    const lost = givenUp(run.touches, run.waiting);
+    this.#end("The core failed before the cluster answered.");
+    let end: string = words.lost_for_good;
+    try {
+      const again = RunningWorld.replay(run.seen);
+      this.#begin(again);
+      end = howFar(again.seen.events, events);
+    } catch (error) {
+      console.error(error);
+      this.#expectNone(`${what} ${end}`);
+    }
+    controller.fail({ message: `${what} ${end}${lost}`, code: "core", recording });
+  }
+
+  /** Recovers at once if that error of a call says that the core failed: the caller finds a world again. */
+  recoverFrom(error: unknown): void {
+    if (error instanceof CoreError && this.#controller.run?.broken) {
+      this.#controller.run.cause ??= error;
+      this.recover();
+    }
+  }
+
+  #note(source: WorldSource, seed: number | undefined): void {
+    this.seed = seed;
+    this.#controller.set({ source, seed: this.#controller.seed });
+  }
+
+  /** Resolves to whether the core is there; never rejects. */
+  async #load(): Promise<boolean> {
+    const controller = this.#controller;
     this.#absent = undefined;
     try {
       await loadCore();
-      if (this.shipped.length === 0) {
-        this.shipped = shippedTitles();
-      }
+      const known = controller.state.shipped;
+      controller.set({
+        unavailable: undefined,
+        shipped: known.length > 0 ? known : shippedTitles(),
+      });
       return true;
     } catch (error) {
       const message = say(words.core_not_loaded, { reason: loadingText(error) });
-      this.#leave(message);
-      this.#fail(message, { code: "core" });
+      this.#expectNone(message);
+      controller.fail({ message, code: "core" });
+      controller.set({ unavailable: message });
       return false;
     }
   }
 
-  /** The world that was left when the session fell asleep goes on, if there is one. */
-  resume(): boolean {
-    const checkpoint = this.#checkpoint;
-    this.#checkpoint = undefined;
-    if (!checkpoint) {
+  #sleep(): void {
+    this.#awake = false;
+    const checkpoint = this.#controller.run?.checkpoint() ?? this.#checkpoint;
+    // Another scenario may have been asked for in this very task.
+    this.#checkpoint = this.#stale ? undefined : checkpoint;
+    this.#expectNone(TAKEN_OUT);
+    this.#end();
+  }
+
+  /** Returns whether there was a world to go on with. */
+  #resume(): boolean {
+    const controller = this.#controller;
+    if (!this.#checkpoint) {
       return false;
     }
+    const { recording, events } = this.#checkpoint;
+    this.#checkpoint = undefined;
+    const fail = (message: string) => controller.fail({ message, code: "core", recording });
     try {
-      const run = RunningWorld.replay(checkpoint);
+      const run = RunningWorld.replay({ recording, events });
       this.#begin(run);
-      // A listener may have left again. If not, what had happened before is told again.
-      if (run === this.#run) {
-        this.#moved(run, { done: true, found: true, now: nowOf(run), replayed: 0, left: 0 });
-        this.#events.say("");
+      if (run === controller.run) {
+        // Fills the journal again with what had happened before.
+        controller.loop?.jumped();
+        controller.say("");
       }
-      if (run.events < checkpoint.events) {
-        this.#fail(say(words.taken_out, { extent: howFar(run, checkpoint) }), {
-          code: "core",
-          recording: checkpoint.recording,
-        });
+      if (run.seen.events < events) {
+        fail(say(words.taken_out, { extent: howFar(run.seen.events, events) }));
       }
       return true;
     } catch (error) {
-      this.#fail(say(words.not_played_again, { reason: errorText(error) }), {
-        code: "core",
-        recording: checkpoint.recording,
-      });
+      fail(say(words.not_played_again, { reason: errorText(error) }));
       return false;
     }
   }
 
-  /** Gives all memory back, and keeps what is needed to `resume`. */
-  sleep(): void {
-    if (this.#run) {
-      this.#checkpoint = this.#run.checkpoint();
-    }
-    this.#leave(TAKEN_OUT);
-    this.#end("The cluster was left before it answered.");
-  }
-
-  /** The world that was left is not wanted any more. */
-  forget(): void {
-    this.#checkpoint = undefined;
-  }
-
-  /** Another world begins; if it can't, the running one goes on. */
-  open(scenario: WorldSource, seed?: number): boolean {
+  /** Makes a world and begins it, or tells why not. */
+  #start(source: WorldSource, seed?: number): boolean {
+    const controller = this.#controller;
     needRoom();
-    let text: WorldSource;
-    try {
-      text = this.#textOf(scenario);
-    } catch (error) {
-      this.#fail(say(words.not_runnable, { reason: errorText(error) }), { code: "scenario" });
+    if (isName(source) && !controller.state.shipped.some(({ name }) => name === source)) {
+      const reason = `There is no scenario named “${source}”.`;
+      controller.fail({ message: say(words.not_runnable, { reason }), code: "scenario" });
       return false;
     }
     let run: RunningWorld;
     try {
-      run = this.#guarded(() => RunningWorld.open(text, seed));
+      run = RunningWorld.open(source, seed);
     } catch (error) {
-      // That a world was lost with the core has been told already.
-      if (!(error instanceof CoreError && this.#run)) {
-        const { message, ...rest } = failureOf(error);
-        this.#fail(say(words.not_runnable, { reason: message }), rest);
+      this.recoverFrom(error);
+      // A recovery has told of the failure already.
+      if (!(error instanceof CoreError && controller.run)) {
+        const message = say(words.not_runnable, { reason: errorText(error) });
+        controller.fail({ ...failureOf(error), message });
       }
       return false;
     }
-    // It was not a person who paused the world before.
-    if (this.#halted) {
-      this.frame = undefined;
-      this.playing = true;
+    // Nobody paused the world before: it stopped by itself.
+    if (controller.halted) {
+      controller.frame = undefined;
+      controller.play();
     }
     this.#begin(run);
     return true;
   }
 
-  /** Does something to the world. Throws a `SimulationError` or a `NoWorldError`. */
-  apply(action: Action): void {
-    this.#act((run) => {
-      run.apply(action);
-      this.#loop?.resync();
-    });
-  }
-
-  /** Does something to the world, or tells why it can't be done. Returns whether it was. */
-  attempt(action: Action): boolean {
-    return this.#try((run) => {
-      run.apply(action);
-      this.#loop?.resync();
-      this.#events.say("");
-    });
-  }
-
-  /** Never throws: what can't be asked is a promise that rejects. */
-  ask(operation: Operation, reads?: ReadMode): Promise<Answer> {
-    // The host may change its object later.
-    const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
-    const answer = new Promise<Answer>((resolve, reject) => {
-      const ask = (run: RunningWorld) => {
-        try {
-          this.#guarded(() => {
-            resolve(run.request(what, how));
-            this.#loop?.resync();
-          });
-        } catch (error) {
-          reject(error);
-        }
-      };
-      const run = this.#current();
-      if (run) {
-        ask(run);
-      } else if (this.#absent !== undefined) {
-        reject(new NoWorldError(this.#absent));
-      } else {
-        this.#waiting.push({ ask, reject });
-      }
-    });
-    // The caller may drop the promise: an answer that never comes is not an error of the page.
-    answer.catch(() => undefined);
-    return answer;
-  }
-
-  step(): void {
-    this.playing = false;
-    this.#try((run) => {
-      const told = run.enter(() => nextEventText(run.core));
-      this.#loop?.step();
-      this.#events.say(told);
-    });
-  }
-
-  stepOverTicks(): void {
-    this.playing = false;
-    this.#try((run) => {
-      for (let ticks = 0; this.#loop && ticks < TICKS_MAX; ticks += 1) {
-        const told = run.enter(() => nextEventText(run.core));
-        if (this.#loop.step() !== Due.Tick) {
-          this.#events.say(told);
-          return;
-        }
-      }
-      this.#events.say(words.only_ticks_left);
-    });
-  }
-
-  /** To another moment, or another branch: in slices, each of which is shown. */
-  seek(request: SeekRequest): void {
-    this.playing = false;
-    this.#try((run) => {
-      this.#from ??= nowOf(run);
-      this.#loop?.seek(request);
-    });
-  }
-
-  /** To another moment at once, however long the way is: nothing of it is seen. */
-  seekAtOnce(request: SeekRequest): void {
-    this.playing = false;
-    this.#try((run) => {
-      this.#from ??= nowOf(run);
-      let progress = run.timeline.seek(request);
-      while (!progress.done) {
-        progress = run.timeline.seekOn();
-      }
-      this.#loop?.resync();
-      this.#moved(run, progress);
-    });
-  }
-
-  /** Stays where the seek has come to. */
-  cancelSeek(): void {
-    this.#try(() => this.#loop?.cancelSeek());
-  }
-
-  /** Changes the branches: a call on the world's timeline, after which another moment may be shown. */
-  changeBranches(change: (timeline: WorldTimeline) => void): boolean {
-    return this.#try((run) => {
-      const before = nowOf(run);
-      change(run.timeline);
-      const now = nowOf(run);
-      this.#loop?.resync();
-      if (now.events !== before.events) {
-        this.#from ??= before;
-        this.#moved(run, { done: true, found: true, now, replayed: 0, left: 0 });
-      }
-    });
-  }
-
-  /** Acts on the world: the one way in for all that is done to it. */
-  #act(call: (run: RunningWorld) => void): void {
-    const run = this.#current();
-    if (!run) {
-      throw new NoWorldError(this.#absent ?? NOT_YET);
-    }
-    this.#guarded(() => call(run));
-  }
-
-  /** Acts on the world, and tells what is refused. Returns whether it was done. */
-  #try(call: (run: RunningWorld) => void): boolean {
-    try {
-      this.#act(call);
-      return true;
-    } catch (error) {
-      if (error instanceof NoWorldError && !this.#run) {
-        this.#events.say(error.message);
-      } else if (!(error instanceof CoreError)) {
-        // That the core failed has been told already.
-        this.#events.refused(failureOf(error));
-      }
-      return false;
-    }
-  }
-
-  /**
-   * The world to act on: if the core has failed under it, in another cluster of the page, it
-   * is played again first.
-   */
-  #current(): RunningWorld | undefined {
-    needRoom();
-    if (this.#run?.broken) {
-      this.#recover(this.#run);
-    }
-    return this.#run;
-  }
-
-  #halt(): void {
-    this.playing = false;
-    this.#halted = true;
-  }
-
   #begin(run: RunningWorld): void {
-    this.#end("The cluster was left before it answered.");
-    const loop = new FrameLoop(run, {
-      frame: (nowUs, notices) => this.#frame(run, nowUs, notices),
-      moved: (progress) => this.#moved(run, progress),
-      fault: (error) => this.#fault(run, error),
-      rested: () => {
-        this.playing = false;
-      },
-    });
-    run.broke = () => this.#recover(run);
-    loop.speed = this.#speed;
-    loop.playing = this.#playing;
-    loop.visible = this.#visible;
-    this.#run = run;
-    this.#loop = loop;
-    this.#recent.clear();
-    // A way through the world before may not have come to its end.
-    this.#from = undefined;
+    const controller = this.#controller;
+    this.#end();
+    run.broke = () => this.recover();
+    controller.loop = new FrameLoop(run, controller, new Presenter(controller, run));
+    controller.run = run;
     this.#absent = undefined;
-    this.#blamed = undefined;
-    for (const { ask } of this.#waiting.splice(0)) {
-      ask(run);
+    for (const { go } of this.#waiting.splice(0)) {
+      go();
     }
-    if (run === this.#run) {
-      this.#events.began(run.simulation);
+    if (run !== controller.run) {
+      return;
     }
-    if (run === this.#run) {
-      loop.begin();
+    // The inspected subject is gone, and there is a new story to read.
+    const tab = controller.state.tab === "inspect" ? "story" : controller.state.tab;
+    controller.set({ ...OF_NEW_WORLD, ...controller.time.now(), run, seed: run.seed, tab });
+    // This world itself may be the one that has to make room.
+    settle(this);
+    if (controller.run) {
+      controller.guide.began(controller.run);
+    }
+    controller.send("raft-ready", { simulation: run.simulation });
+    if (run === controller.run) {
+      controller.loop.begin();
     }
   }
 
-  /** The world is gone; pending requests are rejected with the reason. */
-  #end(why: string): void {
-    const run = this.#run;
-    this.#loop?.stop();
-    this.#loop = undefined;
-    this.#run = undefined;
-    this.frame = undefined;
-    this.#events.ended();
+  /** The world is gone; its pending requests are rejected with the reason. */
+  #end(why = "The cluster was left before it answered."): void {
+    const controller = this.#controller;
+    const { run, loop } = controller;
+    loop?.stop();
+    controller.loop = undefined;
+    controller.run = undefined;
+    controller.frame = undefined;
+    controller.set({
+      ...NO_TIME,
+      run: undefined,
+      frame: undefined,
+      journal: [],
+      opened: undefined,
+    });
     run?.free(why);
   }
 
-  /** No world is to be expected; requests that wait for one are rejected with the reason. */
-  #leave(why: string): void {
+  /** No world is to be expected; whoever waits for one is told why. */
+  #expectNone(why: string): void {
     this.#absent = why;
     for (const { reject } of this.#waiting.splice(0)) {
       reject(new NoWorldError(why));
     }
   }
-
-  #moved(run: RunningWorld, progress: SeekProgress): void {
-    this.#recent.replace(run.timeline, progress.now.at_us, progress.done);
-    if (run === this.#run) {
-      const from = this.#from;
-      this.#from = progress.done ? undefined : from;
-      this.#events.moved(progress, from);
-    }
-  }
-
-  #frame(run: RunningWorld, nowUs: number, notices: readonly Notice[]): void {
-    const recent = this.#recent.add(notices, nowUs);
-    const frame = run.enter(() => {
-      return { view: run.core.view(), messages: run.core.messages(), nowUs, recent };
-    });
-    this.frame = frame;
-    run.hear(frame.view.events, notices);
-    if (!this.#playing && run.recordsInMs > 0) {
-      // A pause has no next frame in which what was done would be seen.
-      this.#loop?.redrawIn(run.recordsInMs);
-    }
-    const { violation } = frame.view;
-    if (violation && this.#playing) {
-      const told = [
-        run.enter(() => lossText(violation, frame.view, (id, index) => run.core.entry(id, index))),
-        violationText(violation),
-        diskFaultText(frame.view),
-      ]
-        .filter(Boolean)
-        .join(" ");
-      this.#halt();
-      this.#events.failed({
-        message: `${told} ${blame(run)}${words.has_stopped}`,
-        code: "stopped",
-      });
-    }
-    // Correct Raft may serve stale reads if asked to, and be stuck for a while: it goes on.
-    // Where a broken rule is there to show just that, nobody should miss the moment.
-    // At a broken property the world has stopped by itself, or its scenario lets it go on.
-    const shown = notices.findLast((notice) => isAlarming(notice) && !("violated" in notice.what));
-    if (shown && run === this.#run && run.scenario.flaw !== undefined && this.#playing) {
-      this.#halt();
-      this.#events.failed({
-        message: `${noticeText(shown)} ${blame(run)}${words.is_paused}`,
-        code: "stopped",
-      });
-    }
-    // A listener may do anything, even leave this world.
-    if (run === this.#run) {
-      this.#events.frame(frame, notices);
-    }
-  }
-
-  /** Calls into the core; if it fails, the world that was shown is played again at once. */
-  #guarded<T>(call: () => T): T {
-    const run = this.#run;
-    try {
-      return call();
-    } catch (error) {
-      if (error instanceof CoreError && run?.broken) {
-        run.cause ??= error;
-        this.#recover(run);
-      }
-      throw error;
-    }
-  }
-
-  /** No frame of that world could be made. */
-  #fault(run: RunningWorld, error: unknown): void {
-    if (run.broken) {
-      this.#recover(run);
-    } else if (run !== this.#run) {
-      // The world was left in the middle of the frame.
-    } else if (isSimulationError(error)) {
-      // For example, a recording can't be followed: the world itself is as it was.
-      this.playing = false;
-      this.#events.failed({
-        ...failureOf(error),
-        message: say(words.action_failed, { reason: sentenceCase(error.message) }),
-      });
-    } else if (this.#playing || errorText(error) !== this.#blamed) {
-      // A pause asks for another frame, which is likely to fail in the same way.
-      this.#blamed = errorText(error);
-      console.error(error);
-      this.playing = false;
-      this.#fail(say(words.not_shown, { error: errorText(error) }), { code: "page" });
-    }
-  }
-
-  /**
-   * The core failed, here or in another cluster of the page. In a fresh one the world is
-   * played again from its recording, up to the last frame.
-   */
-  #recover(run: RunningWorld): void {
-    // Another call has seen to it already.
-    if (run !== this.#run || !run.broken) {
-      return;
-    }
-    const checkpoint = run.seen;
-    let what: string = words.core_failed_elsewhere;
-    if (run.cause !== undefined) {
-      const cause = run.cause instanceof CoreError ? run.cause.cause : run.cause;
-      what = say(words.core_failed, { event: count(checkpoint.events), error: errorText(cause) });
-      this.playing = false;
-    }
-    const lost = givenUp(run);
-    const tell = (end: string) => {
-      this.#fail(`${what} ${end}${lost}`, { code: "core", recording: checkpoint.recording });
-    };
-    this.#end("The core failed before the cluster answered.");
-    try {
-      const again = RunningWorld.replay(checkpoint);
-      this.#begin(again);
-      tell(howFar(again, checkpoint));
-    } catch (again) {
-      console.error(again);
-      const end = words.lost_for_good;
-      this.#leave(`${what} ${end}`);
-      tell(end);
-    }
-  }
-
-  #fail(message: string, rest: Omit<Failure, "message">): void {
-    this.#events.failed({ ...rest, message });
-  }
-
-  #ships(source: WorldSource): boolean {
-    return this.shipped.some(({ name }) => name === source);
-  }
-
-  /** The name of a shipped scenario; anything else is JSON text or an object already. */
-  #textOf(scenario: WorldSource): WorldSource {
-    if (this.#ships(scenario)) {
-      return scenario;
-    }
-    // A file may hold no more than one of JSON's own words: then that is what is wrong with it.
-    if (
-      typeof scenario === "string" &&
-      /^(?!(null|true|false)$)[a-z][\w-]*$/i.test(scenario.trim())
-    ) {
-      throw new Error(`There is no scenario named “${scenario}”.`);
-    }
-    return plain(scenario) as WorldSource;
-  }
 }
 
-function nowOf(run: RunningWorld): When {
-  const { events, nowUs } = run.simulation;
-  return { events, at_us: nowUs };
+/** A file that holds only `null` or `true` is bad JSON for a scenario, and not an unknown name. */
+function isName(source: WorldSource): boolean {
+  return typeof source === "string" && /^(?!(null|true|false)$)[a-z][\w-]*$/i.test(source.trim());
 }

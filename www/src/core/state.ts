@@ -96,12 +96,25 @@ export interface State extends TimeState {
   readonly colours: number;
 }
 
+/** What every world begins with. */
+export const OF_NEW_WORLD = {
+  ...NO_TIME,
+  inspected: undefined,
+  wonder: undefined,
+  happening: undefined,
+  selected: [],
+  splitting: false,
+  logs: FOLLOWING,
+  undoable: [],
+  status: "",
+} as const;
+
 /** Before there is a world. */
 export function stateAtFirst(playing: boolean, speed: number): State {
   return {
+    ...OF_NEW_WORLD,
     run: undefined,
     frame: undefined,
-    ...NO_TIME,
     journal: [],
     playing,
     speed,
@@ -109,20 +122,12 @@ export function stateAtFirst(playing: boolean, speed: number): State {
     shipped: [],
     source: FIRST_SCENARIO,
     seed: undefined,
-    inspected: undefined,
-    wonder: undefined,
-    happening: undefined,
-    selected: [],
-    splitting: false,
-    logs: FOLLOWING,
     told: undefined,
-    undoable: [],
     guide: undefined,
     opened: undefined,
     tab: "story",
     sight: "ring",
     helpShown: false,
-    status: "",
     link: undefined,
     failure: undefined,
     unavailable: undefined,

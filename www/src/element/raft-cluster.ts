@@ -43,8 +43,6 @@ import { layout } from "./raft-cluster.css.js";
 import { defineLaboratory, defineLater, defineParts } from "./register.js";
 import { VERSION } from "./version.js";
 
-/** A listener that brings about the event that it listens to is no longer told this deep within itself. */
-const NESTED_MAX = 20;
 /** The fields of the state that the frame around the parts is drawn from. */
 const DRAWS: readonly (keyof State)[] = [
   "source",
@@ -93,10 +91,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare theme: "light" | "dark" | undefined;
 
   /** Shared by the parts. */
-  readonly controller = new Controller(
-    (name, detail) => this.#send(name, detail),
-    !prefersStillness(),
-  );
+  readonly controller = new Controller(this, !prefersStillness());
 
   /** Whether there are children to show in its place on paper. */
   declare private replaced: boolean;
@@ -104,7 +99,6 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare private logsAlone: boolean;
 
   #inSight = false;
-  #sending = 0;
   /** Whether the parts were asked for that nobody sees in the first moment. */
   #later = false;
   #laboratory = false;
@@ -114,7 +108,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#look();
   });
   readonly #look = () => {
-    this.controller.visible = this.#inSight && document.visibilityState === "visible";
+    this.controller.session.see(this.#inSight && document.visibilityState === "visible");
   };
   readonly #internals = this.attachInternals();
   readonly #scheme = new PageScheme(this, (scheme) => {
@@ -383,7 +377,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#sight.observe(this);
     document.addEventListener("visibilitychange", this.#look);
     this.#scheme.follow();
-    this.controller.attach();
+    this.controller.session.attach();
   }
 
   override disconnectedCallback(): void {
@@ -391,7 +385,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#sight.disconnect();
     document.removeEventListener("visibilitychange", this.#look);
     this.#scheme.leave();
-    this.controller.sleep();
+    this.controller.session.detach();
   }
 
   override firstUpdated(): void {
@@ -653,20 +647,6 @@ export class RaftCluster extends anyDocument(LitElement) {
       this.#shown = shown;
     }
     return this.#shown;
-  }
-
-  #send<K extends keyof RaftClusterEventMap>(
-    name: K,
-    detail: RaftClusterEventMap[K]["detail"],
-  ): void {
-    if (this.#sending >= NESTED_MAX) {
-      // In English, as all that is for programmers.
-      console.warn(`A listener to ${name} brings about what it listens to, again and again.`);
-      return;
-    }
-    this.#sending += 1;
-    this.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
-    this.#sending -= 1;
   }
 }
 

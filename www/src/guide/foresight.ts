@@ -1,11 +1,10 @@
 /** What an attempt at a task will come to, found out in a copy of its world. No element in here. */
-import { type Goal, type GoalView, type Recording, Simulation } from "../../pkg/raftarium.js";
+import type { Goal, GoalView, Recording, Simulation } from "../../pkg/raftarium.js";
 import { scenarioOf } from "../core/time/sharing.js";
-import { enterCore, plain } from "../core/world/load.js";
+import { EVENTS_AT_ONCE, inCopy } from "../core/world/copies.js";
 import type { WorldSource } from "../core/world/running-world.js";
 import type { Task } from "./lesson.js";
 
-const EVENTS_AT_ONCE = 100_000;
 /** Nothing further ahead is looked at: the page stands still meanwhile. */
 const AHEAD_US_MAX = 10_000_000;
 const LOOK_US = 10_000;
@@ -72,17 +71,6 @@ export function goOn(world: Simulation, untilUs: number): void {
     // There is more to happen until then.
   }
   world.advance(untilUs);
-}
-
-function inCopy<T>(source: WorldSource, seed: number, look: (world: Simulation) => T): T {
-  return enterCore(() => {
-    const world = new Simulation(plain(source) as string, seed);
-    try {
-      return look(world);
-    } finally {
-      world.free();
-    }
-  });
 }
 
 function settle(world: Simulation, nowUs: number, endUs: number, patient: boolean) {

@@ -13,8 +13,8 @@ import {
   type TimedAction,
 } from "../../pkg/raftarium.js";
 import type { Did } from "../core/activity.js";
-import type { Solved } from "../core/events.js";
-import type { Frame, Session } from "../core/session.js";
+import type { Controller } from "../core/controller.js";
+import type { Frame } from "../core/session.js";
 import type { Flow } from "../core/world/frame-loop.js";
 import { enterCore, plain } from "../core/world/load.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
@@ -55,17 +55,8 @@ const STEP_US_MAX = 60_000_000;
 /** So much is looked through beyond a step, so that there is something to come back to. */
 const BEYOND_US = 20_000;
 
-interface Shown {
-  source(): WorldSource;
-  /** An exercise is solved. */
-  solved(solved: Solved): void;
-  set(change: { guide: GuideState | undefined } | { status: string }): void;
-}
-
 export class Guide {
-  readonly #session: Session;
-  readonly #shown: Shown;
-  #state: GuideState | undefined;
+  readonly #controller: Controller;
   /** Whether somebody looks at it: otherwise time is left alone. */
   #open = false;
   haste: Haste = "normal";
@@ -89,9 +80,12 @@ export class Guide {
   /** Where time will wait for the next action, and which “not yet” the attempt is heading for. */
   #rest: { readonly us: number; readonly miss: number } | undefined;
 
-  constructor(session: Session, shown: Shown) {
-    this.#session = session;
-    this.#shown = shown;
+  constructor(controller: Controller) {
+    this.#controller = controller;
+  }
+
+  get #state(): GuideState | undefined {
+    return this.#controller.state.guide;
   }
 
   /** The next lesson begins at that step. */
@@ -102,7 +96,7 @@ export class Guide {
 
   /** The exercise as the student with that number has it, to be opened. */
   exerciseOf(number: number): WorldSource {
-    const source = plain(this.#shown.source()) as string;
+    const source = plain(this.#controller.source) as string;
     const lesson = enterCore(() => lessonWithSeed(source, number));
     this.#numbered = true;
     return plain(lesson) as string;
@@ -111,7 +105,7 @@ export class Guide {
   /** Somebody looks at the guide: it tells the story of the world that is there. */
   open(): void {
     this.#open = true;
-    const { run } = this.#session;
+    const { run } = this.#controller;
     if (run && run !== this.#run) {
       this.#begin(run);
     }
@@ -121,7 +115,7 @@ export class Guide {
   looked(isLooking: boolean): void {
     if (this.#open && this.#state?.phase === "trying") {
       this.#stop();
-      this.#session.playing = false;
+      this.#controller.pause();
       if (!isLooking) {
         this.#later(() => this.#goOn());
       }
@@ -144,22 +138,28 @@ export class Guide {
     const task = this.#step?.task;
     const now = this.#run?.look((world) => ({ recording: world.recording(), us: world.nowUs }));
     if (!state || !task || !now || task.guess || state.solved) {
-      this.#session.follow(this.#flow(task?.until_us ?? Number.POSITIVE_INFINITY));
+      this.#follow(this.#flow(task?.until_us ?? Number.POSITIVE_INFINITY));
       return;
     }
     const when = { fromUs: this.#endUs(state.at), nowUs: now.us, patient };
     const { solves, settledUs, miss } = foresee(now.recording, task, when);
     const soonUs = patient ? undefined : nextMoveInUs(task, state);
     if (solves || isSpent(task, state)) {
-      this.#session.follow(this.#flow(task.until_us, DECIDED_MS));
+      this.#follow(this.#flow(task.until_us, DECIDED_MS));
     } else if (soonUs === 0) {
-      this.#session.playing = false;
+      this.#controller.pause();
       this.#change({ phase: "waiting", rests: true });
     } else {
       const us = soonUs === undefined ? (settledUs ?? task.until_us) : now.us + soonUs;
       this.#rest = { us, miss };
-      this.#session.follow(this.#flow(Math.min(us, task.until_us)));
+      this.#follow(this.#flow(Math.min(us, task.until_us)));
     }
+  }
+
+  /** Plays to the end of a stretch, and pauses there. */
+  #follow(flow: Flow): void {
+    this.#controller.play();
+    this.#controller.loop?.follow(flow);
   }
 
   #later(act: () => void): void {
@@ -173,9 +173,9 @@ export class Guide {
   close(): void {
     this.#open = false;
     // What was said of the guide's own ways through time is out of date.
-    this.#shown.set({ status: "" });
+    this.#controller.set({ status: "" });
     this.#stop();
-    this.#session.playing = false;
+    this.#controller.pause();
   }
 
   /** Another world is there. */
@@ -189,11 +189,13 @@ export class Guide {
     this.#run = run;
     this.#moments = [];
     this.#branch = run.look((world) => world.branches().shown) ?? 0;
-    const source = this.#shown.source();
+    const source = this.#controller.source;
     const lesson = lessonOf(run, source);
     const asksNumber = lesson.own_seed === true && !this.#numbered;
     const exercise = isExercise(source) ? { asksNumber } : undefined;
-    this.#set({ lesson, at: 0, phase: "waiting", ...FRESH, place: this.#place, exercise });
+    this.#controller.set({
+      guide: { lesson, at: 0, phase: "waiting", ...FRESH, place: this.#place, exercise },
+    });
     this.#place = undefined;
     this.#numbered = false;
     if (exercise?.asksNumber) {
@@ -224,7 +226,7 @@ export class Guide {
       this.#tell(state.at + 1);
     } else {
       this.#stop();
-      this.#session.playing = false;
+      this.#controller.pause();
       this.#change({ phase: "over" });
     }
   }
@@ -277,7 +279,7 @@ export class Guide {
     }
     this.#pause = setTimeout(() => {
       this.#pause = undefined;
-      this.#session.follow(pace);
+      this.#follow(pace);
     }, STILL_MS);
   }
 
@@ -309,14 +311,14 @@ export class Guide {
 
   /** To a moment of the story, on the branch on which it is as it was written. */
   #goTo(us: number): void {
-    this.#session.seekAtOnce({ branch: this.#branch, to: { time_us: us } });
+    this.#controller.time.seek({ branch: this.#branch, to: { time_us: us } }, { atOnce: true });
   }
 
   /** Looks through the step that begins now, and comes back. */
   #look(at: number): Pace {
     const traffic = new Traffic();
     let [fromUs, endUs] = [0, 0];
-    this.#session.scout((world) => {
+    this.#controller.time.scout((world) => {
       fromUs = world.nowUs;
       endUs = fromUs;
       while (!hasCome(world, at) && endUs - fromUs < STEP_US_MAX && world.dueAt() !== undefined) {
@@ -361,7 +363,7 @@ export class Guide {
       this.#change({ guessed: true, notYet: undefined });
       if (!state.place?.blind) {
         this.#change({ phase: "showing" });
-        this.#session.follow(this.#paceTo(task.until_us));
+        this.#follow(this.#paceTo(task.until_us));
       }
     } else {
       const wrong = wrongIn(question, state.chosen);
@@ -376,7 +378,7 @@ export class Guide {
   #paceTo(endUs: number): Pace {
     const traffic = new Traffic();
     let fromUs = 0;
-    this.#session.scout((world) => {
+    this.#controller.time.scout((world) => {
       fromUs = world.nowUs;
       for (let us = fromUs; us < endUs; us += SLOT_US) {
         goOn(world, us + SLOT_US);
@@ -426,7 +428,7 @@ export class Guide {
 
   /** Plays to the next part of the solution, or to the end of the task. */
   #showOn(task: Task): void {
-    this.#session.follow(this.#flow(this.#toDo[0]?.at_us ?? task.until_us));
+    this.#follow(this.#flow(this.#toDo[0]?.at_us ?? task.until_us));
   }
 
   /** Time runs by what is under way; and towards an end faster and faster, so that nobody waits long for it. */
@@ -450,10 +452,15 @@ export class Guide {
     if (!exercise || !solved || shown || !run || !goal?.since) {
       return;
     }
-    const source = plain(this.#shown.source()) as string;
+    const source = plain(this.#controller.source) as string;
     const code = run.look((world) => world.handIn(source));
     this.#change({ exercise: { ...exercise, code } });
-    this.#shown.solved({ code, seed: run.seed, actions: used ?? 0, at_us: goal.since.at_us });
+    this.#controller.send("raft-solved", {
+      code,
+      seed: run.seed,
+      actions: used ?? 0,
+      at_us: goal.since.at_us,
+    });
   }
 
   /** Whether the goal is reached; if the time is over, why not. */
@@ -465,7 +472,7 @@ export class Guide {
     }
     if (goal?.since) {
       this.#stop();
-      this.#session.playing = false;
+      this.#controller.pause();
       const recording = task.rule && this.#run?.look((world) => world.recording());
       const found = recording && needsFlaw(recording, task.goal, [this.#endUs(state.at), nowUs]);
       this.#change({
@@ -476,7 +483,7 @@ export class Guide {
       });
       this.#handIn();
     } else if (nowUs >= task.until_us) {
-      this.#session.playing = false;
+      this.#controller.pause();
       const notYet = task.not_yet[this.#miss]?.say ?? task.hints[state.hints] ?? words.not_it;
       this.#change({ phase: "waiting", notYet, ended: true });
     } else if (this.#rest && nowUs >= this.#rest.us) {
@@ -501,7 +508,7 @@ export class Guide {
       const [next, ...rest] = this.#toDo;
       if (next) {
         this.#toDo = rest;
-        this.#session.attempt(next.do);
+        this.#controller.attemptQuietly(next.do);
         this.#change({ did: actionText(next.do) });
         this.#later(() => this.#showOn(task));
       }
@@ -531,9 +538,9 @@ export class Guide {
     this.#change({ moves: state.moves + 1, rests: false });
     if (!allows(step, did)) {
       this.#change({ phase: "left", did: didText(did) });
-      this.#session.follow(this.#flow(Number.POSITIVE_INFINITY));
+      this.#follow(this.#flow(Number.POSITIVE_INFINITY));
     } else if (task && (state.ended || used > (task.actions ?? used))) {
-      this.#session.playing = false;
+      this.#controller.pause();
       const notYet = state.ended ? words.time_is_over : words.one_too_many;
       this.#change({ phase: "waiting", used, notYet, ended: true });
     } else {
@@ -553,13 +560,8 @@ export class Guide {
 
   #change(change: Partial<GuideState>): void {
     if (this.#state) {
-      this.#set({ ...this.#state, ...change });
+      this.#controller.set({ guide: { ...this.#state, ...change } });
     }
-  }
-
-  #set(state: GuideState): void {
-    this.#state = state;
-    this.#shown.set({ guide: state });
   }
 }
 

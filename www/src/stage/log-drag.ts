@@ -1,5 +1,5 @@
 /** What a mouse, a finger or a wheel does to the logs on the stage: pulls them along, or their map. */
-import type { LogMover } from "../core/log-window.js";
+import type { LogScroller } from "../core/log-window.js";
 import type { Stage } from "./paint/stage.js";
 
 /** So many pixels of a wheel are an entry. */
@@ -7,7 +7,7 @@ const WHEEL_PX = 40;
 
 /** What dragging needs of the canvas. */
 export interface LogHost {
-  logs(): LogMover;
+  logs(): LogScroller;
   stage(): Stage | undefined;
   /** Where an event is on the canvas. */
   onCanvas(event: MouseEvent): { x: number; y: number };

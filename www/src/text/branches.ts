@@ -1,8 +1,14 @@
 /** Words for the timeline: branches, marks, moments. */
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
-import type { Action, Branches, BranchView, MarkKind, Moment } from "../../pkg/raftarium.js";
-import type { RunningWorld } from "../core/world/running-world.js";
+import type {
+  Action,
+  Branches,
+  BranchView,
+  Intervention,
+  MarkKind,
+  Moment,
+} from "../../pkg/raftarium.js";
 import { actionText, isRoutine } from "./actions.js";
 import { count, replicaName, seconds } from "./names.js";
 import { counted, say } from "./say.js";
@@ -82,7 +88,7 @@ function withoutStop(sentence: string): string {
  * Whether somebody has done something to the shown run, so that its story may no longer be true. To ask the
  * cluster changes no story.
  */
-export function isChanged({ done }: RunningWorld, nowUs: number): boolean {
+export function isChanged({ done }: { done: readonly Intervention[] }, nowUs: number): boolean {
   return done.some(
     ({ at_us, action }) => at_us <= nowUs && !isRoutine(action) && !("request" in action),
   );

@@ -1,24 +1,9 @@
 /** Failures, and what is lost by them, in sentences. */
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/failures.json" with { type: "json" };
-import type { Failure } from "../core/events.js";
-import { CoreError, errorText, isSimulationError, NoWorldError } from "../core/world/errors.js";
-import type { Checkpoint, RunningWorld } from "../core/world/running-world.js";
-import { flawText } from "./flaws.js";
+import { errorText } from "../core/world/errors.js";
 import { count } from "./names.js";
 import { counted, say } from "./say.js";
-
-/** An error as a host and a person are told of it. */
-export function failureOf(error: unknown): Failure {
-  const message = errorText(error);
-  if (isSimulationError(error)) {
-    return { message, code: error.code, path: error.path };
-  }
-  if (error instanceof NoWorldError) {
-    return { message, code: "refused" };
-  }
-  return { message, code: error instanceof CoreError ? "core" : "page" };
-}
 
 /** Why the core could not be loaded, and what the page's author can do about it. */
 export function loadingText(error: unknown): string {
@@ -31,23 +16,16 @@ export function loadingText(error: unknown): string {
     : text;
 }
 
-/** A rule that is broken on purpose explains what correct Raft would never do. */
-export function blame({ scenario: { flaw } }: RunningWorld): string {
-  return flaw === undefined ? "" : `${flawText(flaw)}. `;
-}
-
-/** How far a world was played again. */
-export function howFar(run: RunningWorld, { events }: Checkpoint): string {
-  return run.events < events
-    ? say(words.repeated_in_part, {
-        events: count(run.events),
-        lost: counted(counts.events, events - run.events),
-      })
+/** How far a world was played again, of the events that it had. */
+export function howFar(played: number, events: number): string {
+  const lost = counted(counts.events, events - played);
+  return played < events
+    ? say(words.repeated_in_part, { events: count(played), lost })
     : words.repeated;
 }
 
 /** The losses when a world comes back as the last frame saw it; a sentence for each. */
-export function givenUp({ touches, waiting }: RunningWorld): string {
+export function givenUp(touches: number, waiting: number): string {
   const lost = [];
   if (touches > 0) {
     lost.push(say(words.actions_lost, { actions: counted(counts.actions, touches) }));

@@ -1,7 +1,8 @@
 /** A part of the element: gets the controller, and draws from its state. */
 import { LitElement, type PropertyDeclarations, type PropertyValues } from "lit";
-import type { Controller, Observer } from "../core/controller.js";
+import type { Controller } from "../core/controller.js";
 import type { State } from "../core/state.js";
+import type { Observer } from "../core/store.js";
 
 export abstract class Part extends LitElement implements Observer {
   static override properties: PropertyDeclarations = { controller: { attribute: false } };

@@ -3,63 +3,73 @@
  * moment, and how the page shows it. A file holds the same without bounds.
  */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import {
-  type Address,
-  type Recording,
-  type Scenario,
-  type Shared,
-  type SharedHappened,
-  type SharedSubject,
-  type SharedView,
-  Simulation,
+import type {
+  Address,
+  Recording,
+  Scenario,
+  Shared,
+  SharedHappened,
+  SharedSubject,
+  SharedView,
 } from "../../../pkg/raftarium.js";
 import { SORTS, type Sort } from "../../text/events/sorts.js";
+import type { Controller } from "../controller.js";
 import { FOLLOWING, type LogWindow } from "../log-window.js";
-import type { Session } from "../session.js";
-import { SPEED_MAX, SPEED_MIN } from "../speed.js";
-import type { Sight, Told } from "../state.js";
+import { payloadOf, tagOf } from "../match.js";
+import { SPEED_MIN } from "../speed.js";
+import { SIGHTS, type State, TABS, type Told } from "../state.js";
 import type { Subject } from "../subject.js";
-import { enterCore, isLink, openLink, plain } from "../world/load.js";
+import { inCopy, playedTo } from "../world/copies.js";
+import { isLink, openLink } from "../world/load.js";
 import type { WorldSource } from "../world/running-world.js";
 import { download, saveRecording } from "./save.js";
-import type { TimeState } from "./travel.js";
 
 const SORT_NAMES = Object.keys(SORTS) as Sort[];
-
-/** What a link tells of how the page shows the world. */
-interface Look extends TimeState {
-  readonly playing: boolean;
-  readonly speed: number;
-  readonly tab: string;
-  readonly inspected: Subject | undefined;
-  readonly logs: LogWindow;
-  readonly sight: Sight;
-  readonly told: Told | undefined;
-}
-
-/** The controller, as this file needs it. */
-interface Shown {
-  look(): Look;
-  /** Shows the link in a field, to be copied by hand. */
-  showLink(link: string | undefined): void;
-  say(text: string): void;
-}
 
 export class Sharing {
   /** The address of a page that opens links; none: there are no links to copy. */
   base: string | undefined;
-  readonly #session: Session;
-  readonly #shown: Shown;
+  readonly #controller: Controller;
 
-  constructor(session: Session, shown: Shown) {
-    this.#session = session;
-    this.#shown = shown;
+  constructor(controller: Controller) {
+    this.#controller = controller;
   }
 
   /** What the address bar holds of the world as it is now; none without a world. */
   address(): Address | undefined {
-    const view = viewOf(this.#shown.look());
-    return this.#session.run?.look((world) => world.link(view));
+    const view = viewOf(this.#controller.state);
+    return this.#controller.run?.look((world) => world.link(view));
+  }
+
+  /** If the world was opened from a link, shows it as the link says. Returns whether it was. */
+  showAsLinked(source: WorldSource): boolean {
+    const shared = sharedIn(source);
+    if (!shared) {
+      return false;
+    }
+    const controller = this.#controller;
+    const view = shared.view ?? {};
+    // To start again is to begin the scenario without what was done to it.
+    controller.set({ source: shared.shipped ?? shared.recording.scenario });
+    if (typeof view.speed_ppm === "number") {
+      controller.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
+    }
+    // A link without a view leaves it to the host whether the world plays.
+    const { isHeavy } = controller.time;
+    controller.playing = (shared.view ? !view.paused : controller.playing) && !isHeavy;
+    if (isHeavy) {
+      controller.say(words.long_run);
+    }
+    controller.set({
+      tab: TABS.find((it) => it === view.tab && controller.offers(it)) ?? controller.state.tab,
+      sight: SIGHTS.find((it) => it === view.sight && controller.offers(it)) ?? "ring",
+      span: view.span ?? undefined,
+      inspected: subjectIn(view),
+      logs: logsIn(view),
+      told: toldIn(view),
+    });
+    controller.time.compareWith(view.compared ?? undefined);
+    return true;
   }
 
   /** Copies a link to the world as it is now, or shows it where the clipboard is denied. */
@@ -69,7 +79,7 @@ export class Sharing {
       return;
     }
     if (address.fragment === undefined) {
-      this.#shown.say(words.too_large_for_a_link);
+      this.#controller.say(words.too_large_for_a_link);
       return;
     }
     const lacks = address.whole ? "" : ` ${LACKS[address.left_out]} ${words.save_all}`;
@@ -80,16 +90,16 @@ export class Sharing {
   async copy(link: string, lacks = ""): Promise<void> {
     try {
       await navigator.clipboard.writeText(link);
-      this.#shown.showLink(undefined);
-      this.#shown.say(`${words.link_copied}${lacks}`);
+      this.#controller.set({ link: undefined });
+      this.#controller.say(`${words.link_copied}${lacks}`);
     } catch {
-      this.#shown.showLink(link);
-      this.#shown.say(`${words.copy_the_link}${lacks}`);
+      this.#controller.set({ link });
+      this.#controller.say(`${words.copy_the_link}${lacks}`);
     }
   }
 
   closeLink(): void {
-    this.#shown.showLink(undefined);
+    this.#controller.set({ link: undefined });
   }
 
   /**
@@ -97,7 +107,7 @@ export class Sharing {
    * actions. It is played once to make sure that it comes to the same digest.
    */
   saveScenario(): void {
-    const { run } = this.#session;
+    const { run } = this.#controller;
     const recording = run?.look((world) => world.recording());
     if (!run || !recording) {
       return;
@@ -106,7 +116,7 @@ export class Sharing {
     const goal = run.look((world) => ({ events: world.events, digest: world.digest() }));
     const digest = goal && digestOf(scenario, recording.seed, goal.events);
     if (digest === undefined || digest !== goal?.digest) {
-      this.#shown.say(words.no_timed_actions);
+      this.#controller.say(words.no_timed_actions);
       return;
     }
     const told = download(
@@ -114,15 +124,14 @@ export class Sharing {
       "application/json",
       JSON.stringify(scenario, null, 2),
     );
-    this.#shown.say(`${told} ${words.same_digest}`);
+    this.#controller.say(`${told} ${words.same_digest}`);
   }
 
   /** Hands all of the world to the person as a file. */
   save(): void {
-    const { run } = this.#session;
-    const recording = run?.look(() => run.timeline.tree());
+    const recording = this.#controller.run?.look((world) => world.tree());
     if (recording) {
-      this.#shown.say(saveRecording(recording));
+      this.#controller.say(saveRecording(recording));
     }
   }
 }
@@ -136,28 +145,16 @@ export function scenarioOf({ scenario, seed, interventions }: Recording): Scenar
 
 /** Longer runs are not played again just to be compared. */
 const PLAYED_MAX = 500_000;
-/** The core is asked for so many at a time, and allows no more. */
-const PLAYED_AT_ONCE = 100_000;
 
 /** What a scenario comes to after that many events; none: it can't be run, or not in time. */
 function digestOf(scenario: Scenario, seed: number, events: number): string | undefined {
   if (events > PLAYED_MAX) {
     return undefined;
   }
-  let world: Simulation | undefined;
   try {
-    return enterCore(() => {
-      world = new Simulation(plain(scenario) as Scenario, seed);
-      let progress = world.seek({ to: { events } });
-      while (!progress.done) {
-        progress = world.seekOn(PLAYED_AT_ONCE);
-      }
-      return world.digest();
-    });
+    return inCopy(scenario, seed, (world) => playedTo(world, events).digest());
   } catch {
     return undefined;
-  } finally {
-    world?.free();
   }
 }
 
@@ -168,59 +165,30 @@ const LACKS: Record<Address["left_out"], string> = {
   everything: "",
 };
 
-/** What a link holds; none: it is no link, or a faulty one. */
-export function sharedIn(
-  source: WorldSource,
-): (Shared & { view: SharedView; viewed: boolean }) | undefined {
-  if (typeof source !== "string" || !isLink(source)) {
-    return undefined;
-  }
+/** What a link holds; `undefined` for any other source. */
+function sharedIn(source: WorldSource): Shared | undefined {
   try {
-    const shared = openLink(source);
-    const viewed = shared.view !== undefined && shared.view !== null;
-    return { ...shared, view: shared.view ?? { paused: false }, viewed };
+    return typeof source === "string" && isLink(source) ? openLink(source) : undefined;
   } catch {
-    // Whoever opens it says what is wrong with it.
+    // Whoever opens the link says what is wrong with it.
     return undefined;
   }
 }
 
-/** The speed that a link asks for. */
-export function speedIn({ speed_ppm: ppm }: SharedView): number | undefined {
-  return ppm === undefined || ppm === null
-    ? undefined
-    : Math.min(SPEED_MAX, Math.max(SPEED_MIN, ppm / 1e6));
-}
-
-/** What a link has selected. */
-export function subjectIn({ selection }: SharedView): Subject | undefined {
-  if (selection === undefined || selection === null) {
-    return undefined;
-  }
-  if ("replica" in selection) {
-    return { kind: "replica", id: selection.replica.id };
-  }
-  if ("message" in selection) {
-    return { kind: "message", id: selection.message.id };
-  }
-  if ("client" in selection) {
-    return { kind: "client", id: selection.client.id };
-  }
-  if ("entry" in selection) {
-    return { kind: "entry", ...selection.entry };
-  }
-  return { kind: "link", ...selection.link };
+/** A link has `{ replica: { id } }` where the page has `{ kind: "replica", id }`, and so for each kind. */
+function subjectIn({ selection }: SharedView): Subject | undefined {
+  return selection ? ({ kind: tagOf(selection), ...payloadOf(selection) } as Subject) : undefined;
 }
 
 /** Which part of the logs a link shows. */
-export function logsIn({ logs }: SharedView): LogWindow {
+function logsIn({ logs }: SharedView): LogWindow {
   return logs
     ? { first: logs.first ?? undefined, zoom: logs.zoom_percent / 100, row: logs.row ?? 0 }
     : FOLLOWING;
 }
 
 /** Which part of everything that happened a link tells; none: what matters. */
-export function toldIn({ happened }: SharedView): Told | undefined {
+function toldIn({ happened }: SharedView): Told | undefined {
   if (!happened) {
     return undefined;
   }
@@ -240,8 +208,8 @@ function happenedOf({ at, sought, sort }: Told): SharedHappened {
   };
 }
 
-function viewOf(look: Look): SharedView {
-  const { playing, speed, tab, inspected, span, comparison, branches, logs, sight, told } = look;
+function viewOf(state: State): SharedView {
+  const { playing, speed, tab, inspected, span, comparison, branches, logs, sight, told } = state;
   const compared = branches?.branches.findIndex(({ id }) => id === comparison?.b) ?? -1;
   return {
     paused: !playing,

@@ -1,8 +1,3 @@
-/**
- * Ways through time, for the scrubber, the tree of branches and the commands: to a moment, to a mark,
- * among branches, and two of them side by side.
- */
-import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type {
   Branches,
   Comparison,
@@ -11,17 +6,11 @@ import type {
   SeekRequest,
   Simulation,
 } from "../../../pkg/raftarium.js";
-import { momentText } from "../../text/branches.js";
-import { type Line, withNotices } from "../../text/events/journal.js";
-import { say } from "../../text/say.js";
-import type { Session } from "../session.js";
-import type { Subject } from "../subject.js";
+import type { Controller } from "../controller.js";
 import type { RunningWorld } from "../world/running-world.js";
+import { forASlice } from "../world/slices.js";
 import { type Span, wholeRun, zoomed } from "./scale.js";
 import { storyNow } from "./story.js";
-
-/** This many of the notices that are kept are told after a jump. */
-const JOURNAL_MAX = 300;
 
 /** A way of more events than this is a long one: after it the world stays paused. */
 const HEAVY_EVENTS = 2_000_000;
@@ -64,39 +53,44 @@ export const NO_TIME: TimeState = {
   comparison: undefined,
 };
 
-/** The controller, as this file needs it. */
-interface Shown {
-  shown(): TimeState & { readonly inspected: Subject | undefined };
-  set(change: Partial<TimeState & { journal: readonly Line[] }>): void;
-  say(text: string): void;
-}
-
 export class TimeTravel {
-  readonly #session: Session;
-  readonly #shown: Shown;
+  readonly #controller: Controller;
 
-  constructor(session: Session, shown: Shown) {
-    this.#session = session;
-    this.#shown = shown;
+  constructor(controller: Controller) {
+    this.#controller = controller;
   }
 
   // --- moments ---
 
-  /** To another moment, or another branch; what came later is kept. */
-  seek(request: SeekRequest): void {
-    this.#session.seek(request);
+  /** To another moment, or another branch; what came later is kept. Unless `atOnce`, a long way is shown. */
+  seek(request: SeekRequest, { atOnce = false } = {}): void {
+    this.#controller.pause();
+    this.#controller.withWorld(() => this.#controller.loop?.seek(request, atOnce));
+  }
+
+  /**
+   * Lets the world go on unseen, as far as `look` takes it, and comes back. That future stays, so the
+   * next action begins another branch.
+   */
+  scout(look: (world: Simulation) => void): void {
+    this.#controller.withWorld((run) => {
+      const { events } = run.now;
+      run.enter(look);
+      run.rewind(events);
+      this.#controller.loop?.resync();
+    });
   }
 
   /** To a moment nearby, at once. */
   jumpTo(us: number): void {
-    this.#session.seekAtOnce({ to: { time_us: us } });
+    this.seek({ to: { time_us: us } }, { atOnce: true });
   }
 
   /** Pauses at the first moment from now on in which `find` finds something; stays if there is none soon. */
   onTo<T>(find: (world: Simulation) => T | false | undefined): T | undefined {
     let found: { it: T; events: number } | undefined;
-    this.#session.playing = false;
-    const { run } = this.#session;
+    this.#controller.pause();
+    const { run } = this.#controller;
     if (run?.look((world) => world.view().violation)) {
       return undefined;
     }
@@ -104,7 +98,7 @@ export class TimeTravel {
     if (here) {
       return here;
     }
-    this.#session.scout((world) => {
+    this.scout((world) => {
       const endUs = world.nowUs + AHEAD_US;
       for (
         let left = AHEAD_EVENTS;
@@ -116,15 +110,15 @@ export class TimeTravel {
       }
     });
     if (found) {
-      this.#session.seekAtOnce({ to: { events: found.events } });
+      this.seek({ to: { events: found.events } }, { atOnce: true });
     }
     return found?.it;
   }
 
   /** To where a step of the story comes: on, or back. */
   toStep(step: number): void {
-    const { run } = this.#session;
-    const story = run && storyNow(run, this.#shown.shown().branches?.shown);
+    const { run } = this.#controller;
+    const story = run && storyNow(run, this.#controller.state.branches?.shown);
     const moment = story?.moments[step];
     const { at_us, on } = story?.steps[step] ?? {};
     if (at_us !== undefined && on === undefined) {
@@ -136,29 +130,26 @@ export class TimeTravel {
 
   /** Stays where the way to another moment has come to. */
   cancel(): void {
-    this.#session.cancelSeek();
+    this.#controller.withWorld(() => this.#controller.loop?.cancelSeek());
   }
 
   /** To the next or the previous mark of the kind that is chosen; of messages, of the inspected replica. */
   toMark(way: "next" | "previous"): void {
-    const { markKind, inspected } = this.#shown.shown();
+    const { markKind, inspected } = this.#controller.state;
     const replica =
       inspected?.kind === "replica" && markKind === "message" ? inspected.id : undefined;
-    this.seek({
-      to: way === "next" ? { next: markKind } : { previous: markKind },
-      ...(replica === undefined ? {} : { replica }),
-    });
+    this.seek({ to: way === "next" ? { next: markKind } : { previous: markKind }, replica });
   }
 
   set markKind(markKind: MarkKind) {
-    this.#shown.set({ markKind });
+    this.#controller.set({ markKind });
   }
 
   /** The furthest moment of the shown branch, in microseconds. */
   get endUs(): number {
-    const { branches } = this.#shown.shown();
+    const { branches } = this.#controller.state;
     const shown = branches?.branches.find(({ id }) => id === branches.shown);
-    return Math.max(shown?.end.at_us ?? 0, this.#session.frame?.nowUs ?? 0);
+    return Math.max(shown?.end.at_us ?? 0, this.#controller.frame?.nowUs ?? 0);
   }
 
   /** The whole run, as the scrubber shows it. */
@@ -168,102 +159,97 @@ export class TimeTravel {
 
   /** So many times as near, with the shown moment left where it is. */
   zoom(by: number): void {
-    const span = this.#shown.shown().span ?? this.whole;
-    this.showSpan(zoomed(span, this.whole, this.#session.frame?.nowUs ?? 0, by));
+    const span = this.#controller.state.span ?? this.whole;
+    this.showSpan(zoomed(span, this.whole, this.#controller.frame?.nowUs ?? 0, by));
   }
 
   /** The scrubber shows this part of the run; none: all of it. */
   showSpan(span: Span | undefined): void {
-    this.#shown.set({ span });
-  }
-
-  /** The world is on its way to another moment, or is there. */
-  moved(progress: SeekProgress): void {
-    if (!progress.done) {
-      this.#shown.set({ seeking: progress });
-      return;
-    }
-    const told = this.#session.run?.look((world) => world.journal(JOURNAL_MAX)) ?? [];
-    this.#shown.set({
-      ...this.now(),
-      seeking: undefined,
-      journal: withNotices([], told),
-    });
-    this.#shown.say(
-      progress.found ? say(words.at, { moment: momentText(progress.now) }) : words.there_is_none,
-    );
+    this.#controller.set({ span });
   }
 
   /** Whether no time has passed, and no other moment is on the way. Something may have been asked already. */
   get isAtStart(): boolean {
-    const { branches, seeking } = this.#shown.shown();
+    const { branches, seeking } = this.#controller.state;
     return seeking === undefined && (branches?.now.at_us ?? 0) === 0;
   }
 
   /** Whether the way to the shown moment is a long one. */
   get isHeavy(): boolean {
-    return (this.#shown.shown().seeking?.left ?? 0) > HEAVY_EVENTS;
+    return (this.#controller.state.seeking?.left ?? 0) > HEAVY_EVENTS;
   }
 
   // --- branches ---
 
   /** The branches as they are now; none without a world. Where another is shown, none is chosen. */
   now(): Pick<TimeState, "branches" | "picked"> {
-    const before = this.#shown.shown();
-    const branches = this.#session.run?.look((world) => world.branches());
+    const before = this.#controller.state;
+    const branches = this.#controller.run?.look((world) => world.branches());
     const same = branches?.shown === before.branches?.shown;
     return { branches, picked: same ? before.picked : undefined };
   }
 
   pick(picked: number): void {
-    this.#shown.set({ picked });
+    this.#controller.set({ picked });
   }
 
   rename(id: number, name: string): void {
-    this.#session.changeBranches((timeline) => timeline.rename(id, name));
-    this.#shown.set(this.now());
+    this.#changeBranches((run) => run.call("renameBranch", id, name));
+    this.#controller.set(this.now());
   }
 
   remove(id: number): void {
-    if (this.#session.changeBranches((timeline) => timeline.remove(id))) {
-      this.#shown.set({ ...this.now(), picked: undefined });
+    if (this.#changeBranches((run) => run.deleteBranch(id))) {
+      this.#controller.set({ ...this.now(), picked: undefined });
     }
   }
 
   restore(id: number): void {
-    if (this.#session.changeBranches((timeline) => timeline.restore(id))) {
-      this.#shown.set({ ...this.now(), picked: id });
+    if (this.#changeBranches((run) => run.call("restoreBranch", id))) {
+      this.#controller.set({ ...this.now(), picked: id });
     }
+  }
+
+  /** Returns whether the change was made. Deleting a branch may lead to another moment. */
+  #changeBranches(change: (run: RunningWorld) => void): boolean {
+    return this.#controller.withWorld((run) => {
+      const before = run.now;
+      change(run);
+      this.#controller.loop?.resync();
+      if (run.now.events !== before.events) {
+        this.#controller.loop?.jumped(before);
+      }
+    });
   }
 
   // --- two branches side by side ---
 
   /** Shows how they differ, once both have been played again. */
   async compare(a: number, b: number): Promise<void> {
-    const { run } = this.#session;
+    const { run } = this.#controller;
     const wanted = () => {
-      const { comparison } = this.#shown.shown();
-      return comparison?.a === a && comparison.b === b && run === this.#session.run;
+      const { comparison } = this.#controller.state;
+      return comparison?.a === a && comparison.b === b && run === this.#controller.run;
     };
-    let progress = run?.look(() => run.timeline.compare(a, b));
-    this.#shown.set({ comparison: progress && { a, b, result: undefined, ...progress } });
+    let progress = run?.look((world) => world.compare(a, b));
+    this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
     while (run && progress && !progress.done) {
       await new Promise(requestAnimationFrame);
       if (!wanted()) {
         return;
       }
-      progress = run.look(() => run.timeline.compareOn());
-      this.#shown.set({ comparison: progress && { a, b, result: undefined, ...progress } });
+      progress = run.look((world) => forASlice((events) => world.compareOn(events)));
+      this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
     }
     if (run && progress) {
-      const result = compared(run);
-      this.#shown.set({ comparison: result && { a, b, result, ...progress } });
+      const result = run.look((world) => world.comparison());
+      this.#controller.set({ comparison: result && { a, b, result, ...progress } });
     }
   }
 
   /** The shown branch beside the one at that place; none: nothing beside it. */
   compareWith(place: number | undefined): void {
-    const { branches } = this.#shown.shown();
+    const { branches } = this.#controller.state;
     const other = place === undefined ? undefined : branches?.branches[place];
     if (branches && other && other.id !== branches.shown) {
       void this.compare(branches.shown, other.id);
@@ -271,10 +257,6 @@ export class TimeTravel {
   }
 
   closeComparison(): void {
-    this.#shown.set({ comparison: undefined });
+    this.#controller.set({ comparison: undefined });
   }
-}
-
-function compared(run: RunningWorld): Comparison | undefined {
-  return run.look(() => run.timeline.comparison());
 }

@@ -8,10 +8,12 @@
  * calls for each event would take as long as the events.
  */
 
-import type { Notice, SeekProgress, SeekRequest } from "../../../pkg/raftarium.js";
+import type { Notice, SeekProgress, SeekRequest, Simulation } from "../../../pkg/raftarium.js";
 import { Due } from "../../../pkg/raftarium.js";
-import { FIRST_SPEED, isSlowMotion } from "../speed.js";
-import { EVENTS_BETWEEN_NOTICES, type RunningWorld } from "./running-world.js";
+import type { When } from "../events.js";
+import { isSlowMotion } from "../speed.js";
+import type { RunningWorld } from "./running-world.js";
+import { EVENTS_BETWEEN_NOTICES } from "./slices.js";
 
 /** A frame spends at most this long on events; what is left slips to the next one. */
 const BUDGET_MS = 10;
@@ -28,72 +30,49 @@ export interface Flow {
 export interface FrameSink {
   /** Draw: the world is at `nowUs`, and `notices` happened since the last frame. */
   frame(nowUs: number, notices: Notice[]): void;
-  /** The world is on its way to another moment, or is there: what was told of it may not hold. */
-  moved(progress: SeekProgress): void;
-  /** A frame could not be made, for whatever reason. The loop has paused. */
+  /** The world has left the moment `from`, and is on its way to another one, or there. */
+  moved(progress: SeekProgress, from: When | undefined): void;
+  /** A frame could not be made, for whatever reason. The loop asks for no further one. */
   fault(error: unknown): void;
-  /** The end of the stretch has come that was to be followed. The loop has paused. */
-  rested(): void;
+}
+
+/** What the loop goes by. These settings outlive a world, so the loop only reads them. */
+interface Transport {
+  readonly playing: boolean;
+  readonly speed: number;
+  readonly session: { readonly inSight: boolean };
+  pause(): void;
 }
 
 export class FrameLoop {
+  /** Virtual time per wall time while a flow is followed. */
+  tempo: number | undefined;
   readonly #run: RunningWorld;
+  readonly #transport: Transport;
   readonly #sink: FrameSink;
-  #notices: Notice[] = [];
   /** The virtual clock. It has fractions: a slow frame is less than a microsecond long. */
   #clockUs: number;
   #lastMs: number | undefined;
   #request = 0;
   #later: ReturnType<typeof setTimeout> | undefined;
-  #playing = false;
-  #visible = false;
+  #stopped = false;
   #slipping = false;
-  /** Whether the world is on its way to another moment. */
+  /** Whether the world is on its way to another moment, and which one it has left. */
   #seeking = false;
-  /** Virtual time per wall time. */
-  speed = FIRST_SPEED;
-  /** Time goes by this, and not by the speed, until it has come to the end. */
+  #from: When | undefined;
+  /** Time goes by the flow, and not by the speed, until the flow ends. */
   #flow: Flow | undefined;
-  #tempo: number | undefined;
 
-  constructor(run: RunningWorld, sink: FrameSink) {
+  constructor(run: RunningWorld, transport: Transport, sink: FrameSink) {
     this.#run = run;
+    this.#transport = transport;
     this.#sink = sink;
-    this.#clockUs = this.#nowUs();
-  }
-
-  get playing(): boolean {
-    return this.#playing;
-  }
-
-  set playing(playing: boolean) {
-    this.#playing = playing;
-    this.#flow = undefined;
-    this.#tempo = undefined;
-    this.#lastMs = undefined;
+    this.#clockUs = run.now.at_us;
     this.redraw();
   }
 
-  /** Plays to the end of a stretch, and pauses there. */
-  follow(flow: Flow): void {
-    this.playing = true;
-    this.#flow = flow;
-  }
-
-  /** Virtual time per wall time, as it is now. */
-  get tempo(): number {
-    return this.#tempo ?? this.speed;
-  }
-
-  /** Out of sight nothing moves and nothing is drawn. */
-  set visible(visible: boolean) {
-    this.#visible = visible;
-    this.#lastMs = undefined;
-    if (visible) {
-      this.redraw();
-    } else {
-      this.#cancel();
-    }
+  get #playing(): boolean {
+    return this.#transport.playing || this.#flow !== undefined;
   }
 
   /** Whether the machine is too slow for the speed that was asked for. */
@@ -101,12 +80,24 @@ export class FrameLoop {
     return this.#playing && this.#slipping;
   }
 
+  /** From now on time goes by that flow and pauses at its end; without a flow, by the speed. */
+  follow(flow: Flow | undefined): void {
+    this.#flow = flow;
+    this.tempo = undefined;
+    this.skipWallTime();
+  }
+
+  /** The wall time since the last frame does not count: the world was paused, or out of sight. */
+  skipWallTime(): void {
+    this.#lastMs = undefined;
+    this.redraw();
+  }
+
   /** The next event, whatever it is, happens now. */
   step(): Due {
-    const { core } = this.#run;
     this.#seeking = false;
-    const dueUs = this.#run.enter(() => core.dueAt());
-    const due = dueUs === undefined ? Due.None : this.#run.enter(() => this.#proceed(dueUs));
+    const dueUs = this.#run.enter((world) => world.dueAt());
+    const due = dueUs === undefined ? Due.None : this.#run.enter((world) => proceed(world, dueUs));
     if (dueUs !== undefined && due !== Due.None) {
       this.#clockUs = dueUs;
     }
@@ -117,100 +108,89 @@ export class FrameLoop {
   /** The world was changed from outside: its clock is read again, and it is drawn. */
   resync(): void {
     this.#seeking = false;
-    this.#clockUs = this.#nowUs();
-    this.#notices = [];
+    this.#clockUs = this.#run.now.at_us;
     this.redraw();
   }
 
   /** A file or a link may begin on its way to a moment: goes on with that. */
   begin(): void {
-    const progress = this.#run.timeline.seekOn();
+    const progress = this.#run.seekOn();
     if (!progress.done || progress.replayed > 0) {
       this.#arrive(progress);
     }
   }
 
-  /** Begins to go to another moment; each frame goes on, and shows how far it came. */
-  seek(request: SeekRequest): void {
-    const { timeline } = this.#run;
-    const begun = timeline.seek(request);
-    // Most moments are reached before the next frame: none is spent on the way to them.
-    this.#arrive(begun.done ? begun : timeline.seekOn());
+  /** Goes to another moment. Unless `atOnce`, a long way takes several frames, which show how far it is. */
+  seek(request: SeekRequest, atOnce: boolean): void {
+    this.#from ??= this.#run.now;
+    const begun = this.#run.seek(request);
+    // Most moments are reached in the first slice: no frame is spent on the way to them.
+    let progress = begun.done ? begun : this.#run.seekOn();
+    while (atOnce && !progress.done) {
+      progress = this.#run.seekOn();
+    }
+    this.#arrive(progress);
   }
 
-  /** Stays where it has come to. */
+  /** Stays where the seek has come to. */
   cancelSeek(): void {
     if (this.#seeking) {
-      this.#run.timeline.cancelSeek();
-      const now = { events: this.#run.enter(() => this.#run.core.events), at_us: this.#nowUs() };
-      this.#arrive({ done: true, found: true, now, replayed: 0, left: 0 });
+      this.#run.cancelSeek();
+      this.resync();
+      this.jumped();
     }
   }
 
-  /** Asks for a frame soon, even while paused. */
-  redraw(): void {
-    this.#schedule();
+  /** The world has come to the shown moment by other means than a seek. */
+  jumped(from?: When): void {
+    this.#from ??= from;
+    this.#tell({ done: true, found: true, now: this.#run.now, replayed: 0, left: 0 });
   }
 
-  /** Asks for a frame by then, even while paused. */
-  redrawIn(ms: number): void {
-    this.#later ??= setTimeout(() => {
-      this.#later = undefined;
-      this.redraw();
-    }, ms);
+  /** Asks for a frame soon, even while paused. Out of sight nothing moves and nothing is drawn. */
+  redraw(): void {
+    this.#request ||= requestAnimationFrame((nowMs) => {
+      this.#request = 0;
+      if (this.#transport.session.inSight && !this.#stopped) {
+        this.#frame(nowMs);
+      }
+    });
   }
 
   /** The loop can't be used after this. */
   stop(): void {
     clearTimeout(this.#later);
-    this.#playing = false;
-    this.#visible = false;
-    this.#cancel();
-  }
-
-  #nowUs(): number {
-    return this.#run.enter(() => this.#run.core.nowUs);
-  }
-
-  #schedule(): void {
-    if (this.#request === 0 && this.#visible) {
-      this.#request = requestAnimationFrame((nowMs) => {
-        this.#request = 0;
-        this.#frame(nowMs);
-      });
-    }
-  }
-
-  #cancel(): void {
-    cancelAnimationFrame(this.#request);
-    this.#request = 0;
+    this.#stopped = true;
+    this.#flow = undefined;
   }
 
   #frame(nowMs: number): void {
     try {
+      const notices: Notice[] = [];
       if (this.#seeking) {
         this.#lastMs = undefined;
-        this.#arrive(this.#run.timeline.seekOn());
+        this.#arrive(this.#run.seekOn());
       } else if (this.#playing) {
         const elapsedMs = Math.min(nowMs - (this.#lastMs ?? nowMs), FRAME_MS_MAX);
         this.#lastMs = nowMs;
-        this.#run.enter(() => this.#runTo(this.#flowOn(elapsedMs)));
+        this.#run.enter((world) => this.#runTo(world, this.#flowOn(elapsedMs), notices));
       }
-      this.#notices.push(...this.#run.takeNotices());
-      const notices = this.#notices;
-      this.#notices = [];
+      notices.push(...this.#run.takeNotices());
       this.#sink.frame(this.#clockUs, notices);
     } catch (error) {
-      this.#playing = false;
+      this.#flow = undefined;
       this.#sink.fault(error);
       return;
     }
-    if (this.#playing && this.#flow && this.#clockUs >= this.#flow.endUs) {
-      this.playing = false;
-      this.#sink.rested();
+    if (this.#flow && this.#clockUs >= this.#flow.endUs) {
+      this.#transport.pause();
     }
     if (this.#playing || this.#seeking) {
-      this.#schedule();
+      this.redraw();
+    } else if (this.#run.recordsInMs > 0) {
+      // A pause has no next frame that would record the latest changes.
+      clearTimeout(this.#later);
+      this.#later = setTimeout(() => this.redraw(), this.#run.recordsInMs);
     }
   }
 
@@ -218,11 +198,11 @@ export class FrameLoop {
   #flowOn(elapsedMs: number): number {
     const fromUs = this.#clockUs;
     if (!this.#flow) {
-      return fromUs + elapsedMs * 1000 * this.speed;
+      return fromUs + elapsedMs * 1000 * this.#transport.speed;
     }
     const untilUs = this.#flow.after(fromUs, elapsedMs);
     if (elapsedMs > 0) {
-      this.#tempo = (untilUs - fromUs) / (elapsedMs * 1000);
+      this.tempo = (untilUs - fromUs) / (elapsedMs * 1000);
     }
     return untilUs;
   }
@@ -231,60 +211,57 @@ export class FrameLoop {
   #arrive(progress: SeekProgress): void {
     this.#seeking = !progress.done;
     this.#clockUs = progress.now.at_us;
-    this.#notices = [];
-    this.#sink.moved(progress);
+    this.#tell(progress);
     this.redraw();
   }
 
+  #tell(progress: SeekProgress): void {
+    // Forgotten first: a listener may begin the next seek.
+    const from = this.#from;
+    this.#from = progress.done ? undefined : from;
+    this.#sink.moved(progress, from);
+  }
+
   /** Everything that falls due up to `untilUs` happens, as far as the budget goes. */
-  #runTo(untilUs: number): void {
-    const { core } = this.#run;
+  #runTo(world: Simulation, untilUs: number, notices: Notice[]): void {
     const until = Math.floor(untilUs);
     const deadlineMs = performance.now() + BUDGET_MS;
-    const proceed = isSlowMotion(this.speed) ? this.#proceedSingly : this.#proceedAtOnce;
-    while (proceed(until, EVENTS_BETWEEN_NOTICES) === EVENTS_BETWEEN_NOTICES) {
-      this.#notices.push(...this.#run.takeNotices());
+    const singly = isSlowMotion(this.#transport.speed);
+    const most = EVENTS_BETWEEN_NOTICES;
+    while (
+      (singly ? proceedSingly(world, until, most) : world.proceedUntil(until, most)) === most
+    ) {
+      notices.push(...this.#run.takeNotices());
       if (performance.now() > deadlineMs) {
-        this.#clockUs = Math.min(untilUs, core.dueAt() ?? untilUs);
+        this.#clockUs = Math.min(untilUs, world.dueAt() ?? untilUs);
         this.#slipping = true;
         return;
       }
     }
-    core.advance(until);
+    world.advance(until);
     this.#clockUs = untilUs;
     this.#slipping = false;
   }
+}
 
-  /** At most that many of the events that are due by `untilUs` happen. Returns how many did. */
-  readonly #proceedAtOnce = (untilUs: number, mostEvents: number): number =>
-    this.#run.core.proceedUntil(untilUs, mostEvents);
-
-  /** The same, with every tick and every delivery made to happen by itself. */
-  readonly #proceedSingly = (untilUs: number, mostEvents: number): number => {
-    let events = 0;
-    while (events < mostEvents && this.#proceed(untilUs) !== Due.None) {
-      events += 1;
-    }
-    return events;
-  };
-
-  /** The next event happens, if one is due by `untilUs`. */
-  #proceed(untilUs: number): Due {
-    const { core } = this.#run;
-    const due = core.nextDue(untilUs);
-    switch (due) {
-      case Due.Tick:
-        core.tick(core.dueSubject() ?? 0);
-        break;
-      case Due.Delivery:
-        core.deliver(core.dueSubject() ?? 0);
-        break;
-      case Due.Other:
-        core.proceed();
-        break;
-      case Due.None:
-        break;
-    }
-    return due;
+/** Like `Simulation.proceedUntil`, but JavaScript makes each tick and each delivery happen. */
+function proceedSingly(world: Simulation, untilUs: number, mostEvents: number): number {
+  let events = 0;
+  while (events < mostEvents && proceed(world, untilUs) !== Due.None) {
+    events += 1;
   }
+  return events;
+}
+
+/** The next event happens, if one is due by `untilUs`. */
+function proceed(world: Simulation, untilUs: number): Due {
+  const due = world.nextDue(untilUs);
+  if (due === Due.Tick) {
+    world.tick(world.dueSubject() ?? 0);
+  } else if (due === Due.Delivery) {
+    world.deliver(world.dueSubject() ?? 0);
+  } else if (due === Due.Other) {
+    world.proceed();
+  }
+  return due;
 }

@@ -56,7 +56,7 @@ export function renewCore(failed: number): void {
   }
 }
 
-/** Throws if there is no room for another core. */
+/** Throws if there is no memory for another core. */
 function beginAnew(): void {
   core.__wbg_reset_state();
   torn = false;
@@ -74,17 +74,22 @@ export function enterCore<T>(call: () => T): T {
     }
     return call();
   } catch (error) {
-    if (!torn && !isTrap(error)) {
-      throw error;
-    }
-    console.error(error);
-    try {
-      renewCore(entered);
-    } catch {
-      // It is tried again at the next call.
-    }
-    throw new CoreError(error);
+    throw afterError(error, entered);
   }
+}
+
+/** What to throw for the error of a call made in that life of the core. After a trap the core is replaced. */
+export function afterError(error: unknown, entered: number): unknown {
+  if (!torn && !isTrap(error)) {
+    return error;
+  }
+  console.error(error);
+  try {
+    renewCore(entered);
+  } catch {
+    // The next call tries again.
+  }
+  return new CoreError(error);
 }
 
 /** This many nested calls need more of the stack than any call into the core. */

@@ -5,7 +5,7 @@
  */
 
 /** This many worlds are kept out of sight. A busy one may take a hundred megabytes with its past. */
-export const UNSEEN_MAX = 8;
+const UNSEEN_MAX = 8;
 
 export interface Resident {
   readonly inSight: boolean;

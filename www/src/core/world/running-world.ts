@@ -1,23 +1,25 @@
 /**
- * One running world with what the page keeps beside it: pending requests,
- * a cache of details, and a recording to come back from if the core fails.
+ * The door to one world in the core. It knows whether the world is still there, which requests wait
+ * for an answer, and from which recording the world comes back if the core fails.
  */
-import {
-  type Action,
-  type Answer,
-  type Notice,
-  type Operation,
-  type ReadMode,
-  type Recording,
-  type Scenario,
-  Simulation,
+import type {
+  Action,
+  Answer,
+  Notice,
+  Recording,
+  Scenario,
+  SeekProgress,
+  SeekRequest,
 } from "../../../pkg/raftarium.js";
+import { Simulation } from "../../../pkg/raftarium.js";
+import type { When } from "../events.js";
 import { PERSON } from "../person.js";
-import { WorldTimeline } from "../time/timeline.js";
 import type { Trace } from "../time/trace.js";
+import { playedTo } from "./copies.js";
 import { DetailCache } from "./detail-cache.js";
 import { CoreError, isSimulationError, NoWorldError } from "./errors.js";
 import {
+  afterError,
   coreLife,
   type DeepRequired,
   enterCore,
@@ -26,14 +28,30 @@ import {
   plain,
   renewCore,
 } from "./load.js";
+import { forASlice } from "./slices.js";
 import { handleOn } from "./world-handle.js";
 
 /** A world is played again this many events far at most: some seconds of work. */
 const REPLAY_EVENTS_MAX = 5_000_000;
-/** No more are taken in one call. */
-const EVENTS_AT_ONCE = 100_000;
-/** The world keeps the notices of its newest 1,000 events: fetched this often, none is missed. */
-export const EVENTS_BETWEEN_NOTICES = 500;
+
+export type MethodName = {
+  [Name in keyof Simulation]: Simulation[Name] extends CallableFunction ? Name : never;
+}[keyof Simulation];
+
+/** These methods change the recording or the shown branch. The others look, or let happen what is due anyway. */
+const TOUCHES = new Set<MethodName>([
+  "apply",
+  "request",
+  "tick",
+  "deliver",
+  "seek",
+  "seekOn",
+  "seekCancel",
+  "renameBranch",
+  "deleteBranch",
+  "restoreBranch",
+  "noteDifference",
+]);
 
 /**
  * A recording is taken again only after this many times as long as the last one took: a world
@@ -64,12 +82,11 @@ interface Pending {
 }
 
 export class RunningWorld {
-  /** The world as everyone else holds it. Throws a `NoWorldError` once it is gone. */
+  /** The world as the host holds it. Throws a `NoWorldError` once it is gone. */
   readonly simulation: Simulation;
   readonly scenario: DeepRequired<Scenario>;
   readonly seed: number;
   readonly details: DetailCache;
-  readonly timeline: WorldTimeline;
   /** What happened of late, and what caused it, as far as somebody wanted to know. */
   trace: Trace | undefined;
   /** Called soon after the core was seen to have failed, by whatever call. */
@@ -90,42 +107,19 @@ export class RunningWorld {
   #touches = 0;
   /** The recording is not taken again before. */
   #recordsFromMs = 0;
+  /** Whether the moment that is sought may be on another branch. */
+  #seeksElsewhere = false;
   /** Why the world is gone. */
   #gone: string | undefined;
 
   private constructor(core: Simulation) {
     this.#core = core;
-    this.simulation = handleOn(
-      core,
-      {
-        enter: (call) => {
-          needRoom();
-          return this.enter(call);
-        },
-        touched: () => {
-          this.#touches += 1;
-        },
-      },
-      { notices: () => this.takeNotices(), rewind: (events) => this.rewind(events) },
-    );
-    this.details = new DetailCache((see) => this.enter(() => see(this.#core)));
-    this.timeline = new WorldTimeline(this, {
-      enter: (call) => this.enter(call),
-      move: (call) => this.#move(call),
-      touched: () => {
-        this.#touches += 1;
-      },
-      arrive: (elsewhere) => this.#arrive(elsewhere),
-    });
-    this.scenario = this.simulation.scenario() as DeepRequired<Scenario>;
-    this.seed = this.simulation.seed;
-    this.#seen = { recording: this.#record(), events: this.simulation.events };
+    this.simulation = handleOn(core, this);
+    this.details = new DetailCache((see) => this.enter(see));
+    this.scenario = core.scenario() as DeepRequired<Scenario>;
+    this.seed = core.seed;
+    this.#seen = { recording: this.#record(), events: core.events };
     this.#recorded = this.#done.length > 0;
-  }
-
-  /** The world itself: for calls within `enter` only. */
-  get core(): Simulation {
-    return this.#core;
   }
 
   /**
@@ -138,18 +132,11 @@ export class RunningWorld {
     return enterCore(() => new RunningWorld(new Simulation(whole, wanted, freshSeed())));
   }
 
-  /**
-   * The world of a checkpoint, played again from its start; a very long one not whole, see
-   * `events`.
-   */
+  /** Plays a checkpoint again from its start. A very long run stops short: `seen` says where. */
   static replay({ recording, events }: Checkpoint): RunningWorld {
     return enterCore(() => {
       const world = new Simulation(plain(recording) as WorldSource, recording.seed);
-      let progress = world.seek({ to: { events: Math.min(events, REPLAY_EVENTS_MAX) } });
-      while (!progress.done) {
-        progress = world.seekOn(EVENTS_AT_ONCE);
-      }
-      return new RunningWorld(world);
+      return new RunningWorld(playedTo(world, Math.min(events, REPLAY_EVENTS_MAX)));
     });
   }
 
@@ -158,12 +145,12 @@ export class RunningWorld {
     return this.#life !== coreLife();
   }
 
-  /** How many events had happened when it was last seen whole, mostly in the last frame. */
-  get events(): number {
-    return this.#seen.events;
+  /** The shown moment. */
+  get now(): When {
+    return this.enter(({ events, nowUs }) => ({ events, at_us: nowUs }));
   }
 
-  /** How often the world was changed from outside since then. */
+  /** How many changes from outside are not in `seen` yet. */
   get touches(): number {
     return this.#touches;
   }
@@ -174,34 +161,40 @@ export class RunningWorld {
   }
 
   /**
-   * Calls into the core, if the world is still there; throws a `NoWorldError` if it is not,
-   * and a `CoreError` if the core fails.
+   * Calls one method of the world, with arguments from anybody. Throws a `SimulationError` if the call
+   * is refused, a `NoWorldError` if the world is gone, and a `CoreError` if the core fails.
    */
-  enter<T>(call: () => T): T {
-    if (this.#gone !== undefined) {
-      throw new NoWorldError(this.#gone);
-    }
-    if (this.broken) {
-      queueMicrotask(() => this.broke());
-      throw new NoWorldError(CORE_FAILED);
-    }
+  call<Name extends MethodName>(
+    name: Name,
+    ...args: Parameters<Simulation[Name]>
+  ): ReturnType<Simulation[Name]> {
+    // A host's `toJSON` runs here and may end the world, so the world is checked afterwards.
+    const data = args.map(plain);
+    needRoom();
+    this.#needWorld();
     try {
-      return enterCore(call);
+      const answer = Reflect.apply(this.#core[name] as CallableFunction, this.#core, data);
+      this.#touches += TOUCHES.has(name) ? 1 : 0;
+      return answer;
     } catch (error) {
-      if (error instanceof CoreError) {
-        this.cause = error;
-        queueMicrotask(() => this.broke());
-      } else if (!isSimulationError(error)) {
-        queueMicrotask(() => this.#examine(error));
-      }
-      throw error;
+      throw this.#afterError(error);
     }
   }
 
-  /** A look at the world for a panel: none if the world is gone, or has no such thing. */
+  /** Lends the world to the page's own code, for many calls that do not intervene. Throws as `call` does. */
+  enter<T>(use: (world: Simulation) => T): T {
+    this.#needWorld();
+    try {
+      return use(this.#core);
+    } catch (error) {
+      throw this.#afterError(error);
+    }
+  }
+
+  /** `enter` for a panel: `undefined` if the world is gone, or refuses. */
   look<T>(see: (simulation: Simulation) => T): T | undefined {
     try {
-      return this.enter(() => see(this.core));
+      return this.enter(see);
     } catch {
       return undefined;
     }
@@ -246,19 +239,12 @@ export class RunningWorld {
     return this.#recorded ? [] : this.#done;
   }
 
-  /** Throws a `SimulationError` for an action that is refused. */
-  apply(action: Action): void {
-    this.simulation.apply(action);
-  }
-
   /**
-   * Asks the cluster as the person at the page; a read is served as `reads` says. The
-   * answer takes virtual time: none comes while the world is paused. Rejects if the
-   * world is left before.
+   * The answer to the request that the person has just made. It takes virtual time, so none comes
+   * while the world is paused. Rejects if the world or the moment is left first.
    */
-  request(operation: Operation, reads?: ReadMode): Promise<Answer> {
-    const sequence = this.simulation.request(operation, PERSON, reads);
-    const event = this.simulation.events;
+  answerTo(sequence: number): Promise<Answer> {
+    const event = this.now.events;
     return new Promise<Answer>((resolve, reject) => {
       this.#pending.set(sequence, { event, resolve, reject });
     });
@@ -269,29 +255,48 @@ export class RunningWorld {
     return this.#touches === 0 ? 0 : Math.max(this.#recordsFromMs - performance.now(), 1);
   }
 
-  /** A frame is drawn, after that many events, and tells these notices. */
-  hear(events: number, notices: readonly Notice[]): void {
+  /** A frame has shown the world after that many events: the moment to come back to. */
+  drawn(events: number): void {
     if (this.#touches === 0) {
       this.#seen = { recording: this.#seen.recording, events };
     } else if (performance.now() >= this.#recordsFromMs) {
       this.#seen = { recording: this.#record(), events };
       this.#touches = 0;
     }
-    this.#answer(notices);
   }
 
   /** Takes the notices. An answer among them resolves the request that waits for it, whoever takes it. */
   takeNotices(): Notice[] {
-    return this.enter(() => {
-      const notices = this.core.notices();
-      this.#answer(notices);
-      return notices;
-    });
+    const notices = this.enter((world) => world.notices());
+    this.#answer(notices);
+    return notices;
+  }
+
+  /** Begins to go to another moment: the nearest kept one is shown at once. */
+  seek(request: SeekRequest): SeekProgress {
+    this.#seeksElsewhere = (request.branch ?? undefined) !== undefined;
+    return this.#sought(this.#move((world) => world.seek(request)));
+  }
+
+  /** Goes on towards that moment for a slice of time. */
+  seekOn(): SeekProgress {
+    return this.#sought(forASlice((events) => this.#move((world) => world.seekOn(events))));
+  }
+
+  cancelSeek(): void {
+    this.#move((world) => world.seekCancel());
+    this.#arrive(this.#seeksElsewhere);
+  }
+
+  /** If the shown branch goes with it, the parent is shown. */
+  deleteBranch(branch: number): void {
+    this.#move((world) => world.deleteBranch(branch));
+    this.#arrive(true);
   }
 
   /** To the moment after that many events, all at once. What came later is kept. */
   rewind(events: number): void {
-    this.#move(() => this.core.rewind(events));
+    this.#move((world) => world.rewind(events));
     this.#arrive(false);
   }
 
@@ -309,11 +314,40 @@ export class RunningWorld {
     // In another life of the core, something else may be in its place.
     if (!this.broken) {
       try {
-        enterCore(() => this.core.free());
+        enterCore(() => this.#core.free());
       } catch {
         // Then all is given back, or it is lost until the page closes.
       }
     }
+  }
+
+  #needWorld(): void {
+    if (this.#gone !== undefined) {
+      throw new NoWorldError(this.#gone);
+    }
+    if (this.broken) {
+      queueMicrotask(() => this.broke());
+      throw new NoWorldError(CORE_FAILED);
+    }
+  }
+
+  /** What to throw for the error of a call. Recovery waits until the caller has let go of the world. */
+  #afterError(thrown: unknown): unknown {
+    const error = afterError(thrown, this.#life);
+    if (error instanceof CoreError) {
+      this.cause = error;
+      queueMicrotask(() => this.broke());
+    } else if (!isSimulationError(error)) {
+      queueMicrotask(() => this.#examine(error));
+    }
+    return error;
+  }
+
+  #sought(progress: SeekProgress): SeekProgress {
+    if (progress.done) {
+      this.#arrive(this.#seeksElsewhere);
+    }
+    return progress;
   }
 
   /** Resolves the pending requests that are answered by these notices. */
@@ -328,14 +362,11 @@ export class RunningWorld {
   }
 
   /** Another moment may be shown after the call; details that are not of it are dropped. */
-  #move<T>(call: () => T): T {
-    const moved = this.enter(() => {
-      this.#answer(this.core.notices());
-      const moved = call();
-      // What was passed on the way is in the journal.
-      this.#answer(this.core.notices());
-      return moved;
-    });
+  #move<T>(go: (world: Simulation) => T): T {
+    this.takeNotices();
+    const moved = this.enter(go);
+    // What was passed on the way is in the journal: only the answers matter here.
+    this.takeNotices();
     this.details.forget();
     return moved;
   }
@@ -349,12 +380,9 @@ export class RunningWorld {
     if (this.#pending.size === 0) {
       return;
     }
-    const { events, person } = this.enter(() => {
-      this.#answer(elsewhere ? [] : this.core.recent(0));
-      const [person] = this.core.view().clients;
-      return { events: this.core.events, person };
-    });
-    const waits = person?.current !== undefined && !elsewhere;
+    this.#answer(elsewhere ? [] : this.enter((world) => world.recent(0)));
+    const { events, clients } = this.enter((world) => world.view());
+    const waits = clients[0]?.current !== undefined && !elsewhere;
     for (const [sequence, pending] of this.#pending) {
       if (!waits || pending.event > events) {
         this.#pending.delete(sequence);
@@ -365,8 +393,8 @@ export class RunningWorld {
 
   #record(): DeepRequired<Recording> {
     const beganMs = performance.now();
-    const recording = this.timeline.tree();
-    this.#done = (this.enter(() => this.core.recording()) as DeepRequired<Recording>).interventions;
+    const recording = this.enter((world) => world.tree()) as DeepRequired<Recording>;
+    this.#done = this.enter((world) => world.recording()).interventions as Interventions;
     const endedMs = performance.now();
     this.#recordsFromMs = endedMs + RESTS * (endedMs - beganMs);
     return recording;
@@ -381,8 +409,8 @@ export class RunningWorld {
       return;
     }
     try {
-      // The past is over: this does nothing, but needs the whole world for it.
-      this.core.advance(0);
+      // Advancing into the past does nothing, but borrows the world mutably.
+      this.#core.advance(0);
     } catch {
       console.error(error);
       this.cause = error;

@@ -1,0 +1,153 @@
+/**
+ * Hands the frames of one world to the stage, the panels and the host, and stops the world at what
+ * a person must not miss.
+ */
+import words from "../../../src/text/en/failures.json" with { type: "json" };
+import status from "../../../src/text/en/status.json" with { type: "json" };
+import type { Notice, SeekProgress, View } from "../../pkg/raftarium.js";
+import { momentText } from "../text/branches.js";
+import { withNotices } from "../text/events/journal.js";
+import { isAlarming, noticeText } from "../text/events/notices.js";
+import { diskFaultText, lossText, violationText } from "../text/events/violations.js";
+import { flawText } from "../text/flaws.js";
+import { sentenceCase } from "../text/names.js";
+import { say } from "../text/say.js";
+import type { Controller } from "./controller.js";
+import { failureOf, type When } from "./events.js";
+import { recentAfterJump, withRecent } from "./time/recent-notices.js";
+import { errorText, isSimulationError } from "./world/errors.js";
+import type { FrameSink } from "./world/frame-loop.js";
+import type { RunningWorld } from "./world/running-world.js";
+
+/** The panels are renewed this often while the world runs; the stage in each frame. */
+const PANELS_MS = 125;
+/** A sentence stays this long in the status line while the world runs. */
+const SAID_MS = 6000;
+/** After a jump the journal begins anew with this many notices. */
+const JOURNAL_MAX = 300;
+/** These sentences are true only before the first event. */
+const AT_START = [status.paused_at_start, status.paused_for_stillness];
+
+export class Presenter implements FrameSink {
+  readonly #controller: Controller;
+  readonly #run: RunningWorld;
+  #recent: readonly Notice[] = [];
+  #panelsMs = 0;
+  /** The notices since the panels were renewed. */
+  #unreported: Notice[] = [];
+  /** How often the world has gone to another moment. */
+  #moves = 0;
+  /** The error of the last frame that could not be shown. */
+  #lastError: string | undefined;
+
+  constructor(controller: Controller, run: RunningWorld) {
+    this.#controller = controller;
+    this.#run = run;
+  }
+
+  /** To be asked after each event to the host, whose listener may have left this world. */
+  get #isShown(): boolean {
+    return this.#run === this.#controller.run;
+  }
+
+  frame(nowUs: number, notices: readonly Notice[]): void {
+    const controller = this.#controller;
+    this.#recent = withRecent(this.#recent, notices, nowUs);
+    const seen = this.#run.enter((world) => ({ view: world.view(), messages: world.messages() }));
+    const frame = { ...seen, nowUs, recent: this.#recent };
+    controller.frame = frame;
+    this.#run.drawn(frame.view.events);
+    this.#haltAtHarm(frame.view, notices);
+    if (!this.#isShown) {
+      return;
+    }
+    for (const observer of controller.observers) {
+      observer.drawFrame?.(frame, notices);
+    }
+    controller.guide.drawn(frame);
+    this.#unreported.push(...notices);
+
+    const nowMs = performance.now();
+    const { status: said, playing } = controller.state;
+    const isOld = playing && said !== "" && nowMs - controller.saidMs >= SAID_MS;
+    if (isOld || (frame.view.events > 0 && AT_START.includes(said))) {
+      controller.set({ status: "" });
+    }
+    if (!playing || nowMs - this.#panelsMs >= PANELS_MS) {
+      this.#panelsMs = nowMs;
+      const journal = withNotices(controller.state.journal, this.#unreported.splice(0));
+      const slipping = controller.loop?.slipping ?? false;
+      controller.set({ ...controller.time.now(), frame, journal, slipping });
+    }
+
+    // The host comes last. Once a listener has gone back in time, the other notices have not happened.
+    const moves = this.#moves;
+    for (const notice of notices) {
+      if (this.#isShown && moves === this.#moves) {
+        controller.send("raft-notice", notice);
+      }
+    }
+  }
+
+  moved(progress: SeekProgress, from: When | undefined): void {
+    const controller = this.#controller;
+    const { done, found, now } = progress;
+    this.#recent = this.#run.enter((world) => recentAfterJump(world, progress));
+    this.#moves += 1;
+    this.#unreported = [];
+    if (!done) {
+      controller.set({ seeking: progress });
+      return;
+    }
+    const branch = controller.state.branches?.shown;
+    const journal = withNotices([], this.#run.look((world) => world.journal(JOURNAL_MAX)) ?? []);
+    controller.set({ ...controller.time.now(), seeking: undefined, journal });
+    controller.say(found ? say(status.at, { moment: momentText(now) }) : status.there_is_none);
+    if (from && (branch !== controller.state.branches?.shown || now.events < from.events)) {
+      controller.send("raft-rewind", { from, to: { events: now.events, at_us: now.at_us } });
+    }
+  }
+
+  fault(error: unknown): void {
+    const controller = this.#controller;
+    if (!this.#isShown) {
+      // The world was left in the middle of the frame.
+    } else if (this.#run.broken) {
+      controller.session.recover();
+    } else if (isSimulationError(error)) {
+      // For example, a recording can't be followed: the world itself is as it was.
+      controller.pause();
+      const message = say(words.action_failed, { reason: sentenceCase(error.message) });
+      controller.fail({ ...failureOf(error), message });
+    } else if (controller.playing || errorText(error) !== this.#lastError) {
+      // A pause asks for another frame, which is likely to fail in the same way: tell it once.
+      this.#lastError = errorText(error);
+      console.error(error);
+      controller.pause();
+      controller.fail({ message: say(words.not_shown, { error: this.#lastError }), code: "page" });
+    }
+  }
+
+  #haltAtHarm(view: View, notices: readonly Notice[]): void {
+    const { violation } = view;
+    const { flaw } = this.#run.scenario;
+    const halt = (harm: string[], end: string) => {
+      // A rule that is broken on purpose explains what correct Raft would never do.
+      const message = [...harm, flaw && `${flawText(flaw)}.`, end].filter(Boolean).join(" ");
+      this.#controller.pause();
+      this.#controller.halted = true;
+      this.#controller.fail({ message, code: "stopped" });
+    };
+    if (violation && this.#controller.playing) {
+      const loss = lossText(violation, view, (id, index) => this.#run.call("entry", id, index));
+      halt([loss, violationText(violation), diskFaultText(view)], words.has_stopped);
+    }
+    // Correct Raft may serve stale reads if asked to, and be stuck for a while: the world goes on.
+    // Where a broken rule is there to show just that, nobody should miss the moment.
+    // At a broken property the world has stopped by itself, or its scenario lets it go on.
+    const alarm = notices.findLast((notice) => isAlarming(notice) && !("violated" in notice.what));
+    if (alarm && flaw && this.#isShown && this.#controller.playing) {
+      halt([noticeText(alarm)], words.is_paused);
+    }
+  }
+}
