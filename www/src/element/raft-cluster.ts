@@ -16,31 +16,25 @@
  * element. Everything else is in the controller, which the parts share. Two elements on a
  * page share the compiled core and nothing else.
  */
-import { html, LitElement, nothing, type PropertyValues } from "lit";
-import words from "../../../src/text/en/controls.json" with { type: "json" };
-import lab from "../../../src/text/en/instruments.json" with { type: "json" };
-import language from "../../../src/text/en/language.json" with { type: "json" };
+import { html, LitElement, type PropertyValues } from "lit";
 import type { Action, Answer, Operation, ReadMode, Simulation } from "../../pkg/raftarium.js";
-import { banner } from "../controls/banner.js";
 import { acceptDrops } from "../controls/scenario-file.js";
 import { Controller } from "../core/controller.js";
 import type { RaftClusterEventMap } from "../core/events.js";
 import type { Frame } from "../core/session.js";
-import { isInstrument, type Sight, type State } from "../core/state.js";
+import type { State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
-import { errorText } from "../core/world/errors.js";
 import { loadCore } from "../core/world/load.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 import { isExercise } from "../exercise/exercise.js";
-import { ALL_SHOWN, type StageParts } from "../stage/paint/layout.js";
-import { say } from "../text/say.js";
 import { anyDocument } from "../ui/any-document.js";
 import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
 import { PageScheme } from "../ui/page-scheme.js";
 import { ownSize, palette, reset, shared } from "../ui/shared.css.js";
-import { type Controls, controlsIn, hasStage, type PartName, partsIn } from "./options.js";
+import { guided, laboratory } from "./arrangements.js";
+import { controlsIn, partsIn } from "./options.js";
 import { layout } from "./raft-cluster.css.js";
-import { defineLaboratory, defineLater, defineParts } from "./register.js";
+import { define, FIRST_PARTS, LazyParts } from "./register.js";
 import { VERSION } from "./version.js";
 
 /** The fields of the state that the frame around the parts is drawn from. */
@@ -54,14 +48,6 @@ const DRAWS: readonly (keyof State)[] = [
   "unavailable",
   "sight",
 ];
-const SIGHTS: Record<Sight, string> = {
-  ring: words.ring,
-  both: words.both,
-  spacetime: words.spacetime,
-  clients: lab.clients,
-  plots: lab.plots,
-  comparison: lab.comparison,
-};
 
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: only overloads of its methods are added.
 export class RaftCluster extends anyDocument(LitElement) {
@@ -99,10 +85,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare private logsAlone: boolean;
 
   #inSight = false;
-  /** Whether the parts were asked for that nobody sees in the first moment. */
-  #later = false;
-  #laboratory = false;
-  #shown = ALL_SHOWN;
+  readonly #lazy = new LazyParts(this.controller);
   readonly #sight = new IntersectionObserver((entries) => {
     this.#inSight = entries.at(-1)?.isIntersecting ?? false;
     this.#look();
@@ -126,7 +109,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** Makes `<raft-cluster>` known to the page, unless it is already. */
   static define(): void {
     defineOwnRem(window);
-    defineParts();
+    define(FIRST_PARTS);
     if (!customElements.get("raft-cluster")) {
       customElements.define("raft-cluster", RaftCluster);
     }
@@ -145,7 +128,6 @@ export class RaftCluster extends anyDocument(LitElement) {
           this.requestUpdate();
         }
       },
-      drawFrame: (frame) => this.#loadLater(frame),
     });
   }
 
@@ -255,17 +237,12 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.say(text);
   }
 
-  /**
-   * Resolves to whether the core is there; `raft-ready` tells that too. It is here for programs that call
-   * it, since in an earlier release a cluster began with a core that could not do everything.
-   */
-  async loadWhole(): Promise<boolean> {
-    try {
-      await loadCore();
-      return true;
-    } catch {
-      return false;
-    }
+  /** Resolves to whether the core could be loaded; `raft-ready` tells that too. */
+  loadWhole(): Promise<boolean> {
+    return loadCore().then(
+      () => true,
+      () => false,
+    );
   }
 
   play(): void {
@@ -421,141 +398,17 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   #cluster() {
     const { controller } = this;
-    const { run, status, failure, givenUp, sight } = controller.state;
     const controls = controlsIn(this.level ?? this.controls);
     const parts = partsIn(this.parts, controls);
     // An exercise has its text and its task unless the page says otherwise.
     if (parts.has("guide") || (this.parts === null && isExercise(controller.state.source))) {
-      return this.#guided();
+      const showLogsAlone = (alone: boolean) => {
+        this.logsAlone = alone;
+      };
+      return guided(controller, this.logsAlone, showLogsAlone, () => this.#explore());
     }
-    this.#loadLaboratory();
-    const sided = parts.has("story") || parts.has("narration");
-    const full = controls === "all" && hasStage(parts);
-    const steps = controls === "steps" || controls === "all";
-    const ringed = sight === "ring" || sight === "both";
-    // After all else, or in a place of their own: a new branch must not move the stage.
-    const branches = html`<raft-branches hidden .controller=${controller}></raft-branches>
-      <raft-compare .controller=${controller}></raft-compare>`;
-    const form = parts.has("form")
-      ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>`
-      : nothing;
-    const said = html`<p class="status" role="status" tabindex="-1">${status}</p>`;
-    const kinds = [
-      "cluster",
-      full ? "full" : "",
-      sided ? "sided" : "",
-      run?.scenario.flaw === undefined ? "" : "flawed",
-      this.replaced ? "replaced" : "",
-    ];
-    return html`<div class=${kinds.filter(Boolean).join(" ")} lang=${language.code} dir="ltr">
-      ${
-        controls === "all"
-          ? html`<raft-scenario-bar part="scenario" .controller=${controller} .whole=${full && parts.has("story")}></raft-scenario-bar>`
-          : nothing
-      }
-      ${full ? this.#tools() : nothing}
-      ${failure === undefined ? nothing : banner(failure, givenUp, () => controller.closeFailure())}
-      ${
-        full
-          ? html`<div class="line">
-              <raft-situation .controller=${controller}></raft-situation>
-              ${said}
-              <raft-partition .controller=${controller} .offers=${ringed}></raft-partition>
-            </div>`
-          : nothing
-      }
-      <div class="stage">
-        <raft-flaw .flaw=${run?.scenario.flaw} .idle=${run?.look((world) => world.idleFlaw())} .told=${!parts.has("story")}></raft-flaw>
-        ${
-          hasStage(parts)
-            ? html`<raft-stage
-                part="stage"
-                .controller=${controller}
-                .shown=${this.#shownOf(parts)}
-                .bare=${full}
-                ?hidden=${full && !ringed}
-              ></raft-stage>`
-            : nothing
-        }
-        ${full && isInstrument(sight) ? html`<raft-instrument .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
-        ${full && (sight === "both" || sight === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
-      </div>
-      ${full ? form : nothing}
-      ${
-        steps
-          ? html`<raft-timeline
-              part="timeline"
-              .controller=${controller}
-              .reasons=${controls === "all" && parts.has("story")}
-              .share=${!full}
-            ></raft-timeline>`
-          : nothing
-      }
-      ${full ? html`<raft-now .controller=${controller}></raft-now>` : nothing}
-      ${
-        controls === "none"
-          ? nothing
-          : html`<raft-transport
-              part="transport"
-              .controller=${controller}
-              .level=${controls}
-            ></raft-transport>`
-      }
-      ${full ? nothing : html`${form} ${said}`}
-      ${
-        sided
-          ? html`<div class="sides">
-              ${this.#story(parts, controls)}
-              ${
-                parts.has("narration")
-                  ? html`<raft-narration part="narration" .controller=${controller}></raft-narration>`
-                  : nothing
-              }
-              ${steps ? branches : nothing}
-            </div>`
-          : steps
-            ? branches
-            : nothing
-      }
-      <raft-help .controller=${controller}></raft-help>
-    </div>`;
-  }
-
-  /** The guide beside the stage, and under that one bar. Nothing that happens changes its size. */
-  #guided() {
-    const { controller } = this;
-    const { guide } = controller.state;
-    const show = guide?.lesson.steps[guide.at]?.show ?? [];
-    const logs = show.includes("logs");
-    const alone = logs && this.logsAlone;
-    const parts = new Set<PartName>([
-      "guide",
-      ...(alone ? [] : (["ring"] as const)),
-      ...(logs ? (["logs"] as const) : []),
-    ]);
-    return html`<div class="cluster guided" lang=${language.code} dir="ltr">
-      ${
-        logs
-          ? html`<button
-              class="swap"
-              @click=${() => {
-                this.logsAlone = !alone;
-              }}
-            >
-              ${alone ? words.ring : words.logs}
-            </button>`
-          : nothing
-      }
-      <raft-stage
-        part="stage"
-        .controller=${controller}
-        .shown=${this.#shownOf(parts)}
-        .bare=${true}
-        .plain=${{ timers: show.includes("timers"), terms: show.includes("terms") }}
-      ></raft-stage>
-      <raft-guide-bar part="form" .controller=${controller}></raft-guide-bar>
-      <raft-guide part="guide" .controller=${controller} @explore=${() => this.#explore()}></raft-guide>
-    </div>`;
+    this.#lazy.loadLaboratory();
+    return laboratory(controller, { controls, parts, replaced: this.replaced, lazy: this.#lazy });
   }
 
   /** From the guide to the laboratory, unless the page has another way there. */
@@ -567,86 +420,6 @@ export class RaftCluster extends anyDocument(LitElement) {
     ) {
       this.parts = null;
     }
-  }
-
-  /** The ways to look at the moment, and to keep it. */
-  #tools() {
-    const { controller } = this;
-    const shown = controller.state.sight;
-    const { instruments } = controller;
-    const sights = Object.entries(SIGHTS).filter(([sight]) => controller.offers(sight));
-    return html`<div class="tools">
-      <div class="sights" role="group" aria-label=${words.show}>
-      ${sights.map(
-        ([sight, name]) => html`<button
-          aria-pressed=${sight === shown}
-          title=${isInstrument(sight) ? nothing : `${sight === "both" ? words.both_about : name} (D)`}
-          @click=${() => controller.showAs(sight as Sight)}
-        >
-          ${name}
-        </button>`,
-      )}
-      </div>
-      ${instruments && html`<button class="break" title=${lab.break_it_about} @click=${() => this.#load(instruments.breakIt)}>${lab.break_it}</button>`}
-      <raft-share .controller=${controller}></raft-share>
-    </div>`;
-  }
-
-  /** The story; with all controls it is one of the panels. */
-  #story(parts: ReadonlySet<PartName>, controls: Controls) {
-    const { controller } = this;
-    if (!parts.has("story")) {
-      return nothing;
-    }
-    return controls === "all"
-      ? html`<raft-side-panel part="story" .controller=${controller}></raft-side-panel>`
-      : html`<raft-story part="story" class="panel" .controller=${controller}></raft-story>`;
-  }
-
-  /**
-   * What nobody sees in the first moment is loaded once somebody leads, or when a person turns to it:
-   * until then the line is left to the first election.
-   */
-  #loadLater({ view }: Frame): void {
-    const { playing, state } = this.controller;
-    const turnedTo = state.tab !== "story" || state.opened !== undefined || state.helpShown;
-    const isTime = turnedTo || state.sight !== "ring" || !playing || view.leader !== undefined;
-    if (this.#later || !isTime || (state.guide?.at === 0 && state.guide.phase === "moving")) {
-      return;
-    }
-    this.#later = true;
-    this.#loadLaboratory();
-    this.#load(defineLater);
-    this.#load(async () => this.controller.instruments?.define());
-  }
-
-  #loadLaboratory(): void {
-    if (!this.#laboratory) {
-      this.#laboratory = true;
-      this.#load(defineLaboratory);
-    }
-  }
-
-  #load(define: () => Promise<unknown>): void {
-    define().catch((error: unknown) => {
-      const message = say(words.part_not_loaded, { reason: errorText(error) });
-      this.controller.fail({ message, code: "page" });
-    });
-  }
-
-  /** The same object as long as nothing in it changes. */
-  #shownOf(parts: ReadonlySet<PartName>): StageParts {
-    const shown = {
-      ring: parts.has("ring"),
-      logs: parts.has("logs"),
-      stores: parts.has("stores"),
-      round: parts.has("guide"),
-    };
-    const names = ["ring", "logs", "stores", "round"] as const;
-    if (names.some((name) => shown[name] !== this.#shown[name])) {
-      this.#shown = shown;
-    }
-    return this.#shown;
   }
 }
 
