@@ -27,161 +27,168 @@ const KEPT = [
   "guide",
 ] as const;
 
-/** Returns the way to turn to another face. */
-export function keepAddress(cluster: RaftCluster): (face: Face) => void {
-  const { controller } = cluster;
-  const { sharing } = controller;
-  /** The fragment as it was written last. */
-  let written = "";
-  let whole = true;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let timerMs = 0;
-  let writtenMs = 0;
-  /** The next world is a step of the history. */
-  let step = false;
-  /** The browser has gone to another step: the address is that one's already. */
-  let following = false;
-  /** The address names something that could not be opened: it stays, so that it can be mended. */
-  let faulty = false;
+export class AddressBar {
+  readonly #cluster: RaftCluster;
+  /** The fragment as it was written last, when, and whether it held the whole run. */
+  #written = "";
+  #writtenMs = 0;
+  #whole = true;
+  /** The write that is planned. */
+  #planned: { timer: ReturnType<typeof setTimeout>; dueMs: number } | undefined;
+  /** Whether the next address is a new step of the history, or corrects the present one. */
+  #next: "pushState" | "replaceState" = "replaceState";
+  /**
+   * Who goes by whom. `writing`: the address follows the world. `opening`: the browser has gone to another
+   * step, and the world follows. `faulty`: the address could not be opened, and stays, to be mended.
+   */
+  #mode: "writing" | "opening" | "faulty" = "writing";
 
-  const bare = () => {
-    const url = new URL(location.href);
-    url.hash = "";
-    url.searchParams.delete("scenario");
-    url.searchParams.delete("seed");
-    return url;
-  };
-  sharing.base = bare().href;
-
-  const write = (): void => {
-    clearTimeout(timer);
-    timer = undefined;
-    if (isAway()) {
-      return;
-    }
-    if (controller.state.seeking) {
-      // What is shown is on its way to what is wanted.
-      writtenMs = performance.now();
-      soon(DONE_MS);
-      return;
-    }
-    const learns = document.body.dataset.face === "learn";
-    const lesson = { fragment: lessonFragment(controller.state), whole: true };
-    const address = faulty ? undefined : learns ? lesson : sharing.address();
-    if (!address) {
-      return;
-    }
-    writtenMs = performance.now();
-    if (whole && !address.whole) {
-      controller.say(words.address_too_short);
-    }
-    whole = address.whole;
-    const fragment = address.fragment === undefined ? "" : `#${address.fragment}`;
-    if (fragment === written) {
-      return;
-    }
-    written = fragment;
-    const url = `${bare().href}${fragment}`;
-    if (step) {
-      history.pushState(null, "", url);
-    } else {
-      history.replaceState(null, "", url);
-    }
-    step = false;
-  };
-  /** Writes once that much time has passed since the last time, if it is not to be sooner anyway. */
-  const soon = (pauseMs: number) => {
-    const dueMs = Math.max(performance.now(), writtenMs + pauseMs);
-    if (timer === undefined || dueMs < timerMs) {
-      clearTimeout(timer);
-      timerMs = dueMs;
-      timer = setTimeout(write, dueMs - performance.now());
-    }
-  };
-
-  controller.observe({
-    leaving: () => {
-      // What was done in the world so far belongs to the step before.
-      if (timer !== undefined && !following) {
-        write();
+  constructor(cluster: RaftCluster) {
+    this.#cluster = cluster;
+    cluster.controller.sharing.base = bareAddress();
+    cluster.controller.observe(this);
+    window.addEventListener("popstate", () => this.#follow());
+    cluster.addEventListener("raft-error", ({ detail: { code } }) => {
+      // Without a world, the fault is in the address that the page was opened with.
+      if ((code === "link" || code === "scenario") && !cluster.run && isLinkText(location.hash)) {
+        this.#mode = "faulty";
       }
-      step = !following;
-    },
-    stateChanged: (before, after) => {
-      if (before.run !== after.run && after.run) {
-        faulty &&= !step;
-        soon(0);
-      } else if (actionsIn(before) !== actionsIn(after) && after.run) {
-        faulty = false;
-        soon(DONE_MS);
-      } else if (after.run && KEPT.some((name) => before[name] !== after[name])) {
-        soon(after.playing ? PLAYING_MS : DONE_MS);
+    });
+    document.addEventListener("visibilitychange", () => {
+      if (document.visibilityState === "hidden") {
+        this.#write();
       }
-    },
-  });
+    });
+    window.addEventListener("beforeunload", (event) => {
+      this.#write();
+      // A reload would lose what the address has no room for.
+      if (!this.#whole) {
+        event.preventDefault();
+      }
+    });
 
-  /** The address names a world: opens it. */
-  const follow = () => {
-    const face = faceOf(location);
-    if (face === "own" || isAway()) {
-      showFace(face, cluster);
-    }
-    if (face === "own" || location.hash === written || location.hash === "") {
-      return;
-    }
-    written = location.hash;
-    following = true;
-    showFace(face, cluster);
-    if (face === "learn") {
+    if (isLinkText(location.hash)) {
+      this.#written = location.hash;
+      cluster.scenario = location.hash;
+    } else if (faceOf(location) === "learn") {
+      this.#written = location.hash;
       openLesson(location.hash, cluster);
-    } else {
-      faulty = !(isLinkText(location.hash) && cluster.open(location.hash));
+    } else if (isAway() && !cluster.hasAttribute("scenario")) {
+      openLesson("", cluster);
     }
-    following = false;
-  };
-  window.addEventListener("popstate", follow);
-  cluster.addEventListener("raft-error", ({ detail }) => {
-    // In the address that the page was opened with.
-    const names = detail.code === "link" || detail.code === "scenario";
-    faulty ||= names && controller.run === undefined && isLinkText(location.hash);
-  });
-  document.addEventListener("visibilitychange", () => {
-    if (document.visibilityState === "hidden") {
-      write();
-    }
-  });
-  window.addEventListener("beforeunload", (event) => {
-    write();
-    if (!whole) {
-      event.preventDefault();
-    }
-  });
-
-  if (isLinkText(location.hash)) {
-    written = location.hash;
-    cluster.scenario = location.hash;
-  } else if (faceOf(location) === "learn") {
-    written = location.hash;
-    openLesson(location.hash, cluster);
-  } else if (isAway() && !cluster.hasAttribute("scenario")) {
-    openLesson("", cluster);
   }
 
-  return (face) => {
+  turnTo(face: Face): void {
     if (face === "own") {
-      write();
-      // The browser makes it a step, and `follow` hears of it.
+      this.#write();
+      // The browser makes this a step of its history, and `#follow` hears of it.
       location.hash = "#own";
       return;
     }
     if (isAway()) {
-      written = `#${face}`;
-      history.pushState(null, "", `${bare().href}${written}`);
-      step = false;
-      soon(0);
+      this.#put(`#${face}`, "pushState");
+      this.#writeAfter(0);
     }
-    showFace(face, cluster);
-  };
+    showFace(face, this.#cluster);
+  }
+
+  leaving(): void {
+    // What was done in the world so far belongs to the step before.
+    if (this.#planned && this.#mode !== "opening") {
+      this.#write();
+    }
+    this.#next = this.#mode === "opening" ? "replaceState" : "pushState";
+  }
+
+  stateChanged(before: State, after: State): void {
+    if (!after.run) {
+      return;
+    }
+    const begun = before.run !== after.run;
+    if (begun || actionsIn(before) !== actionsIn(after)) {
+      // A faulty address outlasts the world that stands in for it, until the person acts or opens another.
+      if (this.#mode === "faulty" && (!begun || this.#next === "pushState")) {
+        this.#mode = "writing";
+      }
+      this.#writeAfter(begun ? 0 : DONE_MS);
+    } else if (KEPT.some((name) => before[name] !== after[name])) {
+      this.#writeAfter(after.playing ? PLAYING_MS : DONE_MS);
+    }
+  }
+
+  /** Opens what the address names. */
+  #follow(): void {
+    const { hash } = location;
+    const face = faceOf(location);
+    if (face === "own" || isAway()) {
+      showFace(face, this.#cluster);
+    }
+    if (face === "own" || hash === this.#written || hash === "") {
+      return;
+    }
+    this.#written = hash;
+    this.#mode = "opening";
+    showFace(face, this.#cluster);
+    if (face === "learn") {
+      openLesson(hash, this.#cluster);
+    }
+    const opened = face === "learn" || (isLinkText(hash) && this.#cluster.open(hash));
+    this.#mode = opened ? "writing" : "faulty";
+  }
+
+  /** Writes that long after the last write, unless one is planned sooner. */
+  #writeAfter(pauseMs: number): void {
+    const dueMs = Math.max(performance.now(), this.#writtenMs + pauseMs);
+    if (!this.#planned || dueMs < this.#planned.dueMs) {
+      clearTimeout(this.#planned?.timer);
+      this.#planned = { dueMs, timer: setTimeout(() => this.#write(), dueMs - performance.now()) };
+    }
+  }
+
+  #write(): void {
+    const { controller } = this.#cluster;
+    clearTimeout(this.#planned?.timer);
+    this.#planned = undefined;
+    if (isAway() || this.#mode === "faulty") {
+      return;
+    }
+    this.#writtenMs = performance.now();
+    if (controller.state.seeking) {
+      // The shown moment is only on the way to the wanted one.
+      this.#writeAfter(DONE_MS);
+      return;
+    }
+    const learns = document.body.dataset.face === "learn";
+    const address = learns
+      ? { fragment: lessonFragment(controller.state), whole: true }
+      : controller.sharing.address();
+    if (!address) {
+      return;
+    }
+    if (this.#whole && !address.whole) {
+      controller.say(words.address_too_short);
+    }
+    this.#whole = address.whole;
+    const fragment = address.fragment === undefined ? "" : `#${address.fragment}`;
+    if (fragment !== this.#written) {
+      this.#put(fragment);
+    }
+  }
+
+  #put(fragment: string, how = this.#next): void {
+    this.#written = fragment;
+    history[how](null, "", `${bareAddress()}${fragment}`);
+    this.#next = "replaceState";
+  }
+}
+
+/** The page's address without all that names a world. */
+function bareAddress(): string {
+  const url = new URL(location.href);
+  url.hash = "";
+  url.searchParams.delete("scenario");
+  url.searchParams.delete("seed");
+  return url.href;
 }
 
 /** Whether “Your own Raft” is shown, whose addresses are its own. */

@@ -1,6 +1,6 @@
 /** The page around the element: passes the address on to it, switches its face, the theme and the pace. */
 import words from "../../src/text/en/status.json" with { type: "json" };
-import { keepAddress } from "./address.js";
+import { AddressBar } from "./address.js";
 import { loadCore } from "./core/world/load.js";
 import { onDrop } from "./drops.js";
 import { RaftCluster } from "./element/raft-cluster.js";
@@ -27,7 +27,8 @@ for (const name of ["scenario", "seed"] as const) {
   }
 }
 
-const show = cluster ? keepAddress(cluster) : (face: Face) => showFace(face, null);
+const address = cluster && new AddressBar(cluster);
+const show = (face: Face) => (address ? address.turnTo(face) : showFace(face, null));
 if (cluster) {
   listenEverywhere(cluster);
   const { controller } = cluster;
