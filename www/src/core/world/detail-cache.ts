@@ -2,25 +2,15 @@
  * Details that the stage shows and the view does not have. Each costs a call into the core, so
  * it is taken anew only when there may be something else to see.
  */
-import type {
-  FollowerView,
-  LogsView,
-  MessageDetail,
-  PairView,
-  ReplicaView,
-  Simulation,
-  View,
-} from "../../../pkg/raftarium.js";
-import type { Details, Held } from "./details.js";
+import type { MessageDetail, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import type { Details } from "./details.js";
 
 /** The stage gets this many pairs of a store; the inspector asks for more itself. */
 const STAGE_PAIRS = 32;
 /** Of more replicas than this the rows of the logs are too low for more marks. */
 const TRACKED_MAX = 9;
-/** This many chunks are remembered; then all are forgotten, those still in flight too. */
-const CHUNKS_MAX = 500;
-/** The same for what entries hold. */
-const COMMANDS_MAX = 5000;
+/** This many details are remembered, and as many commands; then all are forgotten at once. */
+const KNOWN_MAX = 5000;
 /** The newest value is looked for in so many entries from the end of a log. */
 const HELD_BACK = 8;
 
@@ -29,54 +19,36 @@ type See = <T>(look: (world: Simulation) => T) => T;
 
 export class DetailCache implements Details {
   readonly #see: See;
-  readonly #stores = new Map<number, Look<PairView[]>>();
-  /** What was seen of the logs after that many events. */
-  #logs: { events: number; overview?: LogsView; windows: Map<string, Float64Array> } | undefined;
-  readonly #followers = new Map<number, Look<FollowerView[]>>();
-  readonly #chunks = new Map<number, number | undefined>();
-  /** By replica, index and term: what they have there stays as it is. */
+  /** Each detail by its name, with a stamp of all that it depends on. */
+  readonly #known = new Map<string, { stamp: unknown; seen: unknown }>();
+  /** By replica, index and term: an entry with all three the same holds the same command. */
   readonly #commands = new Map<string, string>();
-  readonly #carried = new Map<number, string>();
-  readonly #held = new Map<number, Look<Held | undefined>>();
-  #jumps = 0;
+  jumps = 0;
 
   constructor(see: See) {
     this.#see = see;
   }
 
-  /** The store of a replica: it changes only when the replica has applied something. */
-  store({ id, status, last_applied }: ReplicaView): readonly PairView[] {
-    return look(this.#stores, id, `${status} ${last_applied}`, () =>
-      this.#see((world) => world.store(id, STAGE_PAIRS)),
-    );
+  store({ id, status, last_applied }: ReplicaView) {
+    const stamp = `${status} ${last_applied}`;
+    return this.#detail(`store ${id}`, stamp, (world) => world.store(id, STAGE_PAIRS));
   }
 
-  /** All logs side by side. */
-  overview({ events }: View): LogsView {
-    const logs = this.#logsAt(events);
-    logs.overview ??= this.#see((world) => world.logs());
-    return logs.overview;
+  overview({ events }: View) {
+    return this.#detail("logs", events, (world) => world.logs());
   }
 
-  /** What is in a window of all logs; see `Simulation.logWindow`. */
-  logWindow({ events }: View, first: number, count: number): Float64Array {
-    const { windows } = this.#logsAt(events);
+  logWindow({ events }: View, first: number, count: number) {
+    // Windows are large, so all of them go with the next event.
+    const windows = this.#detail("windows", events, () => new Map<string, Float64Array>());
     const key = `${first} ${count}`;
-    const known = windows.get(key);
-    if (known) {
-      return known;
-    }
-    const seen = this.#see((world) => world.logWindow(first, count));
+    const seen = windows.get(key) ?? this.#see((world) => world.logWindow(first, count));
     windows.set(key, seen);
     return seen;
   }
 
-  /**
-   * What the entries of a replica hold, in a few letters; `cells` is what a window has of it from `first` on.
-   * See `Simulation.logCommands`.
-   */
   commands(replica: number, first: number, cells: Float64Array): readonly string[] {
-    if (this.#commands.size > COMMANDS_MAX) {
+    if (this.#commands.size > KNOWN_MAX) {
       this.#commands.clear();
     }
     const keys = Array.from(cells, (cell, at) => `${replica} ${first + at} ${cell}`);
@@ -92,82 +64,58 @@ export class DetailCache implements Details {
     return keys.map((key) => this.#commands.get(key) ?? "");
   }
 
-  /** What the leader knows of its followers; of a crowd nothing, since nothing of it is shown. */
-  followers({ leader, replicas, events }: View): readonly FollowerView[] {
-    if (leader === undefined || replicas.length > TRACKED_MAX) {
-      return [];
-    }
-    return look(
-      this.#followers,
-      leader,
-      `${events}`,
-      () => this.#see((world) => world.replica(leader, 0)).followers,
-    );
+  followers({ leader, replicas, events }: View) {
+    return leader === undefined || replicas.length > TRACKED_MAX
+      ? []
+      : this.#detail(`followers ${leader}`, events, (world) => world.replica(leader, 0).followers);
   }
 
-  #logsAt(events: number) {
-    if (this.#logs?.events !== events) {
-      this.#logs = { events, windows: new Map() };
-    }
-    return this.#logs;
+  carried(id: number) {
+    return this.#detail(`carried ${id}`, id, (world) => world.message(id)?.short ?? "");
   }
 
-  /** What a message carries, in a few characters. */
-  carried(message: number): string {
-    const known = this.#carried.get(message);
-    if (known !== undefined) {
-      return known;
-    }
-    if (this.#carried.size >= CHUNKS_MAX) {
-      this.#carried.clear();
-    }
-    const said = this.#see((world) => world.message(message))?.short ?? "";
-    this.#carried.set(message, said);
-    return said;
-  }
-
-  /** The newest value in the log of a replica, and whether it knows that this is committed. */
-  held({ id, status, log, commit_index }: ReplicaView): Held | undefined {
-    const state = `${status} ${log.terms.at(-1)} ${log.last_index} ${commit_index}`;
-    return look(this.#held, id, state, () => {
-      for (let index = log.last_index; index > log.last_index - HELD_BACK; index -= 1) {
-        const entry = index > 0 ? this.#see((world) => world.entry(id, index)) : undefined;
-        if (entry?.command && !("get" in entry.command.operation)) {
-          const [text = ""] = this.#see((world) => world.logCommands(id, index, 1));
-          return { text, sure: index <= commit_index };
+  held({ id, status, log, commit_index }: ReplicaView) {
+    const stamp = `${status} ${log.terms.at(-1)} ${log.last_index} ${commit_index}`;
+    return this.#detail(`held ${id}`, stamp, (world) => {
+      for (
+        let index = log.last_index;
+        index > Math.max(0, log.last_index - HELD_BACK);
+        index -= 1
+      ) {
+        const command = world.entry(id, index)?.command;
+        if (command && !("get" in command.operation)) {
+          return { text: world.logCommands(id, index, 1)[0] ?? "", sure: index <= commit_index };
         }
       }
       return undefined;
     });
   }
 
-  /** Of a chunk in flight: the share of the snapshot, 0 to 1, that is there when it is. */
-  chunk(message: number): number | undefined {
-    if (!this.#chunks.has(message)) {
-      if (this.#chunks.size >= CHUNKS_MAX) {
-        this.#chunks.clear();
-      }
-      const detail = this.#see((world) => world.message(message));
-      this.#chunks.set(message, detail && thereAfter(detail));
-    }
-    return this.#chunks.get(message);
+  chunk(id: number) {
+    return this.#detail(`chunk ${id}`, id, (world) => {
+      const detail = world.message(id);
+      return detail && thereAfter(detail);
+    });
   }
 
-  /** How often the world has gone another way, and not on by itself. */
-  get jumps(): number {
-    return this.#jumps;
-  }
-
-  /** The world has gone another way: nothing in here holds any longer. */
+  /** The world has gone to another moment, where the same stamp may mean something else. */
   forget(): void {
-    this.#jumps += 1;
-    this.#stores.clear();
-    this.#logs = undefined;
-    this.#followers.clear();
-    this.#chunks.clear();
+    this.jumps += 1;
+    this.#known.clear();
     this.#commands.clear();
-    this.#carried.clear();
-    this.#held.clear();
+  }
+
+  #detail<T>(name: string, stamp: string | number, look: (world: Simulation) => T): T {
+    const known = this.#known.get(name);
+    if (known?.stamp === stamp) {
+      return known.seen as T;
+    }
+    if (this.#known.size >= KNOWN_MAX) {
+      this.#known.clear();
+    }
+    const seen = this.#see(look);
+    this.#known.set(name, { stamp, seen });
+    return seen;
   }
 }
 
@@ -177,19 +125,4 @@ function thereAfter({ body, chunk_bytes }: MessageDetail): number | undefined {
   }
   const { offset, total } = body.install_snapshot;
   return (offset + chunk_bytes) / Math.max(1, total);
-}
-
-interface Look<T> {
-  state: string;
-  seen: T;
-}
-
-function look<T>(looks: Map<number, Look<T>>, id: number, state: string, see: () => T): T {
-  const known = looks.get(id);
-  if (known?.state === state) {
-    return known.seen;
-  }
-  const seen = see();
-  looks.set(id, { state, seen });
-  return seen;
 }
