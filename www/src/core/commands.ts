@@ -26,7 +26,10 @@ export interface Command {
   run(controller: Controller, on?: Subject): void | Promise<void>;
 }
 
-const always = (text: string) => () => text;
+/** The words and the keys of a command whose label never changes. */
+function named(label: string, help: string, ...keys: string[]) {
+  return { keys, label: () => label, help };
+}
 
 export const COMMANDS = {
   play: {
@@ -42,21 +45,15 @@ export const COMMANDS = {
     },
   },
   step: {
-    keys: ["."],
-    label: always(words.step),
-    help: words.step_help,
+    ...named(words.step, words.step_help, "."),
     run: (controller) => controller.step(),
   },
   stepOverTicks: {
-    keys: [">"],
-    label: always(words.step_over_ticks),
-    help: words.step_over_ticks_help,
+    ...named(words.step_over_ticks, words.step_over_ticks_help, ">"),
     run: (controller) => controller.stepOverTicks(),
   },
   stepBack: {
-    keys: [","],
-    label: always(words.step_back),
-    help: words.step_back_help,
+    ...named(words.step_back, words.step_back_help, ","),
     run: (controller) => controller.goTo(Math.max((controller.frame?.view.events ?? 0) - 1, 0)),
   },
   previousMark: {
@@ -72,41 +69,29 @@ export const COMMANDS = {
     run: (controller) => controller.time.toMark("next"),
   },
   why: {
-    keys: ["w"],
-    label: always(words.why),
-    help: words.why_help,
+    ...named(words.why, words.why_help, "w"),
     run: (controller, on) => controller.askWhyOf(on),
   },
   cancelSeek: {
-    keys: [],
-    label: always(words.cancel_seek),
-    help: words.cancel_seek_help,
+    ...named(words.cancel_seek, words.cancel_seek_help),
     run: (controller) => controller.time.cancel(),
   },
   zoomIn: {
-    keys: [],
-    label: always(words.zoom_in),
-    help: words.zoom_in_help,
+    ...named(words.zoom_in, words.zoom_in_help),
     run: (controller) => controller.time.zoom(ZOOM_STEP),
   },
   zoomOut: {
-    keys: [],
-    label: always(words.zoom_out),
-    help: words.zoom_out_help,
+    ...named(words.zoom_out, words.zoom_out_help),
     enabled: ({ span }) => span !== undefined,
     run: (controller) => controller.time.zoom(1 / ZOOM_STEP),
   },
   zoomOff: {
-    keys: [],
-    label: always(words.zoom_off),
-    help: words.zoom_off_help,
+    ...named(words.zoom_off, words.zoom_off_help),
     enabled: ({ span }) => span !== undefined,
     run: (controller) => controller.time.showSpan(undefined),
   },
   showBranch: {
-    keys: [],
-    label: always(words.show_branch),
-    help: words.show_branch_help,
+    ...named(words.show_branch, words.show_branch_help),
     enabled: ({ branches, picked }) => picked !== undefined && picked !== branches?.shown,
     run: (controller) => {
       const { picked } = controller.state;
@@ -116,9 +101,7 @@ export const COMMANDS = {
     },
   },
   compareBranch: {
-    keys: [],
-    label: always(words.compare_branch),
-    help: words.compare_branch_help,
+    ...named(words.compare_branch, words.compare_branch_help),
     enabled: ({ branches, picked }) => picked !== undefined && picked !== branches?.shown,
     run: async (controller) => {
       const { picked, branches } = controller.state;
@@ -128,9 +111,7 @@ export const COMMANDS = {
     },
   },
   deleteBranch: {
-    keys: [],
-    label: always(words.delete_branch),
-    help: words.delete_branch_help,
+    ...named(words.delete_branch, words.delete_branch_help),
     enabled: ({ branches, picked }) => (picked ?? branches?.shown ?? 0) !== 0,
     run: (controller) => {
       const { picked, branches } = controller.state;
@@ -138,9 +119,7 @@ export const COMMANDS = {
     },
   },
   restoreBranch: {
-    keys: [],
-    label: always(words.restore_branch),
-    help: words.restore_branch_help,
+    ...named(words.restore_branch, words.restore_branch_help),
     enabled: ({ branches }) => (branches?.deleted.length ?? 0) > 0,
     run: (controller) => {
       const [last] = controller.state.branches?.deleted ?? [];
@@ -150,16 +129,12 @@ export const COMMANDS = {
     },
   },
   copyLink: {
-    keys: ["l"],
-    label: always(words.copy_link),
-    help: words.copy_link_help,
+    ...named(words.copy_link, words.copy_link_help, "l"),
     enabled: ({ run }, _) => run !== undefined,
     run: (controller) => controller.sharing.copyLink(),
   },
   save: {
-    keys: [],
-    label: always(words.save),
-    help: words.save_help,
+    ...named(words.save, words.save_help),
     enabled: ({ run }) => run !== undefined,
     run: (controller) => controller.sharing.save(),
   },
@@ -170,17 +145,13 @@ export const COMMANDS = {
     run: (controller) => controller.showAs(controller.state.sight === "ring" ? "both" : "ring"),
   },
   faster: {
-    keys: ["+", "="],
-    label: always(words.faster),
-    help: words.faster_help,
+    ...named(words.faster, words.faster_help, "+", "="),
     run: (controller) => {
       controller.speed = nextSpeed(controller.speed, 1);
     },
   },
   slower: {
-    keys: ["-"],
-    label: always(words.slower),
-    help: words.slower_help,
+    ...named(words.slower, words.slower_help, "-"),
     run: (controller) => {
       controller.speed = nextSpeed(controller.speed, -1);
     },
@@ -198,23 +169,17 @@ export const COMMANDS = {
     },
   },
   healAll: {
-    keys: ["h"],
-    label: always(words.heal_all),
-    help: words.heal_all_help,
+    ...named(words.heal_all, words.heal_all_help, "h"),
     run: (controller) => {
       controller.attempt({ heal_all: {} });
     },
   },
   olderEntries: {
-    keys: ["o"],
-    label: always(words.older_entries),
-    help: words.older_entries_help,
+    ...named(words.older_entries, words.older_entries_help, "o"),
     run: (controller) => controller.logs.move(-0.5),
   },
   newerEntries: {
-    keys: ["n"],
-    label: always(words.newer_entries),
-    help: words.newer_entries_help,
+    ...named(words.newer_entries, words.newer_entries_help, "n"),
     run: (controller) => controller.logs.move(0.5),
   },
   pinLogs: {
@@ -227,23 +192,17 @@ export const COMMANDS = {
     },
   },
   widerEntries: {
-    keys: [")"],
-    label: always(words.wider_entries),
-    help: words.wider_entries_help,
+    ...named(words.wider_entries, words.wider_entries_help, ")"),
     enabled: ({ logs }) => logs.zoom < ZOOM_MAX,
     run: (controller) => controller.logs.zoom(1.25),
   },
   narrowerEntries: {
-    keys: ["("],
-    label: always(words.narrower_entries),
-    help: words.narrower_entries_help,
+    ...named(words.narrower_entries, words.narrower_entries_help, "("),
     enabled: ({ logs }) => logs.zoom > ZOOM_MIN,
     run: (controller) => controller.logs.zoom(0.8),
   },
   otherLogs: {
-    keys: ["r"],
-    label: always(words.other_logs),
-    help: words.other_logs_help,
+    ...named(words.other_logs, words.other_logs_help, "r"),
     run: (controller) => {
       const { rows, rowsAway } = controller.logs.inSight;
       if (rowsAway === 0) {
@@ -254,50 +213,36 @@ export const COMMANDS = {
     },
   },
   undoSetting: {
-    keys: ["u"],
-    label: always(words.undo_setting),
-    help: words.undo_setting_help,
+    ...named(words.undo_setting, words.undo_setting_help, "u"),
     enabled: ({ undoable }) => undoable.length > 0,
     run: (controller) => controller.undoSetting(),
   },
   saveScenario: {
-    keys: [],
-    label: always(words.save_scenario),
-    help: words.save_scenario_help,
+    ...named(words.save_scenario, words.save_scenario_help),
     enabled: ({ run }) => run !== undefined,
     run: (controller) => controller.sharing.saveScenario(),
   },
   inspectCluster: {
-    keys: ["Escape"],
-    label: always(words.inspect_cluster),
-    help: words.inspect_cluster_help,
+    ...named(words.inspect_cluster, words.inspect_cluster_help, "Escape"),
     run: (controller) =>
       controller.state.splitting ? controller.split(false) : controller.inspect(undefined),
   },
   help: {
-    keys: ["?"],
-    label: always(words.help),
-    help: words.help_help,
+    ...named(words.help, words.help_help, "?"),
     run: (controller) => controller.showHelp(),
   },
   clearSelection: {
-    keys: [],
-    label: always(words.clear_selection),
-    help: words.clear_selection_help,
+    ...named(words.clear_selection, words.clear_selection_help),
     run: (controller) => controller.select([]),
   },
   restart: {
-    keys: [],
-    label: always(words.restart),
-    help: words.restart_help,
+    ...named(words.restart, words.restart_help),
     run: (controller) => {
       controller.open(controller.source, controller.seed);
     },
   },
   newSeed: {
-    keys: [],
-    label: always(words.new_seed),
-    help: words.new_seed_help,
+    ...named(words.new_seed, words.new_seed_help),
     run: (controller) => {
       controller.open(controller.source, freshSeed());
     },
