@@ -4,6 +4,7 @@
  * actor, whom only the host knows.
  */
 import type { Action, Answer, Operation } from "../../pkg/raftarium.js";
+import { tagOf } from "./match.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** Who did it: the person at the element, or the page around it by a call. */
@@ -68,23 +69,10 @@ export function activityIn(
   run: RunningWorld | undefined,
   { by, did, cameOfIt }: Pick<Activity, "by" | "did" | "cameOfIt">,
 ): Activity {
-  const told = {
-    by,
-    did,
-    cameOfIt,
-    events: run?.look((world) => world.events) ?? 0,
-    at_us: run?.look((world) => world.nowUs) ?? 0,
-    scenario: run?.scenario.title ?? "",
-    seed: run?.seed,
-  };
-  return withStatement(told, new Date());
-}
-
-function withStatement(told: Omit<Activity, "statement">, wall: Date): Activity {
-  const [kind, what] = Object.entries(told.did)[0] as [keyof typeof VERBS, unknown];
-  const [outcome, detail] = Object.entries(told.cameOfIt)[0] as [string, unknown];
-  const [id, display] = VERBS[kind];
-  const { by, events, at_us, scenario, seed } = told;
+  const { events, at_us } = run?.look(() => run.now) ?? { events: 0, at_us: 0 };
+  const [scenario, seed] = [run?.scenario.title ?? "", run?.seed];
+  const told = { by, did, cameOfIt, events, at_us, scenario, seed };
+  const [id, display] = VERBS[tagOf(did)];
   return {
     ...told,
     statement: {
@@ -95,14 +83,14 @@ function withStatement(told: Omit<Activity, "statement">, wall: Date): Activity 
         definition: { type: SIMULATION, name: { en: scenario } },
       },
       result: {
-        success: outcome === "done" || outcome === "answered",
-        response: JSON.stringify({ [outcome]: detail }),
+        success: "done" in cameOfIt || "answered" in cameOfIt,
+        response: JSON.stringify(cameOfIt),
         extensions: {
-          [`${NAMES}did`]: { [kind]: what },
+          [`${NAMES}did`]: did,
           [`${NAMES}run`]: { by, events, at_us, seed },
         },
       },
-      timestamp: wall.toISOString(),
+      timestamp: new Date().toISOString(),
     },
   };
 }

@@ -12,14 +12,10 @@ export function readFiles(files: Iterable<File>): Promise<CourseInput[]> {
 }
 
 async function readFile(file: File): Promise<CourseInput> {
-  const name = nameOf(file);
+  const name = file.name.replace(/\.json$/i, "");
   try {
     return { name, text: await fileText(file.slice(0, FILE_BYTES_MAX)) };
   } catch {
     return { name, fault: words.the_file_cant_be_read };
   }
-}
-
-function nameOf({ name }: File): string {
-  return name.replace(/\.json$/i, "");
 }

@@ -119,22 +119,13 @@ export class CourseJob {
     });
   }
 
-  /** Stops; files that have not been run yet are not run. */
-  stop(): void {
-    this.#tell({ kind: "stop" });
-  }
-
-  /** Asks for the recording of a row. */
-  watch(row: number): void {
-    this.#tell({ kind: "watch", row });
-  }
-
   close(): void {
     this.#closed = true;
     this.#runner?.close();
   }
 
-  #tell(message: ToRun): void {
+  /** Passes a message on to what runs the table, as soon as that has started. */
+  tell(message: ToRun): void {
     if (this.#runner) {
       this.#runner.take(message);
     } else {

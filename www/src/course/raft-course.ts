@@ -149,7 +149,7 @@ export class RaftCourse extends anyDocument(LitElement) {
       ${this.#settings(this.choice)} ${this.#buttons()}
       ${this.fault === undefined ? nothing : html`<p class="fault" role="alert">${this.fault}</p>`}
       ${this.#progress()}
-      ${rowsTable(this.rows, this.watched, (row) => this.#job?.watch(row))}
+      ${rowsTable(this.rows, this.watched, (row) => this.#job?.tell({ kind: "watch", row }))}
       ${this.#exported()}
       ${this.where === undefined ? nothing : html`<p class="muted">${WHERE[this.where]}</p>`}
       <p class="unseen" role="status">${this.announced}</p>
@@ -192,7 +192,7 @@ export class RaftCourse extends anyDocument(LitElement) {
       <button class="primary" ?disabled=${files.length === 0} @click=${() => this.run(files)}>
         ${playIcon}${words.run_again}
       </button>
-      <button ?disabled=${!running} @click=${() => this.#job?.stop()}>${closeIcon}${words.stop}</button>
+      <button ?disabled=${!running} @click=${() => this.#job?.tell({ kind: "stop" })}>${closeIcon}${words.stop}</button>
       <button
         ?disabled=${ours}
         title=${words.our_settings_about}

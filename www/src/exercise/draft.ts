@@ -1,7 +1,7 @@
 /** What a teacher says of an exercise, and the lesson that is made of it and of a run. No element in here. */
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import { type Goal, isCalled, type Lesson, type Recording } from "../../pkg/raftarium.js";
-import type { Told } from "../guide/lesson.js";
+import type { Script } from "../guide/lesson.js";
 import { listed, sentence } from "../text/names.js";
 import { say } from "../text/say.js";
 import {
@@ -88,7 +88,7 @@ export function freshDraft({ recording, done, nowUs }: Basis): Draft {
 
 /** An exercise that there is, to be changed; none: it has no task. */
 export function draftOf(lesson: Lesson): Draft | undefined {
-  const step = (lesson as unknown as Told).steps.find(({ task }) => task);
+  const step = (lesson as Script).steps.find(({ task }) => task);
   if (!step?.task) {
     return undefined;
   }

@@ -8,7 +8,6 @@ import {
   isCalled,
   lessonWithSeed,
   type Operation,
-  type Simulation,
   type StoryMoment,
   type TimedAction,
 } from "../../pkg/raftarium.js";
@@ -321,7 +320,11 @@ export class Guide {
     this.#controller.time.scout((world) => {
       fromUs = world.nowUs;
       endUs = fromUs;
-      while (!hasCome(world, at) && endUs - fromUs < STEP_US_MAX && world.dueAt() !== undefined) {
+      while (
+        world.story().length <= at &&
+        endUs - fromUs < STEP_US_MAX &&
+        world.dueAt() !== undefined
+      ) {
         endUs += SLOT_US;
         goOn(world, endUs);
         traffic.add(world.messages());
@@ -563,10 +566,6 @@ export class Guide {
       this.#controller.set({ guide: { ...this.#state, ...change } });
     }
   }
-}
-
-function hasCome(world: Simulation, at: number): boolean {
-  return world.story().length > at;
 }
 
 /** The first answer that is chosen wrongly, or wrongly not. */

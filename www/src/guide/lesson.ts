@@ -1,70 +1,20 @@
 /** A story as the guide tells it. */
 import words from "../../../src/text/en/guide.json" with { type: "json" };
-import { type Action, type Goal, readLesson, type TimedAction } from "../../pkg/raftarium.js";
+import type * as core from "../../pkg/raftarium.js";
+import { readLesson } from "../../pkg/raftarium.js";
 import { plain } from "../core/world/load.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 
-/** A lesson as it comes out of the core, with all lists that a file may leave out. */
-export interface Told {
-  readonly title: string;
-  readonly steps: readonly Step[];
-  readonly learned?: string | undefined;
-  /** Everybody has a run of their own, by their number. */
-  readonly own_seed?: boolean | undefined;
-}
+/** A file may leave these fields out. The core hands them over all the same, empty if need be. */
+type Filled<T, Fields extends keyof T> = T & Required<Pick<T, Fields>>;
 
-export interface Step {
-  readonly title?: string | undefined;
-  readonly say: string;
-  readonly at_us?: number | undefined;
-  readonly from_us?: number | undefined;
-  /** What is to be seen beside the ring. */
-  readonly show: readonly string[];
-  /** What may be done without leaving the story. */
-  readonly may: readonly string[];
-  readonly task?: Task | undefined;
-}
+export type Task = Filled<core.Task, "offers" | "hints" | "not_yet" | "solution">;
+export type Step = Omit<Filled<core.Step, "say" | "show" | "may">, "task"> & { task?: Task };
+export type Question = core.Quiz;
+export type Choice = Question["answers"][number];
 
-export interface Task {
-  readonly goal: Goal;
-  readonly until_us: number;
-  readonly actions?: number | undefined;
-  /** Asked before time goes on. */
-  readonly guess?: Question | undefined;
-  /** Asked once the goal is reached. */
-  readonly rule?: Question | undefined;
-  readonly offers: readonly Offer[];
-  readonly hints: readonly string[];
-  readonly not_yet: readonly Miss[];
-  readonly solution: readonly TimedAction[];
-  readonly learned?: string | undefined;
-}
-
-/** A wrong way, and what is said of it. */
-interface Miss {
-  readonly if: Goal;
-  readonly say: string;
-  readonly example?: readonly TimedAction[] | undefined;
-}
-
-export interface Question {
-  /** Whether any number of the answers may be right. */
-  readonly several: boolean;
-  readonly answers: readonly Choice[];
-}
-
-export interface Choice {
-  readonly say: string;
-  readonly right: boolean;
-  /** What is said to whoever chose it wrongly, or wrongly did not. */
-  readonly why?: string | undefined;
-}
-
-/** An action with a name for its button. */
-export interface Offer {
-  readonly say: string;
-  readonly do: Action;
-}
+/** A lesson without its run. */
+export type Script = Omit<core.Lesson, "recording" | "steps"> & { steps: readonly Step[] };
 
 /** How many actions an attempt has used up, and how many moves it has made: those and requests. */
 interface Attempt {
@@ -101,9 +51,9 @@ export function earlyMiss(task: Task, place: number, { moves }: Attempt): string
 }
 
 /** The lesson that a world was made from; of any other world the story, with all that can be seen. */
-export function lessonOf(run: RunningWorld, source: WorldSource): Told {
+export function lessonOf(run: RunningWorld, source: WorldSource): Script {
   try {
-    return run.enter(() => readLesson(plain(source) as string)) as Told;
+    return run.enter(() => readLesson(plain(source) as string)) as Script;
   } catch {
     const { title, story } = run.scenario;
     const steps = typeof story === "string" ? [{ say: story }] : story;

@@ -97,13 +97,8 @@ export class Progress {
 
   /** All of it as a text. */
   get text(): string {
-    const all = (answers: Answers) => Array.from(answers, (it) => it ?? null);
-    const saved: Saved = {
-      solved: [...this.#solved].sort(),
-      before: all(this.#exams.before),
-      after: all(this.#exams.after),
-    };
-    return JSON.stringify(saved);
+    // JSON writes a question without an answer as `null`.
+    return JSON.stringify({ solved: [...this.#solved].sort(), ...this.#exams });
   }
 
   /** The same for an address: the solved parts of each lesson as bits, then the answers to the exams. */

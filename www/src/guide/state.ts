@@ -1,6 +1,6 @@
 /** Where somebody is in a story or a task. */
 import type { Place } from "./course.js";
-import type { Question, Told } from "./lesson.js";
+import type { Question, Script } from "./lesson.js";
 
 /** What the guide is doing. */
 export type Phase =
@@ -18,7 +18,7 @@ export type Phase =
   | "over";
 
 export interface GuideState {
-  readonly lesson: Told;
+  readonly lesson: Script;
   /** The place of the step that is told. */
   readonly at: number;
   readonly phase: Phase;

@@ -26,43 +26,20 @@ export function holdersText(
   replicas: readonly ReplicaView[],
   cells: readonly Cell[],
 ): string {
-  const groups = { same: [], other: [], none: [], snapshot: [] } as Record<string, number[]>;
-  for (const [at, replica] of replicas.entries()) {
-    const cell = cells[at] ?? 0;
-    const kind =
-      cell < 0
-        ? "snapshot"
-        : cell === 0
-          ? "none"
-          : Math.floor(cell / 2) === term
-            ? "same"
-            : "other";
-    groups[kind]?.push(replica.id);
-  }
-  const { same = [], other = [], none = [], snapshot = [] } = groups;
-  const knowing = replicas.filter(
-    ({ commit_index }, at) => commit_index >= index && Math.floor((cells[at] ?? 0) / 2) === term,
-  );
-  const tell = (sentence: Forms, ids: number[]) =>
-    ids.length === 0 ? [] : [saidOf(sentence, ids)];
+  // Negative: within a snapshot. 0: no entry. Otherwise twice the term, plus 1 for a configuration.
+  const isSame = (cell: Cell) => cell > 0 && Math.floor(cell / 2) === term;
+  const tell = (sentence: Forms, holds: (cell: Cell, replica: ReplicaView) => boolean) => {
+    const ids = replicas.filter((it, at) => holds(cells[at] ?? 0, it)).map(({ id }) => id);
+    return ids.length > 0 && say(sentence, { count: ids.length, replicas: replicaNames(ids) });
+  };
   const parts = [
-    ...tell(words.have_it, same),
-    ...tell(words.have_snapshot, snapshot),
-    ...tell(words.have_other, other),
-    ...tell(words.have_none, none),
+    tell(words.have_it, isSame),
+    tell(words.have_snapshot, (cell) => cell < 0),
+    tell(words.have_other, (cell) => cell > 0 && !isSame(cell)),
+    tell(words.have_none, (cell) => cell === 0),
   ];
-  const committed =
-    knowing.length === 0
-      ? words.none_knows
-      : saidOf(
-          words.know,
-          knowing.map(({ id }) => id),
-        );
-  return `${parts.join("; ")}. ${committed}`;
-}
-
-function saidOf(sentence: Forms, ids: readonly number[]): string {
-  return say(sentence, { count: ids.length, replicas: replicaNames(ids) });
+  const knowing = tell(words.know, (cell, it) => isSame(cell) && it.commit_index >= index);
+  return `${parts.filter(Boolean).join("; ")}. ${knowing || words.none_knows}`;
 }
 
 /** What is common to replicas that share a row of the table of logs. */

@@ -51,12 +51,8 @@ function causesFirst(notices: readonly Notice[]): readonly Notice[] {
 /** Of commits that follow one another only the last is told: where there is much to do, they are many. */
 function withoutRuns(lines: readonly Line[]): Line[] {
   const told = lines.filter(({ weight }) => weight > 0);
-  const superseded = new Set(
-    told
-      .filter((line, at) => line.run !== undefined && line.run === told[at + 1]?.run)
-      .map(({ key }) => key),
-  );
-  return lines.filter(({ key }) => !superseded.has(key));
+  const superseded = new Set(told.filter(({ run }, at) => run && run === told[at + 1]?.run));
+  return lines.filter((line) => !superseded.has(line));
 }
 
 function runOf({ what }: Notice): string | undefined {
