@@ -1,5 +1,5 @@
 /** The first steps of a newcomer: watch an election, ask, break, mend. */
-import { type Line, withNotices } from "../src/text/events/journal.js";
+import { type JournalLine, withNotices } from "../src/text/events/journal.js";
 import {
   call,
   choose,
@@ -196,7 +196,7 @@ test("a message tells what it carries under a pointer, while the world runs", as
 });
 
 test("what is told stays as short, however much happens", () => {
-  let lines: readonly Line[] = [];
+  let lines: readonly JournalLine[] = [];
   for (let event = 0; event < 200_000; event += 500) {
     const notices = Array.from({ length: 500 }, (_, more) => {
       const data = { replica: 1 + (event % 5), term: event };
@@ -223,7 +223,7 @@ test("of a burst only the latest is read out", async ({ page }) => {
         key,
         event: key,
         atUs: key,
-        text: `Line ${place}.`,
+        text: `JournalLine ${place}.`,
         weight: 2,
         alarms: false,
       } as const;
@@ -231,5 +231,5 @@ test("of a burst only the latest is read out", async ({ page }) => {
     narration?.stateChanged(state, { ...state, journal: [...state.journal, ...burst] });
   });
   const announced = cluster.locator("raft-narration [role=status]");
-  await expect(announced).toHaveText("Line 497. Line 498. Line 499.");
+  await expect(announced).toHaveText("JournalLine 497. JournalLine 498. JournalLine 499.");
 });

@@ -8,7 +8,7 @@ import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { HappeningField } from "../../pkg/raftarium.js";
 import type { Frame } from "../core/session.js";
-import type { State, Told } from "../core/state.js";
+import type { NarrationFilter, State } from "../core/state.js";
 import { Trace } from "../core/time/trace.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { happeningText } from "../text/events/happenings.js";
@@ -34,7 +34,7 @@ const SENTENCES_MAX = 3;
 /** So near to its end a list is followed. */
 const NEAR_PX = 24;
 
-const EVERYTHING: Told = { at: undefined, sought: "", sort: undefined };
+const EVERYTHING: NarrationFilter = { at: undefined, sought: "", sort: undefined };
 
 export class RaftNarration extends Part {
   static override properties = {
@@ -233,7 +233,7 @@ export class RaftNarration extends Part {
     `;
   }
 
-  #filters(told: Told) {
+  #filters(told: NarrationFilter) {
     const view = this.controller.state.frame?.view;
     const places = [
       ...(view?.replicas.map(({ id }) => [id, replicaName(id)] as const) ?? []),
@@ -262,7 +262,7 @@ export class RaftNarration extends Part {
   }
 
   /** Every message, decision, append, write, commit. */
-  #whole(told: Told) {
+  #whole(told: NarrationFilter) {
     const { run } = this.controller;
     const trace = run?.trace;
     if (!run || !trace) {

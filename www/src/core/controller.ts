@@ -19,10 +19,10 @@ import { FIRST_SPEED, SPEED_MAX, SPEED_MIN } from "./speed.js";
 import {
   FIRST_SCENARIO,
   isInstrument,
-  type Sight,
+  type NarrationFilter,
+  type StageMode,
   stateAtFirst,
   type Tab,
-  type Told,
 } from "./state.js";
 import { Store } from "./store.js";
 import { type Subject, sameSubject } from "./subject.js";
@@ -392,13 +392,13 @@ export class Controller extends Store {
   }
 
   /** Tells everything that happened, as far as it is wanted; none: what matters. */
-  tell(told: Told | undefined): void {
+  tell(told: NarrationFilter | undefined): void {
     this.set({ told });
     this.redraw();
   }
 
   /** Shows the world in another way. */
-  showAs(sight: Sight): void {
+  showAs(sight: StageMode): void {
     this.set({ sight });
     this.redraw();
   }

@@ -1,7 +1,7 @@
 /** What all parts of the element draw from. No element and no Lit in here. */
 import type { Action, Recording, ShippedTitle } from "../../pkg/raftarium.js";
 import type { GuideState } from "../guide/state.js";
-import type { Line } from "../text/events/journal.js";
+import type { JournalLine } from "../text/events/journal.js";
 import type { Sort } from "../text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "./log-window.js";
 import type { Frame } from "./session.js";
@@ -29,10 +29,10 @@ export type Wonder = { readonly replica: number; readonly index: number } | "mom
 
 /** How the world is shown: the ring with the logs, the space-time diagram, both, or by an instrument. */
 export const SIGHTS = ["ring", "both", "spacetime", ...LAB_SIGHTS] as const;
-export type Sight = (typeof SIGHTS)[number];
+export type StageMode = (typeof SIGHTS)[number];
 
 /** Of everything that happened, what is told. */
-export interface Told {
+export interface NarrationFilter {
   /** Only what happens at this place, a replica's number or the negative one of a client; none: at any. */
   readonly at: number | undefined;
   /** Only what has this in its sentence, such as a key. */
@@ -47,7 +47,7 @@ export interface State extends TimeState {
   /** The world as the panels show it, renewed a few times a second. */
   readonly frame: Frame | undefined;
   /** The latest events in sentences. */
-  readonly journal: readonly Line[];
+  readonly journal: readonly JournalLine[];
   readonly playing: boolean;
   /** Virtual time per wall time. */
   readonly speed: number;
@@ -72,7 +72,7 @@ export interface State extends TimeState {
   /** Which part of the logs is shown. */
   readonly logs: LogWindow;
   /** Everything that happened is told, as far as it is wanted; none: what matters. */
-  readonly told: Told | undefined;
+  readonly told: NarrationFilter | undefined;
   /** What undoes the changes of settings, the latest last. */
   readonly undoable: readonly Action[];
   /** The story as the guide tells it; none: nobody has asked for that. */
@@ -80,7 +80,7 @@ export interface State extends TimeState {
   /** Whose action menu is open. */
   readonly opened: Subject | undefined;
   readonly tab: Tab;
-  readonly sight: Sight;
+  readonly sight: StageMode;
   readonly helpShown: boolean;
   /** The sentence in the status line. */
   readonly status: string;

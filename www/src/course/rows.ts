@@ -41,14 +41,14 @@ export function rowsTable(
   </div>`;
 }
 
-interface Shown {
+interface TableState {
   rows: readonly Row[];
   compared: boolean;
   watched: number | undefined;
   watch: (row: number) => void;
 }
 
-function line(row: Row, number: number, { rows, compared, watched, watch }: Shown) {
+function line(row: Row, number: number, { rows, compared, watched, watch }: TableState) {
   const { file, settings, standing, cells, remarks, watch_seed, unlucky } = row;
   const passed = unlucky > 0 ? say(words.unlucky, { passed: row.passed, unlucky }) : row.passed;
   const watchable = watch_seed !== undefined;

@@ -12,7 +12,7 @@ import type { FromRun, Order, ToRun } from "./protocol.js";
 const EVENTS = 2_000;
 
 /** What is different from place to place. */
-export interface Place {
+export interface TableHost {
   /** How long a slice is, after which others have their turn. */
   readonly sliceMs: number;
   /** Makes the core ready, before the first call into it. */
@@ -23,11 +23,11 @@ export interface Place {
 }
 
 export class TableRun {
-  readonly #place: Place;
+  readonly #place: TableHost;
   #table: CourseTable | undefined;
   #stopped = false;
 
-  constructor(place: Place) {
+  constructor(place: TableHost) {
     this.#place = place;
   }
 

@@ -6,12 +6,12 @@ import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import language from "../../../src/text/en/language.json" with { type: "json" };
 import { banner } from "../controls/banner.js";
 import type { Controller } from "../core/controller.js";
-import { isInstrument, type Sight } from "../core/state.js";
+import { isInstrument, type StageMode } from "../core/state.js";
 import type { StageParts } from "../stage/paint/layout.js";
+import type { LazyParts } from "./lazy-parts.js";
 import { type Controls, hasStage, type PartName } from "./options.js";
-import type { LazyParts } from "./register.js";
 
-const SIGHTS: Record<Sight, string> = {
+const SIGHTS: Record<StageMode, string> = {
   ring: words.ring,
   both: words.both,
   spacetime: words.spacetime,
@@ -163,7 +163,7 @@ function tools(controller: Controller, lazy: LazyParts) {
       ([sight, name]) => html`<button
         aria-pressed=${sight === shown}
         title=${isInstrument(sight) ? nothing : `${sight === "both" ? words.both_about : name} (D)`}
-        @click=${() => controller.showAs(sight as Sight)}
+        @click=${() => controller.showAs(sight as StageMode)}
       >
         ${name}
       </button>`,

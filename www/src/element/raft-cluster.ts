@@ -32,9 +32,9 @@ import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
 import { PageScheme } from "../ui/page-scheme.js";
 import { ownSize, palette, reset, shared } from "../ui/shared.css.js";
 import { guided, laboratory } from "./arrangements.js";
+import { define, FIRST_PARTS, LazyParts } from "./lazy-parts.js";
 import { controlsIn, partsIn } from "./options.js";
 import { layout } from "./raft-cluster.css.js";
-import { define, FIRST_PARTS, LazyParts } from "./register.js";
 import { VERSION } from "./version.js";
 
 /** The fields of the state that the frame around the parts is drawn from. */

@@ -20,7 +20,7 @@ export const SYSTEMS = {
 
 export type System = keyof typeof SYSTEMS;
 
-export interface Moment {
+export interface Embedding {
   /** With its `#`. */
   readonly link: string;
   /** An SVG of it, for where no cluster is shown; none: a sentence. */
@@ -31,7 +31,7 @@ export interface Moment {
   readonly script?: string | undefined;
 }
 
-export function snippet(system: System, moment: Moment): string {
+export function snippet(system: System, moment: Embedding): string {
   const { link, picture, frame = "frame.html", script = "raftarium.js" } = moment;
   const loader = `<script src="${script}" defer></script>`;
   const tag = (inner: string, paused = "paused") =>

@@ -82,7 +82,7 @@ export const shared = css`
   *::after {
     box-sizing: border-box;
   }
-  /* Parts that come after the first frame; see element/register.ts. */
+  /* Parts that come after the first frame; see element/lazy-parts.ts. */
   :is(raft-inspector, raft-legend, raft-lessons, raft-spacetime, raft-table, raft-why):not(:defined) {
     display: block;
     color: var(--_muted);

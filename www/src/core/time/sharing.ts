@@ -17,7 +17,7 @@ import type { Controller } from "../controller.js";
 import { FOLLOWING, type LogWindow } from "../log-window.js";
 import { payloadOf, tagOf } from "../match.js";
 import { SPEED_MIN } from "../speed.js";
-import { SIGHTS, type State, TABS, type Told } from "../state.js";
+import { type NarrationFilter, SIGHTS, type State, TABS } from "../state.js";
 import type { Subject } from "../subject.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import { isLink, openLink } from "../world/load.js";
@@ -188,7 +188,7 @@ function logsIn({ logs }: SharedView): LogWindow {
 }
 
 /** Which part of everything that happened a link tells; none: what matters. */
-function toldIn({ happened }: SharedView): Told | undefined {
+function toldIn({ happened }: SharedView): NarrationFilter | undefined {
   if (!happened) {
     return undefined;
   }
@@ -200,7 +200,7 @@ function toldIn({ happened }: SharedView): Told | undefined {
   return { at: replica ?? client, sought, sort: known };
 }
 
-function happenedOf({ at, sought, sort }: Told): SharedHappened {
+function happenedOf({ at, sought, sort }: NarrationFilter): SharedHappened {
   return {
     ...(at === undefined ? {} : { at: at > 0 ? { replica: { id: at } } : { client: { id: -at } } }),
     ...(sought === "" ? {} : { with: sought }),

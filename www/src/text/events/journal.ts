@@ -7,7 +7,7 @@ import { isAlarming, noticeText, noticeWeight } from "./notices.js";
 const LINES_MAX = 100;
 const WEIGHTS: readonly Weight[] = [0, 1, 2];
 
-export interface Line {
+export interface JournalLine {
   /** Counts up from line to line, over all journals. */
   key: number;
   /** After how many events it happened. */
@@ -23,7 +23,10 @@ export interface Line {
 let nextKey = 0;
 
 /** The lines with what has just happened; the same array if nothing has. */
-export function withNotices(lines: readonly Line[], notices: readonly Notice[]): readonly Line[] {
+export function withNotices(
+  lines: readonly JournalLine[],
+  notices: readonly Notice[],
+): readonly JournalLine[] {
   if (notices.length === 0) {
     return lines;
   }
@@ -49,7 +52,7 @@ function causesFirst(notices: readonly Notice[]): readonly Notice[] {
 }
 
 /** Of commits that follow one another only the last is told: where there is much to do, they are many. */
-function withoutRuns(lines: readonly Line[]): Line[] {
+function withoutRuns(lines: readonly JournalLine[]): JournalLine[] {
   const told = lines.filter(({ weight }) => weight > 0);
   const superseded = new Set(told.filter(({ run }, at) => run && run === told[at + 1]?.run));
   return lines.filter((line) => !superseded.has(line));
@@ -70,7 +73,7 @@ function lastOfEach(notices: readonly Notice[]): readonly Notice[] {
 }
 
 /** Lines that matter little never push out those that matter more. */
-function lastOfEachWeight(lines: readonly Line[]): Line[] {
+function lastOfEachWeight(lines: readonly JournalLine[]): JournalLine[] {
   const first = WEIGHTS.map(
     (each) => lines.filter((line) => line.weight === each).at(-LINES_MAX)?.key ?? 0,
   );
