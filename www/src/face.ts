@@ -61,7 +61,7 @@ export async function loadOwn(): Promise<RaftOwn | null> {
 /** What a first visitor is shown. */
 const FIRST_LESSON = "agreement";
 
-/** The fragment for the step that the guide tells: `learn.figure-8.5`; none: it has just begun. */
+/** The fragment for the step that the guide tells: `learn.figure-8.5`; `undefined` at the very start. */
 export function lessonFragment({ guide, source }: State): string | undefined {
   const at = guide?.at ?? 0;
   if (guide?.exercise) {

@@ -391,7 +391,7 @@ export class Controller extends Store {
     this.set({ tab, opened: undefined });
   }
 
-  /** Tells everything that happened, as far as it is wanted; none: what matters. */
+  /** Tells everything that happened, as far as it is wanted; with `undefined`, only what matters. */
   tell(told: NarrationFilter | undefined): void {
     this.set({ told });
     this.redraw();

@@ -9,7 +9,7 @@ import { FIRST_SCENARIO } from "./state.js";
 
 export type DeedName = keyof typeof words.names;
 
-/** Returns what to say of it; none: it can't be done in this world. */
+/** Returns a sentence for the status line; `undefined` if the deed can't be done in this world. */
 type Deed = (controller: Controller) => string | undefined;
 
 const BACK_US = 500_000;

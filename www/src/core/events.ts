@@ -36,7 +36,7 @@ export function failureOf(error: unknown): Failure {
 
 /** What somebody has solved an exercise with. */
 export interface Solved {
-  /** To be handed in, and [graded](docs/src/teachers.md): the link to the run; none: too much was done. */
+  /** To be handed in, and [graded](docs/src/teachers.md): the link to the run; `undefined` if too much was done. */
   code: string | undefined;
   /** The student's number, if the exercise asks for it. */
   seed: number;

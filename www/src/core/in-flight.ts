@@ -37,7 +37,7 @@ export function readMessages(messages: Float64Array, limit: number): InFlight[] 
   return Array.from({ length }, (_, place) => readAt(messages, place * MessageField.Stride));
 }
 
-/** One message; none if it has left the network. */
+/** One message; `undefined` if it has left the network. */
 export function findMessage(messages: Float64Array, id: number): InFlight | undefined {
   for (let at = 0; at < messages.length; at += MessageField.Stride) {
     if (messages[at + MessageField.Id] === id) {

@@ -2,7 +2,7 @@
 import type { Controller } from "./controller.js";
 
 export interface LogWindow {
-  /** The index in the first column; none: the columns follow what happens. */
+  /** The index in the first column; `undefined` while the columns follow what happens. */
   readonly first: number | undefined;
   /** How wide an entry is, compared with the usual. */
   readonly zoom: number;
@@ -35,7 +35,7 @@ export class LogScroller {
     this.#controller = controller;
   }
 
-  /** The logs show the entries from this index on, and stay there; none: they follow what happens. */
+  /** The logs show the entries from this index on, and stay there; with `undefined` they follow what happens. */
   pin(first: number | undefined): void {
     const { columns, last } = this.inSight;
     const most = Math.max(1, last - Math.floor(columns / 2));

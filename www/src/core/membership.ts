@@ -28,7 +28,7 @@ export function isJoint({ outgoing }: Pick<MembershipView, "outgoing">): boolean
 
 /**
  * The configuration of the cluster: the leader's, or if none leads, that of the running
- * replica whose log is most up to date (§5.4.1). None if no replica runs.
+ * replica whose log is most up to date (§5.4.1). `undefined` if no replica runs.
  */
 export function configurationOf({
   leader,

@@ -3,7 +3,7 @@ import type { Action, DiskSettings, LinkQuality, View } from "../../pkg/raftariu
 import type { DeepRequired } from "./world/load.js";
 import type { RunningWorld } from "./world/running-world.js";
 
-/** What brings back what a setting was before; none: the action changes no setting for all. */
+/** The action that undoes a change of settings; `undefined` if the action changes no setting for all. */
 export function inverseOf(action: Action, run: RunningWorld, view: View): Action | undefined {
   if ("set_workload" in action) {
     return { set_workload: { workload: view.workload } };

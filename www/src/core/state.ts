@@ -33,11 +33,11 @@ export type StageMode = (typeof SIGHTS)[number];
 
 /** Of everything that happened, what is told. */
 export interface NarrationFilter {
-  /** Only what happens at this place, a replica's number or the negative one of a client; none: at any. */
+  /** Only what happens at this place, a replica's number or the negative one of a client; anywhere if `undefined`. */
   readonly at: number | undefined;
   /** Only what has this in its sentence, such as a key. */
   readonly sought: string;
-  /** Only what is of this sort; none: of any. */
+  /** Only what is of this sort; every sort if `undefined`. */
   readonly sort: Sort | undefined;
 }
 
@@ -53,7 +53,7 @@ export interface State extends TimeState {
   readonly speed: number;
   /** Whether the machine is too slow for that speed. */
   readonly slipping: boolean;
-  /** The scenarios that ship; none before the core is loaded. */
+  /** The scenarios that ship; empty before the core is loaded. */
   readonly shipped: readonly ShippedTitle[];
   /** The scenario or recording asked for: the running world is made from it. */
   readonly source: WorldSource;
@@ -71,11 +71,11 @@ export interface State extends TimeState {
   readonly splitting: boolean;
   /** Which part of the logs is shown. */
   readonly logs: LogWindow;
-  /** Everything that happened is told, as far as it is wanted; none: what matters. */
+  /** Everything that happened is told, as far as it is wanted; with `undefined`, only what matters. */
   readonly told: NarrationFilter | undefined;
   /** What undoes the changes of settings, the latest last. */
   readonly undoable: readonly Action[];
-  /** The story as the guide tells it; none: nobody has asked for that. */
+  /** The story as the guide tells it; `undefined` if nobody has asked for that. */
   readonly guide: GuideState | undefined;
   /** Whose action menu is open. */
   readonly opened: Subject | undefined;
@@ -88,7 +88,7 @@ export interface State extends TimeState {
   readonly link: string | undefined;
   /** The message about a failure, until it is closed. */
   readonly failure: string | undefined;
-  /** Why there is no core, and so no world; none: there is one, or it may come. */
+  /** Why the core could not be loaded; `undefined` if it is loaded or still loading. */
   readonly unavailable: string | undefined;
   /** If the failure has cost something of the world: all that was done to it. */
   readonly givenUp: Recording | undefined;

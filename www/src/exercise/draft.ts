@@ -86,7 +86,7 @@ export function freshDraft({ recording, done, nowUs }: Basis): Draft {
   });
 }
 
-/** An exercise that there is, to be changed; none: it has no task. */
+/** An exercise that there is, to be changed; `undefined` if it has no task. */
 export function draftOf(lesson: Lesson): Draft | undefined {
   const step = (lesson as Script).steps.find(({ task }) => task);
   if (!step?.task) {

@@ -23,7 +23,7 @@ function isExerciseText(text: string): boolean {
     : LINK.test(text);
 }
 
-/** The fragment of a link to it; none: it is too long for one. */
+/** The fragment of a link to an exercise; `undefined` if the exercise is too long. */
 export function fragmentOf(source: WorldSource): string | undefined {
   try {
     return enterCore(() => exerciseLink(plain(source) as string));

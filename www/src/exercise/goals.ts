@@ -36,7 +36,7 @@ export function goalOf(name: KnownGoal, write: string): Goal {
   return GOALS[name](write);
 }
 
-/** Which of them a condition is, and about which write; none: one of its own. */
+/** Which of them a condition is, and about which write; `undefined` for a teacher's own condition. */
 export function nameOf(goal: Goal): { name: KnownGoal; write: string } | undefined {
   const text = JSON.stringify(goal);
   const [, write = "x=1"] = /"write":"((?:[^"\\]|\\.)*)"/.exec(text) ?? [];

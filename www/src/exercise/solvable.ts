@@ -16,7 +16,7 @@ const OF_REPLICAS = [
   "members",
 ] as const;
 
-/** Why no run of so many replicas reaches the goal; none: one may. */
+/** Why no run of so many replicas reaches the goal; `undefined` if some run may. */
 export function beyondReach(goal: Goal, replicas: number): string | undefined {
   for (const field of OF_REPLICAS) {
     const number = [goal[field]].flat().find((it) => typeof it === "number" && it > replicas);
@@ -30,7 +30,7 @@ export function beyondReach(goal: Goal, replicas: number): string | undefined {
   return needed.find(Boolean) ?? (ways.every(Boolean) ? ways[0] : undefined);
 }
 
-/** Why the teacher's own run is no solution; none: it is one. */
+/** Why the teacher's own run is no solution; `undefined` if the run solves the exercise. */
 export function doubtOf(
   { done }: Basis,
   draft: Draft,

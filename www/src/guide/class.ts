@@ -119,7 +119,7 @@ export function compared(people: readonly Person[]): readonly Person[] {
   return both.length > 0 ? both : people;
 }
 
-/** How much of these questions was answered right, in percent; none: nobody took that exam. */
+/** How much of these questions was answered right, in percent; `undefined` if nobody took that exam. */
 export function percentRight(
   people: readonly Person[],
   when: When,

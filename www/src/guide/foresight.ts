@@ -18,7 +18,7 @@ const PATIENCE_US = 1_000_000;
 /** If nothing more is done. */
 export interface Foresight {
   readonly solves: boolean;
-  /** When the cluster has settled; none: not before the task ends. */
+  /** When the cluster has settled; `undefined` if the task ends first. */
   readonly settledUs: number | undefined;
   /** The place of the first “not yet” that holds in the end, or -1. */
   readonly miss: number;

@@ -16,7 +16,7 @@ export interface Saved {
   readonly after: readonly (boolean | null)[];
 }
 
-/** What a file of progress holds; none: it is another file. */
+/** What a file of progress holds; `undefined` if it is another file. */
 export function savedIn(text: string): Saved | undefined {
   try {
     const saved = JSON.parse(text) as Saved;

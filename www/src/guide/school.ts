@@ -52,7 +52,7 @@ export class School {
     }));
   }
 
-  /** The part after that one, in the same lesson; none: it was the last. */
+  /** The part after that one, in the same lesson; `undefined` if it was the last. */
   partAfter(place: Place): Place | undefined {
     return this.#partAt({ ...place, part: place.part + 1 });
   }

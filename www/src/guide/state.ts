@@ -38,7 +38,7 @@ export interface GuideState {
   readonly moves: number;
   /** The attempt may go on, and time waits for that. */
   readonly rests: boolean;
-  /** Where this is in the course; none: it is a story of its own. */
+  /** Where this is in the course; `undefined` if it is a story of its own. */
   readonly place: Place | undefined;
   /** The answers that are chosen, by their places in the question. */
   readonly chosen: readonly number[];
@@ -52,7 +52,7 @@ export interface GuideState {
   readonly ended: boolean;
   /** What is wrong with the attempt was said: next comes a hint. */
   readonly corrected: boolean;
-  /** Somebody else has set the task; none: it is a lesson or a story. */
+  /** Somebody else has set the task; `undefined` if it is a lesson or a story. */
   readonly exercise: Exercise | undefined;
 }
 

@@ -78,7 +78,7 @@ export function chaptersOf(shipped: readonly ShippedTitle[]): readonly Chapter[]
   ].filter(({ stories }) => stories.length > 0);
 }
 
-/** The story after that one; none: it was the last. */
+/** The story after that one; `undefined` if it was the last. */
 export function storyAfter(
   shipped: readonly ShippedTitle[],
   name: unknown,

@@ -23,9 +23,9 @@ export type System = keyof typeof SYSTEMS;
 export interface Embedding {
   /** With its `#`. */
   readonly link: string;
-  /** An SVG of it, for where no cluster is shown; none: a sentence. */
+  /** An SVG of the moment, for where no cluster is shown. Without one, a sentence stands there. */
   readonly picture?: string | undefined;
-  /** The address of `frame.html`; none: it lies beside the page. */
+  /** The address of `frame.html`; `undefined` if it lies beside the page. */
   readonly frame?: string | undefined;
   /** The same for `raftarium.js`. */
   readonly script?: string | undefined;

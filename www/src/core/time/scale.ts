@@ -28,7 +28,7 @@ export function momentAt(span: Span, share: number): number {
   return Math.round(span.from_us + share * (span.to_us - span.from_us));
 }
 
-/** `by` times as near, with the moment `us` left where it is; none: the whole run. */
+/** `by` times as near, with the moment `us` left where it is; `undefined` stands for the whole run. */
 export function zoomed(span: Span, whole: Span, us: number, by: number): Span | undefined {
   const length = (span.to_us - span.from_us) / by;
   if (length >= whole.to_us - whole.from_us) {

@@ -27,7 +27,7 @@ import { download, saveRecording } from "./save.js";
 const SORT_NAMES = Object.keys(SORTS) as Sort[];
 
 export class Sharing {
-  /** The address of a page that opens links; none: there are no links to copy. */
+  /** The address of a page that opens links; `undefined` if there are no links to copy. */
   base: string | undefined;
   readonly #controller: Controller;
 
@@ -35,7 +35,7 @@ export class Sharing {
     this.#controller = controller;
   }
 
-  /** What the address bar holds of the world as it is now; none without a world. */
+  /** What the address bar holds of the world as it is now; `undefined` without a world. */
   address(): Address | undefined {
     const view = viewOf(this.#controller.state);
     return this.#controller.run?.look((world) => world.link(view));
@@ -146,7 +146,7 @@ export function scenarioOf({ scenario, seed, interventions }: Recording): Scenar
 /** Longer runs are not played again just to be compared. */
 const PLAYED_MAX = 500_000;
 
-/** What a scenario comes to after that many events; none: it can't be run, or not in time. */
+/** What a scenario comes to after that many events; `undefined` if it can't be run, or not in time. */
 function digestOf(scenario: Scenario, seed: number, events: number): string | undefined {
   if (events > PLAYED_MAX) {
     return undefined;
@@ -187,7 +187,7 @@ function logsIn({ logs }: SharedView): LogWindow {
     : FOLLOWING;
 }
 
-/** Which part of everything that happened a link tells; none: what matters. */
+/** Which part of everything that happened a link tells; with `undefined`, only what matters. */
 function toldIn({ happened }: SharedView): NarrationFilter | undefined {
   if (!happened) {
     return undefined;

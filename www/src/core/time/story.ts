@@ -12,7 +12,7 @@ export interface StoryNow {
   readonly steps: readonly Step[];
   /** How many of them have come. */
   readonly came: number;
-  /** When; none: it is not known yet. */
+  /** When each step comes, as far as that is known. */
   readonly moments: readonly (StoryMoment | undefined)[];
 }
 
@@ -28,7 +28,7 @@ export function storySeed(run: RunningWorld): number | undefined {
   return story.length > 0 && seed !== run.seed ? seed : undefined;
 }
 
-/** None: the story is a text, or there is none. */
+/** `undefined` unless the story has steps. */
 export function storyNow(run: RunningWorld, branch: number | undefined): StoryNow | undefined {
   const { story } = run.scenario;
   if (typeof story === "string") {

@@ -65,7 +65,7 @@ export class Trace {
 
   /**
    * The trace of the branch that begins early enough before a moment, which comes after that many
-   * events; another one begins if need be. None if the world is gone.
+   * events; another one begins if need be. `undefined` if the world is gone.
    */
   static upTo(
     run: RunningWorld,

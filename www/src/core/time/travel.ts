@@ -31,13 +31,13 @@ export interface ComparisonState {
 
 /** What is shown of time, as a part of the controller's state. */
 export interface TimeState {
-  /** The shown moment among the branches; none before a world is there. */
+  /** The shown moment among the branches; absent before a world is there. */
   readonly branches: Branches | undefined;
   /** The way to another moment, while it lasts. */
   readonly seeking: SeekProgress | undefined;
-  /** The branch that is chosen in the tree; none: the shown one. */
+  /** The branch that is chosen in the tree; `undefined` stands for the shown one. */
   readonly picked: number | undefined;
-  /** The part of the run that the scrubber shows; none: all of it. */
+  /** The part of the run that the scrubber shows; `undefined` stands for the whole run. */
   readonly span: Span | undefined;
   /** What “next” and “previous” go to. */
   readonly markKind: MarkKind;
@@ -163,7 +163,7 @@ export class TimeTravel {
     this.showSpan(zoomed(span, this.whole, this.#controller.frame?.nowUs ?? 0, by));
   }
 
-  /** The scrubber shows this part of the run; none: all of it. */
+  /** The scrubber shows this part of the run; `undefined` stands for the whole run. */
   showSpan(span: Span | undefined): void {
     this.#controller.set({ span });
   }
@@ -181,7 +181,7 @@ export class TimeTravel {
 
   // --- branches ---
 
-  /** The branches as they are now; none without a world. Where another is shown, none is chosen. */
+  /** The branches as they are now; `undefined` without a world. Where another is shown, none is chosen. */
   now(): Pick<TimeState, "branches" | "picked"> {
     const before = this.#controller.state;
     const branches = this.#controller.run?.look((world) => world.branches());
@@ -247,7 +247,7 @@ export class TimeTravel {
     }
   }
 
-  /** The shown branch beside the one at that place; none: nothing beside it. */
+  /** The shown branch beside the one at that place, if there is one. */
   compareWith(place: number | undefined): void {
     const { branches } = this.#controller.state;
     const other = place === undefined ? undefined : branches?.branches[place];
