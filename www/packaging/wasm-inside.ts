@@ -1,4 +1,4 @@
-/** In place of `src/core/world/wasm-source.ts` where the core is within the script: as xz, in base64. */
+/** In place of `src/wasm/wasm-source.ts` where the core is within the script: as xz, in base64. */
 import packed from "virtual:raftarium-core";
 import { XzReadableStream } from "xz-decompress";
 

@@ -5,13 +5,13 @@
  */
 import words from "../../src/text/en/status.json" with { type: "json" };
 import type { State } from "./core/state.js";
-import { errorText } from "./core/world/errors.js";
 import { LABORATORY } from "./element/options.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { fragmentOf, isExercise } from "./exercise/exercise.js";
 import { goToSchool, placeIn, placeText } from "./guide/course.js";
 import type { RaftOwn } from "./own/raft-own.js";
 import { say } from "./text/say.js";
+import { errorText } from "./wasm/errors.js";
 
 export type Face = "learn" | "laboratory" | "own";
 

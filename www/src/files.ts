@@ -1,6 +1,5 @@
 /** Where files go that are dropped or chosen, and the table for the test files of the course. */
 import { textOf } from "./controls/scenario-file.js";
-import { isTestFile } from "./core/world/load.js";
 import { readFiles } from "./course/files.js";
 import { RaftCourse } from "./course/raft-course.js";
 import type { Dropped } from "./drops.js";
@@ -9,6 +8,7 @@ import { isExercise } from "./exercise/exercise.js";
 import { type Face, faceOf, loadOwn } from "./face.js";
 import { FILES_MAX, filesIn, headOf, isDocument } from "./own/dropped.js";
 import type { NamedFile } from "./own/judge/protocol.js";
+import { isTestFile } from "./wasm/load.js";
 
 /** `show` turns to where what was opened is seen. */
 export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => void) {

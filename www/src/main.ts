@@ -1,7 +1,6 @@
 /** The page around the element: passes the address on to it, switches its face, the theme and the pace. */
 import words from "../../src/text/en/status.json" with { type: "json" };
 import { AddressBar } from "./address.js";
-import { loadCore } from "./core/world/load.js";
 import { onDrop } from "./drops.js";
 import { RaftCluster } from "./element/raft-cluster.js";
 import { type Face, faceOf, showFace } from "./face.js";
@@ -10,6 +9,7 @@ import type { Haste } from "./guide/guide.js";
 import { listenEverywhere } from "./keys.js";
 import { loadingText } from "./text/failures.js";
 import { say } from "./text/say.js";
+import { loadCore } from "./wasm/load.js";
 
 // The core is compiled while the page is drawn for the first time. If it fails, the element says so.
 loadCore().catch(() => undefined);

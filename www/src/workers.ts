@@ -1,7 +1,7 @@
 /** What the judge's workers and the laboratory's have in common, as the page sees them. */
 import words from "../../src/text/en/workers.json" with { type: "json" };
-import { errorText } from "./core/world/errors.js";
 import { say } from "./text/say.js";
+import { errorText } from "./wasm/errors.js";
 import { moduleBytes } from "./workers-source.js";
 
 const modules = new Map<string, Promise<ArrayBuffer>>();

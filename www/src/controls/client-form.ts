@@ -2,7 +2,6 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { Operation, ReadMode } from "../../pkg/raftarium.js";
-import { PERSON } from "../core/person.js";
 import type { State } from "../core/state.js";
 import { answerText, operationText, replicaName } from "../text/names.js";
 import { driftOf, READ_MODES, type ReadModeName, readModeOf } from "../text/read-modes.js";
@@ -10,6 +9,7 @@ import { say } from "../text/say.js";
 import { choicesOf, select } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { PERSON } from "../wasm/person.js";
 
 type Kind = "put" | "get" | "delete" | "compare_and_set";
 type Reads = ReadModeName | "as_set";

@@ -4,7 +4,6 @@ import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { ExportFormat, TraceProgress } from "../../pkg/raftarium.js";
 import { download } from "../core/time/save.js";
 import type { Span } from "../core/time/scale.js";
-import { errorText } from "../core/world/errors.js";
 import { forASlice } from "../core/world/slices.js";
 import { EXPORTS } from "../text/exports.js";
 import { dialog } from "../ui/dialog.css.js";
@@ -14,6 +13,7 @@ import { saveIcon } from "../ui/icons.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { errorText } from "../wasm/errors.js";
 
 const US = 1e6;
 const TITLES = Object.fromEntries(

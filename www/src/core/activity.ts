@@ -4,7 +4,7 @@
  * actor, whom only the host knows.
  */
 import type { Action, Answer, Operation } from "../../pkg/raftarium.js";
-import { tagOf } from "./match.js";
+import { tagOf } from "../wasm/match.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** Who did it: the person at the element, or the page around it by a call. */

@@ -5,13 +5,13 @@
 import words from "../../../src/text/en/commands.json" with { type: "json" };
 import { MARK_KINDS } from "../text/branches.js";
 import { say } from "../text/say.js";
+import { freshSeed } from "../wasm/load.js";
 import type { Controller } from "./controller.js";
 import { ZOOM_MAX, ZOOM_MIN } from "./log-window.js";
 import { nextSpeed } from "./speed.js";
 import type { State } from "./state.js";
 import type { Subject } from "./subject.js";
 import { ZOOM_STEP } from "./time/scale.js";
-import { freshSeed } from "./world/load.js";
 
 export interface Command {
   /** As in `KeyboardEvent.key`, when the stage has the focus; the first is the one shown. */

@@ -9,10 +9,12 @@ import type { Action, Answer, Operation, ReadMode } from "../../pkg/raftarium.js
 import { Due } from "../../pkg/raftarium.js";
 import { Guide } from "../guide/guide.js";
 import { nextEventText } from "../text/events/next-event.js";
+import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
+import { plain } from "../wasm/load.js";
+import { PERSON } from "../wasm/person.js";
 import { activityIn, type By, type CameOfIt, type Did } from "./activity.js";
 import { type Failure, failureOf } from "./events.js";
 import { LogScroller } from "./log-window.js";
-import { PERSON } from "./person.js";
 import { type Frame, Session } from "./session.js";
 import { inverseOf } from "./settings.js";
 import { FIRST_SPEED, SPEED_MAX, SPEED_MIN } from "./speed.js";
@@ -28,9 +30,7 @@ import { Store } from "./store.js";
 import { type Subject, sameSubject } from "./subject.js";
 import { Sharing } from "./time/sharing.js";
 import { TimeTravel } from "./time/travel.js";
-import { CoreError, errorText, NoWorldError } from "./world/errors.js";
 import type { FrameLoop } from "./world/frame-loop.js";
-import { plain } from "./world/load.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
 /** After this many ticks in a row nothing else is to come. */

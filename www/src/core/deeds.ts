@@ -3,8 +3,8 @@ import words from "../../../src/text/en/how.json" with { type: "json" };
 import type { ReplicaView, Simulation } from "../../pkg/raftarium.js";
 import { replicaName, replicaNames, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
+import { readMessages } from "../wasm/in-flight.js";
 import type { Controller } from "./controller.js";
-import { readMessages } from "./in-flight.js";
 import { FIRST_SCENARIO } from "./state.js";
 
 export type DeedName = keyof typeof words.names;

@@ -3,9 +3,9 @@
  * open another world, or bring about what it listens to, which ends some levels deep.
  */
 import type { Notice, Recording, Simulation } from "../../pkg/raftarium.js";
+import { CoreError, errorText, isSimulationError, NoWorldError } from "../wasm/errors.js";
 import type { Activity } from "./activity.js";
 import type { Subject } from "./subject.js";
-import { CoreError, errorText, isSimulationError, NoWorldError } from "./world/errors.js";
 
 /** A failure, for a host that wants to know. */
 export interface Failure {

@@ -12,10 +12,10 @@ import { diskFaultText, lossText, violationText } from "../text/events/violation
 import { flawText } from "../text/flaws.js";
 import { sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
+import { errorText, isSimulationError } from "../wasm/errors.js";
 import type { Controller } from "./controller.js";
 import { failureOf, type When } from "./events.js";
 import { recentAfterJump, withRecent } from "./time/recent-notices.js";
-import { errorText, isSimulationError } from "./world/errors.js";
 import type { FrameSink } from "./world/frame-loop.js";
 import type { RunningWorld } from "./world/running-world.js";
 

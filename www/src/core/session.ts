@@ -10,14 +10,14 @@ import type { Notice, View } from "../../pkg/raftarium.js";
 import { givenUp, howFar, loadingText } from "../text/failures.js";
 import { count } from "../text/names.js";
 import { say } from "../text/say.js";
+import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
+import { loadCore, needRoom, shippedTitles } from "../wasm/load.js";
 import type { Controller } from "./controller.js";
 import { failureOf } from "./events.js";
 import { Presenter } from "./presenter.js";
 import { FIRST_SCENARIO, OF_NEW_WORLD } from "./state.js";
 import { NO_TIME } from "./time/travel.js";
-import { CoreError, errorText, NoWorldError } from "./world/errors.js";
 import { FrameLoop } from "./world/frame-loop.js";
-import { loadCore, needRoom, shippedTitles } from "./world/load.js";
 import { leave, type Resident, settle } from "./world/residents.js";
 import { type Checkpoint, RunningWorld, type WorldSource } from "./world/running-world.js";
 

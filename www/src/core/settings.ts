@@ -1,6 +1,6 @@
 /** Settings that a person changes while the world runs, and how each change is undone. */
 import type { Action, DiskSettings, LinkQuality, View } from "../../pkg/raftarium.js";
-import type { DeepRequired } from "./world/load.js";
+import type { DeepRequired } from "../wasm/load.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** The action that undoes a change of settings; `undefined` if the action changes no setting for all. */

@@ -5,9 +5,9 @@
  * clusters have too.
  */
 import words from "../../../src/text/en/course.json" with { type: "json" };
-import { errorText } from "../core/world/errors.js";
-import { coreLife, enterCore, loadCore } from "../core/world/load.js";
-import { wasmSource } from "../core/world/wasm-source.js";
+import { errorText } from "../wasm/errors.js";
+import { coreLife, enterCore, loadCore } from "../wasm/load.js";
+import { wasmSource } from "../wasm/wasm-source.js";
 import type { FromRun, Heard, Order, ToRun, Where } from "./protocol.js";
 import { TableRun } from "./table-run.js";
 import { FileWorker } from "./worker-file.js";

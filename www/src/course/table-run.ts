@@ -4,8 +4,8 @@
  */
 import words from "../../../src/text/en/course.json" with { type: "json" };
 import { CourseTable } from "../../pkg/raftarium.js";
-import { CoreError, errorText, isTrap } from "../core/world/errors.js";
 import { say } from "../text/say.js";
+import { CoreError, errorText, isTrap } from "../wasm/errors.js";
 import type { FromRun, Order, ToRun } from "./protocol.js";
 
 /** This many events are run before the clock is read again: a few milliseconds. */

@@ -8,13 +8,13 @@ import type { LitElement } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { Controller } from "../core/controller.js";
 import type { Frame } from "../core/session.js";
-import { errorText } from "../core/world/errors.js";
 import { RaftGuide } from "../guide/raft-guide.js";
 import { RaftGuideBar } from "../guide/raft-guide-bar.js";
 import { RaftStage } from "../stage/raft-stage.js";
 import { RaftStageA11y } from "../stage/raft-stage-a11y.js";
 import { say } from "../text/say.js";
 import { anyDocument } from "../ui/any-document.js";
+import { errorText } from "../wasm/errors.js";
 import type { LABORATORY } from "./laboratory.js";
 import type { LATER } from "./later.js";
 

@@ -1,7 +1,7 @@
 /** Exercises: lessons with a task that a teacher hands out, in a link, a tag or a file. */
 import { exerciseLink } from "../../pkg/raftarium.js";
-import { enterCore, plain } from "../core/world/load.js";
 import type { WorldSource } from "../core/world/running-world.js";
+import { enterCore, plain } from "../wasm/load.js";
 
 /** What a link to one has, in capitals too. */
 const LINK = /(?:^|#|%23)exercise\.\d/i;

@@ -4,8 +4,6 @@ import { keyed } from "lit/directives/keyed.js";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import { type GoalView, readLesson } from "../../pkg/raftarium.js";
 import { download } from "../core/time/save.js";
-import { errorText } from "../core/world/errors.js";
-import { plain } from "../core/world/load.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { outcome } from "../guide/foresight.js";
 import { pictureOf } from "../stage/picture.js";
@@ -16,6 +14,8 @@ import { dialog } from "../ui/dialog.css.js";
 import { closeIcon, linkIcon, nextIcon, saveIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { errorText } from "../wasm/errors.js";
+import { plain } from "../wasm/load.js";
 import {
   type Basis,
   type Draft,

@@ -15,12 +15,12 @@ import type { Did } from "../core/activity.js";
 import type { Controller } from "../core/controller.js";
 import type { Frame } from "../core/session.js";
 import type { Flow } from "../core/world/frame-loop.js";
-import { enterCore, plain } from "../core/world/load.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 import { isExercise } from "../exercise/exercise.js";
 import { actionText } from "../text/actions.js";
 import { operationText } from "../text/names.js";
 import { say } from "../text/say.js";
+import { enterCore, plain } from "../wasm/load.js";
 import type { Place } from "./course.js";
 import { foresee, goalsOf, goOn, needsFlaw } from "./foresight.js";
 import {

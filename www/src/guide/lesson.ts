@@ -2,8 +2,8 @@
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type * as core from "../../pkg/raftarium.js";
 import { readLesson } from "../../pkg/raftarium.js";
-import { plain } from "../core/world/load.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
+import { plain } from "../wasm/load.js";
 
 /** A file may leave these fields out. The core hands them over all the same, empty if need be. */
 type Filled<T, Fields extends keyof T> = T & Required<Pick<T, Fields>>;

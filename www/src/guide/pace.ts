@@ -3,8 +3,8 @@
  * that matter are under way, and quickly through the rest.
  */
 import { MessageField } from "../../pkg/raftarium.js";
-import { kindsByNumber } from "../core/in-flight.js";
-import { PERSON } from "../core/person.js";
+import { kindsByNumber } from "../wasm/in-flight.js";
+import { PERSON } from "../wasm/person.js";
 
 /** Virtual time is looked through in slots of this length. */
 export const SLOT_US = 1000;

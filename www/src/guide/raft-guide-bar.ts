@@ -3,8 +3,6 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
 import { isCalled, type Notice, type Operation } from "../../pkg/raftarium.js";
-import { payloadOf } from "../core/match.js";
-import { PERSON } from "../core/person.js";
 import type { State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
 import { type MenuItem, menuFor } from "../stage/menu-items.js";
@@ -13,6 +11,8 @@ import { say } from "../text/say.js";
 import { closeIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { payloadOf } from "../wasm/match.js";
+import { PERSON } from "../wasm/person.js";
 import type { Step } from "./lesson.js";
 
 /** What a beginner may want to do; the laboratory has the rest. */

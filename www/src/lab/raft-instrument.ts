@@ -3,10 +3,10 @@ import { css, html, nothing } from "lit";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/instruments.json" with { type: "json" };
 import type { Instrument } from "../core/state.js";
-import { errorText } from "../core/world/errors.js";
 import { say } from "../text/say.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { errorText } from "../wasm/errors.js";
 import { PARTS, type PartName } from "./parts.js";
 
 /** The two halves of the tab “Rules”. Each is a long list, so one is shown at a time. */

@@ -1,6 +1,6 @@
 /** The inside of a `LabWorker`. */
 import init from "../../pkg/workers.js";
-import { errorText } from "../core/world/errors.js";
+import { errorText } from "../wasm/errors.js";
 import { JOBS } from "./jobs.js";
 
 interface Call {

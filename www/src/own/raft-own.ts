@@ -6,11 +6,11 @@
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/own.json" with { type: "json" };
 import { fileText } from "../core/file-text.js";
-import { errorText } from "../core/world/errors.js";
 import { RaftReport } from "../report/raft-report.js";
 import { type Run, runIn } from "../report/run.js";
 import { count, counted, say } from "../text/say.js";
 import { palette, shared } from "../ui/shared.css.js";
+import { errorText } from "../wasm/errors.js";
 import { BYTES_MAX, FILES_MAX } from "./dropped.js";
 import type { Campaign } from "./judge/campaign.js";
 import type { NamedFile } from "./judge/protocol.js";

@@ -1,10 +1,10 @@
 /** Which of the signs in the legend are on the stage at a moment. */
 import type { ReplicaView } from "../../pkg/raftarium.js";
-import { readMessages } from "../core/in-flight.js";
-import { isJoint } from "../core/membership.js";
 import type { Frame } from "../core/session.js";
 import { flashKind } from "../core/time/flash-kinds.js";
 import type { LegendKind, OtherKind } from "../stage/paint/marks/legend-shapes.js";
+import { readMessages } from "../wasm/in-flight.js";
+import { isJoint } from "../wasm/membership.js";
 
 /** Among more messages than this there is one of each kind that is on its way. */
 const MESSAGES_MAX = 200;

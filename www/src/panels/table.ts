@@ -3,8 +3,6 @@ import { css, html, nothing } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/table.json" with { type: "json" };
 import type { LinkView, ReplicaView, View } from "../../pkg/raftarium.js";
-import { countMessages, readMessages } from "../core/in-flight.js";
-import { configurationOf, standingIn } from "../core/membership.js";
 import type { Frame } from "../core/session.js";
 import { messageName } from "../text/messages.js";
 import {
@@ -19,6 +17,8 @@ import { counted, type Forms, say } from "../text/say.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { countMessages, readMessages } from "../wasm/in-flight.js";
+import { configurationOf, standingIn } from "../wasm/membership.js";
 
 /** More messages than this are only counted. */
 const MESSAGES_MAX = 60;

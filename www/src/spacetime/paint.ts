@@ -9,7 +9,6 @@
 import words from "../../../src/text/en/spacetime.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
-import { kindsByNumber } from "../core/in-flight.js";
 import { type Span, ticks } from "../core/time/scale.js";
 import type { Stretch, Trace } from "../core/time/trace.js";
 import type { Brush } from "../stage/paint/brush.js";
@@ -18,6 +17,7 @@ import { termPaint } from "../stage/paint/palette.js";
 import { cutsIn, groupsOf } from "../stage/paint/world/partitions.js";
 import { clientName, replicaName, sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
+import { kindsByNumber } from "../wasm/in-flight.js";
 import type { Downsampler } from "./downsample.js";
 import { FOOT, HEAD, LABELS, type Lanes, laneY, lineOf, spotOf, usAt, xOf } from "./layout.js";
 import { drawMarks } from "./marks.js";

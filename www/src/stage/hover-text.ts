@@ -1,6 +1,5 @@
 /** What the stage says about the subject under the pointer. */
 
-import { findMessage } from "../core/in-flight.js";
 import type { Frame } from "../core/session.js";
 import type { Subject } from "../core/subject.js";
 import type { RunningWorld } from "../core/world/running-world.js";
@@ -8,6 +7,7 @@ import { entryLine, holdersText } from "../text/entries.js";
 import { clientText, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";
 import { replicaName } from "../text/names.js";
+import { findMessage } from "../wasm/in-flight.js";
 
 /** `undefined` if the subject is gone. */
 export function hoverText(subject: Subject, { view, messages }: Frame, run: RunningWorld) {

@@ -3,8 +3,6 @@ import actions from "../../../src/text/en/actions.json" with { type: "json" };
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { ReplicaView, View } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
-import { findMessage } from "../core/in-flight.js";
-import { configurationOf, standingIn } from "../core/membership.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
@@ -18,6 +16,8 @@ import {
 import { messageText } from "../text/messages.js";
 import { clientName, replicaName, stateName } from "../text/names.js";
 import { say } from "../text/say.js";
+import { findMessage } from "../wasm/in-flight.js";
+import { configurationOf, standingIn } from "../wasm/membership.js";
 
 /** One line of a menu: an action on the world, or a command. */
 export type MenuItem = (

@@ -4,9 +4,9 @@
  */
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { ReplicaView, View } from "../../pkg/raftarium.js";
-import { configurationOf, standingIn } from "../core/membership.js";
 import { replicaName, seconds, stateName } from "../text/names.js";
 import { say } from "../text/say.js";
+import { configurationOf, standingIn } from "../wasm/membership.js";
 import { planStage } from "./paint/layout.js";
 
 /** The palette of Okabe and Ito, as on the stage, with the ink for each. */

@@ -8,7 +8,6 @@ import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, ReplicaView, View } from "../../pkg/raftarium.js";
 import { spokenKeys } from "../core/commands.js";
-import { readMessages } from "../core/in-flight.js";
 import type { Frame } from "../core/session.js";
 import { type Subject, sameSubject, subjectKey } from "../core/subject.js";
 import { clientLabel, linkState, replicaLabel } from "../text/labels.js";
@@ -17,6 +16,7 @@ import { replicaName } from "../text/names.js";
 import { say } from "../text/say.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import { styled } from "../ui/styled.js";
+import { readMessages } from "../wasm/in-flight.js";
 import { LINKED_MAX, pairsOf } from "./paint/world/links.js";
 
 /** More messages than this are too many to step through. */

@@ -1,8 +1,8 @@
 /** What a person can do to a replica, a link, a message or a client: the lines of its menu, in order. */
 import words from "../../../src/text/en/actions.json" with { type: "json" };
 import type { Action, ClientView, LinkView, ReplicaView, View } from "../../pkg/raftarium.js";
-import type { InFlight } from "../core/in-flight.js";
-import { configurationOf, type Place, placed, placeIn, wishOf } from "../core/membership.js";
+import type { InFlight } from "../wasm/in-flight.js";
+import { configurationOf, type Place, placed, placeIn, wishOf } from "../wasm/membership.js";
 import { duration, replicaName, replicaNames } from "./names.js";
 import { say } from "./say.js";
 

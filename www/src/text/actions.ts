@@ -2,8 +2,8 @@
 import words from "../../../src/text/en/actions.json" with { type: "json" };
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import type { Action, Protocol, Target, Timers, UnfinishedWrite } from "../../pkg/raftarium.js";
-import { type Cases, match } from "../core/match.js";
-import { PERSON } from "../core/person.js";
+import { type Cases, match } from "../wasm/match.js";
+import { PERSON } from "../wasm/person.js";
 import {
   clientName,
   count,

@@ -2,7 +2,7 @@
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/fields.json" with { type: "json" };
 import type { BodyView, MessageDetail, Position, VotePurpose } from "../../pkg/raftarium.js";
-import { type Cases, match, tagOf } from "../core/match.js";
+import { type Cases, match, tagOf } from "../wasm/match.js";
 import { answerText, bytesText, count, operationText, replicaName } from "./names.js";
 import { counted } from "./say.js";
 

@@ -1,7 +1,7 @@
 /** Failures, and what is lost by them, in sentences. */
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/failures.json" with { type: "json" };
-import { errorText } from "../core/world/errors.js";
+import { errorText } from "../wasm/errors.js";
 import { count } from "./names.js";
 import { counted, say } from "./say.js";
 

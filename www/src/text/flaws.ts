@@ -1,7 +1,7 @@
 /** The rules that are broken on purpose, in words. */
 import words from "../../../src/text/en/failures.json" with { type: "json" };
 import type { Flaw, FlawStory } from "../../pkg/raftarium.js";
-import { flaws } from "../core/world/load.js";
+import { flaws } from "../wasm/load.js";
 import { say } from "./say.js";
 
 let known: readonly FlawStory[] | undefined;

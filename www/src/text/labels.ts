@@ -2,7 +2,7 @@
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/labels.json" with { type: "json" };
 import type { ClientView, LinkView, ReplicaView, View } from "../../pkg/raftarium.js";
-import { configurationOf, halvesOf, isJoint, standingIn } from "../core/membership.js";
+import { configurationOf, halvesOf, isJoint, standingIn } from "../wasm/membership.js";
 import {
   clientName,
   operationText,

@@ -2,7 +2,7 @@
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/messages.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
-import type { InFlight } from "../core/in-flight.js";
+import type { InFlight } from "../wasm/in-flight.js";
 import { endName } from "./names.js";
 import { counted, say } from "./say.js";
 

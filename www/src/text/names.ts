@@ -16,9 +16,9 @@ import type {
   RoleKind,
   Status,
 } from "../../pkg/raftarium.js";
-import { type Cases, match } from "../core/match.js";
-import { isJoint } from "../core/membership.js";
-import { PERSON } from "../core/person.js";
+import { type Cases, match } from "../wasm/match.js";
+import { isJoint } from "../wasm/membership.js";
+import { PERSON } from "../wasm/person.js";
 import { count, counted, say } from "./say.js";
 
 export { count };

@@ -1,7 +1,7 @@
 /** The ways to serve a read (thesis §6.4), by names for menus. */
 import words from "../../../src/text/en/names.json" with { type: "json" };
 import type { ReadMode } from "../../pkg/raftarium.js";
-import { match } from "../core/match.js";
+import { match } from "../wasm/match.js";
 
 export const READ_MODES = {
   log: words.reads_log,

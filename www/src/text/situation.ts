@@ -2,7 +2,7 @@
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/situation.json" with { type: "json" };
 import type { MembershipView, ReplicaView, View } from "../../pkg/raftarium.js";
-import { configurationOf, halvesOf } from "../core/membership.js";
+import { configurationOf, halvesOf } from "../wasm/membership.js";
 import { listed, replicaName, replicaNames } from "./names.js";
 import { counted, say } from "./say.js";
 

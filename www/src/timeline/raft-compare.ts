@@ -5,7 +5,6 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/comparison.json" with { type: "json" };
 import type { ComparedReplica, Comparison, EntryView, Side, Told } from "../../pkg/raftarium.js";
-import { standingIn } from "../core/membership.js";
 import { actionPhrase, branchNameOf, momentText } from "../text/branches.js";
 import { violationText } from "../text/events/violations.js";
 import {
@@ -22,6 +21,7 @@ import { dialog } from "../ui/dialog.css.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { standingIn } from "../wasm/membership.js";
 
 /** This many entries of a log are shown. */
 const ENTRIES_MAX = 16;

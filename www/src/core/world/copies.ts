@@ -1,6 +1,6 @@
 /** Worlds that are played unseen, in one go. */
 import { type Recording, type Scenario, Simulation } from "../../../pkg/raftarium.js";
-import { enterCore, plain } from "./load.js";
+import { enterCore, plain } from "../../wasm/load.js";
 
 /** The core plays no more events in one call. */
 export const EVENTS_AT_ONCE = 100_000;

@@ -12,12 +12,7 @@ import type {
   SeekRequest,
 } from "../../../pkg/raftarium.js";
 import { Simulation } from "../../../pkg/raftarium.js";
-import type { When } from "../events.js";
-import { PERSON } from "../person.js";
-import type { Trace } from "../time/trace.js";
-import { playedTo } from "./copies.js";
-import { DetailCache } from "./detail-cache.js";
-import { CoreError, isSimulationError, NoWorldError } from "./errors.js";
+import { CoreError, isSimulationError, NoWorldError } from "../../wasm/errors.js";
 import {
   afterError,
   coreLife,
@@ -27,7 +22,12 @@ import {
   needRoom,
   plain,
   renewCore,
-} from "./load.js";
+} from "../../wasm/load.js";
+import { PERSON } from "../../wasm/person.js";
+import type { When } from "../events.js";
+import type { Trace } from "../time/trace.js";
+import { playedTo } from "./copies.js";
+import { DetailCache } from "./detail-cache.js";
 import { forASlice } from "./slices.js";
 import { handleOn } from "./world-handle.js";
 

@@ -3,7 +3,7 @@
  * freed object of the core answers with the words of a compiler, or not at all. So each use is checked.
  */
 import type { Simulation } from "../../../pkg/raftarium.js";
-import { needRoom, plain } from "./load.js";
+import { needRoom, plain } from "../../wasm/load.js";
 import type { MethodName, RunningWorld } from "./running-world.js";
 
 export function handleOn(world: Simulation, run: RunningWorld): Simulation {

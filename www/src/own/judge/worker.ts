@@ -6,7 +6,7 @@ import {
   type QuickJSWASMModule,
 } from "quickjs-emscripten-core";
 import init, { Logs, judge as runJudged } from "../../../pkg/workers.js";
-import { errorText } from "../../core/world/errors.js";
+import { errorText } from "../../wasm/errors.js";
 import type { Done, FromWorker, NamedFile, ToWorker } from "./protocol.js";
 import { Replicas } from "./replica.js";
 

@@ -3,9 +3,6 @@ import { html, nothing, type TemplateResult } from "lit";
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/inspector.json" with { type: "json" };
 import type { LinkView, MembershipView, View } from "../../../pkg/raftarium.js";
-import { readMessages } from "../../core/in-flight.js";
-import { configurationOf, halvesOf, isJoint } from "../../core/membership.js";
-import { PERSON } from "../../core/person.js";
 import type { Frame } from "../../core/session.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import { diskFaultText, violationText } from "../../text/events/violations.js";
@@ -20,6 +17,9 @@ import {
   replicaName,
 } from "../../text/names.js";
 import { counted, say } from "../../text/say.js";
+import { readMessages } from "../../wasm/in-flight.js";
+import { configurationOf, halvesOf, isJoint } from "../../wasm/membership.js";
+import { PERSON } from "../../wasm/person.js";
 
 /** A line of a list of facts: a name and its value. */
 export function fact(name: string, value: unknown) {

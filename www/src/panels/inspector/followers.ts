@@ -2,11 +2,11 @@
 import { html } from "lit";
 import words from "../../../../src/text/en/inspector.json" with { type: "json" };
 import type { FollowerState, Protocol, ReplicaDetail } from "../../../pkg/raftarium.js";
-import { match } from "../../core/match.js";
-import { standingIn } from "../../core/membership.js";
-import type { DeepRequired } from "../../core/world/load.js";
 import { count, percentText, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
+import type { DeepRequired } from "../../wasm/load.js";
+import { match } from "../../wasm/match.js";
+import { standingIn } from "../../wasm/membership.js";
 
 export function followerFacts(
   { view, followers }: ReplicaDetail,

@@ -8,9 +8,9 @@ import type {
   ReplicaDetail,
   ReplicaView,
 } from "../../../pkg/raftarium.js";
-import { halvesOf, isJoint, standingIn } from "../../core/membership.js";
 import { count, membershipText, percentText, replicaName, replicaNames } from "../../text/names.js";
 import { counted, type Forms, say, shown } from "../../text/say.js";
+import { halvesOf, isJoint, standingIn } from "../../wasm/membership.js";
 import { fact } from "./facts.js";
 
 const STANDINGS: Record<MemberKind, string> = {

@@ -1,11 +1,11 @@
 /** What one may want to know about what is looked at: the likeliest question first. */
 import words from "../../../../src/text/en/inspector.json" with { type: "json" };
 import type { ReplicaView, View } from "../../../pkg/raftarium.js";
-import { isJoint } from "../../core/membership.js";
 import type { Wonder } from "../../core/state.js";
 import type { Subject } from "../../core/subject.js";
 import { count, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
+import { isJoint } from "../../wasm/membership.js";
 import type { Asked } from "./raft-why.js";
 
 export function questionsOf(

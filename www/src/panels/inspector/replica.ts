@@ -9,8 +9,6 @@ import type {
   ReplicaView,
   View,
 } from "../../../pkg/raftarium.js";
-import { halvesOf } from "../../core/membership.js";
-import type { DeepRequired } from "../../core/world/load.js";
 import { decisionText, isBroken } from "../../text/events/decisions.js";
 import {
   answerText,
@@ -25,6 +23,8 @@ import {
   statusName,
 } from "../../text/names.js";
 import { counted, say } from "../../text/say.js";
+import type { DeepRequired } from "../../wasm/load.js";
+import { halvesOf } from "../../wasm/membership.js";
 import { fact, wideFact } from "./facts.js";
 import { followerFacts } from "./followers.js";
 import { agreement, membershipFacts, receivingText } from "./members.js";

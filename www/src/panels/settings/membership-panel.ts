@@ -2,6 +2,11 @@
 import { css, html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/settings.json" with { type: "json" };
+import { membershipText, replicaName } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { panel } from "../../ui/panel.css.js";
+import { Part } from "../../ui/part.js";
+import { shared } from "../../ui/shared.css.js";
 import {
   configurationOf,
   type Place,
@@ -9,12 +14,7 @@ import {
   placeIn,
   type Wish,
   wishOf,
-} from "../../core/membership.js";
-import { membershipText, replicaName } from "../../text/names.js";
-import { say } from "../../text/say.js";
-import { panel } from "../../ui/panel.css.js";
-import { Part } from "../../ui/part.js";
-import { shared } from "../../ui/shared.css.js";
+} from "../../wasm/membership.js";
 
 const PLACES: Record<Place, string> = {
   voter: words.voter,

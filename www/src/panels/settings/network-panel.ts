@@ -2,7 +2,6 @@
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/settings.json" with { type: "json" };
 import type { Latency, LinkQuality } from "../../../pkg/raftarium.js";
-import { match } from "../../core/match.js";
 import { networkAndDisk } from "../../core/settings.js";
 import { say } from "../../text/say.js";
 import { numberField } from "../../ui/fields.js";
@@ -10,6 +9,7 @@ import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { percentOf, ratioOf } from "../../ui/ratio.js";
 import { shared } from "../../ui/shared.css.js";
+import { match } from "../../wasm/match.js";
 
 /** One minute, the longest delay that the core allows. */
 const DELAY_MS_MAX = 60_000;

@@ -9,12 +9,12 @@ import type {
   Timers,
   View,
 } from "../../../pkg/raftarium.js";
-import type { DeepRequired } from "../../core/world/load.js";
 import { driftOf, READ_MODES, readModeName, readModeOf } from "../../text/read-modes.js";
 import { checkField, choiceField, numberField } from "../../ui/fields.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
+import type { DeepRequired } from "../../wasm/load.js";
 
 const REPLICATION_MODES: Record<ReplicationMode, string> = {
   eager: words.all_at_once,

@@ -3,13 +3,13 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/settings.json" with { type: "json" };
 import type { Flaw, Scenario, Timing } from "../../../pkg/raftarium.js";
 import { COMMANDS } from "../../core/commands.js";
-import type { DeepRequired } from "../../core/world/load.js";
 import { flawTitle } from "../../text/flaws.js";
 import { commandButton } from "../../ui/command-button.js";
 import { choiceField, numberField } from "../../ui/fields.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
+import type { DeepRequired } from "../../wasm/load.js";
 
 /** The largest cluster, its spares included. */
 const REPLICAS_MAX = 51;

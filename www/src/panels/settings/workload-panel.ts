@@ -2,12 +2,12 @@
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/settings.json" with { type: "json" };
 import type { Workload } from "../../../pkg/raftarium.js";
-import type { DeepRequired } from "../../core/world/load.js";
 import { numberField } from "../../ui/fields.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { percentOf, ratioOf } from "../../ui/ratio.js";
 import { shared } from "../../ui/shared.css.js";
+import type { DeepRequired } from "../../wasm/load.js";
 
 export class RaftWorkloadPanel extends Part {
   static override readonly draws = ["frame"] as const;

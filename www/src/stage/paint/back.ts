@@ -4,8 +4,8 @@
  * it has changed; what moves is on a canvas in front.
  */
 import type { FollowerView, PairView, ReplicaView, View } from "../../../pkg/raftarium.js";
-import { configurationOf, standingIn } from "../../core/membership.js";
 import type { Subject } from "../../core/subject.js";
+import { configurationOf, standingIn } from "../../wasm/membership.js";
 import type { Brush } from "./brush.js";
 import type { Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";

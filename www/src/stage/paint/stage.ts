@@ -4,11 +4,11 @@
  * knows where everything is, has no loop and no clock of its own, and keeps only the last frame.
  */
 import type { Notice, View } from "../../../pkg/raftarium.js";
-import { configurationOf } from "../../core/membership.js";
 import { isFollowable } from "../../core/speed.js";
 import type { Subject } from "../../core/subject.js";
 import { pixelRatio, sizeCanvas } from "../../ui/canvas.js";
 import { fontScale } from "../../ui/own-rem.js";
+import { configurationOf } from "../../wasm/membership.js";
 import { BackPainter, type BackPicture } from "./back.js";
 import { Brush } from "./brush.js";
 import { forgetTexts } from "./canvas-text.js";

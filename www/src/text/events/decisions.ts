@@ -19,7 +19,7 @@ import type {
   TransferDecision,
   VoteDecision,
 } from "../../../pkg/raftarium.js";
-import { type Cases, match } from "../../core/match.js";
+import { type Cases, match } from "../../wasm/match.js";
 import { flawStory } from "../flaws.js";
 import { bytesText, replicaName, sentence } from "../names.js";
 import { counted, say } from "../say.js";

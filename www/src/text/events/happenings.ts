@@ -4,8 +4,8 @@ import messages from "../../../../src/text/en/messages.json" with { type: "json"
 import names from "../../../../src/text/en/names.json" with { type: "json" };
 import notices from "../../../../src/text/en/notices.json" with { type: "json" };
 import type { Happening, Letter, Outcome, Place, What } from "../../../pkg/raftarium.js";
-import { type Cases, match } from "../../core/match.js";
-import { PERSON } from "../../core/person.js";
+import { type Cases, match } from "../../wasm/match.js";
+import { PERSON } from "../../wasm/person.js";
 import { actionText } from "../actions.js";
 import { messageName } from "../messages.js";
 import { answerText, clientName, count, operationText, roleName, sentenceCase } from "../names.js";

@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/happenings.json" with { type: "json" 
 import timeline from "../../../../src/text/en/timeline.json" with { type: "json" };
 import type { Action, Simulation } from "../../../pkg/raftarium.js";
 import { Due } from "../../../pkg/raftarium.js";
-import { findMessage } from "../../core/in-flight.js";
+import { findMessage } from "../../wasm/in-flight.js";
 import { actionText } from "../actions.js";
 import { messageText } from "../messages.js";
 import { replicaName, sentence } from "../names.js";

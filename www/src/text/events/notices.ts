@@ -2,8 +2,8 @@
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/notices.json" with { type: "json" };
 import type { Endpoint, LossCause, Notice, TraceEvent, Voided } from "../../../pkg/raftarium.js";
-import { type Cases, match, type Tag, tagOf } from "../../core/match.js";
-import { PERSON } from "../../core/person.js";
+import { type Cases, match, type Tag, tagOf } from "../../wasm/match.js";
+import { PERSON } from "../../wasm/person.js";
 import { actionText, actionWeight, type Weight } from "../actions.js";
 import { messageName } from "../messages.js";
 import {

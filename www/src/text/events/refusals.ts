@@ -1,7 +1,7 @@
 /** Why a replica refuses a message: no correct replica would send it. */
 import words from "../../../../src/text/en/refusals.json" with { type: "json" };
 import type { Position, Refusal } from "../../../pkg/raftarium.js";
-import { type Cases, match } from "../../core/match.js";
+import { type Cases, match } from "../../wasm/match.js";
 import { bytesText, count, replicaName } from "../names.js";
 import { say } from "../say.js";
 

@@ -1,8 +1,8 @@
 /** One sentence for each property that can be broken. */
 import words from "../../../../src/text/en/properties.json" with { type: "json" };
 import type { EntryView, Lacking, Ratchet, View, Violation } from "../../../pkg/raftarium.js";
-import { type Cases, match } from "../../core/match.js";
-import { PERSON } from "../../core/person.js";
+import { type Cases, match } from "../../wasm/match.js";
+import { PERSON } from "../../wasm/person.js";
 import { clientName, datum, replicaName, replicaNames, sentenceCase } from "../names.js";
 import { say } from "../say.js";
 

@@ -1,6 +1,6 @@
 /** Where the messages in flight are on the stage, in one frame. */
 import { MessageField } from "../../../../pkg/raftarium.js";
-import { countMessages, type InFlight, readMessages } from "../../../core/in-flight.js";
+import { countMessages, type InFlight, readMessages } from "../../../wasm/in-flight.js";
 import type { Disc, Layout } from "../layout.js";
 import { type Spot, spotOnTrack } from "./tracks.js";
 

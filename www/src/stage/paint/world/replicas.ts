@@ -10,9 +10,9 @@ import type {
   ReplicaView,
   RoleKind,
 } from "../../../../pkg/raftarium.js";
-import { halvesOf, isJoint, standingIn } from "../../../core/membership.js";
 import type { Held } from "../../../core/world/details.js";
 import { say } from "../../../text/say.js";
+import { halvesOf, isJoint, standingIn } from "../../../wasm/membership.js";
 import type { Brush } from "../brush.js";
 import { TEXT_MIN } from "../canvas-text.js";
 import { type Disc, type Layout, NAMED_INSIDE, type Seat, TERM_INSIDE } from "../layout.js";

@@ -1,5 +1,5 @@
 /** What can go wrong between the page and its core, and how the kinds are told apart. */
-import type { SimulationError } from "../../../pkg/raftarium.js";
+import type { SimulationError } from "../../pkg/raftarium.js";
 
 /** No world to ask: not yet, or no longer. The message says which. */
 export class NoWorldError extends Error {

@@ -2,7 +2,7 @@
 
 import type { MessageKind } from "../../pkg/raftarium.js";
 import { MessageField } from "../../pkg/raftarium.js";
-import { messageKinds } from "./world/load.js";
+import { messageKinds } from "./load.js";
 
 /** A message in flight. */
 export interface InFlight {
