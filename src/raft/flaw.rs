@@ -1,8 +1,8 @@
-//! Rules that can be broken on purpose, one at a time.
+//! Rules that can be broken on purpose.
 //!
 //! A checker that has never found anything proves nothing, and the best lesson about a rule is
-//! to take it away and watch. So each flaw is one line at its rule, off unless a scenario asks
-//! for it. A scenario that does is called flawed wherever it is shown.
+//! to take it away and watch. So each flaw is one line at its rule, off unless a scenario or an
+//! action asks for it. Such a world is called flawed wherever it is shown.
 
 use serde::{Deserialize, Serialize};
 
@@ -348,10 +348,83 @@ impl Flaw {
         self.known().caught_by
     }
 
+    fn bit(self) -> u64 {
+        1 << self as u32
+    }
+
     fn known(self) -> &'static Known {
         let known = KNOWN.iter().find(|known| known.flaw == self);
         known.expect("all are known")
     }
+}
+
+/// The rules that are broken now, and those that were. Mending a rule does not undo the damage, so a replica that
+/// has had a flaw can never again assume that its state, or that of its peers, is sound.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Flaws {
+    /// One bit for each flaw.
+    now: u64,
+    ever: u64,
+}
+
+const _: () = assert!(KNOWN.len() <= 64, "each flaw needs a bit");
+
+impl Flaws {
+    /// Raft as in the paper.
+    pub const NONE: Self = Self { now: 0, ever: 0 };
+
+    /// The same flaws, with this rule broken too.
+    #[must_use]
+    pub fn with(self, flaw: Flaw) -> Self {
+        Self {
+            now: self.now | flaw.bit(),
+            ever: self.ever | flaw.bit(),
+        }
+    }
+
+    /// The same flaws, with this rule mended.
+    #[must_use]
+    pub fn without(self, flaw: Flaw) -> Self {
+        Self {
+            now: self.now & !flaw.bit(),
+            ..self
+        }
+    }
+
+    /// Whether this rule is broken now.
+    pub fn has(self, flaw: Flaw) -> bool {
+        self.now & flaw.bit() != 0
+    }
+
+    /// Whether any rule is broken, or was.
+    pub fn any_ever(self) -> bool {
+        self.ever != 0
+    }
+
+    /// The rules that are broken now, in the order of [`Flaw::all`].
+    pub fn broken(self) -> impl Iterator<Item = Flaw> {
+        flaws_of(self.now)
+    }
+
+    /// The rules that were broken and are mended now.
+    pub fn mended(self) -> impl Iterator<Item = Flaw> {
+        flaws_of(self.ever & !self.now)
+    }
+}
+
+impl From<Option<Flaw>> for Flaws {
+    fn from(flaw: Option<Flaw>) -> Self {
+        flaw.map_or(Self::NONE, |flaw| Self::NONE.with(flaw))
+    }
+}
+
+/// Takes one step for each bit that is set, so a world without flaws pays nothing.
+fn flaws_of(mut bits: u64) -> impl Iterator<Item = Flaw> {
+    std::iter::from_fn(move || {
+        let flaw = KNOWN.get(bits.trailing_zeros() as usize)?.flaw;
+        bits &= !flaw.bit();
+        Some(flaw)
+    })
 }
 
 #[cfg(test)]

@@ -132,6 +132,13 @@ impl Simulation {
         self.world().idle_flaw().map(str::to_owned)
     }
 
+    /// Why breaking the rule of this name makes no difference as the protocol is set now.
+    #[wasm_bindgen(js_name = whyIdle)]
+    pub fn why_idle(&self, flaw: &str) -> Option<String> {
+        let flaw = crate::flaw::Flaw::by_name(flaw)?;
+        self.timeline.world().why_idle(flaw).map(str::to_owned)
+    }
+
     /// The kind of the next event, if it is due at `until_us` or before.
     #[wasm_bindgen(js_name = nextDue)]
     pub fn next_due(&self, until_us: f64) -> Due {

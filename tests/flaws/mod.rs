@@ -12,6 +12,7 @@
 mod demonstrations;
 mod hunt;
 mod pins;
+mod switching;
 
 use std::collections::BTreeSet;
 

@@ -52,6 +52,8 @@ choice!(Action, "an action" {
     43: LoseEntries { 1: replica, 2: count },
     44: HoldNext { 1: from, 2: to, 3: for_us },
     45: Reseed { 1: seed },
+    46: BreakRule { 1: flaw },
+    47: MendRule { 1: flaw },
 });
 
 names!(UnfinishedWrite, "what a crash leaves of a write" { 0: Lost, 1: Torn, 2: Kept });

@@ -38,9 +38,10 @@ impl Store {
     /// Never: a store has no part that the format can't hold.
     pub fn snapshot(&self) -> Arc<[u8]> {
         let none = SharedMap::default();
-        let clients = match self.bounds.flaw {
-            Some(Flaw::SnapshotWithoutSessions) => &none,
-            _ => self.sessions.clients(),
+        let clients = if self.flaws.has(Flaw::SnapshotWithoutSessions) {
+            &none
+        } else {
+            self.sessions.clients()
         };
         let state = (self.log_time_us, &self.pairs, clients);
         postcard::to_extend(&state, vec![SNAPSHOT_VERSION])
@@ -79,6 +80,7 @@ impl Store {
         .ok_or(NotASnapshot::OutOfBounds)?;
         let store = Self {
             bounds,
+            flaws: bounds.flaw.into(),
             log_time_us,
             pairs: pairs.into_iter().collect(),
             bytes,

@@ -6,7 +6,7 @@ use super::bounds::StoreBounds;
 use super::command::{Answer, Logged, Operation};
 use super::fingerprint;
 use super::session::{OpenSession, Sessions};
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 use crate::map::SharedMap;
 
 /// A pair takes about this many bytes of memory beside its texts, and so does a session.
@@ -18,6 +18,7 @@ const PAIR_BYTES: u64 = 128;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Store {
     pub(super) bounds: StoreBounds,
+    pub(super) flaws: Flaws,
     /// The latest time that a leader has written into the log so far.
     pub(super) log_time_us: u64,
     pub(super) pairs: SharedMap<Arc<str>, Arc<str>>,
@@ -33,8 +34,14 @@ impl Store {
     pub fn new(bounds: StoreBounds) -> Self {
         Self {
             bounds,
+            flaws: bounds.flaw.into(),
             ..Self::default()
         }
+    }
+
+    /// From now on it breaks these rules on purpose, in place of the one that its bounds name.
+    pub fn set_flaws(&mut self, flaws: Flaws) {
+        self.flaws = flaws;
     }
 
     /// About how many bytes of memory it takes.
@@ -61,7 +68,7 @@ impl Store {
         }
         if let Err(answer) = self.sessions.admit(command, sessions_max) {
             let refused = matches!(answer, Answer::Expired | Answer::TooManySessions);
-            if refused || self.bounds.flaw != Some(Flaw::AppliesRetries) {
+            if refused || !self.flaws.has(Flaw::AppliesRetries) {
                 return answer;
             }
         }

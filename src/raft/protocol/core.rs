@@ -17,13 +17,15 @@ use super::types::ids::{LogIndex, Position, ReplicaId, Term};
 use super::types::membership::Membership;
 use super::types::message::{Body, Entry, Message, Payload};
 use super::types::news::ProposalNews;
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 use crate::rng::Pcg32;
 
 /// The part of a replica that no role owns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Core {
     pub(super) config: Config,
+    /// The flaw of the settings, and those that were set while it ran.
+    pub(super) flaws: Flaws,
     /// The contents of the disk, once the writes asked for are done.
     pub(super) durable: Durable,
     /// The configurations in the log, oldest first, with their indices: those that are
@@ -61,6 +63,7 @@ impl Core {
             commit_index: base.0,
             memberships: vec![base],
             promised: durable.promised_ticks,
+            flaws: config.settings.flaw.into(),
             config,
             durable,
             elapsed: 0,
@@ -86,13 +89,13 @@ impl Core {
 
     /// Whether this rule is broken on purpose.
     pub(super) fn breaks(&self, flaw: Flaw) -> bool {
-        self.config.settings.breaks(flaw)
+        self.flaws.has(flaw)
     }
 
     /// Checks what holds at every change of role, unless a rule is broken on purpose: then the
     /// checkers shall find out.
     pub(super) fn assert_sound(&self) {
-        if self.config.settings.flaw.is_some() {
+        if self.flaws.any_ever() {
             return;
         }
         let (term, log) = (self.durable.term, &self.durable.log);
@@ -178,7 +181,7 @@ impl Core {
             term > before.term
                 || before.voted_for.is_none()
                 || before.voted_for == voted_for
-                || self.config.settings.flaw.is_some(), // flaw
+                || self.flaws.any_ever(), // flaw
             "the vote of term {term} was given already"
         );
         if term != before.term {
@@ -199,7 +202,8 @@ impl Core {
         }
         self.durable.log.push(Entry {
             index,
-            term: self.durable.term,
+            // Only a flaw lets a replica forget a term that its log has reached.
+            term: self.durable.term.max(self.durable.log.last().term),
             payload,
         });
         join(&mut effects.write.append, index..index.next());
@@ -220,12 +224,10 @@ impl Core {
 
     /// Takes over entries of which the log may have some, or others in their place.
     fn merge(&mut self, entries: &Entries, effects: &mut Effects) {
-        let flaw = self.config.settings.flaw;
-        let merge = rules::merge(&self.durable.log, entries, flaw);
-        if let Some(flaw) = flaw
-            && merge != rules::merge(&self.durable.log, entries, None)
-        {
-            effects.note_broken(flaw, Rightly::Otherwise {});
+        let decide = |flaws: Flaws| rules::merge(&self.durable.log, entries, flaws);
+        let merge = decide(self.flaws);
+        if self.flaws.any_ever() {
+            effects.note_culprits(self.flaws, Rightly::Otherwise {}, &|it| decide(it) == merge);
         }
         if let Some(index) = merge.truncate_after {
             self.write_truncation(index, effects);
@@ -238,7 +240,12 @@ impl Core {
 
     /// Takes over entries that follow the end of the log.
     fn append_new(&mut self, new: &Entries, effects: &mut Effects) {
-        let after = self.durable.log.last_index();
+        let Position { term, index: after } = self.durable.log.last();
+        // A flaw may accept entries that are older than the end of the log. No log can hold falling terms, so the
+        // replica confirms them without having them, and the checkers report that.
+        if self.flaws.any_ever() && new.first().is_some_and(|first| first.term < term) {
+            return; // flaw
+        }
         self.durable.log.extend(new);
         // A configuration takes effect at once (§6).
         if new.may_have_memberships() {
@@ -255,7 +262,7 @@ impl Core {
     /// Cuts off the end of the durable log, and the configurations in it (§6).
     fn write_truncation(&mut self, after: LogIndex, effects: &mut Effects) {
         assert!(
-            after >= self.commit_index || self.config.settings.flaw.is_some(), // flaw
+            after >= self.commit_index || self.flaws.any_ever(), // flaw
             "a committed entry is never taken away"
         );
         self.durable.log.truncate_after(after);
@@ -264,7 +271,9 @@ impl Core {
             effects.note_broken(Flaw::ChangeNotRolledBack, Rightly::Otherwise {}); // flaw
         }
         if rolled_back {
-            self.memberships.retain(|(index, _)| *index <= after);
+            // The first configuration comes from before the log. It stays even if a flaw cuts into the snapshot.
+            let kept = after.max(self.memberships[0].0);
+            self.memberships.retain(|(index, _)| *index <= kept);
         }
         effects.write.truncate_after = Some(after);
     }
@@ -430,8 +439,7 @@ impl Core {
 
     /// Whether these replicas agree in a quorum of the configuration in force.
     pub(super) fn is_quorum(&self, agrees: impl FnMut(ReplicaId) -> bool) -> bool {
-        self.membership()
-            .is_quorum_by(self.config.settings.flaw, agrees)
+        self.membership().is_quorum_by(self.flaws, agrees)
     }
 
     /// Whether one replica alone might be a quorum, by whatever rule: not among three voters.
@@ -441,8 +449,7 @@ impl Core {
 
     /// The highest value that a quorum of the configuration in force has reached.
     pub(super) fn agreed<T: Copy + Ord + Default>(&self, reached: impl FnMut(ReplicaId) -> T) -> T {
-        self.membership()
-            .agreed_by(self.config.settings.flaw, reached)
+        self.membership().agreed_by(self.flaws, reached)
     }
 
     /// Whether it has a vote in the configuration in force, or in the one that holds

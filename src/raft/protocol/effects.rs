@@ -14,7 +14,7 @@ use super::types::ids::{LogIndex, ReplicaId};
 use super::types::membership::Membership;
 use super::types::message::Message;
 use super::types::news::{ChangeEnd, ProposalNews};
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 
 /// An event that happens to a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,6 +120,26 @@ impl Effects {
     /// whoever asks.
     pub(super) fn note_broken(&mut self, flaw: Flaw, rightly: Rightly) {
         self.decisions.push(Decision::Broken { flaw, rightly });
+    }
+
+    /// Notes the flaws that a decision is due to: those that are left when every flaw is mended without which the
+    /// decision stays the same.
+    pub(super) fn note_culprits(
+        &mut self,
+        mut flaws: Flaws,
+        rightly: Rightly,
+        stays: &dyn Fn(Flaws) -> bool,
+    ) {
+        if stays(Flaws::NONE) {
+            return;
+        }
+        for flaw in flaws.broken() {
+            if stays(flaws.without(flaw)) {
+                flaws = flaws.without(flaw);
+            } else {
+                self.note_broken(flaw, rightly);
+            }
+        }
     }
 
     /// Empties it, but keeps the memory that it took.

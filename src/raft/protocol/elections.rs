@@ -9,7 +9,7 @@ use super::role::Role;
 use super::rules::{self, Candidacy, Voter};
 use super::types::ids::{Position, ReplicaId, Term};
 use super::types::message::{Body, VotePurpose};
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 
 impl Replica {
     /// Why it does, or does not, start an election, if a promise binds it for this many more
@@ -161,9 +161,11 @@ impl Replica {
             term: core.durable.term,
             voted_for: core.durable.voted_for,
             last_log: core.durable.log.last(),
-            flaw: core.settings().flaw,
+            flaw: None,
         };
-        let decision = rules::decide_vote(&voter, candidate, term, last_log, purpose);
+        let decide =
+            |flaws| rules::decide_vote(&voter.breaking(flaws), candidate, term, last_log, purpose);
+        let decision = decide(core.flaws);
         effects.decisions.push(Decision::Vote {
             candidate,
             term,
@@ -171,15 +173,9 @@ impl Replica {
             decision,
         });
 
-        if let Some(flaw) = voter.flaw {
-            let unbroken = Voter {
-                flaw: None,
-                ..voter
-            };
-            let right = rules::decide_vote(&unbroken, candidate, term, last_log, purpose);
-            if right != decision {
-                effects.note_broken(flaw, Rightly::Vote(right));
-            }
+        if core.flaws.any_ever() {
+            let rightly = Rightly::Vote(decide(Flaws::NONE));
+            effects.note_culprits(core.flaws, rightly, &|it| decide(it) == decision);
         }
 
         let granted = decision == VoteDecision::Granted;
@@ -243,14 +239,9 @@ impl Replica {
                 }
             }
             Role::Candidate(it) => {
-                if let Some(flaw) = self.core.settings().flaw
-                    && !self
-                        .core
-                        .membership()
-                        .is_quorum(|id| it.votes.contains(&id))
-                {
-                    effects.note_broken(flaw, Rightly::Otherwise {});
-                }
+                let membership = self.core.membership();
+                let wins = |flaws| membership.is_quorum_by(flaws, |id| it.votes.contains(&id));
+                effects.note_culprits(self.core.flaws, Rightly::Otherwise {}, &wins); // flaw
                 self.role.become_leader(&mut self.core);
                 self.as_leader(effects, Leader::take_office);
             }

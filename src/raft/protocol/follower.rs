@@ -10,7 +10,7 @@ use super::rules;
 use super::types::entries::Entries;
 use super::types::ids::{LogIndex, Position, ReplicaId};
 use super::types::message::Body;
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 
 /// The state that only a follower has.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,12 +42,11 @@ pub(super) fn on_append_entries(
     } = append;
     // Any answer promises, also one that rejects: it is the leader that is heard.
     let promised_ticks = core.promise(effects);
-    let decision = rules::decide_match(&core.durable.log, prev_log, core.settings().flaw);
-    if let Some(flaw) = core.settings().flaw {
-        let right = rules::decide_match(&core.durable.log, prev_log, None);
-        if right != decision {
-            effects.note_broken(flaw, Rightly::Match(right));
-        }
+    let decide = |flaws: Flaws| rules::decide_match(&core.durable.log, prev_log, flaws);
+    let decision = decide(core.flaws);
+    if core.flaws.any_ever() {
+        let rightly = Rightly::Match(decide(Flaws::NONE));
+        effects.note_culprits(core.flaws, rightly, &|it| decide(it) == decision);
     }
     let (conflict_term, conflict_index) = match decision {
         MatchDecision::Matched => {

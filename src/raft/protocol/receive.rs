@@ -19,6 +19,7 @@ use crate::flaw::Flaw;
 impl Replica {
     pub(super) fn receive(&mut self, message: &Message, effects: &mut Effects) {
         let receiver = Receiver {
+            flawed: self.core.flaws.any_ever(),
             config: &self.core.config,
             durable: &self.core.durable,
             leader: self.leader(),

@@ -143,6 +143,8 @@ pub(super) struct Receiver<'a> {
     /// The leader of this term, as far as it is known.
     pub(super) leader: Option<ReplicaId>,
     pub(super) commit_index: LogIndex,
+    /// Whether a rule is broken on purpose, or was.
+    pub(super) flawed: bool,
 }
 
 impl Receiver<'_> {
@@ -294,7 +296,7 @@ impl Receiver<'_> {
     fn check_content(&self, prev_log: Position, entries: &Entries) -> Result<(), Refusal> {
         let log = &self.durable.log;
         let last_index = log.last_index();
-        if prev_log.index >= last_index || self.config.settings.flaw.is_some() {
+        if prev_log.index >= last_index || self.flawed {
             return Ok(()); // flaw
         }
         let overlap = entries.iter().take_while(|entry| entry.index <= last_index);

@@ -21,6 +21,7 @@ use super::types::membership::Membership;
 use super::types::message::Body;
 use super::types::news::ChangeStage;
 use super::types::start::{self, StartError};
+use crate::flaw::Flaws;
 use crate::rng::Pcg32;
 
 /// One replica of a Raft cluster: a deterministic state machine that is told what
@@ -47,7 +48,7 @@ impl Replica {
     }
 
     /// The same with whatever is on the disk: the checkers' tests need replicas that no right
-    /// one can become.
+    /// one can become, and a broken rule may have left such a disk behind.
     #[doc(hidden)]
     pub fn unchecked(config: Config, durable: Durable, rng: Pcg32) -> Self {
         Self {
@@ -99,7 +100,17 @@ impl Replica {
         self.core.rng = rng;
     }
 
+    /// From now on it breaks these rules on purpose, in place of the one that its settings name.
+    pub fn set_flaws(&mut self, flaws: Flaws) {
+        self.core.flaws = flaws;
+    }
+
     // Questions from outside.
+
+    /// The rules that it breaks on purpose, and those that it once broke.
+    pub fn flaws(&self) -> Flaws {
+        self.core.flaws
+    }
 
     /// Its name.
     pub fn id(&self) -> ReplicaId {
@@ -462,6 +473,11 @@ impl Replica {
         }
         let core = &mut self.core;
         let before = std::mem::replace(&mut core.config.settings, settings);
+        let flaw = core.settings().flaw;
+        if flaw != before.flaw {
+            let mended = before.flaw.map_or(core.flaws, |it| core.flaws.without(it));
+            core.flaws = flaw.map_or(mended, |it| mended.with(it));
+        }
         if let Role::Leader(leader) = &mut self.role {
             core.timeout = core.settings().heartbeat_ticks;
             if core.settings().lease != before.lease {

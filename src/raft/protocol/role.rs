@@ -120,7 +120,7 @@ impl Role {
         core.assert_sound();
         let (last, term) = (core.durable.log.last(), core.durable.term);
         assert!(
-            last.term < term || core.settings().flaw.is_some(), // flaw
+            last.term < term || core.flaws.any_ever(), // flaw
             "term {term} has a leader already, who wrote entry {last}"
         );
         *self = Self::Leader(Leader::new(core));

@@ -15,7 +15,7 @@
 //! assert_eq!(decision, VoteDecision::LogOutOfDate { ours: at(3, 9), theirs: at(2, 70) });
 //! ```
 //!
-//! `flaw` is a rule that is broken on purpose (see [`crate::flaw`]); with `None` each is as in
+//! `flaws` are rules that are broken on purpose (see [`crate::flaw`]); with `None` each is as in
 //! the paper. A line that only a flaw needs ends with `// flaw`.
 
 use super::decisions::{CommitDecision, ElectionDecision, MatchDecision, VoteDecision};
@@ -23,7 +23,7 @@ use super::types::entries::Entries;
 use super::types::ids::{LogIndex, Position, ReplicaId, Term};
 use super::types::log::Log;
 use super::types::message::VotePurpose;
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 
 /// How an `AppendEntries` that matches changes the log (Figure 2, receiver's rules 3 and 4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,6 +46,20 @@ pub struct Voter {
     pub last_log: Position,
     /// A rule that is broken on purpose.
     pub flaw: Option<Flaw>,
+}
+
+impl Voter {
+    /// The same voter with these flaws. Its field holds only one, so a voter that votes twice forgets its vote instead.
+    #[must_use]
+    pub fn breaking(self, flaws: Flaws) -> Self {
+        Self {
+            voted_for: self.voted_for.filter(|_| !flaws.has(Flaw::VotesTwice)),
+            flaw: flaws
+                .has(Flaw::IgnoresOlderLog)
+                .then_some(Flaw::IgnoresOlderLog),
+            ..self
+        }
+    }
 }
 
 /// §5.2: one vote a term, first come first served; §5.4.1: only for a candidate
@@ -82,7 +96,7 @@ pub fn decide_vote(
 
 /// §5.3: the consistency check of `AppendEntries`. What was compacted is committed,
 /// and so it is the leader's too (§5.4).
-pub fn decide_match(log: &Log, prev_log: Position, flaw: Option<Flaw>) -> MatchDecision {
+pub fn decide_match(log: &Log, prev_log: Position, flaws: impl Into<Flaws>) -> MatchDecision {
     if prev_log.index < log.base().index {
         return MatchDecision::Matched;
     }
@@ -92,7 +106,7 @@ pub fn decide_match(log: &Log, prev_log: Position, flaw: Option<Flaw>) -> MatchD
             last_index: log.last_index(),
         };
     };
-    let unchecked = flaw == Some(Flaw::NoMatchCheck); // flaw
+    let unchecked = flaws.into().has(Flaw::NoMatchCheck); // flaw
     if term == prev_log.term || unchecked {
         return MatchDecision::Matched;
     }
@@ -107,8 +121,9 @@ pub fn decide_match(log: &Log, prev_log: Position, flaw: Option<Flaw>) -> MatchD
 
 /// Figure 2, `AppendEntries` rules 3 and 4: only an entry that conflicts (same
 /// index, other term) takes away what follows it.
-pub fn merge(log: &Log, entries: &Entries, flaw: Option<Flaw>) -> Merge {
-    let keeps_conflicts = flaw == Some(Flaw::KeepsConflicts); // flaw
+pub fn merge(log: &Log, entries: &Entries, flaws: impl Into<Flaws>) -> Merge {
+    let flaws = flaws.into();
+    let keeps_conflicts = flaws.has(Flaw::KeepsConflicts); // flaw
     let known = entries
         .iter()
         .take_while(|entry| {
@@ -121,7 +136,7 @@ pub fn merge(log: &Log, entries: &Entries, flaw: Option<Flaw>) -> Merge {
         .get(known)
         .filter(|first| first.index <= log.last_index())
         .map(|first| first.index.previous());
-    if flaw == Some(Flaw::StaleAppendTruncates) && known == entries.len() {
+    if flaws.has(Flaw::StaleAppendTruncates) && known == entries.len() {
         truncate_after = entries.last().map(|last| last.index); // flaw
     }
     Merge {
@@ -139,7 +154,7 @@ pub fn decide_commit(
     log: &Log,
     current: Term,
     commit_index: LogIndex,
-    flaw: Option<Flaw>,
+    flaws: impl Into<Flaws>,
 ) -> CommitDecision {
     if to <= commit_index {
         return CommitDecision::NoQuorum {
@@ -147,7 +162,7 @@ pub fn decide_commit(
         };
     }
     let term = log.term_at(to).unwrap_or_default();
-    let counts_older = flaw == Some(Flaw::CommitsOlderTerm); // flaw
+    let counts_older = flaws.into().has(Flaw::CommitsOlderTerm); // flaw
     if term != current && !counts_older {
         return CommitDecision::OlderTerm {
             index: to,

@@ -4,7 +4,7 @@ use crate::sim::scenario::action::Action;
 use crate::sim::scenario::{ScenarioError, echo};
 
 /// The name of each action, in the order of their [tags](Action::tag), and the group to which it belongs.
-const ACTIONS: [(&str, &str); 46] = [
+const ACTIONS: [(&str, &str); 48] = [
     ("tick", ""),
     ("deliver", ""),
     ("drop", ""),
@@ -51,6 +51,8 @@ const ACTIONS: [(&str, &str); 46] = [
     ("lose_entries", ""),
     ("hold_next", ""),
     ("reseed", ""),
+    ("break_rule", ""),
+    ("mend_rule", ""),
 ];
 
 /// Whether an action has this name, or belongs to the group of this name.

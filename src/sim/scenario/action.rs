@@ -11,6 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use super::settings::{
     DiskSettings, LinkQuality, Protocol, ReadMode, SnapshotSettings, Timers, Workload,
 };
+use crate::flaw::Flaw;
 use crate::kv::{ClientId, Operation};
 use crate::raft::ReplicaId;
 
@@ -345,6 +346,16 @@ pub enum Action {
         /// The new seed; at most 2^53 − 1.
         seed: u64,
     },
+    /// All replicas break a rule on purpose, until it is mended. Several rules can be broken at once.
+    BreakRule {
+        /// As `flaw` in a scenario.
+        flaw: Flaw,
+    },
+    /// All replicas keep a broken rule again. Damage that was done remains.
+    MendRule {
+        /// As `flaw` in a scenario.
+        flaw: Flaw,
+    },
 }
 
 impl Action {
@@ -406,6 +417,8 @@ impl Action {
             Self::LoseEntries { .. } => 43,
             Self::HoldNext { .. } => 44,
             Self::Reseed { .. } => 45,
+            Self::BreakRule { .. } => 46,
+            Self::MendRule { .. } => 47,
         }
     }
 }

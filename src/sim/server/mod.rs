@@ -28,9 +28,10 @@ use super::scenario::{
 };
 use super::schedule::Alarm;
 use super::view::{RoleKind, Status};
+use crate::flaw::Flaws;
 use crate::raft::{
-    Body, Config, Durable, Input, Lease, Membership, Message, ReplicaId, Replication, Role,
-    Settings, Term,
+    Body, Config, Durable, Input, Lease, Membership, Message, Replica, ReplicaId, Replication,
+    Role, Settings, Term,
 };
 use crate::rng::Pcg32;
 
@@ -45,6 +46,8 @@ pub(super) struct Server {
     protocol: Protocol,
     timers: Timers,
     snapshots: SnapshotSettings,
+    /// Flaws are in the program, so they outlive a crash.
+    flaws: Flaws,
     /// Everything that a crash takes; `None` while it is dead.
     volatile: Option<Volatile>,
     /// How often it has been restarted.
@@ -108,6 +111,7 @@ pub(super) enum ServerInput {
     SetTimers(Timers),
     SetSnapshots(SnapshotSettings),
     Reseed(u64),
+    SetFlaws(Flaws),
 }
 
 impl Server {
@@ -120,6 +124,7 @@ impl Server {
             protocol: scenario.protocol,
             timers: scenario.timing.timers(),
             snapshots: scenario.snapshots,
+            flaws: scenario.flaw.into(),
             volatile: None,
             restarts: 0,
             wiped: false,
@@ -210,6 +215,7 @@ impl Server {
                 self.configure();
             }
             ServerInput::Reseed(seed) => self.reseed(seed),
+            ServerInput::SetFlaws(flaws) => self.set_flaws(flaws),
         }
     }
 
@@ -224,7 +230,17 @@ impl Server {
             membership: Membership::of_voters(founders.filter(|&id| id != self.id || !self.wiped)),
             settings: self.settings(),
         };
-        self.volatile = Some(Volatile::new(config, &self.disk, &self.scenario, rng));
+        let durable = self.disk.durable.clone();
+        let store = self.store_from(durable.snapshot.as_ref());
+        let mut replica = if self.flaws.any_ever() {
+            // A broken rule may have left a disk that no correct replica writes. That is for the checkers to report.
+            Replica::unchecked(config, durable, rng)
+        } else {
+            Replica::new(config, durable, rng)
+                .unwrap_or_else(|fault| unreachable!("a correct replica wrote this disk: {fault}"))
+        };
+        replica.set_flaws(self.flaws);
+        self.volatile = Some(Volatile::new(replica, store));
         out.fact(self, Fact::Started);
     }
 
@@ -382,7 +398,16 @@ impl Server {
             chunk_bytes: count(self.snapshots.chunk_bytes),
             catch_up_bytes: u64::from(self.snapshots.catch_up_bytes),
             uncommitted_bytes_max: count(uncommitted_bytes_max),
-            flaw: self.scenario.flaw,
+            // The settings have room for one flaw only: see `set_flaws`.
+            flaw: None,
+        }
+    }
+
+    fn set_flaws(&mut self, flaws: Flaws) {
+        self.flaws = flaws;
+        if let Some(volatile) = &mut self.volatile {
+            volatile.replica.set_flaws(flaws);
+            volatile.store.set_flaws(flaws);
         }
     }
 

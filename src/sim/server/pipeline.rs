@@ -45,7 +45,7 @@ impl Server {
         let flaw = Flaw::SendsBeforeWrite;
         let effects = &mut pending.effects;
         let awaits = !effects.write.is_empty() && !effects.messages.is_empty();
-        if self.scenario.flaw == Some(flaw) && awaits {
+        if self.flaws.has(flaw) && awaits {
             let rightly = Rightly::Otherwise {}; // flaw
             effects.decisions.push(Decision::Broken { flaw, rightly }); // flaw
         }
@@ -76,7 +76,7 @@ impl Server {
         if pending.is_empty() {
             return self.spare.put(pending);
         }
-        if self.scenario.flaw == Some(Flaw::SendsBeforeWrite) {
+        if self.flaws.has(Flaw::SendsBeforeWrite) {
             out.fact(self, Fact::Released { step: pending.step });
             self.send(&mut pending, out);
         }
@@ -178,7 +178,7 @@ impl Server {
         };
         // Kept in release builds, in which campaigns are run.
         assert!(
-            self.scenario.flaw.is_some() || account(disk) == account(belief),
+            self.flaws.any_ever() || account(disk) == account(belief),
             "the disk of {} differs from its memory: {:?} and {:?}",
             self.id,
             account(disk),

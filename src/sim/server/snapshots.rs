@@ -6,14 +6,27 @@ use crate::kv::Store;
 use crate::raft::{Compact, CompactDecision, Input, LogIndex, Snapshot};
 
 impl Server {
+    /// The store that a snapshot holds, or an empty one.
+    pub(super) fn store_from(&self, snapshot: Option<&Snapshot>) -> Store {
+        // The snapshot may have been written with other flaws than those of now, so it is read without any.
+        let mut bounds = self.scenario.store_bounds();
+        bounds.flaw = None;
+        let mut store = match snapshot {
+            Some(snapshot) => Store::restore(&snapshot.data, bounds)
+                .expect("a store with the same bounds wrote it"),
+            None => Store::new(bounds),
+        };
+        store.set_flaws(self.flaws);
+        store
+    }
+
     /// The store starts anew from the leader's snapshot.
     pub(super) fn restore(&mut self, snapshot: &Snapshot, out: &mut impl Output) {
-        let bounds = self.scenario.store_bounds();
+        let store = self.store_from(Some(snapshot));
         let Some(volatile) = &mut self.volatile else {
             return;
         };
-        volatile.store = Store::restore(&snapshot.data, bounds)
-            .expect("a snapshot comes as it was sent, and all replicas have the same bounds");
+        volatile.store = store;
         volatile.last_applied = snapshot.last.index;
         volatile.applied_bytes = 0;
         let last = snapshot.last;

@@ -4,16 +4,13 @@ use std::collections::VecDeque;
 
 use litemap::LiteMap;
 
-use super::disk::Disk;
 use super::output::{Pending, Reply, ReplyKind, RoleSummary};
 use super::reads::Read;
 use super::requests::{Owed, Waiting};
 use crate::kv::{ClientId, Store};
 use crate::raft::{
-    Config, Decision, Effects, ElectionDecision, Input, LogIndex, Replica, Role, VoteDecision,
+    Decision, Effects, ElectionDecision, Input, LogIndex, Replica, Role, VoteDecision,
 };
-use crate::rng::Pcg32;
-use crate::sim::scenario::Scenario;
 use crate::sim::scenario::action::MessageId;
 use crate::sim::view::{DecisionView, RoleKind};
 
@@ -70,21 +67,7 @@ pub(in crate::sim) struct Latest {
 }
 
 impl Volatile {
-    pub(super) fn new(config: Config, disk: &Disk, scenario: &Scenario, rng: Pcg32) -> Self {
-        let durable = disk.durable.clone();
-        let bounds = scenario.store_bounds();
-        let store = match &durable.snapshot {
-            Some(snapshot) => {
-                Store::restore(&snapshot.data, bounds).expect("the disk holds what was written")
-            }
-            None => Store::new(bounds),
-        };
-        let replica = Replica::new(config, durable, rng).unwrap_or_else(|fault| {
-            unreachable!(
-                "a scenario is checked, and a disk was written by a replica, or is corrupt and \
-                 starts none: {fault}"
-            )
-        });
+    pub(super) fn new(replica: Replica, store: Store) -> Self {
         Self {
             store,
             last_applied: replica.commit_index(),

@@ -17,6 +17,7 @@ pub use messages::{BodyView, ClientBodyView, MessageDetail, MessageKind, Message
 
 use super::property::violation::Violation;
 use super::scenario::{Protocol, SnapshotSettings, Timers, Workload};
+use crate::flaw::Flaw;
 use crate::kv::{Answer, ClientId, Command, Logged, Operation};
 use crate::raft::{Decision, Entry, LogIndex, Membership, Payload, ReplicaId, Term};
 
@@ -53,6 +54,10 @@ pub struct View {
     pub violation: Option<Violation>,
     /// The broken properties at which the world went on, as each was broken first.
     pub broken: Vec<Violation>,
+    /// The rules that are broken on purpose now.
+    pub flaws: Vec<Flaw>,
+    /// The rules that were broken and are mended now. Their damage may remain.
+    pub mended_flaws: Vec<Flaw>,
 }
 
 /// One replica at one moment.

@@ -164,10 +164,8 @@ fn by_leader(
     let holding: Vec<ReplicaId> = voters.iter().copied().filter(|&it| holds(it)).collect();
     let lacking = lacking(membership, holds);
     let decision = replica.commit_decision();
-    let broken = replica.config().settings.flaw.and_then(|_| {
-        let volatile = world.server(id).volatile()?;
-        latest_broken(volatile, |it| matches!(it, Rightly::Commit(_)))
-    });
+    let volatile = world.server(id).volatile();
+    let broken = volatile.and_then(|it| latest_broken(it, |it| matches!(it, Rightly::Commit(_))));
     let about = capital(&entry(index, term));
     if lacking.is_empty() {
         return of_an_older_term(replica, &about, &holding)

@@ -111,11 +111,10 @@ fn if_it_came_now(server: &Server, message: &Message) -> Why {
     let (to, replica) = (server.id(), &volatile.replica);
     let (term, current) = (message.term, replica.term());
     // Where a rule is broken, the replica itself may fail, and a copy of it would do so here.
-    let effects = if replica.config().settings.flaw.is_none() {
-        let mut copy = replica.clone();
-        copy.step(Input::Receive(message.clone()))
-    } else {
+    let effects = if replica.flaws().any_ever() {
         by_rules(server, message)
+    } else {
+        replica.clone().step(Input::Receive(message.clone()))
     };
     if let Some(refusal) = effects.refused {
         return Why::new(format!(
@@ -223,7 +222,7 @@ fn by_rules(server: &Server, message: &Message) -> Effects {
         return effects;
     };
     let replica = &volatile.replica;
-    let flaw = replica.config().settings.flaw;
+    let flaws = replica.flaws();
     match message.body {
         RaftBody::RequestVote { last_log, purpose } => {
             let later = message.term > replica.term();
@@ -231,8 +230,9 @@ fn by_rules(server: &Server, message: &Message) -> Effects {
                 term: replica.term().max(message.term),
                 voted_for: replica.voted_for().filter(|_| !later),
                 last_log: replica.log().last(),
-                flaw,
-            };
+                flaw: None,
+            }
+            .breaking(flaws);
             let candidate = message.from;
             let decision = rules::decide_vote(&voter, candidate, message.term, last_log, purpose);
             effects.decisions.push(Decision::Vote {
@@ -243,7 +243,7 @@ fn by_rules(server: &Server, message: &Message) -> Effects {
             });
         }
         RaftBody::AppendEntries { prev_log, .. } if message.term >= replica.term() => {
-            let decision = rules::decide_match(replica.log(), prev_log, flaw);
+            let decision = rules::decide_match(replica.log(), prev_log, flaws);
             if decision != MatchDecision::Matched {
                 effects.decisions.push(Decision::Match {
                     leader: message.from,

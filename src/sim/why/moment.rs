@@ -311,18 +311,22 @@ fn decided(
     decisions.find(|it| it.at_us == at_us && is(&it.decision))
 }
 
-/// The rule that was broken last, by whichever replica. The store's own rules are no replica's
-/// decisions: of them only the scenario tells.
+/// The rule that was broken last, by whichever replica. Of several flaws, those come first that are known to
+/// break the property at which the world stopped. The store's flaws leave no decision, so only the world knows them.
 fn broken_anywhere(world: &World) -> Option<String> {
     let running = world.servers.iter().filter_map(|it| it.volatile());
     let all = running.flat_map(|it| &it.decisions);
-    let broken_ones = all.filter_map(|it| match it.decision {
+    let decided = all.filter_map(|it| match it.decision {
         Decision::Broken { flaw, rightly } => Some((it.at_us, flaw, rightly)),
         _ => None,
     });
-    let latest = broken_ones.max_by_key(|&(at_us, ..)| at_us);
-    let latest = latest.map(|(_, flaw, rightly)| (flaw, rightly));
-    let flaw = world.scenario.flaw;
-    let (flaw, rightly) = latest.or(flaw.map(|flaw| (flaw, Rightly::Otherwise {})))?;
+    let flaws = world.flaws().mended().chain(world.flaws().broken());
+    let suspects = flaws
+        .map(|flaw| (0, flaw, Rightly::Otherwise {}))
+        .chain(decided);
+    let violation = world.violation().or(world.broken().last());
+    let property = violation.map_or("", |it| it.property().name);
+    let (_, flaw, rightly) =
+        suspects.max_by_key(|&(at_us, flaw, _)| (flaw.caught_by().contains(&property), at_us))?;
     Some(broken(flaw, rightly))
 }

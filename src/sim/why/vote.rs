@@ -173,7 +173,7 @@ pub(super) fn would(voter: &Server, candidate: &Replica, pre_vote: bool) -> Stri
     let Some(volatile) = voter.running() else {
         return "it is not running".into();
     };
-    if volatile.replica.config().settings.flaw.is_some() {
+    if volatile.replica.flaws().any_ever() {
         return "no vote yet".into();
     }
     let purpose = if pre_vote {

@@ -40,6 +40,8 @@ pub(super) fn view(world: &World) -> View {
         counters: counters(world),
         violation: world.violation().cloned(),
         broken: world.broken().to_vec(),
+        flaws: world.flaws().broken().collect(),
+        mended_flaws: world.flaws().mended().collect(),
     }
 }
 

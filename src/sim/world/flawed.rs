@@ -1,14 +1,25 @@
 //! Whether a rule that is broken on purpose can make a difference as things are set.
 
 use super::World;
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 use crate::sim::scenario::action::Action;
 use crate::sim::scenario::{ReadMode, TimedAction};
 
 impl World {
-    /// Why the flaw of the scenario makes no difference as the protocol is set now; `None`: it can make one,
-    /// or there is no flaw.
+    /// The rules that are broken on purpose, by the scenario or by an action, and those that were.
+    pub fn flaws(&self) -> Flaws {
+        self.observers.flaws
+    }
+
+    /// Why the broken rule makes no difference as the protocol is set now. `None` if it can make one, or unless
+    /// exactly one rule is broken.
     pub fn idle_flaw(&self) -> Option<&'static str> {
+        let mut broken = self.flaws().broken();
+        self.why_idle(broken.next().filter(|_| broken.next().is_none())?)
+    }
+
+    /// Why breaking this rule makes no difference as the protocol is set now. `None` if it can make one.
+    pub fn why_idle(&self, flaw: Flaw) -> Option<&'static str> {
         // The scenario sees to it itself.
         let chooses = |it: &TimedAction| match it.action {
             Action::Request { reads, .. } => reads.is_some(),
@@ -24,7 +35,7 @@ impl World {
             let mut votes = running.flat_map(|it| it.replica.membership().halves());
             votes.any(|voters| !voters.is_empty() && voters.len().is_multiple_of(2))
         };
-        let (idle, why) = match self.scenario.flaw? {
+        let (idle, why) = match flaw {
             Flaw::PreVoteResetsTimer => (
                 !self.protocol.pre_vote,
                 "pre-vote is off, so no replica asks for one",

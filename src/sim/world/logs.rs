@@ -29,7 +29,7 @@ pub(super) fn logs(world: &World) -> LogsView {
     });
     let newest = newest.unwrap_or(&world.servers[0]);
     let log = log_of(newest);
-    let flawed = world.scenario.flaw.is_some();
+    let flawed = world.flaws().any_ever();
     let differ = compared()
         .filter_map(|other| difference(log, log_of(other), flawed))
         .reduce(|a, b| LogRange {

@@ -9,6 +9,7 @@ use super::capture;
 use super::lease::Leases;
 use super::servers::Servers;
 use super::story::StoryProgress;
+use crate::flaw::Flaws;
 use crate::kv::{Answer, ClientId, Command};
 use crate::raft::{
     Decision, Effects, LogIndex, Message, Payload, QuorumDecision, ReadDecision, ReplicaId,
@@ -50,8 +51,8 @@ pub(in crate::sim) struct Observers {
     pub(super) story: StoryProgress,
     /// The goals, if somebody pursues any. No part of the world's state.
     pub(in crate::sim) pursuit: Option<Box<Pursuit>>,
-    /// Whether a rule is broken on purpose in this world.
-    flawed: bool,
+    /// The rules that are broken on purpose in this world, or were.
+    pub(super) flaws: Flaws,
     /// The event that happens now, and when.
     event: u64,
     now_us: u64,
@@ -74,7 +75,7 @@ impl Observers {
             forgetful: Vec::new(),
             story: StoryProgress::new(&scenario.story),
             pursuit: None,
-            flawed: scenario.flaw.is_some(),
+            flaws: scenario.flaw.into(),
             event: 0,
             now_us: 0,
             notices: VecDeque::new(),
@@ -317,7 +318,7 @@ impl Observers {
     fn on_read(&mut self, read: (ReplicaId, u64), command: &Command, read_index: LogIndex) {
         match self
             .checkers
-            .on_read(read, command, read_index, self.flawed)
+            .on_read(read, command, read_index, self.flaws.any_ever())
         {
             Ok(None) => {}
             Ok(Some(StaleRead {

@@ -3,6 +3,7 @@
 
 use super::resolve::wish;
 use super::{World, wipe};
+use crate::flaw::Flaws;
 use crate::kv::ClientId;
 use crate::raft::ReplicaId;
 use crate::rng::Pcg32;
@@ -114,6 +115,8 @@ impl World {
                 self.step_clients(ClientInput::SetWorkload(*workload));
             }
             Action::Reseed { seed } => self.reseed(*seed),
+            Action::BreakRule { flaw } => self.set_flaws(self.flaws().with(*flaw)),
+            Action::MendRule { flaw } => self.set_flaws(self.flaws().without(*flaw)),
 
             // To a client.
             Action::Request {
@@ -165,6 +168,11 @@ impl World {
             self.timers = timing;
         }
         self.step_each(replica, || ServerInput::SetTimers(timing));
+    }
+
+    fn set_flaws(&mut self, flaws: Flaws) {
+        self.observers.flaws = flaws;
+        self.step_each(None, || ServerInput::SetFlaws(flaws));
     }
 
     /// `self.seed` stays, because a recording begins with it.

@@ -136,6 +136,8 @@ pub(super) fn resolve(world: &World, action: Action, dice: &mut Pcg32) -> Result
         | Action::SetTiming { .. }
         | Action::SetSnapshots { .. }
         | Action::SetWorkload { .. }
+        | Action::BreakRule { .. }
+        | Action::MendRule { .. }
         | Action::Reseed { .. } => action,
     })
 }

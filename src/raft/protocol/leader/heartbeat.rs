@@ -75,7 +75,7 @@ impl Leader {
         let promised_until = (promised_ticks > 0)
             .then(|| self.begun_at(round))
             .flatten()
-            .map(|begun| begun + core.settings().counts_on(promised_ticks));
+            .map(|begun| begun + core.settings().counts_on(promised_ticks, core.flaws));
         let progress = self.followers.get_mut(from)?;
         // A round that was never begun answers nothing.
         progress.round = progress.round.max(round.min(latest));

@@ -79,12 +79,11 @@ impl Leader {
         let index = core.commit_index;
         let no_lease = match self.lease(core) {
             Ok(Some(ticks_left)) => {
-                let settings = core.settings();
-                let handed_over = self.handed_over && settings.breaks(Flaw::LeaseAfterTransfer);
-                if let Some(flaw) = settings.flaw
-                    && (handed_over || flaw == Flaw::LeaseIgnoresDrift)
-                {
-                    effects.note_broken(flaw, Rightly::Otherwise {}); // flaw
+                if self.handed_over {
+                    effects.note_broken(Flaw::LeaseAfterTransfer, Rightly::Otherwise {}); // flaw
+                }
+                if core.breaks(Flaw::LeaseIgnoresDrift) {
+                    effects.note_broken(Flaw::LeaseIgnoresDrift, Rightly::Otherwise {}); // flaw
                 }
                 serve(core, &waiting, index, effects);
                 return (ReadDecision::Lease { index, ticks_left }, goes_on);
@@ -139,11 +138,11 @@ impl Leader {
             return Ok(None);
         }
         // A successor that was told to stand is elected in spite of all promises.
-        let trusts_it = settings.breaks(Flaw::LeaseAfterTransfer); // flaw
+        let trusts_it = core.breaks(Flaw::LeaseAfterTransfer); // flaw
         if self.handed_over && !trusts_it {
             return Err(NoLease::HandedOver);
         }
-        let own = self.clock + settings.counts_on(settings.promises());
+        let own = self.clock + settings.counts_on(settings.promises(), core.flaws);
         let end = core.agreed(|id| match self.followers.get(id) {
             Some(progress) => progress.promised_until,
             None if id == core.id() => own,

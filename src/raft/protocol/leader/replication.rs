@@ -8,7 +8,7 @@ use super::keep::end_catch_up_round;
 use super::progress::{InFlight, Progress, ProgressState};
 use super::snapshots::{send_chunk, start_snapshot};
 use super::{Leader, Leads};
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 use crate::protocol::core::Core;
 use crate::protocol::decisions::{CommitDecision, Decision, ProposalDecision, Rightly};
 use crate::protocol::effects::Effects;
@@ -70,23 +70,23 @@ impl Leader {
 
     /// Why the commit index is where it is.
     pub(in crate::protocol) fn commit_decision(&self, core: &Core) -> CommitDecision {
-        self.commit_decision_by(core.settings().flaw, core)
+        self.commit_decision_by(core.flaws, core)
     }
 
-    /// The same with a flaw in the rules.
-    fn commit_decision_by(&self, flaw: Option<Flaw>, core: &Core) -> CommitDecision {
+    /// The same with flaws in the rules.
+    fn commit_decision_by(&self, flaws: Flaws, core: &Core) -> CommitDecision {
         let own = core.durable.log.last_index();
         let held = |id| match self.followers.get(id) {
             Some(progress) => progress.match_index,
             None => own,
         };
-        decide_commit(core.membership().agreed_by(flaw, held), flaw, core)
+        decide_commit(core.membership().agreed_by(flaws, held), flaws, core)
     }
 
     /// Whether a quorum is a majority of the leader and all its followers.
     pub(super) fn is_simple_majority(&self, core: &Core) -> bool {
         let membership = core.membership();
-        core.settings().flaw.is_none()
+        !core.flaws.any_ever()
             && !membership.is_joint()
             && membership.learners.is_empty()
             && membership.voters.len() == self.followers.len() + 1
@@ -131,24 +131,22 @@ impl Leader {
             counted = (holding == self.majority()).then_some(all_hold);
         }
         let decision = match counted {
-            Some(to) => decide_commit(to, None, core),
+            Some(to) => decide_commit(to, Flaws::NONE, core),
             None => self.commit_decision(core),
         };
-        let right = core.settings().flaw.map(|flaw| {
-            let right = self.commit_decision_by(None, core);
-            (flaw, right)
-        });
         match decision {
             CommitDecision::Advanced { to } => {
+                effects.decisions.push(Decision::Commit { decision });
+                if core.flaws.any_ever() {
+                    let decide = |flaws| self.commit_decision_by(flaws, core);
+                    let rightly = Rightly::Commit(decide(Flaws::NONE));
+                    effects.note_culprits(core.flaws, rightly, &|it| decide(it) == decision);
+                }
                 let new = core.commit_to(to, effects);
                 let log = &core.durable.log;
                 let bytes = log.size_between(new.start.previous(), new.end.previous());
                 let bytes = usize::try_from(bytes).unwrap_or(usize::MAX);
                 self.uncommitted_bytes = self.uncommitted_bytes.saturating_sub(bytes);
-                effects.decisions.push(Decision::Commit { decision });
-                if let Some((flaw, right)) = right.filter(|(_, right)| *right != decision) {
-                    effects.note_broken(flaw, Rightly::Commit(right));
-                }
                 self.after_commit(core, effects)
             }
             CommitDecision::OlderTerm { .. } => {
@@ -316,7 +314,8 @@ impl Leader {
             return;
         }
         let settings = core.settings();
-        let lacking = last_index.0 - progress.match_index.0;
+        // A flaw may have cut the leader's log back behind what a follower holds.
+        let lacking = last_index.0.saturating_sub(progress.match_index.0);
         let at_once = settings.replication == Replication::Eager
             || lacking > settings.entries_max as u64
             || self.recipients(core).contains(&to);
@@ -327,9 +326,9 @@ impl Leader {
 }
 
 /// Whether the commit index advances to what a quorum holds.
-fn decide_commit(agreed: LogIndex, flaw: Option<Flaw>, core: &Core) -> CommitDecision {
+fn decide_commit(agreed: LogIndex, flaws: Flaws, core: &Core) -> CommitDecision {
     let (log, term) = (&core.durable.log, core.durable.term);
-    rules::decide_commit(agreed, log, term, core.commit_index, flaw)
+    rules::decide_commit(agreed, log, term, core.commit_index, flaws)
 }
 
 /// Sends followers what comes next for them, one after the other. Most often all need the same,

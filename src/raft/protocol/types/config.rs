@@ -3,7 +3,7 @@
 
 use super::ids::ReplicaId;
 use super::membership::Membership;
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 
 /// The settings of one replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -251,20 +251,15 @@ impl Settings {
     /// For how many ticks of its own clock a leader may count on a promise of `promised_ticks`,
     /// from the moment when the question set out that it answers. That is less, since one of the
     /// follower's ticks may have been nearly over, and its clock may be faster by the bound.
-    pub(in crate::protocol) fn counts_on(&self, promised_ticks: u32) -> u64 {
+    pub(in crate::protocol) fn counts_on(&self, promised_ticks: u32, flaws: Flaws) -> u64 {
         let Some(Lease { drift_ppm }) = self.lease else {
             return 0;
         };
-        if self.breaks(Flaw::LeaseIgnoresDrift) {
+        if flaws.has(Flaw::LeaseIgnoresDrift) {
             return u64::from(promised_ticks); // flaw
         }
         let whole = u64::from(promised_ticks.saturating_sub(1));
         whole * 1_000_000 / (1_000_000 + u64::from(drift_ppm))
-    }
-
-    /// Whether this rule is broken on purpose.
-    pub(in crate::protocol) fn breaks(&self, flaw: Flaw) -> bool {
-        self.flaw == Some(flaw)
     }
 
     /// Whether replicas that have heard from a leader just now refuse to vote.

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::ids::ReplicaId;
-use crate::flaw::Flaw;
+use crate::flaw::{Flaw, Flaws};
 
 /// A configuration of the cluster: the paper's `C_old` or `C_new`, or on the way
 /// from one to the other the joint `C_old,new`, in which nothing is decided without
@@ -59,20 +59,20 @@ impl Membership {
     /// Whether the replicas for which `agrees` holds are a majority of each half; never if there
     /// are no voters.
     pub fn is_quorum(&self, agrees: impl FnMut(ReplicaId) -> bool) -> bool {
-        self.is_quorum_by(None, agrees)
+        self.is_quorum_by(Flaws::NONE, agrees)
     }
 
     /// The same with a flaw in how votes are counted.
     pub(in crate::protocol) fn is_quorum_by(
         &self,
-        flaw: Option<Flaw>,
+        flaws: Flaws,
         mut agrees: impl FnMut(ReplicaId) -> bool,
     ) -> bool {
-        let counted = self.counted(flaw);
+        let counted = self.counted(flaws);
         !counted.voters.is_empty()
             && counted.halves().all(|half| {
                 let agreeing = half.iter().filter(|&&id| agrees(id)).count();
-                agreeing >= majority(half.len(), flaw)
+                agreeing >= majority(half.len(), flaws)
             })
     }
 
@@ -80,13 +80,13 @@ impl Membership {
     /// a round for a read), if each replica has reached what `reached` says. Zero, the default, if
     /// there are no voters.
     pub fn agreed<T: Copy + Ord + Default>(&self, reached: impl FnMut(ReplicaId) -> T) -> T {
-        self.agreed_by(None, reached)
+        self.agreed_by(Flaws::NONE, reached)
     }
 
     /// The same with a flaw in how votes are counted.
     pub(in crate::protocol) fn agreed_by<T: Copy + Ord + Default>(
         &self,
-        flaw: Option<Flaw>,
+        flaws: Flaws,
         mut reached: impl FnMut(ReplicaId) -> T,
     ) -> T {
         let mut of_half = |half: &BTreeSet<ReplicaId>| {
@@ -103,9 +103,9 @@ impl Membership {
             }
             sort_few(values);
             // The majority-th highest.
-            values[values.len() - majority(values.len(), flaw)]
+            values[values.len() - majority(values.len(), flaws)]
         };
-        let counted = self.counted(flaw);
+        let counted = self.counted(flaws);
         if counted.voters.is_empty() {
             return T::default();
         }
@@ -113,26 +113,22 @@ impl Membership {
     }
 
     /// The configuration by which votes are counted: itself, unless a flaw changes that.
-    fn counted(&self, flaw: Option<Flaw>) -> Cow<'_, Self> {
-        match flaw {
-            Some(Flaw::UnionQuorum) => {
-                Cow::Owned(Self::of_voters(self.halves().flatten().copied()))
-            }
-            Some(Flaw::CountsLearners) => {
-                let with_learners = |half: &BTreeSet<ReplicaId>| {
-                    if half.is_empty() {
-                        return BTreeSet::new();
-                    }
-                    half | &self.learners
-                };
-                Cow::Owned(Self {
-                    voters: with_learners(&self.voters),
-                    outgoing: with_learners(&self.outgoing),
-                    learners: BTreeSet::new(),
-                })
-            }
-            _ => Cow::Borrowed(self),
+    fn counted(&self, flaws: Flaws) -> Cow<'_, Self> {
+        let mut counted = Cow::Borrowed(self);
+        if flaws.has(Flaw::UnionQuorum) {
+            counted = Cow::Owned(Self::of_voters(self.halves().flatten().copied()));
         }
+        if flaws.has(Flaw::CountsLearners) {
+            let Self {
+                voters, outgoing, ..
+            } = counted.to_mut();
+            for half in [voters, outgoing] {
+                if !half.is_empty() {
+                    half.extend(&self.learners);
+                }
+            }
+        }
+        counted
     }
 
     /// The configuration that a joint one leads to: without its outgoing half.
@@ -169,8 +165,8 @@ impl Membership {
 }
 
 /// How many of `members` are a majority.
-fn majority(members: usize, flaw: Option<Flaw>) -> usize {
-    if flaw == Some(Flaw::HalfIsMajority) {
+fn majority(members: usize, flaws: Flaws) -> usize {
+    if flaws.has(Flaw::HalfIsMajority) {
         return members.div_ceil(2); // flaw
     }
     members / 2 + 1

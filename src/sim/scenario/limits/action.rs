@@ -30,6 +30,8 @@ pub fn validate_action(action: &Action, replicas: u16) -> Valid {
         | Action::Duplicate { .. }
         | Action::Hold { .. }
         | Action::Release { .. }
+        | Action::BreakRule { .. }
+        | Action::MendRule { .. }
         | Action::HealAll {} => Ok(()),
         Action::Tick { replica: id } => replica("tick.replica", *id, replicas),
         Action::Persist { replica: id } => replica("persist.replica", *id, replicas),
