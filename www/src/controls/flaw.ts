@@ -1,20 +1,14 @@
 /** A rule that is broken on purpose: a strip that says so wherever such a world is shown. */
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
-import type { Flaw } from "../../pkg/raftarium.js";
-import { flawStory, flawText } from "../text/flaws.js";
+import { flawStory, flawsText } from "../text/flaws.js";
 import { say } from "../text/say.js";
+import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
-export class RaftFlaw extends LitElement {
-  static override properties = {
-    flaw: { attribute: false },
-    idle: { attribute: false },
-    told: { attribute: false },
-  };
-  declare flaw: Flaw | undefined;
-  /** Why it makes no difference now; none: it can make one. */
-  declare idle: string | undefined;
+export class RaftFlaw extends Part {
+  static override properties = { told: { attribute: false } };
+  static override readonly draws = ["frame"] as const;
   /** Whether to tell its story here, where nothing else does. */
   declare told: boolean;
 
@@ -38,12 +32,18 @@ export class RaftFlaw extends LitElement {
   ];
 
   override render() {
-    const { flaw, idle, told } = this;
-    if (flaw === undefined) {
+    const { run, frame } = this.controller.state;
+    const text = frame ? flawsText(frame.view) : "";
+    // On a phone the stage makes room for the strip.
+    this.toggleAttribute("shown", text !== "");
+    if (!frame || !text) {
       return nothing;
     }
+    const { told } = this;
+    const stories = frame.view.flaws.map((flaw) => flawStory(flaw)?.story).join(" ");
+    const idle = run?.look((world) => world.idleFlaw());
     return html`<p role="note">
-      <strong>${flawText(flaw)}${told ? "." : nothing}</strong> ${told ? flawStory(flaw)?.story : nothing}
+      <strong>${text}${told ? "." : nothing}</strong> ${told ? stories : nothing}
       ${idle === undefined ? nothing : html`<br />${say(words.no_difference, { reason: idle })}`}
     </p>`;
   }

@@ -7,6 +7,7 @@ import { shared } from "../ui/shared.css.js";
 
 /** The part that shows what came of it, where that is not the stage. On a phone it is out of sight. */
 const SHOWN_IN: Partial<Record<DeedName, string>> = {
+  flaws: "raft-side-panel",
   back: "raft-timeline",
   branch: "raft-branches",
   why: "raft-side-panel",

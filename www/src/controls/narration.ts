@@ -13,7 +13,7 @@ import { Trace } from "../core/time/trace.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { happeningText } from "../text/events/happenings.js";
 import { SORTS, sortOf } from "../text/events/sorts.js";
-import { flawText } from "../text/flaws.js";
+import { flawsText } from "../text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
@@ -201,15 +201,15 @@ export class RaftNarration extends Part {
   }
 
   override render() {
-    const { journal, run, told } = this.controller.state;
-    const flaw = run?.scenario.flaw;
+    const { journal, frame, told } = this.controller.state;
+    const flaws = frame && flawsText(frame.view);
     const lines = told ? [] : journal.filter((line) => line.weight > 0);
     return html`
       <header>
         <h2 id="heading">${words.what_happened}</h2>
         ${checkBox(words.everything, told !== undefined, (on) => this.controller.tell(on ? EVERYTHING : undefined))}
       </header>
-      ${flaw === undefined ? nothing : html`<p class="flaw">${flawText(flaw)}</p>`}
+      ${flaws ? html`<p class="flaw">${flaws}</p>` : nothing}
       ${told ? this.#filters(told) : nothing}
       ${lines.length === 0 && !told ? html`<p class="muted">${words.nothing_yet}</p>` : nothing}
       <ol aria-labelledby="heading">

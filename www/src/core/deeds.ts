@@ -29,6 +29,10 @@ export function perform(name: DeedName, controller: Controller): void {
 }
 
 const DEEDS: Record<DeedName, Deed> = {
+  flaws(controller) {
+    controller.showTab("flaws");
+    return "";
+  },
   crash: withLeader((controller, { id }) => {
     controller.attempt({ crash: { replica: id } });
     controller.play();

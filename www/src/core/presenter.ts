@@ -9,7 +9,7 @@ import { momentText } from "../text/branches.js";
 import { withNotices } from "../text/events/journal.js";
 import { isAlarming, noticeText } from "../text/events/notices.js";
 import { diskFaultText, lossText, violationText } from "../text/events/violations.js";
-import { flawText } from "../text/flaws.js";
+import { flawsText } from "../text/flaws.js";
 import { sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
 import { errorText, isSimulationError } from "../wasm/errors.js";
@@ -130,10 +130,10 @@ export class Presenter implements FrameSink {
 
   #haltAtHarm(view: View, notices: readonly Notice[]): void {
     const { violation } = view;
-    const { flaw } = this.#run.scenario;
     const halt = (harm: string[], end: string) => {
       // A rule that is broken on purpose explains what correct Raft would never do.
-      const message = [...harm, flaw && `${flawText(flaw)}.`, end].filter(Boolean).join(" ");
+      const flaws = flawsText(view);
+      const message = [...harm, flaws && `${flaws}.`, end].filter(Boolean).join(" ");
       this.#controller.pause();
       this.#controller.halted = true;
       this.#controller.fail({ message, code: "stopped" });
@@ -146,7 +146,7 @@ export class Presenter implements FrameSink {
     // Where a broken rule is there to show just that, nobody should miss the moment.
     // At a broken property the world has stopped by itself, or its scenario lets it go on.
     const alarm = notices.findLast((notice) => isAlarming(notice) && !("violated" in notice.what));
-    if (alarm && flaw && this.#isShown && this.#controller.playing) {
+    if (alarm && view.flaws.length > 0 && this.#isShown && this.#controller.playing) {
       halt([noticeText(alarm)], words.is_paused);
     }
   }

@@ -30,7 +30,7 @@ interface Options {
 
 /** As much of the laboratory as the host wants. */
 export function laboratory(controller: Controller, { controls, parts, replaced, lazy }: Options) {
-  const { run, status, failure, givenUp, sight } = controller.state;
+  const { status, failure, givenUp, sight } = controller.state;
   const sided = parts.has("story") || parts.has("narration");
   const full = controls === "all" && hasStage(parts);
   const steps = controls === "steps" || controls === "all";
@@ -42,13 +42,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced, 
     ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>`
     : nothing;
   const said = html`<p class="status" role="status" tabindex="-1">${status}</p>`;
-  const kinds = [
-    "cluster",
-    full ? "full" : "",
-    sided ? "sided" : "",
-    run?.scenario.flaw === undefined ? "" : "flawed",
-    replaced ? "replaced" : "",
-  ];
+  const kinds = ["cluster", full ? "full" : "", sided ? "sided" : "", replaced ? "replaced" : ""];
   return html`<div class=${kinds.filter(Boolean).join(" ")} lang=${language.code} dir="ltr">
     ${
       controls === "all"
@@ -67,7 +61,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced, 
         : nothing
     }
     <div class="stage">
-      <raft-flaw .flaw=${run?.scenario.flaw} .idle=${run?.look((world) => world.idleFlaw())} .told=${!parts.has("story")}></raft-flaw>
+      <raft-flaw .controller=${controller} .told=${!parts.has("story")}></raft-flaw>
       ${
         hasStage(parts)
           ? html`<raft-stage

@@ -95,11 +95,11 @@ export const layout = css`
     .cluster.full raft-stage {
       flex-basis: clamp(19rem, calc(100dvh - 25rem), 36rem);
     }
-    .cluster.full.flawed raft-stage {
+    .cluster.full:has(raft-flaw[shown]) raft-stage {
       flex-basis: clamp(19rem, calc(100dvh - 25.25rem), 36rem);
     }
     /* The banner of a broken rule leaves room for three lines only. */
-    .cluster.full.flawed raft-now {
+    .cluster.full:has(raft-flaw[shown]) raft-now {
       --_story-height: 4.4em;
     }
     /* What went wrong takes the place of the story. */

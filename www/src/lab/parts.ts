@@ -10,4 +10,5 @@ export const PARTS: Partial<Record<PartName, () => Promise<new () => Part>>> = {
   // The tab “Search”.
   // The tab “Rules”: what holds …
   // … and the switches that break a rule.
+  flaws: async () => (await import("./flaws/raft-flaws.js")).RaftFlaws,
 };

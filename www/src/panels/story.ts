@@ -137,20 +137,18 @@ export class RaftStory extends Part {
     if (!run) {
       return nothing;
     }
-    const { title, flaw } = run.scenario;
-    const broken = flaw === undefined ? undefined : flawStory(flaw);
+    const { title } = run.scenario;
+    const flaws = frame?.view.flaws.flatMap((flaw) => flawStory(flaw) ?? []);
     return html`
       <h2>${title || words.your_own_scenario}</h2>
       ${this.#doubt(run)} ${this.#told(run, branches?.shown)}
-      ${
-        broken
-          ? html`<section>
+      ${flaws?.map(
+        (broken) => html`<section>
               <h3>⚠ ${flawText(broken.name)}</h3>
               <p>${broken.story}</p>
               <p class="muted">${say(words.the_rule, { rule: broken.source })}</p>
-            </section>`
-          : nothing
-      }
+            </section>`,
+      )}
       ${this.#actions(run, frame?.view.now_us ?? 0)} ${this.#plot(run)}
     `;
   }

@@ -4,6 +4,7 @@ import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import type { Action, Protocol, Target, Timers, UnfinishedWrite } from "../../pkg/raftarium.js";
 import { type Cases, match } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
+import { flawTitle } from "./flaws.js";
 import {
   clientName,
   count,
@@ -145,6 +146,8 @@ const ACTIONS: Cases<Action, string> = {
       : say(words.set_snapshots, { entries: counted(counts.entries, every_entries) }),
   set_workload: ({ workload: { operations_per_second } }) =>
     say(words.set_workload, { requests: counted(counts.requests, operations_per_second ?? 0) }),
+  break_rule: ({ flaw }) => say(words.break_rule, { flaw: flawTitle(flaw) }),
+  mend_rule: ({ flaw }) => say(words.mend_rule, { flaw: flawTitle(flaw) }),
   reseed: ({ seed }) => say(words.reseed, { seed: String(seed) }),
 };
 

@@ -1,6 +1,6 @@
 /** The rules that are broken on purpose, in words. */
 import words from "../../../src/text/en/failures.json" with { type: "json" };
-import type { Flaw, FlawStory } from "../../pkg/raftarium.js";
+import type { Flaw, FlawStory, View } from "../../pkg/raftarium.js";
 import { flaws } from "../wasm/load.js";
 import { say } from "./say.js";
 
@@ -21,4 +21,17 @@ export function flawTitle(flaw: Flaw): string {
 /** "Bug on purpose: a leader counts copies of entries from older terms". */
 export function flawText(flaw: Flaw): string {
   return say(words.flaw_text, { flaw: flawTitle(flaw) });
+}
+
+/** What marks a world in which a rule is broken, or was. Empty for correct Raft. */
+export function flawsText({ flaws: broken, mended_flaws: mended }: View): string {
+  const [first] = broken;
+  if (first === undefined) {
+    return mended.length > 0 ? words.flaws_mended : "";
+  }
+  const text =
+    broken.length > 1 ? say(words.flaws_text, { count: broken.length }) : flawText(first);
+  return mended.length > 0
+    ? say(words.flaws_and_mended, { flaws: text, count: mended.length })
+    : text;
 }

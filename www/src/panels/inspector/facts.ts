@@ -37,7 +37,6 @@ export function clusterFacts({ view }: Frame, run: RunningWorld, why: TemplateRe
   const { counters, leader, violation, broken } = view;
   const membership = configurationOf(view);
   const fault = diskFaultText(view);
-  const { flaw } = run.scenario;
   const timing = { ...run.scenario.timing, ...view.timing };
   const ticks = (number: number) => duration(number * timing.tick_us);
   return html`
@@ -48,7 +47,7 @@ export function clusterFacts({ view }: Frame, run: RunningWorld, why: TemplateRe
     ${broken.map((it) => html`<p>${say(words.went_on, { violation: violationText(it) })}</p>`)}
     ${fault ? html`<p>${fault}</p>` : nothing}
     <dl class="pairs">
-      ${flaw === undefined ? nothing : wideFact(words.bug_on_purpose, html`<strong>${flaw}</strong>`)}
+      ${view.flaws.length === 0 ? nothing : wideFact(words.bug_on_purpose, html`<strong>${view.flaws.join(", ")}</strong>`)}
       ${counters.stale_reads > 0 ? wideFact(words.stale_reads, html`<strong>${count(counters.stale_reads)}</strong>`) : nothing}
       ${fact(words.leader, leader === undefined ? words.none : replicaName(leader))}
       ${fact(words.replicas, count(view.replicas.length))}

@@ -32,7 +32,7 @@ export class RaftProtocolPanel extends Part {
       return nothing;
     }
     const { protocol, timing, snapshots } = view;
-    return html`${this.#protocol(protocol)} ${this.#timing(timing)} ${this.#snapshots(snapshots)}`;
+    return html`${this.#protocol(protocol)} ${this.#timing(timing)} ${this.#snapshots(snapshots)} ${this.#chance(view.now_us)}`;
   }
 
   #protocol(protocol: DeepRequired<Protocol>) {
@@ -131,6 +131,20 @@ export class RaftProtocolPanel extends Part {
         ${field(words.entries_kept_in_the_log, "retain_entries", 0, 1_000_000)}
         ${field(words.bytes_kept_for_followers_that_lag, "catch_up_bytes", 0, 67_108_864)}
         ${field(words.bytes_in_a_chunk, "chunk_bytes", 1, 1_048_576)}
+      </div>
+    `;
+  }
+
+  #chance(nowUs: number) {
+    const { run, seed: first = 0 } = this.controller;
+    const seed = run?.latest(nowUs, (action) =>
+      "reseed" in action ? action.reseed.seed : undefined,
+    );
+    return html`
+      <h2>${words.chance}</h2>
+      <p class="muted">${words.chance_about}</p>
+      <div class="fields">
+        ${numberField(words.seed_from_here, seed ?? first, { max: Number.MAX_SAFE_INTEGER }, (typed) => this.#attempt({ reseed: { seed: Math.round(typed) } }))}
       </div>
     `;
   }

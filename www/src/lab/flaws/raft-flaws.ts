@@ -1,0 +1,128 @@
+/** One switch for each rule that can be broken while the world runs. */
+import { css, html, nothing } from "lit";
+import { live } from "lit/directives/live.js";
+import controls from "../../../../src/text/en/controls.json" with { type: "json" };
+import words from "../../../../src/text/en/flaws.json" with { type: "json" };
+import type { Flaw, View } from "../../../pkg/raftarium.js";
+import { flawStory } from "../../text/flaws.js";
+import { say } from "../../text/say.js";
+import { panel } from "../../ui/panel.css.js";
+import { Part } from "../../ui/part.js";
+import { shared } from "../../ui/shared.css.js";
+import { GROUP_OF } from "./groups.js";
+
+const FLAWS = Object.keys(GROUP_OF) as Flaw[];
+
+export class RaftFlaws extends Part {
+  static override readonly draws = ["frame"] as const;
+
+  static override styles = [
+    shared,
+    panel,
+    css`
+      :host {
+        padding-block-start: 0;
+      }
+      .buttons {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0.375rem;
+        margin-block-start: 0.5rem;
+      }
+      fieldset {
+        margin: 0.875rem 0 0;
+        padding: 0;
+        border: 0;
+      }
+      legend {
+        padding: 0;
+        font-weight: 650;
+      }
+      .flaw {
+        margin-inline: -0.5rem;
+        padding-inline: 0.375rem;
+        border-inline-start: 2px solid transparent;
+        font-size: 0.8125rem;
+      }
+      .flaw:has(:checked) {
+        border-color: var(--_danger);
+      }
+      label {
+        display: flex;
+        gap: 0.5rem;
+        padding-block: 0.3125rem;
+        cursor: pointer;
+      }
+      label:has(:checked) {
+        font-weight: 650;
+      }
+      input[type="checkbox"] {
+        flex: none;
+        accent-color: var(--_danger);
+      }
+      .flaw p {
+        margin: 0 0 0.375rem 1.625rem;
+      }
+    `,
+  ];
+
+  override render() {
+    const view = this.controller.state.frame?.view;
+    if (!view) {
+      return nothing;
+    }
+    const stopped = view.violation !== undefined;
+    const idle = stopped || view.flaws.length === 0;
+    return html`
+      <p class="muted">${stopped ? words.stopped : words.about}</p>
+      <p class="buttons">
+        <button ?disabled=${idle} @click=${() => this.controller.showTab("search")}>${words.search}</button>
+        <button ?disabled=${idle} @click=${() => this.#mendAll(view)}>${words.mend_all}</button>
+      </p>
+      ${Object.entries(words.groups).map(
+        ([group, title]) => html`<fieldset ?disabled=${stopped}>
+          <legend>${title}</legend>
+          ${FLAWS.filter((flaw) => GROUP_OF[flaw] === group).map((flaw) => this.#switch(flaw, view))}
+        </fieldset>`,
+      )}
+    `;
+  }
+
+  #switch(flaw: Flaw, view: View) {
+    const known = flawStory(flaw);
+    const broken = view.flaws.includes(flaw);
+    const reason = broken && this.controller.run?.look((world) => world.whyIdle(flaw));
+    return html`<div class="flaw">
+      <label>
+        <input
+          type="checkbox"
+          role="switch"
+          aria-describedby=${flaw}
+          .checked=${live(broken)}
+          @change=${({ target }: Event) => this.#set(flaw, (target as HTMLInputElement).checked)}
+        />
+        ${known?.title}
+      </label>
+      <div id=${flaw}>
+        ${broken ? html`<p class="muted">${known?.story} (${flaw}; ${known?.source})</p>` : nothing}
+        ${reason ? html`<p>${say(controls.no_difference, { reason })}</p>` : nothing}
+        ${view.mended_flaws.includes(flaw) ? html`<p class="muted">${words.mended}</p>` : nothing}
+      </div>
+    </div>`;
+  }
+
+  #set(flaw: Flaw, broken: boolean): void {
+    // A refusal brings no new frame, and the switch must spring back.
+    if (!this.controller.attempt(broken ? { break_rule: { flaw } } : { mend_rule: { flaw } })) {
+      this.requestUpdate();
+    }
+  }
+
+  #mendAll({ flaws }: View): void {
+    // The button is about to be disabled, and would lose the focus.
+    this.renderRoot.querySelector("input")?.focus();
+    for (const flaw of flaws) {
+      this.#set(flaw, false);
+    }
+  }
+}
