@@ -41,6 +41,11 @@ impl Committed {
             || self.term_at(at.index) == Some(at.term)
     }
 
+    /// The newest committed entry, and the configuration by which its copies were counted.
+    pub(super) fn newest(&self) -> Option<(Position, &Membership)> {
+        (self.last != Position::default()).then_some((self.last, &self.by))
+    }
+
     /// About how many bytes of memory it takes.
     pub(super) fn weight(&self) -> u64 {
         self.runs.len() as u64 * 16

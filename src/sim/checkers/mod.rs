@@ -470,6 +470,16 @@ impl Checkers {
         self.state_machine_safety.applied()
     }
 
+    /// The newest committed entry, and the configuration by which its copies were counted.
+    pub(super) fn newest_committed(&self) -> Option<(Position, &Membership)> {
+        self.committed.newest()
+    }
+
+    /// The newest applied entry that repeats an earlier command, or zero.
+    pub(super) fn newest_repeat(&self) -> LogIndex {
+        self.requests.newest_repeat
+    }
+
     /// The last index that any replica has applied.
     pub(super) fn last_applied(&self) -> LogIndex {
         self.state_machine_safety.last_applied()

@@ -28,6 +28,8 @@ pub(super) struct Requests {
     forgotten: LiteMap<ClientId, u64>,
     /// By client: its latest command in the applied log.
     latest: SharedMap<ClientId, Latest>,
+    /// The newest applied entry that repeats an earlier command, or zero.
+    pub(super) newest_repeat: LogIndex,
 }
 
 #[derive(Clone, Debug)]
@@ -80,6 +82,7 @@ impl Requests {
             Ordering::Equal => *answer == latest.answer || *answer == Answer::Expired,
             Ordering::Greater => return self.on_first(index, command, answer, changed),
         };
+        self.newest_repeat = index;
         if harmless && !changed {
             return Ok(());
         }

@@ -6,6 +6,7 @@ mod lease;
 mod logs;
 mod observers;
 mod perform;
+mod probe;
 mod refused;
 mod resolve;
 mod route;
