@@ -27,6 +27,12 @@ export const panel = css`
     gap: 0.125rem;
     font-size: 0.8125rem;
   }
+  .warning:not(:empty) {
+    margin-block: 0.5rem;
+    padding-inline-start: 0.5rem;
+    border-inline-start: 3px solid var(--_danger);
+    font-size: 0.8125rem;
+  }
   .check {
     align-self: end;
     min-height: var(--_target);

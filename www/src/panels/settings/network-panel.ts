@@ -10,6 +10,7 @@ import { Part } from "../../ui/part.js";
 import { percentOf, ratioOf } from "../../ui/ratio.js";
 import { shared } from "../../ui/shared.css.js";
 import { match } from "../../wasm/match.js";
+import { shownTimingNote } from "./timing-note.js";
 
 /** One minute, the longest delay that the core allows. */
 const DELAY_MS_MAX = 60_000;
@@ -45,6 +46,7 @@ export class RaftNetworkPanel extends Part {
         ${chance(words.loss, "loss")} ${chance(words.duplication, "duplication")}
         ${chance(words.reordering, "reordering")}
       </div>
+      ${shownTimingNote(this.controller.state)}
       <h2 id="disk">${words.disks}</h2>
       <p class="muted">${words.disks_about}</p>
       <div class="fields" role="group" aria-labelledby="disk">

@@ -15,6 +15,7 @@ import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import type { DeepRequired } from "../../wasm/load.js";
+import { shownTimingNote } from "./timing-note.js";
 
 const REPLICATION_MODES: Record<ReplicationMode, string> = {
   eager: words.all_at_once,
@@ -113,6 +114,10 @@ export class RaftProtocolPanel extends Part {
         ${field(words.election_shortest, "election_timeout_ticks_min", timing.heartbeat_ticks + 1, longest)}
         ${field(words.election_longest, "election_timeout_ticks_max", shortest, 10_000)}
       </div>
+      ${shownTimingNote(this.controller.state)}
+      <p ?hidden=${!this.controller.offers("comparison")}>
+        <button @click=${() => this.controller.showAs("comparison")}>${words.compare}</button>
+      </p>
     `;
   }
 

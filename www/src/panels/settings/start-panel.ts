@@ -3,6 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/settings.json" with { type: "json" };
 import type { Flaw, Scenario, Timing } from "../../../pkg/raftarium.js";
 import { COMMANDS } from "../../core/commands.js";
+import { delaysAt } from "../../core/settings.js";
 import { flawTitle } from "../../text/flaws.js";
 import { commandButton } from "../../ui/command-button.js";
 import { choiceField, numberField } from "../../ui/fields.js";
@@ -10,6 +11,7 @@ import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import type { DeepRequired } from "../../wasm/load.js";
+import { timingNote } from "./timing-note.js";
 
 /** The largest cluster, its spares included. */
 const REPLICAS_MAX = 51;
@@ -98,6 +100,7 @@ export class RaftStartPanel extends Part {
           set({ flaw: name === "" ? undefined : (name as Flaw) }),
         )}
       </div>
+      ${timingNote(timing, delaysAt(run, 0))}
       <p class="buttons">
         <button class="primary" ?disabled=${this.draft === undefined} @click=${() => this.#start(wanted)}>
           ${words.restart}

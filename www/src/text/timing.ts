@@ -1,0 +1,38 @@
+/** When messages may outlive the election timer: the paper's timing requirement (§5.6). */
+import words from "../../../src/text/en/settings.json" with { type: "json" };
+import type { Latency, Timing } from "../../pkg/raftarium.js";
+import type { Delays } from "../core/settings.js";
+import { match } from "../wasm/match.js";
+import { duration } from "./names.js";
+import { say } from "./say.js";
+
+/** Why these timers are too tight for these delays; empty if they are not. */
+export function timingWarning(timing: Required<Timing>, { links, write }: Delays): string {
+  const { tick_us, heartbeat_ticks, election_timeout_ticks_min } = timing;
+  const timeoutUs = election_timeout_ticks_min * tick_us;
+  const timeout = duration(timeoutUs);
+  const ranges = links.map(rangeOf);
+
+  // Both the candidate and the voter save their vote before they send.
+  const voteUs = 2 * (Math.max(...ranges.map(([, most]) => most)) + rangeOf(write)[1]);
+  if (voteUs >= timeoutUs) {
+    return say(words.votes_too_slow, { time: duration(voteUs), timeout });
+  }
+  // A slow heartbeat may follow a fast one. A timer that is reset just before a tick loses that tick.
+  const gapUs =
+    heartbeat_ticks * tick_us + Math.max(...ranges.map(([least, most]) => most - least));
+  return gapUs > timeoutUs - tick_us
+    ? say(words.heartbeats_too_rare, {
+        time: duration(gapUs),
+        timeout: duration(timeoutUs - tick_us),
+      })
+    : "";
+}
+
+function rangeOf(latency: Latency): [number, number] {
+  return match<Latency, [number, number]>(latency, {
+    fixed: ({ us }) => [us, us],
+    uniform: ({ min_us, max_us }) => [min_us, max_us],
+    long_tail: ({ min_us, max_us }) => [min_us, max_us],
+  });
+}
