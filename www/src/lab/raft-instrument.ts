@@ -2,6 +2,7 @@
 import { css, html, nothing } from "lit";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/instruments.json" with { type: "json" };
+import type { Controller } from "../core/controller.js";
 import type { Instrument } from "../core/state.js";
 import { say } from "../text/say.js";
 import { Part } from "../ui/part.js";
@@ -11,6 +12,9 @@ import { PARTS, type PartName } from "./parts.js";
 
 /** The two halves of the tab “Rules”. Each is a long list, so one is shown at a time. */
 const RULES = { properties: words.properties, flaws: words.flaws };
+
+/** The parts of each cluster. They outlive their place, so that results are still there after a look at the ring. */
+const MADE = new WeakMap<Controller, Partial<Record<PartName, Part>>>();
 
 export class RaftInstrument extends Part {
   static override properties = { name: {} };
@@ -84,7 +88,10 @@ export class RaftInstrument extends Part {
       if (!customElements.get(`raft-${name}`)) {
         customElements.define(`raft-${name}`, part);
       }
-      this.#parts.set(name, Object.assign(new part(), { controller: this.controller }));
+      const made = MADE.get(this.controller) ?? {};
+      MADE.set(this.controller, made);
+      made[name] ??= Object.assign(new part(), { controller: this.controller });
+      this.#parts.set(name, made[name]);
     } catch (error) {
       const message = say(controls.part_not_loaded, { reason: errorText(error) });
       this.#parts.set(name, html`<p role="alert">${message}</p>`);
