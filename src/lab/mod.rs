@@ -3,7 +3,9 @@
 //! The page runs them in workers (`src/wasm/workers`). They know no clock and no I/O, so the same order gives
 //! the same result, natively and in every browser.
 
+pub mod compare;
 pub mod follow;
+pub mod properties;
 pub mod watch;
 
 use serde::de::DeserializeOwned;

@@ -1,3 +1,5 @@
 //! The laboratory's instruments.
 
+mod compare;
+mod properties;
 mod watch;

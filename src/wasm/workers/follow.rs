@@ -1,6 +1,7 @@
 //! The followers of the shown branch. `www/src/lab/follow.ts` calls them.
 
 use raftarium::lab::follow::{Follower, Observer};
+use raftarium::lab::properties::Trials;
 use raftarium::lab::read;
 use raftarium::lab::watch::answers::Listener;
 use raftarium::lab::watch::series::Sampler;
@@ -13,6 +14,7 @@ use wasm_bindgen::prelude::*;
 pub struct Followers {
     answers: Follower<Listener>,
     series: Follower<Sampler>,
+    standings: Follower<Trials>,
 }
 
 #[wasm_bindgen]
@@ -30,6 +32,11 @@ impl Followers {
     /// For the clients' lanes.
     pub fn answers(&mut self, order: &str) -> Result<String, JsError> {
         follow(&mut self.answers, order)
+    }
+
+    /// For the list of properties.
+    pub fn standings(&mut self, order: &str) -> Result<String, JsError> {
+        follow(&mut self.standings, order)
     }
 
     /// For the plots.

@@ -5,6 +5,7 @@
 
 #![cfg(target_family = "wasm")]
 
+pub mod compare;
 pub mod follow;
 pub mod json;
 pub mod judge;

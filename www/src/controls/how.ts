@@ -10,6 +10,7 @@ const SHOWN_IN: Partial<Record<DeedName, string>> = {
   flaws: "raft-side-panel",
   back: "raft-timeline",
   branch: "raft-branches",
+  rules: "raft-side-panel",
   why: "raft-side-panel",
 };
 const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };

@@ -132,6 +132,14 @@ const DEEDS: Record<DeedName, Deed> = {
     controller.showAs("spacetime");
     return "";
   },
+  rules(controller) {
+    controller.showTab("rules");
+    return "";
+  },
+  comparison(controller) {
+    controller.showAs("comparison");
+    return "";
+  },
   link(controller) {
     void controller.sharing.copyLink();
     return controller.state.status;

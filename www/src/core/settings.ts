@@ -1,6 +1,8 @@
 /** Settings that a person changes while the world runs, and how each change is undone. */
+
+import type { Action, DiskSettings, LinkQuality, View } from "../../pkg/raftarium.js";
+import type { Delays } from "../text/timing.js";
 import type { DeepRequired } from "../wasm/load.js";
-import type { Action, DiskSettings, Latency, LinkQuality, View } from "../../pkg/raftarium.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** The action that undoes a change of settings; `undefined` if the action changes no setting for all. */
@@ -37,12 +39,6 @@ export function networkAndDisk(run: RunningWorld, nowUs: number) {
       : undefined,
   );
   return { quality: quality ?? run.scenario.network, disk: disk ?? run.scenario.disk };
-}
-
-/** How long messages between replicas and writes to a disk take. */
-export interface Delays {
-  readonly links: readonly Latency[];
-  readonly write: Latency;
 }
 
 /** The delays at a moment: of the network, of the scenario's own links, and of the disks. */

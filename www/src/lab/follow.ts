@@ -5,6 +5,7 @@
 import type { ReactiveController } from "lit";
 import words from "../../../src/text/en/watch.json" with { type: "json" };
 import type { Moment } from "../../pkg/raftarium.js";
+import type { PropertyReport } from "../../pkg/workers.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { say } from "../text/say.js";
 import type { Part } from "../ui/part.js";
@@ -15,6 +16,7 @@ import type { Answers, Series } from "./watch/reports.js";
 export interface Reports {
   answers: Answers;
   series: Series;
+  standings: PropertyReport[];
 }
 
 interface Followed<Report> {

@@ -1,10 +1,13 @@
 /** What runs inside a worker of the laboratory: `name(order, tell)` tells its progress, and returns its result. */
 import { Followers } from "../../pkg/workers.js";
+import { compare, comparedRuns } from "./compare/jobs.js";
 import type { Reports } from "./follow.js";
 
 let followers: Followers | undefined;
 
 export const JOBS = {
+  compare,
+  comparedRuns,
   /** Nothing: whoever is about to need the worker has it loaded meanwhile. */
   prepare: (_order: undefined) => undefined,
   /** Catches up with the shown branch, from where the last call left off. */

@@ -7,8 +7,10 @@ export type PartName = "clients" | "plots" | "comparison" | "search" | "properti
 export const PARTS: Partial<Record<PartName, () => Promise<new () => Part>>> = {
   // In place of the ring: the clients' lanes and the plots …
   // … and two settings side by side.
+  comparison: async () => (await import("./compare/raft-comparison.js")).RaftComparison,
   // The tab “Search”.
   // The tab “Rules”: what holds …
+  properties: async () => (await import("./properties/raft-properties.js")).RaftProperties,
   // … and the switches that break a rule.
   flaws: async () => (await import("./flaws/raft-flaws.js")).RaftFlaws,
 };

@@ -1,10 +1,15 @@
 /** When messages may outlive the election timer: the paper's timing requirement (§5.6). */
 import words from "../../../src/text/en/settings.json" with { type: "json" };
 import type { Latency, Timing } from "../../pkg/raftarium.js";
-import type { Delays } from "../core/settings.js";
 import { match } from "../wasm/match.js";
 import { duration } from "./names.js";
 import { say } from "./say.js";
+
+/** How long messages between replicas and writes to a disk take. */
+export interface Delays {
+  readonly links: readonly Latency[];
+  readonly write: Latency;
+}
 
 /** Why these timers are too tight for these delays; empty if they are not. */
 export function timingWarning(timing: Required<Timing>, { links, write }: Delays): string {

@@ -1,8 +1,9 @@
 /** The warning beside fields that can make messages outlive the election timer. */
 import { html } from "lit";
 import type { Timing } from "../../../pkg/raftarium.js";
-import { type Delays, delaysAt } from "../../core/settings.js";
+import { delaysAt } from "../../core/settings.js";
 import type { State } from "../../core/state.js";
+import type { Delays } from "../../text/timing.js";
 import { timingWarning } from "../../text/timing.js";
 
 /** It is there even while empty, since screen readers announce changes only of what was there. */

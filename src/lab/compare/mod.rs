@@ -1,0 +1,97 @@
+//! Two settings, A and B, each run with the same seeds in the same situation.
+//!
+//! A seed gives both runs the same clocks, the same operations and the same moment of the fault. So
+//! the runs are compared in pairs, which shows a difference with fewer seeds than two separate
+//! samples would.
+
+mod cast;
+mod gauge;
+mod situation;
+mod statistics;
+
+use serde::{Deserialize, Serialize};
+
+pub use self::gauge::{Measure, Measured};
+use self::situation::Script;
+pub use self::situation::{Mishap, Situation};
+pub use self::statistics::{Contrast, Difference, Spread};
+use crate::sim::Recording;
+use crate::sim::scenario::{Protocol, ScenarioError, Timers};
+
+/// What is to be compared.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct CompareOrder {
+    /// What happens in every run.
+    pub situation: Situation,
+    /// The settings A and B.
+    pub sides: [Tuning; 2],
+}
+
+/// The settings of one side, for all replicas and the whole run.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Tuning {
+    /// Heartbeats and election timeouts.
+    pub timing: Timers,
+    /// The extensions in use.
+    pub protocol: Protocol,
+}
+
+/// What the seeds so far have shown.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct CompareReport {
+    /// The runs with A and with B, for the seeds from 1 on.
+    pub pairs: Vec<[Measured; 2]>,
+    /// A against B, for each measure that some seed has on both sides.
+    pub contrasts: Vec<Contrast>,
+    /// How long each run is measured, in microseconds.
+    pub measured_us: u64,
+    /// How many actions of a recorded situation no run repeats.
+    pub left_out: usize,
+}
+
+/// A comparison under way. Its caller decides how many seeds are enough.
+#[derive(Debug)]
+pub struct Experiment {
+    script: Script,
+    pairs: Vec<[Measured; 2]>,
+}
+
+impl Experiment {
+    /// A comparison before its first seed.
+    ///
+    /// # Errors
+    /// What is wrong with the order, and in which field.
+    pub fn new(order: CompareOrder) -> Result<Self, ScenarioError> {
+        Ok(Self {
+            script: Script::new(order)?,
+            pairs: Vec::new(),
+        })
+    }
+
+    /// Runs the next seed with A and with B.
+    pub fn run_pair(&mut self) {
+        let runs = self.script.play(self.pairs.len() as u64 + 1);
+        self.pairs.push(runs.map(|(measured, _)| measured));
+    }
+
+    /// The very runs that a seed is measured by, with A and with B.
+    pub fn recordings(&self, seed: u64) -> [Recording; 2] {
+        self.script.play(seed).map(|(_, recording)| recording)
+    }
+
+    /// What the seeds so far have shown.
+    pub fn report(&self) -> CompareReport {
+        let contrast = |measure| Contrast::of(measure, &self.pairs);
+        CompareReport {
+            pairs: self.pairs.clone(),
+            contrasts: Measure::ALL.into_iter().filter_map(contrast).collect(),
+            measured_us: self.script.window_us.end - self.script.window_us.start,
+            left_out: self.script.left_out,
+        }
+    }
+}

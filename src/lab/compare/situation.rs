@@ -1,0 +1,307 @@
+//! What happens in every run of a comparison, whatever its seed and its settings.
+
+use std::ops::Range;
+
+use serde::Deserialize;
+
+use super::cast::Cast;
+use super::gauge::{Gauge, Measured};
+use super::{CompareOrder, Tuning};
+use crate::raft::ReplicaId;
+use crate::rng::Pcg32;
+use crate::sim::action::{Action, Target};
+use crate::sim::ratio::Ratio;
+use crate::sim::scenario::{
+    Latency, Scenario, ScenarioError, Story, TimedAction, Timing, Workload,
+};
+use crate::sim::{Intervention, Moment, Recording, Shown, World};
+
+/// The longest stretch that is measured: one minute.
+const MEASURED_US_MAX: u64 = 60_000_000;
+
+/// The first leader of a standard situation.
+const FIRST: ReplicaId = ReplicaId(1);
+
+/// The clients of a world that has no workload of its own.
+const CLIENTS: Workload = Workload {
+    clients: 3,
+    operations_per_second: 20,
+    reads: Ratio::new(1, 2),
+    keys: 8,
+};
+
+/// Where two settings are compared.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum Situation {
+    /// A plain cluster with clients, measured once its first leader has settled.
+    Standard {
+        /// What goes wrong.
+        mishap: Mishap,
+        /// How many replicas it has.
+        replicas: u16,
+        /// The longest delay between replicas, in microseconds. The shortest is half of it.
+        latency_us_max: u64,
+    },
+    /// A world with what was done to it, measured from its start.
+    Recorded {
+        /// Its shown branch is repeated.
+        recording: Box<Recording>,
+        /// For how many microseconds; one minute at most.
+        for_us: u64,
+    },
+}
+
+/// What goes wrong in a standard situation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum Mishap {
+    /// The leader crashes, and stays down.
+    LeaderCrashes,
+    /// A follower is cut off for half of the time, and comes back.
+    FollowerCutOff,
+    /// The leader is cut off for half of the time, and comes back.
+    LeaderCutOff,
+    /// The leader's messages arrive, but for half of the time no replica's reach the leader.
+    LeaderDeaf,
+    /// One message in five between replicas is lost.
+    Lossy,
+    /// Nothing goes wrong.
+    Calm,
+}
+
+/// An action of the situation, and who led when it was recorded.
+#[derive(Debug)]
+struct Cue {
+    timed: TimedAction,
+    leader: Option<ReplicaId>,
+}
+
+/// A situation, ready to be played.
+#[derive(Debug)]
+pub(super) struct Script {
+    scenario: Scenario,
+    sides: [Tuning; 2],
+    cues: Vec<Cue>,
+    /// The seed delays all cues by up to this much, so that a fault meets every phase of the heartbeat.
+    jitter_us: u64,
+    /// What is measured of a run.
+    pub(super) window_us: Range<u64>,
+    pub(super) left_out: usize,
+}
+
+impl Script {
+    pub(super) fn new(
+        CompareOrder { situation, sides }: CompareOrder,
+    ) -> Result<Self, ScenarioError> {
+        for (number, side) in sides.into_iter().enumerate() {
+            let valid = tuned(Scenario::default(), side).validate();
+            valid.map_err(|it| it.within(format_args!("sides[{number}]")))?;
+        }
+        match situation {
+            Situation::Standard {
+                mishap,
+                replicas,
+                latency_us_max,
+            } => Self::standard(mishap, replicas, latency_us_max, sides),
+            Situation::Recorded { recording, for_us } => {
+                Self::recorded(recording.shown_line(), for_us, sides)
+            }
+        }
+        .map_err(|it| it.within("situation"))
+    }
+
+    /// Plays a seed with A and with B.
+    pub(super) fn play(&self, seed: u64) -> [(Measured, Recording); 2] {
+        self.sides.map(|side| self.play_side(side, seed))
+    }
+
+    fn standard(
+        mishap: Mishap,
+        replicas: u16,
+        max_us: u64,
+        sides: [Tuning; 2],
+    ) -> Result<Self, ScenarioError> {
+        // R1 stands at once: long timeouts would otherwise meet the fault without a leader.
+        let action = Action::TimeOut {
+            replica: FIRST.into(),
+        };
+        let mut scenario = Scenario {
+            replicas,
+            workload: CLIENTS,
+            actions: vec![TimedAction { at_us: 0, action }],
+            ..Scenario::default()
+        };
+        scenario.network.latency = Latency::Uniform {
+            min_us: max_us / 2,
+            max_us,
+        };
+        if mishap == Mishap::Lossy {
+            scenario.network.loss = Ratio::new(1, 5);
+        }
+        scenario.validate()?;
+
+        // Both sides get the time that the slower one needs for several elections.
+        let [a, b] = sides.map(|it| it.timing);
+        let longer_us = |a: u32, b: u32| u64::from(a.max(b)) * scenario.timing.tick_us;
+        let timeout_us = longer_us(a.election_timeout_ticks_max, b.election_timeout_ticks_max);
+        let for_us = (5 * timeout_us).clamp(2_000_000, MEASURED_US_MAX);
+        let from_us = (6 * max_us).max(300_000);
+        Ok(Self {
+            cues: mishap.cues(&scenario, from_us..from_us + for_us / 2),
+            jitter_us: longer_us(a.heartbeat_ticks, b.heartbeat_ticks).min(for_us / 4),
+            window_us: from_us..from_us + for_us,
+            left_out: 0,
+            scenario,
+            sides,
+        })
+    }
+
+    fn recorded(
+        recording: Recording,
+        for_us: u64,
+        sides: [Tuning; 2],
+    ) -> Result<Self, ScenarioError> {
+        if !(1..=MEASURED_US_MAX).contains(&for_us) {
+            let fault = format!("must be 1 to {MEASURED_US_MAX}, not {for_us}");
+            return Err(ScenarioError::new("for_us", fault));
+        }
+        // Only a replay tells who led when something was done by hand.
+        let faulty = |fault: String| ScenarioError::new("recording", fault);
+        let mut world = recording.beginning().map_err(|it| faulty(it.to_string()))?;
+        let mut cues = Vec::new();
+        for done in recording
+            .interventions
+            .iter()
+            .take_while(|it| it.at_us <= for_us)
+        {
+            while world.events() < done.after_events && world.step_until(done.at_us) {}
+            cues.push(Cue {
+                timed: TimedAction {
+                    at_us: done.at_us,
+                    action: done.action.clone(),
+                },
+                leader: world.view().leader,
+            });
+            done.repeat(&mut world)
+                .map_err(|it| faulty(it.to_string()))?;
+        }
+
+        let mut scenario = recording.scenario;
+        let (all, replicas) = (
+            scenario.actions.len() + recording.interventions.len(),
+            scenario.total(),
+        );
+        let is_kept = |it: &TimedAction| it.at_us <= for_us && is_repeatable(it, replicas);
+        scenario.actions.retain(is_kept);
+        cues.retain(|cue| is_kept(&cue.timed));
+        // The story is about one seed.
+        scenario.story = Story::default();
+        if scenario.workload.operations_per_second == 0 {
+            scenario.workload.operations_per_second = CLIENTS.operations_per_second;
+            scenario.workload.clients = scenario.workload.clients.max(CLIENTS.clients);
+        }
+        Ok(Self {
+            left_out: all - scenario.actions.len() - cues.len(),
+            jitter_us: 0,
+            window_us: 0..for_us,
+            scenario,
+            sides,
+            cues,
+        })
+    }
+
+    fn play_side(&self, side: Tuning, seed: u64) -> (Measured, Recording) {
+        let scenario = Scenario {
+            seed: Some(seed),
+            ..tuned(self.scenario.clone(), side)
+        };
+        let mut cast = Cast::of(&scenario);
+        let mut world = World::new(scenario.clone(), seed);
+        let mut recording = Recording::new(scenario, seed, Vec::new());
+        if self.window_us.start > 0 {
+            world.run_until(self.window_us.start);
+        }
+        let Moment { events, at_us } = Moment::of(&world);
+        recording.shown = Some(Shown {
+            branch: 0,
+            events,
+            at_us,
+            digest: None,
+        });
+
+        let mut gauge = Gauge::starting_at(&mut world);
+        let delay_us = Pcg32::fork(seed, "comparison", 0).between(0, self.jitter_us);
+        for Cue { timed, leader } in &self.cues {
+            gauge.run_until(&mut world, timed.at_us + delay_us);
+            let done = Intervention {
+                after_events: world.events(),
+                at_us: world.now_us(),
+                action: cast.translate(timed.action.clone(), *leader, &world),
+            };
+            match done.repeat(&mut world) {
+                Ok(()) => recording.interventions.push(done),
+                Err(_) => gauge.count_skipped(),
+            }
+        }
+        gauge.run_until(&mut world, self.window_us.end);
+        recording.end = Some(Moment::of(&world));
+        (gauge.finish(&world), recording)
+    }
+}
+
+impl Mishap {
+    fn cues(self, scenario: &Scenario, during_us: Range<u64>) -> Vec<Cue> {
+        let unheard = |id: ReplicaId| Action::Cut {
+            from: id.into(),
+            to: Target::Leader,
+            both: false,
+        };
+        let faults = match self {
+            Self::LeaderCrashes => vec![Action::crash(Target::Leader)],
+            Self::FollowerCutOff => vec![Action::Isolate {
+                replica: Target::Follower,
+            }],
+            Self::LeaderCutOff => vec![Action::Isolate {
+                replica: Target::Leader,
+            }],
+            Self::LeaderDeaf => scenario.all_replicas().skip(1).map(unheard).collect(),
+            Self::Lossy | Self::Calm => return Vec::new(),
+        };
+        let healing = (self != Self::LeaderCrashes).then_some((during_us.end, Action::HealAll {}));
+        (faults.into_iter().map(|fault| (during_us.start, fault)))
+            .chain(healing)
+            .map(|(at_us, action)| Cue {
+                timed: TimedAction { at_us, action },
+                leader: Some(FIRST),
+            })
+            .collect()
+    }
+}
+
+/// Whether an action belongs in every run. One on a single message means nothing with another
+/// seed, and a change of the settings or the seed would undo what is compared.
+fn is_repeatable(timed: &TimedAction, replicas: u16) -> bool {
+    let overrides = matches!(
+        timed.action,
+        Action::SetTiming { .. } | Action::SetProtocol { .. } | Action::Reseed { .. }
+    );
+    !overrides && timed.validate(replicas).is_ok()
+}
+
+fn tuned(scenario: Scenario, Tuning { timing, protocol }: Tuning) -> Scenario {
+    let timing = Timing {
+        tick_us: scenario.timing.tick_us,
+        heartbeat_ticks: timing.heartbeat_ticks,
+        retry_ticks: timing.retry_ticks,
+        election_timeout_ticks_min: timing.election_timeout_ticks_min,
+        election_timeout_ticks_max: timing.election_timeout_ticks_max,
+    };
+    Scenario {
+        timing,
+        protocol,
+        ..scenario
+    }
+}

@@ -1,0 +1,137 @@
+//! How the values of a measure spread over the seeds, and whether A and B differ by more than chance.
+
+#![expect(
+    clippy::cast_precision_loss,
+    reason = "all counts and times are far below 2^53"
+)]
+
+use serde::Serialize;
+
+use super::gauge::{Measure, Measured};
+
+/// The values are skewed, so the mean of fewer pairs is too far from normal for Student's interval.
+const PAIRS_MIN: usize = 30;
+
+/// A against B in one measure, over the seeds that have a value on both sides.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Contrast {
+    /// What was measured.
+    pub measure: Measure,
+    /// The values with A and with B.
+    pub sides: [Spread; 2],
+    /// The mean of B minus A.
+    pub mean_difference: f64,
+    /// Half the width of the 99 % confidence interval around that mean. At 95 %, one of six
+    /// measures would show a false difference in up to a quarter of all comparisons.
+    pub uncertainty: f64,
+    /// With how many seeds B is below A.
+    pub lower: usize,
+    /// With how many seeds B is above A.
+    pub higher: usize,
+    /// What may be concluded.
+    pub difference: Difference,
+}
+
+/// What may be said of B against A.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum Difference {
+    /// There are too few seeds to say anything.
+    TooFew,
+    /// Every seed gives both the same value.
+    Same,
+    /// Chance explains the difference.
+    Unclear,
+    /// B is lower on average.
+    Lower,
+    /// B is higher on average.
+    Higher,
+}
+
+/// The values of one side. Percentiles are by nearest rank, so each is the value of some run.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Spread {
+    /// All values, in ascending order.
+    pub values: Vec<u64>,
+    /// Their mean.
+    pub mean: f64,
+    /// The 5th percentile.
+    pub low: u64,
+    /// The 50th percentile.
+    pub median: u64,
+    /// The 95th percentile.
+    pub high: u64,
+    /// The lowest value, and a seed that gives it.
+    pub lowest: (u64, u64),
+    /// The highest value, and a seed that gives it.
+    pub highest: (u64, u64),
+}
+
+impl Contrast {
+    /// The contrast in these pairs of runs, if any pair has both values.
+    pub fn of(measure: Measure, pairs: &[[Measured; 2]]) -> Option<Self> {
+        let (a, b): (Vec<_>, Vec<_>) = (pairs.iter())
+            .filter_map(|[a, b]| Some(((measure.of(a)?, a.seed), (measure.of(b)?, b.seed))))
+            .unzip();
+        let differences: Vec<f64> = (a.iter().zip(&b))
+            .map(|(&(a, _), &(b, _))| b as f64 - a as f64)
+            .collect();
+        let sides = [Spread::of(a)?, Spread::of(b)?];
+
+        let count = differences.len() as f64;
+        let freedom = (count - 1.0).max(1.0);
+        let mean = sides[1].mean - sides[0].mean;
+        let squares: f64 = differences.iter().map(|it| (it - mean).powi(2)).sum();
+        let uncertainty = student_99(freedom) * (squares / freedom / count).sqrt();
+        let lower = differences.iter().filter(|it| **it < 0.0).count();
+        let higher = differences.iter().filter(|it| **it > 0.0).count();
+        let difference = if differences.len() < PAIRS_MIN {
+            Difference::TooFew
+        } else if lower + higher == 0 {
+            Difference::Same
+        } else if mean.abs() <= uncertainty {
+            Difference::Unclear
+        } else if mean < 0.0 {
+            Difference::Lower
+        } else {
+            Difference::Higher
+        };
+        Some(Self {
+            measure,
+            sides,
+            mean_difference: mean,
+            uncertainty,
+            lower,
+            higher,
+            difference,
+        })
+    }
+}
+
+impl Spread {
+    /// The spread of values, each given with its seed.
+    fn of(mut runs: Vec<(u64, u64)>) -> Option<Self> {
+        runs.sort_unstable();
+        let (&lowest, &highest) = (runs.first()?, runs.last()?);
+        let values: Vec<u64> = runs.iter().map(|&(value, _)| value).collect();
+        let percentile = |percent: usize| values[(values.len() * percent).div_ceil(100) - 1];
+        Some(Self {
+            mean: values.iter().sum::<u64>() as f64 / values.len() as f64,
+            low: percentile(5),
+            median: percentile(50),
+            high: percentile(95),
+            lowest,
+            highest,
+            values,
+        })
+    }
+}
+
+/// The two-sided 99 % quantile of Student's t, by its expansion around the normal quantile. It is
+/// right to 0.001 from 29 degrees of freedom on.
+fn student_99(freedom: f64) -> f64 {
+    2.5758 + 4.9165 / freedom + 8.8348 / freedom.powi(2)
+}

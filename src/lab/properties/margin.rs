@@ -1,0 +1,208 @@
+//! How close a property is to its limit. Like the checkers, margins count what is on the disks.
+
+use serde::Serialize;
+
+use super::trials::{Election, Trials};
+use crate::raft::{Log, LogIndex, Membership, Position, ReplicaId, Term};
+use crate::sim::World;
+use crate::sim::property::{self, Property};
+use crate::sim::view::{ReplicaView, Status, View};
+
+/// So many of a set of voters. A joint configuration has two such sets, the new one first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Headcount {
+    /// How many are counted.
+    pub some: usize,
+    /// How many voters the set has.
+    pub of: usize,
+}
+
+/// What stands between a property and its limit.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum Margin {
+    /// The newest election that was won.
+    Votes {
+        /// Who won.
+        leader: ReplicaId,
+        /// Which term.
+        term: Term,
+        /// The saved votes for the winner, late ones included.
+        votes: Vec<Headcount>,
+        /// At least this many of those voters would have to vote again for a rival to win too.
+        double_votes: usize,
+    },
+    /// Where the newest committed entry is.
+    Copies {
+        /// The entry.
+        index: LogIndex,
+        /// The voters whose disks hold it, or a snapshot in its place.
+        disks: Vec<Headcount>,
+        /// Those of them that are crashed or paused.
+        down: Vec<ReplicaId>,
+        /// The fewest crashes after which no running majority holds it.
+        crashes: usize,
+    },
+    /// Whether a voter without the newest committed entry could be elected (§5.4.1).
+    Rivals {
+        /// The entry.
+        index: LogIndex,
+        /// The voters that lack it.
+        lacking: Vec<ReplicaId>,
+        /// The votes that the newest of their logs is good for.
+        votes: Vec<Headcount>,
+        /// Whether those votes are a quorum.
+        could_win: bool,
+    },
+    /// Some logs have left the newest one, as they may while their terms differ.
+    Forked {
+        /// Who has the newest log.
+        newest: ReplicaId,
+        /// Who has entries that are not in it.
+        others: Vec<ReplicaId>,
+    },
+    /// How far the members that have not crashed have applied their logs.
+    Applied {
+        /// The slowest.
+        least: LogIndex,
+        /// The fastest.
+        most: LogIndex,
+    },
+    /// The leader's log has a configuration that is not committed.
+    Changing {
+        /// Its entry.
+        index: LogIndex,
+    },
+    /// A leader answers reads without asking anybody.
+    Lease {
+        /// The leader.
+        leader: ReplicaId,
+        /// For how many more microseconds, unless the lease is renewed.
+        left_us: u64,
+    },
+}
+
+impl Margin {
+    pub(super) fn of(
+        property: &Property,
+        world: &World,
+        view: &View,
+        trials: &Trials,
+    ) -> Option<Self> {
+        match property {
+            property::ELECTION_SAFETY => votes(trials.election.as_ref()?),
+            property::LOG_MATCHING => forked(world),
+            property::LEADER_COMPLETENESS => rivals(world),
+            property::STATE_MACHINE_SAFETY => applied(world, view),
+            property::COMMITTED_ON_QUORUM => copies(world),
+            property::ONE_UNCOMMITTED_MEMBERSHIP => changing(world, view),
+            property::NO_STALE_READ => view.replicas.iter().find_map(|it| lease(it, view.now_us)),
+            _ => None,
+        }
+    }
+}
+
+impl Headcount {
+    fn among(membership: &Membership, counts: impl Fn(ReplicaId) -> bool) -> Vec<Self> {
+        (membership.halves())
+            .map(|half| Self {
+                some: half.iter().filter(|id| counts(**id)).count(),
+                of: half.len(),
+            })
+            .collect()
+    }
+
+    fn majority(self) -> usize {
+        self.of / 2 + 1
+    }
+}
+
+fn votes(election: &Election) -> Option<Margin> {
+    let votes = Headcount::among(&election.membership, |id| election.votes.contains(&id));
+    // A rival needs a majority of every set, so the set that is hardest to win decides.
+    let missing = |it: &Headcount| it.majority().saturating_sub(it.of - it.some);
+    Some(Margin::Votes {
+        leader: election.leader,
+        term: election.term,
+        double_votes: votes.iter().map(missing).max()?,
+        votes,
+    })
+}
+
+fn copies(world: &World) -> Option<Margin> {
+    let (entry, membership) = world.newest_committed()?;
+    let has = |id| holds(&world.disk_of(id).log, entry);
+    let runs = |id| world.running_replica(id).is_some();
+    // Losing the majority of one set is enough, so the weakest set decides.
+    let running = Headcount::among(membership, |id| has(id) && runs(id));
+    let crashes = |it: &Headcount| (it.some + 1).saturating_sub(it.majority());
+    Some(Margin::Copies {
+        index: entry.index,
+        disks: Headcount::among(membership, has),
+        down: voters(membership)
+            .filter(|&id| has(id) && !runs(id))
+            .collect(),
+        crashes: running.iter().map(crashes).min()?,
+    })
+}
+
+fn rivals(world: &World) -> Option<Margin> {
+    let (entry, membership) = world.newest_committed()?;
+    let log = |id| &world.disk_of(id).log;
+    let lacking: Vec<_> = voters(membership)
+        .filter(|&id| !holds(log(id), entry))
+        .collect();
+    let best = lacking.iter().map(|&id| log(id).last()).max();
+    let would_vote = |id| best.is_some_and(|best| log(id).last() <= best);
+    Some(Margin::Rivals {
+        index: entry.index,
+        lacking,
+        votes: Headcount::among(membership, would_vote),
+        could_win: membership.is_quorum(would_vote),
+    })
+}
+
+fn forked(world: &World) -> Option<Margin> {
+    let log = |id| &world.disk_of(id).log;
+    let all = || world.scenario().all_replicas();
+    let newest = all().max_by_key(|&id| log(id).last())?;
+    let others: Vec<_> = all()
+        .filter(|&id| !holds(log(newest), log(id).last()))
+        .collect();
+    (!others.is_empty()).then_some(Margin::Forked { newest, others })
+}
+
+fn applied(world: &World, view: &View) -> Option<Margin> {
+    let (_, membership) = world.newest_committed()?;
+    let indices = (view.replicas.iter())
+        .filter(|it| it.status != Status::Crashed && membership.contains(it.id))
+        .map(|it| it.last_applied);
+    Some(Margin::Applied {
+        least: indices.clone().min()?,
+        most: indices.max().filter(|most| *most > LogIndex(0))?,
+    })
+}
+
+fn changing(world: &World, view: &View) -> Option<Margin> {
+    let leader = world.running_replica(view.leader?)?;
+    let index = leader.membership_index();
+    (index > leader.commit_index()).then_some(Margin::Changing { index })
+}
+
+fn lease(replica: &ReplicaView, now_us: u64) -> Option<Margin> {
+    Some(Margin::Lease {
+        leader: replica.id,
+        left_us: replica.lease_until_us?.checked_sub(now_us)?,
+    })
+}
+
+fn voters(membership: &Membership) -> impl Iterator<Item = ReplicaId> {
+    membership.voters.union(&membership.outgoing).copied()
+}
+
+/// Whether a log has the entry, or a snapshot has taken its place.
+fn holds(log: &Log, entry: Position) -> bool {
+    entry.index < log.base().index || log.term_at(entry.index) == Some(entry.term)
+}

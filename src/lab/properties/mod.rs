@@ -1,0 +1,101 @@
+//! Every property at one moment: whether it holds, by what margin, and when it was last at stake.
+//!
+//! Whether a property holds is the word of the world's own checkers. Nothing is judged twice.
+
+mod margin;
+mod trials;
+
+use serde::Serialize;
+
+pub use self::margin::{Headcount, Margin};
+pub use self::trials::{Occasion, Trial, Trials};
+use super::follow::Observer;
+use crate::sim::World;
+use crate::sim::lease::Voided;
+use crate::sim::notice::{Notice, TraceEvent};
+use crate::sim::property::{Property, WATCHED};
+
+/// One property at one moment.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct PropertyReport {
+    /// Its stable name.
+    pub name: &'static str,
+    /// What it says.
+    pub statement: &'static str,
+    /// Where it comes from.
+    pub source: &'static str,
+    /// Whether it holds.
+    pub state: PropertyState,
+    /// The event that broke it, or the stale read that is excused.
+    pub breach: Option<Notice>,
+    /// How close a property that holds is to its limit, where that means something.
+    pub margin: Option<Margin>,
+    /// The last event at which it was at stake.
+    pub trial: Option<Trial>,
+}
+
+/// Whether a property holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum PropertyState {
+    /// It holds, but nothing has put it to the test.
+    Untested,
+    /// It was put to the test, and holds.
+    Holds,
+    /// A read was stale, but the clocks had broken the bound that its lease relied on.
+    Excused,
+    /// It is broken.
+    Broken,
+}
+
+impl PropertyState {
+    fn after(breach: &Notice) -> Self {
+        match breach.what {
+            TraceEvent::StaleRead { voided_by, .. } if voided_by != (Voided::Flaw {}) => {
+                Self::Excused
+            }
+            _ => Self::Broken,
+        }
+    }
+}
+
+impl Observer for Trials {
+    type Report = Vec<PropertyReport>;
+
+    fn new(_: &World) -> Self {
+        Self::default()
+    }
+
+    fn after_event(&mut self, world: &World, notices: &[Notice]) {
+        self.observe(world, notices);
+    }
+
+    fn report(&self, world: &World) -> Vec<PropertyReport> {
+        standings(world, self)
+    }
+}
+
+/// All properties, the five of the paper's Figure 3 first.
+fn standings(world: &World, trials: &Trials) -> Vec<PropertyReport> {
+    let view = world.view();
+    let standing = |property: &&Property| {
+        let (breach, trial) = (trials.breach_of(property), trials.last_of(property));
+        let state = match (breach, trial) {
+            (Some(breach), _) => PropertyState::after(breach),
+            (None, Some(_)) => PropertyState::Holds,
+            (None, None) => PropertyState::Untested,
+        };
+        PropertyReport {
+            name: property.name,
+            statement: property.statement,
+            source: property.source,
+            state,
+            breach: breach.cloned(),
+            margin: Margin::of(property, world, &view, trials).filter(|_| breach.is_none()),
+            trial,
+        }
+    };
+    WATCHED.iter().map(standing).collect()
+}

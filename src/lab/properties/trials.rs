@@ -1,0 +1,303 @@
+//! When each property was last put to the test.
+//!
+//! The checkers look after every event, so "last checked" would always be "now". What counts here
+//! is an event at which a wrong replica would have broken the property.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use super::PropertyState;
+use crate::kv::Operation;
+use crate::raft::{LogIndex, Membership, Position, ReplicaId, Role, Term};
+use crate::sim::action::{Action, MessageId, Target};
+use crate::sim::notice::{Notice, TraceEvent};
+use crate::sim::property::{self, Property};
+use crate::sim::view::MessageKind;
+use crate::sim::{Moment, World};
+
+/// The votes for this many of the newest candidacies are kept.
+const CANDIDACIES_MAX: usize = 128;
+
+/// An event at which a property was at stake.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Trial {
+    /// The moment just after it.
+    pub moment: Moment,
+    /// What happened.
+    pub occasion: Occasion,
+    /// At which replica.
+    pub replica: ReplicaId,
+    /// The term or index that the occasion names, or zero.
+    pub number: u64,
+}
+
+/// What a replica did that puts properties to the test.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum Occasion {
+    /// It saved a new term.
+    NewTerm,
+    /// It saved its vote in a term.
+    Voted,
+    /// It won a term.
+    Elected,
+    /// It became leader while the log was committed up to an index.
+    Inherited,
+    /// As leader, it saved its log up to an index.
+    Appended,
+    /// It saved another replica's entries up to an index.
+    Stored,
+    /// It dropped its entries after an index.
+    Truncated,
+    /// As leader, it committed up to an index.
+    Committed,
+    /// It was the first to apply an index.
+    AppliedFirst,
+    /// Its store reached an index that had been applied before.
+    AppliedToo,
+    /// It applied the repeat of a command at an index.
+    Repeated,
+    /// It took or installed a snapshot up to an index.
+    Snapshot,
+    /// It started again from its disk.
+    Restarted,
+    /// As leader, it appended a configuration at an index.
+    Proposed,
+    /// It began to go by another configuration.
+    Reconfigured,
+    /// It told its successor to stand.
+    HandedOver,
+    /// Its answer to a write reached the client.
+    Wrote,
+    /// Its answer to a read reached the client.
+    Read,
+}
+
+impl Occasion {
+    fn at_stake(self) -> &'static [&'static Property] {
+        use property as p;
+        match self {
+            Self::NewTerm | Self::Restarted => &[p::NEVER_BACK],
+            Self::Voted => &[p::ONE_VOTE_A_TERM, p::WRITE_BEFORE_SEND],
+            Self::Elected => &[p::ELECTION_SAFETY],
+            Self::Inherited => &[p::LEADER_COMPLETENESS],
+            Self::Appended => &[p::LEADER_APPEND_ONLY],
+            Self::Stored => &[p::LOG_MATCHING, p::WRITE_BEFORE_SEND],
+            Self::Truncated => &[p::COMMITTED_ON_QUORUM, p::INDEX_ORDER],
+            Self::Committed => &[p::COMMITTED_ON_QUORUM, p::COMMITTED_STAYS, p::MATCH_INDEX],
+            Self::AppliedFirst => &[p::INDEX_ORDER],
+            Self::AppliedToo => &[p::STATE_MACHINE_SAFETY, p::EQUAL_STATE, p::INDEX_ORDER],
+            Self::Repeated => &[p::EXACTLY_ONCE],
+            Self::Snapshot => &[p::COMMITTED_STAYS, p::INDEX_ORDER],
+            Self::Proposed => &[p::ONE_UNCOMMITTED_MEMBERSHIP],
+            Self::Reconfigured => &[p::MEMBERSHIP_OF_LOG],
+            Self::HandedOver => &[p::PREPARED_SUCCESSOR],
+            Self::Wrote => &[p::ACKNOWLEDGED_STAYS, p::NO_PHANTOM_WRITES],
+            Self::Read => &[p::NO_STALE_READ],
+        }
+    }
+}
+
+/// The newest election that was won. Disks can't tell of it later: they keep one vote only.
+#[derive(Clone, Debug)]
+pub(super) struct Election {
+    pub(super) term: Term,
+    pub(super) leader: ReplicaId,
+    pub(super) membership: Arc<Membership>,
+    pub(super) votes: BTreeSet<ReplicaId>,
+}
+
+/// A replica as it was after the event before.
+#[derive(Clone, Debug, Default)]
+struct Seen {
+    term: Term,
+    vote: Option<ReplicaId>,
+    last: Position,
+    applied: LogIndex,
+    membership: Option<Arc<Membership>>,
+}
+
+/// What the past of a world says about its properties. Its size does not grow with the run.
+#[derive(Clone, Debug, Default)]
+pub struct Trials {
+    now: Moment,
+    latest: BTreeMap<Occasion, Trial>,
+    breaches: BTreeMap<&'static str, Notice>,
+    replicas: Vec<Seen>,
+    candidacies: BTreeMap<(Term, ReplicaId), BTreeSet<ReplicaId>>,
+    pub(super) election: Option<Election>,
+    applied: LogIndex,
+    repeat: LogIndex,
+    handover: Option<MessageId>,
+}
+
+impl Trials {
+    /// Looks at a world after an event, with the notices of that event.
+    pub(super) fn observe(&mut self, world: &World, notices: &[Notice]) {
+        self.now = Moment::of(world);
+        let mut replicas = std::mem::take(&mut self.replicas);
+        replicas.resize_with(world.scenario().total().into(), Seen::default);
+        for (id, seen) in world.scenario().all_replicas().zip(&mut replicas) {
+            self.look_at_disk(world, id, seen);
+            self.look_at_memory(world, id, seen);
+        }
+        self.replicas = replicas;
+        for notice in notices {
+            self.hear(world, notice);
+        }
+    }
+
+    pub(super) fn last_of(&self, property: &Property) -> Option<Trial> {
+        (self.latest.values().copied())
+            .filter(|trial| trial.occasion.at_stake().contains(&property))
+            .max_by_key(|trial| trial.moment)
+    }
+
+    pub(super) fn breach_of(&self, property: &Property) -> Option<&Notice> {
+        self.breaches.get(property.name)
+    }
+
+    fn note(&mut self, occasion: Occasion, replica: ReplicaId, number: u64) {
+        let moment = self.now;
+        self.latest.insert(
+            occasion,
+            Trial {
+                moment,
+                occasion,
+                replica,
+                number,
+            },
+        );
+    }
+
+    fn look_at_disk(&mut self, world: &World, id: ReplicaId, seen: &mut Seen) {
+        let disk = world.disk_of(id);
+        let (term, vote, last) = (disk.term, disk.voted_for, disk.log.last());
+        if term > seen.term {
+            self.note(Occasion::NewTerm, id, term.0);
+        }
+        if let Some(candidate) = vote
+            && (term, vote) != (seen.term, seen.vote)
+        {
+            self.note(Occasion::Voted, id, term.0);
+            self.count_vote(id, term, candidate);
+        }
+        // The log of a crashed replica changes only by damage.
+        if last != seen.last
+            && let Some((replica, _)) = world.memory_of(id)
+        {
+            let occasion = match replica.role() {
+                Role::Leader(_) => Occasion::Appended,
+                _ => Occasion::Stored,
+            };
+            self.note(occasion, id, last.index.0);
+        }
+        (seen.term, seen.vote, seen.last) = (term, vote, last);
+    }
+
+    fn look_at_memory(&mut self, world: &World, id: ReplicaId, seen: &mut Seen) {
+        let Some((replica, applied)) = world.memory_of(id) else {
+            return;
+        };
+        if applied > self.applied {
+            self.applied = applied;
+            self.note(Occasion::AppliedFirst, id, applied.0);
+            if world.newest_repeat() > self.repeat {
+                self.repeat = world.newest_repeat();
+                self.note(Occasion::Repeated, id, self.repeat.0);
+            }
+        } else if applied > seen.applied {
+            self.note(Occasion::AppliedToo, id, applied.0);
+        }
+        seen.applied = applied;
+
+        let before = seen.membership.replace(Arc::clone(replica.membership()));
+        if before.is_some() && before != seen.membership {
+            self.note(Occasion::Reconfigured, id, 0);
+        }
+        if matches!(replica.role(), Role::Leader(leader) if leader.transfer.is_some()) {
+            let orders = world
+                .messages()
+                .filter(|it| it.kind == MessageKind::TimeoutNow);
+            let newest = orders.map(|it| it.id).max();
+            if newest > self.handover {
+                self.handover = newest;
+                self.note(Occasion::HandedOver, id, 0);
+            }
+        }
+    }
+
+    fn hear(&mut self, world: &World, notice: &Notice) {
+        match notice.what {
+            TraceEvent::LeaderElected { replica, term } => self.on_elected(world, replica, term),
+            TraceEvent::Committed {
+                replica,
+                commit_index,
+            } => self.note(Occasion::Committed, replica, commit_index.0),
+            TraceEvent::LogTruncated {
+                replica,
+                last_index,
+            } => self.note(Occasion::Truncated, replica, last_index.0),
+            TraceEvent::SnapshotTaken { replica, index, .. }
+            | TraceEvent::SnapshotInstalled { replica, index } => {
+                self.note(Occasion::Snapshot, replica, index.0)
+            }
+            TraceEvent::MembershipAppended {
+                replica,
+                ref membership,
+            } => self.note(Occasion::Proposed, replica, membership.index.0),
+            TraceEvent::Done {
+                action:
+                    Action::Restart {
+                        replica: Target::Replica(id),
+                    },
+            } => self.note(Occasion::Restarted, id, 0),
+            TraceEvent::Answered {
+                replica,
+                operation: Operation::Get { .. },
+                ..
+            } => self.note(Occasion::Read, replica, 0),
+            TraceEvent::Answered { replica, .. } => self.note(Occasion::Wrote, replica, 0),
+            TraceEvent::StaleRead { .. } => self.on_breach(property::NO_STALE_READ, notice),
+            TraceEvent::Violated { ref violation } => self.on_breach(violation.property(), notice),
+            _ => {}
+        }
+    }
+
+    /// The first breach stays, unless it was excused.
+    fn on_breach(&mut self, property: &Property, notice: &Notice) {
+        if self.breach_of(property).map(PropertyState::after) != Some(PropertyState::Broken) {
+            self.breaches.insert(property.name, notice.clone());
+        }
+    }
+
+    fn on_elected(&mut self, world: &World, leader: ReplicaId, term: Term) {
+        self.note(Occasion::Elected, leader, term.0);
+        if let Some((entry, _)) = world.newest_committed()
+            && entry.term < term
+        {
+            self.note(Occasion::Inherited, leader, entry.index.0);
+        }
+        self.election = world.memory_of(leader).map(|(replica, _)| Election {
+            term,
+            leader,
+            membership: Arc::clone(replica.membership()),
+            votes: self.candidacies.remove(&(term, leader)).unwrap_or_default(),
+        });
+    }
+
+    fn count_vote(&mut self, voter: ReplicaId, term: Term, candidate: ReplicaId) {
+        let votes = match &mut self.election {
+            Some(won) if (won.term, won.leader) == (term, candidate) => &mut won.votes,
+            _ => self.candidacies.entry((term, candidate)).or_default(),
+        };
+        votes.insert(voter);
+        if self.candidacies.len() > CANDIDACIES_MAX {
+            self.candidacies.pop_first();
+        }
+    }
+}

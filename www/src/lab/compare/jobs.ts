@@ -1,0 +1,33 @@
+/** A comparison's work inside a worker. */
+import { type CompareOrder, type CompareReport, Experiment } from "../../../pkg/workers.js";
+
+const TELL_MS = 250;
+
+export interface Progress {
+  readonly report: CompareReport;
+  readonly tookMs: number;
+}
+
+/** Tells whole reports, so that what was measured outlives a worker that is stopped. */
+export function compare(
+  { order, seeds }: { order: CompareOrder; seeds: number },
+  tell: (progress: Progress) => void,
+): Progress {
+  const beganMs = performance.now();
+  const experiment = new Experiment(order);
+  const progress = () => ({ report: experiment.report(), tookMs: performance.now() - beganMs });
+  let toldMs = beganMs;
+  for (let seed = 1; seed <= seeds; seed += 1) {
+    experiment.runPair();
+    if (performance.now() - toldMs >= TELL_MS) {
+      tell(progress());
+      toldMs = performance.now();
+    }
+  }
+  return progress();
+}
+
+/** The runs of one seed with A and with B. */
+export function comparedRuns({ order, seed }: { order: CompareOrder; seed: number }) {
+  return new Experiment(order).recordings(seed);
+}

@@ -1,0 +1,306 @@
+/** Two settings over the same seeds: what to compare, and what came of it. */
+import { html, nothing } from "lit";
+import counts from "../../../../src/text/en/counts.json" with { type: "json" };
+import words from "../../../../src/text/en/experiment.json" with { type: "json" };
+import type { Recording } from "../../../pkg/raftarium.js";
+import type { CompareOrder, CompareReport } from "../../../pkg/workers.js";
+import { download } from "../../core/time/save.js";
+import type { RunningWorld } from "../../core/world/running-world.js";
+import type { RaftCluster } from "../../element/raft-cluster.js";
+import { duration } from "../../text/names.js";
+import { count, counted, say } from "../../text/say.js";
+import { timingWarning } from "../../text/timing.js";
+import { panel } from "../../ui/panel.css.js";
+import { Part } from "../../ui/part.js";
+import { shared } from "../../ui/shared.css.js";
+import { errorText } from "../../wasm/errors.js";
+import { LabWorker } from "../lab-worker.js";
+import { card } from "./card.js";
+import { planForm } from "./form.js";
+import type { Progress } from "./jobs.js";
+import {
+  type Ground,
+  groundOf,
+  type Own,
+  ownOf,
+  type Plan,
+  READY_MADE,
+  SIDE_NAMES,
+  SIDES,
+  type Side,
+} from "./plan.js";
+import { style } from "./raft-comparison.css.js";
+import { csvOf, MEASURES, sideText, verdicts } from "./told.js";
+
+/** What was measured, with the plan as it was then. */
+interface Results extends Progress {
+  readonly plan: Plan;
+  readonly ground: Ground;
+  readonly order: CompareOrder;
+}
+
+export class RaftComparison extends Part {
+  static override properties = {
+    plan: { state: true },
+    results: { state: true },
+    running: { state: true },
+    status: { state: true },
+  };
+  static override readonly draws = ["run", "undoable"] as const;
+  static override styles = [shared, panel, style];
+
+  declare private plan: Plan;
+  declare private results: Results | undefined;
+  declare private running: boolean;
+  declare private status: string;
+
+  readonly #worker = new LabWorker();
+  /** The person's cluster with all its branches, kept while a compared run has its place on the stage. */
+  #home: { own: Own; tree: Recording; guest: RunningWorld | undefined } | undefined;
+
+  constructor() {
+    super();
+    this.plan = READY_MADE.timeouts;
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    // On a phone the way here from the settings lies far below.
+    void this.updateComplete.then(() =>
+      this.renderRoot.querySelector("h2")?.scrollIntoView({ block: "nearest" }),
+    );
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#stop();
+  }
+
+  protected override willUpdate(): void {
+    if (this.#home?.guest !== this.controller.run) {
+      this.#home = undefined;
+    }
+  }
+
+  override render() {
+    const { plan, results, running } = this;
+    const ground = groundOf(plan, () => this.#own());
+    const questions = Object.keys(READY_MADE) as (keyof typeof READY_MADE)[];
+    return html`
+      <h2>${words.title}</h2>
+      <p class="muted">${words.about}</p>
+      <div class="row questions" role="group" aria-label=${words.ready_made}>
+        ${questions.map(
+          (name) => html`<button
+            aria-current=${plan === READY_MADE[name] && Boolean(running || results)}
+            @click=${() => this.#run(READY_MADE[name])}
+          >${words.questions[name]}</button>`,
+        )}
+        <button @click=${this.#startFromOwn}>${words.own}</button>
+      </div>
+      <details>
+        <summary>${words.change}</summary>
+        ${ground && planForm(plan, ground, (change) => this.#change(change))}
+      </details>
+      <div class="row actions">
+        <button class="primary" @click=${() => (running ? this.#stop() : this.#run(this.plan))}>
+          ${running ? words.stop : words.run}
+        </button>
+        ${results && html`<button @click=${() => this.#save(results)}>${words.csv}</button>`}
+        ${this.#home && html`<button @click=${this.#goHome}>${words.back}</button>`}
+        <span role="status">${results && results.plan !== plan ? words.outdated : this.status}</span>
+        ${results && html`<span class="counter muted small">${counterText(results)}</span>`}
+      </div>
+      ${results ? this.#subject(results, results.report) : ground && this.#subject({ plan, ground })}
+      <div class="verdict" aria-live="polite">
+        ${results && !running ? verdicts(results.report).map((it) => html`<p>${it}</p>`) : nothing}
+      </div>
+      ${results && this.#findings(results)}
+    `;
+  }
+
+  #subject({ plan, ground }: Pick<Results, "plan" | "ground">, report?: CompareReport) {
+    const side = (side: Side) => {
+      const warning =
+        report &&
+        timingWarning({ ...plan.sides[side].timing, tick_us: ground.tickUs }, ground.delays);
+      return html`<p class=${SIDE_NAMES[side]}>
+        <b class="badge">${SIDE_NAMES[side]}</b> ${sideText(plan, side, ground.tickUs)}
+      </p>
+      ${warning && html`<p class="warning">${warning}</p>`}`;
+    };
+    const replicas = counted(counts.replicas, ground.replicas);
+    return html`<div class="subject">
+      <p>
+        <b>${words.situations[plan.situation]}</b>
+        <span class="muted">${report && say(words.measured, { replicas, time: duration(report.measured_us) })}</span>
+      </p>
+      ${SIDES.map(side)}
+    </div>`;
+  }
+
+  #findings(results: Results) {
+    const { contrasts, left_out } = results.report;
+    const watch = (side: Side, seed: number) => this.#watch(results, side, seed);
+    return html`
+      ${left_out > 0 ? html`<p class="warning">${counted(words.left_out, left_out)}</p>` : nothing}
+      ${SIDES.map((side) => this.#oddRuns(results, side))}
+      <div class="cards">
+        ${MEASURES.map((measure) =>
+          card(
+            measure,
+            contrasts.find((it) => it.measure === measure),
+            watch,
+          ),
+        )}
+      </div>
+      <p class="muted small">${words.how_to_read}</p>
+    `;
+  }
+
+  /** The runs of a side that did not go as the situation says. */
+  #oddRuns(results: Results, side: Side) {
+    const sentences = { broken: words.broken, skipped: words.skipped };
+    return (["broken", "skipped"] as const).map((how) => {
+      const runs = results.report.pairs.map((pair) => pair[side]).filter((run) => run[how]);
+      const [first] = runs;
+      return (
+        first &&
+        html`<p class="warning">
+        ${say(sentences[how], { count: runs.length, side: SIDE_NAMES[side] })}
+        <button class="link" @click=${() => this.#watch(results, side, first.seed)}>
+          ${say(words.watch_seed, { seed: first.seed, side: SIDE_NAMES[side] })}
+        </button>
+      </p>`
+      );
+    });
+  }
+
+  #own(): Own | undefined {
+    const { run } = this.controller;
+    return this.#home?.own ?? (run && ownOf(run));
+  }
+
+  #change(change: Partial<Plan>): void {
+    const { seconds } = (change.situation === "own" && this.#own()) || this.plan;
+    this.plan = { ...this.plan, seconds, ...change };
+  }
+
+  #startFromOwn(): void {
+    const own = this.#own();
+    if (own) {
+      this.#change({ situation: "own", sides: [own.tuning, own.tuning] });
+      this.renderRoot.querySelector("details")?.setAttribute("open", "");
+    }
+  }
+
+  async #run(plan: Plan): Promise<void> {
+    const ground = groundOf(plan, () => this.#own());
+    if (!ground) {
+      return;
+    }
+    const order: CompareOrder = { situation: ground.situation, sides: [...plan.sides] };
+    const show = (progress: Progress) => {
+      if (!this.results) {
+        void this.updateComplete.then(() => this.#scrollToResults());
+      }
+      this.results = { ...progress, plan, ground, order };
+    };
+    this.#stop();
+    this.plan = plan;
+    this.results = undefined;
+    this.running = true;
+    this.status = words.running;
+    try {
+      show(await this.#worker.run("compare", { order, seeds: plan.seeds }, show));
+      this.#stop(words.done);
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  /** Shows as much of the first distributions as fits below Stop. */
+  #scrollToResults(): void {
+    for (const selector of ["section", ".actions"]) {
+      this.renderRoot.querySelector(selector)?.scrollIntoView({ block: "nearest" });
+    }
+  }
+
+  /** Ends the worker, which also gives its memory back. */
+  #stop(status = words.stopped): void {
+    this.#worker.stop();
+    if (this.running) {
+      this.running = false;
+      this.status = status;
+    }
+  }
+
+  #fail(error: unknown): void {
+    if ((error as Error).name !== "AbortError") {
+      this.#stop();
+      this.status = say(words.failed, { reason: errorText(error) });
+    }
+  }
+
+  async #watch({ plan, ground, order }: Results, side: Side, seed: number): Promise<void> {
+    const { controller } = this;
+    this.#stop();
+    try {
+      const recording = (await this.#worker.run("comparedRuns", { order, seed }))[side];
+      const [name, settings] = [SIDE_NAMES[side], sideText(plan, side, ground.tickUs)];
+      recording.scenario.title = say(words.watched_title, { seed, side: name });
+      recording.scenario.story = say(words.watched_story, {
+        situation: words.situations[plan.situation],
+        side: name,
+        settings,
+      });
+      const own = this.#own();
+      const tree = this.#home?.tree ?? controller.run?.look((world) => world.tree());
+      if (controller.open(JSON.stringify(recording))) {
+        this.#home = own && tree && { own, tree, guest: controller.run };
+        void this.#showRing();
+        controller.say(words.watching);
+      }
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #goHome(): void {
+    if (this.#home && this.controller.open(this.#home.tree)) {
+      void this.#showRing();
+    }
+  }
+
+  /** The button that was pressed goes with this part, so the focus moves on to the stage. */
+  async #showRing(): Promise<void> {
+    const place = (this.getRootNode() as ShadowRoot).host;
+    const cluster = (place.getRootNode() as ShadowRoot).host as RaftCluster;
+    this.controller.showAs("ring");
+    await cluster.updateComplete;
+    // The stage has something to focus only once the new world is drawn.
+    const leave = this.controller.observe({
+      drawFrame() {
+        leave();
+        requestAnimationFrame(() => cluster.focusStage());
+      },
+    });
+    this.controller.redraw();
+  }
+
+  #save({ report, plan, ground }: Results): void {
+    const text = csvOf(report, plan, ground.tickUs);
+    this.controller.say(download("raftarium-comparison.csv", "text/csv", text));
+  }
+}
+
+function counterText({ report, plan, tookMs }: Results): string {
+  const runs = report.pairs.flat();
+  const rate = (sum: number) => count(Number(((sum * 1000) / tookMs).toPrecision(2)));
+  return say(words.counter, {
+    done: count(runs.length),
+    all: count(2 * plan.seeds),
+    worlds: rate(runs.length),
+    events: rate(runs.reduce((sum, { events }) => sum + events, 0)),
+  });
+}

@@ -1,0 +1,61 @@
+/** The style of the list of properties. */
+import { css } from "lit";
+
+export const style = css`
+  :host {
+    font-variant-numeric: tabular-nums;
+  }
+  li {
+    padding-block: 0.25rem;
+    border-block-start: 1px solid var(--_line);
+  }
+  li p {
+    margin: 0 0 0.25rem 1rem;
+    font-size: 0.8125rem;
+  }
+  summary {
+    padding-block: calc(var(--_target) / 2 - 0.75rem);
+    cursor: pointer;
+    font-weight: 600;
+  }
+  summary::after {
+    content: "";
+    display: block;
+    clear: both;
+  }
+  .state {
+    float: inline-end;
+    margin-inline-start: 0.5rem;
+    color: var(--_muted);
+    font-size: 0.8125rem;
+    font-weight: 400;
+  }
+  .holds .state {
+    color: var(--_success);
+  }
+  .broken summary,
+  .broken .state,
+  .excused .state,
+  h2.broken {
+    color: var(--_danger);
+  }
+  .margin {
+    min-height: 2lh;
+  }
+  .tight {
+    padding-inline-start: 0.5rem;
+    border-inline-start: 3px solid light-dark(#a85400, #f0a94b);
+  }
+  cite {
+    color: var(--_muted);
+    font-style: normal;
+  }
+  button.link {
+    min-height: calc(var(--_target) - 0.5rem);
+    padding: 0 0.125rem;
+    border: 0;
+    background: none;
+    color: var(--_accent);
+    text-decoration: underline;
+  }
+`;

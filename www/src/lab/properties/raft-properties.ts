@@ -1,0 +1,98 @@
+/** Every property at the shown moment: whether it holds, by what margin, and when it was last at stake. */
+import { html, nothing } from "lit";
+import words from "../../../../src/text/en/standings.json" with { type: "json" };
+import type { Moment, Notice } from "../../../pkg/raftarium.js";
+import type { PropertyReport } from "../../../pkg/workers.js";
+import { noticeText } from "../../text/events/notices.js";
+import { diskFaultText } from "../../text/events/violations.js";
+import { listed, replicaName, seconds } from "../../text/names.js";
+import { say, shown } from "../../text/say.js";
+import { panel } from "../../ui/panel.css.js";
+import { Part } from "../../ui/part.js";
+import { shared } from "../../ui/shared.css.js";
+import { Follow } from "../follow.js";
+import { isUsedUp, marginText } from "./margins.js";
+import { style } from "./raft-properties.css.js";
+
+/** The report begins with the properties of the paper's Figure 3. */
+const IN_THE_PAPER = 5;
+const TITLES: Record<string, string> = words.titles;
+
+export class RaftProperties extends Part {
+  static override styles = [shared, panel, style];
+
+  readonly #follow = new Follow(this, "standings");
+
+  override render() {
+    const { report, status } = this.#follow;
+    // While the worker catches up, its last report is about another moment.
+    if (!report || status) {
+      return html`<p class="muted">${status || words.waiting}</p>`;
+    }
+    const broken = report.filter(({ state }) => state === "broken").map(titleOf);
+    const view = this.controller.frame?.view;
+    return html`
+      <h2 class=${broken.length > 0 ? "broken" : ""} aria-live="polite">
+        ${
+          broken.length > 0
+            ? say(words.some_broken, { count: broken.length, names: listed(broken) })
+            : say(words.all_hold, { all: report.length })
+        }
+      </h2>
+      <p class="muted">${words.about} ${view && diskFaultText(view)}</p>
+      <h3>${words.papers}</h3>
+      <ul>${report.slice(0, IN_THE_PAPER).map((it) => this.#row(it, true))}</ul>
+      <h3>${words.others}</h3>
+      <ul>${report.slice(IN_THE_PAPER).map((it) => this.#row(it, false))}</ul>
+    `;
+  }
+
+  /** Most rows fold their last trial away: twenty times that change at once could not be read. */
+  #row(standing: PropertyReport, showsTrial: boolean) {
+    const { name, statement, source, state, margin, breach } = standing;
+    const last = html`<p class=${breach ? "" : "muted"}>${this.#last(standing)}</p>`;
+    const isOutside = breach || (showsTrial && state !== "untested");
+    return html`<li class=${state} data-property=${name}>
+      <details>
+        <summary>${titleOf(standing)} <span class="state">${words.states[state]}</span></summary>
+        <p>${statement} <cite>${source}</cite></p>
+        ${isOutside ? nothing : last}
+      </details>
+      ${margin && html`<p class="margin ${isUsedUp(margin) ? "tight" : ""}">${marginText(margin)}</p>`}
+      ${isOutside ? last : nothing}
+    </li>`;
+  }
+
+  #last(standing: PropertyReport) {
+    const { breach, trial } = standing;
+    if (breach) {
+      const time = this.#wayTo({ events: breach.event, at_us: breach.at_us }, standing);
+      return shown(words.breached, { time, what: noticeText(withoutNulls(breach)) });
+    }
+    if (!trial) {
+      return words.never_tested;
+    }
+    const { occasion, replica, number, moment } = trial;
+    const what = say(words.occasions[occasion], { replica: replicaName(replica), number });
+    return shown(words.tested, { time: this.#wayTo(moment, standing), what });
+  }
+
+  #wayTo(moment: Moment, standing: PropertyReport) {
+    const time = seconds(moment.at_us);
+    const go = () => {
+      this.controller.pause();
+      this.controller.time.seek({ to: { moment } });
+    };
+    const label = say(words.go_to, { time, title: titleOf(standing) });
+    return html`<button class="link" aria-label=${label} @click=${go}>${time}</button>`;
+  }
+}
+
+function titleOf({ name }: PropertyReport): string {
+  return TITLES[name] ?? name;
+}
+
+/** A worker's JSON has `null` where the core's notices have `undefined`. */
+function withoutNulls(notice: PropertyReport["breach"]): Notice {
+  return JSON.parse(JSON.stringify(notice), (_, value) => value ?? undefined);
+}

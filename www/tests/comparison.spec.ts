@@ -1,0 +1,111 @@
+/** Two settings over the same seeds, and the warning about timeouts. */
+import { readFile } from "node:fs/promises";
+import AxeBuilder from "@axe-core/playwright";
+import type { Locator, Page } from "@playwright/test";
+import { call, expect, goTo, openPage, test, view } from "./cluster.js";
+
+const MEASURED = { timeout: 120_000 };
+
+async function openComparison(page: Page) {
+  test.slow();
+  const cluster = await openPage(page);
+  await goTo(cluster, 600_000);
+  await cluster.getByRole("tab", { name: "Settings" }).click();
+  const show = () =>
+    cluster.getByRole("button", { name: "Compare two settings", exact: true }).click();
+  await show();
+  const part = cluster.locator("raft-comparison");
+  const press = (name: string) => part.getByRole("button", { name }).first().press("Enter");
+  return { cluster, part, press, show };
+}
+
+async function type(within: Locator, label: string, value: number): Promise<void> {
+  await within.getByLabel(label, { exact: true }).fill(String(value));
+  await within.getByLabel(label, { exact: true }).press("Tab");
+}
+
+test("longer timeouts cost time without a leader, and the worst seed can be watched", async ({
+  page,
+}) => {
+  const { cluster, part, press, show } = await openComparison(page);
+  const before = await call(cluster, (it) => it.simulation?.digest());
+  await part.getByText("Change the settings").press("Enter");
+  await type(part, "Seeds", 30);
+  await press("Compare A and B");
+  await expect(part.locator(".verdict")).toContainText(
+    "A has less time without a leader",
+    MEASURED,
+  );
+  await expect(part.locator(".counter")).toHaveText(/^60 of 60 worlds · .* events a second/);
+  const axe = new AxeBuilder({ page }).include({
+    fromShadowDom: ["raft-cluster", "raft-instrument"],
+  });
+  expect((await axe.analyze()).violations).toEqual([]);
+
+  const [file] = await Promise.all([page.waitForEvent("download"), press("Save as CSV")]);
+  const [head, ...rows] = (await readFile(await file.path(), "utf8"))
+    .trim()
+    .split("\r\n")
+    .map((row) => row.split(","));
+  expect(head?.slice(0, 3)).toEqual(["side", "seed", "leaderless_us"]);
+  expect(rows).toHaveLength(60);
+  const [worst] = rows.filter(([side]) => side === "B").sort((a, b) => Number(b[2]) - Number(a[2]));
+
+  await press("Watch the highest of B");
+  await expect(cluster.locator("raft-stage")).toBeVisible(MEASURED);
+  await expect(cluster).toBeFocused();
+  expect(await call(cluster, (it) => it.seed)).toBe(Number(worst?.[1]));
+  await goTo(cluster, 300_000 + Number(worst?.[2]) - 1);
+  expect((await view(cluster)).leader).toBeUndefined();
+  await goTo(cluster, 350_000 + Number(worst?.[2]));
+  expect((await view(cluster)).leader).toBeGreaterThan(1);
+
+  await show();
+  await expect(part.locator(".verdict")).toContainText("A has less time");
+  await press("Back to my cluster");
+  await expect.poll(() => call(cluster, (it) => it.simulation?.digest())).toBe(before);
+});
+
+test("equal settings show no difference in one's own cluster, and Stop keeps what there is", async ({
+  page,
+}) => {
+  const { cluster, part, press } = await openComparison(page);
+  await call(cluster, (it) => it.apply({ crash: { replica: "leader" } }));
+  await press("Start from my cluster");
+  await type(part, "Seeds", 30);
+  await type(part, "Length of a run, s", 1);
+  await press("Compare A and B");
+  await expect(part.locator(".verdict")).toContainText("no difference", MEASURED);
+  await expect(part.getByRole("region", { name: "Elections" })).toContainText("median 2,");
+
+  await type(part, "Seeds", 2000);
+  await type(part, "Length of a run, s", 20);
+  await expect(part.getByRole("status")).toContainText("from before");
+  await press("Compare A and B");
+  await expect(part.locator(".counter")).toContainText("of 4,000 worlds", MEASURED);
+  await press("Stop");
+  await expect(part.getByRole("status")).toHaveText("Stopped.");
+  await expect(part.getByRole("region")).toHaveCount(6);
+  await expect.poll(() => page.workers().length).toBe(0);
+});
+
+test("wherever timeouts are set, a warning says when messages may outlive them", async ({
+  page,
+}) => {
+  const { cluster, part } = await openComparison(page);
+  await part.getByText("Change the settings").click();
+  const b = part.getByRole("group", { name: "Settings B" });
+  await type(b, "Election timeout from, ms", 70);
+  await expect(b.locator(".warning")).toBeEmpty();
+  await type(b, "Election timeout from, ms", 60);
+  await expect(b.locator(".warning")).toContainText("58 ms apart");
+  await type(b, "Election timeout from, ms", 30);
+  await expect(b.getByLabel("Heartbeat every")).toHaveValue("20");
+  await expect(b.locator(".warning")).toContainText("34 ms");
+
+  const notes = cluster.locator("raft-network-panel, raft-protocol-panel").locator(".warning");
+  await type(cluster, "Latency to, ms", 74);
+  await expect(notes).toContainText(["may take 150 ms", "may take 150 ms"]);
+  await type(cluster, "Election, shortest", 16);
+  await expect(notes).toHaveText(["", ""]);
+});

@@ -1,0 +1,50 @@
+/** Every property at the shown moment. */
+import AxeBuilder from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import words from "../../src/text/en/standings.json" with { type: "json" };
+import { call, expect, goTo, leadersIn, openPage, test, view } from "./cluster.js";
+
+async function openProperties(page: Page, scenario: string, us: number) {
+  const cluster = await openPage(page, `?scenario=${scenario}`);
+  await goTo(cluster, us);
+  await cluster.getByRole("tab", { name: "Rules" }).click();
+  const part = cluster.locator("raft-properties");
+  return { cluster, part, row: (name: string) => part.locator(`[data-property="${name}"]`) };
+}
+
+test("margins follow the shown moment, and a time leads to the last test", async ({ page }) => {
+  const { cluster, part, row } = await openProperties(page, "minority-partition", 2_500_000);
+  await expect(part.locator("summary")).toContainText(Object.values(words.titles));
+  await expect(part.locator("summary")).toHaveCount(Object.keys(words.titles).length);
+  await expect(row("committed-on-quorum")).toContainText(
+    "committed on 3 of 5 voters: one crash from",
+  );
+  await expect(row("leader-completeness")).toContainText("at most 2 of 5 voters: no majority");
+  await call(cluster, (it) => it.apply({ crash: { replica: 4 } }));
+  await expect(row("committed-on-quorum")).toContainText(
+    "no running majority holds it. R4 is down",
+  );
+
+  await row("election-safety").locator("summary").press("Enter");
+  await expect(part.getByText("Raft §5.2, Figure 3")).toBeVisible();
+  const axe = new AxeBuilder({ page }).include({
+    fromShadowDom: ["raft-cluster", "raft-side-panel"],
+  });
+  expect((await axe.analyze()).violations).toEqual([]);
+  await row("election-safety").getByRole("button").press("Enter");
+  await expect.poll(async () => leadersIn(await view(cluster))).toHaveLength(2);
+  await expect(row("election-safety").getByRole("button")).toBeFocused();
+  await call(cluster, (it) => it.controller.goTo((it.simulation?.events ?? 0) - 1));
+  await expect(row("election-safety")).toContainText("R5 won term 1");
+  await expect(row("leader-completeness")).toContainText("not tested yet");
+});
+
+test("a broken property is named first, and holds again before it broke", async ({ page }) => {
+  const { cluster, part, row } = await openProperties(page, "ignores-older-log", 5_000_000);
+  await expect(part.getByRole("heading", { level: 2 })).toContainText(
+    /broken: Leader Completeness/,
+  );
+  await expect(row("leader-completeness")).toContainText("does not have entry");
+  await goTo(cluster, 1000);
+  await expect(part.getByRole("heading", { level: 2 })).toHaveText("All 20 properties hold.");
+});
