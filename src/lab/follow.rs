@@ -47,6 +47,7 @@ pub trait Observer: Clone {
 #[derive(Clone, Debug, Deserialize)]
 pub struct FollowOrder {
     /// The shown branch. It may be left out if it is that of the order before.
+    #[serde(default)]
     pub recording: Option<Recording>,
     /// The shown moment.
     pub shown: Moment,
