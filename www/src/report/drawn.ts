@@ -10,11 +10,25 @@ import type { Picked } from "./model/things.js";
 export interface Look {
   readonly span: Span;
   readonly cursorUs: number;
-  readonly picked: Picked | undefined;
-  readonly causes: Causes | undefined;
+  readonly picked?: Picked | undefined;
+  readonly causes?: Causes | undefined;
   /** Which of the failure's steps is told. */
-  readonly step: number | undefined;
-  readonly allClients: boolean;
+  readonly step?: number | undefined;
+  readonly allClients?: boolean;
+  /** Whether operations lie in a lane for each key, and not for each client. */
+  readonly byKey?: boolean;
+  readonly hidesOrder?: boolean;
+  /** Whether strips of leaders and faults stand in for the lanes of the replicas. */
+  readonly clientsOnly?: boolean;
+}
+
+/** Defines the elements that are not defined yet: a report and the laboratory share some. */
+export function define(elements: Record<string, CustomElementConstructor>): void {
+  for (const [name, element] of Object.entries(elements)) {
+    if (!customElements.get(name)) {
+      customElements.define(name, element);
+    }
+  }
 }
 
 /** Looks at something else. The cursor goes to what is picked, and the span to the cursor. */

@@ -8,8 +8,7 @@ import type { Causes } from "./model/causes.js";
 import type { Lanes } from "./model/lanes.js";
 import { logAt } from "./model/log.js";
 import { beside, type Picked } from "./model/things.js";
-import { fateText, indented, thingText } from "./model/told.js";
-import type { Operation } from "./run.js";
+import { fateText, indented, operationStory, thingText } from "./model/told.js";
 import { STAGED_MAX } from "./stage.js";
 import { command } from "./verdict.js";
 import { type Answer, hindrances } from "./why/answer.js";
@@ -63,7 +62,7 @@ function about(lanes: Lanes, picked: Picked, lookAt: LookAt): [title: string, bo
   }
   const operation = kind === "operation" && run.operations[at];
   if (operation) {
-    return [thingText(lanes, picked, us), html`<p>${story(lanes, operation).join(" ")}</p>`];
+    return [thingText(lanes, picked, us), html`<p>${operationStory(lanes, operation, at)}</p>`];
   }
   const fault = kind === "fault" && run.faults[at];
   if (fault) {
@@ -85,24 +84,6 @@ function about(lanes: Lanes, picked: Picked, lookAt: LookAt): [title: string, bo
     kind === "line"
       ? html`<pre class="mono">${indented(run.lines[at]?.text ?? "")}</pre>`
       : replica(lanes, picked, lookAt),
-  ];
-}
-
-function story(
-  lanes: Lanes,
-  { node, answered_by, called_us, ended_us, outcome }: Operation,
-): string[] {
-  const [time, end] = [lanes.time(called_us), lanes.time(ended_us ?? 0)];
-  const ended =
-    answered_by === undefined
-      ? say(words.ended_at, { time: end })
-      : say(words.answered_by, { name: lanes.name(answered_by), time: end });
-  return [
-    node === undefined
-      ? say(words.asked_at, { time })
-      : say(words.asked_whom, { name: lanes.name(node), time }),
-    ended_us === undefined ? "" : ended,
-    { ok: words.outcome_ok, fail: words.outcome_fail, info: words.outcome_info }[outcome],
   ];
 }
 

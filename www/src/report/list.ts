@@ -4,7 +4,8 @@ import words from "../../../src/text/en/report.json" with { type: "json" };
 import { count, say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
 import { type Look, ReportPart } from "./drawn.js";
-import { countUntil, type Lanes } from "./model/lanes.js";
+import type { Lanes } from "./model/lanes.js";
+import { countUntil } from "./model/sorted.js";
 import type { Picked } from "./model/things.js";
 import { fateText, operationText } from "./model/told.js";
 
@@ -91,8 +92,8 @@ export class ReportList extends ReportPart {
 
   protected override willUpdate(changed: PropertyValues): void {
     const { sought, whose, look } = this;
-    const isNew = ["kind", "sought", "whose"].some((name) => changed.has(name));
-    if (changed.has("kind")) {
+    const isNew = ["lanes", "sought", "whose"].some((name) => changed.has(name));
+    if (changed.has("lanes")) {
       this.#all = itemsOf(this.lanes, this.kind);
     }
     if (isNew) {

@@ -163,23 +163,6 @@ export const style = css`
     flex: 0.3 0 15rem;
     min-height: 0;
   }
-  .tools, .tools p {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.25rem;
-  }
-  .tools {
-    justify-content: space-between;
-  }
-  .tools button {
-    border-radius: 8px;
-    font-size: 0.8125rem;
-  }
-  .tools :is([aria-expanded="true"], [aria-pressed="true"]) {
-    border-color: var(--_accent);
-    background: var(--_tint);
-    box-shadow: inset 0 -2px var(--_accent);
-  }
   .inspector {
     min-height: 0;
     border-top: 2px solid var(--_accent);

@@ -11,18 +11,19 @@ import words from "../../../src/text/en/report.json" with { type: "json" };
 import { download } from "../core/time/save.js";
 import { moved, shareOf } from "../core/time/scale.js";
 import { say } from "../text/say.js";
-import { saveIcon, zoomInIcon, zoomOutIcon } from "../ui/icons.js";
+import { saveIcon } from "../ui/icons.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { ReportCampaign } from "./campaign.js";
 import { ReportDiagram } from "./diagram/diagram.js";
 import { ReportOverview } from "./diagram/overview.js";
 import { hasCrowd } from "./diagram/rows.js";
-import type { Look, LookAt } from "./drawn.js";
+import { diagramButtons, toolsStyle } from "./diagram/tools.js";
+import { define, type Look, type LookAt } from "./drawn.js";
 import { inspector } from "./inspector.js";
 import { type Listed, ReportList } from "./list.js";
 import { Causes } from "./model/causes.js";
 import { Lanes } from "./model/lanes.js";
-import { failureSpan, nearer, wholeSpan } from "./model/spans.js";
+import { failureSpan, wholeSpan } from "./model/spans.js";
 import { thingText } from "./model/told.js";
 import { style } from "./raft-report.css.js";
 import { type Run, withRun } from "./run.js";
@@ -36,7 +37,7 @@ type Drawer = "stage" | Listed;
 const ROOMY = 1000;
 
 export class RaftReport extends LitElement {
-  static override styles = [palette, shared, style];
+  static override styles = [palette, shared, toolsStyle, style];
   static override properties = {
     run: { attribute: false },
     isSaved: { attribute: false },
@@ -54,14 +55,14 @@ export class RaftReport extends LitElement {
   #lanes: Lanes | undefined;
 
   static define(): void {
-    if (!customElements.get("raft-report")) {
-      customElements.define("raft-report-diagram", ReportDiagram);
-      customElements.define("raft-report-overview", ReportOverview);
-      customElements.define("raft-report-stage", ReportStage);
-      customElements.define("raft-report-list", ReportList);
-      customElements.define("raft-report-campaign", ReportCampaign);
-      customElements.define("raft-report", RaftReport);
-    }
+    define({
+      "raft-report-diagram": ReportDiagram,
+      "raft-report-overview": ReportOverview,
+      "raft-report-stage": ReportStage,
+      "raft-report-list": ReportList,
+      "raft-report-campaign": ReportCampaign,
+      "raft-report": RaftReport,
+    });
   }
 
   /** Hands the run to the person as one HTML file, the same that the command line writes. */
@@ -86,13 +87,7 @@ export class RaftReport extends LitElement {
     }
     this.#lanes = run && new Lanes(run);
     if (run) {
-      this.look = {
-        ...opening(run),
-        picked: undefined,
-        causes: undefined,
-        step: undefined,
-        allClients: false,
-      };
+      this.look = opening(run);
       this.drawer = firstDrawer(run);
       this.status = "";
     }
@@ -167,8 +162,7 @@ export class RaftReport extends LitElement {
 
   #tools(lanes: Lanes) {
     const { run } = lanes;
-    const { span, cursorUs, allClients } = this.look;
-    const zoom = (by: number) => () => this.#lookAt({ span: nearer(run, span, cursorUs, by) });
+    const { allClients = false, byKey } = this.look;
     const tab = (drawer: Drawer, text: string, isThere: boolean) => {
       const toggle = () => {
         this.drawer = this.drawer === drawer ? undefined : drawer;
@@ -177,11 +171,9 @@ export class RaftReport extends LitElement {
     };
     return html`<div class="tools">
       <p>
-        <button class="plain" aria-label=${words.zoom_out} title=${words.zoom_out} @click=${zoom(0.5)}>${zoomOutIcon}</button>
-        <button class="plain" aria-label=${words.zoom_in} title=${words.zoom_in} @click=${zoom(2)}>${zoomInIcon}</button>
-        <button class="plain" @click=${zoom(0)}>${words.whole_run}</button>
+        ${diagramButtons(run, this.look, this.#lookAt)}
         <button class="plain" ?hidden=${!run.failure} @click=${() => this.#lookAt({ ...opening(run), picked: undefined })}>${words.the_failure}</button>
-        <button class="plain" ?hidden=${guard([], () => !hasCrowd(lanes))} aria-pressed=${allClients}
+        <button class="plain" ?hidden=${guard([byKey], () => byKey || !hasCrowd(lanes))} aria-pressed=${allClients}
           @click=${() => this.#lookAt({ allClients: !allClients })}>${words.all_clients}</button>
       </p>
       <p>

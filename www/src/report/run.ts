@@ -20,6 +20,7 @@ export interface Run {
   clients: string[];
   messages: Message[];
   operations: Operation[];
+  order?: number[];
   faults: Fault[];
   lines: Line[];
   states: State[];
@@ -189,6 +190,7 @@ function checked(run: Partial<Run>): Run {
   const nodes = run.nodes?.length ?? 0;
   const node = below("a replica", nodes);
   const lane = below("a lane", nodes + (run.clients?.length ?? 0));
+  const operations = list(below("an operation", run.operations?.length ?? 0));
   const lines = list(fields({ lane: maybe(lane), at_us: whole, text }));
   const entries = list(fields({ term: whole, command: maybe(text) }));
   const message = fields({
@@ -233,7 +235,7 @@ function checked(run: Partial<Run>): Run {
     what: text,
     at_us: whole,
     operations: list(text),
-    contradicting: list(below("an operation", run.operations?.length ?? 0)),
+    contradicting: operations,
     steps: lines,
     check: maybe(text),
   });
@@ -248,6 +250,7 @@ function checked(run: Partial<Run>): Run {
     clients: list(text),
     messages: list(message),
     operations: list(operation),
+    order: maybe(operations),
     faults: list(fault),
     lines,
     states: list(state),

@@ -250,7 +250,7 @@ function fold<T>(
 }
 
 /** With a full stop, and no break before a unit. Only an article gets a capital: another word may be a name. */
-function stopped(text: string): string {
+export function stopped(text: string): string {
   const said = text
     .replace(/^(the|an|no) /, sentenceCase)
     .replaceAll(/(\d) (m?s)\b/g, "$1\u00a0$2");

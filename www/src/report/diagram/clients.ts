@@ -4,25 +4,37 @@ import { fit } from "../../stage/paint/canvas-text.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";
-import { contradicting, overlooked } from "../model/spans.js";
+import { contradicting, keyInFocus, overlooked } from "../model/spans.js";
 import { operationText } from "../model/told.js";
 import type { Operation } from "../run.js";
 import type { Pen } from "./pen.js";
 import { BAND, type Row } from "./rows.js";
 
-export function drawOperations(pen: Pen): void {
-  const { theme, lanes, rows } = pen;
-  const key = contradicting(lanes.run).at(-1)?.key;
-  const reached = new Map<Row, number>();
+/** An operation is left out if both its ends are within this many pixels of those of the one drawn before. */
+const GRAIN = 3;
+
+export function drawOperations(pen: Pen, row: Row): void {
+  const { theme, lanes, look } = pen;
+  const { operations, end_us } = lanes.run;
+  const { from_us, to_us } = look.span;
+  const key = keyInFocus(lanes.run, look.picked);
+  const grainUs = (GRAIN * (to_us - from_us)) / (pen.right - pen.left);
+  let [drawnFromUs, drawnToUs] = [-grainUs, -grainUs];
+  if (row.key !== undefined && row.name) {
+    pen.line(pen.left, row.top + 0.5, pen.right, row.top + 0.5, theme.line);
+  }
   pen.font(12);
-  lanes.run.operations.forEach((it, at) => {
-    const row = rows.byLane[it.client];
-    const box = row && pen.sees(row) && boxOf(pen, it, 1.5);
-    // One that adds nothing to the picture is left out.
-    if (!box || (Math.abs(box.x + box.w - (reached.get(row) ?? -9)) < 3 && box.w < 4)) {
+  row.operations?.forEach((at, place, all) => {
+    // This runs for 100,000 operations in a frame: most must be turned away by their numbers alone.
+    const it = operations[at] as Operation;
+    const fromUs = Math.max(from_us, it.called_us);
+    const toUs = Math.min(to_us, it.ended_us ?? end_us);
+    const addsNothing = fromUs - drawnFromUs < grainUs && Math.abs(toUs - drawnToUs) < grainUs;
+    const box = fromUs <= toUs && !addsNothing && boxOf(pen, at, 1.5);
+    if (!box) {
       return;
     }
-    reached.set(row, box.x + box.w);
+    [drawnFromUs, drawnToUs] = [fromUs, toUs];
     const matters = it.outcome === "ok" && (key ?? it.key) === it.key;
     const fill = matters ? theme.success.tint : it.outcome === "ok" ? theme.faint : theme.ground;
     const isOpen = it.outcome === "info";
@@ -33,15 +45,40 @@ export function drawOperations(pen: Pen): void {
       5,
       isOpen ? [3, 3] : [],
     );
-    if (box.w > 30) {
-      pen.within(
-        box,
-        [operationText(it), `${it.asked} → ${it.answer}`, it.asked],
-        matters ? theme.ink : theme.muted,
-      );
-    }
     pen.note({ kind: "operation", at }, box);
+
+    // Its words stand in it, or else in the gap before the next. Those of the failure are written later.
+    const x = box.x + box.w;
+    const gap =
+      row.lanes.length > 1 ? 0 : pen.x(operations[all[place + 1] ?? -1]?.called_us ?? to_us) - x;
+    if (Math.max(box.w, gap) > 24 && !lanes.run.failure?.contradicting.includes(at)) {
+      const texts = textsOf(pen, it);
+      const ink = matters ? theme.ink : theme.muted;
+      if (!pen.within(box, texts, ink)) {
+        pen.within({ ...box, x, w: gap }, texts, theme.muted);
+      }
+    }
   });
+}
+
+/** For less and less room, down to `x=1` for a write and `x→1` for a read. */
+function textsOf({ look, lanes }: Pen, it: Operation): [string, string, string, string] {
+  const short = `${it.asked} → ${it.answer}`;
+  const sign =
+    it.asked === "read" && it.outcome === "ok" ? `→${it.answer}` : it.asked.replace(/^write /, "=");
+  const terse = sign === it.asked || look.byKey ? sign : it.key + sign;
+  const bare = (text: string) => text.replaceAll(/"(\w+)"/g, "$1");
+  return [
+    look.byKey ? `${lanes.name(it.client)}: ${short}` : operationText(it),
+    short,
+    bare(terse),
+    bare(sign),
+  ];
+}
+
+/** The height of the operations in a row. */
+export function heightIn(row: Row): number {
+  return Math.min(28, row.height - 4);
 }
 
 /** Over all else: the operations of the failure, and the one that is selected. */
@@ -49,59 +86,79 @@ export function drawContradiction(pen: Pen): void {
   const { theme, lanes, look } = pen;
   const all = contradicting(lanes.run);
   const wrong = all.at(-1);
-  const picked = look.picked?.kind === "operation" && lanes.run.operations[look.picked.at];
-  for (const it of picked ? [...all, picked] : all) {
-    drawTie(pen, it);
+  const places = lanes.run.failure?.contradicting ?? [];
+  const boxes = new Map(all.map((it, place) => [it, boxOf(pen, places[place], 8)]));
+  const picked = look.picked?.kind === "operation" ? look.picked.at : -1;
+  for (const at of [...places, picked]) {
+    drawTie(pen, at);
   }
   const before = overlooked(all);
-  if (before && wrong) {
-    drawGap(pen, before, wrong);
-  }
-  pen.font(13, 700);
-  for (const [place, it] of all.entries()) {
-    const box = boxOf(pen, it, 8);
-    if (!box) {
-      continue;
-    }
-    const thing = { kind: "operation", at: lanes.run.failure?.contradicting[place] ?? 0 } as const;
+  const gapUs = (wrong?.called_us ?? 0) - (before?.ended_us ?? 0);
+  const nameGap = before && wrong && drawGap(pen, boxes.get(before), boxes.get(wrong), gapUs);
+  const lit = all.flatMap((it, place) => {
+    const box = boxes.get(it);
     const paint = it === wrong ? theme.danger : it.outcome === "ok" ? theme.success : theme.plain;
-    const short = fit(pen.ctx, `${it.asked} → ${it.answer}`, 220);
+    return box
+      ? { it, box, paint, thing: { kind: "operation", at: places[place] ?? 0 } as const }
+      : [];
+  });
+  for (const { box, paint, thing } of lit) {
     pen.box(box, paint.fill, theme.ground, 6);
     pen.note(thing, box);
     pen.take(box);
-    const isSaid = pen.within(box, [operationText(it), short], paint.ink);
-    const text = [...(isSaid ? [] : [short]), ...(it === wrong ? [words.wrong] : [])].join(": ");
-    if (text) {
-      const sides = [box.x - pen.width(text) - 7, box.x + box.w + 7];
-      const y = box.y + box.h / 2;
-      const x =
-        (it === wrong ? sides.reverse() : sides).find((x) => pen.isFree(text, x, y)) ??
-        Math.min(box.x + box.w + 7, pen.right - pen.width(text));
-      const plate = { ...box, x: x - 6, w: pen.width(text) + 12 };
-      pen.box(plate, theme.ground);
-      pen.note(thing, pen.label(text, x, y, paint.edge));
+  }
+  // They may all lie in one lane. The wrong answer has the first choice of room for its words.
+  pen.font(13, 700);
+  for (const { it, box, paint, thing } of lit.reverse()) {
+    const texts = textsOf(pen, it);
+    const beside = pen.within(box, texts.slice(0, 2), paint.ink)
+      ? []
+      : [fit(pen.ctx, texts[1], 220), texts[2]];
+    const y = box.y + box.h / 2;
+    const free = (
+      it === wrong ? [...beside.map((text) => `${text}: ${words.wrong}`), words.wrong] : beside
+    )
+      .flatMap((text) => {
+        const sides = [box.x - pen.width(text) - 7, box.x + box.w + 7];
+        return (it === wrong ? sides.reverse() : sides).map((x) => ({ text, x }));
+      })
+      .find(({ text, x }) => pen.isFree(text, x, y));
+    if (free) {
+      pen.box({ ...box, x: free.x - 6, w: pen.width(free.text) + 12 }, theme.ground);
+      pen.note(thing, pen.label(free.text, free.x, y, paint.edge));
+    } else if (beside.length > 0) {
+      pen.within(box, texts, paint.ink);
     }
   }
-  const box = picked && boxOf(pen, picked, 4);
+  nameGap?.();
+  const box = boxOf(pen, picked, 4);
   if (box) {
     pen.ring(box);
   }
 }
 
-function boxOf(
-  pen: Pen,
-  { client, called_us, ended_us }: Operation,
-  least: number,
-): Rect | undefined {
-  const { y = 0, height = 0 } = pen.rows.byLane[client] ?? {};
-  const h = Math.min(28, height - 4);
-  return pen.stretch(called_us, ended_us ?? pen.lanes.run.end_us, y - h / 2, h, least);
+function boxOf(pen: Pen, at: number | undefined, least: number): Rect | undefined {
+  const { operations, end_us } = pen.lanes.run;
+  const it = operations[at ?? -1];
+  const row = pen.rows.byOperation[at ?? -1];
+  return (
+    it &&
+    row &&
+    pen.stretch(
+      it.called_us,
+      it.ended_us ?? end_us,
+      row.y - heightIn(row) / 2,
+      heightIn(row),
+      least,
+    )
+  );
 }
 
 /** Dots down to the replica that answered. */
-function drawTie(pen: Pen, it: Operation): void {
-  const row = pen.rows.byLane[it.answered_by ?? it.node ?? -1];
-  const box = boxOf(pen, it, 8);
+function drawTie(pen: Pen, at: number): void {
+  const it = pen.lanes.run.operations[at];
+  const row = pen.rows.byLane[it?.answered_by ?? it?.node ?? -1];
+  const box = boxOf(pen, at, 8);
   if (row && box) {
     const x = box.x + box.w - 4;
     pen.line(x, box.y + box.h, x, row.y - BAND / 2, pen.theme.ink, 2, [2, 4]);
@@ -109,11 +166,10 @@ function drawTie(pen: Pen, it: Operation): void {
   }
 }
 
-/** An arrow from the end of one operation to the call of a later one. */
-function drawGap(pen: Pen, before: Operation, after: Operation): void {
-  const [from, to] = [boxOf(pen, before, 8), boxOf(pen, after, 8)];
+/** An arrow from the end of one operation to the call of a later one. Returns what writes its words, later. */
+function drawGap(pen: Pen, from: Rect | undefined, to: Rect | undefined, gapUs: number) {
   if (!from || !to || to.x < from.x + from.w) {
-    return;
+    return undefined;
   }
   const { ink, ground } = pen.theme;
   const down = Math.sign(to.y - from.y);
@@ -128,16 +184,18 @@ function drawGap(pen: Pen, before: Operation, after: Operation): void {
     pen.line(x - 4, tip - 5 * down, x, tip, ink, 1.5);
     pen.line(x + 4, tip - 5 * down, x, tip, ink, 1.5);
   }
-  const gapUs = after.called_us - (before.ended_us ?? 0);
   const text =
     pen.lanes.run.clock === "order"
       ? words.afterwards
       : say(words.later_by, { duration: duration(gapUs) });
-  pen.font(13);
-  if (pen.width(text) + 24 < x - start) {
-    pen.label(text, (start + x - pen.width(text)) / 2, y, ink);
-  } else if (down !== 0 && pen.isFree(text, x + 9, y)) {
-    pen.box({ ...from, x: x + 2, w: pen.width(text) + 14 }, ground);
-    pen.label(text, x + 9, y, ink);
-  }
+  return () => {
+    pen.font(13);
+    const w = pen.width(text);
+    const onArrow = w + 24 < x - start ? [(start + x - w) / 2, x - w - 12] : [];
+    const free = [...onArrow, ...(down === 0 ? [] : [x + 9])].find((x) => pen.isFree(text, x, y));
+    if (free !== undefined) {
+      pen.box({ ...from, x: free - 7, w: w + 14 }, ground);
+      pen.label(text, free, y, ink);
+    }
+  };
 }

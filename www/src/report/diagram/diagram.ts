@@ -10,7 +10,7 @@ import { beside, endsOf, type Picked, pick } from "../model/things.js";
 import { thingText } from "../model/told.js";
 import { paint } from "./paint.js";
 import { Pen } from "./pen.js";
-import { AXIS, planRows, type Rows } from "./rows.js";
+import { AXIS, planRows, type Row, type Rows } from "./rows.js";
 
 /** A pointer that moves less than this has clicked. */
 const SLACK = 5;
@@ -53,8 +53,8 @@ export class ReportDiagram extends Drawn {
   #height = 0;
   /** The last picture. */
   #pen: Pen | undefined;
-  /** The lane that is scrolled into sight with the next one. */
-  #wanted: number | undefined;
+  /** The row that is scrolled into sight with the next picture. */
+  #wanted: Row | undefined;
   /** Where each pointer is that is down. */
   readonly #pointers = new Map<number, number>();
   #dragged = 0;
@@ -63,16 +63,21 @@ export class ReportDiagram extends Drawn {
     const { lanes, look, clientHeight } = this;
     const before: Look | undefined = changed.has("look") ? changed.get("look") : look;
     const isResized = clientHeight !== this.#height;
-    if (before?.allClients !== look.allClients || isResized) {
+    const isRegrouped = before?.allClients !== look.allClients || before?.byKey !== look.byKey;
+    if (isRegrouped || isResized || changed.has("lanes")) {
       this.#height = clientHeight;
-      this.#rows = planRows(lanes, clientHeight - AXIS, look.allClients);
+      this.#rows = planRows(lanes, clientHeight - AXIS, look);
     }
     const { failure } = lanes.run;
-    if (isResized || before?.picked !== look.picked || before?.step !== look.step) {
+    if (isResized || isRegrouped || before?.picked !== look.picked || before?.step !== look.step) {
       // Operations that contradict each other are at the top anyway.
       const step = look.step ?? (isResized && failure?.contradicting.length === 0 ? -1 : undefined);
+      const { picked } = look;
+      const lane = picked?.lane ?? (step === undefined ? undefined : failure?.steps.at(step)?.lane);
       this.#wanted =
-        look.picked?.lane ?? (step === undefined ? undefined : failure?.steps.at(step)?.lane);
+        picked?.kind === "operation"
+          ? this.#rows?.byOperation[picked.at]
+          : this.#rows?.byLane[lane ?? -1];
     }
   }
 
@@ -85,7 +90,7 @@ export class ReportDiagram extends Drawn {
           @dblclick=${({ offsetX }: MouseEvent) => this.#zoom(3, offsetX)}></canvas>
         <div ${styled({ height: `${beyond}px` })}></div>
       </div>
-      <p id="keys">${words.diagram_keys}</p>`;
+      <p id="keys">${this.look.clientsOnly ? words.lanes_keys : words.diagram_keys}</p>`;
   }
 
   protected draw(sheet: Sheet): void {
@@ -93,7 +98,7 @@ export class ReportDiagram extends Drawn {
     if (!this.#rows || !scroller) {
       return;
     }
-    const row = this.#rows.byLane[this.#wanted ?? -1];
+    const row = this.#wanted;
     this.#wanted = undefined;
     if (row) {
       scroller.scrollTop = Math.min(
@@ -198,10 +203,16 @@ export class ReportDiagram extends Drawn {
     }
   }
 
+  /** The key in whose lane the selected operation lies. */
+  get #pickedKey(): string | undefined {
+    const { picked } = this.look;
+    return picked?.kind === "operation" ? this.#rows?.byOperation[picked.at]?.key : undefined;
+  }
+
   #along(by: 1 | -1): void {
     const { picked } = this.look;
-    if (picked) {
-      this.lookAt({ picked: beside(this.lanes, picked, by) ?? picked });
+    if (picked && (picked.kind === "operation" || !this.look.clientsOnly)) {
+      this.lookAt({ picked: beside(this.lanes, picked, by, this.#pickedKey) ?? picked });
     } else {
       this.#across(1);
     }
@@ -211,13 +222,16 @@ export class ReportDiagram extends Drawn {
   #across(by: 1 | -1): void {
     const { lanes } = this;
     const { picked, cursorUs: us } = this.look;
-    const all = this.#rows?.all.flatMap((row) => row.lanes) ?? [];
+    const all = [
+      ...new Set(this.#rows?.all.flatMap<string | number>((row) => row.key ?? row.lanes)),
+    ];
     const order = by > 0 ? all : all.toReversed();
-    for (const lane of order.slice(order.indexOf(picked?.lane ?? -1) + 1)) {
+    for (const stop of order.slice(order.indexOf(this.#pickedKey ?? picked?.lane ?? -1) + 1)) {
+      const [lane, key] = typeof stop === "string" ? [lanes.nobody, stop] : [stop];
       const next =
         lane < lanes.nodes.length
           ? pick(lanes, { kind: "replica", at: lane }, us)
-          : (beside(lanes, { lane, us }, -1) ?? beside(lanes, { lane, us }, 1));
+          : (beside(lanes, { lane, us }, -1, key) ?? beside(lanes, { lane, us }, 1, key));
       if (next) {
         this.lookAt({ picked: next, cursorUs: us });
         return;

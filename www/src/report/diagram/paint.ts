@@ -4,14 +4,16 @@ import { ticks } from "../../core/time/scale.js";
 import { fit, fitEnds } from "../../stage/paint/canvas-text.js";
 import { count, say } from "../../text/say.js";
 import { faultWords } from "../model/told.js";
+import { drawGround, drawStrip } from "./backdrop.js";
 import { drawContradiction, drawOperations } from "./clients.js";
 import { MessagesInSight } from "./messages.js";
+import { drawOrder } from "./order.js";
 import type { Pen } from "./pen.js";
 import { drawBands, drawLines } from "./replicas.js";
 import { AXIS, BAND, HEADING, type Row, STRIP } from "./rows.js";
 
 export function paint(pen: Pen): void {
-  const { ctx, lanes, left, right, top, bottom } = pen;
+  const { ctx, lanes, look, left, right, top, bottom } = pen;
   const rows = pen.rows.all.filter((row) => pen.sees(row));
   const messages = new MessagesInSight(pen);
   ctx.translate(0, -top);
@@ -19,15 +21,20 @@ export function paint(pen: Pen): void {
   ctx.beginPath();
   ctx.rect(left, top, right - left, bottom - top);
   ctx.clip();
-  const nameFaults = drawFaults(pen);
+  drawGround(pen);
+  const nameFaults = look.clientsOnly ? undefined : drawFaults(pen);
   for (const us of ticksOf(pen)) {
     const x = Math.round(pen.x(us)) + 0.5;
-    pen.line(x, HEADING, x, bottom, pen.theme.faint);
+    pen.line(x, pen.rows.top, x, bottom, pen.theme.faint);
   }
   messages.drawWays();
-  drawOperations(pen);
   for (const row of rows) {
-    const [lane = 0] = row.lanes;
+    drawStrip(pen, row);
+    drawOperations(pen, row);
+    const [lane] = row.lanes;
+    if (lane === undefined) {
+      continue;
+    }
     drawCauses(pen, row, lane);
     if (lane < lanes.nodes.length) {
       drawBands(pen, row, lane);
@@ -36,17 +43,18 @@ export function paint(pen: Pen): void {
     }
     drawLines(pen, row, lane);
   }
-  nameFaults();
+  nameFaults?.();
   messages.drawWords();
   drawMoments(pen);
   drawContradiction(pen);
+  const isCrowded = !look.hidesOrder && drawOrder(pen);
   drawStep(pen);
   ctx.restore();
   drawNames(pen, rows, messages.every);
-  drawAxis(pen);
+  drawAxis(pen, isCrowded ? words.order_crowded : "");
 }
 
-/** Tints the lanes of faults, and the ground behind the clients. Returns what writes their words, later. */
+/** Tints the lanes of faults. Returns what writes their words, later. */
 function drawFaults(pen: Pen): () => void {
   const { ctx, theme, lanes, rows } = pen;
   const later: (() => void)[] = [];
@@ -54,15 +62,13 @@ function drawFaults(pen: Pen): () => void {
   const reached = new Map<object, number>();
   for (const [at, fault] of lanes.run.faults.entries()) {
     const { nodes, from_us, until_us } = fault;
-    const behind = pen.stretch(from_us, until_us, HEADING, Math.max(0, rows.between - HEADING), 2);
-    if (!behind) {
+    const during = pen.stretch(from_us, until_us, 0, 0, 2);
+    if (!during) {
       continue;
     }
-    ctx.globalAlpha = 0.035;
-    pen.box(behind, theme.danger.fill);
     ctx.globalAlpha = 0.09;
     for (const row of nodes.length > 0 ? nodes.flatMap((it) => rows.byLane[it] ?? []) : [strip]) {
-      const box = { ...behind, y: row.top + 1, h: row.height - 1 };
+      const box = { ...during, y: row.top + 1, h: row.height - 1 };
       const x = Math.max(box.x + 5, pen.left + 5, reached.get(row) ?? 0);
       const room = Math.min(box.x + box.w, pen.right) - x - 3;
       const y = row.y - BAND / 2 - 8;
@@ -114,7 +120,7 @@ function drawMoments(pen: Pen): void {
   const { theme, lanes, look, rows } = pen;
   const { failure } = lanes.run;
   const cursor = pen.x(look.cursorUs);
-  pen.line(cursor, HEADING, cursor, pen.bottom, theme.accent.edge, 1);
+  pen.line(cursor, rows.top, cursor, pen.bottom, theme.accent.edge, 1);
   if (
     !failure ||
     failure.contradicting.length > 0 ||
@@ -183,7 +189,7 @@ function ticksOf({ look, lanes, left, right }: Pen): number[] {
   return lanes.run.clock === "order" ? all.filter((us) => us % 1000 === 0) : all;
 }
 
-function drawAxis(pen: Pen): void {
+function drawAxis(pen: Pen, hint: string): void {
   const { theme, lanes, look, left, right, bottom } = pen;
   const y = bottom + AXIS / 2 + 1;
   pen.clearAxis();
@@ -205,6 +211,10 @@ function drawAxis(pen: Pen): void {
     );
   }
   pen.font(12);
+  const free = [right - pen.width(hint) - 4, left + 4].find((x) => hint && pen.isFree(hint, x, y));
+  if (free !== undefined) {
+    pen.label(hint, free, y, theme.muted, theme.faint);
+  }
   const all = pen.rows.all.length > 0 ? ticksOf(pen) : [];
   const isFine = all.some((us) => us % 1000 !== 0);
   for (const us of all) {

@@ -2,7 +2,8 @@
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { termPaint } from "../../stage/paint/palette.js";
 import { say } from "../../text/say.js";
-import { type Band, countUntil, type Lanes } from "../model/lanes.js";
+import type { Band, Lanes } from "../model/lanes.js";
+import { countUntil } from "../model/sorted.js";
 import { wholeSpan } from "../model/spans.js";
 import { roleText } from "../model/told.js";
 import type { Pen } from "./pen.js";

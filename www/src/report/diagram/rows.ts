@@ -1,12 +1,26 @@
 /** Where each lane is: clients above, replicas below, on one axis of time. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import type { Lanes } from "../model/lanes.js";
+import type { Look } from "../drawn.js";
+import type { Band, Lanes } from "../model/lanes.js";
+import { grouped, onTracks } from "../model/sorted.js";
 import { contradicting } from "../model/spans.js";
+import { keyName } from "../model/told.js";
+import type { Fault } from "../run.js";
 
-export interface Row {
-  /** Several clients may share a row. */
-  readonly lanes: readonly number[];
+/** What is in a row. */
+interface Content {
   readonly name: string;
+  /** Several clients may share a row. A key's rows and the strips have no lanes. */
+  readonly lanes: readonly number[];
+  /** A key has as many rows as its operations overlap. Only the first has a name. */
+  readonly key?: string;
+  /** Places in the run's operations, in the order of their calls. */
+  readonly operations?: readonly number[];
+  readonly reigns?: readonly Band[];
+  readonly faults?: readonly [at: number, Fault][];
+}
+
+export interface Row extends Content {
   readonly top: number;
   readonly height: number;
   /** Where its messages begin and end. */
@@ -17,6 +31,9 @@ export interface Rows {
   readonly all: readonly Row[];
   readonly byLane: readonly (Row | undefined)[];
   readonly headings: readonly { readonly text: string; readonly y: number }[];
+  readonly byOperation: readonly (Row | undefined)[];
+  /** Where the first heading ends. */
+  readonly top: number;
   /** Where the clients end. */
   readonly between: number;
   readonly height: number;
@@ -29,25 +46,30 @@ export const STRIP = 18;
 export const BAND = 18;
 /** With more clients than this, the replicas would be out of sight. */
 const CLIENTS_MAX = 6;
+const TRACKS_MAX = { key: 12, strip: 3 };
 const CLIENT = { least: 22, most: 44 };
 const NODE = { least: 36, most: 150 };
 
 /** Whether some clients have no row of their own unless all are asked for. */
 export function hasCrowd(lanes: Lanes): boolean {
-  return clientRows(lanes, false).some((row) => row.length > 1);
+  return clientGroups(lanes, false).some((row) => row.length > 1);
 }
 
 /** The rows fill `room` if they can, and are higher if they must. */
-export function planRows(lanes: Lanes, room: number, allClients: boolean): Rows {
+export function planRows(lanes: Lanes, room: number, look: Look): Rows {
   const { run, nodes, nobody } = lanes;
-  const clients = clientRows(lanes, allClients);
-  const below = lanes.of(nobody).lines.length > 0 ? [...nodes, nobody] : nodes;
-  const strip = run.faults.some((it) => it.nodes.length === 0) ? STRIP : 0;
-  const free = room - strip - HEADING * (Math.sign(clients.length) + Math.sign(below.length));
+  const { byKey, clientsOnly = false, allClients = clientsOnly } = look;
+  const strips = clientsOnly ? stripRows(lanes) : [];
+  const clients = byKey ? keyRows(lanes) : clientRows(lanes, allClients);
+  const below = clientsOnly ? [] : lanes.of(nobody).lines.length > 0 ? [...nodes, nobody] : nodes;
+  const heading = clientsOnly ? 4 : HEADING;
+  const strip = !clientsOnly && run.faults.some((it) => it.nodes.length === 0) ? STRIP : 0;
+  const sections = [strips, clients, below].filter(({ length }) => length > 0).length;
+  const free = room - strip - heading * sections - CLIENT.least * strips.length;
   const within = (least: number, it: number, most: number) =>
     Math.floor(Math.max(least, Math.min(most, it)));
   // Clients that write lines need as much room as replicas.
-  const write = clients.flat().some((lane) => lanes.of(lane).lines.length > 0);
+  const write = clients.flatMap((row) => row.lanes).some((lane) => lanes.of(lane).lines.length > 0);
   const client = within(
     CLIENT.least,
     free / (clients.length + (write ? 1 : 2.5) * below.length),
@@ -63,43 +85,92 @@ export function planRows(lanes: Lanes, room: number, allClients: boolean): Rows 
   const byLane: Row[] = [];
   const headings: { text: string; y: number }[] = [];
   let top = 0;
-  const section = (text: string, groups: number[][], height: number, y: number) => {
-    if (groups.length > 0) {
-      headings.push({ text, y: top + HEADING / 2 });
-      top += HEADING + (top === 0 ? strip : 0);
+  const byOperation = new Array<Row>(run.operations.length);
+  const section = (text: string, contents: Content[], height: number, y: number) => {
+    if (contents.length > 0) {
+      headings.push({ text, y: top + heading / 2 });
+      top += heading + (top === 0 ? strip : 0);
     }
-    for (const group of groups) {
-      const name =
-        group.length === 1
-          ? lanes.name(group[0])
-          : groups.length > 1
-            ? `+${group.length}`
-            : words.all;
-      const row = { lanes: group, name, top, height, y: top + y };
+    for (const content of contents) {
+      const row = { ...content, top, height, y: top + y };
+      for (const at of row.operations ?? []) {
+        byOperation[at] = row;
+      }
       all.push(row);
-      for (const lane of group) {
+      for (const lane of row.lanes) {
         byLane[lane] = row;
       }
       top += height;
     }
     return top;
   };
+  section("", strips, CLIENT.least, CLIENT.least / 2);
   const between = section(words.clients_saw, clients, client, Math.min(client, CLIENT.most) / 2);
   // Above a band there is a line for its faults, below it are those of stderr.
   const y = Math.min(node - BAND / 2 - 1, run.lines.length > 0 ? 26 : Math.max(26, node / 2));
   section(
     nodes.length > 0 ? words.replicas_did : words.log_says,
-    below.map((lane) => [lane]),
+    below.map((lane) => ({ name: lanes.name(lane), lanes: [lane] })),
     node,
     y,
   );
   if (top === 0) {
     headings.push({ text: words.nothing_happened, y: HEADING / 2 });
   }
-  return { all, byLane, headings, between, height: top };
+  return {
+    all,
+    byLane,
+    byOperation,
+    headings: clientsOnly ? [] : headings,
+    top: heading,
+    between,
+    height: top,
+  };
 }
 
-function clientRows(lanes: Lanes, allClients: boolean): number[][] {
+function stripRows({ reigns, run }: Lanes): Content[] {
+  const leaders = onTracks(reigns, TRACKS_MAX.strip, (it) => [it.from_us, it.to_us]);
+  const faults = onTracks(run.faults.entries(), TRACKS_MAX.strip, ([, it]) => [
+    it.from_us,
+    it.until_us,
+  ]);
+  return [
+    ...leaders.map((reigns, at) => ({ name: at === 0 ? words.leaders : "", lanes: [], reigns })),
+    ...faults.map((faults, at) => ({ name: at === 0 ? words.faults : "", lanes: [], faults })),
+  ];
+}
+
+/** The key of the wrong answer comes first. */
+function keyRows({ run }: Lanes): Content[] {
+  const wrong = contradicting(run).at(-1)?.key;
+  const { compare } = new Intl.Collator("en", { numeric: true });
+  const timesOf = (at: number): [number, number] => {
+    const { called_us = 0, ended_us = run.end_us } = run.operations[at] ?? {};
+    return [called_us, ended_us];
+  };
+  return [...grouped(run.operations.keys(), (at) => run.operations[at]?.key ?? "")]
+    .sort(([a], [b]) => Number(b === wrong) - Number(a === wrong) || compare(a, b))
+    .flatMap(([key, all]) =>
+      onTracks(all, TRACKS_MAX.key, timesOf).map((operations, at) => ({
+        name: at === 0 ? keyName(key) || words.all : "",
+        lanes: [],
+        key,
+        operations,
+      })),
+    );
+}
+
+function clientRows(lanes: Lanes, allClients: boolean): Content[] {
+  const { operations } = lanes.run;
+  const asked = grouped(operations.keys(), (at) => operations[at]?.client);
+  return clientGroups(lanes, allClients).map((group, _, { length }) => ({
+    name: group.length === 1 ? lanes.name(group[0]) : length > 1 ? `+${group.length}` : words.all,
+    lanes: group,
+    operations: group.flatMap((lane) => asked.get(lane) ?? []).sort((a, b) => a - b),
+  }));
+}
+
+function clientGroups(lanes: Lanes, allClients: boolean): number[][] {
   const { run } = lanes;
   const asking = new Set(run.operations.map((it) => it.client));
   // One that only starts the replicas gets no row.

@@ -3,6 +3,8 @@ import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { listed, seconds } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
 import type { Fault, Message, Run, State } from "../run.js";
+import { Order } from "./order.js";
+import { countUntil } from "./sorted.js";
 
 /** A stretch in which a replica has one role in one term. */
 export interface Band extends Pick<State, "node" | "term" | "role"> {
@@ -36,6 +38,7 @@ export class Lanes {
   readonly majority: number;
   /** Who led when, oldest first. */
   readonly reigns: readonly Band[];
+  readonly order: Order;
   readonly tells: { readonly logs: boolean; readonly votes: boolean; readonly commits: boolean };
 
   /** The last message that a replica got before it broke a rule, or ended. */
@@ -43,6 +46,7 @@ export class Lanes {
 
   constructor(run: Run) {
     this.run = run;
+    this.order = new Order(run);
     this.nobody = run.nodes.length + run.clients.length;
     this.all = Array.from({ length: this.nobody + 1 }, () => new Lane());
     this.nodes = [...run.nodes.keys()];
@@ -128,20 +132,6 @@ export class Lanes {
 /** When a message arrived; never is later than all moments. */
 export function arrival(message: Message): number {
   return message.arrived_us ?? Number.POSITIVE_INFINITY;
-}
-
-/** How many of a sorted list are at `us` or before. */
-export function countUntil<T>(all: readonly T[], us: number, time: (it: T) => number): number {
-  let [low, high] = [0, all.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (time(all[middle] as T) <= us) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return low;
 }
 
 function findBands({ states, faults, bands }: Lane, endUs: number): void {

@@ -1,7 +1,8 @@
 /** Which stretch of a run is shown. */
 import { momentAt, type Span, zoomed } from "../../core/time/scale.js";
 import type { Operation, Run } from "../run.js";
-import { countUntil } from "./lanes.js";
+import { countUntil } from "./sorted.js";
+import type { Thing } from "./things.js";
 
 /** So many messages, or lines, can be told apart on a screen. */
 const LEGIBLE = 30;
@@ -10,6 +11,12 @@ const SHORTEST_US = 4000;
 /** The operations that contradict each other; the wrong answer is the last. */
 export function contradicting({ failure, operations }: Run): Operation[] {
   return failure?.contradicting.flatMap((at) => operations[at] ?? []) ?? [];
+}
+
+/** The key of the selected operation, else that of the wrong answer. */
+export function keyInFocus(run: Run, picked: Thing | undefined): string | undefined {
+  return (picked?.kind === "operation" ? run.operations[picked.at] : contradicting(run).at(-1))
+    ?.key;
 }
 
 /** The failure with what it contradicts. None: there is none, or it is not that of a moment. */

@@ -76,9 +76,20 @@ export function thingsOn(lanes: Lanes, lane: number): Picked[] {
   return things.sort((a, b) => a.us - b.us);
 }
 
-/** The next thing on a lane, or the one before. */
-export function beside(lanes: Lanes, from: Point & Partial<Thing>, by: 1 | -1): Picked | undefined {
-  const things = thingsOn(lanes, from.lane);
+function operationsOn({ run }: Lanes, key: string): Picked[] {
+  return run.operations.flatMap((it, at) =>
+    it.key === key ? { kind: "operation", at, lane: it.client, us: it.called_us } : [],
+  );
+}
+
+/** The next thing on a lane, or the one before. With a key: among the operations on that key. */
+export function beside(
+  lanes: Lanes,
+  from: Point & Partial<Thing>,
+  by: 1 | -1,
+  key?: string,
+): Picked | undefined {
+  const things = key === undefined ? thingsOn(lanes, from.lane) : operationsOn(lanes, key);
   const place = things.findIndex(
     (it) => it.kind === from.kind && it.at === from.at && it.us === from.us,
   );

@@ -1,7 +1,7 @@
 /** The things of a run, in words. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { roleName } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { count, say } from "../../text/say.js";
 import type { Fault, Message, Operation, State } from "../run.js";
 import type { Lanes } from "./lanes.js";
 import type { Thing } from "./things.js";
@@ -40,8 +40,30 @@ export function faultWords(lanes: Lanes, { kind, nodes, text }: Fault): string {
 
 /** "x: read → 4". */
 export function operationText({ key, asked, answer }: Operation): string {
-  const named = /^\d+$/.test(key) ? say(words.key, { key }) : key;
-  return `${key ? `${named}: ` : ""}${asked} → ${answer}`;
+  return `${key ? `${keyName(key)}: ` : ""}${asked} → ${answer}`;
+}
+
+export function keyName(key: string): string {
+  return /^\d+$/.test(key) ? say(words.key, { key }) : key;
+}
+
+/** When an operation was asked for and answered, and where it stands in the order. */
+export function operationStory(lanes: Lanes, operation: Operation, at: number): string {
+  const { node, answered_by, called_us, ended_us, outcome, key } = operation;
+  const [time, end] = [lanes.time(called_us), lanes.time(ended_us ?? 0)];
+  const number = lanes.order.numberOf(at, key);
+  const ended =
+    answered_by === undefined
+      ? say(words.ended_at, { time: end })
+      : say(words.answered_by, { name: lanes.name(answered_by), time: end });
+  return [
+    node === undefined
+      ? say(words.asked_at, { time })
+      : say(words.asked_whom, { name: lanes.name(node), time }),
+    ended_us === undefined ? "" : ended,
+    { ok: words.outcome_ok, fail: words.outcome_fail, info: words.outcome_info }[outcome],
+    number > 0 ? say(words.in_order, { number: count(number) }) : "",
+  ].join(" ");
 }
 
 export function fateText(lanes: Lanes, { arrived_us, lost }: Message): string {
