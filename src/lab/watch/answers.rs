@@ -29,6 +29,8 @@ pub struct Answers {
     pub run: Run,
     /// Since when all operations are there.
     pub from_us: u64,
+    /// Whether later operations would find no room.
+    pub is_full: bool,
     /// When the first wrong answer of the whole run came, even if that was before the window.
     pub first_wrong_us: Option<u64>,
 }
@@ -115,7 +117,7 @@ impl<const KEPT: usize> Observer for Listener<KEPT> {
 
     /// A full window is moved only if the shown moment stays well within it.
     fn looks_beyond(&self, shown: Moment) -> bool {
-        self.window.len() + 1 < 2 * KEPT || self.window[KEPT + KEPT / 2].called.0 < shown.at_us
+        !self.is_full() || self.window[KEPT + KEPT / 2].called.0 < shown.at_us
     }
 
     fn remembers(&self, shown: Moment) -> bool {
@@ -133,12 +135,17 @@ impl<const KEPT: usize> Observer for Listener<KEPT> {
         Answers {
             run,
             from_us: self.from_us,
+            is_full: self.is_full(),
             first_wrong_us,
         }
     }
 }
 
 impl<const KEPT: usize> Listener<KEPT> {
+    fn is_full(&self) -> bool {
+        self.window.len() + 1 >= 2 * KEPT
+    }
+
     /// An operation begins when its client has ended the one before, even if it was asked for earlier.
     fn call(&self, client: ClientId, operation: &kv::Operation, since_us: u64) -> Call {
         let (key, operation) = history::asked(operation);

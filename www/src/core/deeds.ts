@@ -140,6 +140,14 @@ const DEEDS: Record<DeedName, Deed> = {
     controller.showAs("comparison");
     return "";
   },
+  clients(controller) {
+    controller.showAs("clients");
+    return "";
+  },
+  plots(controller) {
+    controller.showAs("plots");
+    return "";
+  },
   link(controller) {
     void controller.sharing.copyLink();
     return controller.state.status;

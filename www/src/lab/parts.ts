@@ -6,6 +6,8 @@ export type PartName = "clients" | "plots" | "comparison" | "search" | "properti
 /** The class of `<raft-NAME>`, by its name. */
 export const PARTS: Partial<Record<PartName, () => Promise<new () => Part>>> = {
   // In place of the ring: the clients' lanes and the plots …
+  clients: async () => (await import("./watch/raft-clients.js")).RaftClients,
+  plots: async () => (await import("./watch/raft-plots.js")).RaftPlots,
   // … and two settings side by side.
   comparison: async () => (await import("./compare/raft-comparison.js")).RaftComparison,
   // The tab “Search”.

@@ -1,0 +1,97 @@
+/** What is plotted: five charts with their lines. The same table makes the columns of the CSV. */
+import words from "../../../../src/text/en/watch.json" with { type: "json" };
+import type { Counters } from "../../../pkg/raftarium.js";
+import type { Lanes } from "../../report/model/lanes.js";
+import { faultText } from "../../report/model/told.js";
+import type { Sample, Series } from "./reports.js";
+
+export interface Interval extends Sample {
+  readonly from_us: number;
+  /** How fast a counter grew, in a second. An unfinished interval has no rate: it would jump about. */
+  rate(counter: keyof Counters): number | null;
+}
+
+export type Line = readonly [column: string, label: string, of: (it: Interval) => number | null];
+
+export interface Chart {
+  readonly title: string;
+  readonly lines: readonly Line[];
+  readonly isLogarithmic?: boolean;
+}
+
+const latency = (at: 0 | 1 | 2) => (it: Interval) => it.latency_us && it.latency_us[at] / 1000;
+
+export const CHARTS: readonly Chart[] = [
+  {
+    title: words.latency,
+    // One request that waits for an election would flatten all others.
+    isLogarithmic: true,
+    lines: [
+      ["latency_median_ms", words.median, latency(0)],
+      ["latency_p99_ms", words.p99, latency(1)],
+      ["latency_max_ms", words.longest, latency(2)],
+    ],
+  },
+  {
+    title: words.rate,
+    lines: [
+      ["answered_per_s", words.answered, (it) => it.rate("answered_operations")],
+      ["given_up_per_s", words.given_up, (it) => it.rate("abandoned_operations")],
+    ],
+  },
+  {
+    title: words.messages,
+    lines: [
+      ["replica_messages_per_s", words.of_replicas, (it) => it.rate("replica_messages")],
+      ["client_messages_per_s", words.of_clients, (it) => it.rate("client_messages")],
+      ["lost_messages_per_s", words.lost, (it) => it.rate("lost_messages")],
+    ],
+  },
+  {
+    title: words.log,
+    lines: [
+      ["log_longest", words.longest, (it) => it.levels.last_index[1]],
+      ["log_committed", words.committed, (it) => it.levels.counters.committed_entries],
+      ["log_shortest", words.shortest, (it) => it.levels.last_index[0]],
+      ["log_snapshot", words.in_snapshot, (it) => it.levels.snapshot_index],
+    ],
+  },
+  {
+    title: words.terms,
+    lines: [
+      ["term_highest", words.highest, (it) => it.levels.term[1]],
+      ["term_lowest", words.lowest, (it) => it.levels.term[0]],
+    ],
+  },
+];
+
+export function intervalsOf({ samples, width_us }: Series): Interval[] {
+  return samples.map((sample, at) => ({
+    ...sample,
+    from_us: at * width_us,
+    rate(counter) {
+      const grown =
+        sample.levels.counters[counter] - (samples[at - 1]?.levels.counters[counter] ?? 0);
+      return sample.to_us === (at + 1) * width_us ? (grown * 1e6) / width_us : null;
+    },
+  }));
+}
+
+export function csvOf(intervals: readonly Interval[], lanes: Lanes): string {
+  const lines = CHARTS.flatMap(({ lines }) => lines);
+  const rows = intervals.map((it) => {
+    const faults = lanes.run.faults.filter(
+      ({ from_us, until_us }) =>
+        from_us < it.to_us && (until_us > it.from_us || from_us === it.from_us),
+    );
+    const told = faults.map((fault) => faultText(lanes, fault)).join("; ");
+    return [
+      it.from_us / 1e6,
+      it.to_us / 1e6,
+      ...lines.map(([, , of]) => of(it)),
+      told && `"${told.replaceAll('"', '""')}"`,
+    ];
+  });
+  const head = ["from_s", "to_s", ...lines.map(([column]) => column), "faults"];
+  return [head, ...rows].map((row) => `${row.join(",")}\n`).join("");
+}

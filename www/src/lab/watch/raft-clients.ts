@@ -1,0 +1,250 @@
+/** `<raft-clients>`: the clients' operations as lanes, live. It is the diagram of a report, fed by a follower. */
+import { css, html, nothing } from "lit";
+import words from "../../../../src/text/en/watch.json" with { type: "json" };
+import { type Span, shareOf } from "../../core/time/scale.js";
+import { ReportDiagram } from "../../report/diagram/diagram.js";
+import { diagramButtons, toolsStyle } from "../../report/diagram/tools.js";
+import { define, type Look, type LookAt } from "../../report/drawn.js";
+import { ReportList } from "../../report/list.js";
+import type { Lanes } from "../../report/model/lanes.js";
+import { failureSpan } from "../../report/model/spans.js";
+import { operationStory, thingText } from "../../report/model/told.js";
+import type { Run } from "../../report/run.js";
+import { stopped } from "../../report/verdict.js";
+import { say } from "../../text/say.js";
+import { Part } from "../../ui/part.js";
+import { shared } from "../../ui/shared.css.js";
+import { Follow } from "../follow.js";
+import { goTo, lanesOf, situationAt, startClients } from "./common.js";
+import type { Answers } from "./reports.js";
+
+/** Until somebody zooms, an operation gets about this many pixels of the width. */
+const ROOM = 60;
+const LENGTH_US_MIN = 4000;
+
+define({ "raft-report-diagram": ReportDiagram, "raft-report-list": ReportList });
+
+export class RaftClients extends Part {
+  static override readonly draws = ["frame"] as const;
+  static override properties = { isList: { state: true } };
+  static override styles = [
+    shared,
+    toolsStyle,
+    css`
+      :host {
+        display: flex;
+        flex-direction: column;
+        gap: 0.25rem;
+        padding: 0.25rem 0.75rem;
+      }
+      raft-report-diagram, raft-report-list {
+        flex: 1 0 14rem;
+      }
+      .tools p {
+        display: contents;
+      }
+      .tools > button {
+        margin-inline-start: auto;
+      }
+      .verdict {
+        padding-inline-start: 0.5rem;
+        border-inline-start: 4px solid var(--_line);
+      }
+      .right {
+        border-color: var(--_success);
+      }
+      .wrong {
+        border-color: var(--_danger);
+      }
+      .wrong b {
+        color: var(--_danger);
+      }
+      .told {
+        flex: none;
+        min-height: 2lh;
+        font-size: 0.8125rem;
+      }
+      .empty {
+        display: grid;
+        gap: 0.75rem;
+        justify-items: center;
+        max-width: 28rem;
+        margin: auto;
+        text-align: center;
+      }
+    `,
+  ];
+  declare isList: boolean | undefined;
+
+  look: Look = { span: { from_us: 0, to_us: 1 }, cursorUs: 0, clientsOnly: true };
+
+  readonly #follow = new Follow(this, "answers");
+  #lanes: Lanes | undefined;
+  /** Whether the person has chosen how near the lanes are. */
+  #isZoomed = false;
+  /** Whether the contradiction is brought into sight as soon as a report has it. */
+  #wantsFailure = false;
+  /** The button that starts clients goes away, and the lanes take its focus. */
+  #wantsFocus = false;
+
+  protected override willUpdate(): void {
+    const { frame, seeking, playing } = this.controller.state;
+    const [run, before] = [this.#follow.report?.run, this.#lanes?.run];
+    if (!run) {
+      this.#lanes = undefined;
+      this.#isZoomed = false;
+      return;
+    }
+    let { span, cursorUs, picked } = this.look;
+    if (run !== before) {
+      this.#lanes = lanesOf(run);
+      this.#wantsFailure ||= !playing && run.failure !== undefined && !before?.failure;
+      // An operation's place in the list may change from one report to the next.
+      const { kind, lane, us } = picked ?? {};
+      const at = run.operations.findIndex((it) => it.client === lane && it.called_us === us);
+      picked = picked && before && kind === "operation" && at >= 0 ? { ...picked, at } : undefined;
+    }
+
+    // The follower is a little behind a playing world, and the cursor waits for it.
+    const nowUs = seeking ? cursorUs : Math.min(frame?.nowUs ?? 0, run.end_us);
+    const share = shareOf(span, nowUs);
+    const hasLeft = (nowUs !== cursorUs || run !== before) && (share < 0 || share > 0.97);
+    if (hasLeft || !before?.operations.length) {
+      const lengthUs = this.#isZoomed ? span.to_us - span.from_us : this.#legibleUs(run, nowUs);
+      span = spanFrom(nowUs - (playing || nowUs < run.end_us ? 0.5 : 0.9) * lengthUs, lengthUs);
+    }
+    if (this.#wantsFailure && run.failure && !seeking) {
+      this.#wantsFailure = false;
+      span = failureSpan(run) ?? span;
+    }
+    this.look = { ...this.look, span, cursorUs: nowUs, picked };
+  }
+
+  /** The length of a span in which the operations up to a moment can be read. */
+  #legibleUs({ operations }: Run, us: number): number {
+    const many = Math.ceil(this.clientWidth / ROOM);
+    const last = operations.filter((it) => it.called_us <= us).slice(-many);
+    const pastUs = 1.2 * (us - (last[0]?.called_us ?? us));
+    // The first few operations don't tell yet how densely they will come.
+    return Math.max(pastUs, last.length < many ? 500_000 : LENGTH_US_MIN);
+  }
+
+  readonly #lookAt: LookAt = ({ span = this.look.span, cursorUs, ...change }) => {
+    this.#isZoomed ||= span !== this.look.span;
+    this.look = {
+      ...this.look,
+      ...change,
+      span: spanFrom(span.from_us, span.to_us - span.from_us),
+    };
+    const us = change.picked?.us ?? cursorUs;
+    if (us !== undefined) {
+      goTo(this.controller, us);
+    }
+    this.requestUpdate();
+  };
+
+  protected override render() {
+    const { report, status } = this.#follow;
+    const { look, isList = false } = this;
+    const lanes = this.#lanes;
+    if (!report || !lanes) {
+      return html`<p class="empty muted" role="status">${status || words.loading}</p>`;
+    }
+    if (lanes.run.operations.length === 0) {
+      return html`<div class="empty">
+        <h2>${words.empty_title}</h2>
+        <p class="muted">${words.empty_about}</p>
+        ${startClients(this.controller, () => {
+          this.#wantsFocus = true;
+        })}
+      </div>`;
+    }
+    const [kind, title, about] = this.#verdict(report, lanes);
+    return html`<p class="verdict ${kind}" role="status"><b>${title}</b> ${about}</p>
+      <div class="tools">
+        <p>
+          <button class="primary" ?hidden=${kind !== "wrong"} @click=${this.#goToWrong}>${words.go_to_wrong}</button>
+          ${isList ? nothing : diagramButtons(lanes.run, look, this.#lookAt)}
+        </p>
+        <button class="plain" aria-pressed=${isList} @click=${() => {
+          this.isList = !isList;
+        }}>${words.as_list}</button>
+      </div>
+      ${
+        isList
+          ? html`<raft-report-list kind="operation" .lanes=${lanes} .look=${look} .lookAt=${this.#lookAt}></raft-report-list>`
+          : html`<raft-report-diagram .lanes=${lanes} .look=${look} .lookAt=${this.#lookAt}
+              @keydown=${this.#key}></raft-report-diagram>`
+      }
+      <p class="told">
+        <span aria-live="polite">${this.#picked(lanes)}</span>
+        <span class="muted">${status || this.#window(report, lanes) || (look.picked || isList ? "" : words.hint)}</span>
+      </p>`;
+  }
+
+  protected override async updated(): Promise<void> {
+    const diagram =
+      this.#wantsFocus && this.renderRoot.querySelector<ReportDiagram>("raft-report-diagram");
+    if (diagram) {
+      this.#wantsFocus = false;
+      await diagram.updateComplete;
+      if (document.activeElement === document.body) {
+        diagram.focus({ preventScroll: true });
+      }
+    }
+  }
+
+  #verdict(
+    { run, first_wrong_us }: Answers,
+    lanes: Lanes,
+  ): [kind: string, title: string, about?: string] {
+    if (run.failure) {
+      return ["wrong", stopped(run.failure.title), stopped(run.failure.what)];
+    }
+    if (first_wrong_us !== null) {
+      return ["wrong", say(words.wrong_earlier, { time: lanes.time(first_wrong_us) })];
+    }
+    if (run.undecided) {
+      return ["", words.undecided, words.undecided_about];
+    }
+    if (this.controller.state.frame?.view.violation) {
+      return ["", words.right, words.stopped];
+    }
+    return run.order ? ["right", words.right, words.right_about] : ["", words.waiting];
+  }
+
+  #picked(lanes: Lanes) {
+    const { picked } = this.look;
+    const operation = picked?.kind === "operation" ? lanes.run.operations[picked.at] : undefined;
+    return (
+      picked &&
+      html`<b>${thingText(lanes, picked, picked.us)}.</b>
+        ${operation && operationStory(lanes, operation, picked.at)} ${situationAt(lanes, picked.us)}`
+    );
+  }
+
+  /** Says which part of a long run is there. */
+  #window({ run, from_us, is_full }: Answers, lanes: Lanes): string {
+    return from_us > 0 || is_full
+      ? say(words.window, { from: lanes.time(from_us), to: lanes.time(run.end_us) })
+      : "";
+  }
+
+  #goToWrong(): void {
+    this.#wantsFailure = true;
+    this.#lookAt({ picked: undefined, cursorUs: this.#follow.report?.first_wrong_us ?? 0 });
+  }
+
+  #key(event: KeyboardEvent): void {
+    if (event.key === "Escape" && this.look.picked) {
+      event.stopPropagation();
+      this.#lookAt({ picked: undefined });
+    }
+  }
+}
+
+/** A span of this length, which begins no earlier than the run. */
+function spanFrom(us: number, lengthUs: number): Span {
+  const from_us = Math.max(0, us);
+  return { from_us, to_us: from_us + lengthUs };
+}

@@ -1,0 +1,291 @@
+/** `<raft-plots>`: latency, rates, log length and terms over virtual time, with the timeline's span and cursor. */
+import { css, html } from "lit";
+import words from "../../../../src/text/en/watch.json" with { type: "json" };
+import type { Frame } from "../../core/session.js";
+import { download } from "../../core/time/save.js";
+import { momentAt, type Span, shareOf, showing } from "../../core/time/scale.js";
+import { toolsStyle, zoomButtons } from "../../report/diagram/tools.js";
+import type { Lanes } from "../../report/model/lanes.js";
+import { seconds } from "../../text/names.js";
+import { count, say } from "../../text/say.js";
+import { saveIcon } from "../../ui/icons.js";
+import { Part } from "../../ui/part.js";
+import { shared } from "../../ui/shared.css.js";
+import { styled } from "../../ui/styled.js";
+import { Follow } from "../follow.js";
+import { CHARTS, type Chart, csvOf, type Interval, intervalsOf } from "./charts.js";
+import { goTo, lanesOf, situationAt, startClients } from "./common.js";
+import { MARGIN, Plot, STROKES } from "./plot.js";
+
+/** How many intervals a key moves. */
+const STEPS: Record<string, number> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  PageDown: -10,
+  PageUp: 10,
+  Home: Number.NEGATIVE_INFINITY,
+  End: Number.POSITIVE_INFINITY,
+};
+
+export class RaftPlots extends Part {
+  static override readonly draws = ["frame", "span", "colours"] as const;
+  static override properties = { pointedUs: { state: true } };
+  static override styles = [
+    shared,
+    toolsStyle,
+    css`
+      :host {
+        display: flex;
+        flex-direction: column;
+        min-height: auto !important;
+        padding: 0.25rem 0.75rem;
+        font-size: 0.75rem;
+      }
+      .situation {
+        flex: 1 1 16rem;
+        min-height: 2lh;
+      }
+      /* The charts must not move under a finger when the sentence grows. */
+      @media (width < 40rem) {
+        .situation {
+          min-height: 4lh;
+        }
+      }
+      section {
+        display: flex;
+        flex: 1 0 auto;
+        flex-wrap: wrap;
+        border-top: 1px solid var(--_line);
+      }
+      .legend {
+        flex: 1 0 15.5rem;
+        align-self: center;
+      }
+      h2 {
+        font-size: 0.8125rem;
+      }
+      ul {
+        display: grid;
+        grid-template-columns: 1fr 1fr;
+        white-space: nowrap;
+        font-variant-numeric: tabular-nums;
+      }
+      li svg {
+        width: 16px;
+        height: 2px;
+        vertical-align: middle;
+      }
+      .chart {
+        position: relative;
+        flex: 999 1 20rem;
+        min-height: 3.75rem;
+      }
+      section:last-of-type .chart {
+        min-height: 4.5rem;
+      }
+      /* All that is needed of uPlot's style sheet. */
+      .plot, .uplot, .u-wrap > * {
+        position: absolute;
+        inset: 0;
+      }
+      .plot {
+        overflow: hidden;
+      }
+      canvas {
+        width: 100%;
+        height: 100%;
+      }
+      [role="slider"] {
+        position: absolute;
+        inset: 0 ${MARGIN.right}px 0 ${MARGIN.left}px;
+        overflow: hidden;
+        outline-offset: -2px;
+        cursor: ew-resize;
+        touch-action: pan-y;
+        user-select: none;
+      }
+      [role="slider"]::before, [role="slider"]::after {
+        content: "";
+        position: absolute;
+        inset: 0;
+        border-inline-start: 2px solid var(--_accent);
+        translate: calc(var(--cursor) * 100% - 1px);
+      }
+      [role="slider"]::before {
+        border-inline-start: 1px dashed var(--_muted);
+        translate: calc(var(--pointed) * 100%);
+      }
+    `,
+  ];
+  /** The moment under the mouse. The legends tell of it, in place of the shown one. */
+  declare pointedUs: number | undefined;
+
+  readonly #follow = new Follow(this, "series");
+  readonly #sizes = new ResizeObserver(() => this.#draw());
+  #plots: Plot[] = [];
+  #intervals: Interval[] = [];
+  #lanes: Lanes | undefined;
+  /** What the charts were drawn from. The cursor alone is no reason to draw them again. */
+  #drawn: unknown[] = [];
+  #nowUs = 0;
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#sizes.disconnect();
+    // A uPlot listens on the window until it is destroyed.
+    for (const plot of this.#plots.splice(0)) {
+      plot.destroy();
+    }
+  }
+
+  get #span(): Span {
+    return this.controller.state.span ?? this.controller.time.whole;
+  }
+
+  drawFrame({ nowUs }: Pick<Frame, "nowUs">): void {
+    this.#nowUs = nowUs;
+    this.style.setProperty("--cursor", String(shareOf(this.#span, nowUs)));
+  }
+
+  protected override willUpdate(): void {
+    const { report } = this.#follow;
+    if (report?.run !== this.#lanes?.run) {
+      this.#lanes = report && lanesOf(report.run);
+      this.#intervals = report ? intervalsOf(report) : [];
+    }
+  }
+
+  protected override render() {
+    const { controller } = this;
+    const lanes = this.#lanes;
+    const us = Math.min(this.pointedUs ?? this.#nowUs, lanes?.run.end_us ?? 0);
+    // At the end of the run the last whole interval is told, since an unfinished one has no rates.
+    const interval =
+      this.#intervals.find((it) => us <= it.to_us && it.rate("lost_messages") !== null) ??
+      this.#intervals.at(-2) ??
+      this.#intervals[0];
+    const during =
+      interval &&
+      say(words.interval, { from: seconds(interval.from_us), to: seconds(interval.to_us) });
+    const situation =
+      this.#follow.status || (lanes ? `${situationAt(lanes, us)} ${during}` : words.loading);
+    return html`<div class="tools">
+        <p class="situation">${situation}</p>
+        <p>
+          ${startClients(controller, () => this.renderRoot.querySelector<HTMLElement>("[role=slider]")?.focus())}
+          ${zoomButtons((by) => controller.time.zoom(by))}
+          <button ?disabled=${!lanes} @click=${this.#save}>${saveIcon}${words.save_csv}</button>
+        </p>
+      </div>
+      ${CHARTS.map((chart) => this.#section(chart, interval, situation))}`;
+  }
+
+  #section({ title, lines }: Chart, interval: Interval | undefined, situation: string) {
+    const values = lines.map(([, label, of]) => {
+      const value = interval ? of(interval) : null;
+      return [
+        label,
+        value === null ? words.no_value : count(Number(value.toFixed(value < 10 ? 2 : 0))),
+      ];
+    });
+    const pointed = this.pointedUs === undefined ? -1 : shareOf(this.#span, this.pointedUs);
+    return html`<section>
+      <div class="legend">
+        <h2>${title}</h2>
+        <ul>
+          ${values.map(
+            ([label, value], at) => html`<li>
+            <svg aria-hidden="true" ${styled({ stroke: `var(--_${STROKES[at]?.colour})` })}>
+              <path d="M0 1h16" stroke-width="2" stroke-dasharray=${STROKES[at]?.dash.join(" ") || "none"} /></svg>
+            ${label} <b>${value}</b></li>`,
+          )}
+        </ul>
+      </div>
+      <div class="chart">
+        <div class="plot" aria-hidden="true"></div>
+        <div role="slider" tabindex="0" aria-label=${title} aria-valuemin="0" aria-valuemax=${this.controller.time.endUs}
+          aria-valuenow=${this.#nowUs} aria-valuetext="${values.map((it) => it.join(" ")).join(", ")}. ${situation}"
+          ${styled({ "--pointed": String(pointed) })} @keydown=${this.#key} @pointerdown=${this.#point}
+          @pointermove=${this.#point} @pointerup=${this.#point} @pointerleave=${this.#point}></div>
+      </div>
+    </section>`;
+  }
+
+  protected override updated(): void {
+    if (this.isConnected && this.#plots.length === 0) {
+      this.#plots = [...this.renderRoot.querySelectorAll<HTMLElement>(".plot")].map((box, at) => {
+        this.#sizes.observe(box);
+        return new Plot(box, CHARTS[at] as Chart, at === CHARTS.length - 1);
+      });
+    }
+    const drawn = [
+      this.#intervals,
+      this.#span.from_us,
+      this.#span.to_us,
+      this.controller.state.colours,
+    ];
+    if (drawn.some((it, at) => it !== this.#drawn[at])) {
+      this.#drawn = drawn;
+      this.#draw();
+    }
+  }
+
+  #draw(): void {
+    for (const plot of this.#plots) {
+      plot.show(this.#intervals, this.#lanes?.run.faults ?? [], this.#span);
+    }
+    this.drawFrame({ nowUs: this.#nowUs });
+  }
+
+  #point({
+    type,
+    target,
+    pointerId,
+    pointerType,
+    offsetX,
+    button,
+    movementX,
+    movementY,
+  }: PointerEvent): void {
+    const area = target as Element;
+    const us = momentAt(this.#span, offsetX / area.clientWidth);
+    if (type === "pointerdown" && button === 0) {
+      area.setPointerCapture(pointerId);
+    }
+    const isHeld = area.hasPointerCapture(pointerId);
+    // A finger that scrolls over the charts must not move time.
+    const mayScroll =
+      pointerType === "touch" && type !== "pointerup" && Math.abs(movementX) <= Math.abs(movementY);
+    if (isHeld && !mayScroll) {
+      goTo(this.controller, us);
+    }
+    this.pointedUs = type === "pointermove" && !isHeld ? us : undefined;
+  }
+
+  #key(event: KeyboardEvent): void {
+    const steps = STEPS[event.key];
+    const widthUs = this.#follow.report?.width_us;
+    if (steps && widthUs && !event.altKey && !event.metaKey) {
+      event.preventDefault();
+      event.stopPropagation();
+      this.pointedUs = undefined;
+      // Keys may come faster than frames.
+      this.#nowUs = Math.max(
+        0,
+        Math.min(this.#nowUs + steps * widthUs, this.controller.time.endUs),
+      );
+      goTo(this.controller, this.#nowUs);
+      const { state, time } = this.controller;
+      time.showSpan(state.span && showing(state.span, time.whole, this.#nowUs));
+    }
+  }
+
+  #save(): void {
+    if (this.#lanes) {
+      const name = `raftarium-seed-${this.controller.seed}.csv`;
+      this.controller.say(download(name, "text/csv", csvOf(this.#intervals, this.#lanes)));
+    }
+  }
+}
