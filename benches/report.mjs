@@ -2,6 +2,7 @@
 // costs while it is dragged, from half of the run in sight down to some dozen messages.
 //
 //     node benches/report.mjs
+//     node benches/report.mjs operations    # a history of 100,000 operations instead
 //
 // "script" is the processor time of the page's code in a frame. "frame" is the time from one frame to the
 // next, with the browser's own drawing: 16.7 ms is all that a screen of 60 Hz shows.
@@ -11,11 +12,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import { longRun } from "../www/tests/long-run.mjs";
+import { longHistory, longRun } from "../www/tests/long-run.mjs";
 import { launch, quantile, traced } from "./browser.mjs";
 
+const things = process.argv[2] === "operations" ? "operations" : "messages";
+const run = things === "operations" ? longHistory() : longRun();
 const viewer = await readFile(new URL("../src/cli/judge/viewer.html", import.meta.url), "utf8");
-const report = viewer.replace('{"judged_run":0}', () => JSON.stringify(longRun()));
+const report = viewer.replace('{"judged_run":0}', () => JSON.stringify(run));
 const folder = await mkdtemp(join(tmpdir(), "raftarium-"));
 const file = join(folder, "report.html");
 const browser = await launch();
@@ -29,7 +32,7 @@ try {
     return performance.now();
   });
   console.log(`${(report.length / 1e6).toFixed(0)} MB are open and drawn after ${openedMs.toFixed(0)} ms`);
-  console.log("messages in sight   script: median, p95   frame: median, p95 (ms)");
+  console.log(`${things} in sight   script: median, p95   frame: median, p95 (ms)`);
   const canvas = page.locator("raft-report-diagram canvas");
   for (let halved = 1; halved <= 11; halved += 1) {
     await page.getByRole("button", { name: "Zoom in" }).click();

@@ -75,3 +75,12 @@ export function longRun(messages = 100_000, nodes = 5, clients = 3) {
   }
   return run;
 }
+
+/** A history without replicas: ten clients write to five keys, and each key's order is that of the calls. */
+export function longHistory(operations = 100_000) {
+  const run = longRun(5 * operations, 0, 10);
+  for (const [at, operation] of run.operations.entries()) {
+    operation.key = `k${Math.floor(at / 3) % 5}`;
+  }
+  return { ...run, order: [...run.operations.keys()] };
+}

@@ -132,7 +132,7 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
       const { end = shown, interventions } = branches.find((it) => it.id === id) ?? {};
       const before = this.#known;
       this.#known = { branch: `${id} ${interventions}`, moments: JSON.stringify([shown, end]) };
-      const recording = before.branch === this.#known.branch ? undefined : world.recording();
+      const recording = before.branch === this.#known.branch ? null : world.recording();
       return (recording || before.moments !== this.#known.moments) && { recording, shown, end };
     });
   }
