@@ -18,8 +18,8 @@ import { Follow } from "../follow.js";
 import { goTo, lanesOf, situationAt, startClients } from "./common.js";
 import type { Answers } from "./reports.js";
 
-/** Until somebody zooms, an operation gets about this many pixels of the width. */
-const ROOM = 60;
+/** Until somebody zooms, an operation gets about this many pixels of its lane. */
+const ROOM = 150;
 const LENGTH_US_MIN = 4000;
 
 define({ "raft-report-diagram": ReportDiagram, "raft-report-list": ReportList });
@@ -102,7 +102,11 @@ export class RaftClients extends Part {
       // An operation's place in the list may change from one report to the next.
       const { kind, lane, us } = picked ?? {};
       const at = run.operations.findIndex((it) => it.client === lane && it.called_us === us);
-      picked = picked && before && kind === "operation" && at >= 0 ? { ...picked, at } : undefined;
+      if (!picked || !before || kind !== "operation" || at < 0) {
+        picked = undefined;
+      } else if (at !== picked.at) {
+        picked = { ...picked, at };
+      }
     }
 
     // The follower is a little behind a playing world, and the cursor waits for it.
@@ -122,7 +126,8 @@ export class RaftClients extends Part {
 
   /** The length of a span in which the operations up to a moment can be read. */
   #legibleUs({ operations }: Run, us: number): number {
-    const many = Math.ceil(this.clientWidth / ROOM);
+    const many =
+      Math.ceil(this.clientWidth / ROOM) * new Set(operations.map((it) => it.client)).size;
     const last = operations.filter((it) => it.called_us <= us).slice(-many);
     const pastUs = 1.2 * (us - (last[0]?.called_us ?? us));
     // The first few operations don't tell yet how densely they will come.
@@ -195,7 +200,7 @@ export class RaftClients extends Part {
   }
 
   #verdict(
-    { run, first_wrong_us }: Answers,
+    { run, first_wrong_us, is_full }: Answers,
     lanes: Lanes,
   ): [kind: string, title: string, about?: string] {
     if (run.failure) {
@@ -210,7 +215,8 @@ export class RaftClients extends Part {
     if (this.controller.state.frame?.view.violation) {
       return ["", words.right, words.stopped];
     }
-    return run.order ? ["right", words.right, words.right_about] : ["", words.waiting];
+    const right = is_full ? say(words.right_until, { time: lanes.time(run.end_us) }) : words.right;
+    return run.order ? ["right", right, words.right_about] : ["", words.waiting];
   }
 
   #picked(lanes: Lanes) {

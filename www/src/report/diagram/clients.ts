@@ -66,7 +66,9 @@ function textsOf({ look, lanes }: Pen, it: Operation): [string, string, string, 
   const short = `${it.asked} → ${it.answer}`;
   const sign =
     it.asked === "read" && it.outcome === "ok" ? `→${it.answer}` : it.asked.replace(/^write /, "=");
-  const terse = sign === it.asked || look.byKey ? sign : it.key + sign;
+  // A key that is a number would make it read as a false equation.
+  const terse =
+    sign !== it.asked && /^"?[a-z]/i.test(it.key) && it.key !== "null" ? it.key + sign : sign;
   const bare = (text: string) => text.replaceAll(/"(\w+)"/g, "$1");
   return [
     look.byKey ? `${lanes.name(it.client)}: ${short}` : operationText(it),
