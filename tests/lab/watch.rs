@@ -209,6 +209,7 @@ fn a_window_stays_small_raises_no_false_alarm_and_goes_back_with_the_page() {
             follow(&mut follower, &timeline).report.unwrap(),
             timeline.world().now_us(),
         );
+        assert!(back.is_full);
         assert!(now_us < from_us && (back.from_us..back.run.end_us).contains(&now_us));
     }
 }

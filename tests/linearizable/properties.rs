@@ -192,3 +192,45 @@ fn one_after_the_other_as_every_order_says() {
     };
     compare(7, orderly, 4000);
 }
+
+/// An order explains the answers if they are still right with each operation ended before the next is called.
+#[test]
+fn the_order_that_is_handed_out_explains_the_answers() {
+    let mut failing = 0;
+    for seed in 0..400 {
+        let rng = &mut Pcg32::fork(seed, "order", 0);
+        let history = random::history(rng, Shape { keys: 2, ..SMALL });
+        let history = bend(rng, &history);
+        let (verdict, order) = history.explain(History::STEPS_MAX, || true);
+        assert_eq!(
+            verdict == Verdict::Linearizable,
+            brute::is_linearizable(&history),
+            "{seed}"
+        );
+        let wrong_at = match verdict {
+            Verdict::NotLinearizable(part) => part.breaks_at,
+            _ => usize::MAX,
+        };
+        failing += usize::from(wrong_at < usize::MAX);
+        let answer = |record: &Record| {
+            record
+                .ended
+                .clone()
+                .filter(|(at, how)| *at < wrong_at && matches!(how, Completion::Ok(_)))
+        };
+        let mut serial = History::new(history.initial().clone());
+        for record in order.iter().map(|&at| &history.records()[at]) {
+            serial
+                .invoke(0, record.key.clone(), record.operation.clone())
+                .unwrap();
+            serial
+                .end(0, answer(record).map_or(Completion::Info, |(_, how)| how))
+                .unwrap();
+        }
+        assert!(brute::is_linearizable(&serial), "{seed}");
+        for (at, record) in history.records().iter().enumerate() {
+            assert!(answer(record).is_none() || order.contains(&at), "{seed}");
+        }
+    }
+    assert!((40..360).contains(&failing), "{failing}");
+}
