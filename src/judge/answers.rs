@@ -314,7 +314,7 @@ impl Case<'_> {
             .iter()
             .any(|it| matches!(it.operation, Operation::Append(_)))
         {
-            return self.lost_append(last);
+            return self.lost_append(last).or_else(|| self.doubled_append(last));
         }
         if let (Operation::Cas { expected, .. }, Answer::NotSwapped { found: None }) =
             (&last.operation, answer(last)?)
@@ -348,6 +348,26 @@ impl Case<'_> {
                 }
                 Some(_) => None,
             };
+        }
+        let swaps = |it: &Record| {
+            answer(it) == Some(&Answer::Swapped)
+                && seen(it) == Some(value)
+                && written(it) != Some(value)
+        };
+        if let Some(rival) = others
+            .clone()
+            .find(|it| swaps(it) && swaps(last) && !is_before(it, last))
+            && others
+                .clone()
+                .filter(|it| written(it) == Some(value))
+                .count()
+                <= usize::from(*value != Value::Null)
+        {
+            let (client, node, at) = self.parties(rival);
+            return impossible(
+                format!("though {node} had let {client} replace the same value at {at}"),
+                Some(rival),
+            );
         }
         // Another value is newer for sure if the old one was in place before anybody asked for the other.
         let sources: Vec<&Record> = others
@@ -401,6 +421,34 @@ impl Case<'_> {
                     overlooked: Some(record),
                 }
             })
+        })
+    }
+
+    /// A read that has a text twice which was appended once: a request that came again was carried out again.
+    fn doubled_append(&self, last: &Record) -> Option<Reason<'_>> {
+        /// The latest appends are the suspects. To try all would take quadratic time.
+        const TRIED_MAX: usize = 100;
+        let Value::Text(read) = seen(last)? else {
+            return None;
+        };
+        let records = self.history.records().iter();
+        let texts = records
+            .filter(|it| it.key == last.key && it.called_at < self.part.breaks_at)
+            .filter_map(|it| match (&it.operation, written(it)) {
+                (Operation::Append(text), _) | (_, Some(Value::Text(text))) => Some(text),
+                _ => None,
+            });
+        let doubled = texts.clone().rev().take(TRIED_MAX).find(|text| {
+            let count = |within: &str| within.matches(&***text).count();
+            count(read) > 1 && texts.clone().map(|it| count(it)).sum::<usize>() == 1
+        })?;
+        Some(Reason {
+            title: "carried out a request twice",
+            words: format!(
+                "which has {:#} more than once, though only one request wrote it",
+                Value::Text(doubled.clone())
+            ),
+            overlooked: None,
         })
     }
 
