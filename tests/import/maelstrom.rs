@@ -200,6 +200,10 @@ fn a_verdict_alone_tells_its_reason() {
     let log = "jepsen.core: Test crashed!\nNode n1 wrote:\n\nno such table\n\tat maelstrom.process";
     for (text, end) in [
         (results, "No cas ever succeeded"),
+        (
+            "{:workload {:valid? false :duplicated {} :lost (4\n 9)} :valid? false}",
+            "It has :lost (4 9)",
+        ),
         (log, "Node n1 wrote: no such table"),
     ] {
         let run = read(Form::Maelstrom, text);
@@ -212,4 +216,53 @@ fn a_nodes_log_alone_keeps_its_seconds() {
     let log = file("node-logs/n0.log", "10:00:00.100 up\n10:00:00.350 down");
     let run = read_all(Form::Maelstrom, &[log]);
     assert_eq!((run.clock, run.end_us), (Clock::Real, 250_000));
+}
+
+#[test]
+fn a_leader_is_known_by_the_fields_of_its_messages_too() {
+    for (body, term) in [
+        (
+            r#""type":"X1","term":4,"entries":[],"leaderCommit":0"#,
+            Some(4),
+        ),
+        (
+            r#""type":"raft","rpc":{"entries":[{"term":1}],"leader_term":4,"prev_log_index":0}"#,
+            Some(4),
+        ),
+        (
+            r#""type":"X2","term":4,"entries":null,"leaderCommit":0,"success":true"#,
+            None,
+        ),
+    ] {
+        let log = format!(r#"{{"src":"n0","dest":"n1","body":{{{body}}}}}"#);
+        let run = read_all(Form::Maelstrom, &[file("n0.log", log)]);
+        assert_eq!(leaders(&run).first().map(|it| it.1), term, "{body}");
+    }
+}
+
+#[test]
+fn the_journal_tells_which_of_two_equal_messages_arrived() {
+    let events = [(b"send", 0), (b"send", 1), (b"recv", 0)];
+    // In Fressian: an event's number, its time in three bytes, its kind, and a message with an empty body.
+    let journal = (0..).zip(events).flat_map(|(at, (kind, serial))| {
+        [
+            &b"\xef\xdcev\x04"[..],
+            &[at, 0x68 + at, 0, 0, 0xde],
+            kind,
+            b"\xef\xddmsg\x04",
+            &[serial],
+            b"\xdcn0\xdcn1\xc0\xe4",
+        ]
+        .concat()
+    });
+    let run = read_all(
+        Form::Maelstrom,
+        &[file("0.fressian", journal.collect::<Vec<u8>>())],
+    );
+    let arrivals: Vec<_> = run
+        .messages
+        .iter()
+        .map(|it| it.arrived_us.is_some())
+        .collect();
+    assert_eq!(arrivals, [true, false]);
 }

@@ -207,6 +207,26 @@ fn never_succeeded(results: &str) -> Option<String> {
     (!names.is_empty()).then(|| format!(". No {} ever succeeded", names.join(" or ")))
 }
 
+/// What the workload's checker objects to, in its own words.
+fn finding(results: &str) -> Option<String> {
+    let workload = Fields::of(Fields::of(results).raw("workload")?);
+    workload.word("valid?").filter(|it| *it == "false")?;
+    let names = [
+        "anomaly-types",
+        "bad-error-types",
+        "lost",
+        "duplicated",
+        "errors",
+    ];
+    names.iter().find_map(|name| {
+        let found = workload
+            .raw(name)
+            .filter(|it| fields::items(it).next().is_some())?;
+        let words: Vec<&str> = start(found, 5000).split_whitespace().collect();
+        Some(format!(". It has :{name} {}", words.join(" ")))
+    })
+}
+
 /// What Maelstrom found.
 fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
     let is_invalid = |map: &str| Fields::of(map).word("valid?") == Some("false");
@@ -224,7 +244,9 @@ fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
             "Jepsen's checks failed",
             &format!(
                 "results.edn calls the run invalid{by}{}",
-                never_succeeded(results).unwrap_or_default()
+                finding(results)
+                    .or_else(|| never_succeeded(results))
+                    .unwrap_or_default()
             ),
         );
     } else if let Some((_, after)) = log.split_once("Test crashed!") {

@@ -6,11 +6,12 @@ use super::clients::{Clients, is_client};
 use super::nemesis::Cuts;
 use super::sightings::{self, Sighting};
 use crate::judge::import::draft::Draft;
+use crate::judge::import::fields::Fields;
 use crate::judge::import::post::{Address, End, Post, Troubles};
 use crate::judge::import::prose::{self, Kind, Said};
 use crate::judge::import::text::Text;
 use crate::judge::import::time::{self, LAST_US, SECOND_US, Scale};
-use crate::judge::run::{FaultKind, Lost, Role};
+use crate::judge::run::{FaultKind, Lost, Message, Role};
 
 /// What Maelstrom itself wrote down of the messages.
 #[derive(Default)]
@@ -132,7 +133,11 @@ impl<'a> Network<'a> {
         // After the history the nodes are stopped one by one. What they miss then is no loss.
         let until_us = scale.at_us(last.at).min(self.length_us.unwrap_or(LAST_US));
         for it in &account.sightings {
-            if let Some(address) = address(draft, it) {
+            if let Some(mut address) = address(draft, it) {
+                // Heartbeats without a `msg_id` look alike, and with latency several are under way at once.
+                if account.is_complete && it.id.or(it.in_reply_to).is_none() {
+                    address.marks.push(it.serial);
+                }
                 if account.is_complete || !account.has_times {
                     self.post.watch(address.to, (0, until_us));
                 }
@@ -264,7 +269,7 @@ impl<'a> Network<'a> {
                     at_us,
                     from,
                     marks[0],
-                    prose::request_kind(&message.kind).filter(|_| marks[1].is_none()),
+                    marks[1].is_none().then(|| request_kind(&message)).flatten(),
                 ));
             }
             draft.run.messages.push(message);
@@ -281,6 +286,24 @@ impl<'a> Network<'a> {
         self.said.sort_by_key(|it| it.at_us);
         prose::roles(draft, &self.said);
     }
+}
+
+/// Types are their authors' own (`ARPC`, `raft`), but most take the names of the fields from the paper's Figure 2.
+fn request_kind(message: &Message) -> Option<Kind> {
+    prose::request_kind(&message.kind).or_else(|| {
+        let fields = Fields::of(&message.text);
+        let has = |names| fields.any_of(names).is_some();
+        let appends = has(&["entries"]) && has(&["leadercommit", "prevlogindex", "prevlogterm"]);
+        let campaigns = has(&["candidateid"]) && has(&["lastlogindex", "lastlogterm"]);
+        // Some give all their messages all fields.
+        let is_other = has(&["success", "votegranted", "prevote"])
+            || message.kind.to_lowercase().contains("pre");
+        (appends != campaigns && !is_other).then_some(if appends {
+            Kind::Append
+        } else {
+            Kind::Vote
+        })
+    })
 }
 
 fn take_deed(draft: &mut Draft, at_us: u64, node: usize, term: Option<u64>, asks: Option<Kind>) {

@@ -22,6 +22,8 @@ pub(super) struct Sighting {
     pub(super) id: Option<u64>,
     pub(super) in_reply_to: Option<u64>,
     pub(super) term: Option<u64>,
+    /// The number that Maelstrom gave the message. Only the journal has it.
+    pub(super) serial: Option<u64>,
     pub(super) text: String,
 }
 
@@ -36,9 +38,10 @@ impl Sighting {
             kind: fields.word("type").unwrap_or("message").into(),
             id: fields.number("msg_id"),
             in_reply_to: fields.number("in_reply_to"),
-            term: ["term", "current_term", "currentTerm", "leader_term"]
-                .iter()
-                .find_map(|it| fields.number(it)),
+            term: fields
+                .any_of(&["term", "currentterm", "leaderterm", "candidateterm"])
+                .and_then(|it| it.parse().ok()),
+            serial: None,
             text: short(body),
         }
     }
@@ -88,8 +91,10 @@ impl Journal {
         let ends = (message[1].as_str()?, message[2].as_str()?);
         // Java's clock may begin anywhere, also below 0.
         let at = (LAST_US / 4).saturating_add_signed(ns.as_i64()? / 1000);
-        self.sightings
-            .push(Sighting::new(at, end, ends, &message[3].to_string()));
+        self.sightings.push(Sighting {
+            serial: message[0].as_u64(),
+            ..Sighting::new(at, end, ends, &message[3].to_string())
+        });
         Some(())
     }
 }
