@@ -2,7 +2,7 @@
 
 use raftarium::judge::Run;
 use raftarium::judge::import::Form;
-use raftarium::judge::run::Lost;
+use raftarium::judge::run::{Lost, Role};
 use serde_json::json;
 
 use super::{exported, failure, file, leaders, lost, read, read_all};
@@ -227,4 +227,23 @@ BecameLeader {"Term":4}"#;
     assert_eq!(leaders(&run), [("y", 4, 2)]);
     assert_eq!(run.clients, ["clientA"]);
     assert_eq!(run.messages[0].kind, "put");
+}
+
+#[test]
+fn a_leader_that_has_stopped_leads_no_longer() {
+    let heartbeat = json!({"type": "MsgHeartbeat", "to": "1"});
+    let events = [
+        ("BecomeLeader", 1, "Leader", 1),
+        ("Ready", 1, "Leader", 1),
+        ("SendAppendEntriesRequest", 2, "Leader", 2),
+        ("InitState", 1, "Follower", 0),
+    ];
+    let lines = events.map(|(name, id, role, term)| {
+        json!({"name": name, "nid": id, "role": format!("State{role}"), "state": {"term": term}, "msg": heartbeat}).to_string()
+    });
+    for (count, losses) in [(3, vec![]), (4, vec![("2", "1", Lost::Down)])] {
+        let run = read(Form::EtcdTrace, &lines[..count].join("\n"));
+        let end = run.states.iter().find(|it| it.role == Role::Follower);
+        assert_eq!((end.map(|it| it.at_us), lost(&run)), (Some(2000), losses));
+    }
 }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use super::ImportError;
 use super::draft::{Draft, OPEN};
 use super::text::natural;
 use super::time::SECOND_US;
+use super::{Form, ImportError};
 use crate::judge::answers;
 use crate::judge::run::{Clock, Failure, Role, Run, State, Step};
 
@@ -29,6 +29,13 @@ impl Draft {
         }
         self.set_times();
         self.judge();
+        if self.form != Form::History && elections(&self.run).next().is_none() {
+            self.note(match self.form {
+                Form::Porcupine => "The page does not tell who led. It would after tester.Annotate(\"Server 1\", \"became leader in term 2\", \"\").",
+                Form::Trace | Form::EtcdTrace | Form::EtcdLog => "Nobody leads in what was read.",
+                _ => "Nothing tells who led. A line such as “became leader in term 2” from each new leader would.",
+            });
+        }
         self.thin_out();
         Ok(self.run)
     }
@@ -190,11 +197,11 @@ fn keep<T>(all: &mut Vec<T>, is_before: impl Fn(&T) -> bool) {
 }
 
 /// The states with which replicas begin to lead.
-fn elections(run: &Run) -> impl Iterator<Item = &State> {
-    let mut led = vec![None; run.nodes.len()];
+pub(super) fn elections(run: &Run) -> impl Iterator<Item = &State> {
+    let mut led = BTreeMap::new();
     run.states.iter().filter(move |it| {
         let leads = (it.role == Role::Leader).then_some(it.term);
-        std::mem::replace(&mut led[it.node], leads) != leads && leads.is_some()
+        led.insert(it.node, leads) != Some(leads) && leads.is_some()
     })
 }
 

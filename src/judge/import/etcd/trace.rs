@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::judge::import::draft::Draft;
 use crate::judge::import::fields::{self, Fields};
-use crate::judge::import::post::{Address, End, Post};
+use crate::judge::import::finish::elections;
+use crate::judge::import::post::{Address, End, Post, Troubles};
 use crate::judge::import::text::Text;
 use crate::judge::import::time::LAST_US;
 use crate::judge::import::trace::{ENTRIES_MAX, role};
 use crate::judge::import::{Form, Reading};
-use crate::judge::run::{Entry, LogChange, Lost, Message, Role};
+use crate::judge::run::{Clock, Entry, FaultKind, LogChange, Lost, Message, Role};
 
 #[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
 pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
@@ -32,6 +33,7 @@ pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
         draft: Draft::new(Form::EtcdTrace, files.iter().map(|it| it.0)),
         post: Post::default(),
         logs: BTreeMap::new(),
+        last_us: BTreeMap::new(),
     };
     trace.draft.is_exact = true;
     let mut all = Vec::new();
@@ -55,12 +57,20 @@ pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
             None => trace.draft.line(None, at_us, record),
         }
     }
+    trace.end_silent_leaders();
     let Trace {
         mut draft, post, ..
     } = trace;
     draft.run.messages = post.settle(true).into_iter().map(|it| it.0).collect();
     lose_overtaken(&mut draft.run.messages);
-    draft.note("A message counts as lost if the trace has its sending, goes on, and has no arrival. It does not tell why.");
+    let troubles = Troubles::of(&draft.run.faults);
+    for it in draft.run.messages.iter_mut().filter(|it| it.lost.is_some()) {
+        it.lost = troubles.loss(it.from, it.to, it.sent_us).or(it.lost);
+    }
+    if files.len() > 1 && draft.run.clock == Clock::Order {
+        draft.note("The files have no times, so only the order within each is right, and not the order between members.");
+    }
+    draft.note("A message counts as lost if it was sent, and its receiver's file goes on without its arrival. The trace does not tell of partitions.");
     draft.note("The trace has no requests of clients and no commands, so no answers are judged.");
     Ok(Some(draft))
 }
@@ -138,6 +148,8 @@ struct Trace {
     draft: Draft,
     post: Post,
     logs: BTreeMap<usize, Log>,
+    /// When each member had its latest event.
+    last_us: BTreeMap<usize, u64>,
 }
 
 /// The trace has only the length of a log. The terms of its entries follow from who appended them.
@@ -154,6 +166,16 @@ impl Trace {
     fn event(&mut self, event: &Event, at_us: u64, span: (u64, u64)) {
         let node = self.draft.node(event.id);
         self.post.watch(node, span);
+        if let Some(last_us) = self.last_us.insert(node, at_us)
+            && event.name == "InitState"
+            && self.draft.state(node).term > 0
+        {
+            self.draft.steps_down(node, last_us);
+            self.draft
+                .fault(FaultKind::Kill, vec![node], (last_us, at_us), None);
+            self.draft
+                .note("A member that starts again is shown as down since its last event.");
+        }
         if event.term == 0 && event.name != "InitState" && self.draft.state(node).term > 1 {
             self.draft.is_exact = false;
             self.draft.note("A replica begins again at term 0: it has lost its disk, or these are several runs.");
@@ -179,6 +201,17 @@ impl Trace {
             (state.role, state.term, state.vote) = (event.role, event.term, vote);
             (state.commit, state.log) = (event.state.number("commit"), log);
         });
+    }
+
+    /// A leader traces each heartbeat, also when it is cut off. One that is silent for good while another is elected has stopped.
+    fn end_silent_leaders(&mut self) {
+        let elected_us = elections(&self.draft.run).map(|it| it.at_us).max();
+        for (&node, &last_us) in &self.last_us {
+            if self.draft.state(node).role == Role::Leader && Some(last_us) < elected_us {
+                self.draft.steps_down(node, last_us);
+                self.draft.note("A leader whose events end before the next election is shown to lead until its last event.");
+            }
+        }
     }
 
     /// Notes a message. If it accepts entries, returns their leader and the last index.
