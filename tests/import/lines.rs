@@ -87,6 +87,9 @@ fn only_a_server_that_says_so_of_itself_leads() {
         "has a majority of votes, converting to Leader",
         "becomes leader, lastLogTerm=9",
         "elected as leader",
+        "is chosen as leader",
+        "upgrades to leader",
+        "选举成功",
     ];
     let no = [
         "is not the leader",
@@ -258,4 +261,33 @@ fn two_leaders_that_call_each_other_do_not_answer_each_other() {
         lost(&read(Form::Lines, log)),
         [("S1", "S0", Lost::Cut), ("S0", "S1", Lost::Cut)]
     );
+}
+
+#[test]
+fn a_server_may_speak_in_the_first_person() {
+    for (said, count) in [
+        ("hooray, I'm the leader", 1),
+        ("tick: I am leader", 1),
+        ("I am not the leader", 0),
+        ("am I the leader?", 0),
+    ] {
+        let run = read(Form::Lines, &format!("000100 INFO S1 {said}"));
+        assert_eq!(leaders(&run).len(), count, "{said}");
+        assert!(
+            run.notes
+                .iter()
+                .any(|it| it.contains("nothing tells which were lost"))
+        );
+    }
+}
+
+#[test]
+fn a_leader_that_lists_itself_among_the_followers_still_leads() {
+    let log = "000100 VOTE Candidate 0 starts an election in term 1
+000110 LEAD 0 becomes leader
+000120 INFO Follower 0 needs index 1
+000120 INFO Follower 1 needs index 1";
+    let run = read(Form::Lines, log);
+    assert_eq!(leaders(&run), [("S0", 1, 11)]);
+    assert_eq!(run.states.last().map(|it| it.role), Some(Role::Leader));
 }

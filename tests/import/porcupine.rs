@@ -114,6 +114,10 @@ fn the_wrong_answer_is_named_in_each_model() {
             ],
             "the append of \"y\"",
         ),
+        (
+            &["append('0', 'x')", "append('0', 'y')", "get('0') -> 'xyy'"],
+            "which has \"y\" more than once",
+        ),
         (&["push(1)", "pop() -> 2"], "gets past C1's pop() -> 2"),
     ] {
         let last = descriptions.len() - 1;
@@ -140,4 +144,78 @@ fn two_leaders_that_the_tester_found_both_lead() {
     assert_eq!(run.clock, Clock::Order);
     assert_eq!(leaders(&run), [("S0", 4, 1), ("S2", 4, 1)]);
     assert!(run.states.iter().all(|it| it.role == Role::Leader));
+}
+
+#[test]
+fn the_page_of_the_port_to_rust_is_read() {
+    let get = json!({"clientId": 3, "start": 0, "end": 100, "description": "get('k') -> 'x'"});
+    let note =
+        json!({"clientId": null, "tag": "Server 1", "start": 200, "description": "won term 2"});
+    let run = read(
+        Form::Porcupine,
+        &format!(r#"const data = {{"partitions":[{{"history":[{get}]}}],"annotations":[{note}]}}"#),
+    );
+    assert!(failure(&run).starts_with("C3 read \"x\""));
+    assert_eq!(leaders(&run), [("S1", 2, 2)]);
+}
+
+#[test]
+fn a_store_that_counts_its_versions_anew_is_wrong_where_it_forgot() {
+    let all = [
+        "put('k', 'a', '0') -> ('ErrMaybe')",
+        "get('k') -> ('a', '1', 'OK')",
+        "put('k', 'b', '1') -> ('OK')",
+        "get('k') -> ('', '0', 'ErrNoKey')",
+        "put('k', 'c', '0') -> ('OK')",
+        "get('k') -> ('c', '1', 'OK')",
+    ];
+    let run = read(Form::Porcupine, &operations(&all, 3));
+    assert!(
+        failure(&run).starts_with("the store told C3"),
+        "{}",
+        failure(&run)
+    );
+    assert!(run.notes.iter().any(|it| it.contains("not tell who led")));
+}
+
+#[test]
+fn two_puts_at_once_cannot_both_replace_a_version() {
+    let history = [1, 2].map(|it| json!({"ClientId": it, "End": it, "Description": format!("put('k', '{it}', '0') -> ('OK')")}));
+    let data = json!([{"History": history, "PartialLinearizations": [[{"Index": 0}]]}]);
+    let run = read(Form::Porcupine, &page(&data));
+    assert!(
+        failure(&run).contains("had let C1 replace the same value"),
+        "{}",
+        failure(&run)
+    );
+}
+
+#[test]
+fn all_that_the_tester_says_of_leaders_counts() {
+    let changes = |texts: &[&str]| {
+        let all: Value = (0..)
+            .zip(texts)
+            .map(|(at, text)| json!({"Tag": "$ Test Info", "Start": at, "Description": text}))
+            .collect();
+        let run = read(Form::Porcupine, &page(&json!({"Annotations": all})));
+        let changes = run
+            .states
+            .iter()
+            .map(|it| format!("{} {} {:?}", it.at_us / 1000, run.name(it.node), it.role));
+        changes.collect::<Vec<_>>()
+    };
+    let (one, two) = (
+        "submitted command 7 to server 1",
+        "submitted command 8 to server 2",
+    );
+    assert_eq!(
+        changes(&[one, two, one, two, two]),
+        ["0 S1 Leader", "1 S2 Leader", "4 S1 Follower"]
+    );
+    let (one, two) = ("leader in term 1 = 1", "leader in term 2 = 2");
+    assert_eq!(
+        changes(&[one, one, two]),
+        ["0 S1 Leader", "2 S1 Follower", "2 S2 Leader"]
+    );
+    assert_eq!(changes(&["leader found = 4"]), ["0 S4 Leader"]);
 }

@@ -15,23 +15,24 @@ pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
     let texts: Vec<String> = annotations.iter().map(text).collect();
     let mut said = Vec::new();
     let mut faults = Faults::default();
+    let mut takers = Vec::new();
     let mut test = "The test";
     for (item, text) in annotations.iter().zip(&texts) {
         let (from_us, until_us) = times.span(item);
-        if item.tag.is_empty() {
-            let client = draft.client(&format!("C{}", item.client_id));
+        if item.tag().is_empty() {
+            let client = draft.client(&item.client());
             draft.line(Some(client), from_us, text);
-        } else if let Some(server) = prose::server_in(&item.tag) {
+        } else if let Some(server) = prose::server_in(item.tag()) {
             let node = prose::lane(draft, server);
             draft.line(Some(node), from_us, text);
             said.push(Said::by(node, &format!("S{server}"), from_us, text));
-        } else if item.tag == "$ Failure"
+        } else if item.tag() == "$ Failure"
             || item.description.starts_with("partition") && from_us < until_us
         {
             for node in faults.add(draft, &item.description, (from_us, until_us)) {
                 said.push(Said::stops(node, from_us));
             }
-        } else if item.tag.starts_with('$') {
+        } else if item.tag().starts_with('$') {
             // A check has its result when it ends.
             draft.line(None, until_us, text);
             if let Some((name, servers)) = title(&item.description) {
@@ -40,7 +41,18 @@ pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
                     prose::lane(draft, server);
                 }
             }
-            if let Some((term, nodes)) = leaders(draft, text) {
+            if let Some(node) = taker(text).map(|it| prose::lane(draft, it)) {
+                // The tester offers each command to all servers. Who has taken none since this one's last no longer leads.
+                let passed = takers
+                    .iter()
+                    .position(|&it| it == node)
+                    .map_or(0, |it| it + 1);
+                let deposed = takers.drain(..passed).filter(|&it| it != node);
+                said.extend(deposed.map(|it| Said::stops(it, until_us)));
+                said.push(Said::leads(node, until_us, None));
+                takers.push(node);
+                draft.note("A server is shown to lead while it takes the tester's commands. The tester does not tell in which term.");
+            } else if let Some((term, nodes)) = leaders(draft, text) {
                 said.extend(nodes.into_iter().map(|it| Said::leads(it, until_us, term)));
                 draft.note("The tester looks for a leader only now and then: one that it found was elected earlier, and others may be missing.");
             }
@@ -50,7 +62,7 @@ pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
             draft.line(
                 speaker.as_ref().map(|it| it.0),
                 from_us,
-                &format!("{}: {text}", item.tag),
+                &format!("{}: {text}", item.tag()),
             );
             said.extend(speaker.map(|(node, name)| Said::by(node, &name, from_us, text)));
         }
@@ -58,13 +70,13 @@ pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
     said.sort_by_key(|it| it.at_us);
     prose::roles_and_messages(draft, &said, false);
     if draft.run.messages.is_empty() {
-        draft.note("The page tells of no messages, so it can't tell which were lost.");
+        draft.note("The page tells of no messages, so it can't tell which were lost. None crossed a partition, or reached a crashed server.");
     }
     report(draft, annotations, times, test);
 }
 
 fn report(draft: &mut Draft, annotations: &[Item], times: &Times, test: &str) {
-    let testers = || annotations.iter().filter(|it| it.tag.starts_with('$'));
+    let testers = || annotations.iter().filter(|it| it.tag().starts_with('$'));
     let title = format!("{test} failed");
     let failed = testers().filter(|it| it.background_color.eq_ignore_ascii_case(FAILED));
     if let Some(check) = failed.min_by_key(|it| it.end) {
@@ -107,8 +119,22 @@ fn title(text: &str) -> Option<(&str, u64)> {
     Some((name, servers.parse().ok()?))
 }
 
-/// `leader in term 3 = 1`, or `multiple leaders in term 3 = [0 1]`.
-fn leaders(draft: &mut Draft, text: &str) -> Option<(u64, Vec<usize>)> {
+/// `submitted command 77 to server 2`. The tests of Figure 8 tell of leaders in no other way.
+fn taker(text: &str) -> Option<u64> {
+    let (_, server) = text
+        .strip_prefix("submitted command ")?
+        .split_once(" to server ")?;
+    server.parse().ok()
+}
+
+/// `leader in term 3 = 1`, `multiple leaders in term 3 = [0 1]`, or without a term `leader found = 1`.
+fn leaders(draft: &mut Draft, text: &str) -> Option<(Option<u64>, Vec<usize>)> {
+    if let Some((_, server)) = text
+        .split_once("leader found = ")
+        .or(text.split_once(": leader = "))
+    {
+        return Some((None, vec![prose::lane(draft, number(server)?.0)]));
+    }
     let (_, rest) = text
         .split_once("leader in term ")
         .or_else(|| text.split_once("leaders in term "))?;
@@ -118,7 +144,7 @@ fn leaders(draft: &mut Draft, text: &str) -> Option<(u64, Vec<usize>)> {
         Some((server, _)) => vec![prose::lane(draft, server)],
         None => groups(draft, servers).concat(),
     };
-    Some((term, nodes))
+    Some((Some(term), nodes))
 }
 
 /// The tester tells the whole state of the network at each change. A fault that goes on stays one.

@@ -17,10 +17,13 @@ use crate::judge::run::Clock;
 /// Go writes an empty list as `null`.
 type List<T> = Option<Vec<T>>;
 
+/// The aliases are the names that Porcupine's port to Rust writes.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 struct Page {
+    #[serde(alias = "partitions")]
     partitions: List<Partition>,
+    #[serde(alias = "annotations")]
     annotations: List<Item>,
 }
 
@@ -28,13 +31,16 @@ struct Page {
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 struct Partition {
+    #[serde(alias = "history")]
     history: List<Item>,
+    #[serde(alias = "partialLinearizations")]
     partial_linearizations: List<List<Linearized>>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Linearized {
+    #[serde(alias = "index")]
     index: usize,
 }
 
@@ -42,15 +48,34 @@ struct Linearized {
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 struct Item {
-    client_id: i64,
-    tag: String,
+    #[serde(alias = "clientId")]
+    client_id: Option<i64>,
+    #[serde(alias = "tag")]
+    tag: Option<String>,
+    #[serde(alias = "start")]
     start: i64,
+    #[serde(alias = "end")]
     end: i64,
+    #[serde(alias = "originalStart")]
     original_start: String,
+    #[serde(alias = "originalEnd")]
     original_end: String,
+    #[serde(alias = "description")]
     description: String,
+    #[serde(alias = "details")]
     details: String,
+    #[serde(alias = "backgroundColor")]
     background_color: String,
+}
+
+impl Item {
+    fn client(&self) -> String {
+        format!("C{}", self.client_id.unwrap_or(0))
+    }
+
+    fn tag(&self) -> &str {
+        self.tag.as_deref().unwrap_or_default()
+    }
 }
 
 pub(super) fn read(texts: &[Text]) -> Reading {
@@ -104,9 +129,14 @@ fn data(text: &str) -> Option<&str> {
     values.chain([text]).map(str::trim_start).find(|it| {
         let first = start(it, 100)
             .trim_start_matches(|it: char| it.is_whitespace() || matches!(it, '[' | '{'));
-        ["\"Partitions\"", "\"Annotations\"", "\"History\""]
-            .iter()
-            .any(|it| first.starts_with(it))
+        [
+            "\"Partitions\"",
+            "\"partitions\":[",
+            "\"Annotations\"",
+            "\"History\"",
+        ]
+        .iter()
+        .any(|it| first.starts_with(it))
     })
 }
 

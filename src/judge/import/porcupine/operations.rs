@@ -32,6 +32,9 @@ pub(super) fn read(draft: &mut Draft, partitions: &[Partition], times: &Times, h
         let operation = listed(draft, item, call.as_ref(), times);
         draft.run.operations.push(operation);
     }
+    if items.iter().any(|it| it.0.description == "<invalid>") {
+        draft.note("The course's model writes “<invalid>” for an append that returns the old value. The page lacks their values, so the answers can't be judged again.");
+    }
     let left_out = items.iter().enumerate().filter(|(_, it)| it.1);
     let Some((place, (stuck, _))) = left_out.min_by_key(|(_, it)| it.0.end) else {
         if !items.is_empty() {
@@ -40,11 +43,15 @@ pub(super) fn read(draft: &mut Draft, partitions: &[Partition], times: &Times, h
         return;
     };
     if let Some(calls) = calls.into_iter().collect::<Option<Vec<Call>>>() {
-        let since = |first| answers(&items, &calls, &draft.run.operations, first);
+        let part = |first, until| answers(&items, &calls, &draft.run.operations, first, until);
         let is_wrong =
             |it: &Answers| matches!(it.history.check(STEPS_MAX), Verdict::NotLinearizable(_));
-        let near = last_good_put(&items, &calls, place).and_then(|it| since(Some(it)));
-        draft.answers = near.filter(is_wrong).or_else(|| since(None));
+        // The smaller the part that is wrong, the fewer operations a reader has to look at.
+        let first = last_good_put(&items, &calls, place);
+        let mut near = [stuck.end, i64::MAX]
+            .into_iter()
+            .filter_map(|until| part(first, until));
+        draft.answers = near.find(is_wrong).or_else(|| part(None, i64::MAX));
         // This model is judged here just as Porcupine judges it. What the page lacks besides, it had no time for.
         if draft.answers.is_some() && calls.iter().all(|it| it.version.is_none()) {
             return;
@@ -54,7 +61,7 @@ pub(super) fn read(draft: &mut Draft, partitions: &[Partition], times: &Times, h
         return draft
             .note("Porcupine did not finish its search, and the tester let the test pass.");
     }
-    let client = format!("C{}", stuck.client_id);
+    let client = stuck.client();
     let what = format!(
         "Porcupine found no order of the operations that gets past {client}'s {}",
         stuck.description
@@ -186,7 +193,7 @@ fn listed(draft: &mut Draft, item: &Item, call: Option<&Call>, times: &Times) ->
     };
     let (called_us, ended_us) = times.span(item);
     run::Operation {
-        client: draft.client(&format!("C{}", item.client_id)),
+        client: draft.client(&item.client()),
         node: None,
         answered_by: None,
         called_us,
@@ -214,22 +221,27 @@ fn last_good_put(items: &[(&Item, bool)], calls: &[Call], stuck: usize) -> Optio
 }
 
 /// The history. With a `first` put, that is a plain write, and only what concerns later versions of its key counts.
+/// Answers that came after `until` count as unknown.
 fn answers(
     items: &[(&Item, bool)],
     calls: &[Call],
     listed: &[run::Operation],
     first: Option<usize>,
+    until: i64,
 ) -> Option<Answers> {
     // The value of each version: what a put was told it had written, or else what a get saw.
+    // A store that has lost its state counts its versions anew, so what Porcupine could put in order goes first.
     let mut values = BTreeMap::new();
-    for (name, ahead) in [("put", 1), ("get", 0)] {
-        for call in calls
-            .iter()
-            .filter(|it| it.name == name && it.status == "OK")
-        {
-            if let Some(version @ 1..) = call.version.map(|it| it.saturating_add(ahead)) {
-                values.entry((call.key, version)).or_insert(call.value);
-            }
+    let mut done: Vec<_> = items
+        .iter()
+        .zip(calls)
+        .filter(|it| it.1.status == "OK")
+        .collect();
+    done.sort_by_key(|((_, is_left_out), call)| (*is_left_out, call.name != "put"));
+    for (_, call) in done {
+        let ahead = u64::from(call.name == "put");
+        if let Some(version @ 1..) = call.version.map(|it| it.saturating_add(ahead)) {
+            values.entry((call.key, version)).or_insert(call.value);
         }
     }
     let has_versions = calls.iter().any(|it| it.version.is_some());
@@ -255,6 +267,8 @@ fn answers(
             (_, Some(first)) if call.key != first.key || call.version <= first.version => {
                 (Operation::Read, Completion::Fail)
             }
+            _ if items[place].0.start > until => (Operation::Read, Completion::Fail),
+            ((operation, _), _) if items[place].0.end > until => (operation, Completion::Info),
             (meaning, _) => meaning,
         };
         if is_end {

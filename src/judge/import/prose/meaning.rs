@@ -270,7 +270,7 @@ impl Line<'_> {
         })
     }
 
-    /// A role that stands in the line's head: `Leader 2 …`, `S2 T4 [Leader] …`.
+    /// A role that stands in the line's head: `Leader 2 …`, `S2 T4 [Leader] …`. Or one that it claims: `I am the leader`.
     fn is(&self) -> Option<Role> {
         let is_head = |it: W| {
             matches!(
@@ -282,7 +282,16 @@ impl Line<'_> {
             .from
             .checked_sub(2)
             .and_then(|at| role(self.words.at(at)));
-        title.or_else(|| {
+        let claimed = || {
+            let (me, _) = self.tails().find(|(_, tail)| tail[0] == W::Me)?;
+            let (at, _) = self
+                .tails()
+                .find(|(at, tail)| *at > me && !matches!(tail[0], W::Is | W::Filler))?;
+            // “Am I the leader?” claims nothing.
+            self.role_at(at)
+                .filter(|_| !self.is_denied(me) && self.words.before(me, 1) != [W::Is])
+        };
+        title.or_else(claimed).or_else(|| {
             let (at, _) = self.tails().find(|(_, tail)| !is_head(tail[0]))?;
             let is_subject = matches!(
                 self.words.at(at + 1),

@@ -38,6 +38,8 @@ pub(super) struct Said<'a> {
 enum Source {
     Server,
     Tester,
+    /// A follower that has heard from the server.
+    Peer,
 }
 
 impl<'a> Said<'a> {
@@ -57,11 +59,16 @@ impl<'a> Said<'a> {
     }
 
     /// The tester has found a leader.
-    pub(super) fn leads(node: usize, at_us: u64, term: u64) -> Self {
-        Self::found(node, at_us, Role::Leader, Some(term.min(u32::MAX.into())))
+    pub(super) fn leads(node: usize, at_us: u64, term: Option<u64>) -> Self {
+        Self::found(
+            node,
+            at_us,
+            Role::Leader,
+            term.map(|it| it.min(u32::MAX.into())),
+        )
     }
 
-    /// The tester has killed a server.
+    /// The tester has killed a server, or found that it no longer leads.
     pub(super) fn stops(node: usize, at_us: u64) -> Self {
         Self::found(node, at_us, Role::Follower, None)
     }
@@ -140,6 +147,9 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     }
     said.sort_by_key(|it| it.at_us);
     roles_and_messages(&mut draft, &said, is_later_test);
+    if draft.run.messages.is_empty() {
+        draft.note("No line tells of a message, so nothing tells which were lost. A line such as “S0 -> S1 AppendEntries” would.");
+    }
     Ok(Some(draft))
 }
 
@@ -188,7 +198,7 @@ impl<'a> Log<'a> {
             let (stamp, rest) = head::split(line);
             let words = Words::of(if go_test::is_testers(line) { "" } else { rest });
             let speaker = meaning::bare_speaker(&words)
-                .filter(|_| is_bare)
+                .filter(|_| is_bare || stamp.is_some() && words.at(1) == Word::Become)
                 .or_else(|| meaning::speaker(&words));
             let speaker = owner
                 .map(|it| (it, 0))

@@ -23,6 +23,7 @@ pub(super) struct Roles {
     term_max: u64,
     /// The highest term that has had a leader.
     term_led: u64,
+    last_candidate: Option<usize>,
     /// When each was last seen to act as a leader.
     called_us: BTreeMap<usize, u64>,
 }
@@ -46,6 +47,7 @@ impl Roles {
             termless: BTreeSet::new(),
             term_max: if is_later_test { 0 } else { u32::MAX.into() },
             term_led: 0,
+            last_candidate: None,
             called_us: BTreeMap::new(),
         }
     }
@@ -60,9 +62,14 @@ impl Roles {
                     .term
                     .map_or(at_us < now.at_us + SOON_US, |term| term <= now.term)
         };
+        // A leader that goes through “follower 0”, “follower 1” names itself too. It takes an election to depose it.
+        let is_unchallenged = now.role == Role::Leader
+            && self.last_candidate == Some(node)
+            && meaning.term.is_none()
+            && meaning.is == Some(Role::Follower);
         match meaning.becomes.or_else(|| {
             self.implied(said)
-                .filter(|&it| it != now.role && !is_late(it))
+                .filter(|&it| it != now.role && !is_late(it) && !is_unchallenged)
         }) {
             Some(Role::Leader) => self.elect(draft, said),
             Some(Role::Follower) => draft.becomes(
@@ -76,11 +83,12 @@ impl Roles {
                     .term
                     .map_or(self.term_max + 1, |it| self.term_max.max(it + 1));
                 self.termless.insert(node);
+                self.last_candidate = Some(node);
                 draft.becomes(node, at_us, role, meaning.term.unwrap_or(now.term));
             }
             None => self.hear_term(draft, said),
         }
-        if now.role == Role::Leader
+        if (now.role, said.source) == (Role::Leader, Source::Server)
             && (meaning.becomes.or(meaning.is) == Some(Role::Leader)
                 || meaning.talk.is_some_and(|it| it.way == Way::Out))
         {
@@ -108,7 +116,9 @@ impl Roles {
                 .meaning
                 .term
                 .filter(|&it| it == draft.state(leader).term);
-            self.elect(draft, &Said::found(leader, at_us, Role::Leader, term));
+            let mut heard = Said::leads(leader, at_us, term);
+            heard.source = Source::Peer;
+            self.elect(draft, &heard);
         }
         self.called_us.insert(leader, at_us);
         let (own, other) = (draft.state(node), draft.state(leader));
@@ -148,8 +158,10 @@ impl Roles {
             .retain(|&it, _| draft.state(it).role == Role::Leader);
         if !self.announced.contains(&Role::Follower) {
             for &old in self.leaders.keys().filter(|&&it| it != node) {
-                let is_rival = said.source == Source::Tester
-                    && said.meaning.term == Some(draft.state(old).term);
+                let is_rival = match said.meaning.term {
+                    Some(term) => said.source != Source::Server && term == draft.state(old).term,
+                    None => said.source == Source::Tester,
+                };
                 // One that is cut off goes on calling.
                 if !is_rival
                     && self
@@ -162,7 +174,9 @@ impl Roles {
                 }
             }
         }
-        let own = (!self.termless.contains(&node)).then_some(now.term);
+        // The term in which the tester found it earlier may be long past.
+        let is_stale = (said.source, now.role) == (Source::Tester, Role::Follower);
+        let own = (!self.termless.contains(&node) && !is_stale).then_some(now.term);
         // Its voters may have named the term.
         let voters = self
             .lanes

@@ -23,6 +23,8 @@ pub(super) enum Word {
     Follower,
     Become,
     Is,
+    /// “I”, or “I'm”.
+    Me,
     Turn,
     Win,
     Step,
@@ -83,8 +85,10 @@ fn english(word: &str) -> Word {
         "leader" => Word::Leader,
         "candidate" => Word::Candidate,
         "follower" => Word::Follower,
-        "be" | "became" | "become" | "becomes" | "becoming" | "now" => Word::Become,
+        "be" | "became" | "becames" | "become" | "becomes" | "becoming" | "now" => Word::Become,
         "am" | "is" => Word::Is,
+        "i" | "i'm" | "im" => Word::Me,
+        "move" | "moved" | "moves" | "moving" | "upgrade" | "upgraded" | "upgrades" => Word::Turn,
         "back" | "change" | "changed" | "changes" | "changing" | "convert" | "converted"
         | "converting" | "converts" => Word::Turn,
         "degrade" | "degraded" | "demote" | "demoted" | "promote" | "promoted" | "revert"
@@ -92,7 +96,7 @@ fn english(word: &str) -> Word {
         "switch" | "switched" | "switches" | "switching" | "transfer" | "transit"
         | "transition" | "transitioned" => Word::Turn,
         "transitioning" | "transitions" | "turn" | "turned" | "turning" | "turns" => Word::Turn,
-        "elected" | "win" | "wins" | "won" => Word::Win,
+        "chosen" | "elected" | "selected" | "win" | "wins" | "won" => Word::Win,
         "step" | "stepped" | "stepping" | "steps" => Word::Step,
         "down" => Word::Down,
         "attempting" | "begin" | "begins" | "kick" | "kicks" | "start" | "started" | "starting"
@@ -159,6 +163,8 @@ const SIGNS: &[(&str, Word)] = &[
     ("变为", Word::Become),
     ("变成", Word::Become),
     ("转为", Word::Become),
+    ("晋升", Word::Become),
+    ("选举成功", Word::Win),
     ("当选", Word::Win),
     ("领导", Word::Leader),
     ("候选", Word::Candidate),
@@ -309,7 +315,7 @@ fn word_length(text: &[u8]) -> usize {
     }
     capitals
         + small
-        + if text[capitals + small..].starts_with(b"'t") {
+        + if matches!(text[capitals + small..], [b'\'', b't' | b'm', ..]) {
             2
         } else {
             0
