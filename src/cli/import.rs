@@ -6,7 +6,7 @@ use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
 use raftarium::judge::import::{self, BYTES_MAX, File, Form, ImportError};
-use raftarium::judge::run::{Clock, Lost, Role};
+use raftarium::judge::run::{Clock, FaultKind, Lost, Role};
 use raftarium::judge::{Run, seconds};
 
 use super::judge::report;
@@ -149,7 +149,11 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
         .chain([format!("until {}", time(run, run.end_us))])
         .collect();
     let mut lines = vec![format!("{}: {form}; {}", run.source, counts.join(", "))];
-    for (title, rows) in [("leaders", leaders(run)), ("lost messages", losses(run))] {
+    for (title, rows) in [
+        ("leaders", leaders(run)),
+        ("faults", faults(run)),
+        ("lost messages", losses(run)),
+    ] {
         lines.push(format!(
             "{title}:{}",
             if rows.is_empty() {
@@ -219,6 +223,26 @@ fn leaders(run: &Run) -> Vec<String> {
             "{}{term}, from {} to {until}",
             run.name(state.node),
             time(run, state.at_us)
+        )
+    });
+    rows.collect()
+}
+
+/// Where the files have no messages, the faults are all that tells which were lost.
+fn faults(run: &Run) -> Vec<String> {
+    let rows = run.faults.iter().map(|fault| {
+        let names: Vec<&str> = fault.nodes.iter().map(|&it| run.name(it)).collect();
+        let names = names.join(", ");
+        let what = match fault.kind {
+            FaultKind::Cut => format!("{names} cut off"),
+            FaultKind::Kill => format!("{names} down"),
+            FaultKind::Pause => format!("{names} paused"),
+            _ => fault.text.clone().unwrap_or(names),
+        };
+        format!(
+            "{what}, from {} to {}",
+            time(run, fault.from_us),
+            time(run, fault.until_us)
         )
     });
     rows.collect()
