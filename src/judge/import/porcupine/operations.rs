@@ -47,10 +47,9 @@ pub(super) fn read(draft: &mut Draft, partitions: &[Partition], times: &Times, h
         let is_wrong =
             |it: &Answers| matches!(it.history.check(STEPS_MAX), Verdict::NotLinearizable(_));
         // The smaller the part that is wrong, the fewer operations a reader has to look at.
-        let first = last_good_put(&items, &calls, place);
         let mut near = [stuck.end, i64::MAX]
             .into_iter()
-            .filter_map(|until| part(first, until));
+            .filter_map(|until| part(last_good_put(&items, &calls, place, until), until));
         draft.answers = near.find(is_wrong).or_else(|| part(None, i64::MAX));
         // This model is judged here just as Porcupine judges it. What the page lacks besides, it had no time for.
         if draft.answers.is_some() && calls.iter().all(|it| it.version.is_none()) {
@@ -211,9 +210,15 @@ fn listed(draft: &mut Draft, item: &Item, call: Option<&Call>, times: &Times) ->
 
 /// Each version rests on the one before, so a contradiction would list all puts since the first. Returns the place of a
 /// put to begin with instead: one that comes before all versions that are in play where Porcupine is stuck.
-fn last_good_put(items: &[(&Item, bool)], calls: &[Call], stuck: usize) -> Option<usize> {
+fn last_good_put(
+    items: &[(&Item, bool)],
+    calls: &[Call],
+    stuck: usize,
+    until: i64,
+) -> Option<usize> {
     let of_key = || (0..calls.len()).filter(|&it| calls[it].key == calls[stuck].key);
     let in_play = of_key().filter(|&it| items[it].1 && items[it].0.start <= items[stuck].0.end);
+    let in_play = in_play.filter(|&it| items[it].0.end <= until);
     let lowest = in_play.map(|it| calls[it].version).min()?;
     let puts = of_key().filter(|&it| (calls[it].name, calls[it].status) == ("put", "OK"));
     puts.filter(|&it| calls[it].version < lowest)
