@@ -26,7 +26,7 @@ pub struct History {
     names: Vec<Value>,
 }
 
-/// The place of an event that was not read from a text.
+/// The place of an event that is not the number of its line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Moved {
     place: usize,

@@ -100,7 +100,7 @@ impl<'a> Op<'a> {
         }
     }
 
-    /// What it does to what the key holds, given that it was as [seen](Op::seen).
+    /// Its effect on the key's value, if that was the value it [saw](Op::seen).
     pub(super) fn effect(&self) -> Effect<'a> {
         let answer = self.answer.map(|(_, answer)| answer);
         match (&self.record.operation, answer) {

@@ -9,9 +9,8 @@ use std::borrow::Cow;
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::Code;
 
-use super::event::Fields;
 use super::scan::{Found, Syntax, Token};
-use super::{DEPTH_MAX, Datum, Fault, Value};
+use super::{DEPTH_MAX, Datum, Fault, Fields, Value};
 use crate::history::value::Number;
 
 /// The longest number that is read, in characters.
@@ -58,15 +57,14 @@ fn named<'a>(fields: &'a mut Fields, name: &str) -> Option<(&'static str, &'a mu
 }
 
 /// The form that comes next from a place, and where it ends.
-pub(super) fn form(text: &str, from: usize, to: usize) -> Result<Option<(&str, usize)>, Fault> {
-    let mut from = from;
+pub(super) fn form(text: &str, mut from: usize, to: usize) -> Result<Option<(&str, usize)>, Fault> {
     loop {
         let rest = &text[from..to];
         match Syntax::Edn.form(rest.as_bytes(), true) {
             Ok(Found::Form { start, end }) => return Ok(Some((&rest[start..end], from + end))),
             Ok(Found::Passed(length)) => from += length,
             Ok(_) => return Ok(None),
-            Err(fault) => return Err(Fault::at(from + fault.at, fault.fault)),
+            Err(fault) => return Err(Fault::at(from + fault.at.unwrap_or(0), fault.what)),
         }
     }
 }
@@ -79,14 +77,8 @@ pub(super) fn read(text: &str) -> Result<Datum, String> {
 
 fn datum(edn: &Edn, depth: usize) -> Result<Datum, String> {
     Ok(Datum::Scalar(match edn {
-        Edn::Tagged(_, inner) => {
-            // However many tags there are.
-            let mut inner = inner;
-            while let Edn::Tagged(_, next) = &**inner {
-                inner = next;
-            }
-            return datum(inner, depth);
-        }
+        // `check_bounds` has limited the tags, so this does not go deep.
+        Edn::Tagged(_, inner) => return datum(inner, depth),
         Edn::Vector(_) | Edn::List(_) if depth == 0 => {
             return Ok(Datum::Other("a list of lists of lists"));
         }

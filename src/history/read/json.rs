@@ -5,78 +5,36 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
-use super::event::Fields;
-use super::{DEPTH_MAX, Datum, Fault, Value};
+use super::{DEPTH_MAX, Datum, Fault, Fields, Value};
 use crate::sim::scenario::plain;
 
-/// One event, its fields not yet looked at. There may be others, which say nothing here.
-#[derive(Deserialize)]
-struct Event<'a> {
-    #[serde(borrow, default, alias = ":process", deserialize_with = "present")]
-    process: Option<&'a RawValue>,
-    #[serde(
-        borrow,
-        default,
-        rename = "type",
-        alias = ":type",
-        deserialize_with = "present"
-    )]
-    kind: Option<&'a RawValue>,
-    #[serde(borrow, default, alias = ":f", deserialize_with = "present")]
-    f: Option<&'a RawValue>,
-    #[serde(borrow, default, alias = ":key", deserialize_with = "present")]
-    key: Option<&'a RawValue>,
-    #[serde(borrow, default, alias = ":value", deserialize_with = "present")]
-    value: Option<&'a RawValue>,
-    #[serde(borrow, default, alias = ":swapped", deserialize_with = "present")]
-    swapped: Option<&'a RawValue>,
-    #[serde(borrow, default, alias = ":existed", deserialize_with = "present")]
-    existed: Option<&'a RawValue>,
-    #[serde(borrow, default, alias = ":found", deserialize_with = "present")]
-    found: Option<&'a RawValue>,
-    #[serde(borrow, default, alias = ":initial", deserialize_with = "present")]
-    initial: Option<&'a RawValue>,
-}
-
 /// A field that is there, be it null.
-fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<&'de RawValue>, D::Error> {
-    <&RawValue>::deserialize(deserializer).map(Some)
+pub(super) fn present<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Datum>, D::Error> {
+    <&RawValue>::deserialize(field)
+        .map(|it| Some(datum(it, DEPTH_MAX).unwrap_or_else(Datum::Unreadable)))
 }
 
 /// The fields of an event.
 pub(super) fn fields(text: &str) -> Result<Fields, Fault> {
-    let event: Event = serde_json::from_str(text).map_err(|error| of_json(text, &error))?;
-    let read = |field: Option<&RawValue>| field.map(|field| datum(field, DEPTH_MAX));
-    Ok(Fields {
-        process: read(event.process),
-        kind: read(event.kind),
-        f: read(event.f),
-        key: read(event.key),
-        value: read(event.value),
-        swapped: read(event.swapped),
-        existed: read(event.existed),
-        found: read(event.found),
-        initial: read(event.initial),
+    serde_json::from_str(text).map_err(|error| of_json(text, &error))
+}
+
+fn datum(field: &RawValue, depth: usize) -> Result<Datum, String> {
+    Ok(match field.get().as_bytes()[0] {
+        b'{' => Datum::Map(entries(field, NESTED_MAX)?),
+        b'[' if depth == 0 => Datum::Other("an array of arrays of arrays"),
+        b'[' => Datum::List(items(field, |item| datum(item, depth - 1))?),
+        _ => Datum::Scalar(Value::from_json(field.get())?),
     })
 }
 
-fn datum(field: &RawValue, depth: usize) -> Datum {
-    match field.get().as_bytes()[0] {
-        b'{' => entries(field, NESTED_MAX).map_or_else(Datum::Unreadable, Datum::Map),
-        b'[' if depth == 0 => Datum::Other("an array of arrays of arrays"),
-        b'[' => match serde_json::from_str::<Vec<&RawValue>>(field.get()) {
-            Ok(items) => {
-                let items = items.into_iter().map(|item| match datum(item, depth - 1) {
-                    Datum::Unreadable(fault) => Err(fault),
-                    item => Ok(item),
-                });
-                let items: Result<Vec<Datum>, String> = items.collect();
-                items.map_or_else(Datum::Unreadable, Datum::List)
-            }
-            Err(error) => Datum::Unreadable(plain::said(&error)),
-        },
-        _ => Value::from_json(field.get()).map_or_else(Datum::Unreadable, Datum::Scalar),
-    }
+fn items<T>(
+    array: &RawValue,
+    read: impl Fn(&RawValue) -> Result<T, String>,
+) -> Result<Vec<T>, String> {
+    let items = serde_json::from_str::<Vec<&RawValue>>(array.get());
+    let items = items.map_err(|error| plain::said(&error))?;
+    items.into_iter().map(read).collect()
 }
 
 /// So deep may be what is in a map.
@@ -97,12 +55,7 @@ fn whole(value: &RawValue, depth: usize) -> Result<Value, String> {
     match value.get().as_bytes()[0] {
         b'{' | b'[' if depth == 0 => Err("is nested too deeply".into()),
         b'{' => entries(value, depth - 1).map(Value::map),
-        b'[' => {
-            let items = serde_json::from_str::<Vec<&RawValue>>(value.get());
-            let items = items.map_err(|error| plain::said(&error))?;
-            let items = items.into_iter().map(|item| whole(item, depth - 1));
-            Ok(Value::list(&items.collect::<Result<Vec<_>, _>>()?))
-        }
+        b'[' => Ok(Value::list(&items(value, |item| whole(item, depth - 1))?)),
         _ => Value::from_json(value.get()),
     }
 }

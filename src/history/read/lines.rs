@@ -1,8 +1,7 @@
 //! The lines of Jepsen's `history.txt`: process, type, `f`, value and error, with tabs between them.
 //! Its log has the same lines, each with more before it, among others that are no events.
 
-use super::event::Fields;
-use super::{Datum, edn};
+use super::{Datum, Fields, edn};
 
 /// The fields of an event; `None` if the line has none.
 pub(super) fn fields(line: &str) -> Option<Fields> {

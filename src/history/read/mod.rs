@@ -5,10 +5,12 @@
 //! ([`scan`]), read by a library for each language (`json`, `edn`), and understood in one
 //! place ([`event`]).
 
+mod datum;
 #[cfg(feature = "edn")]
 mod edn;
 mod event;
 mod json;
+mod keys;
 #[cfg(feature = "edn")]
 mod lines;
 mod scan;
@@ -18,7 +20,8 @@ use std::io::{self, Read};
 use super::{History, Value};
 use crate::document;
 use crate::sim::scenario::by_hand;
-use event::{Fields, Reader};
+use datum::{Datum, Fields};
+use event::Reader;
 use scan::{Found, Syntax, Token};
 
 /// Why a text is not a history.
@@ -107,19 +110,6 @@ fn fields(syntax: Syntax, bytes: &[u8]) -> Result<Fields, Fault> {
             "EDN is not read by this build; write the history as JSON, or use the feature `edn`",
         )),
     }
-}
-
-/// The value of a field.
-#[derive(Debug)]
-enum Datum {
-    Scalar(Value),
-    List(Vec<Datum>),
-    /// Names and values.
-    Map(Vec<(Value, Value)>),
-    /// Something else, in words: "a set".
-    Other(&'static str),
-    /// A value that can't be read, and why. It does no harm in fields that are not used.
-    Unreadable(String),
 }
 
 /// Lists in lists in lists are as deep as any field needs.
@@ -255,9 +245,7 @@ impl<R: Read> Text<R> {
                     around = Around::Closed;
                     self.advance(1);
                 }
-                Err(scan::Fault { at, fault }) => {
-                    return Err(self.malformed(Fault::at(at, fault)));
-                }
+                Err(fault) => return Err(self.malformed(fault)),
             }
         }
         if let Around::Open(close) = around {

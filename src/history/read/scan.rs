@@ -3,6 +3,7 @@
 //!
 //! Nothing here goes down into what is nested by calling itself, so no nesting is too deep.
 
+use super::Fault;
 use crate::sim::scenario::comment;
 
 /// Which of the two languages a text is in.
@@ -40,20 +41,6 @@ pub(super) enum Found {
     Nothing,
     /// The form has not come to its end yet, and there is more to read.
     Unfinished,
-}
-
-/// A fault and its place.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Fault {
-    pub(super) at: usize,
-    pub(super) fault: String,
-}
-
-impl Fault {
-    fn new(at: usize, fault: impl Into<String>) -> Self {
-        let fault = fault.into();
-        Self { at, fault }
-    }
 }
 
 impl Syntax {
@@ -223,16 +210,16 @@ impl Syntax {
         loop {
             at += self.blanks(&bytes[at..], whole);
             let token = self.token(&bytes[at..], whole);
-            let Some((token, length)) = token.map_err(|fault| Fault::new(at, fault))? else {
+            let Some((token, length)) = token.map_err(|fault| Fault::at(at, fault))? else {
                 if !whole {
                     return Ok(Found::Unfinished);
                 }
                 return match open.first() {
                     Some(&(close, opened_at)) => {
                         let fault = format!("is not closed: a {} is missing", char::from(close));
-                        Err(Fault::new(opened_at, fault))
+                        Err(Fault::at(opened_at, fault))
                     }
-                    None if announced => Err(Fault::new(at, "nothing comes after a tag")),
+                    None if announced => Err(Fault::at(at, "nothing comes after a tag")),
                     None => Ok(Found::Nothing),
                 };
             };
@@ -245,7 +232,7 @@ impl Syntax {
                 Token::Close(close) => {
                     if open.pop().is_none_or(|(expected, _)| expected != close) {
                         let fault = format!("a {} closes nothing", char::from(close));
-                        return Err(Fault::new(at, fault));
+                        return Err(Fault::at(at, fault));
                     }
                 }
                 Token::Tag => announced |= open.is_empty(),

@@ -1,0 +1,128 @@
+//! The fields of an event, in whichever language it was written, and what they must hold.
+
+use serde::Deserialize;
+
+use super::Fault;
+use super::json::present;
+use crate::history::{Operation, Value};
+
+/// The fields of an event that matter. JSON that was made of EDN may have kept the colons in their names.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Fields {
+    #[serde(alias = ":process", deserialize_with = "present")]
+    pub(super) process: Option<Datum>,
+    #[serde(rename = "type", alias = ":type", deserialize_with = "present")]
+    pub(super) kind: Option<Datum>,
+    #[serde(alias = ":f", deserialize_with = "present")]
+    pub(super) f: Option<Datum>,
+    #[serde(alias = ":key", deserialize_with = "present")]
+    pub(super) key: Option<Datum>,
+    #[serde(alias = ":value", deserialize_with = "present")]
+    pub(super) value: Option<Datum>,
+    #[serde(alias = ":swapped", deserialize_with = "present")]
+    pub(super) swapped: Option<Datum>,
+    #[serde(alias = ":existed", deserialize_with = "present")]
+    pub(super) existed: Option<Datum>,
+    #[serde(alias = ":found", deserialize_with = "present")]
+    pub(super) found: Option<Datum>,
+    #[serde(alias = ":initial", deserialize_with = "present")]
+    pub(super) initial: Option<Datum>,
+}
+
+/// The value of a field.
+#[derive(Debug)]
+pub(super) enum Datum {
+    Scalar(Value),
+    List(Vec<Datum>),
+    /// Names and values.
+    Map(Vec<(Value, Value)>),
+    /// Something else, in words: "a set".
+    Other(&'static str),
+    /// A value that can't be read, and why. It does no harm in fields that are not used.
+    Unreadable(String),
+}
+
+pub(super) fn operation(f: &str, value: Option<Datum>) -> Result<Operation, Fault> {
+    let need_value = |value| need("value", value);
+    Ok(match f {
+        // The value of a read's call is not evidence.
+        "read" => Operation::Read,
+        "write" => Operation::Write(single("value", need_value(value)?)?),
+        "cas" => {
+            let pair = match need_value(value)? {
+                Datum::List(pair) => pair,
+                Datum::Unreadable(fault) => return Err(Fault::new("value", fault)),
+                _ => return Err(Fault::new("value", "must be [expected, new]")),
+            };
+            let [expected, new] = <[Datum; 2]>::try_from(pair)
+                .map_err(|_| Fault::new("value", "must be [expected, new]"))?;
+            Operation::Cas {
+                expected: single("value", expected)?,
+                new: single("value", new)?,
+            }
+        }
+        "append" => match single("value", need_value(value)?)? {
+            Value::Text(text) => Operation::Append(text),
+            other => {
+                let fault = format!("an append adds a text, not {other:#}");
+                return Err(Fault::new("value", fault));
+            }
+        },
+        "delete" => Operation::Delete,
+        other => {
+            let other = Value::from(other);
+            let fault = format!("must be read, write, cas, append or delete, not {other:#}");
+            return Err(Fault::new("f", fault));
+        }
+    })
+}
+
+impl Datum {
+    pub(super) fn is_null(&self) -> bool {
+        matches!(self, Self::Scalar(Value::Null))
+    }
+}
+
+pub(super) fn need(name: &'static str, field: Option<Datum>) -> Result<Datum, Fault> {
+    field.ok_or_else(|| Fault::new(name, "is missing"))
+}
+
+/// A name, such as `read`, `:read` or the keyword of EDN.
+pub(super) fn name_of(datum: &Datum) -> Option<&str> {
+    match datum {
+        Datum::Scalar(Value::Text(name) | Value::Word(name)) => {
+            Some(name.strip_prefix(':').unwrap_or(name))
+        }
+        _ => None,
+    }
+}
+
+pub(super) fn word(name: &'static str, field: Option<Datum>) -> Result<String, Fault> {
+    let field = need(name, field)?;
+    let word = name_of(&field).map(str::to_owned);
+    word.ok_or_else(|| Fault::new(name, "must be a text"))
+}
+
+pub(super) fn truth(name: &'static str, field: Option<&Datum>) -> Result<Option<bool>, Fault> {
+    match field {
+        None => Ok(None),
+        Some(Datum::Scalar(Value::Boolean(truth))) => Ok(Some(*truth)),
+        Some(_) => Err(Fault::new(name, "must be true or false")),
+    }
+}
+
+pub(super) fn single(name: &'static str, datum: Datum) -> Result<Value, Fault> {
+    let what = match datum {
+        Datum::Scalar(value) => return Ok(value),
+        Datum::Map(entries) => return Ok(Value::map(entries)),
+        Datum::List(_) if name == "key" => "an array",
+        Datum::List(_) => "an array: a register holds no lists",
+        Datum::Other(what) => what,
+        Datum::Unreadable(fault) => return Err(Fault::new(name, fault)),
+    };
+    let fault = format!(
+        "must be a single value (a text, a number, true, false, null or a map), not {what}"
+    );
+    Err(Fault::new(name, fault))
+}

@@ -1,0 +1,110 @@
+//! Where a history has its keys: in a field, or in its values, as Jepsen's independent keys are.
+
+use super::datum::single;
+use super::{Datum, Fault, Fields, Value};
+
+/// The place where a history has its keys.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) enum Keys {
+    /// Nothing has told yet.
+    #[default]
+    Unknown,
+    /// In the field `key`, or there are none. This line told.
+    Apart { line: usize },
+    /// In the value, as `[key, value]`. This line told.
+    InValue { line: usize },
+}
+
+impl Keys {
+    /// Takes the key out of an event, which keeps its bare value. The first event that shows where the keys are
+    /// decides for all. `bare` is an earlier line that had no key anywhere.
+    pub(super) fn take(
+        &mut self,
+        line: usize,
+        bare: Option<usize>,
+        f: &str,
+        fields: &mut Fields,
+    ) -> Result<Option<Value>, Fault> {
+        let key = fields.key.take().map(|it| single("key", it)).transpose()?;
+        let key = key.filter(|key| *key != Value::Null);
+        let found = if key.is_some() {
+            Some(Keys::Apart { line })
+        } else {
+            keys_told_by(f, fields.value.as_ref(), line)
+        };
+        match (*self, found) {
+            (Keys::Unknown, Some(Keys::InValue { .. })) => {
+                if let Some(bare) = bare {
+                    let fault = format!("is [key, value], but line {bare} has no key in its value");
+                    return Err(Fault::new("value", fault));
+                }
+                *self = Keys::InValue { line };
+            }
+            (Keys::Unknown, Some(found)) => *self = found,
+            (Keys::InValue { line }, Some(Keys::Apart { .. })) if key.is_some() => {
+                let fault = format!(
+                    "line {line} has its key in the value, as [key, value]; have all in one place"
+                );
+                return Err(Fault::new("key", fault));
+            }
+            (Keys::InValue { line }, Some(Keys::Apart { .. })) => return Err(no_key(f, line)),
+            (Keys::Apart { line }, Some(Keys::InValue { .. })) => {
+                let fault = format!(
+                    "must be a single value, not an array: a register holds no lists. Are these \
+                     [key, value]? Then every value must be, and in line {line} it is not"
+                );
+                return Err(Fault::new("value", fault));
+            }
+            _ => {}
+        }
+        let Keys::InValue { line } = *self else {
+            return Ok(key);
+        };
+        match fields.value.take_if(|it| !it.is_null()) {
+            Some(Datum::List(mut items)) => {
+                // [key, expected, new] is [key, [expected, new]].
+                if f == "cas" && items.len() == 3 {
+                    let pair = items.split_off(1);
+                    items.push(Datum::List(pair));
+                }
+                let [key, value] = <[Datum; 2]>::try_from(items).map_err(|_| no_key(f, line))?;
+                fields.value = Some(value);
+                single("value", key).map(Some)
+            }
+            None => Ok(None),
+            Some(Datum::Unreadable(fault)) => Err(Fault::new("value", fault)),
+            _ => Err(no_key(f, line)),
+        }
+    }
+}
+
+/// Where the keys are, if the shape of this value shows it.
+fn keys_told_by(f: &str, value: Option<&Datum>, line: usize) -> Option<Keys> {
+    let in_value = match (f, value?) {
+        (_, Datum::Scalar(Value::Null) | Datum::Unreadable(_)) => return None,
+        ("read" | "write" | "append", Datum::List(pair)) => pair.len() == 2,
+        ("read" | "write" | "append", _) => false,
+        ("cas", Datum::List(pair)) => match &pair[..] {
+            [_, Datum::List(pair)] if pair.len() == 2 => true,
+            [_, Datum::Scalar(_)] => false,
+            [_, _, _] => true,
+            _ => return None,
+        },
+        ("delete", Datum::List(pair)) if pair.len() == 2 => true,
+        _ => return None,
+    };
+    Some(if in_value {
+        Keys::InValue { line }
+    } else {
+        Keys::Apart { line }
+    })
+}
+
+pub(super) fn no_key(f: &str, line: usize) -> Fault {
+    let form = match f {
+        "cas" => "[key, [expected, new]]",
+        _ => "[key, value]",
+    };
+    let fault = format!("must be {form}, since line {line} has its key in the value");
+    Fault::new("value", fault)
+}
