@@ -5,7 +5,6 @@
 //! |---|---|
 //! | [`maelstrom`] | the [`Judge`]: a network with faults, and clients, for nodes that speak Maelstrom's protocol |
 //! | `course` | the same for replicas that speak the protocol of the course, by its test files |
-//! | `import` | reads the logs of runs that happened elsewhere |
 //! | [`lock_step`] | drives a judge in virtual time |
 //! | [`run`] | what happened, as data. A [`Recorder`] writes it down, and a report shows it |
 //! | [`answers`] | were the answers right? If not: which was wrong, in a sentence |
@@ -93,4 +92,18 @@ fn listed(names: &[&str]) -> String {
         [one] => (*one).into(),
         [firsts @ .., last] => format!("{} and {last}", firsts.join(", ")),
     }
+}
+
+/// Many loggers colour their lines, also for a pipe.
+fn without_colours(text: &str) -> String {
+    let mut parts = text.split("\x1b[");
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let rest =
+            part.trim_start_matches(|it: char| it.is_ascii_digit() || matches!(it, ';' | '?'));
+        plain += rest
+            .strip_prefix(|it: char| it.is_ascii_alphabetic())
+            .unwrap_or(rest);
+    }
+    plain
 }

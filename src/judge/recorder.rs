@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use super::raft::{self, Watch};
 use super::run::{Failure, Line, Message, Run, Step};
-use super::{cut, short};
+use super::{cut, short, without_colours};
 
 const MESSAGES_MAX: usize = 300_000;
 /// Of each message and each line so much is kept.
@@ -86,13 +86,9 @@ impl Recorder {
             Err(wrong) => {
                 self.log(node, at_us, text);
                 let name = self.run.name(node);
-                let failure = Failure {
-                    kind: "form",
-                    title: format!("{name} told a state that can't be read"),
-                    what: format!("{name} told of its Raft, but {wrong}: {}", short(text)),
-                    ..Failure::default()
-                };
-                self.fail(Some(node), at_us, failure);
+let title = format!("{name} told a state that can't be read");
+let what = format!("{name} told of its Raft, but {wrong}: {}", short(text));
+self.fail(Some(node), at_us, Failure::new("form", title, what));
             }
         }
     }
@@ -106,11 +102,9 @@ impl Recorder {
     pub fn fail(&mut self, node: Option<usize>, at_us: u64, mut failure: Failure) {
         failure.at_us = at_us;
         failure.node = node.map(|node| self.run.name(node).into());
-        failure.steps.push(Step {
-            at_us,
-            lane: node,
-            text: failure.what.clone(),
-        });
+        failure
+            .steps
+            .push(Step::new(at_us, node, failure.what.clone()));
         self.run.failure.get_or_insert(failure);
     }
 
@@ -126,18 +120,12 @@ impl Recorder {
         self.settle(end_us.saturating_sub(GRACE_US));
         let mut run = self.run;
         run.end_us = end_us;
-        for (
-            node,
-            Log {
-                lines, has_dropped, ..
-            },
-        ) in self.logs.into_iter().enumerate()
-        {
-            if has_dropped {
+        for (node, log) in self.logs.into_iter().enumerate() {
+            if log.has_dropped {
                 let name = run.name(node);
                 run.note(&format!("{name} wrote more on standard error than is kept: its first lines are left out."));
             }
-            run.lines.extend(lines);
+            run.lines.extend(log.lines);
         }
         run.lines.sort_by_key(|line| line.at_us);
         for fault in &mut run.faults {
@@ -164,15 +152,4 @@ impl Recorder {
             log.has_dropped = true;
         }
     }
-}
-
-/// Many loggers colour their lines, also for a pipe.
-pub(super) fn without_colours(text: &str) -> String {
-    let mut parts = text.split("\x1b[");
-    let first = parts.next();
-    let others = parts.map(|it| {
-        it.split_once(char::is_alphabetic)
-            .map_or("", |(_, rest)| rest)
-    });
-    first.into_iter().chain(others).collect()
 }

@@ -6,6 +6,8 @@
 //! A *lane* is a place in [`Run::nodes`] followed by [`Run::clients`]. Times are microseconds since the run began.
 //! Each list is in the order of its first time. Within one microsecond, a lane receives before it does anything else.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 /// A run.
@@ -63,6 +65,49 @@ impl Run {
             .map_or("somebody", |it| it)
     }
 
+    /// A moment as people read it: in seconds, or as the number of its event.
+    pub fn time(&self, us: u64) -> String {
+        match self.clock {
+            Clock::Order => format!("event {}", us / 1_000),
+            _ => super::seconds(us),
+        }
+    }
+
+    /// Each state with which a replica begins to lead a term, and when it ceased to, if it did.
+    pub fn reigns(&self) -> Vec<(&State, Option<u64>)> {
+        let (mut reigns, mut open) = (Vec::<(&State, _)>::new(), BTreeMap::<_, usize>::new());
+        for state in &self.states {
+            let leads = (state.role == Role::Leader).then_some(state.term);
+            if open.get(&state.node).map(|&place| reigns[place].0.term) == leads {
+                continue;
+            }
+            if let Some(place) = open.remove(&state.node) {
+                reigns[place].1 = Some(state.at_us);
+            }
+            if leads.is_some() {
+                open.insert(state.node, reigns.len());
+                reigns.push((state, None));
+            }
+        }
+        reigns
+    }
+
+    pub(super) fn fault(
+        &mut self,
+        kind: FaultKind,
+        nodes: Vec<usize>,
+        (from_us, until_us): (u64, u64),
+        text: Option<String>,
+    ) {
+        self.faults.push(Fault {
+            kind,
+            nodes,
+            from_us,
+            until_us,
+            text,
+        });
+    }
+
     /// Adds a note, unless it is there.
     pub fn note(&mut self, note: &str) {
         if !self.notes.iter().any(|it| it == note) {
@@ -113,6 +158,23 @@ pub struct Message {
     pub kind: String,
     /// As it was written, mostly JSON. A long one is cut short, and ends in `…`.
     pub text: String,
+}
+
+impl Message {
+    pub(super) fn new(from: usize, to: usize, sent_us: u64, kind: &str, text: &str) -> Self {
+        Self {
+            from,
+            to,
+            sent_us,
+            kind: kind.into(),
+            text: text.into(),
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn arriving(self, arrived_us: Option<u64>) -> Self {
+        Self { arrived_us, ..self }
+    }
 }
 
 /// Why a message never arrived.
@@ -184,7 +246,7 @@ pub struct Fault {
 }
 
 /// A kind of fault.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FaultKind {
     /// No message passes between these replicas and the others.
@@ -300,6 +362,17 @@ pub struct Failure {
     pub is_at_start: bool,
 }
 
+impl Failure {
+    pub(super) fn new(kind: &'static str, title: String, what: String) -> Self {
+        Self {
+            kind,
+            title,
+            what,
+            ..Self::default()
+        }
+    }
+}
+
 /// A moment on the way to a failure.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Step {
@@ -310,6 +383,12 @@ pub struct Step {
     pub lane: Option<usize>,
     /// What happened, in a sentence without its full stop.
     pub text: String,
+}
+
+impl Step {
+    pub(super) fn new(at_us: u64, lane: Option<usize>, text: String) -> Self {
+        Self { at_us, lane, text }
+    }
 }
 
 /// One run among many.

@@ -75,91 +75,58 @@ pub fn fails_alike(one: &Run, other: &Run) -> bool {
     })
 }
 
-fn less_time(Shrunk { settings, run }: &Shrunk) -> Vec<Settings> {
-    let at_us = run.failure.as_ref().map_or(0, |it| it.at_us);
-    let time_us = at_us
-        .max(1)
-        .next_multiple_of(SECOND_US)
-        .min(settings.time_us);
-    vec![Settings {
-        time_us,
-        ..settings.clone()
-    }]
+impl Shrunk {
+    /// Its settings, with a change.
+    fn with(&self, change: impl FnOnce(&mut Settings)) -> Settings {
+        let mut settings = self.settings.clone();
+        change(&mut settings);
+        settings
+    }
+}
+
+/// Whole seconds, since the command that runs it again can say no others.
+fn less_time(best: &Shrunk) -> Vec<Settings> {
+    let at_us = best.run.failure.as_ref().map_or(0, |it| it.at_us);
+    let time_us = at_us.max(1).next_multiple_of(SECOND_US);
+    vec![best.with(|it| it.time_us = it.time_us.min(time_us))]
 }
 
 /// None at all; then one alone, the last first since it is nearest to the failure; then all but one.
-fn fewer_faults(Shrunk { settings, .. }: &Shrunk) -> Vec<Settings> {
-    let numbers: Vec<usize> = plan(settings).iter().map(|it| it.number).collect();
-    let Allowed {
-        delay, duplicate, ..
-    } = settings.allowed;
+fn fewer_faults(best: &Shrunk) -> Vec<Settings> {
+    let numbers: Vec<usize> = plan(&best.settings).iter().map(|it| it.number).collect();
     let allowed = Allowed {
-        delay,
-        duplicate,
+        delay: best.settings.allowed.delay,
+        duplicate: best.settings.allowed.duplicate,
         ..Allowed::default()
     };
-    let mut smaller = vec![Settings {
-        allowed,
-        only: None,
-        ..settings.clone()
-    }];
+    let mut smaller = vec![best.with(|it| (it.allowed, it.only) = (allowed, None))];
     if numbers.len() > 1 {
+        let without = |one| numbers.iter().filter(|&it| it != one).copied().collect();
         let alone = numbers.iter().rev().map(|&one| vec![one]);
-        let without = numbers
-            .iter()
-            .map(|one| numbers.iter().copied().filter(|it| it != one).collect());
-        smaller.extend(alone.chain(without).map(|only| Settings {
-            only: Some(only),
-            ..settings.clone()
-        }));
+        let choices = alone.chain(numbers.iter().map(without));
+        smaller.extend(choices.map(|only| best.with(|it| it.only = Some(only))));
     }
     smaller
 }
 
-fn calmer_network(Shrunk { settings, .. }: &Shrunk) -> Vec<Settings> {
-    let calmer = [
-        Allowed {
-            duplicate: false,
-            ..settings.allowed
-        },
-        Allowed {
-            delay: false,
-            ..settings.allowed
-        },
-    ];
-    calmer
-        .map(|allowed| Settings {
-            allowed,
-            ..settings.clone()
-        })
-        .into()
+fn calmer_network(best: &Shrunk) -> Vec<Settings> {
+    vec![
+        best.with(|it| it.allowed.duplicate = false),
+        best.with(|it| it.allowed.delay = false),
+    ]
 }
 
-fn fewer_keys(Shrunk { settings, .. }: &Shrunk) -> Vec<Settings> {
-    vec![Settings {
-        keys: 1,
-        ..settings.clone()
-    }]
+fn fewer_keys(best: &Shrunk) -> Vec<Settings> {
+    vec![best.with(|it| it.keys = 1)]
 }
 
-fn fewer_clients(Shrunk { settings, .. }: &Shrunk) -> Vec<Settings> {
-    let counts = [1, 2, 3, 5].into_iter().filter(|&it| it < settings.clients);
-    counts
-        .map(|clients| Settings {
-            clients,
-            ..settings.clone()
-        })
-        .collect()
+/// A count that is no smaller gives the settings as they are, and those are not tried again.
+fn fewer_clients(best: &Shrunk) -> Vec<Settings> {
+    let at_most = |count| best.with(|it| it.clients = it.clients.min(count));
+    [1, 2, 3, 5].map(at_most).into()
 }
 
-fn fewer_requests(Shrunk { settings, .. }: &Shrunk) -> Vec<Settings> {
-    let rests = [1_000_000, 600_000, 300_000]
-        .into_iter()
-        .filter(|&it| it > settings.think_us);
-    rests
-        .map(|think_us| Settings {
-            think_us,
-            ..settings.clone()
-        })
-        .collect()
+fn fewer_requests(best: &Shrunk) -> Vec<Settings> {
+    let resting = |us| best.with(|it| it.think_us = it.think_us.max(us));
+    [1_000_000, 600_000, 300_000].map(resting).into()
 }

@@ -17,7 +17,7 @@ mod verdict;
 use std::collections::VecDeque;
 use std::mem;
 
-use super::run::{Failure, Fault, FaultKind, Lost, Message};
+use super::run::{Failure, FaultKind, Lost, Message};
 use super::{Recorder, Said, seconds, short};
 use crate::course::clients::{Clients, choose};
 use crate::course::plan::{Planned, majority, plan};
@@ -193,17 +193,9 @@ impl Simulator {
     /// Ends the run. Both texts go on from the replica's id.
     fn blame(&mut self, node: usize, kind: &'static str, title: &str, what: &str) {
         let id = &self.ids[node];
-        self.recorder.fail(
-            Some(node),
-            self.now_us,
-            Failure {
-                kind,
-                title: format!("{id} {title}"),
-                what: format!("{id} {what}"),
-                is_at_start: self.began_us.is_none(),
-                ..Failure::default()
-            },
-        );
+        let mut failure = Failure::new(kind, format!("{id} {title}"), format!("{id} {what}"));
+        failure.is_at_start = self.began_us.is_none();
+        self.recorder.fail(Some(node), self.now_us, failure);
     }
 
     // --- the network ---
@@ -266,15 +258,9 @@ impl Simulator {
     }
 
     fn record(&mut self, from: usize, to: usize, kind: &str, text: &str, lost: Option<Lost>) {
-        self.recorder.message(Message {
-            from,
-            to,
-            sent_us: self.now_us,
-            arrived_us: lost.is_none().then_some(self.now_us),
-            lost,
-            kind: short(kind),
-            text: text.to_owned(),
-        });
+        let sent = Message::new(from, to, self.now_us, &short(kind), text);
+        let message = sent.arriving(lost.is_none().then_some(self.now_us));
+        self.recorder.message(Message { lost, ..message });
     }
 
     // --- events ---
@@ -346,12 +332,7 @@ impl Simulator {
     }
 
     fn begin(&mut self, kind: FaultKind, nodes: Vec<usize>) {
-        self.recorder.run.faults.push(Fault {
-            kind,
-            nodes,
-            from_us: self.now_us,
-            until_us: u64::MAX,
-            text: None,
-        });
+        let span = (self.now_us, u64::MAX);
+        self.recorder.run.fault(kind, nodes, span, None);
     }
 }

@@ -149,10 +149,12 @@ impl Simulator {
                 FaultKind::Cut => (by, "cut off"),
                 _ => (run.operations[put].answered_by?, "killed"),
             };
-            (fault.nodes.contains(&node) && fault.until_us >= acknowledged_us).then(|| Step {
-                at_us: fault.from_us,
-                lane: Some(node),
-                text: format!("{} was {how}", self.ids[node]),
+            (fault.nodes.contains(&node) && fault.until_us >= acknowledged_us).then(|| {
+                Step::new(
+                    fault.from_us,
+                    Some(node),
+                    format!("{} was {how}", self.ids[node]),
+                )
             })
         });
         if let Some(cause) = cause.filter(|_| title == OLD) {
@@ -185,14 +187,14 @@ impl Simulator {
                 id(it.node)
             ),
         };
-        Step {
-            at_us: it.ended_us.unwrap_or(it.called_us),
-            lane: Some(it.client),
-            text: format!(
+        Step::new(
+            it.ended_us.unwrap_or(it.called_us),
+            Some(it.client),
+            format!(
                 "Client {}, key {}, {}: {end}",
                 self.ids[it.client], it.key, it.asked
             ),
-        }
+        )
     }
 }
 

@@ -6,7 +6,7 @@ use super::Form;
 use super::text::{self, Text, short};
 use crate::history::History;
 use crate::judge::answers::Moment;
-use crate::judge::run::{Failure, Fault, FaultKind, Line, Role, Run, State};
+use crate::judge::run::{Failure, FaultKind, Line, Role, Run, State};
 
 /// The end of a fault that has not ended.
 pub(super) const OPEN: u64 = u64::MAX;
@@ -108,13 +108,9 @@ impl Draft {
 
     /// What somebody's test found.
     pub(super) fn report(&mut self, at_us: u64, title: &str, what: &str) -> &mut Failure {
-        self.reported.insert(Failure {
-            kind: "test",
-            title: short(title),
-            what: short(what.trim_end().trim_end_matches('.')),
-            at_us,
-            ..Failure::default()
-        })
+        let what = short(what.trim_end().trim_end_matches('.'));
+        let failure = Failure::new("test", short(title), what);
+        self.reported.insert(Failure { at_us, ..failure })
     }
 
     /// The latest state of a replica.
@@ -152,23 +148,6 @@ impl Draft {
         }
     }
 
-    pub(super) fn fault(
-        &mut self,
-        kind: FaultKind,
-        nodes: Vec<usize>,
-        (from_us, until_us): (u64, u64),
-        text: Option<&str>,
-    ) {
-        let text = text.map(short);
-        self.run.faults.push(Fault {
-            kind,
-            nodes,
-            from_us,
-            until_us,
-            text,
-        });
-    }
-
     /// Since when a replica has a fault that has not ended.
     pub(super) fn suffers(&self, node: usize, kind: FaultKind) -> Option<u64> {
         let mut faults = self.open.get(&node)?.iter().map(|&it| &self.run.faults[it]);
@@ -181,7 +160,7 @@ impl Draft {
                 .entry(node)
                 .or_default()
                 .push(self.run.faults.len());
-            self.fault(kind, vec![node], (at_us, OPEN), None);
+            self.run.fault(kind, vec![node], (at_us, OPEN), None);
         }
     }
 

@@ -90,6 +90,12 @@ pub(super) fn items(list: &str) -> impl Iterator<Item = &str> {
     )
 }
 
+/// The names and values of a map of EDN.
+pub(super) fn pairs(map: &str) -> impl Iterator<Item = (&str, &str)> {
+    let mut items = items(map);
+    std::iter::from_fn(move || Some((bare(items.next()?), items.next()?)))
+}
+
 /// The values that a text begins with.
 pub(super) fn forms(mut rest: &str) -> impl Iterator<Item = &str> {
     std::iter::from_fn(move || {

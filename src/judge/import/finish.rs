@@ -7,7 +7,7 @@ use super::text::natural;
 use super::time::SECOND_US;
 use super::{Form, ImportError};
 use crate::judge::answers;
-use crate::judge::run::{Clock, Failure, Role, Run, State, Step};
+use crate::judge::run::{Clock, Failure, Run, State, Step};
 
 pub(super) const NODES_MAX: usize = 256;
 /// So many messages are kept, and so many lines.
@@ -88,44 +88,37 @@ impl Draft {
         }
     }
 
-    fn each_time(&mut self, visit: &mut dyn FnMut(&mut u64)) {
-        let run = &mut self.run;
-        let messages = run
-            .messages
-            .iter_mut()
-            .flat_map(|it| it.arrived_us.iter_mut().chain([&mut it.sent_us]));
-        let operations = run
-            .operations
-            .iter_mut()
-            .flat_map(|it| it.ended_us.iter_mut().chain([&mut it.called_us]));
-        let moments = self
-            .answers
-            .iter_mut()
-            .flat_map(|it| it.moments.values_mut());
-        messages
-            .chain(operations)
-            .chain(moments.map(|it| &mut it.at_us))
-            .chain(
-                run.faults
-                    .iter_mut()
-                    .flat_map(|it| [&mut it.from_us, &mut it.until_us]),
-            )
-            .chain(run.lines.iter_mut().map(|it| &mut it.at_us))
-            .chain(run.states.iter_mut().map(|it| &mut it.at_us))
-            .chain(self.reported.iter_mut().map(|it| &mut it.at_us))
-            .for_each(visit);
+    fn times(&mut self) -> Vec<&mut u64> {
+        let (run, mut times) = (&mut self.run, Vec::new());
+        for it in &mut run.messages {
+            times.extend(it.arrived_us.iter_mut().chain([&mut it.sent_us]));
+        }
+        for it in &mut run.operations {
+            times.extend(it.ended_us.iter_mut().chain([&mut it.called_us]));
+        }
+        for it in &mut run.faults {
+            times.extend([&mut it.from_us, &mut it.until_us]);
+        }
+        if let Some(answers) = &mut self.answers {
+            times.extend(answers.moments.values_mut().map(|it| &mut it.at_us));
+        }
+        times.extend(run.lines.iter_mut().map(|it| &mut it.at_us));
+        times.extend(run.states.iter_mut().map(|it| &mut it.at_us));
+        times.extend(self.reported.iter_mut().map(|it| &mut it.at_us));
+        times
     }
 
+    /// Files have times of day, or times since 1970. A run begins near 0, and its open faults end with it.
     fn set_times(&mut self) {
         let (mut first, mut last) = (OPEN, self.run.end_us);
-        self.each_time(&mut |us| {
-            if *us != OPEN {
-                (first, last) = (first.min(*us), last.max(*us));
-            }
-        });
+        for us in self.times().into_iter().filter(|us| **us != OPEN) {
+            (first, last) = (first.min(*us), last.max(*us));
+        }
         let is_late = first > EARLY_US && self.run.clock == Clock::Real;
         let origin = if is_late { first.min(last) } else { 0 };
-        self.each_time(&mut |us| *us = last.min(*us) - origin);
+        for us in self.times() {
+            *us = last.min(*us) - origin;
+        }
         let run = &mut self.run;
         run.end_us = last - origin;
         run.faults.retain(|it| it.from_us < it.until_us);
@@ -198,11 +191,7 @@ fn keep<T>(all: &mut Vec<T>, is_before: impl Fn(&T) -> bool) {
 
 /// The states with which replicas begin to lead.
 pub(super) fn elections(run: &Run) -> impl Iterator<Item = &State> {
-    let mut led = BTreeMap::new();
-    run.states.iter().filter(move |it| {
-        let leads = (it.role == Role::Leader).then_some(it.term);
-        led.insert(it.node, leads) != Some(leads) && leads.is_some()
-    })
+    run.reigns().into_iter().map(|(state, _)| state)
 }
 
 fn elected(run: &Run, state: &State) -> Step {
@@ -211,11 +200,7 @@ fn elected(run: &Run, state: &State) -> Step {
         0 => format!("{name} leads"),
         term => format!("{name} leads in term {term}"),
     };
-    Step {
-        at_us: state.at_us,
-        lane: Some(state.node),
-        text,
-    }
+    Step::new(state.at_us, Some(state.node), text)
 }
 
 fn two_leaders(run: &Run) -> Option<Failure> {
@@ -249,10 +234,6 @@ fn steps_to(run: &Run, failure: &Failure) -> Vec<Step> {
         .contradicting
         .last()
         .map(|&it| run.operations[it].client);
-    let end = Step {
-        at_us: failure.at_us,
-        lane,
-        text: failure.what.clone(),
-    };
+    let end = Step::new(failure.at_us, lane, failure.what.clone());
     last.map(|it| elected(run, it)).chain([end]).collect()
 }

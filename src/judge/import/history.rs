@@ -163,27 +163,15 @@ impl<'a> Calls<'a> {
                 |it| it.worker.clone(),
             );
             answers.clients.insert(record.process, draft.client(&name));
-            let at_us = call.map_or(record.called_at as u64 * time::STEP_US, |it| {
-                it.called.at_us
-            });
-            answers.moments.insert(
-                record.called_at,
-                Moment {
-                    at_us,
-                    node: call.and_then(|it| it.node),
-                },
-            );
+            let mut happened = |place: usize, event: Option<Event>, node| {
+                let at_us = event.map_or(place as u64 * time::STEP_US, |it| it.at_us);
+                answers.moments.insert(place, Moment { at_us, node });
+            };
+            let called = call.map(|it| it.called);
+            happened(record.called_at, called, call.and_then(|it| it.node));
             if let Some((end, _)) = record.ended {
-                let at_us = call.map_or(end as u64 * time::STEP_US, |it| {
-                    it.ended.map_or(at_us, |it| it.at_us)
-                });
-                answers.moments.insert(
-                    end,
-                    Moment {
-                        at_us,
-                        node: call.and_then(|it| it.answered_by),
-                    },
-                );
+                let ended = call.and_then(|it| it.ended).or(called);
+                happened(end, ended, call.and_then(|it| it.answered_by));
             }
         }
         if !is_same {

@@ -16,6 +16,28 @@ pub(super) struct Address {
     pub(super) marks: Vec<Option<u64>>,
 }
 
+impl Address {
+    /// Of a message that `own` has sent to `other`, or has received from it.
+    pub(super) fn seen_by(
+        own: usize,
+        end: End,
+        other: usize,
+        kind: &str,
+        marks: &[Option<u64>],
+    ) -> Self {
+        let (from, to) = match end {
+            End::Sent => (own, other),
+            End::Arrived => (other, own),
+        };
+        Self {
+            from,
+            to,
+            kind: kind.into(),
+            marks: marks.into(),
+        }
+    }
+}
+
 /// An end of a message.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum End {
@@ -73,16 +95,8 @@ impl Post {
         let mut messages = Vec::new();
         let mut arriving = BTreeSet::new();
         let mut slowest_us = 0;
-        for (
-            Address {
-                from,
-                to,
-                kind,
-                marks,
-            },
-            [sent, arrived],
-        ) in self.ends
-        {
+        for (address, [sent, arrived]) in self.ends {
+            let Address { from, to, kind, .. } = address;
             if !sent.is_empty() && !arrived.is_empty() {
                 arriving.insert(kind.clone());
             }
@@ -90,19 +104,9 @@ impl Post {
                 // Two clocks may differ.
                 let arrived_us = arrived_us.map(|us| us.max(sent_us));
                 slowest_us = slowest_us.max(arrived_us.map_or(0, |us| us - sent_us));
-                let kind = short(&kind);
-                messages.push((
-                    Message {
-                        from,
-                        to,
-                        sent_us,
-                        arrived_us,
-                        lost: None,
-                        kind,
-                        text,
-                    },
-                    marks.clone(),
-                ));
+                let message =
+                    Message::new(from, to, sent_us, &short(&kind), &text).arriving(arrived_us);
+                messages.push((message, address.marks.clone()));
             }
         }
         // What was sent just before the end may still have been under way.
@@ -138,36 +142,31 @@ fn paired(mut sent: Vec<Seen>, mut arrived: Vec<Seen>, is_exact: bool) -> Vec<(S
     pairs
 }
 
-/// By replica, whether it is a kill, and beginning: the end of a fault, and its place.
-pub(super) struct Troubles(BTreeMap<(usize, bool, u64), (u64, usize)>);
+/// By replica, kind and beginning: the end of a fault, and its place.
+pub(super) struct Troubles(BTreeMap<(usize, FaultKind, u64), (u64, usize)>);
 
 impl Troubles {
     pub(super) fn of(faults: &[Fault]) -> Self {
-        let faults = faults
-            .iter()
-            .enumerate()
-            .filter(|(_, it)| matches!(it.kind, FaultKind::Cut | FaultKind::Kill));
-        let each = faults.flat_map(|(place, it)| {
-            it.nodes.iter().map(move |&node| {
-                (
-                    (node, it.kind == FaultKind::Kill, it.from_us),
-                    (it.until_us, place),
-                )
-            })
-        });
-        Self(each.collect())
+        let mut troubles = BTreeMap::new();
+        for (place, it) in faults.iter().enumerate() {
+            for &node in &it.nodes {
+                troubles.insert((node, it.kind, it.from_us), (it.until_us, place));
+            }
+        }
+        Self(troubles)
     }
 
     /// The fault that was in the way of a message.
     pub(super) fn loss(&self, from: usize, to: usize, at_us: u64) -> Option<Lost> {
-        let fault = |node: usize, is_kill: bool| {
+        let fault = |node: usize, kind: FaultKind| {
             let (_, &(until_us, place)) = self
                 .0
-                .range((node, is_kill, 0)..=(node, is_kill, at_us))
+                .range((node, kind, 0)..=(node, kind, at_us))
                 .next_back()?;
             (at_us < until_us).then_some(place)
         };
-        let cut = (fault(from, false) != fault(to, false)).then_some(Lost::Cut);
-        fault(to, true).map(|_| Lost::Down).or(cut)
+        // Replicas that one fault cuts off together still reach each other.
+        let cut = (fault(from, FaultKind::Cut) != fault(to, FaultKind::Cut)).then_some(Lost::Cut);
+        fault(to, FaultKind::Kill).map(|_| Lost::Down).or(cut)
     }
 }

@@ -72,16 +72,9 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         for sender in senders(event, before, &all, &places) {
             let text = all[sender].text;
             let from = lane(&mut draft, all[sender].host);
-            let (sent_us, arrived_us) = (times[sender].min(at_us), Some(at_us));
-            draft.run.messages.push(Message {
-                from,
-                to,
-                sent_us,
-                arrived_us,
-                lost: None,
-                kind: kind(text),
-                text: short(text),
-            });
+            let sent_us = times[sender].min(at_us);
+            let message = Message::new(from, to, sent_us, &kind(text), &short(text));
+            draft.run.messages.push(message.arriving(Some(at_us)));
         }
     }
     prose::roles(&mut draft, &said);

@@ -5,6 +5,7 @@ use std::io::Read as _;
 
 use super::{File, ImportError};
 use crate::document;
+use crate::judge::{cut, without_colours};
 
 /// A file, decoded.
 pub(super) struct Text<'a> {
@@ -81,19 +82,6 @@ fn decoded(bytes: &[u8]) -> Cow<'_, str> {
     String::from_utf8_lossy(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
 }
 
-fn without_colours(text: &str) -> String {
-    let mut parts = text.split("\x1b[");
-    let mut plain = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let rest =
-            part.trim_start_matches(|it: char| it.is_ascii_digit() || matches!(it, ';' | '?'));
-        plain += rest
-            .strip_prefix(|it: char| it.is_ascii_alphabetic())
-            .unwrap_or(rest);
-    }
-    plain
-}
-
 /// The first so many bytes, or a few less.
 pub(super) fn start(text: &str, bytes: usize) -> &str {
     &text[..text.floor_char_boundary(bytes)]
@@ -102,11 +90,7 @@ pub(super) fn start(text: &str, bytes: usize) -> &str {
 /// A text as a run keeps it.
 pub(super) fn short(text: &str) -> String {
     const BYTES_MAX: usize = 400;
-    let text = text.trim();
-    if text.len() <= BYTES_MAX {
-        return text.into();
-    }
-    format!("{}…", start(text, BYTES_MAX))
+    cut(text.trim(), BYTES_MAX)
 }
 
 /// The number that a text begins with, and the rest.

@@ -167,14 +167,7 @@ impl Trace {
         }
         self.under_way.insert(id, messages.len());
         let (kind, text) = (short(letter["kind"].as_str()?), short(&letter.to_string()));
-        messages.push(Message {
-            from,
-            to,
-            sent_us,
-            kind,
-            text,
-            ..Message::default()
-        });
+        messages.push(Message::new(from, to, sent_us, &kind, &text));
         messages.last_mut()
     }
 

@@ -125,17 +125,18 @@ impl Judge {
 
     /// Takes a message for the lane of a client, or for that of the judge.
     pub(super) fn answer(&mut self, from: usize, lane: usize, message: &Message) {
-        let body: Json = serde_json::from_str(&message.body).unwrap_or_default();
-        let malformed = |judge: &mut Self, did: &str| {
+        if let Err(did) = self.take_answer(from, lane, message) {
             let did = format!("{did}: {}", short(&message.text));
-            judge.blame("form", from, "sent a malformed answer", &did, CHECK_ANSWER);
-        };
+            self.blame("form", from, "sent a malformed answer", &did, CHECK_ANSWER);
+        }
+    }
+
+    /// The error says what the node did wrong, and goes on behind its name.
+    fn take_answer(&mut self, from: usize, lane: usize, message: &Message) -> Result<(), String> {
+        let body: Json = serde_json::from_str(&message.body).unwrap_or_default();
         let asker = &message.dest;
         if !body["in_reply_to"].is_number() {
-            return malformed(
-                self,
-                &format!("answered {asker} without the number `in_reply_to`"),
-            );
+            return Err(format!("answered {asker} without the number `in_reply_to`"));
         }
         let in_reply_to = whole(&body["in_reply_to"]);
         let place = lane - self.nodes.len();
@@ -143,22 +144,19 @@ impl Judge {
             match self.nodes[from].init {
                 None => {}
                 Some((msg_id, _)) if in_reply_to != Some(msg_id) => {
-                    malformed(
-                        self,
-                        &format!(
-                            "answered `init`, whose `msg_id` was {msg_id}, with another `in_reply_to`"
-                        ),
-                    );
+                    return Err(format!(
+                        "answered `init`, whose `msg_id` was {msg_id}, with another `in_reply_to`"
+                    ));
                 }
                 Some(_) if message.kind != "init_ok" => {
-                    malformed(self, "answered `init` with something else than `init_ok`");
+                    return Err("answered `init` with something else than `init_ok`".into());
                 }
                 Some(_) => {
                     self.nodes[from].init = None;
                     self.network.release(from);
                 }
             }
-            return;
+            return Ok(());
         };
         // What comes late, twice or unasked says nothing any more.
         let Some((key, operation)) = client
@@ -170,15 +168,12 @@ impl Judge {
             self.progress.refused.get_or_insert_with(stray);
             let is_late = in_reply_to.is_some_and(|it| self.clients[place].given_up.remove(&it));
             self.progress.late += u64::from(is_late && message.kind == "write_ok");
-            return;
+            return Ok(());
         };
-        let Some(completion) = completion(&operation, &body) else {
-            let kind = operation.name();
-            return malformed(
-                self,
-                &format!("answered a `{kind}` of {asker} with what is no answer to it"),
-            );
-        };
+        let kind = operation.name();
+        let completion = completion(&operation, &body).ok_or_else(|| {
+            format!("answered a `{kind}` of {asker} with what is no answer to it")
+        })?;
         if let Completion::Ok(answer) = &completion {
             self.progress.answered += 1;
             self.progress.written += u64::from(matches!(answer, Answer::Done | Answer::Swapped));
@@ -195,6 +190,7 @@ impl Judge {
             self.progress.refused = Some(short(&message.body));
         }
         self.end(place, Some(from), completion);
+        Ok(())
     }
 
     /// Ends the request of a client, which thinks before its next.

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use super::{Judge, Order, Phase, Settings, Status};
 use crate::judge::listed;
-use crate::judge::run::{Fault, FaultKind, Lost};
+use crate::judge::run::{FaultKind, Lost};
 use crate::rng::Pcg32;
 
 /// No message passes between the first of its nodes and the others, while the remaining nodes reach both sides.
@@ -89,6 +89,7 @@ pub(in crate::judge) fn plan(settings: &Settings) -> VecDeque<Planned> {
         let for_us = rng.between(least_us, most_us) * stretch;
         // Some begin before the one before them has ended.
         let next_us = for_us / 2 + rng.between(200_000, 1_200_000) * stretch;
+        // Faults that are left out are drawn all the same, so that shrinking does not change the others.
         if settings
             .only
             .as_ref()
@@ -186,20 +187,14 @@ impl Judge {
         };
         let text =
             (kind == BRIDGE).then(|| format!("no link between {first} and {}", listed(others)));
-        let faults = &mut self.recorder.run.faults;
+        let run = &mut self.recorder.run;
         self.faults.push(Active {
             kind,
             nodes: nodes.clone(),
             until_us,
-            recorded: faults.len(),
+            recorded: run.faults.len(),
         });
-        faults.push(Fault {
-            kind,
-            nodes,
-            from_us: self.now_us,
-            until_us,
-            text,
-        });
+        run.fault(kind, nodes, (self.now_us, until_us), text);
     }
 
     /// Lets all faults end.

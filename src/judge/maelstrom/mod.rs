@@ -167,6 +167,7 @@ impl Judge {
         self.advance(now_us);
         self.settle();
         if !self.is_over() {
+            // Faults come first, so that nothing is handed to a node that is killed or paused in this moment.
             self.end_faults();
             self.begin_faults();
             self.spring_ambush();
@@ -309,13 +310,8 @@ impl Judge {
         check: &'static str,
     ) {
         let name = self.name(node);
-        let failure = Failure {
-            kind,
-            title: format!("{name} {title}"),
-            what: format!("{name} {did}"),
-            check: Some(check),
-            ..Failure::default()
-        };
+        let mut failure = Failure::new(kind, format!("{name} {title}"), format!("{name} {did}"));
+        failure.check = Some(check);
         self.recorder.fail(Some(node), self.now_us, failure);
     }
 
@@ -371,6 +367,7 @@ impl Judge {
             // A replica may say it in real time too.
             Written::Done { .. } if !is_lock_step => {}
             Written::Done { wake_us } => {
+                // A time that is past, or as good as past, counts as the wish to be woken at once.
                 let soonest = |us| {
                     if us > self.now_us + 10 {
                         us

@@ -220,14 +220,8 @@ impl Judge {
     }
 
     fn record(&mut self, from: usize, to: usize, message: &Message) -> Option<usize> {
-        self.recorder.message(run::Message {
-            from,
-            to,
-            sent_us: self.now_us,
-            kind: message.kind.clone(),
-            text: message.text.clone(),
-            ..run::Message::default()
-        })
+        let sent = run::Message::new(from, to, self.now_us, &message.kind, &message.text);
+        self.recorder.message(sent)
     }
 
     /// Writes down that a message arrives now, or never.

@@ -57,6 +57,7 @@ impl Judge {
                 self.begin(FaultKind::Cut, vec![self.busiest()], u64::MAX);
                 self.enter(Phase::Deposed);
             }
+            // The old leader may still acknowledge what it had committed before the cut.
             Phase::Deposed if passed_us < ECHO_US => self.progress.written = 0,
             Phase::Waking | Phase::Deposed if writes => self.enter(Phase::Over),
             Phase::Deposed if passed_us >= ELECTION_US_MAX => self.enter(Phase::Over),
@@ -70,6 +71,7 @@ impl Judge {
                 self.enter(Phase::Over);
             }
             Phase::Whole if self.is_ready() && writes && passed_us >= END_US => {
+                // If a node is silent, the run goes on until `check_deaf` can tell whether it hangs.
                 let all_speak = self
                     .nodes
                     .iter()

@@ -128,6 +128,7 @@ impl Watch {
     }
 
     pub(super) fn check_elected(&self, when: When, term: u64) -> Verdict {
+        // A replica that never tells its votes may have given this one, so it counts.
         let voters = self.minority(|node, replica| match self.votes.get(&(term, node)) {
             Some((candidate, _)) => *candidate == when.node,
             None => node == when.node || !replica.tells_votes,

@@ -159,6 +159,7 @@ impl Watch {
             let done = format!("committed up to entry {old}");
             return self.contradicts(&COMMIT_FALLS, when, &did, change.before(), &done);
         }
+        // After a restart the commit index climbs again. Only entries beyond its highest value are news.
         let from = self.replicas[when.node].commit_max + 1;
         let Some(log) = self.replicas[when.node]
             .log
@@ -246,6 +247,7 @@ impl Watch {
         let Some(stored) = self.entries.get(&(index, term)) else {
             return Ok(());
         };
+        // A replica whose log is untold, or is in a snapshot there, may have the entry, so it counts.
         let holders = self.minority(|node, replica| {
             stored.holders.contains(&node)
                 || replica

@@ -234,14 +234,9 @@ impl Watch {
         self.broken(rule, when, did, &though)
             .map_err(|mut failure| {
                 let text = format!("{other} has {done}");
-                failure.steps.insert(
-                    0,
-                    Step {
-                        at_us: earlier.at_us,
-                        lane: Some(earlier.node),
-                        text,
-                    },
-                );
+                failure
+                    .steps
+                    .insert(0, Step::new(earlier.at_us, Some(earlier.node), text));
                 failure
             })
     }
@@ -259,11 +254,7 @@ impl Watch {
         Err(Box::new(Failure {
             kind: "raft",
             title: format!("{name} {title}"),
-            steps: vec![Step {
-                at_us,
-                lane: Some(node),
-                text: what.clone(),
-            }],
+            steps: vec![Step::new(at_us, Some(node), what.clone())],
             what,
             at_us,
             node: Some(name.clone()),

@@ -133,6 +133,13 @@ impl Log {
             .and_then(|it| it.split_once("] "))
             .map_or(said, |it| it.1);
         let words: Vec<&str> = plain.split(' ').take(8).collect();
+        let message = |log: &mut Self, end, other: &str, kind: &str| {
+            let address = Address::seen_by(node, end, log.draft.node(other), kind, &[Some(term)]);
+            // A candidate logs its own vote as a message.
+            if address.from != address.to {
+                log.post.add(address, end, at_us, said);
+            }
+        };
         match words[..] {
             ["became", name, ..] => {
                 let role = role(name)?;
@@ -151,18 +158,11 @@ impl Log {
                 }
             }
             ["sent", kind, "request", "to", id, ..] => {
-                self.message(node, End::Sent, id, kind, term, (at_us, said));
+                message(self, End::Sent, id, kind);
             }
             [verb @ ("cast" | "rejected"), kind, "for" | "from", id, ..] => {
-                self.message(node, End::Arrived, id, kind, term, (at_us, said));
-                self.message(
-                    node,
-                    End::Sent,
-                    id,
-                    &format!("{kind}Resp"),
-                    term,
-                    (at_us, said),
-                );
+                message(self, End::Arrived, id, kind);
+                message(self, End::Sent, id, &format!("{kind}Resp"));
                 if (verb, kind) == ("cast", "MsgVote") {
                     let vote = Some(self.draft.node(id));
                     self.draft.change(node, at_us, |it| {
@@ -172,7 +172,7 @@ impl Log {
             }
             ["received", kind, "from", id, ..]
             | ["received", kind, "rejection", "from", id, ..] => {
-                self.message(node, End::Arrived, id, kind, term, (at_us, said));
+                message(self, End::Arrived, id, kind);
             }
             _ => {}
         }
@@ -182,32 +182,6 @@ impl Log {
     fn replace_leader(&mut self, at_us: u64, term: u64) {
         if let Some(old) = self.leader.take_if(|it| self.draft.state(*it).term < term) {
             self.draft.steps_down(old, at_us);
-        }
-    }
-
-    fn message(
-        &mut self,
-        node: usize,
-        end: End,
-        other: &str,
-        kind: &str,
-        term: u64,
-        (at_us, said): (u64, &str),
-    ) {
-        let other = self.draft.node(other);
-        let (from, to) = if end == End::Sent {
-            (node, other)
-        } else {
-            (other, node)
-        };
-        if from != to {
-            let address = Address {
-                from,
-                to,
-                kind: kind.into(),
-                marks: vec![Some(term)],
-            };
-            self.post.add(address, end, at_us, said);
         }
     }
 }

@@ -172,6 +172,7 @@ impl Trace {
         {
             self.draft.steps_down(node, last_us);
             self.draft
+                .run
                 .fault(FaultKind::Kill, vec![node], (last_us, at_us), None);
             self.draft
                 .note("A member that starts again is shown as down since its last event.");
@@ -228,32 +229,18 @@ impl Trace {
         if other == node {
             return None;
         }
-        let (from, to) = if end == End::Sent {
-            (node, other)
-        } else {
-            (other, node)
-        };
         let (kind, index) = (fields.word("type")?, fields.number("index"));
         let rejects = fields.word("reject") == Some("true");
         let mut marks = ["term", "index", "logTerm", "entries", "commit"]
             .map(|it| fields.number(it))
             .to_vec();
         marks.push(Some(rejects.into()));
-        self.post.add(
-            Address {
-                from,
-                to,
-                kind: kind.into(),
-                marks,
-            },
-            end,
-            at_us,
-            text,
-        );
+        let address = Address::seen_by(node, end, other, kind, &marks);
+        self.post.add(address, end, at_us, text);
         if (end, kind) == (End::Arrived, "MsgApp") {
             self.logs.entry(node).or_default().offered = index?;
         }
-        ((end, kind, rejects) == (End::Sent, "MsgAppResp", false)).then_some((to, index?))
+        ((end, kind, rejects) == (End::Sent, "MsgAppResp", false)).then_some((other, index?))
     }
 
     fn log(

@@ -199,11 +199,9 @@ fn account(draft: &mut Draft, texts: &[Text], log: &str) -> Account {
 
 /// What `:stats` objects to: the kinds of operations of which none succeeded.
 fn never_succeeded(results: &str) -> Option<String> {
-    let parts: Vec<&str> = fields::items(Fields::of(results).raw("by-f")?).collect();
-    let failed = parts
-        .chunks_exact(2)
-        .filter(|it| Fields::of(it[1]).number("ok-count") == Some(0));
-    let names: Vec<&str> = failed.map(|it| bare(it[0])).collect();
+    let kinds = fields::pairs(Fields::of(results).raw("by-f")?);
+    let failed = kinds.filter(|it| Fields::of(it.1).number("ok-count") == Some(0));
+    let names: Vec<&str> = failed.map(|it| it.0).collect();
     (!names.is_empty()).then(|| format!(". No {} ever succeeded", names.join(" or ")))
 }
 
@@ -229,49 +227,27 @@ fn finding(results: &str) -> Option<String> {
 
 /// What Maelstrom found.
 fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
+    const INVALID: &str = "Jepsen's checks failed";
     let is_invalid = |map: &str| Fields::of(map).word("valid?") == Some("false");
-    let parts: Vec<&str> = fields::items(results.trim_start()).collect();
-    let failed = parts.chunks_exact(2).filter(|it| is_invalid(it[1]));
-    let failed: Vec<&str> = failed.map(|it| it[0]).collect();
     if is_invalid(results) {
-        let by = if failed.is_empty() {
-            String::new()
-        } else {
-            format!(", under {}", failed.join(" and "))
-        };
-        draft.report(
-            at_us,
-            "Jepsen's checks failed",
-            &format!(
-                "results.edn calls the run invalid{by}{}",
-                finding(results)
-                    .or_else(|| never_succeeded(results))
-                    .unwrap_or_default()
-            ),
-        );
+        let failed = fields::pairs(results.trim_start()).filter(|it| is_invalid(it.1));
+        let mut what = "results.edn calls the run invalid".to_owned();
+        for (place, (check, _)) in failed.enumerate() {
+            what.extend([if place == 0 { ", under :" } else { " and :" }, check]);
+        }
+        what.extend(finding(results).or_else(|| never_succeeded(results)));
+        draft.report(at_us, INVALID, &what);
     } else if let Some((_, after)) = log.split_once("Test crashed!") {
         // What a crashed node wrote follows on further lines, up to Java's stack.
         let lines = start(after, 2000)
             .lines()
             .take_while(|it| !it.trim_start().starts_with("at "));
-        let reason = lines
-            .flat_map(str::split_whitespace)
-            .collect::<Vec<_>>()
-            .join(" ");
-        draft.report(
-            at_us,
-            "The test crashed",
-            &format!(
-                "Its log says: {}",
-                reason.trim_start_matches("clojure.lang.ExceptionInfo: ")
-            ),
-        );
+        let reason = Vec::from_iter(lines.flat_map(str::split_whitespace)).join(" ");
+        let reason = reason.trim_start_matches("clojure.lang.ExceptionInfo: ");
+        let what = format!("Its log says: {reason}");
+        draft.report(at_us, "The test crashed", &what);
     } else if log.contains("Analysis invalid!") {
-        draft.report(
-            at_us,
-            "Jepsen's checks failed",
-            "jepsen.log calls the run invalid",
-        );
+        draft.report(at_us, INVALID, "jepsen.log calls the run invalid");
     } else if Fields::of(results).word("valid?") == Some("true")
         || log.contains("Everything looks good!")
     {

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::judge::import::draft::{Draft, OPEN};
-use crate::judge::import::fields::{bare, items};
+use crate::judge::import::fields::{self, bare, items};
 use crate::judge::import::finish::NODES_MAX;
 use crate::judge::import::history::Event;
+use crate::judge::import::text::short;
 use crate::judge::run::FaultKind;
 
 /// For each node, those that it does not hear.
@@ -69,8 +70,7 @@ pub(super) fn read(draft: &mut Draft, events: &[Event]) -> Cuts {
 }
 
 fn pairs(map: &str) -> impl Iterator<Item = (&str, &str)> {
-    let mut items = items(map);
-    std::iter::from_fn(move || Some((bare(items.next()?), items.next()?))).take(NODES_MAX)
+    fields::pairs(map).take(NODES_MAX)
 }
 
 fn partition(draft: &mut Draft, at_us: u64, grudge: &Grudge) {
@@ -90,11 +90,11 @@ fn partition(draft: &mut Draft, at_us: u64, grudge: &Grudge) {
             )
         });
         let text = deaf.collect::<Vec<_>>().join("; ");
-        return draft.fault(
+        return draft.run.fault(
             FaultKind::Other,
             sides.into_values().flatten().collect(),
             (at_us, OPEN),
-            Some(&text),
+            Some(short(&text)),
         );
     }
     // The largest side is “the others”.
@@ -102,6 +102,6 @@ fn partition(draft: &mut Draft, at_us: u64, grudge: &Grudge) {
     sides.sort_by_key(Vec::len);
     sides.pop();
     for side in sides {
-        draft.fault(FaultKind::Cut, side, (at_us, OPEN), None);
+        draft.run.fault(FaultKind::Cut, side, (at_us, OPEN), None);
     }
 }

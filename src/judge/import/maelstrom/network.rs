@@ -97,12 +97,8 @@ fn address(draft: &mut Draft, it: &Sighting) -> Option<Address> {
             draft.node(it)
         }
     });
-    Some(Address {
-        from,
-        to,
-        kind: it.kind.clone(),
-        marks: vec![it.term, it.in_reply_to, it.id],
-    })
+    let marks = [it.term, it.in_reply_to, it.id];
+    Some(Address::seen_by(from, End::Sent, to, &it.kind, &marks))
 }
 
 impl<'a> Network<'a> {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{Item, Times};
 use crate::judge::import::draft::Draft;
 use crate::judge::import::prose::{self, SERVERS_MAX, Said};
-use crate::judge::import::text::{number, start};
+use crate::judge::import::text::{number, short, start};
 use crate::judge::run::FaultKind;
 
 /// The tester marks a check that failed by this colour alone.
@@ -150,8 +150,8 @@ fn leaders(draft: &mut Draft, text: &str) -> Option<(Option<u64>, Vec<usize>)> {
 /// The tester tells the whole state of the network at each change. A fault that goes on stays one.
 #[derive(Default)]
 struct Faults {
-    /// The places of the faults, by whether they are crashes and by their servers.
-    latest: BTreeMap<(bool, Vec<usize>), usize>,
+    /// The places of the faults, by kind and servers.
+    latest: BTreeMap<(FaultKind, Vec<usize>), usize>,
 }
 
 impl Faults {
@@ -163,22 +163,19 @@ impl Faults {
         let (parted, crashed) = text.split_once("crash").unwrap_or((text, ""));
         let (mut sides, crashed) = (groups(draft, parted), groups(draft, crashed).concat());
         if sides.is_empty() && crashed.is_empty() {
-            draft.fault(FaultKind::Other, Vec::new(), span, Some(text));
+            draft
+                .run
+                .fault(FaultKind::Other, Vec::new(), span, Some(short(text)));
         }
         // The largest side is “the others”.
         sides.sort_by_key(Vec::len);
         sides.pop();
-        let sides = sides.into_iter().map(|it| (false, it));
-        for key in sides.chain(crashed.iter().map(|&it| (true, vec![it]))) {
+        let sides = sides.into_iter().map(|it| (FaultKind::Cut, it));
+        for key in sides.chain(crashed.iter().map(|&it| (FaultKind::Kill, vec![it]))) {
             match self.latest.get(&key).map(|&it| &mut draft.run.faults[it]) {
                 Some(fault) if span.0 <= fault.until_us + GAP_US => fault.until_us = span.1,
                 _ => {
-                    let kind = if key.0 {
-                        FaultKind::Kill
-                    } else {
-                        FaultKind::Cut
-                    };
-                    draft.fault(kind, key.1.clone(), span, None);
+                    draft.run.fault(key.0, key.1.clone(), span, None);
                     self.latest.insert(key, draft.run.faults.len() - 1);
                 }
             }

@@ -129,20 +129,12 @@ impl<'a> Call<'a> {
     /// In a history's words. A put with a version is a compare-and-set from that version to the next.
     fn meaning(&self, values: &BTreeMap<(&str, u64), &str>) -> (Operation, Completion) {
         let Some(version) = self.version else {
-            return match self.name {
-                "get" => (
-                    Operation::Read,
-                    Completion::Ok(Answer::Value(self.value.into())),
-                ),
-                "put" => (
-                    Operation::Write(self.value.into()),
-                    Completion::Ok(Answer::Done),
-                ),
-                _ => (
-                    Operation::Append(self.value.into()),
-                    Completion::Ok(Answer::Done),
-                ),
+            let (operation, answer) = match self.name {
+                "get" => (Operation::Read, Answer::Value(self.value.into())),
+                "put" => (Operation::Write(self.value.into()), Answer::Done),
+                _ => (Operation::Append(self.value.into()), Answer::Done),
             };
+            return (operation, Completion::Ok(answer));
         };
         let held = |version: u64, value: Option<&str>| match (version, value) {
             (0, None | Some("")) => Value::Null,

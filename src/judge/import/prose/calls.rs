@@ -284,18 +284,12 @@ impl<'a> Calls<'a> {
         let missed = self.missed(draft);
         let troubles = Troubles::of(&draft.run.faults);
         for (call, is_missed) in self.all.iter().zip(missed) {
-            let Call {
-                from,
-                to,
-                sent_us,
-                arrived_us,
-                ..
-            } = *call;
+            let (from, to, sent_us) = (call.from, call.to, call.sent_us);
             let is_lost = call.has_failed || is_missed && sent_us + DELIVERY_US < end_us;
             let lost = troubles
                 .loss(from, to, sent_us)
                 .or(is_lost.then_some(Lost::Unknown));
-            let lost = lost.filter(|_| arrived_us.is_none());
+            let lost = lost.filter(|_| call.arrived_us.is_none());
             let kind = match call.kind {
                 Some(Kind::Vote) => "RequestVote",
                 Some(Kind::Append) => "AppendEntries",
@@ -303,26 +297,11 @@ impl<'a> Calls<'a> {
                 None => "Call",
             };
             let messages = &mut draft.run.messages;
-            messages.push(Message {
-                from,
-                to,
-                sent_us,
-                arrived_us,
-                lost,
-                kind: kind.into(),
-                text: short(call.text),
-            });
+            let request = Message::new(from, to, sent_us, kind, &short(call.text));
+            messages.push(Message { lost, ..request }.arriving(call.arrived_us));
             if let Some((sent_us, arrived_us, text)) = call.reply {
-                let (kind, text) = (format!("{kind}Reply"), short(text));
-                messages.push(Message {
-                    from: to,
-                    to: from,
-                    sent_us,
-                    arrived_us,
-                    lost: None,
-                    kind,
-                    text,
-                });
+                let reply = Message::new(to, from, sent_us, &format!("{kind}Reply"), &short(text));
+                messages.push(reply.arriving(arrived_us));
             }
         }
         if self

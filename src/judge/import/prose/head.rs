@@ -85,25 +85,18 @@ pub(super) fn times(
     /// Threads print a little out of order. A stamp that is further behind comes from a clock that began anew.
     const DISORDER_US: u64 = 50_000;
     let spoken = || heads.iter().filter(|it| it.1.is_some()).map(|it| it.0);
-    let walls = spoken()
-        .filter(|it| matches!(it, Some(Stamp::Wall(_))))
-        .count();
+    let wall_us = |stamp| match stamp {
+        Some(Stamp::Wall(us)) => Some(us),
+        _ => None,
+    };
+    let walls = spoken().filter_map(wall_us).count();
     let stamped = spoken().flatten().count();
     if stamped * 4 <= spoken().count() {
         draft.run.clock = Clock::Order;
         return time::in_order(heads.len());
     }
     if walls * 2 > stamped {
-        let stamps: Vec<_> = heads
-            .iter()
-            .map(|it| {
-                if let Some(Stamp::Wall(us)) = it.0 {
-                    Some(us)
-                } else {
-                    None
-                }
-            })
-            .collect();
+        let stamps: Vec<_> = heads.iter().map(|it| wall_us(it.0)).collect();
         let mut times = time::filled(&stamps).unwrap_or_default();
         if time::spread(&mut times) {
             draft.note(

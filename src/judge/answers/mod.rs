@@ -1,0 +1,82 @@
+//! Were the answers right? If not: the wrong one in a sentence, with the operations that it contradicts.
+
+mod reason;
+mod wording;
+
+use super::run::{self, Outcome, Run};
+use super::short;
+use crate::history::{Completion, FailingPart, History, Record, Verdict};
+
+/// The search for an order of the operations of one key takes so many steps at most.
+const STEPS_MAX: u64 = 5_000_000;
+
+/// When an event of a history happened, and at which replica.
+#[derive(Clone, Copy, Debug)]
+pub struct Moment {
+    /// When.
+    pub at_us: u64,
+    /// Who was asked, or answered.
+    pub node: Option<usize>,
+}
+
+/// Puts the operations of a history into a run, and judges them.
+///
+/// `moment` takes the place of an event, `client` takes a process and returns its lane, and `go_on` is asked now and
+/// then whether the search may go on.
+pub fn judge(
+    run: &mut Run,
+    history: &History,
+    moment: impl Fn(usize) -> Moment,
+    client: impl Fn(u64) -> usize,
+    go_on: impl FnMut() -> bool,
+) {
+    let operation = |record: &Record| {
+        let called = moment(record.called_at);
+        let ended = record.ended.as_ref().map(|(end, _)| moment(*end));
+        let (outcome, answer) = match &record.ended {
+            Some((_, Completion::Ok(answer))) => (Outcome::Ok, short(&answer.to_string())),
+            Some((_, Completion::Fail)) => (Outcome::Fail, "refused".into()),
+            _ if ended.is_some_and(|it| it.node.is_some()) => {
+                (Outcome::Info, "outcome unknown".into())
+            }
+            _ => (Outcome::Info, "no answer".into()),
+        };
+        run::Operation {
+            client: client(record.process),
+            node: called.node,
+            answered_by: ended.and_then(|it| it.node),
+            called_us: called.at_us,
+            ended_us: ended.map(|it| it.at_us),
+            key: format!("{:#}", record.key),
+            asked: format!("{:#}", record.operation),
+            outcome,
+            answer,
+        }
+    };
+    run.operations = history.records().iter().map(operation).collect();
+    // A broken form or rule is nearer to the cause. But a wrong answer counts for more than that none came later.
+    if run
+        .failure
+        .as_ref()
+        .is_some_and(|it| matches!(it.kind, "form" | "raft"))
+    {
+        return;
+    }
+    let (verdict, order) = history.explain(STEPS_MAX, go_on);
+    run.order = order;
+    match verdict {
+        Verdict::Linearizable => {}
+        Verdict::NotLinearizable(part) => {
+            let part = &part;
+            run.failure = Some(Case { run, history, part }.failure());
+        }
+        Verdict::Undecided { .. } => run.undecided = run.failure.is_none(),
+    }
+}
+
+/// Operations that contradict each other.
+struct Case<'a> {
+    run: &'a Run,
+    history: &'a History,
+    part: &'a FailingPart,
+}

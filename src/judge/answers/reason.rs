@@ -1,0 +1,202 @@
+//! Why an answer is wrong. The checker only finds that there is no order; these are the common causes.
+
+use super::Case;
+use crate::history::{Answer, Completion, Operation, Record, Value};
+
+/// Why an answer is wrong.
+pub(super) struct Reason<'a> {
+    pub(super) title: &'static str,
+    /// Goes on behind the answer.
+    pub(super) words: String,
+    /// The operation that the answer overlooks.
+    pub(super) overlooked: Option<&'a Record>,
+}
+
+impl<'a> Reason<'a> {
+    pub(super) fn new(title: &'static str, words: String, overlooked: Option<&'a Record>) -> Self {
+        Self {
+            title,
+            words,
+            overlooked,
+        }
+    }
+}
+
+pub(super) const IMPOSSIBLE: &str = "gave an impossible answer";
+pub(super) const OLD: &str = "gave an old answer";
+pub(super) const REFUSED: &str = "showed a write that was refused";
+
+impl Case<'_> {
+    /// Why an answer is wrong, where that can be said in half a sentence.
+    pub(super) fn reason(&self, last: &Record) -> Option<Reason<'_>> {
+        let all = &self.part.operations;
+        let others = all.iter().filter(|record| *record != last);
+        let mut earlier = others.clone().filter(|it| is_before(it, last));
+        let impossible = |words, overlooked| Some(Reason::new(IMPOSSIBLE, words, overlooked));
+        if all
+            .iter()
+            .any(|it| matches!(it.operation, Operation::Append(_)))
+        {
+            return self.lost_append(last).or_else(|| self.doubled_append(last));
+        }
+        if let (Operation::Cas { expected, .. }, Answer::NotSwapped { found: None }) =
+            (&last.operation, answer(last)?)
+        {
+            let source = earlier.find(|it| written(it).or(seen(it)) == Some(expected))?;
+            let (_, node, at) = self.parties(source);
+            let words = format!(
+                "though {node} had confirmed that value at {at}, and nothing newer was written"
+            );
+            let is_only = others.filter_map(written).all(|it| it == expected);
+            return impossible(words, Some(source)).filter(|_| is_only);
+        }
+        let value = seen(last)?;
+        let source = self.part.source(self.history);
+        if source.is_some_and(|it| {
+            written(it).is_none() || matches!(it.ended, Some((_, Completion::Fail)))
+        }) {
+            let words =
+                format!("though the client that wanted to write {value:#} had been refused");
+            return Some(Reason::new(REFUSED, words, None));
+        }
+        if all.len() == 1 {
+            return match source {
+                None => impossible(format!("though nobody ever wrote {value:#} there"), None),
+                Some(source) if is_before(last, source) => {
+                    impossible(format!("before anybody had asked to write {value:#}"), None)
+                }
+                Some(_) => None,
+            };
+        }
+        // A value that came once can be replaced only once.
+        let swaps = |it: &Record| {
+            answer(it) == Some(&Answer::Swapped)
+                && seen(it) == Some(value)
+                && written(it) != Some(value)
+        };
+        if let Some(rival) = others
+            .clone()
+            .find(|it| swaps(it) && swaps(last) && !is_before(it, last))
+            && others
+                .clone()
+                .filter(|it| written(it) == Some(value))
+                .count()
+                <= usize::from(*value != Value::Null)
+        {
+            let (client, node, at) = self.parties(rival);
+            return impossible(
+                format!("though {node} had let {client} replace the same value at {at}"),
+                Some(rival),
+            );
+        }
+        // Another value is newer for sure if the old one was in place before anybody asked for the other.
+        let sources: Vec<&Record> = others
+            .clone()
+            .filter(|it| written(it) == Some(value))
+            .collect();
+        let is_newer = |newer: &Record| {
+            let shows_old =
+                |it: &Record| seen(it) == Some(value) && (it == newer || is_before(it, newer));
+            sources.iter().all(|it| is_before(it, newer))
+                || sources.len() == 1 && others.clone().any(shows_old)
+        };
+        let mut held = earlier.filter_map(|it| Some((it, written(it).or(seen(it))?)));
+        let (newer, new) = held.rfind(|(record, new)| *new != value && is_newer(record))?;
+        let (client, node, at) = self.parties(newer);
+        let words = match written(newer) {
+            Some(_) if *value == Value::Null => {
+                format!("though {node} had acknowledged the value {new:#} at {at}")
+            }
+            Some(_) => format!("though {node} had acknowledged the newer value {new:#} at {at}"),
+            None => format!("though {client} had already seen the newer value {new:#} at {at}"),
+        };
+        Some(Reason::new(OLD, words, Some(newer)))
+    }
+
+    /// A read that lacks what was appended before it.
+    fn lost_append(&self, last: &Record) -> Option<Reason<'_>> {
+        let all = &self.part.operations;
+        let read = match seen(last)? {
+            Value::Text(text) => &**text,
+            _ => "",
+        };
+        all.iter().find_map(|record| {
+            let Operation::Append(text) = &record.operation else {
+                return None;
+            };
+            let stays = all
+                .iter()
+                .all(|it| written(it).is_none() || is_before(it, record));
+            (is_before(record, last) && stays && !read.contains(&**text)).then(|| {
+                let ((_, node, at), text) = (self.parties(record), Value::Text(text.clone()));
+                let words =
+                    format!("though {node} had acknowledged the append of {text:#} at {at}");
+                Reason::new(OLD, words, Some(record))
+            })
+        })
+    }
+
+    /// A read that has a text twice which was appended once: a request that came again was carried out again.
+    fn doubled_append(&self, last: &Record) -> Option<Reason<'_>> {
+        /// The latest appends are the suspects. To try all would take quadratic time.
+        const TRIED_MAX: usize = 100;
+        let Value::Text(read) = seen(last)? else {
+            return None;
+        };
+        let records = self.history.records().iter();
+        let texts = records
+            .filter(|it| it.key == last.key && it.called_at < self.part.breaks_at)
+            .filter_map(|it| match (&it.operation, written(it)) {
+                (Operation::Append(text), _) | (_, Some(Value::Text(text))) => Some(text),
+                _ => None,
+            });
+        let doubled = texts.clone().rev().take(TRIED_MAX).find(|text| {
+            let count = |within: &str| within.matches(&***text).count();
+            count(read) > 1 && texts.clone().map(|it| count(it)).sum::<usize>() == 1
+        })?;
+        Some(Reason::new(
+            "carried out a request twice",
+            format!(
+                "which has {:#} more than once, though only one request wrote it",
+                Value::Text(doubled.clone())
+            ),
+            None,
+        ))
+    }
+}
+
+pub(super) fn answer(record: &Record) -> Option<&Answer> {
+    match &record.ended {
+        Some((_, Completion::Ok(answer))) => Some(answer),
+        _ => None,
+    }
+}
+
+/// Whether one operation was carried out before the other was called.
+fn is_before(one: &Record, other: &Record) -> bool {
+    matches!(one.ended, Some((end, Completion::Ok(_))) if end < other.called_at)
+}
+
+/// The value that an operation wrote, or may have.
+fn written(record: &Record) -> Option<&Value> {
+    match (&record.operation, answer(record)) {
+        (_, Some(Answer::NotSwapped { .. })) => None,
+        (Operation::Write(value) | Operation::Cas { new: value, .. }, _) => Some(value),
+        (Operation::Delete, _) => Some(&Value::Null),
+        _ => None,
+    }
+}
+
+/// The value that an operation found, by its answer.
+fn seen(record: &Record) -> Option<&Value> {
+    match (&record.operation, answer(record)?) {
+        (_, Answer::Value(value) | Answer::NotSwapped { found: Some(value) })
+        | (
+            Operation::Cas {
+                expected: value, ..
+            },
+            Answer::Swapped,
+        ) => Some(value),
+        _ => None,
+    }
+}
