@@ -109,16 +109,9 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     print(&table, &options.format, out)?;
     // A file that can't be run has its fault in the table, and again where errors are looked for.
     if let Some((path, fault)) = malformed {
-        return Err(Fault::File {
-            file: path.clone(),
-            fault: fault.into(),
-        });
+        return Err(Fault::file(path, fault));
     }
-    Ok(if table.lines().iter().all(Line::passed) {
-        Exit::Clean
-    } else {
-        Exit::Violated
-    })
+    Ok(Exit::clean_if(table.lines().iter().all(Line::passed)))
 }
 
 /// Adds a file to the table. Says what is wrong with it, if it can't be run.

@@ -1,24 +1,19 @@
 //! `raftarium export`: a stretch of a run for other tools.
 
-use std::error::Error;
 use std::io::Write;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
-use raftarium::document::Document;
 use raftarium::export::{
     ExportFormat, NotFromTheStart, SHIVIZ_PARSER, Stretch, history_part, json,
 };
+use raftarium::sim::Timeline;
 use raftarium::sim::causality::HAPPENINGS_MAX;
-use raftarium::sim::scenario::Shipped;
-use raftarium::sim::{Recording, Timeline};
 use raftarium::text::seconds;
 
-use super::run::microseconds;
-use super::{Exit, Fault, SEED_MAX, differs, differs_from_us, files, number_in, other_seed};
-
-/// How long a run is if nothing else is said.
-const UNTIL_US: u64 = 10_000_000;
+use super::run::{UNTIL_US, microseconds};
+use super::source::Chosen;
+use super::{Exit, Fault, SEED_MAX, differs, differs_from_us, number_in};
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Format {
@@ -73,20 +68,19 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
-    let recording = recording(options)?;
+    let chosen = Chosen::read(options.file.as_deref(), options.shipped.as_deref())?;
+    let recording = chosen.shared(options.seed)?.recording;
     let (title, seed) = (recording.scenario.title.clone(), recording.seed);
     let shown = recording.shown.filter(|shown| shown.events > 0);
     let until = options
         .until
         .unwrap_or(shown.map_or(UNTIL_US, |it| it.at_us));
     options.check(until)?;
-    let mut timeline = Timeline::follow(recording).map_err(|error| options.fault(error.into()))?;
+    let mut timeline = Timeline::follow(recording).map_err(|error| chosen.fault(error))?;
     while timeline.due_at().is_some_and(|at_us| at_us <= until)
         && timeline.world().violation().is_none()
     {
-        timeline
-            .step()
-            .map_err(|error| options.fault(error.into()))?;
+        timeline.step().map_err(|error| chosen.fault(error))?;
     }
     if let Some(differs_us) = differs_from_us(&timeline) {
         eprintln!("raftarium: {}", differs(differs_us));
@@ -98,7 +92,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     let until = until.min(end);
     if until < options.from {
         let fault = format!("the run ends before, at {}", seconds(end));
-        return Err(wrong("--from", fault));
+        return Err(Fault::option("--from", fault));
     }
     if matches!(options.format, Format::Shiviz) {
         eprintln!("raftarium: the expression of ShiViz's parser is {SHIVIZ_PARSER}");
@@ -106,7 +100,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     let mut from_us = options.from;
     loop {
         let tracing = timeline.trace(timeline.shown(), from_us, until);
-        let tracing = tracing.map_err(|error| options.fault(error.into()))?;
+        let tracing = tracing.map_err(|error| chosen.fault(error))?;
         let mut tracing = tracing.with_room(options.happenings_max);
         while !tracing.advance(&timeline, 100_000).done {}
         let stretch = Stretch {
@@ -128,38 +122,13 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
             }
         } else {
             let text = format.write(&stretch);
-            out.write_all(text.map_err(|error| wrong("--from", error))?.as_bytes())?;
+            out.write_all(
+                text.map_err(|error| Fault::option("--from", error))?
+                    .as_bytes(),
+            )?;
         }
         return Ok(options.left_out(left_out_from));
     }
-}
-
-fn recording(options: &Options) -> Result<Recording, Fault> {
-    let mut recording = if let Some(name) = &options.shipped {
-        let shipped = Shipped::by_name(name).ok_or_else(|| Fault::Unknown(name.clone()))?;
-        Recording::untouched(shipped.scenario())
-    } else {
-        let file = options.file.clone().unwrap_or_default();
-        match files::document(&file).map_err(|fault| options.fault(fault))? {
-            Document::Link(shared) => shared.recording,
-            Document::Recording(recording) => *recording,
-            other => other
-                .into_recording()
-                .map_err(|error| options.fault(error.into()))?,
-        }
-    };
-    if let Some(seed) = options.seed.filter(|&seed| seed != recording.seed) {
-        if !recording.is_untouched() {
-            return Err(options.fault(other_seed(recording.seed)));
-        }
-        recording.seed = seed;
-    }
-    Ok(recording)
-}
-
-fn wrong(option: &'static str, fault: impl Into<Box<dyn Error>>) -> Fault {
-    let fault = fault.into();
-    Fault::Option { option, fault }
 }
 
 impl Options {
@@ -196,24 +165,16 @@ impl Options {
     /// What can be seen before anything is run.
     fn check(&self, until: u64) -> Result<(), Fault> {
         if self.dark && !matches!(self.format, Format::Svg) {
-            return Err(wrong("--dark", "only svg is a picture"));
+            return Err(Fault::option("--dark", "only svg is a picture"));
         }
         if until <= self.from {
             let fault = format!("it must be later than --from, {}", seconds(self.from));
-            return Err(wrong("--until", fault));
+            return Err(Fault::option("--until", fault));
         }
         if matches!(self.format, Format::History) && self.from > 0 {
             let from_us = self.from;
-            return Err(wrong("--from", NotFromTheStart { from_us }));
+            return Err(Fault::option("--from", NotFromTheStart { from_us }));
         }
         Ok(())
-    }
-
-    fn fault(&self, fault: Box<dyn Error>) -> Fault {
-        let shipped = || self.shipped.clone().unwrap_or_default().into();
-        Fault::File {
-            file: self.file.as_deref().map_or_else(shipped, files::named),
-            fault,
-        }
     }
 }

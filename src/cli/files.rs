@@ -55,7 +55,7 @@ fn in_words(error: &io::Error) -> io::Error {
 
 /// Reads a document of any kind from a file, or from the standard input if that is called `-`. Where
 /// there is no such file, it may be a link, or the name of a scenario that ships.
-pub(super) fn document(file: &Path) -> Result<Document, Box<dyn Error + Send + Sync>> {
+pub(super) fn document(file: &Path) -> Result<Document, Box<dyn Error>> {
     if let Some(link) = link(file) {
         if lesson::is_exercise(link) {
             return Ok(Document::read(link)?);
@@ -76,19 +76,6 @@ pub(super) fn document(file: &Path) -> Result<Document, Box<dyn Error + Send + S
         },
         None => Err(error.into()),
     }
-}
-
-/// What a subcommand works on: a document, or a shipped scenario.
-pub(super) fn chosen(file: Option<&Path>, shipped: Option<&str>) -> Result<Document, Fault> {
-    if let Some(name) = shipped {
-        let shipped = Shipped::by_name(name).ok_or_else(|| Fault::Unknown(name.into()))?;
-        return Ok(Document::Scenario(Box::new(shipped.scenario())));
-    }
-    let file = file.unwrap_or(Path::new(""));
-    document(file).map_err(|fault| Fault::File {
-        file: named(file),
-        fault,
-    })
 }
 
 /// An argument that is no file but a link.
@@ -113,12 +100,12 @@ pub(super) fn named(file: &Path) -> PathBuf {
 
 /// Writes a file. What was there is replaced whole, or stays as it is.
 pub(super) fn write(file: &Path, text: &str) -> Result<(), Fault> {
-    replace(file, Some(text)).map_err(|error| of_file(file, unwritten(&error)))
+    replace(file, Some(text)).map_err(|error| Fault::file(file, unwritten(&error)))
 }
 
 /// Finds out whether a file can be written, before the long work that it is for. Nothing changes.
 pub(super) fn try_out(file: &Path) -> Result<(), Fault> {
-    replace(file, None).map_err(|error| of_file(file, unwritten(&error)))
+    replace(file, None).map_err(|error| Fault::file(file, unwritten(&error)))
 }
 
 /// Puts a file in the place of another, if there is a text for it.
@@ -184,12 +171,5 @@ fn keep_owner(_: &Path, _: &Metadata) {}
 
 /// Makes a folder and its parents, unless they exist.
 pub(super) fn make_folder(folder: &Path) -> Result<(), Fault> {
-    fs::create_dir_all(folder).map_err(|error| of_file(folder, unwritten(&error)))
-}
-
-fn of_file(file: &Path, error: io::Error) -> Fault {
-    Fault::File {
-        file: file.to_owned(),
-        fault: Box::new(error),
-    }
+    fs::create_dir_all(folder).map_err(|error| Fault::file(folder, unwritten(&error)))
 }

@@ -22,30 +22,23 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
-    let of_exercise = |fault| Fault::File {
-        file: files::named(&options.exercise),
-        fault,
-    };
+    let name = files::named(&options.exercise);
     let text = match files::link(&options.exercise) {
-        Some(link) => link.to_owned(),
-        None => read(&options.exercise, Lesson::JSON_BYTES_MAX)
-            .map_err(|error| of_exercise(error.into()))?,
+        Some(link) => Ok(link.to_owned()),
+        None => read(&options.exercise, Lesson::JSON_BYTES_MAX),
     };
-    let exercise = Lesson::read(&text).map_err(|error| of_exercise(error.into()))?;
-    let of_codes = |fault| Fault::File {
-        file: options.codes.clone(),
-        fault,
-    };
+    let text = text.map_err(|error| Fault::file(&name, error))?;
+    let exercise = Lesson::read(&text).map_err(|error| Fault::file(&name, error))?;
     let bytes = read_bytes(&options.codes, CODES_BYTES_MAX);
-    let bytes = bytes.map_err(|error| of_codes(error.into()))?;
+    let bytes = bytes.map_err(|error| Fault::file(&options.codes, error))?;
     // Spreadsheets write Latin-1 too.
     let codes = String::from_utf8(bytes)
         .unwrap_or_else(|error| error.as_bytes().iter().copied().map(char::from).collect());
     let sheet = Sheet::new(&exercise, &codes).map_err(|error| {
         if error.path == "codes" {
-            of_codes(error.fault.into())
+            Fault::file(&options.codes, error.fault)
         } else {
-            of_exercise(error.into())
+            Fault::file(&name, error)
         }
     })?;
     let table = if options.csv {
@@ -55,9 +48,5 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     };
     out.write_all(table.as_bytes())?;
     let (solved, all) = sheet.solved();
-    Ok(if solved == all {
-        Exit::Clean
-    } else {
-        Exit::Violated
-    })
+    Ok(Exit::clean_if(solved == all))
 }

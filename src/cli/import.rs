@@ -5,9 +5,9 @@ use std::fs;
 use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
+use raftarium::judge::Run;
 use raftarium::judge::import::{self, BYTES_MAX, File, Form, ImportError};
-use raftarium::judge::run::{Clock, FaultKind, Lost, Role};
-use raftarium::judge::{Run, seconds};
+use raftarium::judge::run::{FaultKind, Lost};
 
 use super::judge::report;
 use super::{Exit, Fault, files, open, write_json};
@@ -35,7 +35,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     let report = options
         .report
         .as_deref()
-        .or((!options.json).then_some(Path::new("raftarium-report.html")));
+        .or((!options.json).then_some(Path::new(report::USUAL_NAME)));
     let target = report.and_then(|it| fs::canonicalize(it).ok());
     if options.report.is_some()
         && target.is_some()
@@ -44,11 +44,8 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
             .iter()
             .any(|it| fs::canonicalize(it).ok() == target)
     {
-        let fault = "this is the file to read; give the report another name".into();
-        return Err(Fault::Option {
-            option: "--report",
-            fault,
-        });
+        let fault = "this is the file to read; give the report another name";
+        return Err(Fault::option("--report", fault));
     }
     let (form, run) = import::recognise(&read(&paths)?)?;
     if let Some(file) = report {
@@ -73,10 +70,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
 }
 
 fn unread(path: &Path, error: &io::Error) -> Fault {
-    Fault::File {
-        file: path.into(),
-        fault: Box::new(files::unread(error)),
-    }
+    Fault::file(path, files::unread(error))
 }
 
 /// The files, with those in the folders. Links to folders, such as a store's `latest`, count only if they are named.
@@ -89,12 +83,8 @@ fn listed(named: &[PathBuf]) -> Result<Vec<PathBuf>, Fault> {
             let entry = entry.map_err(|error| unread(&folder, &error))?;
             count += 1;
             if count > PATHS_MAX {
-                let fault =
-                    format!("more than {PATHS_MAX} files; name the folder of one run").into();
-                return Err(Fault::File {
-                    file: named[0].clone(),
-                    fault,
-                });
+                let fault = format!("more than {PATHS_MAX} files; name the folder of one run");
+                return Err(Fault::file(&named[0], fault));
             }
             match entry.path() {
                 _ if entry.file_name().as_encoded_bytes().starts_with(b".") => {}
@@ -146,7 +136,7 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
         .filter(|it| it.0 > 0)
         .map(|&(count, name)| format!("{count} {name}{}", if count == 1 { "" } else { "s" }));
     let counts: Vec<String> = counts
-        .chain([format!("until {}", time(run, run.end_us))])
+        .chain([format!("until {}", run.time(run.end_us))])
         .collect();
     let mut lines = vec![format!("{}: {form}; {}", run.source, counts.join(", "))];
     for (title, rows) in [
@@ -154,33 +144,21 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
         ("faults", faults(run)),
         ("lost messages", losses(run)),
     ] {
-        lines.push(format!(
-            "{title}:{}",
-            if rows.is_empty() {
-                " none is known"
-            } else {
-                ""
-            }
-        ));
+        lines.push(match rows.len() {
+            0 => format!("{title}: none is known"),
+            _ => format!("{title}:"),
+        });
         let more = rows.len().saturating_sub(ROWS_MAX);
         lines.extend((more > 0).then(|| format!("  ({more} more in the report)")));
         lines.extend(rows[more..].iter().map(|it| format!("  {it}")));
     }
     match &run.failure {
         Some(failure) => {
-            lines.push(format!(
-                "FAILED at {}: {}",
-                time(run, failure.at_us),
-                failure.title
-            ));
+            let (at, rows) = (run.time(failure.at_us), &failure.operations);
+            lines.push(format!("FAILED at {at}: {}", failure.title));
             lines.push(format!("  {}.", failure.what));
-            lines.extend(
-                failure
-                    .operations
-                    .iter()
-                    .skip(failure.operations.len().saturating_sub(ROWS_MAX))
-                    .map(|it| format!("    {it}")),
-            );
+            let more = rows.len().saturating_sub(ROWS_MAX);
+            lines.extend(rows[more..].iter().map(|it| format!("    {it}")));
         }
         None if run.undecided => lines.push("undecided: the answers could not be judged".into()),
         None if run.operations.is_empty() => lines.push("no failure shows".into()),
@@ -190,40 +168,14 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
     lines
 }
 
-fn time(run: &Run, us: u64) -> String {
-    match run.clock {
-        Clock::Order => format!("event {}", us / 1000),
-        _ => seconds(us),
-    }
-}
-
 fn leaders(run: &Run) -> Vec<String> {
-    let (mut reigns, mut open) = (Vec::new(), BTreeMap::<usize, (usize, u64)>::new());
-    for state in &run.states {
-        let leads = (state.role == Role::Leader).then_some(state.term);
-        if open.get(&state.node).map(|it| it.1) == leads {
-            continue;
+    let rows = run.reigns().into_iter().map(|(state, until_us)| {
+        let (name, from) = (run.name(state.node), run.time(state.at_us));
+        let until = until_us.map_or("the end".into(), |us| run.time(us));
+        match state.term {
+            0 => format!("{name}, from {from} to {until}"),
+            term => format!("{name} in term {term}, from {from} to {until}"),
         }
-        let ended = open.remove(&state.node);
-        if let Some(term) = leads {
-            open.insert(state.node, (reigns.len(), term));
-            reigns.push((state, "the end".to_owned()));
-        }
-        if let Some((place, _)) = ended {
-            reigns[place].1 = time(run, state.at_us);
-        }
-    }
-    let rows = reigns.into_iter().map(|(state, until)| {
-        let term = if state.term == 0 {
-            String::new()
-        } else {
-            format!(" in term {}", state.term)
-        };
-        format!(
-            "{}{term}, from {} to {until}",
-            run.name(state.node),
-            time(run, state.at_us)
-        )
     });
     rows.collect()
 }
@@ -241,8 +193,8 @@ fn faults(run: &Run) -> Vec<String> {
         };
         format!(
             "{what}, from {} to {}",
-            time(run, fault.from_us),
-            time(run, fault.until_us)
+            run.time(fault.from_us),
+            run.time(fault.until_us)
         )
     });
     rows.collect()
@@ -269,7 +221,7 @@ fn losses(run: &Run) -> Vec<String> {
     let rows = links
         .into_iter()
         .map(|((from, to, why), (count, first_us, last_us))| {
-            let (first, last) = (time(run, first_us), time(run, last_us));
+            let (first, last) = (run.time(first_us), run.time(last_us));
             let when = if first == last {
                 format!("at {first}")
             } else {

@@ -5,14 +5,13 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::Args;
-use indicatif::{ProgressBar, ProgressStyle};
+use indicatif::ProgressBar;
 use raftarium::history::{
-    Answer, Completion, FailingPart, History, HistoryError, Operation, Progress, Record, Value,
-    Verdict,
+    Answer, Completion, FailingPart, History, HistoryError, Operation, Record, Value, Verdict,
 };
 use serde_json::{Value as Json, json};
 
-use super::{COUNT_MAX, Exit, Fault, files, number_in, write_json};
+use super::{COUNT_MAX, Exit, Fault, files, number_in, work, write_json};
 
 /// How long a search may take if nothing else is said.
 const SECONDS_MAX: u64 = 45;
@@ -47,10 +46,10 @@ pub(super) struct Options {
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
     let history = read(options)?;
     if history.records().is_empty() {
-        return Err(Fault::File {
-            file: options.file.clone(),
-            fault: "there is no operation in it, so there is nothing to check".into(),
-        });
+        return Err(Fault::file(
+            &options.file,
+            "there is no operation in it, so there is nothing to check",
+        ));
     }
     let (verdict, is_late) = check(&history, options);
     if options.json {
@@ -88,12 +87,7 @@ fn check(history: &History, options: &Options) -> (Verdict, bool) {
         let seconds = start.elapsed().as_secs();
         if seconds >= told_s + TOLD_EVERY_S {
             told_s = seconds;
-            let Progress {
-                keys: done,
-                ordered,
-                operations,
-                ..
-            } = progress;
+let (done, ordered, operations) = (progress.keys, progress.ordered, progress.operations);
             bar.suspend(|| {
                 eprintln!(
                     "after {seconds} s: {done} of {keys} keys are checked; of the next, {ordered} of \
@@ -109,12 +103,9 @@ fn check(history: &History, options: &Options) -> (Verdict, bool) {
 }
 
 fn read(options: &Options) -> Result<History, Fault> {
-    let fault = |error: HistoryError| Fault::File {
-        file: options.file.clone(),
-        fault: match error {
-            HistoryError::Unreadable(error) => files::unread(&error).into(),
-            malformed @ HistoryError::Malformed { .. } => malformed.into(),
-        },
+    let fault = |error| match error {
+        HistoryError::Unreadable(error) => Fault::file(&options.file, files::unread(&error)),
+        HistoryError::Malformed { .. } => Fault::file(&options.file, error),
     };
     if options.file.as_os_str() == "-" {
         return History::from_text(io::stdin().lock()).map_err(fault);
@@ -133,8 +124,7 @@ fn progress(length: u64, template: &str) -> ProgressBar {
     if length < LENGTH_MIN {
         return ProgressBar::hidden();
     }
-    let style = ProgressStyle::with_template(template);
-    ProgressBar::new(length).with_style(style.expect("the template is good"))
+    work::bar(template, length)
 }
 
 fn tell(history: &History, verdict: &Verdict, out: &mut impl Write) -> Result<(), Fault> {
@@ -152,12 +142,7 @@ fn tell(history: &History, verdict: &Verdict, out: &mut impl Write) -> Result<()
 }
 
 fn tell_part(part: &FailingPart, history: &History, out: &mut impl Write) -> Result<(), Fault> {
-    let FailingPart {
-        key,
-        operations,
-        breaks_at,
-        minimal,
-    } = part;
+    let key = &part.key;
     let initial = history.initial_of(key);
     write!(out, "NOT LINEARIZABLE: ")?;
     if *key != Value::Null {
@@ -166,9 +151,9 @@ fn tell_part(part: &FailingPart, history: &History, out: &mut impl Write) -> Res
     writeln!(
         out,
         "initially {initial}: no order of these operations explains the answer in line {}",
-        at(history, *breaks_at)
+        at(history, part.breaks_at)
     )?;
-    for record in operations {
+    for record in &part.operations {
         tell_record(record, history, out)?;
     }
     if let Some(source) = part.source(history) {
@@ -183,39 +168,27 @@ fn tell_part(part: &FailingPart, history: &History, out: &mut impl Write) -> Res
         }
         tell_record(source, history, out)?;
     }
-    if !minimal {
+    if !part.minimal {
         writeln!(out, "fewer might do: the search for them was given up")?;
     }
     Ok(())
 }
 
 fn tell_record(record: &Record, history: &History, out: &mut impl Write) -> Result<(), Fault> {
-    let Record {
-        process,
-        operation,
-        called_at,
-        ended,
-        ..
-    } = record;
-    let (called, process) = (at(history, *called_at), history.process(*process));
-    write!(out, "  line {called:>5}")?;
-    let Some((end, outcome)) = ended else {
-        writeln!(
-            out,
-            " on        process {process}: {operation}: not answered yet"
-        )?;
-        return Ok(());
+    let (until, outcome) = match &record.ended {
+        None => ("on      ".into(), "not answered yet".into()),
+        Some((end, completion)) => {
+            let outcome = match completion {
+                Completion::Ok(answer) => answer.to_string(),
+                Completion::Fail => "failed".into(),
+                Completion::Info => "unknown".into(),
+            };
+            (format!("to {:>5}", at(history, *end)), outcome)
+        }
     };
-    let outcome = match outcome {
-        Completion::Ok(answer) => answer.to_string(),
-        Completion::Fail => "failed".into(),
-        Completion::Info => "unknown".into(),
-    };
-    let end = at(history, *end);
-    writeln!(
-        out,
-        " to {end:>5}  process {process}: {operation}: {outcome}"
-    )?;
+    let lines = format!("line {:>5} {until}", at(history, record.called_at));
+    let (process, operation) = (history.process(record.process), &record.operation);
+    writeln!(out, "  {lines}  process {process}: {operation}: {outcome}")?;
     Ok(())
 }
 
@@ -228,7 +201,7 @@ fn at(history: &History, place: usize) -> String {
 }
 
 fn in_json(history: &History, verdict: &Verdict) -> Json {
-    let said = match verdict {
+    let mut said = match verdict {
         Verdict::Linearizable => json!({ "verdict": "linearizable" }),
         Verdict::NotLinearizable(part) => json!({
             "verdict": "not linearizable",
@@ -240,7 +213,6 @@ fn in_json(history: &History, verdict: &Verdict) -> Json {
         }),
         Verdict::Undecided { key } => json!({ "verdict": "undecided", "key": key }),
     };
-    let mut said = said;
     said["operations"] = history.records().len().into();
     said["keys"] = history.keys().len().into();
     said

@@ -1,15 +1,13 @@
 //! `raftarium link`: a file as a link.
 
-use std::error::Error;
 use std::io::Write;
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args};
-use raftarium::document::Document;
-use raftarium::link::{LeftOut, Shared, SharedView};
-use raftarium::sim::Recording;
+use raftarium::link::LeftOut;
 
-use super::{Exit, Fault, SEED_MAX, files, number_in, other_seed};
+use super::source::Chosen;
+use super::{Exit, Fault, SEED_MAX, number_in};
 
 #[derive(Args)]
 #[command(group = ArgGroup::new("what").args(["file", "shipped"]).required(true))]
@@ -30,47 +28,15 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
-    let document = files::chosen(options.file.as_deref(), options.shipped.as_deref())?;
-    let mut shared = match document {
-        Document::Link(shared) => *shared,
-        Document::Recording(recording) => seen(*recording),
-        other => seen(
-            other
-                .into_recording()
-                .map_err(|error| options.fault(error.into()))?,
-        ),
-    };
-    if let Some(seed) = options.seed.filter(|&seed| seed != shared.recording.seed) {
-        if !shared.recording.is_untouched() {
-            return Err(options.fault(other_seed(shared.recording.seed)));
-        }
-        shared.recording.seed = seed;
-    }
-    let address = shared.link().map_err(|error| options.fault(error.into()))?;
+    let chosen = Chosen::read(options.file.as_deref(), options.shipped.as_deref())?;
+    let shared = chosen.shared(options.seed)?;
+    let address = shared.link().map_err(|error| chosen.fault(error))?;
     let (Some(fragment), LeftOut::Nothing) = (address.fragment, address.left_out) else {
-        return Err(options.fault("it is more than a link holds; hand on the file itself".into()));
+        return Err(chosen.fault("it is more than a link holds; hand on the file itself"));
     };
     let page = options.page.as_deref().unwrap_or_default();
-    // What it has of a fragment, another takes the place of.
+    // The new fragment replaces any that the address has.
     let page = page.split('#').next().unwrap_or_default();
     writeln!(out, "{page}#{fragment}")?;
     Ok(Exit::Clean)
-}
-
-fn seen(recording: Recording) -> Shared {
-    Shared {
-        recording,
-        view: SharedView::default(),
-        shipped: None,
-    }
-}
-
-impl Options {
-    fn fault(&self, fault: Box<dyn Error>) -> Fault {
-        let shipped = || self.shipped.clone().unwrap_or_default().into();
-        Fault::File {
-            file: self.file.as_deref().map_or_else(shipped, files::named),
-            fault,
-        }
-    }
 }

@@ -25,12 +25,14 @@ mod scenarios;
 mod shrink;
 mod source;
 mod swarm;
+mod work;
 
+use std::error::Error;
 use std::fmt;
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::ops::RangeInclusive;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 use std::str::FromStr;
 
@@ -173,7 +175,11 @@ enum Exit {
 impl Exit {
     /// After a run in which this was found. The world may have gone on at other broken properties.
     fn after(failure: Option<&Failure>, world: &World) -> Self {
-        if failure.is_none() && world.broken().is_empty() {
+        Self::clean_if(failure.is_none() && world.broken().is_empty())
+    }
+
+    fn clean_if(is_clean: bool) -> Self {
+        if is_clean {
             Self::Clean
         } else {
             Self::Violated
@@ -203,16 +209,9 @@ enum Fault {
         near = scenarios::near(.0)
     )]
     Unknown(String),
-    #[error("{file}: {fault}")]
-    File {
-        file: PathBuf,
-        fault: Box<dyn std::error::Error>,
-    },
-    #[error("{option}: {fault}")]
-    Option {
-        option: &'static str,
-        fault: Box<dyn std::error::Error>,
-    },
+    /// What is wrong with a file or an option, behind its name.
+    #[error("{0}: {1}")]
+    Input(String, Box<dyn Error>),
     #[error(transparent)]
     Settings(raftarium::sim::scenario::ScenarioError),
     #[error(transparent)]
@@ -221,6 +220,16 @@ enum Fault {
     Undecided { key: Value, after: String },
     #[error("the output: {}", files::unwritten(.0))]
     Output(#[from] io::Error),
+}
+
+impl Fault {
+    fn file(file: &Path, fault: impl Into<Box<dyn Error>>) -> Self {
+        Self::Input(file.display().to_string(), fault.into())
+    }
+
+    fn option(option: &str, fault: impl Into<Box<dyn Error>>) -> Self {
+        Self::Input(option.into(), fault.into())
+    }
 }
 
 /// Does what the arguments of the process say.
@@ -322,9 +331,9 @@ where
     }
 }
 
-/// Why a recording is not run with another seed than its own.
-fn other_seed(own: u64) -> Box<dyn std::error::Error> {
-    format!("what was done in it makes sense with its own seed only, which is {own}").into()
+fn breaks(failure: &Failure) -> String {
+    let (property, event) = (&failure.property, failure.event);
+    format!("breaks {property} at event {event}: {}", failure.what)
 }
 
 /// From when on the branch that is shown goes differently, in microseconds, as far as is known.

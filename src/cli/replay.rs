@@ -5,11 +5,11 @@ use std::path::PathBuf;
 
 use clap::Args;
 use raftarium::adversary::{Case, Failure, ReplayedEvent};
-use raftarium::sim::{Moment, Recording, World};
+use raftarium::sim::{Moment, World};
 use raftarium::text::{event, seconds};
 
 use super::source::Source;
-use super::{Exit, Fault, differs, files, tell_broken, write_json};
+use super::{Exit, Fault, breaks, differs, files, tell_broken, write_json};
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -37,30 +37,30 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
         files::write(file, &text)?;
     }
     let mut told = Ok(());
-    let mut record = Record::new(&case.recording);
+    // A recording has a digest for each thing that was done, and one for the moment that it shows.
+    let (mut done, mut differs_us) = (0, None);
     let replayed = case.replay(|moment| {
-        record.compare(moment);
+        if moment.by_hand && !case.recording.is_as_recorded(done, moment.world.digest()) {
+            differs_us.get_or_insert(moment.world.now_us());
+        }
+        done += usize::from(moment.by_hand);
         if options.trace && told.is_ok() {
             told = trace(moment, options.json, out);
         }
     });
     told?;
     let (failure, world) = replayed.map_err(|fault| options.source.fault(fault))?;
+    let shown = case.recording.shown;
+    let shown = shown.filter(|it| it.moment() == Moment::of(&world) && !it.is_as_shown(&world));
     let origin = Origin {
         differs_us: match &carried {
             Some(carried) => carried.differs_from_us.first().copied().flatten(),
-            None => record.differs_us(&world),
+            None => differs_us.or(shown.map(|it| it.at_us)),
         },
         left_out: carried.as_ref().map_or(0, |carried| carried.left_out),
         is_another: carried.is_some(),
     };
-    verdict(
-        &case,
-        failure.as_ref(),
-        (&world, &origin),
-        options.json,
-        out,
-    )?;
+    verdict(&case, failure.as_ref(), &world, &origin, options.json, out)?;
     Ok(Exit::after(failure.as_ref(), &world))
 }
 
@@ -68,48 +68,10 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
 struct Origin {
     /// Whether that was another version.
     is_another: bool,
-    /// From when on it goes differently, in microseconds; none: as far as is known it does not.
+    /// From when on it goes differently, in microseconds, if it is known to.
     differs_us: Option<u64>,
     /// How many things can't be done here.
     left_out: usize,
-}
-
-/// A recording beside its replay: from when on does the world go differently?
-struct Record<'a> {
-    recording: &'a Recording,
-    /// How many interventions were repeated.
-    done: usize,
-    differs_us: Option<u64>,
-}
-
-impl<'a> Record<'a> {
-    fn new(recording: &'a Recording) -> Self {
-        Self {
-            recording,
-            done: 0,
-            differs_us: None,
-        }
-    }
-
-    fn compare(&mut self, moment: &ReplayedEvent) {
-        if !moment.by_hand {
-            return;
-        }
-        if !self
-            .recording
-            .is_as_recorded(self.done, moment.world.digest())
-        {
-            self.differs_us.get_or_insert(moment.world.now_us());
-        }
-        self.done += 1;
-    }
-
-    /// In microseconds; none: as far as is known it goes as it was recorded.
-    fn differs_us(&self, end: &World) -> Option<u64> {
-        let shown = self.recording.shown;
-        let shown = shown.filter(|it| it.moment() == Moment::of(end) && !it.is_as_shown(end));
-        self.differs_us.or(shown.map(|it| it.at_us))
-    }
 }
 
 fn trace(moment: &ReplayedEvent, json: bool, out: &mut impl Write) -> Result<(), Fault> {
@@ -138,7 +100,8 @@ fn trace(moment: &ReplayedEvent, json: bool, out: &mut impl Write) -> Result<(),
 fn verdict(
     case: &Case,
     failure: Option<&Failure>,
-    (world, origin): (&World, &Origin),
+    world: &World,
+    origin: &Origin,
     json: bool,
     out: &mut impl Write,
 ) -> Result<(), Fault> {
@@ -187,11 +150,7 @@ fn verdict(
     tell_broken(world, out)?;
     match (failure, &case.failure) {
         (None, _) if !world.broken().is_empty() => {}
-        (Some(failure), _) => writeln!(
-            out,
-            "breaks {} at event {}: {}",
-            failure.property, failure.event, failure.what
-        )?,
+        (Some(failure), _) => writeln!(out, "{}", breaks(failure))?,
         (None, Some(expected)) if origin.is_another => writeln!(
             out,
             "nothing is wrong here; where it was written, it broke {} at event {}",

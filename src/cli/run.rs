@@ -1,6 +1,5 @@
 //! `raftarium run`: a scenario or a link without a page, and what happens in it.
 
-use std::error::Error;
 use std::io::Write;
 use std::path::PathBuf;
 use std::thread;
@@ -10,18 +9,16 @@ use raftarium::adversary::{Case, End};
 use raftarium::document::Document;
 use raftarium::raft::NUMBER_MAX;
 use raftarium::sim::notice::Notice;
-use raftarium::sim::scenario::ScenarioError;
 use raftarium::sim::{Recording, Timeline, World};
 use raftarium::text::{event, seconds};
 
-use super::files;
-use super::source::AFTER_US;
+use super::source::{AFTER_US, Chosen};
 use super::{
-    Exit, Fault, SEED_MAX, differs, differs_from_us, number_in, other_seed, tell_broken, write_json,
+    Exit, Fault, SEED_MAX, breaks, differs, differs_from_us, number_in, tell_broken, write_json,
 };
 
 /// How long to run if nothing else is said.
-const UNTIL_US: u64 = 10_000_000;
+pub(super) const UNTIL_US: u64 = 10_000_000;
 
 #[derive(Args)]
 #[command(group = ArgGroup::new("what").args(["file", "shipped"]).required(true))]
@@ -45,7 +42,8 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
-    let (recording, case, until) = chosen(options)?;
+    let chosen = Chosen::read(options.file.as_deref(), options.shipped.as_deref())?;
+    let (recording, case, until) = plan(&chosen, options)?;
     let (scenario, seed) = (&recording.scenario, recording.seed);
     if !options.json {
         writeln!(out, "{} (seed {seed})", scenario.title)?;
@@ -59,22 +57,20 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     // A world knows only some of the properties. `replay` has all of them checked, and so it is here,
     // beside what is told.
     let judged = thread::spawn(move || case.replay(|_| ()).map(|(failure, _)| failure));
-    let mut timeline = Timeline::follow(recording).map_err(|error| options.fault(error.into()))?;
+    let mut timeline = Timeline::follow(recording).map_err(|error| chosen.fault(error))?;
     let is_due = |timeline: &Timeline| {
         let due = timeline.next_due();
         due.is_some_and(|due| due.at_us <= until) && timeline.world().violation().is_none()
     };
     while is_due(&timeline) {
-        timeline
-            .step()
-            .map_err(|error| options.fault(error.into()))?;
+        timeline.step().map_err(|error| chosen.fault(error))?;
         for notice in timeline.take_notices() {
             tell(&notice, options.json, out)?;
         }
     }
     timeline.advance(until);
     let failure = judged.join().expect("a panic of a world is a failure");
-    let failure = failure.map_err(|error| options.fault(error.into()))?;
+    let failure = failure.map_err(|error| chosen.fault(error))?;
     let world = timeline.world();
     if options.json {
         write_json(
@@ -88,11 +84,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
         )?;
     } else {
         if let Some(failure) = &failure {
-            writeln!(
-                out,
-                "\nbreaks {} at event {}: {}",
-                failure.property, failure.event, failure.what
-            )?;
+            writeln!(out, "\n{}", breaks(failure))?;
         }
         tell_broken(world, out)?;
         summarize(world, out)?;
@@ -104,27 +96,19 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
 }
 
 /// What is to be run, as it is told and as it is checked, and the end of the telling.
-fn chosen(options: &Options) -> Result<(Recording, Case, u64), Fault> {
-    let document = files::chosen(options.file.as_deref(), options.shipped.as_deref())?;
-    let wrong = |error: ScenarioError| options.fault(error.into());
+fn plan(chosen: &Chosen, options: &Options) -> Result<(Recording, Case, u64), Fault> {
+    let (document, wrong) = (&chosen.document, |error| chosen.fault(error));
     let mut case = document.clone().into_case(AFTER_US).map_err(wrong)?;
-    let mut until = UNTIL_US;
-    let mut recording = match document {
-        Document::Link(shared) => shared.recording,
-        other => {
-            if matches!(other, Document::Recording(_) | Document::Case(_)) {
-                until = case.end.at_us;
-            }
-            other.into_recording().map_err(wrong)?
-        }
+    let mut until = match document {
+        Document::Recording(_) | Document::Case(_) => case.end.at_us,
+        _ => UNTIL_US,
     };
-    if let Some(seed) = options.seed.filter(|&seed| seed != recording.seed) {
-        if !recording.is_untouched() {
-            return Err(options.fault(other_seed(recording.seed)));
-        }
-        recording.seed = seed;
-        case.recording.seed = seed;
-    }
+    let mut recording = match document {
+        Document::Link(shared) => shared.recording.clone(),
+        other => other.clone().into_recording().map_err(wrong)?,
+    };
+    chosen.reseed(&mut recording, options.seed)?;
+    case.recording.seed = recording.seed;
     if let Some(until_us) = options.until {
         case.end = End {
             events: u64::MAX,
@@ -136,16 +120,6 @@ fn chosen(options: &Options) -> Result<(Recording, Case, u64), Fault> {
         until = shown.at_us;
     }
     Ok((recording, case, until))
-}
-
-impl Options {
-    fn fault(&self, fault: Box<dyn Error>) -> Fault {
-        let shipped = || self.shipped.clone().unwrap_or_default().into();
-        Fault::File {
-            file: self.file.as_deref().map_or_else(shipped, files::named),
-            fault,
-        }
-    }
 }
 
 /// Seconds with up to six decimals, as whole microseconds.

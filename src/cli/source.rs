@@ -1,13 +1,17 @@
 //! The run that a subcommand works on.
 
 use std::error::Error;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use raftarium::adversary::{Case, simulate_with};
+use raftarium::document::Document;
 use raftarium::flaw::Flaw;
+use raftarium::link::{Shared, SharedView};
+use raftarium::sim::Recording;
+use raftarium::sim::scenario::Shipped;
 
-use super::files::{self, document};
+use super::files;
 use super::flaws::flaw;
 use super::{Fault, SEED_MAX, number_in};
 
@@ -36,21 +40,67 @@ impl Source {
         if let Some(seed) = self.seed {
             return Ok(simulate_with(seed, self.flaw).case);
         }
-        let file = self.file.clone().unwrap_or_default();
-        document(&file)
-            .and_then(|it| it.into_case(AFTER_US).map_err(Box::from))
-            .map_err(|fault| Fault::File {
-                file: files::named(&file),
-                fault,
-            })
+        let document = Chosen::read(self.file.as_deref(), None)?.document;
+        document
+            .into_case(AFTER_US)
+            .map_err(|error| self.fault(error))
     }
 
     /// An error about this run.
     pub(super) fn fault(&self, fault: impl Error + Send + Sync + 'static) -> Fault {
         let seed = || format!("--seed {}", self.seed.unwrap_or_default()).into();
-        Fault::File {
-            file: self.file.as_deref().map_or_else(seed, files::named),
-            fault: Box::new(fault),
+        Fault::file(&self.file.as_deref().map_or_else(seed, files::named), fault)
+    }
+}
+
+/// The file, the link or the shipped scenario that the arguments name.
+pub(super) struct Chosen {
+    pub(super) document: Document,
+    /// What errors call it.
+    name: PathBuf,
+}
+
+impl Chosen {
+    pub(super) fn read(file: Option<&Path>, shipped: Option<&str>) -> Result<Self, Fault> {
+        let file = file.unwrap_or(Path::new(""));
+        let name = shipped.map_or_else(|| files::named(file), PathBuf::from);
+        let document = if let Some(name) = shipped {
+            let shipped = Shipped::by_name(name).ok_or_else(|| Fault::Unknown(name.into()))?;
+            Document::Scenario(Box::new(shipped.scenario()))
+        } else {
+            files::document(file).map_err(|fault| Fault::file(&name, fault))?
+        };
+        Ok(Self { document, name })
+    }
+
+    /// The run with all its branches, as a link would hold it.
+    pub(super) fn shared(&self, seed: Option<u64>) -> Result<Shared, Fault> {
+        let plain = |recording| Shared {
+            recording,
+            view: SharedView::default(),
+            shipped: None,
+        };
+        let mut shared = match self.document.clone() {
+            Document::Link(shared) => *shared,
+            Document::Recording(recording) => plain(*recording),
+            other => plain(other.into_recording().map_err(|error| self.fault(error))?),
+        };
+        self.reseed(&mut shared.recording, seed)?;
+        Ok(shared)
+    }
+
+    pub(super) fn reseed(&self, recording: &mut Recording, seed: Option<u64>) -> Result<(), Fault> {
+        let own = recording.seed;
+        if seed.is_some_and(|seed| seed != own) && !recording.is_untouched() {
+            return Err(self.fault(format!(
+                "what was done in it makes sense with its own seed only, which is {own}"
+            )));
         }
+        recording.seed = seed.unwrap_or(own);
+        Ok(())
+    }
+
+    pub(super) fn fault(&self, fault: impl Into<Box<dyn Error>>) -> Fault {
+        Fault::file(&self.name, fault)
     }
 }

@@ -4,12 +4,11 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, mpsc};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
 use clap::Args;
-use indicatif::{ProgressBar, ProgressStyle};
 use raftarium::adversary::{CHECKED, Campaign, Case, GOALS, simulate_with};
 use raftarium::flaw::Flaw;
 use raftarium::sim::property::{self, Property};
@@ -19,7 +18,7 @@ use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
 
 use super::flaws::flaw;
-use super::{COUNT_MAX, Exit, Fault, SEED_MAX, files, number_in, read, write_json};
+use super::{COUNT_MAX, Exit, Fault, SEED_MAX, files, number_in, read, work, write_json};
 
 /// The longest summary that is read, in bytes.
 const SUMMARY_BYTES_MAX: usize = 16 * 1024 * 1024;
@@ -74,17 +73,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
         // Before the long work, so that it is not in vain.
         files::make_folder(folder)?;
     }
-    let Lived {
-        summary,
-        rest,
-        unsaved,
-    } = match &options.seeds {
-        Some(seeds) => campaign(seeds.clone(), options)?,
-        None => Lived {
-            summary: merged(&options.merge)?,
-            rest: 0..0,
-            unsaved: None,
-        },
+    // The seeds that are not run yet, and the first failing run that could not be saved.
+    let (mut rest, mut unsaved) = (options.seeds.clone().unwrap_or_default(), None);
+    let summary = match options.seeds {
+        Some(_) => campaign(&mut rest, &mut unsaved, options)?,
+        None => merged(&options.merge)?,
     };
     if options.json {
         write_json(&summary, out)?;
@@ -103,20 +96,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     if let Some(fault) = unsaved {
         return Err(fault);
     }
-    Ok(if summary.clean {
-        Exit::Clean
-    } else {
-        Exit::Violated
-    })
-}
-
-/// What came of the seeds that were asked for.
-struct Lived {
-    summary: Summary,
-    /// The seeds that were not run, since the time was over or somebody had seen enough.
-    rest: Range<u64>,
-    /// The first failure that could not be saved, if there was one.
-    unsaved: Option<Fault>,
+    Ok(Exit::clean_if(summary.clean))
 }
 
 /// Runs all seeds, each within one thread.
@@ -124,7 +104,11 @@ struct Lived {
     clippy::disallowed_types,
     reason = "a campaign takes real time, not a world's"
 )]
-fn campaign(seeds: Range<u64>, options: &Options) -> Result<Lived, Fault> {
+fn campaign(
+    rest: &mut Range<u64>,
+    unsaved: &mut Option<Fault>,
+    options: &Options,
+) -> Result<Summary, Fault> {
     let start = std::time::Instant::now();
     let interrupted = interrupted()?;
     let is_over = || {
@@ -133,34 +117,18 @@ fn campaign(seeds: Range<u64>, options: &Options) -> Result<Lived, Fault> {
     };
     let cores = || thread::available_parallelism().map_or(1, Into::into);
     let threads = options.threads.unwrap_or_else(cores);
-    let progress = progress(seeds.end - seeds.start);
-    let next = AtomicU64::new(seeds.start);
-    // A hunt ends with its first find.
-    let end = AtomicU64::new(seeds.end);
+    let template = "{wide_bar} {pos}/{len} worlds, {per_sec}, {eta} left";
+    let progress = work::bar(template, rest.end - rest.start);
+    let is_found = AtomicBool::new(false);
     let mut campaign = Campaign {
         flaw: options.flaw,
         ..Campaign::new()
     };
-    let mut rest = seeds;
-    let mut unsaved = None;
-    thread::scope(|scope| {
-        let (sender, results) = mpsc::channel();
-        for _ in 0..threads {
-            let (sender, next, end, is_over) = (sender.clone(), &next, &end, &is_over);
-            scope.spawn(move || {
-                while !is_over() {
-                    let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed >= end.load(Ordering::Relaxed) {
-                        return;
-                    }
-                    let result = simulate_with(seed, options.flaw);
-                    if sender.send((seed, result)).is_err() {
-                        return;
-                    }
-                }
-            });
-        }
-        drop(sender);
+    let seeds = rest
+        .clone()
+        .take_while(|_| !is_over() && !is_found.load(Ordering::Relaxed));
+    let simulate = |seed| (seed, simulate_with(seed, options.flaw));
+    work::side_by_side(threads, seeds, simulate, |results| {
         // Seeds count in their order, however soon each is done. So what is saved, and where the
         // campaign ends, does not depend on the threads.
         let mut done = BTreeMap::new();
@@ -175,8 +143,9 @@ fn campaign(seeds: Range<u64>, options: &Options) -> Result<Lived, Fault> {
                     continue;
                 };
                 if options.flaw.is_some() {
-                    end.store(0, Ordering::Relaxed);
-                    rest = 0..0;
+                    // A hunt ends with its first find.
+                    is_found.store(true, Ordering::Relaxed);
+                    *rest = 0..0;
                 } else {
                     progress.suspend(|| eprintln!("seed {seed} breaks {}", failure.property));
                 }
@@ -190,14 +159,10 @@ fn campaign(seeds: Range<u64>, options: &Options) -> Result<Lived, Fault> {
         }
     });
     progress.finish_and_clear();
-    Ok(Lived {
-        summary: Summary {
-            clean: campaign.is_clean(),
-            elapsed_ms: u64::try_from(start.elapsed().as_millis()).unwrap_or(u64::MAX),
-            campaign,
-        },
-        rest,
-        unsaved,
+    Ok(Summary {
+        clean: campaign.is_clean(),
+        elapsed_ms: u64::try_from(start.elapsed().as_millis()).unwrap_or(u64::MAX),
+        campaign,
     })
 }
 
@@ -211,13 +176,6 @@ fn interrupted() -> io::Result<Arc<AtomicBool>> {
     Ok(interrupted)
 }
 
-/// On standard error, if that is a terminal.
-fn progress(seeds: u64) -> ProgressBar {
-    let style =
-        ProgressStyle::with_template("{wide_bar} {pos}/{len} worlds, {per_sec}, {eta} left");
-    ProgressBar::new(seeds).with_style(style.expect("the template is good"))
-}
-
 fn merged(files: &[PathBuf]) -> Result<Summary, Fault> {
     let mut sum = Summary {
         campaign: Campaign::new(),
@@ -225,15 +183,11 @@ fn merged(files: &[PathBuf]) -> Result<Summary, Fault> {
         clean: false,
     };
     for file in files {
-        let wrong = |fault| Fault::File {
-            file: file.clone(),
-            fault,
-        };
-        let text = read(file, SUMMARY_BYTES_MAX).map_err(|fault| wrong(Box::new(fault)))?;
-        let part: Summary =
-            from_json_of_size(&text, SUMMARY_BYTES_MAX).map_err(|fault| wrong(Box::new(fault)))?;
+        let text = read(file, SUMMARY_BYTES_MAX).map_err(|fault| Fault::file(file, fault))?;
+        let part: Summary = from_json_of_size(&text, SUMMARY_BYTES_MAX)
+            .map_err(|fault| Fault::file(file, fault))?;
         let merged = sum.campaign.merge(&part.campaign);
-        merged.map_err(|fault| wrong(Box::new(fault)))?;
+        merged.map_err(|fault| Fault::file(file, fault))?;
         sum.elapsed_ms = sum.elapsed_ms.saturating_add(part.elapsed_ms);
     }
     sum.clean = sum.campaign.is_clean();

@@ -1,6 +1,5 @@
 //! Many runs of a Maelstrom node: a first look at it, the seeds, and shrinking what fails.
 
-use std::ops::ControlFlow;
 use std::time::Instant;
 
 use raftarium::judge::compare::first_difference;
@@ -56,18 +55,12 @@ pub(super) fn run(runner: &mut Runner) -> Result<(Summary, Run), Fault> {
             }
             let both = shown.take().into_iter().chain([(settings, run)]);
             shown = both.min_by_key(|(_, run)| (run.failure.is_none(), run.seed));
-            if is_enough {
-                ControlFlow::Break(())
-            } else {
-                ControlFlow::Continue(())
-            }
+            is_enough
         },
     )?;
     progress.finish_and_clear();
-    let (settings, mut run) = shown.ok_or_else(|| Fault::Option {
-        option: "--seeds",
-        fault: "no run came to its end".into(),
-    })?;
+    let (settings, mut run) =
+        shown.ok_or_else(|| Fault::option("--seeds", "no run came to its end"))?;
     if summary.clean && settings.allowed.kill && summary.kills == 0 {
         summary.notes.push("no replica was killed: only those are that keep something in the folder that RAFTARIUM_FOLDER names".into());
     } else if summary.clean && summary.kills > 0 && !options.lock_step {
@@ -92,15 +85,10 @@ fn first_look(
         return Ok((settings, None));
     }
     let look = |first_node| -> Result<Option<Run>, Fault> {
-        let run = runner
-            .all(&[Settings {
-                time_us: 0,
-                first_node,
-                ..settings.clone()
-            }])?
-            .pop();
+        let mut settings = settings.clone();
+        (settings.time_us, settings.first_node) = (0, first_node);
         // What fails later is for the seeds to find: no command makes this run again.
-        Ok(run.map(|run| Run {
+        Ok(runner.all(&[settings])?.pop().map(|run| Run {
             failure: run.failure.filter(|it| it.is_at_start),
             ..run
         }))

@@ -9,7 +9,7 @@ use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::time::{Duration, Instant};
 use std::{env, fs, io, mem};
 
-use raftarium::judge::{Said, short};
+use raftarium::judge::{Run, Said, short};
 
 use super::pipes::{self, Heard, Input};
 use super::system;
@@ -48,6 +48,8 @@ pub(super) struct Cluster {
     held: Vec<(usize, Said)>,
     held_bytes: usize,
     looked: Instant,
+    /// A sentence for each process that had got away.
+    escapes: Vec<String>,
 }
 
 impl Cluster {
@@ -70,6 +72,7 @@ impl Cluster {
             held: Vec::new(),
             held_bytes: 0,
             looked: Instant::now(),
+            escapes: Vec::new(),
         };
         for node in 0..names.len() {
             fs::create_dir(cluster.folder_of(node))?;
@@ -149,8 +152,19 @@ impl Cluster {
         mem::take(&mut self.held)
     }
 
-    /// Ends all processes, and tells of those that had got away, a sentence each. Last words can still be listened to.
-    pub(super) fn finish(&mut self) -> Vec<String> {
+    /// Ends all processes, and notes in the run what could not be done with them.
+    pub(super) fn close(mut self, run: &mut Run) {
+        self.finish();
+        for note in self.escapes.iter().map(|it| &**it).chain(system::LIMITS) {
+            run.note(note);
+        }
+    }
+
+    /// Ends all processes, also those that had got away. Last words can still be listened to.
+    pub(super) fn finish(&mut self) {
+        if self.started.is_empty() {
+            return;
+        }
         for process in self.nodes.iter_mut().flatten() {
             system::kill(&mut process.child);
             let _ = process.child.wait();
@@ -177,7 +191,7 @@ impl Cluster {
         }));
         self.nodes.fill_with(|| None);
         self.started.clear();
-        notes
+        self.escapes = notes;
     }
 
     fn folder_of(&self, node: usize) -> PathBuf {
@@ -242,9 +256,7 @@ impl Cluster {
 impl Drop for Cluster {
     /// Also on a panic.
     fn drop(&mut self) {
-        if !self.started.is_empty() {
-            self.finish();
-        }
+        self.finish();
         let _ = fs::remove_dir_all(&self.folder);
     }
 }

@@ -1,12 +1,8 @@
 //! `raftarium judge --protocol course`: somebody's program under the course's test files, and the table of grades.
 
-use std::ffi::OsString;
 use std::io::Write;
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex, mpsc};
-use std::thread;
 
 use clap::{Args, ValueEnum};
 use raftarium::course::{Choice, Line, Row, SEEDS_MAX, Standing, Table, formats};
@@ -16,8 +12,9 @@ use serde_json::json;
 
 use super::options::quoted;
 use super::summary::Failing;
-use super::{bar, report, sockets, unstartable};
+use super::{Options, bar, report, sockets, unstartable};
 use crate::cli::course::{add, name_of};
+use crate::cli::work::side_by_side;
 use crate::cli::{Exit, Fault, write_json};
 
 /// Of each file so many failing runs are printed, and so many notes kept.
@@ -25,7 +22,7 @@ const TOLD_MAX: usize = 3;
 
 #[derive(Args)]
 #[group(id = "course")]
-pub(super) struct Options {
+pub(super) struct TestFiles {
     /// What the program speaks.
     #[arg(long, default_value = "maelstrom")]
     protocol: Protocol,
@@ -44,19 +41,6 @@ enum Protocol {
     Course,
 }
 
-/// What the command line asks for.
-pub(super) struct Job<'a> {
-    pub(super) files: &'a [PathBuf],
-    pub(super) program: &'a [OsString],
-    /// Unless they are given, each file has its own.
-    pub(super) seeds: Option<Range<u64>>,
-    pub(super) wait_us: u64,
-    pub(super) threads: Option<usize>,
-    /// Unless it is given, only failing runs get a report.
-    pub(super) report: Option<&'a Path>,
-    pub(super) json: bool,
-}
-
 /// A file, and what came of it so far.
 struct Judged {
     /// With the outcomes of the runs that no failure cut short.
@@ -67,34 +51,35 @@ struct Judged {
     report: Option<PathBuf>,
 }
 
-impl Options {
-    /// The test files, if the course's protocol is chosen.
-    pub(super) fn files(&self) -> Result<Option<&[PathBuf]>, Fault> {
+impl TestFiles {
+    /// Whether the course's protocol is chosen.
+    pub(super) fn is_chosen(&self) -> Result<bool, Fault> {
         match (self.protocol, self.files.first()) {
-            (Protocol::Course, _) => Ok(Some(&self.files)),
-            (Protocol::Maelstrom, None) => Ok(None),
-            (Protocol::Maelstrom, Some(file)) => Err(Fault::File {
-                file: file.clone(),
-                fault: "test files need --protocol course, and the program comes after --".into(),
-            }),
+            (Protocol::Course, _) => Ok(true),
+            (Protocol::Maelstrom, None) => Ok(false),
+            (Protocol::Maelstrom, Some(file)) => Err(Fault::file(
+                file,
+                "test files need --protocol course, and the program comes after --",
+            )),
         }
     }
 }
 
 /// Whatever goes wrong on the way, what was judged until then is printed.
-pub(super) fn run(job: &Job, stop: &AtomicBool, out: &mut impl Write) -> Result<Exit, Fault> {
-    let lines = read_all(job)?;
+pub(super) fn run(
+    options: &Options,
+    stop: &AtomicBool,
+    out: &mut impl Write,
+) -> Result<Exit, Fault> {
+    let lines = read_all(options)?;
     let mut files: Vec<Judged> = lines.iter().map(Judged::new).collect();
-    let done = judge_all(job, &lines, &mut files, stop);
+    let done = judge_all(options, &lines, &mut files, stop);
     if done.is_ok() || files.iter().any(|it| it.runs > 0) {
-        print(&files, job, out)?;
+        print(&files, options, out)?;
     }
     done?;
-    for (path, line) in job.files.iter().zip(lines) {
-        line.file.map_err(|fault| Fault::File {
-            file: path.clone(),
-            fault: fault.into(),
-        })?;
+    for (path, line) in options.course.files.iter().zip(lines) {
+        line.file.map_err(|fault| Fault::file(path, fault))?;
     }
     Ok(if files.iter().all(Judged::passed) {
         Exit::Clean
@@ -105,56 +90,47 @@ pub(super) fn run(job: &Job, stop: &AtomicBool, out: &mut impl Write) -> Result<
     })
 }
 
-fn read_all(job: &Job) -> Result<Vec<Line>, Fault> {
-    let seeds = job.seeds.as_ref().map(|it| it.end - it.start);
-    let mut table = Table::new(&[Choice::default()], seeds).map_err(|_| Fault::Option {
-        option: "--seeds",
-        fault: format!("a file is run with {SEEDS_MAX} seeds at most").into(),
+fn read_all(options: &Options) -> Result<Vec<Line>, Fault> {
+    let seeds = options.given_seeds().map(|it| it.end - it.start);
+    let mut table = Table::new(&[Choice::default()], seeds).map_err(|_| {
+        Fault::option(
+            "--seeds",
+            format!("a file is run with {SEEDS_MAX} seeds at most"),
+        )
     })?;
-    for (place, path) in job.files.iter().enumerate() {
-        add(&mut table, path, &name_of(place, job.files, &[]))?;
+    for (place, path) in options.course.files.iter().enumerate() {
+        add(
+            &mut table,
+            path,
+            &name_of(place, &options.course.files, &[]),
+        )?;
     }
     Ok(table.lines().to_vec())
 }
 
 fn judge_all(
-    job: &Job,
+    options: &Options,
     lines: &[Line],
     files: &mut [Judged],
     stop: &AtomicBool,
 ) -> Result<(), Fault> {
+    let wait_us = options.settings(1).wait_us;
     let readable = lines
         .iter()
         .enumerate()
         .filter_map(|(place, it)| Some((place, it.file.as_ref().ok()?)));
-    let runs = Mutex::new(readable.flat_map(|(place, file)| {
+    let runs = readable.flat_map(|(place, file)| {
         let own = file.seed.unwrap_or(1);
-        let seeds = job.seeds.clone().unwrap_or(own..own + 1);
-        seeds.map(move |seed| (place, Simulator::new(file.clone(), seed, job.wait_us)))
-    }));
-    let next = || {
-        runs.lock()
-            .ok()?
-            .next()
-            .filter(|_| !stop.load(Ordering::Relaxed))
-    };
+        let seeds = options.given_seeds().unwrap_or(own..own + 1);
+        seeds.map(move |seed| (place, Simulator::new(file.clone(), seed, wait_us)))
+    });
+    let runs = runs.take_while(|_| !stop.load(Ordering::Relaxed));
     let count = lines.iter().map(|it| it.runs).sum();
     let progress = bar("{wide_bar} {pos}/{len} runs, {elapsed}", count);
     let mut done = Ok(());
-    thread::scope(|scope| {
-        let (sender, verdicts) = mpsc::sync_channel(0);
-        // By default one at a time, as in the course: latencies are graded, and many replicas wait busily.
-        for _ in 0..job.threads.unwrap_or(1) {
-            let sender = sender.clone();
-            scope.spawn(move || {
-                while let Some((place, simulator)) = next()
-                    && sender
-                        .send((place, sockets::run(simulator, job.program, stop)))
-                        .is_ok()
-                {}
-            });
-        }
-        drop(sender);
+    let judge = |(place, simulator)| (place, sockets::run(simulator, &options.program, stop));
+    // By default one at a time, as in the course: latencies are graded, and many replicas wait busily.
+    side_by_side(options.threads.unwrap_or(1), runs, judge, |verdicts| {
         for (place, verdict) in verdicts {
             match verdict {
                 Ok(Some(verdict)) if !stop.load(Ordering::Relaxed) => {
@@ -165,14 +141,14 @@ fn judge_all(
                         // What can't even begin does so with every file.
                         stop.fetch_or(failure.is_at_start, Ordering::Relaxed);
                     }
-                    if let Err(fault) = files[place].take(verdict, job, place) {
+                    if let Err(fault) = files[place].take(verdict, options, place) {
                         done = Err(fault);
                     }
                 }
                 Ok(_) => {}
                 Err(error) => {
                     stop.store(true, Ordering::Relaxed);
-                    done = Err(unstartable(job.program, &error));
+                    done = Err(unstartable(&options.program, &error));
                 }
             }
         }
@@ -197,29 +173,25 @@ impl Judged {
     }
 
     /// Counts a run. A file's report is of its first run that fails, or else of its first.
-    fn take(&mut self, verdict: Verdict, job: &Job, place: usize) -> Result<(), Fault> {
-        let Verdict {
-            mut run, outcome, ..
-        } = verdict;
+    fn take(&mut self, verdict: Verdict, options: &Options, place: usize) -> Result<(), Fault> {
+        let mut run = verdict.run;
         let seed = run.seed.unwrap_or_default();
-        let (file, program) = (
-            quoted(&[job.files[place].clone().into()]),
-            quoted(job.program),
-        );
+        let file = quoted(&[options.course.files[place].clone().into()]);
+        let program = quoted(&options.program);
         let again = format!("raftarium judge --protocol course --seed {seed} {file} -- {program}");
         run.source = format!("{program}, {}", self.line.name);
         run.again = Some(again);
-        let is_wanted = run.failure.is_some() || (job.report.is_some() && self.runs == 0);
+        let is_wanted = run.failure.is_some() || (options.report.is_some() && self.runs == 0);
         let is_reported = is_wanted && self.failures.is_empty();
         self.runs += 1;
-        self.line.outcomes.extend(outcome);
+        self.line.outcomes.extend(verdict.outcome);
         if self.notes.len() < TOLD_MAX {
             self.notes
                 .extend(run.notes.iter().map(|note| format!("seed {seed}: {note}")));
         }
         self.failures.extend(Failing::of(&run));
         if is_reported {
-            let path = report_path(job, &self.line.name);
+            let path = report_path(options, &self.line.name);
             report::write(&run, &path)?;
             self.report = Some(path);
         }
@@ -246,9 +218,12 @@ impl Judged {
 }
 
 /// With several files, each report has its file's name behind its own.
-fn report_path(job: &Job, name: &str) -> PathBuf {
-    let path = job.report.unwrap_or(Path::new(report::USUAL_NAME));
-    if job.files.len() == 1 {
+fn report_path(options: &Options, name: &str) -> PathBuf {
+    let path = options
+        .report
+        .as_deref()
+        .unwrap_or(Path::new(report::USUAL_NAME));
+    if options.course.files.len() == 1 {
         return path.to_owned();
     }
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
@@ -256,10 +231,10 @@ fn report_path(job: &Job, name: &str) -> PathBuf {
     path.with_file_name(format!("{stem}-{name}.html"))
 }
 
-fn print(files: &[Judged], job: &Job, out: &mut impl Write) -> Result<(), Fault> {
+fn print(files: &[Judged], options: &Options, out: &mut impl Write) -> Result<(), Fault> {
     let rows: Vec<Row> = files.iter().map(Judged::row).collect();
     for (file, row) in files.iter().zip(&rows) {
-        if !job.json {
+        if !options.json {
             tell(file, out)?;
             continue;
         }
@@ -277,7 +252,7 @@ fn print(files: &[Judged], job: &Job, out: &mut impl Write) -> Result<(), Fault>
         });
         write_json(&told, out)?;
     }
-    if !job.json {
+    if !options.json {
         out.write_all(formats::text(&rows).as_bytes())?;
     }
     Ok(())

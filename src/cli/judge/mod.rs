@@ -20,20 +20,20 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
-use indicatif::{ProgressBar, ProgressStyle};
+use indicatif::ProgressBar;
 use raftarium::judge::Run;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
 
-use super::{Exit, Fault, files, write_json};
+use super::{Exit, Fault, files, work, write_json};
 pub(super) use options::Options;
 use runner::Runner;
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault> {
     options.report.as_deref().map(files::try_out).transpose()?;
     let stop = stop_on_signals()?;
-    if let Some(job) = options.course_job()? {
-        return course::run(&job, &stop, out);
+    if options.course.is_chosen()? {
+        return course::run(options, &stop, out);
     }
     let (mut summary, mut shown) = campaign::run(&mut Runner {
         options,
@@ -76,10 +76,9 @@ fn stop_on_signals() -> io::Result<Arc<AtomicBool>> {
     Ok(stop)
 }
 
-/// A bar of progress, which is cleared when it is dropped.
+/// A run takes seconds, so this bar moves between them too.
 fn bar(template: &str, length: u64) -> ProgressBar {
-    let style = ProgressStyle::with_template(template).expect("the template is good");
-    let progress = ProgressBar::new(length).with_style(style);
+    let progress = work::bar(template, length);
     progress.enable_steady_tick(Duration::from_millis(500));
     progress
 }
@@ -89,19 +88,16 @@ fn unstartable(program: &[OsString], error: &io::Error) -> Fault {
     let file = Path::new(&program[0]);
     let fault = match error.kind() {
         ErrorKind::NotFound if file.is_file() && file.components().count() == 1 => {
-            "write ./ before a program in this folder".into()
+            "write ./ before a program in this folder"
         }
         ErrorKind::NotFound if file.is_file() => {
-            "the interpreter that its first line names is not there".into()
+            "the interpreter that its first line names is not there"
         }
-        ErrorKind::NotFound => "there is no such program".into(),
+        ErrorKind::NotFound => "there is no such program",
         ErrorKind::PermissionDenied => {
-            "it may not be run; make it executable, or write its interpreter before it".into()
+            "it may not be run; make it executable, or write its interpreter before it"
         }
-        _ => files::unread(error).into(),
+        _ => return Fault::file(file, files::unread(error)),
     };
-    Fault::File {
-        file: file.into(),
-        fault,
-    }
+    Fault::file(file, fault)
 }

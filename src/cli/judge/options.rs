@@ -10,7 +10,7 @@ use raftarium::judge::{Allowed, Settings};
 
 use super::course;
 use crate::cli::swarm::seeds;
-use crate::cli::{Fault, SEED_MAX, number_in};
+use crate::cli::{SEED_MAX, number_in};
 
 const SECOND_US: u64 = 1_000_000;
 const WORLD: &str = "The runs";
@@ -38,12 +38,12 @@ pub(in crate::cli) struct Options {
     pub(super) report: Option<PathBuf>,
     /// Number of runs at a time [default: two per core, fewer if the replicas keep the cores busy].
     #[arg(long, value_name = "N", value_parser = number_in(1..=64usize))]
-    threads: Option<usize>,
+    pub(super) threads: Option<usize>,
     /// Print the summary as one JSON value.
     #[arg(long)]
     pub(super) json: bool,
     #[command(flatten)]
-    course: course::Options,
+    pub(super) course: course::TestFiles,
     /// The program, and its arguments.
     #[arg(last = true, required = true, value_name = "PROGRAM")]
     pub(super) program: Vec<OsString>,
@@ -101,25 +101,13 @@ enum Kind {
 }
 
 impl Options {
-    /// What is to be done, if the course's protocol is chosen.
-    pub(super) fn course_job(&self) -> Result<Option<course::Job<'_>>, Fault> {
-        Ok(self.course.files()?.map(|files| course::Job {
-            files,
-            program: &self.program,
-            seeds: (self.seed.is_some() || self.seeds.is_some()).then(|| self.seeds()),
-            wait_us: self.settings(1).wait_us,
-            threads: self.threads,
-            report: self.report.as_deref(),
-            json: self.json,
-        }))
+    pub(super) fn given_seeds(&self) -> Option<Range<u64>> {
+        self.seed.map(|it| it..it + 1).or(self.seeds.clone())
     }
 
     pub(super) fn seeds(&self) -> Range<u64> {
         let usual = if self.lock_step { 1..201 } else { 1..21 };
-        self.seed
-            .map(|it| it..it + 1)
-            .or(self.seeds.clone())
-            .unwrap_or(usual)
+        self.given_seeds().unwrap_or(usual)
     }
 
     /// How many runs to make at a time, if one keeps `hunger` cores busy. Most wait, for the clock or for a pipe.
@@ -204,21 +192,16 @@ fn usual(seed: u64, stretch: u64) -> Settings {
 
 /// Settings as options.
 fn written(settings: &Settings) -> [String; 9] {
-    let Allowed {
-        delay,
-        loss,
-        duplicate,
-        partition,
-        pause,
-        kill,
-    } = settings.allowed;
-    let names = ["delay", "loss", "duplicate", "partition", "pause", "kill"];
-    let kinds = names
-        .into_iter()
-        .zip([delay, loss, duplicate, partition, pause, kill]);
-    let kinds: Vec<&str> = kinds
-        .filter_map(|(name, may)| may.then_some(name))
-        .collect();
+    let may = settings.allowed;
+    let kinds = [
+        ("delay", may.delay),
+        ("loss", may.loss),
+        ("duplicate", may.duplicate),
+        ("partition", may.partition),
+        ("pause", may.pause),
+        ("kill", may.kill),
+    ];
+    let kinds: Vec<&str> = kinds.iter().filter(|it| it.1).map(|it| it.0).collect();
     let only: Vec<String> = settings
         .only
         .iter()

@@ -1,19 +1,18 @@
 //! Makes runs with processes: in real time or in lock-step, and several side by side.
 
 use std::collections::VecDeque;
-use std::ffi::OsString;
-use std::ops::ControlFlow;
+use std::io;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, mpsc};
 use std::time::{Duration, Instant};
-use std::{io, thread};
 
 use raftarium::judge::lock_step::{self, Nodes};
 use raftarium::judge::run::Clock;
 use raftarium::judge::{Judge, Order, Run, Said, Settings};
 
 use super::cluster::Cluster;
-use super::{Fault, Options, system};
+use super::{Fault, Options};
+use crate::cli::work::side_by_side;
 
 /// How often is looked whether a node keeps something.
 const LOOK_US: u64 = 100_000;
@@ -29,34 +28,18 @@ pub(super) struct Runner<'a> {
 }
 
 impl Runner<'_> {
-    /// Makes a run for each of the settings, and hands each to `take` as it ends, until `take` has seen enough. Runs
-    /// that have begun by then still end, so the runs that are made are the first ones, and not the quickest.
+    /// Makes a run for each of the settings, and hands each to `take` as it ends, until `take` returns that it has seen enough.
     pub(super) fn each(
         &self,
         all: impl Iterator<Item = Settings> + Send,
-        mut take: impl FnMut(Settings, Run) -> ControlFlow<()>,
+        mut take: impl FnMut(Settings, Run) -> bool,
     ) -> Result<(), Fault> {
-        let (all, enough) = (Mutex::new(all), AtomicBool::new(false));
-        let next = || {
-            all.lock()
-                .ok()?
-                .next()
-                .filter(|_| !enough.load(Ordering::Relaxed) && self.goes_on())
-        };
-        let made = thread::scope(|scope| {
-            let (sender, results) = mpsc::sync_channel(0);
-            for _ in 0..self.threads {
-                let sender = sender.clone();
-                scope.spawn(move || {
-                    while let Some(settings) = next()
-                        && sender.send((self.one(&settings), settings)).is_ok()
-                    {
-                    }
-                });
-            }
-            drop(sender);
+        let enough = AtomicBool::new(false);
+        let all = all.take_while(|_| !enough.load(Ordering::Relaxed) && self.goes_on());
+        let make = |settings| (self.one(&settings), settings);
+        let made = side_by_side(self.threads, all, make, |results| {
             for (run, settings) in results {
-                if run?.is_some_and(|run| take(settings, run).is_break()) {
+                if run?.is_some_and(|run| take(settings, run)) {
                     enough.store(true, Ordering::Relaxed);
                 }
             }
@@ -70,7 +53,7 @@ impl Runner<'_> {
         let mut runs = Vec::new();
         self.each(all.iter().cloned(), |_, run| {
             runs.push(run);
-            ControlFlow::Continue(())
+            false
         })?;
         Ok(runs)
     }
@@ -85,25 +68,17 @@ impl Runner<'_> {
         let run = if self.options.lock_step {
             self.in_lock_step(settings, &mut cluster)?
         } else {
-            self.in_real_time(settings, &mut cluster)?
+            Some(self.in_real_time(settings, &mut cluster)?)
         };
-        Ok(run.filter(|_| self.goes_on()).map(|(mut run, notes)| {
-            notes
-                .iter()
-                .map(|it| &**it)
-                .chain(system::LIMITS)
-                .for_each(|it| run.note(it));
+        Ok(run.filter(|_| self.goes_on()).map(|mut run| {
+            cluster.close(&mut run);
             run.source = super::options::quoted(&self.options.program);
             run.again = Some(self.options.again(settings));
             run
         }))
     }
 
-    fn in_real_time(
-        &self,
-        settings: &Settings,
-        cluster: &mut Cluster,
-    ) -> io::Result<Option<(Run, Vec<String>)>> {
+    fn in_real_time(&self, settings: &Settings, cluster: &mut Cluster) -> io::Result<Run> {
         let mut settings = settings.clone();
         settings.allowed.pause &= cfg!(unix);
         let mut judge = Judge::new(settings, Clock::Real);
@@ -129,39 +104,33 @@ impl Runner<'_> {
                 judge.look(|node| cluster.keeps(node));
             }
         }
-        let (end_us, notes) = (now_us(), cluster.finish());
+        let end_us = now_us();
+        // Only when the processes have ended are their last lines all there.
+        cluster.finish();
         for (node, said) in cluster.listen(Duration::ZERO) {
             judge.hear(end_us, node, &said);
         }
-        Ok(Some((judge.finish(|| self.goes_on()), notes)))
+        Ok(judge.finish(|| self.goes_on()))
     }
 
-    fn in_lock_step(
-        &self,
-        settings: &Settings,
-        cluster: &mut Cluster,
-    ) -> io::Result<Option<(Run, Vec<String>)>> {
+    fn in_lock_step(&self, settings: &Settings, cluster: &mut Cluster) -> io::Result<Option<Run>> {
         let mut nodes = Processes {
             cluster,
-            program: &self.options.program,
-            stop: &self.stop,
+            runner: self,
             unheard: (0..settings.nodes).map(|_| Unheard::default()).collect(),
             wait: Duration::from_micros(settings.wait_us),
             asked: Instant::now(),
             error: None,
         };
         let run = lock_step::run(settings, &mut nodes);
-        nodes
-            .error
-            .map_or_else(|| Ok(run.zip(Some(cluster.finish()))), Err)
+        nodes.error.map_or(Ok(run), Err)
     }
 }
 
 /// Processes as the nodes of a run in lock-step.
 struct Processes<'a> {
     cluster: &'a mut Cluster,
-    program: &'a [OsString],
-    stop: &'a AtomicBool,
+    runner: &'a Runner<'a>,
     unheard: Vec<Unheard>,
     /// How long `done` may take, and since when it is waited for.
     wait: Duration,
@@ -195,7 +164,7 @@ impl Processes<'_> {
 
 impl Nodes for Processes<'_> {
     fn start(&mut self, node: usize) {
-        if let Err(error) = self.cluster.start(node, self.program) {
+        if let Err(error) = self.cluster.start(node, &self.runner.options.program) {
             self.error = Some(error);
         }
     }
@@ -224,6 +193,6 @@ impl Nodes for Processes<'_> {
     }
 
     fn go_on(&mut self) -> bool {
-        self.error.is_none() && !self.stop.load(Ordering::Relaxed)
+        self.error.is_none() && self.runner.goes_on()
     }
 }

@@ -67,15 +67,10 @@ pub(super) fn run(
     for (node, said) in cluster.listen(LOOK) {
         lock(&switch).step(Input::Said(node, &said), None);
     }
-    let escaped = cluster.finish();
     let Switch { simulator, .. } = switch.into_inner().expect("no thread has panicked");
     Ok(simulator.is_over().then(|| {
         let mut verdict = simulator.verdict();
-        verdict.run.notes.extend(escaped);
-        verdict
-            .run
-            .notes
-            .extend(super::system::LIMITS.map(String::from));
+        cluster.close(&mut verdict.run);
         verdict
     }))
 }

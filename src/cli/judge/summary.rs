@@ -146,22 +146,13 @@ impl Summary {
                 "seed {seed} is undecided: too many requests had no answer"
             )?;
         }
-        let Self {
-            answered,
-            partitions,
-            pauses,
-            kills,
-            states,
-            runs,
-            runs_asked,
-            ..
-        } = self;
+        let (states, runs, runs_asked) = (self.states, self.runs, self.runs_asked);
         writeln!(
             out,
-            "{answered} requests carried out; replicas were cut off {partitions} times, paused {pauses} times, \
-             killed {kills} times"
+            "{} requests carried out; replicas were cut off {} times, paused {} times, killed {} times",
+            self.answered, self.partitions, self.pauses, self.kills
         )?;
-        if *states > 0 {
+        if states > 0 {
             writeln!(
                 out,
                 "{states} steps that the replicas told were held against Raft's rules"
