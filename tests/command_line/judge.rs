@@ -82,7 +82,7 @@ fn an_old_value_is_told_with_the_newer_one() {
     );
     let again = "raftarium judge --seed 1 --stretch 1 --nodes 1 --time 2 --wait 30 -- python3 -c '";
     assert!(said.contains(again), "{said}");
-    assert!(said.contains("1 of 1 runs fails"), "{said}");
+    assert!(said.contains("the run fails"), "{said}");
 }
 
 #[test]

@@ -165,6 +165,8 @@ impl Summary {
             writeln!(out, "to see the run, open {report}")?;
         }
         match self.failures.len() {
+            0 if self.clean && runs == 1 => write!(out, "the run passes")?,
+            1 if runs == 1 => write!(out, "the run fails")?,
             0 if self.clean => write!(out, "all {runs} runs pass")?,
             1 => write!(out, "1 of {runs} runs fails")?,
             failures => write!(out, "{failures} of {runs} runs fail")?,
