@@ -97,7 +97,9 @@ export class RaftStage extends Part {
   /** Where the logs would not fit, it is higher than its host wants: the rest is scrolled. */
   #fit(): void {
     const replicas = this.controller.frame?.view.replicas.length ?? 0;
-    if (replicas > 0 && this.#stage) {
+    // A stage that is hidden, or has no frame yet, is fitted when it is drawn next.
+    this.#fitted = 0;
+    if (replicas > 0 && this.#stage && this.clientWidth > 0) {
       this.#fitted = replicas;
       const frame = this.offsetHeight - this.clientHeight;
       this.style.setProperty("min-height", `${this.#stage.heightFor(replicas) + frame}px`);
