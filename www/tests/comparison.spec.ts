@@ -37,6 +37,7 @@ test("longer timeouts cost time without a leader, and the worst seed can be watc
     MEASURED,
   );
   await expect(part.locator(".counter")).toHaveText(/^60 of 60 worlds · .* events a second/);
+  await expect(part.getByRole("img").first()).toBeInViewport();
   const axe = new AxeBuilder({ page }).include({
     fromShadowDom: ["raft-cluster", "raft-instrument"],
   });
@@ -54,6 +55,7 @@ test("longer timeouts cost time without a leader, and the worst seed can be watc
   await press("Watch the highest of B");
   await expect(cluster.locator("raft-stage")).toBeVisible(MEASURED);
   await expect(cluster).toBeFocused();
+  await expect(cluster.getByRole("button", { name: "Send", exact: true })).toBeInViewport();
   expect(await call(cluster, (it) => it.seed)).toBe(Number(worst?.[1]));
   await goTo(cluster, 300_000 + Number(worst?.[2]) - 1);
   expect((await view(cluster)).leader).toBeUndefined();

@@ -32,6 +32,9 @@ import {
 import { style } from "./raft-comparison.css.js";
 import { csvOf, MEASURES, sideText, verdicts } from "./told.js";
 
+/** A watched run of more events is not played ahead, since that would hold up the page. */
+const SURVEYED_EVENTS_MAX = 30_000;
+
 /** What was measured, with the plan as it was then. */
 interface Results extends Progress {
   readonly plan: Plan;
@@ -202,7 +205,7 @@ export class RaftComparison extends Part {
     const order: CompareOrder = { situation: ground.situation, sides: [...plan.sides] };
     const show = (progress: Progress) => {
       if (!this.results) {
-        void this.updateComplete.then(() => this.#scrollToResults());
+        requestAnimationFrame(() => this.#scrollToResults());
       }
       this.results = { ...progress, plan, ground, order };
     };
@@ -258,11 +261,21 @@ export class RaftComparison extends Part {
       const tree = this.#home?.tree ?? controller.run?.look((world) => world.tree());
       if (controller.open(JSON.stringify(recording))) {
         this.#home = own && tree && { own, tree, guest: controller.run };
+        this.#survey(recording);
         void this.#showRing();
         controller.say(words.watching);
       }
     } catch (error) {
       this.#fail(error);
+    }
+  }
+
+  /** The timeline shows only what was played, and the point of this run lies ahead. */
+  #survey({ shown, end }: Recording): void {
+    this.controller.pause();
+    if (shown && end && end.events <= SURVEYED_EVENTS_MAX) {
+      this.controller.time.jumpTo(end.at_us);
+      this.controller.time.jumpTo(shown.at_us);
     }
   }
 
