@@ -65,7 +65,7 @@ mod log_oracle;
 mod monitor;
 mod nemesis;
 mod run;
-mod shrink;
+pub(crate) mod shrink;
 
 pub use broken::{CHECKED, Failure};
 pub use campaign::{Campaign, MergeError};

@@ -3,9 +3,12 @@
 //! The page runs them in workers (`src/wasm/workers`). They know no clock and no I/O, so the same order gives
 //! the same result, natively and in every browser.
 
+pub mod certainty;
 pub mod compare;
 pub mod follow;
+pub mod past;
 pub mod properties;
+pub mod search;
 pub mod watch;
 
 use serde::de::DeserializeOwned;

@@ -149,4 +149,6 @@ pub use replay::{
 };
 pub use scenario::{action, ratio};
 pub use view::{lease, trace as notice};
+#[doc(hidden)]
+pub use world::story_event;
 pub use world::{Due, Refused, World};

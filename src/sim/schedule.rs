@@ -109,6 +109,13 @@ impl Schedule {
         }
     }
 
+    /// Takes the scenario's actions out.
+    pub(super) fn cancel_timed(&mut self) {
+        self.events
+            .retain(|it| !matches!(it.event, Event::Timed(_)));
+        self.uncover();
+    }
+
     /// Forgets what was cancelled and has come to the top.
     fn uncover(&mut self) {
         while let (Some(first), Some(&cancelled)) = (self.events.peek(), self.cancelled.front())

@@ -1,5 +1,7 @@
 //! The laboratory's instruments.
 
+mod certainty;
 mod compare;
 mod properties;
+mod search;
 mod watch;

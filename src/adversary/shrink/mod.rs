@@ -11,7 +11,7 @@
 //! microsecond. Where the failure needs such things they stay interventions.
 
 mod plan;
-mod simpler;
+pub(crate) mod simpler;
 
 use super::broken::NO_PANIC;
 use super::case::{Case, End};

@@ -154,7 +154,10 @@ fn world_without(
 }
 
 /// The same action among replicas with other numbers; `None` if it was about one that is gone.
-fn renumbered(mut action: Action, new: impl Fn(ReplicaId) -> Option<ReplicaId>) -> Option<Action> {
+pub(crate) fn renumbered(
+    mut action: Action,
+    new: impl Fn(ReplicaId) -> Option<ReplicaId>,
+) -> Option<Action> {
     let id = |id: &mut ReplicaId| new(*id).map(|new| *id = new);
     let one = |target: &mut Target| match target {
         Target::Replica(it) => id(it),

@@ -75,6 +75,15 @@ impl Write {
     }
 }
 
+impl Goal {
+    /// The writes of which it speaks, such as `x=1`.
+    pub fn writes(&self) -> Vec<String> {
+        let mut writes = Vec::new();
+        gather(self, &mut writes);
+        writes.iter().map(|it| it.text.to_string()).collect()
+    }
+}
+
 /// Adds the writes of which a condition speaks.
 pub(super) fn gather(goal: &Goal, writes: &mut Vec<Write>) {
     for text in [&goal.write, &goal.has, &goal.lacks].into_iter().flatten() {

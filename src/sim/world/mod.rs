@@ -2,6 +2,7 @@
 
 mod capture;
 mod flawed;
+mod futures;
 mod lease;
 mod logs;
 mod observers;
@@ -19,7 +20,8 @@ use std::sync::Arc;
 use self::observers::Observers;
 pub use self::refused::Refused;
 use self::servers::place_of;
-pub(super) use self::story::{is_about, story_event};
+pub(super) use self::story::is_about;
+pub use self::story::story_event;
 use super::causality::{CausalGraph, Letter, Tracer};
 use super::client::{ClientInput, Clients};
 use super::footprint::{Footprint, Span};

@@ -68,7 +68,7 @@ impl StoryProgress {
 }
 
 /// The kind of an event, if steps come with it.
-pub(in crate::sim) fn story_event(what: &TraceEvent) -> Option<StoryEvent> {
+pub fn story_event(what: &TraceEvent) -> Option<StoryEvent> {
     Some(match what {
         TraceEvent::ElectionStarted { .. } => StoryEvent::ElectionStarted,
         TraceEvent::LeaderElected { .. } => StoryEvent::LeaderElected,

@@ -10,6 +10,7 @@ pub mod follow;
 pub mod json;
 pub mod judge;
 pub mod replicas;
+pub mod search;
 
 use wasm_bindgen::prelude::*;
 

@@ -1,5 +1,11 @@
 /** What runs inside a worker of the laboratory: `name(order, tell)` tells its progress, and returns its result. */
-import { Followers } from "../../pkg/workers.js";
+import {
+  certainty,
+  Followers,
+  type SearchOrder,
+  type SearchReport,
+  search,
+} from "../../pkg/workers.js";
 import { compare, comparedRuns } from "./compare/jobs.js";
 import type { Reports } from "./follow.js";
 
@@ -15,4 +21,9 @@ export const JOBS = {
     followers ??= new Followers();
     return followers[name](json);
   },
+  search: (
+    { ms_max, ...order }: SearchOrder & { ms_max: number },
+    tell: (report: SearchReport) => void,
+  ) => search(order, ms_max, tell),
+  certainty,
 };

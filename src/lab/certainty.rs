@@ -1,0 +1,246 @@
+//! “Since when was it certain?”: earlier moments are played on with other dice, and the futures that fail are counted.
+//!
+//! This is a sample and no proof: a moment is called certain if all futures tried from it, and from each later
+//! moment, have failed. What was drawn by then stays, such as running timers and the fates of messages in flight.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::past::{OrderError, Past, election_us, within};
+use crate::raft::{ReplicaId, Term};
+use crate::sim::action::Action;
+use crate::sim::notice::TraceEvent;
+use crate::sim::{Goal, Moment, Recording};
+
+/// How many events before the failure the earliest moment is.
+const EVENTS_BACK: u64 = 8_192;
+/// Around so many of the last actions the curve is sampled, since it jumps there.
+const ACTIONS_MAX: usize = 8;
+
+/// Which failure to trace back.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct CertaintyOrder {
+    /// Its shown branch has the failure.
+    pub recording: Recording,
+    /// When it has happened.
+    pub at: Moment,
+    /// What a future must come to, at most an election timeout later than that.
+    pub outcome: CertaintyOutcome,
+    /// How many futures each moment gets.
+    pub futures: u64,
+    /// Whether later actions, the scenario's too, are still done at their times. Otherwise futures are left alone.
+    #[serde(default)]
+    pub keep_actions: bool,
+}
+
+/// What counts as the failure.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum CertaintyOutcome {
+    /// This goal is reached.
+    Goal(Box<Goal>),
+    /// A replica starts an election, and does not win it.
+    LostElection {
+        /// The candidate.
+        replica: ReplicaId,
+        /// The election's term.
+        term: Term,
+    },
+}
+
+/// The curve so far.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct CertaintyReport {
+    /// How many futures were played.
+    pub worlds: u64,
+    /// How many events they had together.
+    pub events: u64,
+    /// How long it has taken. Whoever has a clock fills it in.
+    pub ms: u32,
+    /// The earliest first.
+    pub points: Vec<Likelihood>,
+    /// The moment from which all futures failed. Known only at the end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub certain: Option<Likelihood>,
+}
+
+/// How the futures of one moment went.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Likelihood {
+    /// The moment.
+    pub at: Moment,
+    /// How many were played.
+    pub tried: u64,
+    /// How many of them failed.
+    pub failed: u64,
+}
+
+/// Samples the moments before a failure, the latest first, and tells how it stands after each future.
+///
+/// # Errors
+/// The first fault of the order.
+pub fn certainty(
+    order: &CertaintyOrder,
+    mut tell: impl FnMut(&CertaintyReport),
+) -> Result<CertaintyReport, OrderError> {
+    within("futures", order.futures, 1..=100_000)?;
+    let earliest = Trial::earliest(order)?;
+    let mut report = CertaintyReport::default();
+    let mut moments = earliest.clone().telling_moments()?;
+    while let Some(events) = moments.pop().or_else(|| report.moment_in_doubt()) {
+        let mut start = earliest.clone();
+        start.go_to(events)?;
+        let (at, mut failed) = (Moment::of(&start.past.world), 0);
+        for seed in 1..=order.futures {
+            let mut future = start.clone();
+            failed += u64::from(future.fails(seed));
+            report.worlds += 1;
+            report.events += future.past.world.events() - events;
+            tell(&report);
+        }
+        let (tried, place) = (
+            order.futures,
+            report.points.partition_point(|it| it.at < at),
+        );
+        report
+            .points
+            .insert(place, Likelihood { at, tried, failed });
+    }
+    let certain = report.points.iter().rev();
+    report.certain = certain
+        .take_while(|it| it.failed == it.tried)
+        .last()
+        .copied();
+    Ok(report)
+}
+
+impl CertaintyReport {
+    /// Halves the gap between the last moment with a way out and the next one, down to a single event.
+    fn moment_in_doubt(&self) -> Option<u64> {
+        let open = self.points.iter().rposition(|it| it.failed < it.tried)?;
+        let (from, to) = (self.points[open].at, self.points.get(open + 1)?.at);
+        Some(from.events.midpoint(to.events)).filter(|&it| it > from.events)
+    }
+}
+
+/// A world, and what it has shown of the outcome so far.
+#[derive(Clone)]
+struct Trial<'a> {
+    order: &'a CertaintyOrder,
+    past: Past,
+    has_stood: bool,
+    winner: Option<ReplicaId>,
+}
+
+impl<'a> Trial<'a> {
+    fn earliest(order: &'a CertaintyOrder) -> Result<Self, OrderError> {
+        let begin = |goals, from_us| {
+            let past = Past::new(&order.recording, goals, from_us)?;
+            let mut trial = Self {
+                order,
+                past,
+                has_stood: false,
+                winner: None,
+            };
+            trial.go_to(order.at.events.saturating_sub(EVENTS_BACK))?;
+            Ok(trial)
+        };
+        let plain = begin(Vec::new(), 0)?;
+        match &order.outcome {
+            CertaintyOutcome::Goal(goal) => {
+                begin(vec![(**goal).clone()], plain.past.world.now_us())
+            }
+            CertaintyOutcome::LostElection { .. } => Ok(plain),
+        }
+    }
+
+    /// By their events, in order: an even grid, and both sides of each action.
+    fn telling_moments(mut self) -> Result<Vec<u64>, OrderError> {
+        let (first, last) = (self.past.world.events(), self.order.at.events);
+        let mut acted = Vec::new();
+        for events in first..last {
+            self.past.step()?;
+            let notices = self.past.world.take_notices();
+            if notices
+                .iter()
+                .any(|it| matches!(it.what, TraceEvent::Done { .. }))
+            {
+                acted.push([events, events + 1]);
+            }
+        }
+        let grid = (0..=12).map(|it| first + (last - first) * it / 12);
+        let acted = acted.into_iter().rev().take(ACTIONS_MAX).flatten();
+        let moments: BTreeSet<u64> = grid.chain(acted).collect();
+        Ok(moments.into_iter().collect())
+    }
+
+    fn go_to(&mut self, events: u64) -> Result<(), OrderError> {
+        while self.past.world.events() < events {
+            self.past.step()?;
+            self.is_decided();
+        }
+        Ok(())
+    }
+
+    fn fails(&mut self, seed: u64) -> bool {
+        let Past { world, to_come } = &mut self.past;
+        let end_us = self.order.at.at_us + election_us(world);
+        // The recording's own dice would make all futures alike again.
+        to_come.retain(|it| {
+            it.after_events < self.order.at.events && !matches!(it.action, Action::Reseed { .. })
+        });
+        if !self.order.keep_actions {
+            to_come.clear();
+            world.cancel_timed_actions();
+        }
+        // An earlier event of the same kind is not the one in question.
+        if let CertaintyOutcome::Goal(goal) = &self.order.outcome
+            && goal.event.is_some()
+            && world.events() < self.order.at.events
+        {
+            world.pursue(vec![(**goal).clone()], world.now_us()).ok();
+        }
+        // A world that has stopped refuses, and is judged as it is.
+        world.apply(Action::Reseed { seed }).ok();
+        while !self.is_decided() {
+            let Past { world, to_come } = &mut self.past;
+            if !world.step_until(to_come.front().map_or(end_us, |it| it.at_us)) {
+                let Some(next) = to_come.pop_front() else {
+                    break;
+                };
+                world.advance(next.at_us);
+                // In this future the action may be impossible.
+                world.apply(next.action).ok();
+            }
+        }
+        match self.order.outcome {
+            CertaintyOutcome::Goal(_) => self.is_decided(),
+            CertaintyOutcome::LostElection { replica, .. } => {
+                self.has_stood && self.winner != Some(replica)
+            }
+        }
+    }
+
+    /// Hears what the last event has brought, and returns whether later ones can't change the outcome.
+    fn is_decided(&mut self) -> bool {
+        let notices = self.past.world.take_notices();
+        let CertaintyOutcome::LostElection { replica, term } = self.order.outcome else {
+            return self.past.world.goals().iter().any(|it| it.holds);
+        };
+        for notice in notices {
+            self.has_stood |= notice.what == TraceEvent::ElectionStarted { replica, term };
+            if let TraceEvent::LeaderElected { replica, term: won } = notice.what
+                && won == term
+            {
+                self.winner = Some(replica);
+            }
+        }
+        self.has_stood && self.winner.is_some()
+    }
+}

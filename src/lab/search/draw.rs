@@ -1,0 +1,483 @@
+//! Draws a future, episode by episode, with an eye on the world.
+//!
+//! Blind faults mostly leave a cluster without a quorum, where nothing can go wrong. Raft's hard cases need leaders
+//! that follow one another with the smallest quorums, each cut short at a telling event. The episodes aim at that.
+//! They never look at which rules are broken.
+
+use super::FaultKind;
+use super::future::{Future, Move, Present};
+use crate::kv::{ClientId, Operation};
+use crate::raft::ReplicaId;
+use crate::rng::Pcg32;
+use crate::sim::Goal;
+use crate::sim::action::{Action, Target, UnfinishedWrite};
+use crate::sim::scenario::{ReadMode, StoryEvent};
+use crate::sim::view::{ReplicaView, Status};
+
+pub(super) fn place(dice: &mut Pcg32, count: usize) -> usize {
+    dice.below(u32::try_from(count).unwrap_or(u32::MAX)) as usize
+}
+
+/// Few digits, since a person reads them.
+pub(super) fn other_dice(dice: &mut Pcg32) -> Action {
+    let seed = dice.between(1, 99_999);
+    Action::Reseed { seed }
+}
+
+pub(super) fn future<'a>(present: &'a Present<'a>, dice: &mut Pcg32) -> Future<'a> {
+    let order = present.order;
+    let mut draw = Draw {
+        future: Future::new(present),
+        wanted: order.goal.iter().flat_map(Goal::writes).collect(),
+        written: 0,
+        dice,
+    };
+    let reseed = other_dice(draw.dice);
+    draw.future.act(reseed);
+    // The world may be one step from the edge already, and episodes would first put it in order.
+    if draw.one_in(8) {
+        draw.pause();
+        draw.mishap();
+        draw.future.come_to_rest();
+        return draw.future;
+    }
+    // Each future has only some kinds of episodes, so those come often enough to build on one another (swarm
+    // testing: Groce et al., 2012).
+    let mut episodes: Vec<fn(&mut Draw<'a, '_>)> = vec![
+        |it| it.request(),
+        |it| it.change_members(),
+        |it| it.hold_a_message(),
+        |it| it.ask_the_deposed(),
+        |it| it.mishap(),
+        |it| it.leave_one_behind(),
+    ];
+    episodes.retain(|_| draw.one_in(3));
+    for _ in 0..draw.dice.between(1, order.faults_max / 2 + 2) {
+        if draw.future.is_over() {
+            break;
+        }
+        if episodes.is_empty() || draw.one_in(2) || draw.leader().is_none() && !draw.one_in(4) {
+            draw.elect();
+        }
+        if !episodes.is_empty() {
+            if draw.one_in(2) {
+                draw.pause();
+            }
+            draw.pick(&episodes)(&mut draw);
+        }
+        draw.pause();
+    }
+    if draw.future.faults().next().is_some() {
+        draw.mend();
+    }
+    if draw.one_in(16) {
+        draw.future.wait(order.for_us);
+    }
+    draw.future.come_to_rest();
+    draw.future
+}
+
+struct Draw<'a, 'dice> {
+    future: Future<'a>,
+    dice: &'dice mut Pcg32,
+    /// The writes that the goal speaks of, and that nobody has asked for yet.
+    wanted: Vec<String>,
+    written: u32,
+}
+
+/// The episodes.
+impl Draw<'_, '_> {
+    /// Another replica gets the smallest quorum that could elect it; now and then, any group at all.
+    fn elect(&mut self) {
+        let view = self.future.world.view();
+        let mut running = self.shuffled(view.replicas);
+        running.retain(|it| it.status == Status::Running);
+        running.sort_by_key(|it| Some(it.id) == view.leader);
+        let is_blind = self.one_in(6);
+        let able = running.iter().find_map(|it| quorum_for(it, &running));
+        let group = able.filter(|_| !is_blind).unwrap_or_else(|| self.group());
+        if !self.future.may(FaultKind::Partitions) || self.one_in(8) {
+            self.mend();
+            if let Some(leader) = view.leader.filter(|_| !self.one_in(3)) {
+                self.silence(leader);
+            }
+        } else if view.leader.is_some() || !view.cuts.is_empty() || self.one_in(2) {
+            self.split(&group);
+        }
+        let is_hurried = !self.one_in(if view.protocol.check_quorum { 2 } else { 16 });
+        self.await_leader(is_hurried.then_some(group[0]));
+    }
+
+    /// A client asks the leader, which may just have lost its followers.
+    fn request(&mut self) {
+        if self.one_in(4) {
+            self.narrow();
+        }
+        let leader = self.leader();
+        if self.written == 0 || self.one_in(2) {
+            self.write(leader);
+        } else {
+            self.read(leader);
+        }
+    }
+
+    /// One voter more or less; or any voters, with the rest as learners.
+    fn change_members(&mut self) {
+        let view = self.future.world.view();
+        let Some(leader) = view.replicas.iter().find(|it| Some(it.id) == view.leader) else {
+            return;
+        };
+        let (mut voters, mut learners) = (leader.membership.voters.clone(), Vec::new());
+        let someone = self.replica();
+        if self.one_in(if voters.len() < view.replicas.len() {
+            2
+        } else {
+            6
+        }) {
+            voters = self.group();
+            learners.extend(
+                view.replicas
+                    .iter()
+                    .map(|it| it.id)
+                    .filter(|it| !voters.contains(it)),
+            );
+        } else if voters.contains(&someone) {
+            voters.retain(|&it| it != someone);
+        } else {
+            voters.push(someone);
+        }
+        voters.sort_unstable();
+        if self
+            .future
+            .act(Action::ChangeMembership { voters, learners })
+            && !self.one_in(3)
+        {
+            self.narrow();
+        }
+    }
+
+    /// A message to the leader, or from it, is overtaken by those of a write.
+    fn hold_a_message(&mut self) {
+        let leader = self.leader();
+        let ends = vec![leader.unwrap_or_else(|| self.replica()), self.replica()];
+        let ends = self.shuffled(ends);
+        let (from, to) = (ends[0].into(), ends[1].into());
+        let settle_us = self.future.present.settle_us;
+        let for_us = self.dice.between(1, 4) * settle_us.next_multiple_of(10_000);
+        if self.future.act(Action::HoldNext { from, to, for_us }) {
+            self.pause();
+            self.write(leader);
+            if self.one_in(2) {
+                self.future.wait(for_us);
+            }
+        }
+    }
+
+    /// The leader is cut off, and is then asked for what its successor has written (thesis §6.4).
+    fn ask_the_deposed(&mut self) {
+        let Some(old) = self.leader() else { return };
+        if self.one_in(2) {
+            self.slow_down(old);
+        }
+        self.future.wait(self.future.present.settle_us);
+        let next = self.replica();
+        let to = Some(next.into());
+        let hands_over = self.one_in(2) && self.future.act(Action::TransferLeadership { to });
+        if hands_over {
+            self.await_event(StoryEvent::ElectionStarted);
+        }
+        let replica = old.into();
+        if self.future.act(Action::Isolate { replica }) {
+            // A timer that is run out by hand would excuse a stale read by lease.
+            let is_hurried = !hands_over && next != old && self.drift_ppm().is_none();
+            self.await_leader(is_hurried.then_some(next));
+            self.write(self.leader());
+            self.await_event(StoryEvent::Answered);
+            self.read(Some(old));
+            self.await_event(StoryEvent::Answered);
+        }
+    }
+
+    /// A replica misses a write, and comes back to a leader that has a snapshot, or that hands over to it.
+    fn leave_one_behind(&mut self) {
+        let behind = self.replica();
+        self.mend();
+        self.silence(behind);
+        self.write(self.leader());
+        self.await_event(StoryEvent::Answered);
+        if let Some(replica) = self.leader().map(Target::from).filter(|_| self.one_in(2)) {
+            self.future.act(Action::TakeSnapshot { replica });
+        }
+        self.mend();
+        if self.one_in(3) {
+            let to = Some(behind.into());
+            self.future.act(Action::TransferLeadership { to });
+        }
+    }
+
+    /// Any single fault, or the end of all.
+    fn mishap(&mut self) {
+        let kinds = &self.future.present.order.faults;
+        if kinds.is_empty() || self.one_in(6) {
+            return self.mend();
+        }
+        let id = self.replica();
+        let (replica, to, flip) = (id.into(), self.replica().into(), self.one_in(2));
+        let action = match self.pick(kinds) {
+            FaultKind::Crashes => {
+                let write = self.pick(&[
+                    UnfinishedWrite::Lost,
+                    UnfinishedWrite::Torn,
+                    UnfinishedWrite::Kept,
+                ]);
+                Action::Crash { replica, write }
+            }
+            FaultKind::Pauses => Action::Pause { replica },
+            FaultKind::Partitions => Action::Cut {
+                from: replica,
+                to,
+                both: flip,
+            },
+            FaultKind::Messages => {
+                let flying = self.future.world.messages().map(|it| it.id).collect();
+                match self.shuffled(flying).pop() {
+                    Some(message) if flip => Action::Drop { message },
+                    Some(message) => Action::Duplicate { message },
+                    None => return,
+                }
+            }
+            FaultKind::Timeouts => {
+                // Two candidates at once.
+                if flip {
+                    self.future.act(Action::TimeOut { replica: to });
+                }
+                Action::TimeOut { replica }
+            }
+            FaultKind::Clocks => {
+                let rate_ppm = self.pick(&[100_000, 500_000, 2_000_000]);
+                Action::SetClock {
+                    replica: id,
+                    rate_ppm,
+                }
+            }
+            FaultKind::Membership => return self.change_members(),
+            FaultKind::Transfers => Action::TransferLeadership { to: Some(to) },
+            FaultKind::Snapshots => Action::TakeSnapshot { replica },
+            FaultKind::Disks if flip => Action::ForgetVote { replica },
+            FaultKind::Disks => Action::LoseEntries { replica, count: 1 },
+        };
+        if self.future.act(action) && self.one_in(2) {
+            self.future.act(Action::Restart { replica });
+        }
+    }
+}
+
+/// What episodes are made of.
+impl Draw<'_, '_> {
+    fn pause(&mut self) {
+        let present = self.future.present;
+        match self.dice.below(6) {
+            0 | 1 => {}
+            2 | 3 => self.await_event(StoryEvent::Committed),
+            4 => self.future.wait(self.dice.between(1, 4 * present.hop_us)),
+            _ => self.future.wait(present.settle_us),
+        }
+    }
+
+    fn await_event(&mut self, event: StoryEvent) {
+        self.future
+            .wait_for(Some(event), self.future.present.settle_us);
+    }
+
+    fn await_leader(&mut self, hurried: Option<ReplicaId>) {
+        let (present, until) = (self.future.present, Some(StoryEvent::LeaderElected));
+        let us = 3 * present.election_us;
+        let Some(id) = hurried.filter(|_| self.future.may(FaultKind::Timeouts)) else {
+            self.future.wait_for(until, us);
+            return;
+        };
+        // The first try may only teach the candidate the newest term.
+        for _ in 0..2 {
+            self.future.act(Action::TimeOut { replica: id.into() });
+            if self.future.wait_for(until, 6 * present.hop_us) {
+                // With more patience this move also works where shrinking leaves the timer alone.
+                self.future.moves.pop();
+                self.future.moves.push(Move::Wait { us, until });
+                return;
+            }
+        }
+    }
+
+    fn write(&mut self, at: Option<ReplicaId>) {
+        self.written += 1;
+        let wanted = std::mem::take(&mut self.wanted);
+        self.wanted = self.shuffled(wanted);
+        let write = self.wanted.pop();
+        // Another key than goals usually name, so that none of their writes is made twice.
+        let key = if self.future.present.order.goal.is_some() {
+            "k"
+        } else {
+            "x"
+        };
+        let write = write.unwrap_or_else(|| format!("{key}={}", self.written));
+        let (key, value) = write.split_once('=').unwrap_or((&write, ""));
+        let (key, value) = (key.into(), value.into());
+        self.ask(at, Operation::Put { key, value }, None);
+    }
+
+    /// Reads what was written last. A client may ask for a read beside the log, whatever the cluster's habit is.
+    fn read(&mut self, at: Option<ReplicaId>) {
+        let key = self.future.moves.iter().rev().find_map(|it| match it {
+            Move::Do(Action::Request { operation, .. }) => Some(operation.key()),
+            _ => None,
+        });
+        let key = key.unwrap_or("x").into();
+        let by_index =
+            self.future.world.view().protocol.reads == ReadMode::Log {} && !self.one_in(4);
+        let reads = by_index.then_some(ReadMode::ReadIndex { followers: false });
+        self.ask(at, Operation::Get { key }, reads);
+    }
+
+    fn ask(&mut self, at: Option<ReplicaId>, operation: Operation, reads: Option<ReadMode>) {
+        let clients = self.future.world.view().clients;
+        let idle = clients.iter().find(|it| it.current.is_none() && !it.away);
+        let client = idle.map_or(ClientId(1), |it| it.id);
+        if let Some(id) = at.filter(|_| idle.is_some_and(|it| it.believed_leader != at)) {
+            let replica = id.into();
+            self.future.act(Action::Mislead { client, replica });
+        }
+        let client = Some(client);
+        self.future.act(Action::Request {
+            client,
+            operation,
+            reads,
+        });
+    }
+
+    /// Takes a replica out by any means that the order allows.
+    fn silence(&mut self, id: ReplicaId) {
+        let replica = id.into();
+        let means = vec![
+            Action::Isolate { replica },
+            Action::crash(id),
+            Action::Pause { replica },
+        ];
+        self.shuffled(means)
+            .into_iter()
+            .any(|it| self.future.act(it));
+    }
+
+    /// Leaves the leader with half of the replicas, or fewer.
+    fn narrow(&mut self) {
+        let Some(leader) = self.leader() else { return };
+        let mut group = self.everybody();
+        group.sort_by_key(|&it| it != leader);
+        group.truncate(1 + place(self.dice, group.len().div_ceil(2)));
+        self.split(&group);
+    }
+
+    fn split(&mut self, group: &[ReplicaId]) {
+        let all = self
+            .future
+            .world
+            .scenario()
+            .all_replicas()
+            .map(|id| (id, Target::from(id)));
+        let mut groups = vec![Vec::new(), Vec::new()];
+        for (id, replica) in all {
+            groups[usize::from(!group.contains(&id))].push(replica);
+        }
+        let is_all = groups[1].is_empty();
+        self.future.act(if is_all {
+            Action::HealAll {}
+        } else {
+            Action::Partition { groups }
+        });
+    }
+
+    /// Mostly as far as leases allow for: beyond that a stale read is nobody's fault, but a goal may ask for one.
+    fn slow_down(&mut self, replica: ReplicaId) {
+        let Some(drift_ppm) = self.drift_ppm() else {
+            return;
+        };
+        let replicas = self.future.world.view().replicas;
+        let fastest_ppm = replicas.iter().map(|it| it.clock_rate_ppm).max();
+        let allowed = fastest_ppm.unwrap_or(0).div_ceil(10_000 + drift_ppm / 100) + 1;
+        let rate_ppm = 10_000 * if self.one_in(4) { 10 } else { allowed };
+        self.future.act(Action::SetClock { replica, rate_ppm });
+    }
+
+    fn mend(&mut self) {
+        let view = self.future.world.view();
+        if !view.cuts.is_empty() || !view.clogs.is_empty() {
+            self.future.act(Action::HealAll {});
+        }
+        for it in view.replicas {
+            let replica = it.id.into();
+            match it.status {
+                Status::Running => false,
+                Status::Paused => self.future.act(Action::Resume { replica }),
+                Status::Crashed => self.future.act(Action::Restart { replica }),
+            };
+        }
+    }
+
+    fn leader(&self) -> Option<ReplicaId> {
+        self.future.world.view().leader
+    }
+
+    /// `None` unless reads are served by lease.
+    fn drift_ppm(&self) -> Option<u32> {
+        match self.future.world.view().protocol.reads {
+            ReadMode::Lease { drift_ppm } => Some(drift_ppm),
+            _ => None,
+        }
+    }
+
+    fn everybody(&mut self) -> Vec<ReplicaId> {
+        self.shuffled(self.future.world.scenario().all_replicas().collect())
+    }
+
+    fn replica(&mut self) -> ReplicaId {
+        self.everybody()[0]
+    }
+
+    fn group(&mut self) -> Vec<ReplicaId> {
+        let mut group = self.everybody();
+        group.truncate(1 + place(self.dice, group.len()));
+        group
+    }
+
+    fn one_in(&mut self, times: u32) -> bool {
+        self.dice.below(times) == 0
+    }
+
+    fn pick<T: Copy>(&mut self, items: &[T]) -> T {
+        items[place(self.dice, items.len())]
+    }
+
+    fn shuffled<T>(&mut self, mut items: Vec<T>) -> Vec<T> {
+        for last in (1..items.len()).rev() {
+            items.swap(last, place(self.dice, last + 1));
+        }
+        items
+    }
+}
+
+/// The candidate, and the first of `running` whose logs let them vote for it (§5.4.1), up to a quorum of the
+/// candidate's own configuration.
+fn quorum_for(candidate: &ReplicaView, running: &[ReplicaView]) -> Option<Vec<ReplicaId>> {
+    let end = |it: &ReplicaView| (it.log.terms.last().copied(), it.log.last_index);
+    let halves = [&candidate.membership.voters, &candidate.membership.outgoing];
+    let votes = |id| halves.iter().any(|it| it.contains(&id));
+    let mut willing = running
+        .iter()
+        .filter(|it| it.id != candidate.id && votes(it.id) && end(it) <= end(candidate));
+    let mut group = vec![votes(candidate.id).then_some(candidate.id)?];
+    for half in halves.iter().filter(|it| !it.is_empty()) {
+        while 2 * half.iter().filter(|it| group.contains(it)).count() <= half.len() {
+            group.push(willing.next()?.id);
+        }
+    }
+    Some(group)
+}

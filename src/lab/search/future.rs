@@ -1,0 +1,211 @@
+//! One future: the moves made in it, and whether it has come to what is sought.
+
+use super::{FaultKind, SearchOrder};
+use crate::lab::past::{Past, election_us};
+use crate::sim::action::Action;
+use crate::sim::lease::Voided;
+use crate::sim::notice::{Stuck, TraceEvent};
+use crate::sim::property::NO_STALE_READ;
+use crate::sim::scenario::StoryEvent;
+use crate::sim::view::LinkView;
+use crate::sim::{Recorder, World, story_event};
+
+/// A future of a very busy world ends early, so that there is time for others.
+const EVENTS_MAX: u64 = 200_000;
+
+/// What all futures of a search begin with.
+pub(super) struct Present<'a> {
+    pub(super) world: World,
+    pub(super) order: &'a SearchOrder,
+    /// A message's way, and the write that it causes.
+    pub(super) hop_us: u64,
+    /// Enough for a leader to reach its followers and commit.
+    pub(super) settle_us: u64,
+    pub(super) election_us: u64,
+    cuts: Vec<LinkView>,
+    /// The recording has later actions. Only an action of its own, at once, takes a future to a branch without them.
+    must_branch: bool,
+}
+
+impl<'a> Present<'a> {
+    pub(super) fn new(Past { world, to_come }: Past, order: &'a SearchOrder) -> Self {
+        let (view, scenario) = (world.view(), world.scenario());
+        let hop_us = world.hop_us() + 1;
+        let heartbeat_us = u64::from(view.timing.heartbeat_ticks) * scenario.timing.tick_us;
+        Self {
+            hop_us,
+            settle_us: heartbeat_us + 8 * hop_us,
+            election_us: election_us(&world),
+            cuts: view.cuts,
+            must_branch: !to_come.is_empty(),
+            order,
+            world,
+        }
+    }
+}
+
+/// A step on the way. Moves wait for events and not for times, so that they still fit when shrinking has left out
+/// an earlier move.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Move {
+    Do(Action),
+    /// Time passes: `us` of it, or up to the very event if that comes sooner.
+    Wait {
+        us: u64,
+        until: Option<StoryEvent>,
+    },
+}
+
+#[derive(Clone)]
+pub(super) struct Future<'a> {
+    pub(super) present: &'a Present<'a>,
+    pub(super) world: Recorder,
+    pub(super) moves: Vec<Move>,
+    pub(super) seen: Vec<StoryEvent>,
+    /// A broken property of which only a notice tells, since it stops no world.
+    noticed: Option<&'static str>,
+}
+
+impl<'a> Future<'a> {
+    pub(super) fn new(present: &'a Present<'a>) -> Self {
+        Self {
+            present,
+            world: Recorder::new(present.world.clone()),
+            moves: Vec::new(),
+            seen: Vec::new(),
+            noticed: None,
+        }
+    }
+
+    pub(super) fn events(&self) -> u64 {
+        self.world.events() - self.present.world.events()
+    }
+
+    pub(super) fn faults(&self) -> impl Iterator<Item = FaultKind> {
+        let done = self.world.interventions().iter();
+        done.filter_map(|it| FaultKind::of(&it.action))
+    }
+
+    /// The property that has stopped the world, or else one that broke in this future.
+    pub(super) fn property(&self) -> Option<&'static str> {
+        let new = self.world.broken().get(self.present.world.broken().len());
+        let broken = self.world.violation().or(new);
+        broken.map(|it| it.property().name).or(self.noticed)
+    }
+
+    pub(super) fn is_found(&self) -> bool {
+        match self.world.goals().first() {
+            Some(goal) => goal.holds,
+            None => self.property().is_some(),
+        }
+    }
+
+    fn end_us(&self) -> u64 {
+        self.present.world.now_us() + self.present.order.for_us
+    }
+
+    pub(super) fn is_over(&self) -> bool {
+        let is_spent = self.world.now_us() >= self.end_us() || self.events() >= EVENTS_MAX;
+        is_spent || self.world.violation().is_some() || self.is_found()
+    }
+
+    pub(super) fn may(&self, kind: FaultKind) -> bool {
+        let order = self.present.order;
+        order.faults.contains(&kind) && (self.faults().count() as u64) < order.faults_max
+    }
+
+    /// Returns whether the order and the world allow it.
+    pub(super) fn act(&mut self, action: Action) -> bool {
+        // A refusal is asked for first: goals would count the attempt, which no recording holds.
+        let is_done = !self.is_over()
+            && FaultKind::of(&action).is_none_or(|kind| self.may(kind))
+            && !self.world.is_due(&action)
+            && self.world.refusal(&action).is_none()
+            && self.world.apply(action.clone()).is_ok();
+        if is_done {
+            self.moves.push(Move::Do(action));
+            self.hear(None);
+        }
+        is_done
+    }
+
+    pub(super) fn wait(&mut self, us: u64) {
+        self.wait_for(None, us);
+    }
+
+    /// Returns whether the event came.
+    pub(super) fn wait_for(&mut self, until: Option<StoryEvent>, us: u64) -> bool {
+        if self.present.must_branch && self.moves.is_empty() {
+            self.act(Action::Reseed { seed: 1 });
+        }
+        if self.is_over() {
+            return false;
+        }
+        self.moves.push(Move::Wait { us, until });
+        let until_us = self.end_us().min(self.world.now_us() + us);
+        while self.world.step_until(until_us) {
+            let came = self.hear(until);
+            if came || self.is_over() {
+                return came;
+            }
+        }
+        self.world.advance(until_us);
+        false
+    }
+
+    /// Time passes until the cluster has nothing left to do: from then on only heartbeats would follow.
+    pub(super) fn come_to_rest(&mut self) {
+        let mut us = self.present.settle_us;
+        while !self.is_over() {
+            self.wait(us);
+            let view = self.world.view();
+            let waited_us = view.now_us.saturating_sub(self.present.settle_us);
+            let mut asked = view.clients.iter().filter_map(|it| it.current.as_ref());
+            if view.leader.is_some() && asked.all(|it| it.since_us > waited_us) {
+                return;
+            }
+            us *= 2;
+        }
+    }
+
+    fn hear(&mut self, awaited: Option<StoryEvent>) -> bool {
+        let mut came = false;
+        for notice in self.world.take_notices() {
+            if let Some(event) = story_event(&notice.what) {
+                came |= awaited == Some(event);
+                if !self.seen.contains(&event) {
+                    self.seen.push(event);
+                }
+            }
+            // Where a clock has voided the lease, the protocol has kept its word.
+            if let TraceEvent::StaleRead {
+                voided_by: Voided::Flaw {},
+                ..
+            } = notice.what
+            {
+                self.noticed = Some(NO_STALE_READ.name);
+            }
+            if let TraceEvent::Stuck { what, since_us, .. } = notice.what
+                && self.was_left_in_peace(since_us)
+            {
+                self.noticed = Some(match what {
+                    Stuck::Election { .. } => "leader-emerges",
+                    Stuck::Commit { .. } | Stuck::Request { .. } => "requests-answered",
+                    Stuck::Change { .. } => "joint-left",
+                });
+            }
+        }
+        came
+    }
+
+    /// Raft promises progress only once the faults are over (§5.6). To hold it up by ever new ones, or by links
+    /// that stay cut, is no find.
+    fn was_left_in_peace(&self, since_us: u64) -> bool {
+        let half_time_us = since_us.midpoint(self.world.now_us());
+        let last = self.world.interventions().last();
+        let cuts = self.world.view().cuts;
+        self.present.order.goal.is_none()
+            && last.is_none_or(|it| it.at_us <= half_time_us)
+            && cuts.iter().all(|it| self.present.cuts.contains(it))
+    }
+}

@@ -1,0 +1,195 @@
+//! From a future that has found something to the one with the fewest actions.
+//!
+//! Leaving moves out gets stuck where each remaining one is needed, though a shorter way exists: with other dice a
+//! timer may run out by itself, and a new find may take another road altogether. So random variations follow.
+
+use super::draw::{self, other_dice, place};
+use super::future::{Future, Move};
+use super::{Find, SearchReport};
+use crate::adversary::shrink::simpler::renumbered;
+use crate::raft::ReplicaId;
+use crate::rng::Pcg32;
+use crate::sim::Moment;
+use crate::sim::action::Action;
+
+/// Shrinking ends when this many events for each action left have brought no shorter way.
+const PATIENCE_EVENTS: u64 = 60_000;
+
+pub(super) fn shrink(
+    found: Future<'_>,
+    dice: &mut Pcg32,
+    report: &mut SearchReport,
+    mut go_on: impl FnMut(&SearchReport) -> bool,
+) {
+    report.shrinking = true;
+    report.find = Some(Find {
+        interventions: found.world.interventions().into(),
+        at: Moment::of(&found.world),
+        property: found.property(),
+        actions_before: cost(&found).0,
+        worlds: report.worlds,
+    });
+    if go_on(report) {
+        let shortened = report.events;
+        Shrinker {
+            best: found,
+            shortened,
+            dice,
+            report,
+            go_on: &mut go_on,
+        }
+        .run();
+    }
+    report.shrinking = false;
+}
+
+/// Fewer actions first, then less to watch.
+fn cost(future: &Future<'_>) -> (usize, u64) {
+    (future.world.interventions().len(), future.events())
+}
+
+/// Its functions return `None` once `go_on` has said no.
+struct Shrinker<'a, 'b> {
+    best: Future<'a>,
+    /// How many events the search had played when the way last lost an action.
+    shortened: u64,
+    dice: &'b mut Pcg32,
+    report: &'b mut SearchReport,
+    go_on: &'b mut dyn FnMut(&SearchReport) -> bool,
+}
+
+impl<'a> Shrinker<'a, '_> {
+    fn run(&mut self) -> Option<()> {
+        let mut current = self.pruned(self.best.clone())?;
+        while self.report.events - self.shortened
+            < PATIENCE_EVENTS * cost(&self.best).0.min(12) as u64
+        {
+            let is_new = self.dice.below(4) == 0;
+            let next = if is_new {
+                let drawn = draw::future(self.best.present, self.dice);
+                self.weigh(drawn)?
+            } else {
+                let moves = self.varied(current.moves.clone());
+                self.play(&moves)?
+            };
+            if !next.is_found() {
+                continue;
+            }
+            let is_promising = is_new || cost(&next).0 < cost(&current).0;
+            let next = if is_promising {
+                self.pruned(next)?
+            } else {
+                next
+            };
+            // An equally long way is taken too: its neighbours are other ones.
+            if cost(&next).0 <= cost(&current).0 {
+                current = next;
+            }
+        }
+        self.pruned(self.best.clone()).map(drop)
+    }
+
+    /// Leaves out pieces, the large ones first (delta debugging: Zeller and Hildebrandt, 2002).
+    fn pruned(&mut self, mut future: Future<'a>) -> Option<Future<'a>> {
+        let mut piece = (future.moves.len() / 2).max(3);
+        while piece > 0 {
+            let (before, mut start) = (future.moves.len(), 0);
+            while start + piece <= future.moves.len() {
+                let mut fewer = future.moves.clone();
+                fewer.drain(start..start + piece);
+                let next = self.play(&fewer)?;
+                if next.is_found()
+                    && cost(&next) <= cost(&future)
+                    && next.moves.len() < future.moves.len()
+                {
+                    future = next;
+                } else {
+                    start += (piece / 2).max(1);
+                }
+            }
+            if piece > 1 || future.moves.len() == before {
+                piece = piece * 2 / 3;
+            }
+        }
+        Some(future)
+    }
+
+    fn varied(&mut self, mut moves: Vec<Move>) -> Vec<Move> {
+        let present = self.best.present;
+        let dice = &mut *self.dice;
+        for _ in 0..dice.between(1, 3) {
+            if moves.is_empty() {
+                break;
+            }
+            let at = place(dice, moves.len());
+            let us_max =
+                [present.hop_us * 3, present.settle_us, present.election_us][place(dice, 3)];
+            let wait = Move::Wait {
+                us: dice.between(1, us_max),
+                until: None,
+            };
+            match dice.below(6) {
+                0 | 1 => drop(moves.remove(at)),
+                2 => moves[at] = wait,
+                3 => moves.swap(at, at.saturating_sub(1)),
+                4 => {
+                    moves.retain(|it| !matches!(it, Move::Do(Action::Reseed { .. })));
+                    moves.insert(0, Move::Do(other_dice(dice)));
+                }
+                _ => {
+                    let all: Vec<_> = present.world.scenario().all_replicas().collect();
+                    swap_replicas(&mut moves, [(); 2].map(|()| all[place(dice, all.len())]));
+                }
+            }
+        }
+        moves
+    }
+
+    fn play(&mut self, moves: &[Move]) -> Option<Future<'a>> {
+        let mut future = Future::new(self.best.present);
+        for step in moves {
+            match *step {
+                Move::Do(ref action) => future.act(action.clone()),
+                Move::Wait { us, until } => future.wait_for(until, us),
+            };
+        }
+        future.wait(future.present.settle_us);
+        self.weigh(future)
+    }
+
+    /// Counts a future, and keeps it if it is the best so far.
+    fn weigh(&mut self, future: Future<'a>) -> Option<Future<'a>> {
+        self.report.count(&future);
+        if future.is_found() && cost(&future) < cost(&self.best) {
+            if cost(&future).0 < cost(&self.best).0 {
+                self.shortened = self.report.events;
+            }
+            let find = self.report.find.as_mut()?;
+            find.interventions = future.world.interventions().into();
+            find.at = Moment::of(&future.world);
+            find.property = future.property();
+            self.best = future.clone();
+        }
+        (self.go_on)(self.report).then_some(future)
+    }
+}
+
+/// Two replicas change parts. Then the one whose timer runs out first anyway may be the one that has to lead.
+fn swap_replicas(moves: &mut [Move], [one, other]: [ReplicaId; 2]) {
+    let swapped = |id| {
+        Some(if id == one {
+            other
+        } else if id == other {
+            one
+        } else {
+            id
+        })
+    };
+    for step in moves {
+        if let Move::Do(action) = step
+            && let Some(new) = renumbered(action.clone(), swapped)
+        {
+            *action = new;
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! Searching from a moment: finds are real, short and within the order, and correct Raft has none.
+
+use raftarium::lab::read;
+use raftarium::lab::search::{FaultKind, Find, SearchOrder, SearchReport, search};
+use raftarium::sim::scenario::{Scenario, demonstrations};
+use raftarium::sim::view::RoleKind;
+use raftarium::sim::{Goal, Moment, Recording, World};
+use serde_json::{Value, json};
+
+fn order(recording: &Value) -> SearchOrder {
+    let faults =
+        "crashes pauses partitions messages timeouts clocks membership transfers snapshots";
+    let order = json!({
+        "recording": recording, "from": { "events": 0, "at_us": 0 }, "seed": 1,
+        "faults": faults.split(' ').collect::<Vec<_>>(), "faults_max": 12, "for_us": 10_000_000,
+    });
+    read(&order.to_string()).unwrap()
+}
+
+fn in_world(scenario: Scenario) -> SearchOrder {
+    order(&json!(Recording::untouched(scenario)))
+}
+
+fn asking(goal: &str) -> SearchOrder {
+    let goal = Some(Goal::from_json(goal).unwrap());
+    SearchOrder {
+        goal,
+        ..in_world(Scenario::default())
+    }
+}
+
+/// The worlds of the demonstrations without their actions, and how many those were.
+fn flawed() -> impl Iterator<Item = (&'static str, Scenario, usize)> {
+    demonstrations().iter().take(27).map(|shipped| {
+        let mut scenario = shipped.scenario();
+        let actions = std::mem::take(&mut scenario.actions).len();
+        (shipped.name, scenario, actions)
+    })
+}
+
+fn within(order: &SearchOrder, worlds: u64) -> SearchReport {
+    search(order, |it| it.worlds < worlds).unwrap()
+}
+
+fn replayed(order: &SearchOrder, find: &Find) -> World {
+    let mut recording = order.recording.clone();
+    recording
+        .interventions
+        .retain(|it| it.after_events < order.from.events);
+    recording.interventions.extend(find.interventions.clone());
+    let world = recording.replay(find.at.events).unwrap();
+    assert_eq!(Moment::of(&world), find.at);
+    world
+}
+
+#[test]
+fn each_older_flaw_is_found_by_a_way_no_longer_than_its_demonstration() {
+    for (name, scenario, known) in flawed() {
+        let order = in_world(scenario);
+        let is_short = |find: &Find| find.interventions.len() <= known;
+        let report = search(&order, |it| {
+            it.events < 10_000_000 && !it.find.as_ref().is_some_and(is_short)
+        });
+        let find = report.unwrap().find.filter(is_short).expect(name);
+        let mut world = replayed(&order, &find);
+        let last = format!(
+            "{:?}",
+            world
+                .take_notices()
+                .iter()
+                .rev()
+                .take(3)
+                .collect::<Vec<_>>()
+        );
+        match world.violation() {
+            Some(violation) => assert_eq!(Some(violation.property().name), find.property),
+            None => assert!(
+                last.contains("Stuck") || last.contains("StaleRead"),
+                "{name}: {last}"
+            ),
+        }
+    }
+}
+
+#[test]
+fn the_same_worlds_without_their_flaws_have_no_find() {
+    for (name, scenario, _) in flawed() {
+        let order = in_world(Scenario {
+            flaw: None,
+            ..scenario
+        });
+        assert_eq!(within(&order, 40).find, None, "{name}");
+    }
+}
+
+#[test]
+fn two_replicas_can_lead_but_in_different_terms() {
+    let order = asking(r#"{"all":[{"replica":2,"is":"leader"},{"replica":4,"is":"leader"}]}"#);
+    let report = within(&order, 600);
+    assert_eq!(
+        report,
+        within(&order, 600),
+        "the same order, the same result"
+    );
+    let view = replayed(&order, &report.find.unwrap()).view();
+    let (two, four) = (&view.replicas[1], &view.replicas[3]);
+    assert_eq!([two.role, four.role], [RoleKind::Leader; 2]);
+    assert_ne!(two.term, four.term);
+}
+
+#[test]
+fn an_acknowledged_write_leaves_its_majority_only_on_disks_that_lose_it() {
+    let mut order =
+        asking(r#"{"all":[{"write":"y=7","acknowledged":true},{"write":"y=7","on":2}]}"#);
+    order.faults = vec![FaultKind::Partitions, FaultKind::Timeouts];
+    let report = within(&order, 100);
+    assert_eq!(report.find, None);
+    assert!(
+        report.parts.iter().all(|it| (1..100).contains(it)),
+        "{report:?}"
+    );
+    assert!(report.never.contains(&"No members changed."));
+    assert!(!report.never.contains(&"No leader was elected."));
+    order.faults.push(FaultKind::Disks);
+    let report = search(&order, |it| it.find.is_none() && it.worlds < 20_000);
+    assert!(report.unwrap().find.is_some());
+}
+
+#[test]
+fn futures_keep_to_the_kinds_the_number_and_the_length_ordered() {
+    let mut order = asking(r#"{"running":3}"#);
+    (order.faults, order.faults_max) = (vec![FaultKind::Pauses], 1);
+    assert_eq!(within(&order, 200).find, None);
+    (order.faults_max, order.for_us) = (2, 400_000);
+    let find = within(&order, 1_000).find.unwrap();
+    let kinds = find
+        .interventions
+        .iter()
+        .map(|it| FaultKind::of(&it.action));
+    assert_eq!(kinds.collect::<Vec<_>>(), [Some(FaultKind::Pauses); 2]);
+    let mut early = asking(r#"{"leaders":1}"#);
+    early.for_us = 10_000;
+    assert_eq!(within(&early, 200).find, None);
+}
+
+#[test]
+fn a_find_leaves_a_branch_with_later_actions_at_the_moment_of_the_order() {
+    let mut order = asking(r#"{"leaders":1}"#);
+    order.from = Moment::of(&order.recording.replay(10).unwrap());
+    assert_eq!(within(&order, 50).find.unwrap().interventions, []);
+    let at_us = order.recording.replay(20).unwrap().now_us();
+    let later = json!([{ "after_events": 20, "at_us": at_us, "action": { "heal_all": {} } }]);
+    order.recording.interventions = read(&later.to_string()).unwrap();
+    let find = within(&order, 50).find.unwrap();
+    assert_eq!(find.interventions[0].after_events, 10);
+    assert!(replayed(&order, &find).view().leader.is_some());
+}
+
+#[test]
+fn a_faulty_order_names_its_field() {
+    let told = |order| search(&order, |_| false).unwrap_err().to_string();
+    assert_eq!(
+        told(asking(r#"{"leader":9}"#)),
+        "goal: leader: there is no replica 9, only 1 to 5"
+    );
+    let order = SearchOrder {
+        for_us: 0,
+        ..asking("{}")
+    };
+    assert_eq!(told(order), "for_us: must be 1 to 3600000000, not 0");
+}
