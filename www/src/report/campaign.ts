@@ -1,7 +1,6 @@
 /** All runs that were made together: a stroke for each, a long red one if it failed. */
 import { css, html } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };
-import { fit, setFont, textWidth, write } from "../stage/paint/canvas-text.js";
 import { count, say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
 import { canvasStyle, Drawn, type Sheet } from "./drawn.js";
@@ -66,7 +65,8 @@ export class ReportCampaign extends Drawn {
         @pointerleave=${this.#leave} @blur=${this.#leave} @click=${this.#point}></canvas>`;
   }
 
-  protected draw({ ctx, theme, width }: Sheet): void {
+  protected draw({ brush, width }: Sheet): void {
+    const { ctx, theme } = brush;
     const pitch = this.#pitch;
     for (const isFailed of [false, true]) {
       const w = Math.max(isFailed ? 3 : 0, Math.min(8, pitch * 0.55));
@@ -78,11 +78,10 @@ export class ReportCampaign extends Drawn {
       }
     }
     const x = (this.#current + 0.5) * pitch;
-    ctx.fillStyle = theme.ink;
-    ctx.fill(new Path2D(`M${x} 33l6 9h-12z`));
-    setFont(ctx, theme.font, 13);
-    const text = fit(ctx, this.#text, Math.max(x, width - x) - 12);
-    write(ctx, text, x < width / 2 ? x + 12 : x - 12 - textWidth(ctx, text), 38, 13);
+    brush.shape("M0 0l6 9h-12z", x, 33).fill(theme.ink);
+    brush.font(x < width / 2 ? "left" : "right", 400, 13);
+    const room = Math.max(x, width - x) - 12;
+    brush.text(this.#text, x < width / 2 ? x + 12 : x - 12, 38, theme.ink, room);
   }
 
   #point({ offsetX, type }: MouseEvent): void {

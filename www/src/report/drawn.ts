@@ -1,6 +1,7 @@
 /** What the parts of a report share. */
 import { css, LitElement, type PropertyDeclarations } from "lit";
 import type { Span } from "../core/time/scale.js";
+import { Brush } from "../stage/paint/brush.js";
 import { readTheme, type Theme } from "../stage/paint/palette.js";
 import type { Causes } from "./model/causes.js";
 import type { Lanes } from "./model/lanes.js";
@@ -47,11 +48,9 @@ export abstract class ReportPart extends LitElement {
 
 /** A canvas that is ready to be drawn on, in CSS pixels. */
 export interface Sheet {
-  readonly ctx: CanvasRenderingContext2D;
-  readonly theme: Theme;
+  readonly brush: Brush;
   readonly width: number;
   readonly height: number;
-  readonly scale: number;
 }
 
 export const canvasStyle = css`
@@ -117,7 +116,7 @@ export abstract class Drawn extends ReportPart {
     ctx.clearRect(0, 0, across, down);
     ctx.save();
     ctx.scale(scale, scale);
-    this.draw({ ctx, theme: this.#theme, width, height, scale });
+    this.draw({ brush: new Brush(ctx, this.#theme), width, height });
     ctx.restore();
   }
 }

@@ -3,7 +3,6 @@ import { css, html, type PropertyValues } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };
 import { FOLLOWING } from "../core/log-window.js";
 import { BackPainter } from "../stage/paint/back.js";
-import { Brush } from "../stage/paint/brush.js";
 import { type Layout, planStage } from "../stage/paint/layout.js";
 import { drawReplicas } from "../stage/paint/world/replicas.js";
 import { say } from "../text/say.js";
@@ -75,7 +74,7 @@ export class ReportStage extends Drawn {
       <canvas role="img" aria-label=${told.join("; ")} @click=${this.#click}></canvas>`;
   }
 
-  protected draw({ ctx, theme, width, height }: Sheet): void {
+  protected draw({ brush, width, height }: Sheet): void {
     const { lanes } = this;
     const { cursorUs, picked } = this.look;
     const { view, logs } = momentOf(lanes, cursorUs);
@@ -100,7 +99,6 @@ export class ReportStage extends Drawn {
       jumps: 0,
     };
     this.#layout = layout;
-    const brush = new Brush(ctx, theme);
     this.#back.draw(brush, layout, picture);
     drawReplicas(brush, layout, view.replicas, cursorUs);
   }

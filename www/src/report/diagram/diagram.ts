@@ -94,7 +94,7 @@ export class ReportDiagram extends Drawn {
   }
 
   protected draw(sheet: Sheet): void {
-    const scroller = sheet.ctx.canvas.parentElement;
+    const scroller = sheet.brush.ctx.canvas.parentElement;
     if (!this.#rows || !scroller) {
       return;
     }

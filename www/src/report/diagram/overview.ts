@@ -2,7 +2,6 @@
 import { css, html } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { momentAt, moved, shareOf } from "../../core/time/scale.js";
-import { setFont, textWidth, write } from "../../stage/paint/canvas-text.js";
 import { termPaint } from "../../stage/paint/palette.js";
 import { shared } from "../../ui/shared.css.js";
 import { canvasStyle, Drawn, type Sheet } from "../drawn.js";
@@ -35,14 +34,13 @@ export class ReportOverview extends Drawn {
       @pointerdown=${this.#point} @pointermove=${this.#point} @keydown=${this.#key}></canvas>`;
   }
 
-  protected draw({ ctx, theme, width, height }: Sheet): void {
+  protected draw({ brush, width, height }: Sheet): void {
+    const { theme } = brush;
     const { run, reigns } = this.lanes;
     const whole = wholeSpan(run);
     const x = (us: number) => shareOf(whole, us) * width;
-    const fill = (colour: string, from: number, to: number, y = 0, h = height) => {
-      ctx.fillStyle = colour;
-      ctx.fillRect(from, y, Math.max(1, to - from), h);
-    };
+    const fill = (colour: string, from: number, to: number, y = 0, h = height) =>
+      brush.bar(from, y, Math.max(1, to - from), h, colour);
     for (const { from_us, until_us } of run.faults) {
       fill(theme.danger.tint, x(from_us), x(until_us));
     }
@@ -54,7 +52,7 @@ export class ReportOverview extends Drawn {
       fill(theme.rim, from, to, height, -high(all));
       fill(theme.danger.edge, from, to, height, -high(lost));
     }
-    setFont(ctx, theme.font, 11, 700);
+    brush.font("left", 700, 11);
     for (const { node, term, from_us, to_us, outdated_us = to_us } of reigns) {
       const paint = termPaint(theme, term);
       const name = this.lanes.name(node);
@@ -62,10 +60,9 @@ export class ReportOverview extends Drawn {
       // One that only believes it goes on below its successor.
       fill(paint.fill, x(outdated_us), x(to_us), 3 + REIGN, outdated_us < to_us ? 3 : 0);
       const text = [`★ ${name}`, name].find(
-        (it) => textWidth(ctx, it) + 5 < x(outdated_us) - x(from_us),
+        (it) => brush.width(it) + 5 < x(outdated_us) - x(from_us),
       );
-      ctx.fillStyle = paint.ink;
-      write(ctx, text ?? "", x(from_us) + 3, 2 + REIGN / 2, 11);
+      brush.text(text ?? "", x(from_us) + 3, 2 + REIGN / 2, paint.ink);
     }
     const { span, cursorUs } = this.look;
     fill(theme.accent.edge, x(cursorUs), x(cursorUs));
@@ -73,11 +70,7 @@ export class ReportOverview extends Drawn {
       fill(theme.danger.edge, x(run.failure.at_us) - 1.5, x(run.failure.at_us) + 1.5);
     }
     const [from, to] = [Math.max(1, x(span.from_us) - 3), Math.min(width - 1, x(span.to_us) + 3)];
-    ctx.beginPath();
-    ctx.roundRect(from, 1, to - from, height - 2, 5);
-    ctx.lineWidth = 2;
-    ctx.strokeStyle = theme.accent.edge;
-    ctx.stroke();
+    brush.box(from, 1, to - from, height - 2, 5).stroke(theme.accent.edge, 2);
   }
 
   /** The messages in each bar; without any, the operations and lines. */

@@ -1,6 +1,7 @@
 /** One picture of the diagram: where moments and lanes are in it, simple shapes, and what was drawn where. */
 import { momentAt, shareOf } from "../../core/time/scale.js";
-import { setFont, textWidth, write } from "../../stage/paint/canvas-text.js";
+import type { Brush } from "../../stage/paint/brush.js";
+import { setFont } from "../../stage/paint/canvas-text.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
 import type { Theme } from "../../stage/paint/palette.js";
 import type { Look, Sheet } from "../drawn.js";
@@ -22,21 +23,17 @@ export class Pen {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
+  readonly #brush: Brush;
   readonly #boxes: [Thing, Rect][] = [];
   /** Each from one corner of its rectangle to the opposite one. */
   readonly #strokes: [Thing, Rect][] = [];
   readonly #taken: Rect[] = [];
   #size = 12;
 
-  constructor(
-    { ctx, theme, width, height }: Sheet,
-    lanes: Lanes,
-    look: Look,
-    rows: Rows,
-    top: number,
-  ) {
-    this.ctx = ctx;
-    this.theme = theme;
+  constructor({ brush, width, height }: Sheet, lanes: Lanes, look: Look, rows: Rows, top: number) {
+    this.#brush = brush;
+    this.ctx = brush.ctx;
+    this.theme = brush.theme;
     this.lanes = lanes;
     this.look = look;
     this.rows = rows;
@@ -75,18 +72,20 @@ export class Pen {
     return this.look.picked?.kind === kind && this.look.picked.at === at;
   }
 
-  font(size: number, weight: 400 | 700 = 400, family = this.theme.font): void {
+  font(size: number, weight: 400 | 700 = 400, family?: string): void {
     this.#size = size;
-    setFont(this.ctx, family, size, weight);
+    this.#brush.font("left", weight, size);
+    if (family) {
+      setFont(this.ctx, family, size, weight);
+    }
   }
 
   width(text: string): number {
-    return textWidth(this.ctx, text);
+    return this.#brush.width(text);
   }
 
   text(text: string, x: number, y: number, colour: string): void {
-    this.ctx.fillStyle = colour;
-    write(this.ctx, text, x, y, this.#size);
+    this.#brush.text(text, x, y, colour);
   }
 
   /** A text that is legible over lines. */
@@ -127,21 +126,17 @@ export class Pen {
     return text !== undefined;
   }
 
-  box({ x, y, w, h }: Rect, fill?: string, edge?: string, radius = 4, dash: number[] = []): void {
-    const { ctx } = this;
+  box({ x, y, w, h }: Rect, fill?: string, edge?: string, radius = 4, dash?: number[]): void {
     if (w < 4) {
-      ctx.fillStyle = edge ?? fill ?? "";
-      ctx.fillRect(x, y, w, h);
+      this.#brush.bar(x, y, w, h, edge ?? fill ?? "");
       return;
     }
-    ctx.beginPath();
-    ctx.roundRect(x, y, w, h, radius);
+    const figure = this.#brush.box(x, y, w, h, radius);
     if (fill) {
-      ctx.fillStyle = fill;
-      ctx.fill();
+      figure.fill(fill);
     }
     if (edge) {
-      this.#stroke(edge, fill ? 1 : 2.5, dash);
+      figure.stroke(edge, fill ? 1 : 2.5, dash);
     }
   }
 
@@ -150,26 +145,12 @@ export class Pen {
     this.box({ x: x - 2, y: y - 2, w: w + 4, h: h + 4 }, undefined, this.theme.accent.edge, 6);
   }
 
-  line(
-    x: number,
-    y: number,
-    toX: number,
-    toY: number,
-    colour: string,
-    width = 1,
-    dash: number[] = [],
-  ): void {
-    this.ctx.beginPath();
-    this.ctx.moveTo(x, y);
-    this.ctx.lineTo(toX, toY);
-    this.#stroke(colour, width, dash);
+  line(x: number, y: number, toX: number, toY: number, colour: string, width = 1, dash?: number[]) {
+    this.#brush.line(x, y, toX, toY).stroke(colour, width, dash);
   }
 
   dot(x: number, y: number, r: number, colour: string): void {
-    this.ctx.beginPath();
-    this.ctx.arc(x, y, r, 0, 2 * Math.PI);
-    this.ctx.fillStyle = colour;
-    this.ctx.fill();
+    this.#brush.circle(x, y, r).fill(colour);
   }
 
   /** A thing can be hit in a box. */
@@ -200,18 +181,5 @@ export class Pen {
 
   #around(text: string, x: number, y: number): Rect {
     return { x: x - 3, y: y - this.#size / 2 - 1, w: this.width(text) + 6, h: this.#size + 2 };
-  }
-
-  #stroke(colour: string, width: number, dash: number[]): void {
-    const { ctx } = this;
-    ctx.strokeStyle = colour;
-    ctx.lineWidth = width;
-    if (dash.length > 0) {
-      ctx.setLineDash(dash);
-      ctx.stroke();
-      ctx.setLineDash([]);
-    } else {
-      ctx.stroke();
-    }
   }
 }

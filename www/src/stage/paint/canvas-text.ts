@@ -105,20 +105,6 @@ export function fitEnds(ctx: CanvasRenderingContext2D, text: string, room: numbe
   return fit(ctx, text, room);
 }
 
-/**
- * Draws text whose capitals are centred on `y`; x is where `textAlign` says. The
- * font's size is needed because a canvas can't be asked for it as a number.
- */
-export function write(
-  ctx: CanvasRenderingContext2D,
-  text: string,
-  x: number,
-  y: number,
-  size: number,
-): void {
-  ctx.fillText(text, x, y + size * 0.36);
-}
-
 /** The fonts have changed: nothing that was measured holds any more. */
 export function forgetTexts(): void {
   faces.clear();
