@@ -120,6 +120,7 @@ fn of_a_store_the_latest_run_is_read() {
     files.extend(
         [
             "txn/2025/history.edn",
+            "txn/latest/history.edn",
             "lin-kv/2026/independent/9/history.edn",
         ]
         .map(|it| file(it, "{:process 0 :type :invoke :f :read}")),

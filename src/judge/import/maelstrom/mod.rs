@@ -32,7 +32,12 @@ pub(super) fn latest(names: &[String]) -> Option<&str> {
             .or(it.strip_suffix("history.edn"))
     });
     let folders = marks.filter(|it| it.is_empty() || it.ends_with('/'));
-    folders.max_by_key(|it| (!it.contains("independent/"), it.rsplit('/').nth(1)))
+    folders.max_by_key(|it| {
+        // In a store that was zipped or copied, each workload's link `latest` has become a folder.
+        let name = it.rsplit('/').nth(1);
+        let is_link = matches!(name, Some("latest" | "current"));
+        (!it.contains("independent/"), !is_link, name)
+    })
 }
 
 /// Whether a file of a store tells of the run in this folder.
