@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use super::run::{Entry, Failure, Role, State, Step};
 use super::seconds;
 use log::Log;
-use told::Told;
+use told::StateUpdate;
 pub(super) use told::read;
 
 /// So many states and entries are kept.
@@ -116,7 +116,12 @@ impl Watch {
     }
 
     /// Takes a step. Returns the new state if it is one, and whether Raft allows the step.
-    pub(super) fn tell(&mut self, node: usize, at_us: u64, told: Told) -> (Option<State>, Verdict) {
+    pub(super) fn tell(
+        &mut self,
+        node: usize,
+        at_us: u64,
+        told: StateUpdate,
+    ) -> (Option<State>, Verdict) {
         let replica = &mut self.replicas[node];
         let is_first = replica.state.is_none();
         let old = replica.state.clone().unwrap_or_default();

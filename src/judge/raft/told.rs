@@ -10,7 +10,7 @@ const COMMAND_BYTES_MAX: usize = 120;
 
 /// What a line tells. What it leaves out is as it was.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(in crate::judge) struct Told {
+pub(in crate::judge) struct StateUpdate {
     pub(super) term: Option<u64>,
     pub(super) role: Option<Role>,
     #[expect(
@@ -26,7 +26,7 @@ pub(in crate::judge) struct Told {
 ///
 /// # Errors
 /// Which field is wrong.
-pub(in crate::judge) fn read(line: &str, names: &[String]) -> Result<Option<Told>, String> {
+pub(in crate::judge) fn read(line: &str, names: &[String]) -> Result<Option<StateUpdate>, String> {
     let is_ours = |&at: &usize| line[at + 1..].trim_start().starts_with("\"raft\"");
     let Some(at) = line.find('{').filter(is_ours) else {
         return Ok(None);
@@ -44,7 +44,7 @@ pub(in crate::judge) fn read(line: &str, names: &[String]) -> Result<Option<Told
     let Some(fields) = json["raft"].as_object() else {
         return Ok(None);
     };
-    let told = Told {
+    let told = StateUpdate {
         term: number(fields, "term")?,
         role: field(fields, "role").map(role).transpose()?,
         vote: field(fields, "vote")
@@ -53,7 +53,7 @@ pub(in crate::judge) fn read(line: &str, names: &[String]) -> Result<Option<Told
         commit: number(fields, "commit")?,
         log: log(fields)?,
     };
-    Ok(Some(told).filter(|told| *told != Told::default()))
+    Ok(Some(told).filter(|told| *told != StateUpdate::default()))
 }
 
 /// Go writes the names of fields with a capital.
