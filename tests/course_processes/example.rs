@@ -1,4 +1,4 @@
-//! The examples as programs, for tests and benchmarks.
+//! The examples as programs, for tests.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
