@@ -115,7 +115,8 @@
 //! - [`kv`]: the state machine that the protocol replicates, and its client sessions.
 //! - [`rng`]: the one source of chance.
 //! - [`flaw`]: rules that can be broken on purpose.
-//! - `list`, `map`: a list and a map whose clones share what they have in common.
+//! - `list`, `map`: a list and a map whose clones share what they have in common. `directory` holds the
+//!   chunks of the list and of the log.
 //!
 //! # Pipelining and retries
 //!
@@ -144,6 +145,7 @@
 
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
+mod directory;
 pub mod flaw;
 pub mod kv;
 #[doc(hidden)]

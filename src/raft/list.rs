@@ -4,32 +4,24 @@
 //! was committed. Lists like these grow at their end, now and then lose some of their beginning,
 //! and are otherwise never changed. So most of
 //! one stands in chunks that are shared for good, and most chunks stand in blocks that are
-//! shared too: a clone of a list of a hundred thousand items copies a few dozen pointers and
+//! shared too: a clone of a list of a hundred thousand items copies one pointer and
 //! less than a chunk of items.
 
 use std::sync::Arc;
 
+use crate::directory::Directory;
+
 /// So many items make a chunk.
 const CHUNK_LEN: usize = 64;
-/// So many chunks make a block.
-const BLOCK_LEN: usize = 64;
-
-type Chunk<T> = Arc<[T]>;
-type Block<T> = Arc<[Chunk<T>]>;
 
 /// A list that changes at its ends only. Cloning it costs next to nothing.
 ///
-/// Its items are those of the chunks in `front`, in `blocks` and in `back`, then `rest`.
+/// Its items are those of the chunks in `full`, then `rest`.
 #[derive(Clone, Debug)]
 pub struct SharedList<T> {
     /// How many items at the beginning of the first chunk are gone: less than a chunk.
     skip: usize,
-    /// What is left of a block whose beginning is gone: less than a block.
-    front: Vec<Chunk<T>>,
-    /// Full blocks of full chunks, never changed again.
-    blocks: Vec<Block<T>>,
-    /// Full chunks that do not fill a block.
-    back: Vec<Chunk<T>>,
+    full: Directory<Arc<[T]>>,
     /// Items that do not fill a chunk.
     rest: Vec<T>,
 }
@@ -38,9 +30,7 @@ impl<T> Default for SharedList<T> {
     fn default() -> Self {
         Self {
             skip: 0,
-            front: Vec::new(),
-            blocks: Vec::new(),
-            back: Vec::new(),
+            full: Directory::default(),
             rest: Vec::new(),
         }
     }
@@ -48,13 +38,6 @@ impl<T> Default for SharedList<T> {
 
 impl<T: Eq> PartialEq for SharedList<T> {
     fn eq(&self, other: &Self) -> bool {
-        if self.skip == other.skip && self.front.len() == other.front.len() {
-            // What is shared is the same without a look at it.
-            return self.front == other.front
-                && self.blocks == other.blocks
-                && self.back == other.back
-                && self.rest == other.rest;
-        }
         self.len() == other.len() && self.iter_from(0).eq(other.iter_from(0))
     }
 }
@@ -63,40 +46,22 @@ impl<T: Eq> Eq for SharedList<T> {}
 
 impl<T> SharedList<T> {
     pub fn len(&self) -> usize {
-        self.chunks() * CHUNK_LEN + self.rest.len() - self.skip
+        self.full.len() * CHUNK_LEN + self.rest.len() - self.skip
     }
 
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// How many full chunks there are.
-    fn chunks(&self) -> usize {
-        self.front.len() + self.blocks.len() * BLOCK_LEN + self.back.len()
-    }
-
-    fn chunk(&self, number: usize) -> Option<&Chunk<T>> {
-        let Some(after_front) = number.checked_sub(self.front.len()) else {
-            return self.front.get(number);
-        };
-        match self.blocks.get(after_front / BLOCK_LEN) {
-            Some(block) => block.get(after_front % BLOCK_LEN),
-            None => self.back.get(after_front - self.blocks.len() * BLOCK_LEN),
-        }
-    }
-
     pub fn get(&self, place: usize) -> Option<&T> {
         let place = place.checked_add(self.skip)?;
-        match self.chunk(place / CHUNK_LEN) {
+        match self.full.get(place / CHUNK_LEN) {
             Some(chunk) => chunk.get(place % CHUNK_LEN),
-            None => self.rest.get(place - self.chunks() * CHUNK_LEN),
+            None => self.rest.get(place - self.full.len() * CHUNK_LEN),
         }
     }
 
     pub fn last(&self) -> Option<&T> {
-        if self.rest.len() > self.skip {
-            return self.rest.last();
-        }
         self.get(self.len().checked_sub(1)?)
     }
 
@@ -122,12 +87,8 @@ impl<T> SharedList<T> {
 
     pub fn push(&mut self, item: T) {
         self.rest.push(item);
-        if self.rest.len() < CHUNK_LEN {
-            return;
-        }
-        self.back.push(self.rest.drain(..).collect());
-        if self.back.len() == BLOCK_LEN {
-            self.blocks.push(self.back.drain(..).collect());
+        if self.rest.len() == CHUNK_LEN {
+            self.full.push(self.rest.drain(..).collect());
         }
     }
 
@@ -135,34 +96,15 @@ impl<T> SharedList<T> {
     /// dropped part of its first chunk.
     pub fn drop_front(&mut self, count: usize) {
         let gone = count.min(self.len()) + self.skip;
-        let whole = (gone / CHUNK_LEN).min(self.chunks());
-        self.drop_chunks(whole);
+        let whole = (gone / CHUNK_LEN).min(self.full.len());
+        self.full.drop_front(whole);
         let gone = gone - whole * CHUNK_LEN;
-        if self.chunks() == 0 {
+        if self.full.len() == 0 {
             // The rest is copied by a clone anyway.
             self.rest.drain(..gone);
             self.skip = 0;
         } else {
             self.skip = gone;
-        }
-    }
-
-    /// Drops the first `whole` chunks.
-    fn drop_chunks(&mut self, whole: usize) {
-        let of_front = whole.min(self.front.len());
-        self.front.drain(..of_front);
-        let after_front = whole - of_front;
-        let blocks = (after_front / BLOCK_LEN).min(self.blocks.len());
-        self.blocks.drain(..blocks);
-        let left = after_front - blocks * BLOCK_LEN;
-        if left == 0 {
-            return;
-        }
-        if self.blocks.is_empty() {
-            self.back.drain(..left);
-        } else {
-            // A block would hold on to what is gone of it.
-            self.front = self.blocks.remove(0)[left..].to_vec();
         }
     }
 }
@@ -172,6 +114,7 @@ mod tests {
     use std::collections::VecDeque;
 
     use super::*;
+    use crate::directory::BLOCK_LEN;
     use crate::rng::Pcg32;
 
     const WHOLE: usize = CHUNK_LEN * BLOCK_LEN;
@@ -278,10 +221,19 @@ mod tests {
     fn a_clone_shares_the_blocks_and_chunks_and_goes_its_own_way() {
         let one = list(3 * WHOLE + 1_000);
         let mut other = one.clone();
-        assert!(Arc::ptr_eq(&one.blocks[2], &other.blocks[2]));
+        let chunk =
+            |list: &SharedList<usize>, place| std::ptr::from_ref(list.full.get(place).unwrap());
+        assert_eq!(chunk(&one, 2 * BLOCK_LEN), chunk(&other, 2 * BLOCK_LEN));
         other.drop_front(WHOLE + 300);
-        assert!(Arc::ptr_eq(&one.blocks[2], &other.blocks[0]));
-        assert!(Arc::ptr_eq(&one.blocks[1][63], other.front.last().unwrap()));
+        let gone = (WHOLE + 300) / CHUNK_LEN;
+        assert_eq!(
+            chunk(&one, 2 * BLOCK_LEN),
+            chunk(&other, 2 * BLOCK_LEN - gone)
+        );
+        assert!(Arc::ptr_eq(
+            one.full.get(gone).unwrap(),
+            other.full.get(0).unwrap()
+        ));
         let mut one = one;
         one.push(7);
         other.push(8);

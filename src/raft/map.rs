@@ -5,7 +5,7 @@
 //! the pairs stand in order in small chunks: a clone copies a pointer to each, and who changes a
 //! pair copies its chunk, if a clone has it too.
 //!
-//! The crates for this (`imbl`, `rpds`) were looked at: they do more, with a dozen times the
+//! The crates for this (`imbl`, `rpds`) do more, with a dozen times the
 //! code, and make the wasm larger.
 
 use std::borrow::Borrow;
@@ -72,15 +72,11 @@ impl<K, V> SharedMap<K, V> {
 
     /// From that place of that chunk on, which may be behind its last pair.
     fn iter_at(&self, chunk: usize, place: usize) -> Iter<'_, K, V> {
-        let (first, later) = self.chunks.get(chunk..).map_or((None, &[][..]), |chunks| {
-            chunks
-                .split_first()
-                .map_or((None, &[][..]), |(it, rest)| (Some(it), rest))
-        });
-        let here = first.map_or(&[][..], |chunk| &chunk[place..]);
+        let mut later = self.chunks[chunk..].iter();
+        let here = later.next().map_or(&[][..], |chunk| &chunk[place..]);
         Iter {
             here: here.iter(),
-            later: later.iter(),
+            later,
             left: self.len,
         }
     }
@@ -111,16 +107,13 @@ impl<K: Ord, V> SharedMap<K, V> {
     }
 
     /// All pairs from this key on, in order.
-    pub fn iter_from<'a, Q: Ord + ?Sized>(
+    pub fn iter_from<'a>(
         &'a self,
-        key: &Q,
-    ) -> impl Iterator<Item = (&'a K, &'a V)> + use<'a, K, V, Q>
-    where
-        K: Borrow<Q>,
-    {
+        key: &K,
+    ) -> impl Iterator<Item = (&'a K, &'a V)> + use<'a, K, V> {
         let (chunk, place) = self.find(key);
         let mut pairs = self.iter_at(chunk, place.unwrap_or_else(|place| place));
-        // How many are left, nobody has counted.
+        // This hides the iterator's length, which is right only from the first pair on.
         std::iter::from_fn(move || pairs.next())
     }
 }

@@ -15,13 +15,6 @@ pub(super) struct Sessions {
     fingerprint: u64,
 }
 
-impl Sessions {
-    /// How many clients it knows.
-    pub(super) fn len(&self) -> usize {
-        self.clients.len()
-    }
-}
-
 /// An open session of a client: by it the store knows what it has done already.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OpenSession<'s> {
@@ -143,12 +136,7 @@ impl Sessions {
     /// # Errors
     /// If it is not: what to answer instead.
     pub(super) fn admit(&mut self, command: &Command, sessions_max: u32) -> Result<(), Answer> {
-        let &Command {
-            client,
-            session,
-            sequence,
-            ..
-        } = command;
+        let (client, session, sequence) = (command.client, command.session, command.sequence);
         let room = self.number_open() < sessions_max;
         let known = self.clients.get(&client);
         if let Some(known) = known
@@ -177,12 +165,7 @@ impl Sessions {
     /// Keeps the answer to a command that has been applied. It takes the place of
     /// the one before: the client would not have gone on without that.
     pub(super) fn keep(&mut self, command: &Command, answer: Answer, log_time_us: u64) {
-        let &Command {
-            client,
-            session,
-            sequence,
-            ..
-        } = command;
+        let (client, session, sequence) = (command.client, command.session, command.sequence);
         let open = Session {
             sequence,
             answer,

@@ -46,7 +46,7 @@ impl Store {
 
     /// About how many bytes of memory it takes.
     pub fn weight(&self) -> u64 {
-        self.bytes + (self.len() as u64 + self.sessions.len() as u64) * PAIR_BYTES
+        self.bytes + (self.len() as u64 + self.sessions.clients().len() as u64) * PAIR_BYTES
     }
 
     /// Applies the next command of the log, and says what its client is to be told.

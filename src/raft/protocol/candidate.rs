@@ -34,9 +34,8 @@ impl Candidate {
     /// Asks all voters that have not answered for their vote.
     pub(super) fn request_votes(&self, purpose: VotePurpose, core: &Core, effects: &mut Effects) {
         let last_log = core.durable.log.last();
-        for peer in core.membership().members() {
-            let answered = self.votes.contains(&peer) || self.denials.contains(&peer);
-            if core.membership().votes(peer) && !answered {
+        for peer in core.membership().all_voters() {
+            if !self.votes.contains(&peer) && !self.denials.contains(&peer) {
                 core.send(peer, Body::RequestVote { last_log, purpose }, effects);
             }
         }

@@ -52,8 +52,9 @@ use super::incoming::{Chunk, IncomingSnapshot};
 use super::role::Role;
 use super::rules;
 use super::types::entries::Entries;
+use super::types::entry::Entry;
 use super::types::ids::{Position, ReplicaId};
-use super::types::message::{Body, Entry};
+use super::types::message::Body;
 
 /// The replicas that said, since a leader was last heard of, that their logs are newer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

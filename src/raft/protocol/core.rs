@@ -13,9 +13,10 @@ use super::rules;
 use super::types::config::{Config, Settings};
 use super::types::durable::{Durable, SNAPSHOT_BYTES_MAX, Snapshot, VoteWrite};
 use super::types::entries::Entries;
+use super::types::entry::{Entry, Payload};
 use super::types::ids::{LogIndex, Position, ReplicaId, Term};
 use super::types::membership::Membership;
-use super::types::message::{Body, Entry, Message, Payload};
+use super::types::message::{Body, Message};
 use super::types::news::ProposalNews;
 use crate::flaw::{Flaw, Flaws};
 use crate::rng::Pcg32;
@@ -74,7 +75,7 @@ impl Core {
             undecided: VecDeque::new(),
             rng,
         };
-        core.find_memberships();
+        core.find_memberships(core.commit_index);
         core.reset_election_timer();
         core
     }
@@ -249,11 +250,7 @@ impl Core {
         self.durable.log.extend(new);
         // A configuration takes effect at once (§6).
         if new.may_have_memberships() {
-            for entry in new {
-                if let Payload::Membership(membership) = &entry.payload {
-                    self.memberships.push((entry.index, Arc::clone(membership)));
-                }
-            }
+            self.find_memberships(after);
         }
         let end = self.durable.log.last_index().next();
         join(&mut effects.write.append, after.next()..end);
@@ -268,7 +265,7 @@ impl Core {
         self.durable.log.truncate_after(after);
         let rolled_back = !self.breaks(Flaw::ChangeNotRolledBack); // flaw
         if !rolled_back && self.memberships.iter().any(|(index, _)| *index > after) {
-            effects.note_broken(Flaw::ChangeNotRolledBack, Rightly::Otherwise {}); // flaw
+            effects.note_flaw(Flaw::ChangeNotRolledBack); // flaw
         }
         if rolled_back {
             // The first configuration comes from before the log. It stays even if a flaw cuts into the snapshot.
@@ -291,13 +288,13 @@ impl Core {
         self.compact_log(through, effects);
         if self.breaks(Flaw::SnapshotDropsTail) {
             if self.durable.log.last_index() > base.0 {
-                effects.note_broken(Flaw::SnapshotDropsTail, Rightly::Otherwise {}); // flaw
+                effects.note_flaw(Flaw::SnapshotDropsTail); // flaw
             }
             self.durable.log.truncate_after(base.0); // flaw
             effects.write.truncate_after = Some(base.0); // flaw
         }
         self.memberships = vec![base];
-        self.find_memberships();
+        self.find_memberships(self.memberships[0].0);
     }
 
     /// Drops the log up to `through`, which the snapshot covers.
@@ -322,11 +319,8 @@ impl Core {
                 commit_index: self.commit_index,
             };
         }
-        let before = self
-            .durable
-            .snapshot
-            .as_ref()
-            .map_or(Position::default(), |snapshot| snapshot.last);
+        let before = self.durable.snapshot.as_ref();
+        let before = before.map_or(Position::default(), |snapshot| snapshot.last);
         match self.durable.log.term_at(through) {
             Some(term) if through > before.index => CompactDecision::Compacted {
                 last: Position {
@@ -345,7 +339,7 @@ impl Core {
         if to <= self.commit_index {
             if self.breaks(Flaw::CommitGoesBack) {
                 if to < self.commit_index {
-                    effects.note_broken(Flaw::CommitGoesBack, Rightly::Otherwise {}); // flaw
+                    effects.note_flaw(Flaw::CommitGoesBack); // flaw
                 }
                 self.commit_index = to; // flaw
             }
@@ -467,11 +461,9 @@ impl Core {
         false
     }
 
-    /// Reads the configurations from the log again, after the first.
-    fn find_memberships(&mut self) {
-        let base = self.memberships[0].0;
-        self.memberships.truncate(1);
-        for entry in self.durable.log.entries_from(base.next()) {
+    /// Adds the configurations that the log holds after this index.
+    fn find_memberships(&mut self, after: LogIndex) {
+        for entry in self.durable.log.entries_from(after.next()) {
             if let Payload::Membership(membership) = &entry.payload {
                 self.memberships.push((entry.index, Arc::clone(membership)));
             }

@@ -122,6 +122,11 @@ impl Effects {
         self.decisions.push(Decision::Broken { flaw, rightly });
     }
 
+    /// The same where no rule's answer says what would have been correct.
+    pub(super) fn note_flaw(&mut self, flaw: Flaw) {
+        self.note_broken(flaw, Rightly::Otherwise {});
+    }
+
     /// Notes the flaws that a decision is due to: those that are left when every flaw is mended without which the
     /// decision stays the same.
     pub(super) fn note_culprits(

@@ -110,7 +110,7 @@ impl Replica {
         let keeps_for = settings.election_timeout_ticks_min;
         let alive = self.leader().is_some() && core.elapsed < keeps_for;
         if outsider && alive && !keeps {
-            effects.note_broken(Flaw::HeedsRemoved, Rightly::Otherwise {}); // flaw
+            effects.note_flaw(Flaw::HeedsRemoved); // flaw
         }
         let decision = if keeps && alive {
             VoteDecision::LeaderAlive {
@@ -182,11 +182,11 @@ impl Replica {
         let pre_vote = purpose == VotePurpose::PreVote;
         if pre_vote && core.breaks(Flaw::PreVoteResetsTimer) {
             core.reset_election_timer(); // flaw
-            effects.note_broken(Flaw::PreVoteResetsTimer, Rightly::Otherwise {}); // flaw
+            effects.note_flaw(Flaw::PreVoteResetsTimer); // flaw
         }
         if !granted && !pre_vote && core.breaks(Flaw::RefusalResetsTimer) {
             core.reset_election_timer(); // flaw
-            effects.note_broken(Flaw::RefusalResetsTimer, Rightly::Otherwise {}); // flaw
+            effects.note_flaw(Flaw::RefusalResetsTimer); // flaw
         }
         // A vote goes to the disk before the answer leaves; a pre-vote binds nobody.
         if granted && !pre_vote {
@@ -194,7 +194,7 @@ impl Replica {
                 core.write_vote(core.durable.term, Some(candidate), effects);
                 if core.breaks(Flaw::VoteNotPersisted) {
                     effects.write.vote = None; // flaw
-                    effects.note_broken(Flaw::VoteNotPersisted, Rightly::Otherwise {}); // flaw
+                    effects.note_flaw(Flaw::VoteNotPersisted); // flaw
                 }
             }
             core.reset_election_timer();

@@ -69,7 +69,7 @@ pub(super) fn on_append_entries(
     if core.breaks(Flaw::AppliesUnmatched) {
         let to = leader_commit.min(core.durable.log.last_index());
         if to > core.commit_index {
-            effects.note_broken(Flaw::AppliesUnmatched, Rightly::Otherwise {}); // flaw
+            effects.note_flaw(Flaw::AppliesUnmatched); // flaw
         }
         core.commit_to(to, effects); // flaw
     }
@@ -122,7 +122,7 @@ pub(super) fn receive_chunk(
 ) -> Option<u64> {
     let older = chunk.last.index <= core.commit_index;
     if older && core.breaks(Flaw::OlderSnapshot) {
-        effects.note_broken(Flaw::OlderSnapshot, Rightly::Otherwise {}); // flaw
+        effects.note_flaw(Flaw::OlderSnapshot); // flaw
     } else if older {
         core.incoming = None;
         return None;

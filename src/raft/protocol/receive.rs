@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use super::catch_up::{self, Fetched};
-use super::decisions::Rightly;
 use super::effects::{Effects, ReadReady};
 use super::follower::{self, Append};
 use super::incoming::Chunk;
@@ -29,12 +28,7 @@ impl Replica {
             effects.refused = Some(refusal);
             return;
         }
-        let &Message {
-            from,
-            term,
-            ref body,
-            ..
-        } = message;
+        let (from, term, body) = (message.from, message.term, &message.body);
         // A request for a vote may be ignored, and its term with it.
         if let &Body::RequestVote { last_log, purpose } = body
             && self.keeps_to_leader(from, term, last_log, purpose, effects)
@@ -53,7 +47,7 @@ impl Replica {
         if term < current {
             let counts_old = self.core.breaks(Flaw::CountsOldAnswers);
             if counts_old {
-                effects.note_broken(Flaw::CountsOldAnswers, Rightly::Otherwise {}); // flaw
+                effects.note_flaw(Flaw::CountsOldAnswers); // flaw
             }
             match *body {
                 Body::RequestVote { last_log, purpose } => {
@@ -82,6 +76,11 @@ impl Replica {
         reason = "one arm for each kind of message, and each only hands it on"
     )]
     fn receive_in_term(&mut self, from: ReplicaId, body: &Body, effects: &mut Effects) {
+        let answer = |round, promised_ticks| Answer {
+            from,
+            round,
+            promised_ticks,
+        };
         match *body {
             // Elections.
             Body::RequestVote { last_log, purpose } => {
@@ -145,11 +144,7 @@ impl Replica {
                 round,
                 promised_ticks,
             } => {
-                let answer = Answer {
-                    from,
-                    round,
-                    promised_ticks,
-                };
+                let answer = answer(round, promised_ticks);
                 self.as_leader(effects, |leader, core, effects| {
                     leader.on_append_accepted(core, answer, match_index, effects)
                 });
@@ -161,11 +156,7 @@ impl Replica {
                 round,
                 promised_ticks,
             } => {
-                let answer = Answer {
-                    from,
-                    round,
-                    promised_ticks,
-                };
+                let answer = answer(round, promised_ticks);
                 let rejection = Rejection {
                     prev_log_index,
                     conflict_term,
@@ -181,11 +172,7 @@ impl Replica {
                 round,
                 promised_ticks,
             } => {
-                let answer = Answer {
-                    from,
-                    round,
-                    promised_ticks,
-                };
+                let answer = answer(round, promised_ticks);
                 self.as_leader(effects, |leader, core, effects| {
                     leader.on_snapshot_received(core, answer, last, received, effects)
                 });

@@ -10,7 +10,7 @@ use super::types::durable::{Durable, SNAPSHOT_BYTES_MAX};
 use super::types::entries::Entries;
 use super::types::ids::{LogIndex, NUMBER_MAX, Position, ReplicaId, Term};
 use super::types::membership::Membership;
-use super::types::message::{Body, Message, Payload, VotePurpose};
+use super::types::message::{Body, Message, VotePurpose};
 
 /// Why a message was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
@@ -158,9 +158,8 @@ impl Receiver<'_> {
         if from == to || !self.config.knows(from) {
             return Err(Refusal::UnknownSender { from });
         }
-        if term == Term(0) && is_pre_vote(&message.body) {
-            // Before the first election that is the term all are in.
-        } else {
+        // Before the first election all replicas are in term zero, and a pre-vote begins no term.
+        if term != Term(0) || !is_pre_vote(&message.body) {
             check_term(term)?;
         }
         // The content.
@@ -244,10 +243,7 @@ impl Receiver<'_> {
 
     /// Election Safety (§5.2): a term has at most one leader.
     fn check_leader(&self, from: ReplicaId, term: Term) -> Result<(), Refusal> {
-        if term != self.durable.term {
-            return Ok(());
-        }
-        match self.leader {
+        match self.leader.filter(|_| term == self.durable.term) {
             Some(known) if known != from => Err(Refusal::SecondLeader { known }),
             _ => Ok(()),
         }
@@ -460,9 +456,7 @@ fn check_run(prev_log: Position, entries: &Entries) -> Result<Position, Refusal>
                 found: entry.index,
             });
         }
-        if let Payload::Membership(membership) = &entry.payload
-            && membership.voters.is_empty()
-        {
+        if entry.membership().is_some_and(|it| it.voters.is_empty()) {
             return Err(Refusal::NoVoter);
         }
         if entry.term < before.term {

@@ -274,7 +274,8 @@ impl Replica {
         self.leadership().into_iter().flat_map(Leader::promises)
     }
 
-    fn leadership(&self) -> Option<&Leader> {
+    /// What the replica knows as the leader; `None` if it does not lead.
+    pub fn leadership(&self) -> Option<&Leader> {
         match &self.role {
             Role::Leader(leader) => Some(leader),
             _ => None,
@@ -290,19 +291,17 @@ impl Replica {
     // The effect of each input, by role.
 
     /// If this replica leads, lets it act as the leader, and makes a follower of it once it
-    /// resigns. Returns whether it led.
+    /// resigns.
     pub(super) fn as_leader(
         &mut self,
         effects: &mut Effects,
         act: impl FnOnce(&mut Leader, &mut Core, &mut Effects) -> Leads,
-    ) -> bool {
-        let Role::Leader(leader) = &mut self.role else {
-            return false;
-        };
-        if act(leader, &mut self.core, effects).is_break() {
+    ) {
+        if let Role::Leader(leader) = &mut self.role
+            && act(leader, &mut self.core, effects).is_break()
+        {
             self.follow(None, effects);
         }
-        true
     }
 
     /// Becomes a follower of `leader`, or of nobody yet.
@@ -317,9 +316,7 @@ impl Replica {
         core.promised = core.promised.saturating_sub(1);
         let waits = core.elapsed < core.timeout;
         match &self.role {
-            Role::Leader(_) => {
-                self.as_leader(effects, Leader::tick);
-            }
+            Role::Leader(_) => self.as_leader(effects, Leader::tick),
             Role::PreCandidate(_) | Role::Candidate(_) if waits => {
                 // A request or a vote may have been lost: ask again those that are silent.
                 if core.elapsed.is_multiple_of(core.settings().heartbeat_ticks) {

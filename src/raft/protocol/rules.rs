@@ -247,7 +247,7 @@ pub fn next_after_rejection(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::types::message::{Entry, Payload};
+    use crate::protocol::types::entry::{Entry, Payload};
 
     /// The log 1@1, 2@1, 3@2, of which all up to 2 was compacted.
     fn compacted() -> Log {

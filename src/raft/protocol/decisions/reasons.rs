@@ -10,7 +10,7 @@ impl fmt::Display for ChangeDecision {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Started => f.write_str("it begins"),
-            Self::NotLeader { leader } => write!(f, "only {} can do that", OrLeader(*leader)),
+            Self::NotLeader { leader } => write!(f, "only {} can do that", or_leader(*leader)),
             Self::UnderWay { index } => write!(f, "the change of entry {index} is under way"),
             Self::NoOwnCommit { term } => {
                 write!(f, "nothing from its term {term} is committed yet")
@@ -32,7 +32,7 @@ impl fmt::Display for TransferDecision {
         match self {
             Self::Started { to } => write!(f, "it hands over to {to}"),
             Self::Aborted { to } => write!(f, "{to} does not take over"),
-            Self::NotLeader { leader } => write!(f, "only {} can do that", OrLeader(*leader)),
+            Self::NotLeader { leader } => write!(f, "only {} can do that", or_leader(*leader)),
             Self::AlreadyLeading => f.write_str("it is the leader already"),
             Self::UnderWay { to } => write!(f, "it is handing over to {to} already"),
             Self::NotAVoter { replica } => write!(f, "{replica} has no vote"),
@@ -61,13 +61,6 @@ impl fmt::Display for CompactDecision {
 }
 
 /// The leader by name, if it is known.
-struct OrLeader(Option<ReplicaId>);
-
-impl fmt::Display for OrLeader {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.0 {
-            Some(leader) => leader.fmt(f),
-            None => f.write_str("a leader"),
-        }
-    }
+fn or_leader(leader: Option<ReplicaId>) -> String {
+    leader.map_or("a leader".into(), |it| it.to_string())
 }

@@ -65,18 +65,14 @@ impl Leader {
 
     /// A follower has answered something. Returns what is known of it, if it is a member.
     pub(super) fn note_answer(&mut self, core: &Core, answer: Answer) -> Option<&mut Progress> {
-        let Answer {
-            from,
-            round,
-            promised_ticks,
-        } = answer;
+        let (round, promised_ticks) = (answer.round, answer.promised_ticks);
         let latest = self.round;
         // It has promised that since the round began, or later.
         let promised_until = (promised_ticks > 0)
             .then(|| self.begun_at(round))
             .flatten()
             .map(|begun| begun + core.settings().counts_on(promised_ticks, core.flaws));
-        let progress = self.followers.get_mut(from)?;
+        let progress = self.followers.get_mut(answer.from)?;
         // A round that was never begun answers nothing.
         progress.round = progress.round.max(round.min(latest));
         progress.active = true;
@@ -115,9 +111,7 @@ impl Leader {
             }
             self.serve_reads(core, round, effects);
         }
-        if self.transfer.is_some() {
-            self.drive_transfer(core, effects);
-        }
+        self.drive_transfer(core, effects);
         self.settle_change(core, effects)
     }
 

@@ -30,11 +30,10 @@ use std::collections::VecDeque;
 use std::ops::ControlFlow;
 
 use super::core::Core;
-use super::decisions::Rightly;
 use super::effects::Effects;
+use super::types::entry::Payload;
 use super::types::ids::{LogIndex, ReplicaId, Term};
 use super::types::membership::Membership;
-use super::types::message::Payload;
 use super::types::news::{ChangeEnd, ProposalNews};
 use crate::flaw::Flaw;
 use followers::Followers;
@@ -159,7 +158,7 @@ impl Leader {
         if appends {
             core.append_own(Payload::Noop, effects);
         } else {
-            effects.note_broken(Flaw::NoEntryAtStart, Rightly::Otherwise {}); // flaw
+            effects.note_flaw(Flaw::NoEntryAtStart); // flaw
         }
         self.begin_round();
         self.send_to_all(core, effects);

@@ -125,23 +125,6 @@ impl Progress {
         }
     }
 
-    /// Whether more entries may be sent to it now.
-    pub(in crate::protocol) fn has_room(
-        &self,
-        window_messages: usize,
-        window_bytes: usize,
-    ) -> bool {
-        match &self.state {
-            ProgressState::Probe { awaiting } | ProgressState::Snapshot { awaiting, .. } => {
-                !awaiting
-            }
-            ProgressState::Replicate { window } => {
-                window.is_empty()
-                    || (window.len() < window_messages && self.bytes_in_flight() < window_bytes)
-            }
-        }
-    }
-
     /// The log matches up to `match_index`. Returns whether that is news.
     pub(in crate::protocol) fn matched(&mut self, match_index: LogIndex) -> bool {
         let news = match_index > self.match_index;

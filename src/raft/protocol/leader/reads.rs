@@ -20,8 +20,6 @@
 //! protocol, like a clock that jumps. A new term does not end it: until the promise has
 //! run out, the replica that made it votes for nobody there either.
 
-use std::collections::VecDeque;
-
 use super::{Leader, Leads, WaitingRead};
 use crate::flaw::Flaw;
 use crate::protocol::core::Core;
@@ -64,26 +62,24 @@ impl Leader {
     ) -> (ReadDecision, Leads) {
         let goes_on = Leads::Continue(());
         // Does it know what is committed?
-        let too_early = core.breaks(Flaw::ReadsTooEarly); // flaw
-        if !core.has_own_commit() && !too_early {
-            self.let_read_wait(waiting, effects);
-            let term = core.durable.term;
-            return (ReadDecision::NoOwnCommit { term }, goes_on);
-        }
         if !core.has_own_commit() {
             let term = core.durable.term;
-            let rightly = Rightly::Read(ReadDecision::NoOwnCommit { term });
-            effects.note_broken(Flaw::ReadsTooEarly, rightly); // flaw
+            let wait = ReadDecision::NoOwnCommit { term };
+            if !core.breaks(Flaw::ReadsTooEarly) {
+                self.let_read_wait(waiting, effects);
+                return (wait, goes_on);
+            }
+            effects.note_broken(Flaw::ReadsTooEarly, Rightly::Read(wait)); // flaw
         }
         // Does it know that it leads?
         let index = core.commit_index;
         let no_lease = match self.lease(core) {
             Ok(Some(ticks_left)) => {
                 if self.handed_over {
-                    effects.note_broken(Flaw::LeaseAfterTransfer, Rightly::Otherwise {}); // flaw
+                    effects.note_flaw(Flaw::LeaseAfterTransfer); // flaw
                 }
                 if core.breaks(Flaw::LeaseIgnoresDrift) {
-                    effects.note_broken(Flaw::LeaseIgnoresDrift, Rightly::Otherwise {}); // flaw
+                    effects.note_flaw(Flaw::LeaseIgnoresDrift); // flaw
                 }
                 serve(core, &waiting, index, effects);
                 return (ReadDecision::Lease { index, ticks_left }, goes_on);
@@ -91,15 +87,15 @@ impl Leader {
             Ok(None) => None,
             Err(no_lease) => Some(no_lease),
         };
+        let by_round = |round| ReadDecision::Round {
+            round,
+            index,
+            no_lease,
+        };
         if core.breaks(Flaw::ReadsWithoutRound) {
             serve(core, &waiting, index, effects); // flaw
-            effects.note_broken(Flaw::ReadsWithoutRound, Rightly::Otherwise {}); // flaw
-            let decision = ReadDecision::Round {
-                round: self.round,
-                index,
-                no_lease,
-            };
-            return (decision, goes_on); // flaw
+            effects.note_flaw(Flaw::ReadsWithoutRound); // flaw
+            return (by_round(self.round), goes_on); // flaw
         }
         // It asks a quorum.
         let round = self.join_round(core, effects);
@@ -109,13 +105,8 @@ impl Leader {
             ..waiting
         };
         self.let_read_wait(waiting, effects);
-        let decision = ReadDecision::Round {
-            round,
-            index,
-            no_lease,
-        };
         // A leader without other voters has the answer already.
-        (decision, self.after_answer(core, effects))
+        (by_round(round), self.after_answer(core, effects))
     }
 
     /// The followers whose promises it counts on now, each with the round of
@@ -188,10 +179,7 @@ impl Leader {
 
     /// Gives reads that came too early an index, once an entry of this term is committed.
     pub(super) fn index_early_reads(&mut self, core: &Core, effects: &mut Effects) {
-        if !core.has_own_commit() {
-            return;
-        }
-        if self.reads.iter().all(|waiting| waiting.index.is_some()) {
+        if !core.has_own_commit() || self.reads.iter().all(|waiting| waiting.index.is_some()) {
             return;
         }
         let round = self.round + 1;
@@ -207,25 +195,18 @@ impl Leader {
     /// A quorum has answered `round`: serves the reads that waited for it, and if
     /// others came meanwhile, begins their round.
     pub(super) fn serve_reads(&mut self, core: &Core, round: u64, effects: &mut Effects) {
-        if self.reads.is_empty() {
-            return;
-        }
-        let (served, waiting): (VecDeque<WaitingRead>, VecDeque<WaitingRead>) = self
-            .reads
-            .iter()
-            .partition(|waiting| waiting.index.is_some() && waiting.round <= round);
-        self.reads = waiting;
+        self.reads.retain(|waiting| match waiting.index {
+            Some(index) if waiting.round <= round => {
+                serve(core, waiting, index, effects);
+                false
+            }
+            _ => true,
+        });
         let waits_for = |round: u64| {
             let mut indexed = self.reads.iter().filter(|waiting| waiting.index.is_some());
             indexed.any(|waiting| waiting.round == round)
         };
-        let begin_next = waits_for(self.round + 1) && !waits_for(self.round);
-        for read in served {
-            if let Some(index) = read.index {
-                serve(core, &read, index, effects);
-            }
-        }
-        if begin_next {
+        if waits_for(self.round + 1) && !waits_for(self.round) {
             self.begin_read_round(core, effects);
         }
     }

@@ -15,9 +15,9 @@ use crate::flaw::Flaw;
 use crate::protocol::core::Core;
 use crate::protocol::decisions::{ChangeDecision, Rightly};
 use crate::protocol::effects::Effects;
+use crate::protocol::types::entry::Payload;
 use crate::protocol::types::ids::ReplicaId;
 use crate::protocol::types::membership::Membership;
-use crate::protocol::types::message::Payload;
 use crate::protocol::types::news::ChangeEnd;
 
 impl Leader {
@@ -85,7 +85,7 @@ impl Leader {
             }
         }
         if at_once && wish.voters.iter().any(|&id| !current.contains(id)) {
-            effects.note_broken(Flaw::NewcomersVote, Rightly::Otherwise {}); // flaw
+            effects.note_flaw(Flaw::NewcomersVote); // flaw
         }
         self.change = Some(wish);
         if newcomers.is_empty() {
@@ -217,14 +217,11 @@ impl Leader {
         let newcomers = wish.voters.iter().copied();
         let at_once = core.breaks(Flaw::NewcomersVote); // flaw
         newcomers.filter(move |&id| {
-            if at_once {
-                return false;
-            }
             let caught_up = self.followers.get(id).is_some_and(|progress| {
                 matches!(progress.state, ProgressState::Replicate { .. })
                     && (progress.match_index >= core.commit_index || progress.catch_up.is_none())
             });
-            !core.membership().votes(id) && !caught_up
+            !core.membership().votes(id) && !caught_up && !at_once
         })
     }
 
@@ -265,7 +262,7 @@ fn leaves_early(core: &Core, effects: &mut Effects) -> bool {
     let early = *index > core.commit_index && !current.votes(core.id());
     let leaves = early && core.breaks(Flaw::LeavesTooEarly);
     if leaves {
-        effects.note_broken(Flaw::LeavesTooEarly, Rightly::Otherwise {});
+        effects.note_flaw(Flaw::LeavesTooEarly);
     }
     leaves
 }

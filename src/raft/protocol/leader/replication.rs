@@ -15,8 +15,9 @@ use crate::protocol::effects::Effects;
 use crate::protocol::rules;
 use crate::protocol::types::config::Replication;
 use crate::protocol::types::entries::Entries;
+use crate::protocol::types::entry::Payload;
 use crate::protocol::types::ids::{LogIndex, NUMBER_MAX, Position, ReplicaId};
-use crate::protocol::types::message::{Body, Payload};
+use crate::protocol::types::message::Body;
 
 impl Leader {
     /// Whether so many commands, of this many bytes together, would enter the log now.
@@ -231,7 +232,7 @@ impl Leader {
         let news = progress.matched(match_index);
         if core.breaks(Flaw::MatchGoesBack) {
             if match_index < progress.match_index {
-                effects.note_broken(Flaw::MatchGoesBack, Rightly::Otherwise {}); // flaw
+                effects.note_flaw(Flaw::MatchGoesBack); // flaw
             }
             progress.match_index = match_index; // flaw
         }
@@ -294,7 +295,7 @@ impl Leader {
         );
         if core.breaks(Flaw::MatchFromHint) {
             if conflict_index.previous() > progress.match_index {
-                effects.note_broken(Flaw::MatchFromHint, Rightly::Otherwise {}); // flaw
+                effects.note_flaw(Flaw::MatchFromHint); // flaw
             }
             progress.match_index = progress.match_index.max(conflict_index.previous()); // flaw
         }
@@ -372,9 +373,10 @@ impl<'a> Sending<'a> {
                     return send_chunk(core, round, to, progress, heartbeat, self.effects);
                 }
                 ProgressState::Probe { awaiting } => !awaiting || heartbeat,
-                ProgressState::Replicate { .. } => {
-                    progress.next_index <= log.last_index()
-                        && progress.has_room(settings.window_messages, settings.window_bytes)
+                ProgressState::Replicate { window } => {
+                    let has_room = window.len() < settings.window_messages
+                        && progress.bytes_in_flight() < settings.window_bytes;
+                    progress.next_index <= log.last_index() && (has_room || window.is_empty())
                 }
             };
             let before = progress.next_index.previous();

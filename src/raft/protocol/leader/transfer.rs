@@ -4,7 +4,7 @@
 use super::{Leader, Leads, Resigns, Transfer};
 use crate::flaw::Flaw;
 use crate::protocol::core::Core;
-use crate::protocol::decisions::{Decision, Rightly, TransferDecision};
+use crate::protocol::decisions::{Decision, TransferDecision};
 use crate::protocol::effects::Effects;
 use crate::protocol::types::ids::ReplicaId;
 use crate::protocol::types::message::Body;
@@ -19,16 +19,13 @@ impl Leader {
         if let Some(transfer) = self.transfer {
             return TransferDecision::UnderWay { to: transfer.to };
         }
-        match to {
+        match to.or_else(|| self.best_prepared(core)) {
             Some(to) if to == core.id() => TransferDecision::AlreadyLeading,
             Some(to) if !core.membership().voters.contains(&to) => {
                 TransferDecision::NotAVoter { replica: to }
             }
             Some(to) => TransferDecision::Started { to },
-            None => match self.best_prepared(core) {
-                Some(to) => TransferDecision::Started { to },
-                None => TransferDecision::Nobody,
-            },
+            None => TransferDecision::Nobody,
         }
     }
 
@@ -55,13 +52,7 @@ impl Leader {
             .iter()
             .filter(|(id, _)| core.membership().voters.contains(id))
             .filter(|(id, _)| change.is_none_or(|wish| wish.voters.contains(id)))
-            .max_by_key(|(id, progress)| {
-                (
-                    !progress.silent,
-                    progress.match_index,
-                    std::cmp::Reverse(*id),
-                )
-            })
+            .max_by_key(|&(id, it)| (!it.silent, it.match_index, std::cmp::Reverse(id)))
             .map(|(id, _)| id)
     }
 
@@ -77,7 +68,7 @@ impl Leader {
         let too_early = core.breaks(Flaw::TransfersTooEarly); // flaw
         if complete || too_early {
             if !complete {
-                effects.note_broken(Flaw::TransfersTooEarly, Rightly::Otherwise {}); // flaw
+                effects.note_flaw(Flaw::TransfersTooEarly); // flaw
             }
             transfer.told = true;
             self.handed_over = true;

@@ -11,14 +11,11 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicU8, Ordering};
 use std::sync::{Arc, OnceLock};
 
+use super::entry::{Entry, Payload};
 use super::ids::{LogIndex, NUMBER_MAX};
-use super::message::{Entry, Payload};
 
 /// Places in a chunk. Index `i` has its place in chunk number `(i − 1) / CHUNK_LEN` of every log.
 pub(super) const CHUNK_LEN: usize = 256;
-
-/// Chunks in a block of a [`Directory`].
-const BLOCK_LEN: usize = 32;
 
 /// It holds an entry that no right replica writes.
 const ODD: u8 = 1;
@@ -50,10 +47,7 @@ pub(super) fn locate(index: LogIndex) -> (u64, usize) {
 
 /// Whether an entry is one that a right replica may write, apart from its neighbours.
 pub(super) fn is_sound(entry: &Entry) -> bool {
-    let with_voter = match &entry.payload {
-        Payload::Membership(membership) => !membership.voters.is_empty(),
-        Payload::Noop | Payload::Command(_) => true,
-    };
+    let with_voter = entry.membership().is_none_or(|it| !it.voters.is_empty());
     with_voter && (1..=NUMBER_MAX).contains(&entry.term.0) && entry.index.0 <= NUMBER_MAX
 }
 
@@ -88,12 +82,12 @@ impl Chunk {
     /// Gives it back if another one stands there.
     pub(super) fn put(&self, place: usize, entry: Entry) -> Result<(), Entry> {
         let there = &self.places[place];
-        if let Some(placed) = there.get() {
-            return if placed.entry == entry {
-                Ok(())
-            } else {
-                Err(entry)
-            };
+        let same_as_there = |entry| match there.get() {
+            Some(placed) if placed.entry == entry => Ok(()),
+            _ => Err(entry),
+        };
+        if there.get().is_some() {
+            return same_as_there(entry);
         }
         let marks = (u8::from(!is_sound(&entry)) * ODD)
             | (u8::from(matches!(entry.payload, Payload::Membership(_))) * CONFIGURED);
@@ -102,15 +96,8 @@ impl Chunk {
         }
         let sum = self.weight_before(place) + entry.weight();
         // In another thread somebody may have been faster.
-        there
-            .set(Placed { entry, sum })
-            .or_else(|Placed { entry, .. }| {
-                if self.entry(place) == Some(&entry) {
-                    Ok(())
-                } else {
-                    Err(entry)
-                }
-            })
+        let written = there.set(Placed { entry, sum });
+        written.or_else(|ours| same_as_there(ours.entry))
     }
 
     /// The [weight](Entry::weight) of the entries at these places, which are written.
@@ -149,93 +136,10 @@ impl Chunk {
     }
 }
 
-/// The chunks of a log that are full, oldest first. A clone costs nothing: what one of the two
-/// changes later is copied then, one block of chunks and the list of blocks.
-#[derive(Clone, Default)]
-pub(super) struct Directory {
-    blocks: Arc<Vec<Arc<Vec<Arc<Chunk>>>>>,
-    /// How many chunks the first block lacks of a full one: they were dropped.
-    skip: usize,
-}
-
-impl Directory {
-    pub(super) fn len(&self) -> usize {
-        match self.blocks.last() {
-            Some(last) if self.blocks.len() == 1 => last.len(),
-            Some(last) => (self.blocks.len() - 1) * BLOCK_LEN + last.len() - self.skip,
-            None => 0,
-        }
-    }
-
-    pub(super) fn get(&self, place: usize) -> Option<&Arc<Chunk>> {
-        let place = place.checked_add(self.skip)?;
-        let block = place / BLOCK_LEN;
-        let gone = if block == 0 { self.skip } else { 0 };
-        self.blocks.get(block)?.get(place % BLOCK_LEN - gone)
-    }
-
-    pub(super) fn push(&mut self, chunk: Arc<Chunk>) {
-        let full = (self.len() + self.skip).is_multiple_of(BLOCK_LEN);
-        let blocks = Arc::make_mut(&mut self.blocks);
-        match blocks.last_mut() {
-            Some(last) if !full => Arc::make_mut(last).push(chunk),
-            _ => blocks.push(Arc::new(vec![chunk])),
-        }
-    }
-
-    /// Keeps the first `len` chunks.
-    pub(super) fn truncate(&mut self, len: usize) {
-        if len >= self.len() {
-            return;
-        }
-        if len == 0 {
-            return *self = Self::default();
-        }
-        let kept = len + self.skip;
-        let blocks = Arc::make_mut(&mut self.blocks);
-        blocks.truncate(kept.div_ceil(BLOCK_LEN));
-        let gone = if blocks.len() == 1 { self.skip } else { 0 };
-        if let Some(last) = blocks.last_mut() {
-            let len = (kept - 1) % BLOCK_LEN + 1 - gone;
-            if len < last.len() {
-                Arc::make_mut(last).truncate(len);
-            }
-        }
-    }
-
-    /// Drops the first `count` chunks.
-    pub(super) fn drop_front(&mut self, count: usize) {
-        if count == 0 {
-            return;
-        }
-        if count >= self.len() {
-            return *self = Self::default();
-        }
-        let gone = count + self.skip;
-        let blocks = Arc::make_mut(&mut self.blocks);
-        let whole = gone / BLOCK_LEN;
-        blocks.drain(..whole);
-        let skipped = if whole == 0 { self.skip } else { 0 };
-        self.skip = gone % BLOCK_LEN;
-        if self.skip > skipped
-            && let Some(first) = blocks.first_mut()
-        {
-            Arc::make_mut(first).drain(..self.skip - skipped);
-        }
-    }
-
-    /// Puts another chunk in the place of the first.
-    pub(super) fn replace_first(&mut self, chunk: Arc<Chunk>) {
-        let blocks = Arc::make_mut(&mut self.blocks);
-        let first = blocks
-            .first_mut()
-            .and_then(|block| Arc::make_mut(block).first_mut());
-        *first.expect("there is one") = chunk;
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use super::*;
     use crate::protocol::types::ids::Term;
 
@@ -305,57 +209,6 @@ mod tests {
             });
             let there = chunk.entry(0).expect("somebody wrote").term.0;
             assert_eq!(winners, [there], "{round}");
-        }
-    }
-
-    #[test]
-    fn a_directory_is_a_list_whatever_is_dropped_from_it() {
-        let chunks: Vec<Arc<Chunk>> = (0..100).map(|_| Arc::new(Chunk::starting_at(0))).collect();
-        let whole = |len: usize| {
-            let mut directory = Directory::default();
-            for chunk in &chunks[..len] {
-                directory.push(Arc::clone(chunk));
-            }
-            directory
-        };
-        let holds = |directory: &Directory, expected: &[Arc<Chunk>]| {
-            assert_eq!(directory.len(), expected.len());
-            for (place, chunk) in expected.iter().enumerate() {
-                assert!(Arc::ptr_eq(
-                    directory.get(place).expect("it is there"),
-                    chunk
-                ));
-            }
-            assert!(directory.get(expected.len()).is_none());
-            assert!(directory.get(usize::MAX).is_none());
-        };
-        for len in [0, 1, 31, 32, 33, 64, 70] {
-            holds(&whole(len), &chunks[..len]);
-            for dropped in [0, 1, 30, 31, 32, 33, 63, 64, 65, 70] {
-                let dropped = dropped.min(len);
-                for kept in [0, 1, 2, 31, 32, 33, 70] {
-                    let kept = kept.min(len - dropped);
-                    let before = whole(len);
-                    let mut after = before.clone();
-                    after.drop_front(dropped / 2);
-                    after.drop_front(dropped - dropped / 2);
-                    after.truncate(kept);
-                    let mut expected = chunks[dropped..dropped + kept].to_vec();
-                    holds(&after, &expected);
-                    for chunk in &chunks[70..] {
-                        after.push(Arc::clone(chunk));
-                        expected.push(Arc::clone(chunk));
-                    }
-                    holds(&after, &expected);
-                    if !expected.is_empty() {
-                        expected[0] = Arc::clone(&chunks[99]);
-                        after.replace_first(Arc::clone(&chunks[99]));
-                        holds(&after, &expected);
-                    }
-                    // The one that it was cloned from is as it was.
-                    holds(&before, &chunks[..len]);
-                }
-            }
         }
     }
 }

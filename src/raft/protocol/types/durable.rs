@@ -180,14 +180,9 @@ impl Write {
             .chain(entries)
     }
 
-    /// Empties it, but keeps the memory that it took.
+    /// Empties it.
     pub fn clear(&mut self) {
-        self.vote = None;
-        self.promised_ticks = None;
-        self.snapshot = None;
-        self.compact_through = None;
-        self.truncate_after = None;
-        self.append = Range::default();
+        *self = Self::default();
     }
 
     /// Whether nothing needs to be written.

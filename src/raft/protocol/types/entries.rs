@@ -7,8 +7,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::chunk::{CHUNK_LEN, Chunk, is_sound};
+use super::entry::{ENTRY_BYTES, Entry};
 use super::ids::LogIndex;
-use super::message::{ENTRY_BYTES, Entry};
 
 /// A run of entries, most often a part of a log ([`Log::entries`](super::log::Log::entries)). It
 /// shares them with the log, and keeps them whatever becomes of it. A clone costs next to nothing.
@@ -23,11 +23,7 @@ enum Held {
     #[default]
     Nothing,
     /// Places of one chunk.
-    Part {
-        chunk: Arc<Chunk>,
-        from: u16,
-        to: u16,
-    },
+    Part(Part),
     /// Places of several chunks, each of which goes on in the next.
     Parts(Arc<[Part]>),
     /// Entries from elsewhere.
@@ -38,8 +34,20 @@ enum Held {
 #[derive(Clone)]
 pub(super) struct Part {
     pub(super) chunk: Arc<Chunk>,
-    pub(super) from: u16,
-    pub(super) to: u16,
+    from: u16,
+    to: u16,
+}
+
+impl Part {
+    pub(super) fn new(chunk: &Arc<Chunk>, places: Range<usize>) -> Self {
+        let narrow = |place| u16::try_from(place).expect("a chunk is small");
+        let (chunk, from, to) = (Arc::clone(chunk), narrow(places.start), narrow(places.end));
+        Self { chunk, from, to }
+    }
+
+    pub(super) fn places(&self) -> Range<usize> {
+        self.from.into()..self.to.into()
+    }
 }
 
 struct Own {
@@ -53,14 +61,13 @@ impl Entries {
     }
 
     /// The entries at these places, of which none is empty, in this order.
-    pub(super) fn of_parts(mut parts: impl ExactSizeIterator<Item = Part>) -> Self {
-        Self(match parts.len() {
-            0 => Held::Nothing,
-            1 => {
-                let Part { chunk, from, to } = parts.next().expect("there is one");
-                Held::Part { chunk, from, to }
+    pub(super) fn of_parts(mut parts: impl Iterator<Item = Part>) -> Self {
+        Self(match (parts.next(), parts.next()) {
+            (None, _) => Held::Nothing,
+            (Some(only), None) => Held::Part(only),
+            (Some(first), Some(next)) => {
+                Held::Parts([first, next].into_iter().chain(parts).collect())
             }
-            _ => Held::Parts(parts.collect()),
         })
     }
 
@@ -68,7 +75,7 @@ impl Entries {
     pub fn len(&self) -> usize {
         match &self.0 {
             Held::Nothing => 0,
-            Held::Part { from, to, .. } => usize::from(to - from),
+            Held::Part(Part { from, to, .. }) => usize::from(to - from),
             Held::Parts(parts) => {
                 let between = (parts.len() - 1) * CHUNK_LEN;
                 let (first, last) = (&parts[0], &parts[parts.len() - 1]);
@@ -87,7 +94,7 @@ impl Entries {
     pub fn get(&self, place: usize) -> Option<&Entry> {
         match &self.0 {
             Held::Nothing => None,
-            Held::Part { chunk, from, to } => {
+            Held::Part(Part { chunk, from, to }) => {
                 let place = usize::from(*from).checked_add(place)?;
                 chunk.entry(place).filter(|_| place < usize::from(*to))
             }
@@ -107,7 +114,7 @@ impl Entries {
     pub fn first(&self) -> Option<&Entry> {
         match &self.0 {
             // Asked for with every message: the short way.
-            Held::Part { chunk, from, .. } => chunk.entry((*from).into()),
+            Held::Part(Part { chunk, from, .. }) => chunk.entry((*from).into()),
             _ => self.get(0),
         }
     }
@@ -115,7 +122,7 @@ impl Entries {
     /// The last one.
     pub fn last(&self) -> Option<&Entry> {
         match &self.0 {
-            Held::Part { chunk, to, .. } => chunk.entry(usize::from(*to) - 1),
+            Held::Part(Part { chunk, to, .. }) => chunk.entry(usize::from(*to) - 1),
             _ => self.get(self.len().checked_sub(1)?),
         }
     }
@@ -159,41 +166,21 @@ impl Entries {
             return own.entries[from..to].to_vec().into();
         }
         let mut before = 0;
-        let parts: Vec<Part> = (self.parts())
-            .filter_map(|part| {
-                let len = usize::from(part.to - part.from);
-                let inside = from.max(before)..to.min(before + len);
-                let cut = |place: usize| part.from + u16::try_from(place).unwrap_or(u16::MAX);
-                let taken = (!inside.is_empty()).then(|| Part {
-                    from: cut(inside.start - before),
-                    to: cut(inside.end - before),
-                    chunk: part.chunk,
-                });
-                before += len;
-                taken
-            })
-            .collect();
-        Self::of_parts(parts.into_iter())
+        Self::of_parts(self.parts().iter().filter_map(|part| {
+            let (start, len) = (usize::from(part.from), part.places().len());
+            let place = |at: usize| start + at.saturating_sub(before).min(len);
+            let inside = place(from)..place(to);
+            before += len;
+            (!inside.is_empty()).then(|| Part::new(&part.chunk, inside))
+        }))
     }
 
-    /// Where they stand in chunks; nothing, if they are from elsewhere.
-    pub(super) fn parts(&self) -> impl Iterator<Item = Part> {
-        let (one, several): (Option<Part>, &[Part]) = match &self.0 {
-            Held::Nothing | Held::Own(_) => (None, &[]),
-            Held::Part { chunk, from, to } => {
-                let (chunk, from, to) = (Arc::clone(chunk), *from, *to);
-                (Some(Part { chunk, from, to }), &[])
-            }
-            Held::Parts(parts) => (None, parts),
-        };
-        one.into_iter().chain(several.iter().cloned())
-    }
-
-    /// The chunk in which all of them stand, and where in it.
-    pub(super) fn part(&self) -> Option<(&Arc<Chunk>, Range<usize>)> {
+    /// Where the entries stand in chunks; empty if they are from elsewhere.
+    pub(super) fn parts(&self) -> &[Part] {
         match &self.0 {
-            Held::Part { chunk, from, to } => Some((chunk, usize::from(*from)..usize::from(*to))),
-            _ => None,
+            Held::Nothing | Held::Own(_) => &[],
+            Held::Part(only) => std::slice::from_ref(only),
+            Held::Parts(parts) => parts,
         }
     }
 
@@ -207,34 +194,22 @@ impl Entries {
     /// appended to a log, or came from elsewhere.
     pub(in crate::protocol) fn is_sound(&self) -> bool {
         match &self.0 {
-            Held::Nothing => true,
-            Held::Part { chunk, .. } => chunk.is_sound(),
-            Held::Parts(parts) => parts.iter().all(|part| part.chunk.is_sound()),
             Held::Own(own) => own.sound,
+            _ => self.parts().iter().all(|part| part.chunk.is_sound()),
         }
     }
 
     /// Whether any of them may be a configuration. Most often none is, which is seen at once.
     pub(in crate::protocol) fn may_have_memberships(&self) -> bool {
-        match &self.0 {
-            Held::Nothing => false,
-            Held::Part { chunk, .. } => chunk.has_memberships(),
-            Held::Parts(parts) => parts.iter().any(|part| part.chunk.has_memberships()),
-            Held::Own(_) => true,
-        }
+        self.is_own() || self.parts().iter().any(|part| part.chunk.has_memberships())
     }
 
     /// The [weight](Entry::weight) of all together, in bytes.
     pub fn weight(&self) -> u64 {
-        let of = |chunk: &Chunk, from: u16, to: u16| chunk.weight(from.into()..to.into());
+        let weight = |part: &Part| part.chunk.weight(part.places());
         match &self.0 {
-            Held::Nothing => 0,
-            Held::Part { chunk, from, to } => of(chunk, *from, *to),
-            Held::Parts(parts) => {
-                let parts = parts.iter();
-                parts.map(|part| of(&part.chunk, part.from, part.to)).sum()
-            }
             Held::Own(own) => own.entries.iter().map(Entry::weight).sum(),
+            _ => self.parts().iter().map(weight).sum(),
         }
     }
 
@@ -251,8 +226,10 @@ impl Entries {
     /// Whether both share the memory of their entries.
     #[cfg(test)]
     pub(in crate::protocol) fn shares_with(&self, other: &Self) -> bool {
-        match (self.part(), other.part()) {
-            (Some((one, at)), Some((other, there))) => Arc::ptr_eq(one, other) && at == there,
+        match (self.parts(), other.parts()) {
+            ([one], [other]) => {
+                Arc::ptr_eq(&one.chunk, &other.chunk) && one.places() == other.places()
+            }
             _ => false,
         }
     }
@@ -359,9 +336,9 @@ impl<'de> Deserialize<'de> for Entries {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::protocol::types::entry::Payload;
     use crate::protocol::types::ids::Term;
     use crate::protocol::types::log::Log;
-    use crate::protocol::types::message::Payload;
 
     fn entry(index: u64, term: u64) -> Entry {
         Entry {

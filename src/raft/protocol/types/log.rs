@@ -8,10 +8,11 @@ use std::sync::Arc;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::chunk::{CHUNK_LEN, Chunk, Directory, locate};
+use super::chunk::{CHUNK_LEN, Chunk, locate};
 use super::entries::{Entries, Part};
+use super::entry::{ENTRY_BYTES, Entry};
 use super::ids::{LogIndex, NUMBER_MAX, Position, Term};
-use super::message::{ENTRY_BYTES, Entry};
+use crate::directory::Directory;
 
 /// Compacted entries of more than this weight are not kept in memory for the sake of a few that
 /// stand beside them.
@@ -28,7 +29,7 @@ pub struct Log {
     /// The [weight](Entry::weight) of all entries together.
     bytes: u64,
     /// The chunks from the one of the first entry up to the one before the last.
-    full: Directory,
+    full: Directory<Arc<Chunk>>,
     /// The chunk of the last entry; none if there is no entry. It may go on beyond that.
     tail: Option<Arc<Chunk>>,
 }
@@ -130,16 +131,8 @@ impl Log {
         if from >= end || from > self.last.index {
             return Entries::default();
         }
-        let ((first, from), (last, to)) = (locate(from), locate(end.previous()));
-        if first == last {
-            return Entries::of_parts(self.part(first, from..to + 1).into_iter());
-        }
-        let parts = (first..=last).filter_map(|number| {
-            let from = if number == first { from } else { 0 };
-            let end = if number == last { to + 1 } else { CHUNK_LEN };
-            self.part(number, from..end)
-        });
-        Entries::of_parts(parts.collect::<Vec<_>>().into_iter())
+        let parts = self.spans(from, end.previous());
+        Entries::of_parts(parts.map(|(chunk, places)| Part::new(chunk, places)))
     }
 
     /// The same, only to be looked at.
@@ -291,12 +284,9 @@ impl Log {
             for entry in entries {
                 self.push(entry.clone());
             }
-        } else if let Some((chunk, places)) = entries.part() {
-            self.extend_by_part(chunk, places);
-        } else {
-            for part in entries.parts() {
-                self.extend_by_part(&part.chunk, part.from.into()..part.to.into());
-            }
+        }
+        for part in entries.parts() {
+            self.extend_by_part(&part.chunk, part.places());
         }
     }
 
@@ -374,22 +364,13 @@ impl Log {
     /// What stands before `place` in the first chunk is compacted. If it is much, the chunk is
     /// copied without it.
     fn drop_dead(&mut self, place: usize) {
-        let in_tail = self.full.len() == 0;
-        let first = if in_tail {
-            self.tail.as_ref()
-        } else {
-            self.full.get(0)
-        };
-        let Some(first) = first.filter(|it| it.weight(0..place) > DEAD_BYTES_MAX) else {
+        let first = self.spans(self.first_index(), self.last.index).next();
+        let is_heavy = |chunk: &Chunk| chunk.weight(0..place) > DEAD_BYTES_MAX;
+        let Some((chunk, live)) = first.filter(|(chunk, _)| is_heavy(chunk)) else {
             return;
         };
-        let end = if in_tail {
-            locate(self.last.index).1 + 1
-        } else {
-            CHUNK_LEN
-        };
-        let live = Arc::new(first.copy_of(place..end));
-        if in_tail {
+        let live = Arc::new(chunk.copy_of(live));
+        if self.full.len() == 0 {
             self.tail = Some(live);
         } else {
             self.full.replace_first(live);
@@ -441,12 +422,17 @@ impl Log {
         self.full.get(self.place_in_directory(number)?)
     }
 
-    fn part(&self, number: u64, places: Range<usize>) -> Option<Part> {
-        let narrow = |place| u16::try_from(place).expect("a chunk is small");
-        Some(Part {
-            chunk: Arc::clone(self.chunk(number)?),
-            from: narrow(places.start),
-            to: narrow(places.end),
+    /// The chunks that hold the entries `from..=to`, each with their places in it. The log must have these entries.
+    fn spans(
+        &self,
+        from: LogIndex,
+        to: LogIndex,
+    ) -> impl Iterator<Item = (&Arc<Chunk>, Range<usize>)> {
+        let ((first, from), (last, to)) = (locate(from), locate(to));
+        (first..=last).map(move |number| {
+            let from = if number == first { from } else { 0 };
+            let end = if number == last { to + 1 } else { CHUNK_LEN };
+            (self.chunk(number).expect("it is within the log"), from..end)
         })
     }
 
@@ -470,14 +456,8 @@ impl Log {
         if after >= to {
             return 0;
         }
-        let ((first, from), (last, end)) = (locate(after.next()), locate(to));
-        let weight = |number| {
-            let from = if number == first { from } else { 0 };
-            let end = if number == last { end + 1 } else { CHUNK_LEN };
-            self.chunk(number)
-                .map_or(0, |chunk| chunk.weight(from..end))
-        };
-        (first..=last).map(weight).sum()
+        let spans = self.spans(after.next(), to);
+        spans.map(|(chunk, places)| chunk.weight(places)).sum()
     }
 
     /// The index of the last entry for which `before` is true, in a log in which it is false for
@@ -504,15 +484,10 @@ impl PartialEq for Log {
         if self.is_empty() {
             return true;
         }
-        let ((first, from), (last, end)) = (locate(self.first_index()), locate(self.last.index));
-        (first..=last).all(|number| match (self.chunk(number), other.chunk(number)) {
-            (Some(one), Some(other)) => {
-                let from = if number == first { from } else { 0 };
-                let end = if number == last { end + 1 } else { CHUNK_LEN };
-                Arc::ptr_eq(one, other) || one.equals(other, from..end)
-            }
-            _ => false,
-        })
+        let (from, to) = (self.first_index(), self.last.index);
+        let mut pairs = self.spans(from, to).zip(other.spans(from, to));
+        pairs
+            .all(|((one, places), (other, _))| Arc::ptr_eq(one, other) || one.equals(other, places))
     }
 }
 

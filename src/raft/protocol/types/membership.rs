@@ -48,6 +48,11 @@ impl Membership {
         self.votes(id) || self.learners.contains(&id)
     }
 
+    /// All that vote, in either half, in the order of their names.
+    pub fn all_voters(&self) -> impl Iterator<Item = ReplicaId> {
+        self.members().into_iter().filter(|&id| self.votes(id))
+    }
+
     /// All that receive the log.
     pub fn members(&self) -> BTreeSet<ReplicaId> {
         let mut members = self.voters.clone();

@@ -5,6 +5,7 @@ mod chunk;
 pub(super) mod config;
 pub(super) mod durable;
 pub(super) mod entries;
+pub(super) mod entry;
 pub(super) mod ids;
 pub(super) mod log;
 pub(super) mod membership;

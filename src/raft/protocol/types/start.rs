@@ -4,8 +4,8 @@
 
 use super::config::{Config, ConfigError};
 use super::durable::{Durable, SNAPSHOT_BYTES_MAX};
+use super::entry::Payload;
 use super::ids::{LogIndex, NUMBER_MAX, Position, ReplicaId, Term};
-use super::message::Payload;
 use crate::flaw::Flaw;
 
 /// Why a replica does not start.

@@ -1,6 +1,6 @@
 use super::*;
+use crate::protocol::types::entry::Payload;
 use crate::protocol::types::membership::Membership;
-use crate::protocol::types::message::Payload;
 
 fn log(terms: &[u64]) -> Log {
     let mut log = Log::default();
@@ -92,7 +92,7 @@ fn truncation_keeps_the_index_it_names() {
 }
 
 /// Also where a place in memory has 32 bits: there, what is 2^32 entries beyond the end
-/// was once taken for the beginning.
+/// must not be taken for the beginning.
 #[test]
 fn no_index_is_too_large_to_ask_for() {
     let mut compacted = log(&[1, 1, 2, 3]);
