@@ -5,7 +5,7 @@
 //! raises it. A follower that is in a later term by then may have dropped what it once
 //! had: the leader is deposed and only does not know, and what it believes does no harm.
 
-use crate::raft::{Durable, LogIndex, Progress, Replica, ReplicaId, Role};
+use crate::raft::{Durable, LogIndex, Progress, Replica, ReplicaId};
 use crate::sim::property::violation::Violation;
 
 /// A replica has heard from another, whose disk is `disk`.
@@ -14,10 +14,7 @@ pub(super) fn on_heard(
     from: ReplicaId,
     disk: &Durable,
 ) -> Result<(), Violation> {
-    let Role::Leader(leader) = replica.role() else {
-        return Ok(());
-    };
-    match leader.followers.get(from) {
+    match replica.leadership().and_then(|it| it.followers.get(from)) {
         Some(progress) => check(replica, from, progress, disk),
         None => Ok(()),
     }
@@ -29,11 +26,7 @@ fn check(
     progress: &Progress,
     disk: &Durable,
 ) -> Result<(), Violation> {
-    let &Progress {
-        match_index,
-        next_index,
-        ..
-    } = progress;
+    let (match_index, next_index) = (progress.match_index, progress.next_index);
     let in_its_term = disk.term == leader.term();
     if match_index < next_index && (!in_its_term || holds(leader, disk, match_index)) {
         return Ok(());

@@ -57,8 +57,6 @@ mod state_machine_safety;
 mod tests;
 mod write_before_send;
 
-use std::sync::Arc;
-
 use litemap::LiteMap;
 
 use append_only::AppendOnly;
@@ -211,12 +209,7 @@ impl Checkers {
         let mut spare = |it| self.spared.take(it);
         let disk = disk_of(replica);
         let log_of = |id| &disk_of(id).log;
-        let Pending {
-            effects: Effects { write, .. },
-            appended,
-            committed,
-            ..
-        } = step;
+        let (write, appended, committed) = (&step.effects.write, &step.appended, &step.committed);
         let term = step.term;
         let leads = step.leads.then_some(term);
         self.log_matching
@@ -240,14 +233,11 @@ impl Checkers {
             // By the configuration that was in force before the step, or by one that it
             // brought about.
             let before = self.configurations.latest(replica);
-            let by = before
-                .map(|(at, membership)| (at.index, membership))
-                .into_iter()
-                .chain(
-                    appended
-                        .iter()
-                        .filter_map(|entry| Some((entry.index, membership(entry)?))),
-                );
+            let before = before.map(|(at, membership)| (at.index, membership));
+            let new = appended
+                .iter()
+                .filter_map(|it| Some((it.index, it.membership()?)));
+            let by = before.into_iter().chain(new);
             self.committed
                 .on_commit(replica, committed, by, &disk_of)
                 .or_else(&mut spare)?;
@@ -315,13 +305,9 @@ impl Checkers {
         let Some(applied) = applied.filter(|_| first) else {
             return Ok(());
         };
-        let Applied {
-            logged,
-            answer,
-            changed,
-        } = applied;
+        let command = &applied.logged.command;
         self.requests
-            .on_applied(index, &logged.command, answer, changed)
+            .on_applied(index, command, applied.answer, applied.changed)
     }
 
     /// `replica` starts anew from a snapshot.
@@ -483,13 +469,6 @@ impl Checkers {
     /// The last index that any replica has applied.
     pub(super) fn last_applied(&self) -> LogIndex {
         self.state_machine_safety.last_applied()
-    }
-}
-
-fn membership(entry: &Entry) -> Option<&Arc<Membership>> {
-    match &entry.payload {
-        Payload::Membership(membership) => Some(membership),
-        _ => None,
     }
 }
 

@@ -8,7 +8,7 @@
 use litemap::LiteMap;
 
 use super::by_replica::ByReplica;
-use crate::raft::{Durable, LogIndex, Replica, ReplicaId, Role, Term};
+use crate::raft::{Durable, LogIndex, Replica, ReplicaId, Term};
 use crate::sim::property::violation::{Ratchet, Violation};
 
 #[derive(Clone, Debug, Default)]
@@ -70,10 +70,7 @@ impl NeverBack {
     /// A replica has heard from another. If it leads, nothing else changes what it knows to
     /// match, but for changes of the membership: who is removed and comes back begins anew.
     pub(super) fn on_heard(&mut self, replica: &Replica, from: ReplicaId) -> Result<(), Violation> {
-        let Role::Leader(leader) = replica.role() else {
-            return Ok(());
-        };
-        let Some(progress) = leader.followers.get(from) else {
+        let Some(progress) = replica.leadership().and_then(|it| it.followers.get(from)) else {
             return Ok(());
         };
         let matched = &mut self.of.get_mut(replica.id()).matched;

@@ -496,12 +496,9 @@ impl EntryView {
                     .map(|logged| CommandView::of(&logged.command)),
                 Payload::Noop | Payload::Membership(_) => None,
             },
-            membership: match &entry.payload {
-                Payload::Membership(membership) => {
-                    Some(MembershipView::of(entry.index, membership))
-                }
-                Payload::Noop | Payload::Command(_) => None,
-            },
+            membership: entry
+                .membership()
+                .map(|it| MembershipView::of(entry.index, it)),
         }
     }
 }

@@ -41,7 +41,7 @@ use super::scenario::action::Action;
 use super::server::Server;
 use super::view::trace::{Stuck, TraceEvent};
 use crate::kv::ClientId;
-use crate::raft::{Leader, LogIndex, Membership, ProgressState, Replica, ReplicaId, Role, Term};
+use crate::raft::{Leader, LogIndex, Membership, ProgressState, Replica, ReplicaId, Term};
 use patience::Patience;
 use reach::Reach;
 pub(super) use sight::Sight;
@@ -223,7 +223,7 @@ impl Watchdog {
             _ => (id, term, now_us),
         });
         let mut stuck = Vec::from_iter(self.look_for_leader(world, &reach, &patience));
-        let Some((replica, progress)) = leader.and_then(leading) else {
+        let Some((replica, progress)) = leader.and_then(|it| Some((it, it.leadership()?))) else {
             self.commit = Wait::default();
             self.change = Wait::default();
             // While leaders come and go, those who wait go on waiting.
@@ -434,13 +434,5 @@ impl Past {
             stood,
             elections_won: world.elections_won,
         }
-    }
-}
-
-/// A replica that leads, with what it knows as the leader.
-fn leading(replica: &Replica) -> Option<(&Replica, &Leader)> {
-    match replica.role() {
-        Role::Leader(leader) => Some((replica, leader)),
-        _ => None,
     }
 }

@@ -87,14 +87,10 @@ fn without_quorum(reach: &Reach, leader: &Replica) -> String {
         [] => "with no other voter".into(),
         others => format!("with {} alone", names(others)),
     };
-    let voters = members
-        .members()
-        .into_iter()
-        .filter(|&it| members.votes(it));
     let reached = others.len() + usize::from(members.votes(id));
     let said = format!(
         "{id} leads term {term}, but can talk {with}: {reached} of {} voters.",
-        voters.count()
+        members.all_voters().count()
     );
     if leader.config().settings.check_quorum {
         return said;

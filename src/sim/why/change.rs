@@ -7,16 +7,13 @@ use crate::sim::causality::Trail;
 use crate::sim::world::World;
 
 pub(super) fn why(world: &World) -> Why {
-    let Some(leader) = world.leader() else {
+    let server = world.leader().map(|id| world.server(id));
+    let Some((server, Some(volatile))) = server.map(|it| (it, it.volatile())) else {
         return Why::new("There is no leader, and only a leader can change the membership.")
             .by("§6")
             .needs(["A leader must be elected.".into()]);
     };
-    let server = world.server(leader);
-    let Some(volatile) = server.volatile() else {
-        return Why::default();
-    };
-    let replica = &volatile.replica;
+    let (leader, replica) = (server.id(), &volatile.replica);
     let refused = volatile
         .decisions
         .iter()
@@ -25,7 +22,7 @@ pub(super) fn why(world: &World) -> Why {
             Decision::Change { decision } => Some(decision),
             _ => None,
         });
-    let why = match replica.change_stage() {
+    let mut why = match replica.change_stage() {
         None => {
             let why = Why::new(match refused {
                 None | Some(ChangeDecision::Started | ChangeDecision::TakenBack) => {
@@ -40,16 +37,9 @@ pub(super) fn why(world: &World) -> Why {
                 ..why.by("§6")
             }
         }
-        Some(ChangeStage::Committing { index }) => {
-            let entry = entry::why(world, server, index);
-            Why {
-                answer: format!(
-                    "The new configuration, entry {index}, is already in use, but it must still be committed. {}",
-                    entry.answer
-                ),
-                ..entry
-            }
-        }
+        Some(ChangeStage::Committing { index }) => entry::why(world, server, index).after(&format!(
+            "The new configuration, entry {index}, is already in use, but it must still be committed."
+        )),
         Some(ChangeStage::Leaving { index }) => Why::new(format!(
             "The joint configuration of entry {index} is committed. {leader} leaves it as soon as it has committed an entry from its own term {}.",
             replica.term()
@@ -73,9 +63,6 @@ pub(super) fn why(world: &World) -> Why {
         }
     };
     let broken = super::latest_broken(volatile, |it| matches!(it, crate::raft::Rightly::Change(_)));
-    Why {
-        broken: why.broken.clone().or(broken),
-        ..why
-    }
-    .from(Trail::Role(leader))
+    why.broken = why.broken.or(broken);
+    why.from(Trail::Role(leader))
 }

@@ -3,26 +3,29 @@
 use super::words::seconds;
 use super::{Why, entry, read, replica};
 use crate::kv::{ClientId, Operation};
-use crate::raft::{Leader, LogIndex, ReplicaId, Role};
+use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::causality::Trail;
+use crate::sim::client::Client;
 use crate::sim::network::packet::Body;
 use crate::sim::server::{Server, Volatile};
 use crate::sim::view::{CommandView, Endpoint, Status};
 use crate::sim::world::World;
 
 pub(super) fn why(world: &World, id: ClientId) -> Option<Why> {
-    let client = world.clients.get(id)?;
+    let mut why = of_client(world, world.clients.get(id)?);
+    why.trail.get_or_insert(Trail::Request(id));
+    Some(why)
+}
+
+fn of_client(world: &World, client: &Client) -> Why {
+    let id = client.id();
     let name = format!("Client {}", id.0);
-    let trail = Trail::Request(id);
     if client.is_away() {
-        return Some(
-            Why::new(format!(
-                "{name} is disconnected: it sends nothing, and answers to it are lost."
-            ))
-            .by("thesis §6.3")
-            .needs(["It must reconnect.".into()])
-            .from(trail),
-        );
+        return Why::new(format!(
+            "{name} is disconnected: it sends nothing, and answers to it are lost."
+        ))
+        .by("thesis §6.3")
+        .needs(["It must reconnect.".into()]);
     }
     let Some(request) = client.current() else {
         let answer = if client.has_been_asked() {
@@ -30,7 +33,7 @@ pub(super) fn why(world: &World, id: ClientId) -> Option<Why> {
         } else {
             format!("{name} is idle: it has not sent a request yet.")
         };
-        return Some(Why::new(answer).from(trail));
+        return Why::new(answer);
     };
     let sequence = request.sequence;
     let Some(asked) = request.asked() else {
@@ -38,18 +41,14 @@ pub(super) fn why(world: &World, id: ClientId) -> Option<Why> {
             Some(leader) => format!("It believes that {leader} leads."),
             None => "It does not know who the leader is.".into(),
         };
-        let leads = world.leader();
-        return Some(
-            Why::new(format!(
-                "{name} waits a moment before it asks again: the replica that it asked last did not accept request #{sequence}. {hint}"
-            ))
-            .by("§8")
-            .needs([match leads {
-                Some(leader) => format!("{leader} leads: the client must ask it."),
-                None => "There is no leader: one must be elected.".into(),
-            }])
-            .from(trail),
-        );
+        return Why::new(format!(
+            "{name} waits a moment before it asks again: the replica that it asked last did not accept request #{sequence}. {hint}"
+        ))
+        .by("§8")
+        .needs([match world.leader() {
+            Some(leader) => format!("{leader} leads: the client must ask it."),
+            None => "There is no leader: one must be elected.".into(),
+        }]);
     };
     // Is it still on its way, or is the answer?
     let under_way = world.network.packets().find(|packet| match &packet.body {
@@ -71,21 +70,12 @@ pub(super) fn why(world: &World, id: ClientId) -> Option<Why> {
             (Body::Answer { .. }, _) => "The answer is on its way".into(),
             _ => "A message that sends it to another replica is on its way".into(),
         };
-        return Some(
-            Why::new(format!(
-                "{what}, and will arrive at {}.",
-                seconds(packet.arrive_us)
-            ))
-            .from(Trail::Message(packet.id)),
-        );
+        let answer = format!("{what}, and will arrive at {}.", seconds(packet.arrive_us));
+        return Why::new(answer).from(Trail::Message(packet.id));
     }
     let server = world.server(asked);
     let is_read = matches!(request.operation, Operation::Get { .. });
-    let why = at_server(world, server, id, is_read, sequence);
-    Some(Why {
-        trail: why.trail.or(Some(trail)),
-        ..why
-    })
+    at_server(world, server, id, is_read, sequence)
 }
 
 /// Nothing is on its way: what holds it up where it was sent to.
@@ -97,65 +87,39 @@ fn at_server(
     sequence: u64,
 ) -> Why {
     let id = server.id();
-    match (server.status(), server.volatile()) {
-        (Status::Crashed, _) | (_, None) => {
-            return Why::new(format!(
-                "Client {} has asked {id}, which has crashed: no answer will come.",
-                client.0
-            ))
+    let asked = format!("Client {} has asked {id}", client.0);
+    let Some(volatile) = server.volatile() else {
+        return Why::new(format!("{asked}, which has crashed: no answer will come."))
             .needs(["When it has waited long enough, it asks another replica.".into()])
             .from(Trail::Role(id));
-        }
-        (Status::Paused, _) => {
-            return Why::new(format!(
-                "Client {} has asked {id}, which is paused.",
-                client.0
-            ))
+    };
+    if server.status() == Status::Paused {
+        return Why::new(format!("{asked}, which is paused."))
             .needs([format!(
                 "{id} must be resumed. Otherwise the client asks another replica when it has waited long enough."
             )])
             .from(Trail::Role(id));
-        }
-        (Status::Running, Some(volatile)) => {
-            if let Some(owed) = volatile.owed.get(&client) {
-                let entry = entry::why(world, server, owed.position.index);
-                return Why {
-                    answer: format!(
-                        "{id} accepted the request, and has it in its log as entry {}. {}",
-                        owed.position.index, entry.answer
-                    ),
-                    ..entry
-                };
-            }
-            if is_read && let Some(why) = read::waits(world, id, volatile, client) {
-                return why;
-            }
-        }
     }
-    let Some(volatile) = server.volatile() else {
-        return Why::default();
-    };
+    if let Some(index) = volatile.owed.get(&client).map(|owed| owed.position.index) {
+        let taken = format!("{id} accepted the request, and has it in its log as entry {index}.");
+        return entry::why(world, server, index).after(&taken);
+    }
+    if is_read && let Some(why) = read::waits(world, id, volatile, client) {
+        return why;
+    }
     if volatile.waits_here(client) {
         return waits(world, server, volatile);
     }
-    if let Some(index) = done_as(world, id, client, sequence) {
-        let entry = entry::why(world, server, index);
-        return Why {
-            answer: format!(
-                "Client {} has sent request #{sequence} to {id}, which has it in its log as entry {index}, but the answer was lost. {}",
-                client.0, entry.answer
-            ),
-            ..entry
-        }
-        .by("§8")
-        .needs([ASKS_AGAIN.into()]);
-    }
-    Why::new(format!(
-        "Client {} has sent request #{sequence} to {id}, but {id} does not have it: the request was lost, or the message that sends the client to another replica.",
-        client.0
-    ))
-    .by("§8")
-    .needs([ASKS_AGAIN.into()])
+    let sent = format!("Client {} has sent request #{sequence} to {id}", client.0);
+    let why = match done_as(world, id, client, sequence) {
+        Some(index) => entry::why(world, server, index).after(&format!(
+            "{sent}, which has it in its log as entry {index}, but the answer was lost."
+        )),
+        None => Why::new(format!(
+            "{sent}, but {id} does not have it: the request was lost, or the message that sends the client to another replica."
+        )),
+    };
+    why.by("§8").needs([ASKS_AGAIN.into()])
 }
 
 const ASKS_AGAIN: &str = "When it has waited long enough, it asks again. Its session makes sure that no command is carried out twice.";
@@ -164,10 +128,7 @@ const ASKS_AGAIN: &str = "When it has waited long enough, it asks again. Its ses
 fn waits(world: &World, server: &Server, volatile: &Volatile) -> Why {
     let id = server.id();
     let replica = &volatile.replica;
-    if let Role::Leader(Leader {
-        transfer: Some(_), ..
-    }) = replica.role()
-    {
+    if replica.leadership().is_some_and(|it| it.transfer.is_some()) {
         let leads = replica::why(world, server);
         return Why {
             answer: format!(

@@ -4,7 +4,7 @@ use super::message::{committing, mismatch};
 use super::words::seconds;
 use super::{Why, vote};
 use crate::raft::{Decision, MatchDecision, ReplicaId, VoteDecision};
-use crate::sim::causality::{CausalGraph, Happening, HappeningId, Letter, Outcome, Trail, What};
+use crate::sim::causality::{CausalGraph, Happening, HappeningId, Outcome, Trail, What};
 use crate::sim::scenario::action::MessageId;
 use crate::sim::view::Endpoint;
 use crate::sim::view::trace::LossCause;
@@ -25,7 +25,7 @@ pub(super) fn why(graph: &CausalGraph, message: MessageId, upto_event: u64) -> O
                 Endpoint::Client(id) => format!("client {}", id.0),
             };
             match outcome {
-                Outcome::Taken => taken(graph, (id, happening), letter, &to),
+                Outcome::Taken => taken(graph, (id, happening), &to),
                 Outcome::Refused(refusal) => Why::new(format!(
                     "{to} refused it at {at}: {refusal}. A correct replica never sends such a message."
                 )),
@@ -63,12 +63,7 @@ pub(super) fn lost(cause: LossCause) -> &'static str {
 }
 
 /// Its receiver took it in: what it then decided.
-fn taken(
-    graph: &CausalGraph,
-    (id, happening): (HappeningId, &Happening),
-    letter: &Letter,
-    to: &str,
-) -> Why {
+fn taken(graph: &CausalGraph, (id, happening): (HappeningId, &Happening), to: &str) -> Why {
     let at = seconds(happening.at_us);
     // What it decides at once is a part of the same event.
     let later = (id.0 + 1..).map(HappeningId);
@@ -79,22 +74,23 @@ fn taken(
         What::Decided(decision) if graph.causes(other).any(|cause| cause == id) => Some(decision),
         _ => None,
     });
-    let of_a_rule = |it: &Decision| {
-        matches!(
-            it,
-            Decision::Vote { .. } | Decision::Match { .. } | Decision::Commit { .. }
-        )
-    };
-    let decision = decisions.find(of_a_rule);
-    let (Some(decision), Some(voter)) = (decision, happening.replica()) else {
+    let decided = decisions.find_map(|it| Some((it, outcome(happening.replica()?, it)?)));
+    let Some((decision, (what, rule))) = decided else {
         return Why::new(format!("{to} received it at {at}, and accepted it."));
     };
-    let (what, rule) = match decision {
+    Why::new(format!("{to} received it at {at}, and {what}."))
+        .by(rule)
+        .decided(decision)
+}
+
+/// What a replica did with a message by this decision, and the rule; `None` if it is about something else.
+fn outcome(replica: ReplicaId, decision: Decision) -> Option<(String, &'static str)> {
+    Some(match decision {
         Decision::Vote {
             candidate,
             decision,
             ..
-        } => voted(voter, candidate, decision),
+        } => voted(replica, candidate, decision),
         Decision::Match {
             decision: MatchDecision::Matched,
             ..
@@ -105,11 +101,8 @@ fn taken(
         Decision::Commit { decision } => {
             (format!("could {}", committing(decision)), "§5.3, §5.4.2")
         }
-        _ => (format!("accepted it, in term {}", letter.term), ""),
-    };
-    Why::new(format!("{to} received it at {at}, and {what}."))
-        .by(rule)
-        .decided(decision)
+        _ => return None,
+    })
 }
 
 fn voted(voter: ReplicaId, candidate: ReplicaId, decision: VoteDecision) -> (String, &'static str) {

@@ -4,14 +4,14 @@ use super::words::{
     capital, entry, grouped, hindrance, hindrances, if_they, lacking, leader_of, names, seconds,
     sentences,
 };
-use super::{Why, latest, latest_broken};
+use super::{Why, latest_broken};
 use crate::order;
 use crate::raft::{
     CommitDecision, Decision, Leader, LogIndex, ProgressState, Replica, ReplicaId, Replication,
     Rightly, Role, Term,
 };
 use crate::sim::causality::Trail;
-use crate::sim::server::Server;
+use crate::sim::server::{Server, Volatile};
 use crate::sim::view::Status;
 use crate::sim::world::World;
 
@@ -40,7 +40,7 @@ pub(super) fn why(world: &World, server: &Server, index: LogIndex) -> Why {
     };
     let replica = &volatile.replica;
     if index <= replica.commit_index() {
-        return committed(server, index, term);
+        return committed(volatile, index, term);
     }
     match replica.role() {
         Role::Leader(leader) => by_leader(world, replica, leader, index, term),
@@ -74,73 +74,52 @@ fn absent(world: &World, server: &Server, index: LogIndex) -> Why {
     }])
 }
 
-fn committed(server: &Server, index: LogIndex, term: Term) -> Why {
-    let id = server.id();
-    let Some(volatile) = server.volatile() else {
-        return Why::default();
-    };
+fn committed(volatile: &Volatile, index: LogIndex, term: Term) -> Why {
+    let id = volatile.replica.id();
     let applied = if index <= volatile.last_applied {
         format!("and applied to {id}'s store")
     } else {
         format!("but not applied to {id}'s store yet, which waits for the disk")
     };
-    let trail = Trail::Committed { replica: id, index };
-    let own = latest(
-        volatile,
-        |it| matches!(it, Decision::Commit { decision: CommitDecision::Advanced { to } } if *to >= index),
-    );
-    // The first decision that went so far.
-    let first = volatile.decisions.iter().find(|it| {
+    // The first decision that went so far. If a flaw led to it, the next decision says so.
+    let mut decisions = volatile.decisions.iter();
+    let decided = decisions.find(|it| {
         matches!(it.decision, Decision::Commit { decision: CommitDecision::Advanced { to } } if to >= index)
     });
-    let broken = first.and_then(|first| {
-        let place = volatile.decisions.iter().position(|it| it == first)?;
-        match volatile.decisions.get(place + 1)?.decision {
-            Decision::Broken { flaw, rightly } => Some(super::words::broken(flaw, rightly)),
-            _ => None,
-        }
+    let broken = decisions.next().and_then(|it| match it.decision {
+        Decision::Broken { flaw, rightly } => Some(super::words::broken(flaw, rightly)),
+        _ => None,
     });
-    let why = match (volatile.replica.role(), first.or(own.map(|(it, _)| it))) {
-        (Role::Leader(leader), Some(decided)) => {
-            let holding: Vec<ReplicaId> = std::iter::once(id)
-                .chain(leader.followers.iter().filter_map(|(follower, it)| {
-                    (it.match_index >= index).then_some(follower)
-                }))
-                .collect();
-            Why::new(format!(
-                "{} is committed, {applied}. {id} leads, and committed it at {}. By now it knows that the entry is on {}.",
-                capital(&entry(index, term)),
-                seconds(decided.at_us),
+    let at = decided.map(|it| seconds(it.at_us));
+    let how = match (volatile.replica.leadership(), at) {
+        (Some(leader), Some(at)) => {
+            let mut holding = vec![id];
+            let followers = leader.followers.iter();
+            holding
+                .extend(followers.filter_map(|(id, it)| (it.match_index >= index).then_some(id)));
+            format!(
+                "{id} leads, and committed it at {at}. By now it knows that the entry is on {}.",
                 names(&holding)
-            ))
-            .by("§5.3, §5.4.2")
-            .decided(decided.decision)
+            )
         }
-        (Role::Leader(_), None) => Why::new(format!(
-            "{} is committed, {applied}. {id} has known this for a long time.",
-            capital(&entry(index, term))
-        ))
-        .by("§5.3"),
-        (_, Some(decided)) => Why::new(format!(
-            "{} is committed, {applied}. {id} was the leader then, and committed it at {}.",
-            capital(&entry(index, term)),
-            seconds(decided.at_us)
-        ))
-        .by("§5.3, §5.4.2")
-        .decided(decided.decision),
-        // It has never decided anything as a leader since it was started.
-        (_, None) if volatile.latest.commit.is_none() => Why::new(format!(
-            "{} is committed, {applied}. A leader told {id} so in a message (its leaderCommit field).",
-            capital(&entry(index, term))
-        ))
-        .by("§5.3"),
-        (_, None) => Why::new(format!(
-            "{} is committed, {applied}. The leader decides that, and tells the others in its messages (their leaderCommit field).",
-            capital(&entry(index, term))
-        ))
-        .by("§5.3"),
+        (Some(_), None) => format!("{id} has known this for a long time."),
+        (None, Some(at)) => format!("{id} was the leader then, and committed it at {at}."),
+        // The replica has decided nothing as a leader since it was started.
+        (None, None) if volatile.latest.commit.is_none() => {
+            format!("A leader told {id} so in a message (its leaderCommit field).")
+        }
+        (None, None) => String::from(
+            "The leader decides that, and tells the others in its messages (their leaderCommit field).",
+        ),
     };
-    why.broken(broken).from(trail)
+    let about = capital(&entry(index, term));
+    let why = Why::new(format!("{about} is committed, {applied}. {how}"))
+        .broken(broken)
+        .from(Trail::Committed { replica: id, index });
+    match decided {
+        Some(it) => why.by("§5.3, §5.4.2").decided(it.decision),
+        None => why.by("§5.3"),
+    }
 }
 
 /// At the leader: who holds it, and what the rule says.
@@ -156,22 +135,17 @@ fn by_leader(
         Some(progress) => progress.match_index >= index,
         None => other == id,
     };
-    let voters: Vec<ReplicaId> = membership
-        .members()
-        .into_iter()
-        .filter(|&it| membership.votes(it))
-        .collect();
+    let voters: Vec<ReplicaId> = membership.all_voters().collect();
     let holding: Vec<ReplicaId> = voters.iter().copied().filter(|&it| holds(it)).collect();
     let lacking = lacking(membership, holds);
     let decision = replica.commit_decision();
+    let decision = decision.unwrap_or(CommitDecision::NoQuorum { index });
     let volatile = world.server(id).volatile();
     let broken = volatile.and_then(|it| latest_broken(it, |it| matches!(it, Rightly::Commit(_))));
     let about = capital(&entry(index, term));
     if lacking.is_empty() {
         return of_an_older_term(replica, &about, &holding)
-            .decided(Decision::Commit {
-                decision: decision.unwrap_or(CommitDecision::NoQuorum { index }),
-            })
+            .decided(Decision::Commit { decision })
             .broken(broken);
     }
     let needed: usize = membership
@@ -228,9 +202,7 @@ fn by_leader(
     ))
     .by(if membership.is_joint() { "§5.3, §6" } else { older })
     .needs(needs)
-    .decided(Decision::Commit {
-        decision: decision.unwrap_or(CommitDecision::NoQuorum { index }),
-    })
+    .decided(Decision::Commit { decision })
     .broken(broken)
 }
 
@@ -298,7 +270,7 @@ fn by_other(world: &World, server: &Server, index: LogIndex, term: Term) -> Why 
             };
             let hindered = hindrance(world, other, id);
             let hindered = hindered.map_or(String::new(), |it| format!(" But {it}."));
-            format!("{other} leads term {}. {fate}{hindered}", term_of(world, other))
+            format!("{other} leads term {}. {fate}{hindered}", world.server(other).term())
         });
         let followed = server.volatile().and_then(|it| it.replica.leader());
         let knows = match followed.filter(|&followed| followed != id) {
@@ -319,34 +291,26 @@ fn by_other(world: &World, server: &Server, index: LogIndex, term: Term) -> Why 
     let known = leader.volatile().map(|it| it.replica.commit_index());
     let hindered = hindrance(world, leader_id, id);
     let but = hindered.as_ref().map(|it| format!("But {it}."));
-    match there {
-        Some(there) if there != term => Why::new(format!(
-            "{about} conflicts with the log of the leader, {leader_id}: there entry {index} is from term {there}. {id} will delete its own entry, and all after it, as soon as {leader_id}'s entries arrive.{on_disk}"
-        ))
-        .by("§5.3")
-        .needs(but),
-        None if world.log_of(leader_id).last_index() < index => Why::new(format!(
-            "{about} is not in the log of the leader, {leader_id}. {id} will delete it as soon as {leader_id} sends a different entry {index}.{on_disk}"
-        ))
-        .by("§5.3")
-        .needs(but),
-        _ if known.is_some_and(|known| known >= index) => Why::new(format!(
-            "The leader, {leader_id}, has committed {}, but {id} does not know that yet: the next message from {leader_id} will tell it.{on_disk}",
+    let answer = match there {
+        Some(there) if there != term => format!(
+            "{about} conflicts with the log of the leader, {leader_id}: there entry {index} is from term {there}. {id} will delete its own entry, and all after it, as soon as {leader_id}'s entries arrive."
+        ),
+        None if world.log_of(leader_id).last_index() < index => format!(
+            "{about} is not in the log of the leader, {leader_id}. {id} will delete it as soon as {leader_id} sends a different entry {index}."
+        ),
+        _ if known.is_some_and(|known| known >= index) => format!(
+            "The leader, {leader_id}, has committed {}, but {id} does not know that yet: the next message from {leader_id} will tell it.",
             entry(index, term)
-        ))
-        .by("§5.3")
-        .needs(but),
+        ),
         _ => {
-            let there = why(world, leader, index);
-            Why {
-                answer: format!(
-                    "{id} follows {leader_id}, and only the leader can commit the entry. {}{on_disk}",
-                    there.answer
-                ),
-                ..there
-            }
+            let mut there = why(world, leader, index);
+            there.answer += &on_disk;
+            return there.after(&format!(
+                "{id} follows {leader_id}, and only the leader can commit the entry."
+            ));
         }
-    }
+    };
+    Why::new(answer + &on_disk).by("§5.3").needs(but)
 }
 
 /// What a leader does to bring the log of a follower on.
@@ -391,10 +355,4 @@ pub(super) fn on_the_way(world: &World, leader: ReplicaId, follower: ReplicaId) 
             snapshot.data.len()
         ),
     }
-}
-
-fn term_of(world: &World, id: ReplicaId) -> Term {
-    let server = world.server(id);
-    let volatile = server.volatile();
-    volatile.map_or(server.disk().durable.term, |it| it.replica.term())
 }

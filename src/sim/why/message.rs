@@ -10,7 +10,7 @@ use crate::sim::causality::Trail;
 use crate::sim::client::Client;
 use crate::sim::network::packet::{Body, Fate, Packet};
 use crate::sim::scenario::action::MessageId;
-use crate::sim::server::Server;
+use crate::sim::server::{Server, Volatile};
 use crate::sim::view::trace::LossCause;
 use crate::sim::view::{Endpoint, Status};
 use crate::sim::world::World;
@@ -23,18 +23,12 @@ pub(super) fn why(world: &World, id: MessageId) -> Why {
     let why = match packet.to {
         Endpoint::Client(client) => {
             let away = world.clients.get(client).is_some_and(Client::is_away);
-            if away {
-                Why::new(format!(
-                    "It will be lost: client {} is disconnected.",
-                    client.0
-                ))
+            let (client, at) = (client.0, seconds(packet.arrive_us));
+            Why::new(if away {
+                format!("It will be lost: client {client} is disconnected.")
             } else {
-                Why::new(format!(
-                    "It is on its way to client {}, and will arrive at {}.",
-                    client.0,
-                    seconds(packet.arrive_us)
-                ))
-            }
+                format!("It is on its way to client {client}, and will arrive at {at}.")
+            })
         }
         Endpoint::Replica(to) => to_replica(world, packet, world.server(to)),
     };
@@ -52,16 +46,17 @@ fn to_replica(world: &World, packet: &Packet, server: &Server) -> Why {
         };
         return Why::new(format!("It will be lost at {}: {because}.", seconds(at_us)));
     }
+    let lost = |because: &str, unless: &str| {
+        Why::new(format!("It will be lost when it arrives: {because}.")).needs([format!(
+            "It would {unless} before {}.",
+            seconds(packet.arrive_us)
+        )])
+    };
     if let Endpoint::Replica(from) = packet.from
         && world.network.links.is_cut(from, to)
     {
-        return Why::new(format!(
-            "It will be lost when it arrives: the link {from} → {to} is cut."
-        ))
-        .needs([format!(
-            "It would arrive if the link were healed before {}.",
-            seconds(packet.arrive_us)
-        )]);
+        let because = format!("the link {from} → {to} is cut");
+        return lost(&because, "arrive if the link were healed");
     }
     let held = packet.held_us().map(|since| {
         let why = match packet.from {
@@ -71,48 +66,32 @@ fn to_replica(world: &World, packet: &Packet, server: &Server) -> Why {
         let why = why.map_or("somebody is holding it".into(), |it| it);
         format!("It has been held up since {}: {why}.", seconds(since))
     });
-    match server.status() {
-        Status::Crashed => {
-            return Why::new(format!(
-                "It will be lost when it arrives: {to} has crashed."
-            ))
-            .needs([format!(
-                "It would be received if {to} were restarted before {}.",
-                seconds(packet.arrive_us)
-            )]);
-        }
-        Status::Paused => {
-            return Why::new(format!(
-                "{to} is paused, so the message will be queued there."
-            ))
-            .needs([format!("{to} must be resumed.")]);
-        }
-        Status::Running => {}
+    let Some(Volatile { replica, .. }) = server.volatile() else {
+        let unless = format!("be received if {to} were restarted");
+        return lost(&format!("{to} has crashed"), &unless);
+    };
+    if server.status() == Status::Paused {
+        let answer = format!("{to} is paused, so the message will be queued there.");
+        return Why::new(answer).needs([format!("{to} must be resumed.")]);
     }
     let why = match &packet.body {
-        Body::Raft(message) => if_it_came_now(server, message),
-        Body::Request { .. } => request(server),
+        Body::Raft(message) => if_it_came_now(replica, message),
+        Body::Request { .. } => request(replica),
         _ => Why::default(),
     };
     match held {
-        Some(held) => Why {
-            answer: format!("{held} {}", why.answer),
-            ..why
-        },
+        Some(held) => why.after(&held),
         None => why,
     }
 }
 
 /// What the receiver would do if the message came now.
-fn if_it_came_now(server: &Server, message: &Message) -> Why {
-    let Some(volatile) = server.running() else {
-        return Why::default();
-    };
-    let (to, replica) = (server.id(), &volatile.replica);
+fn if_it_came_now(replica: &Replica, message: &Message) -> Why {
+    let to = replica.id();
     let (term, current) = (message.term, replica.term());
     // Where a rule is broken, the replica itself may fail, and a copy of it would do so here.
     let effects = if replica.flaws().any_ever() {
-        by_rules(server, message)
+        by_rules(replica, message)
     } else {
         replica.clone().step(Input::Receive(message.clone()))
     };
@@ -121,17 +100,9 @@ fn if_it_came_now(server: &Server, message: &Message) -> Why {
             "If it arrived now, {to} would refuse it: {refusal}. A correct replica never sends such a message."
         ));
     }
-    let decision = effects.decisions.iter().find(|it| {
-        matches!(
-            it,
-            Decision::Vote { .. }
-                | Decision::Match { .. }
-                | Decision::Commit { .. }
-                | Decision::Read { .. }
-        )
-    });
-    if let Some(decision) = decision {
-        return decided(to, message, *decision);
+    let mut decisions = effects.decisions.iter();
+    if let Some(why) = decisions.find_map(|&it| decided(to, message.from, it)) {
+        return why;
     }
     if term < current {
         return Why::new(format!(
@@ -145,83 +116,61 @@ fn if_it_came_now(server: &Server, message: &Message) -> Why {
 /// The same of a message about which no rule decides.
 fn of_its_kind(to: ReplicaId, message: &Message, replica: &Replica, effects: &Effects) -> Why {
     let (term, current) = (message.term, replica.term());
-    let void = |what: &str| {
-        Why::new(format!(
-            "If it arrived now, {to} would ignore it: it is an answer to a {what}, and {to} is not a {what} in term {current}."
-        ))
-        .by("§5.2")
+    let from = message.from;
+    let would = |what: &str| Why::new(format!("If it arrived now, {to} would {what}."));
+    // An answer counts only for the role that asked.
+    let unasked = match (&message.body, replica.role()) {
+        (RaftBody::Vote { .. }, _) if term != current => None,
+        (RaftBody::Vote { pre_vote: true, .. }, role) => {
+            (!matches!(role, Role::PreCandidate(_))).then_some("pre-candidate")
+        }
+        (RaftBody::Vote { .. }, role) => {
+            (!matches!(role, Role::Candidate(_))).then_some("candidate")
+        }
+        (RaftBody::AppendAccepted { .. } | RaftBody::AppendRejected { .. }, _) => {
+            replica.leadership().is_none().then_some("leader")
+        }
+        _ => None,
     };
-    match (&message.body, replica.role()) {
-        (RaftBody::Vote { pre_vote: true, .. }, role)
-            if !matches!(role, Role::PreCandidate(_)) && term == current =>
-        {
-            void("pre-candidate")
-        }
-        (RaftBody::Vote { pre_vote: false, .. }, role)
-            if !matches!(role, Role::Candidate(_)) && term == current =>
-        {
-            void("candidate")
-        }
-        (RaftBody::AppendAccepted { .. } | RaftBody::AppendRejected { .. }, role)
-            if !matches!(role, Role::Leader(_)) =>
-        {
-            void("leader")
-        }
-        (RaftBody::Vote { granted: true, .. }, _) => Why::new(format!(
-            "If it arrived now, {to} would count {}'s vote.",
-            message.from
-        ))
-        .by("§5.2"),
-        (RaftBody::Vote { granted: false, .. }, _) => Why::new(format!(
-            "{} refuses to vote for {to}.",
-            message.from
-        ))
-        .by("§5.2"),
-        (RaftBody::AppendEntries { .. }, _) => Why::new(format!(
-            "If it arrived now, {to} would accept it from {}: the logs match at its prevLogIndex{}.",
-            message.from,
-            if effects.write.truncate_after.is_some() {
-                ", and entries after that which conflict would be deleted"
-            } else {
-                ""
+    if let Some(role) = unasked {
+        let ignore = format!("ignore it: it is an answer to a {role}, and {to} is not a {role}");
+        return would(&format!("{ignore} in term {current}")).by("§5.2");
+    }
+    match message.body {
+        RaftBody::Vote { granted: true, .. } => would(&format!("count {from}'s vote")).by("§5.2"),
+        RaftBody::Vote { .. } => Why::new(format!("{from} refuses to vote for {to}.")).by("§5.2"),
+        RaftBody::AppendEntries { .. } => would(&format!(
+            "accept it from {from}: the logs match at its prevLogIndex{}",
+            match effects.write.truncate_after {
+                Some(_) => ", and entries after that which conflict would be deleted",
+                None => "",
             }
         ))
         .by("§5.3"),
-        (RaftBody::AppendAccepted { match_index, .. }, _) => Why::new(format!(
-            "If it arrived now, {to} would learn that {} has stored the log up to entry {match_index}. That is not enough to commit more.",
-            message.from
+        RaftBody::AppendAccepted { match_index, .. } => would(&format!(
+            "learn that {from} has stored the log up to entry {match_index}. That is not enough to commit more"
         ))
         .by("§5.3"),
-        (RaftBody::AppendRejected { prev_log_index, .. }, _) => Why::new(format!(
-            "{}'s log does not match at entry {prev_log_index}: {to} would try an earlier entry.",
-            message.from
+        RaftBody::AppendRejected { prev_log_index, .. } => Why::new(format!(
+            "{from}'s log does not match at entry {prev_log_index}: {to} would try an earlier entry."
         ))
         .by("§5.3"),
-        (RaftBody::AppendStale, _) => Why::new(format!(
+        RaftBody::AppendStale => Why::new(format!(
             "It tells {to} that there is a later term{}.",
-            if term > current {
-                ": it would step down"
-            } else {
-                ""
-            }
+            if term > current { ": it would step down" } else { "" }
         ))
         .by("§5.1"),
-        (RaftBody::TimeoutNow, _) => Why::new(format!(
-            "If it arrived now, {to} would start an election at once: {}, its leader, asks it to take over.",
-            message.from
+        RaftBody::TimeoutNow => would(&format!(
+            "start an election at once: {from}, its leader, asks it to take over"
         ))
         .by("thesis §3.10"),
-        _ => Why::new(format!("If it arrived now, {to} would accept it.")),
+        _ => would("accept it"),
     }
 }
 
 /// What the rules say of a message, by the state of its receiver alone.
-fn by_rules(server: &Server, message: &Message) -> Effects {
+fn by_rules(replica: &Replica, message: &Message) -> Effects {
     let mut effects = Effects::default();
-    let Some(volatile) = server.running() else {
-        return effects;
-    };
-    let replica = &volatile.replica;
     let flaws = replica.flaws();
     match message.body {
         RaftBody::RequestVote { last_log, purpose } => {
@@ -256,10 +205,9 @@ fn by_rules(server: &Server, message: &Message) -> Effects {
     effects
 }
 
-/// A rule would decide about it.
-fn decided(to: ReplicaId, message: &Message, decision: Decision) -> Why {
-    let from = message.from;
-    let (answer, rule, needs) = match decision {
+/// What a rule would decide about the message; `None` if this decision is about something else.
+fn decided(to: ReplicaId, from: ReplicaId, decision: Decision) -> Option<Why> {
+    let (would, rule, needs) = match decision {
         Decision::Vote {
             decision, purpose, ..
         } => {
@@ -269,39 +217,26 @@ fn decided(to: ReplicaId, message: &Message, decision: Decision) -> Why {
             };
             let (rule, needs) = vote::rule(to, from, decision);
             let reason = vote::reason(to, from, decision);
-            let answer = match decision {
-                VoteDecision::Granted => {
-                    format!("If it arrived now, {to} would give {from} its {vote}: {reason}.")
-                }
+            let would = match decision {
+                VoteDecision::Granted => format!("give {from} its {vote}"),
                 VoteDecision::LeaderAlive { .. } | VoteDecision::Promised { .. } => {
-                    format!("If it arrived now, {to} would ignore it: {reason}.")
+                    "ignore it".into()
                 }
-                _ => format!("If it arrived now, {to} would refuse {from} its {vote}: {reason}."),
+                _ => format!("refuse {from} its {vote}"),
             };
-            (answer, rule, needs)
+            (format!("{would}: {reason}"), rule, needs)
         }
-        Decision::Match { decision, .. } => (
-            format!(
-                "If it arrived now, {to} would reject it: {}.",
-                mismatch(decision)
-            ),
-            "§5.3",
-            Some(format!(
-                "{from} will then try earlier entries until the logs match."
-            )),
-        ),
-        Decision::Commit { decision } => (
-            format!("If it arrived now, {to} would {}.", committing(decision)),
-            "§5.3, §5.4.2",
-            None,
-        ),
-        _ => (
-            format!("If it arrived now, {to} would decide how to serve the read."),
-            "thesis §6.4",
-            None,
-        ),
+        Decision::Match { decision, .. } => {
+            let needs = format!("{from} will then try earlier entries until the logs match.");
+            let would = format!("reject it: {}", mismatch(decision));
+            (would, "§5.3", Some(needs))
+        }
+        Decision::Commit { decision } => (committing(decision), "§5.3, §5.4.2", None),
+        Decision::Read { .. } => ("decide how to serve the read".into(), "thesis §6.4", None),
+        _ => return None,
     };
-    Why::new(answer).by(rule).needs(needs).decided(decision)
+    let why = Why::new(format!("If it arrived now, {to} would {would}."));
+    Some(why.by(rule).needs(needs).decided(decision))
 }
 
 /// Why the entries of a message do not fit a log.
@@ -342,11 +277,8 @@ pub(super) fn committing(decision: CommitDecision) -> String {
 }
 
 /// What a replica would do with a client's request.
-fn request(server: &Server) -> Why {
-    let Some(volatile) = server.running() else {
-        return Why::default();
-    };
-    let (to, replica) = (server.id(), &volatile.replica);
+fn request(replica: &Replica) -> Why {
+    let to = replica.id();
     match (replica.role(), replica.leader()) {
         (Role::Leader(_), _) => Why::new(format!("{to} leads, and would accept it.")).by("§5.3, §8"),
         (_, Some(leader)) => Why::new(format!(

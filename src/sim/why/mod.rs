@@ -28,7 +28,6 @@ use super::causality::{CausalGraph, Trail};
 use super::replay::Timeline;
 use super::scenario::action::MessageId;
 use super::server::{Server, Volatile};
-use super::view::DecisionView;
 use super::world::World;
 use crate::kv::ClientId;
 use crate::raft::{Decision, LogIndex, ReplicaId, Rightly};
@@ -105,6 +104,12 @@ impl Why {
         }
     }
 
+    /// Puts a sentence before the answer.
+    fn after(mut self, sentence: &str) -> Self {
+        self.answer = format!("{sentence} {}", self.answer);
+        self
+    }
+
     fn by(mut self, rule: &'static str) -> Self {
         self.rule = rule;
         self
@@ -172,22 +177,6 @@ impl Timeline {
             _ => world.why(question),
         }
     }
-}
-
-/// The latest decision of a replica for which this holds, and the rule that was broken in it.
-fn latest(
-    volatile: &Volatile,
-    is: impl Fn(&Decision) -> bool,
-) -> Option<(&DecisionView, Option<String>)> {
-    let all = &volatile.decisions;
-    let place = all.iter().rposition(|it| is(&it.decision))?;
-    let decided = &all[place];
-    let next = all.get(place + 1).filter(|it| it.at_us == decided.at_us);
-    let broken = next.and_then(|it| match it.decision {
-        Decision::Broken { flaw, rightly } => Some(words::broken(flaw, rightly)),
-        _ => None,
-    });
-    Some((decided, broken))
 }
 
 /// The latest rule that a replica has broken in such a decision.

@@ -8,34 +8,34 @@ use crate::sim::causality::Trail;
 use crate::sim::property::violation::disks_fault;
 use crate::sim::server::Server;
 use crate::sim::view::trace::{Notice, TraceEvent};
-use crate::sim::view::{DecisionView, Endpoint, MessageKind, RoleKind};
+use crate::sim::view::{Endpoint, MessageKind, RoleKind};
 use crate::sim::world::World;
 
 /// The last of these notices, newest first, that tells of something whose reason one may want to know.
 /// Of a broken property first of all: the world has stopped there.
 pub(super) fn latest<'n>(
     newest_first: impl Iterator<Item = &'n Notice> + Clone,
-) -> Option<Told<'n>> {
+) -> Option<LastEvent<'n>> {
     let mut before = newest_first;
     while let Some(notice) = before.next() {
         let mut same_event = before.clone().take_while(|it| it.event == notice.event);
         let violated = |it: &&Notice| matches!(it.what, TraceEvent::Violated { .. });
         if let Some(notice) = same_event.find(violated) {
-            return Some(Told { notice, led: None });
+            return Some(LastEvent { notice, led: None });
         }
         let led = match notice.what {
             TraceEvent::SteppedDown { replica, .. } => led_before(replica, before.clone()),
             _ => None,
         };
         if led.is_some() || is_telling(notice) {
-            return Some(Told { notice, led });
+            return Some(LastEvent { notice, led });
         }
     }
     None
 }
 
 /// What happened last.
-pub(super) struct Told<'n> {
+pub(super) struct LastEvent<'n> {
     notice: &'n Notice,
     /// Of a leader that stepped down: the term that it led.
     led: Option<Term>,
@@ -77,7 +77,7 @@ fn is_telling(notice: &Notice) -> bool {
 /// Why it happened; `recent` is all that was told of late, lost messages included.
 pub(super) fn why<'n>(
     world: &World,
-    &Told { notice, led }: &Told<'_>,
+    &LastEvent { notice, led }: &LastEvent<'_>,
     recent: impl Iterator<Item = &'n Notice>,
 ) -> Why {
     let at = seconds(notice.at_us);
@@ -116,14 +116,11 @@ pub(super) fn why<'n>(
             }
         }
         &TraceEvent::ElectionStarted { replica, term } => {
-            let why = role(world, replica, term, "started an election", &at);
+            let mut why = role(world, replica, term, "started an election", &at);
             let lost = unheard(world, replica, notice.at_us, recent);
-            let cause = Some(lost).filter(|it| !it.is_empty());
-            let cause = cause.or_else(|| slow_leader(world, replica, notice.at_us));
-            Why {
-                answer: why.answer + &cause.unwrap_or_default(),
-                ..why
-            }
+            let cause = lost.or_else(|| slow_leader(world, replica, notice.at_us));
+            why.answer.extend(cause);
+            why
         }
         &TraceEvent::LeaderElected { replica, term } => {
             role(world, replica, term, "was elected leader", &at)
@@ -174,7 +171,7 @@ pub(super) fn why<'n>(
     why.from(Trail::Event(notice.event))
 }
 
-/// What a replica became: what it is tells more, if it is that still.
+/// Why a replica changed its role. If it still has that role, its present state says more.
 fn role(world: &World, id: ReplicaId, term: Term, became: &str, at: &str) -> Why {
     let server = world.server(id);
     let is_still = server.role() != RoleKind::Follower
@@ -195,7 +192,7 @@ fn unheard<'n>(
     id: ReplicaId,
     at_us: u64,
     recent: impl Iterator<Item = &'n Notice>,
-) -> String {
+) -> Option<String> {
     let timing = world.scenario.timing;
     let patience_us = u64::from(world.timers.election_timeout_ticks_max) * timing.tick_us;
     let lately = at_us.saturating_sub(patience_us)..=at_us;
@@ -210,17 +207,14 @@ fn unheard<'n>(
         _ => None,
     });
     let causes: Vec<_> = lost.collect();
-    match (causes.len(), causes.last()) {
-        (_, None) => String::new(),
-        (1, Some(&cause)) => format!(
-            " Just before, a message from its leader had been lost ({}).",
-            ended::lost(cause)
-        ),
-        (many, Some(&cause)) => format!(
-            " Just before, {many} messages from its leader had been lost ({}).",
-            ended::lost(cause)
-        ),
-    }
+    let cause = ended::lost(*causes.last()?);
+    let messages = match causes.len() {
+        1 => "a message".into(),
+        many => format!("{many} messages"),
+    };
+    Some(format!(
+        " Just before, {messages} from its leader had been lost ({cause})."
+    ))
 }
 
 /// Why a replica that started an election had heard nothing from a leader that still leads, though no
@@ -260,16 +254,11 @@ fn slow_leader(world: &World, id: ReplicaId, at_us: u64) -> Option<String> {
 
 /// Why a leader gave up the term that it led, and is in this one now.
 fn stepped_down(world: &World, id: ReplicaId, (led, term): (Term, Term), at_us: u64) -> Why {
-    let is_lost = |it: &Decision| {
-        matches!(
-            it,
-            Decision::Quorum {
-                decision: QuorumDecision::Lost
-            }
-        )
-    };
-    let lost = decided(world, id, at_us, is_lost);
     let volatile = world.server(id).volatile();
+    let decision = QuorumDecision::Lost;
+    let mut decisions = volatile.into_iter().flat_map(|it| &it.decisions);
+    let lost =
+        decisions.find(|it| it.at_us == at_us && it.decision == Decision::Quorum { decision });
     let votes = volatile.is_none_or(|it| it.replica.membership().votes(id));
     let (reason, rule) = if lost.is_some() {
         (
@@ -297,18 +286,6 @@ fn stepped_down(world: &World, id: ReplicaId, (led, term): (Term, Term), at_us: 
         decision: lost.map(|it| it.decision),
         ..why.by(rule)
     }
-}
-
-/// What a replica decided at a moment.
-fn decided(
-    world: &World,
-    id: ReplicaId,
-    at_us: u64,
-    is: impl Fn(&Decision) -> bool,
-) -> Option<&DecisionView> {
-    let decisions = &world.server(id).volatile()?.decisions;
-    let mut decisions = decisions.iter().rev();
-    decisions.find(|it| it.at_us == at_us && is(&it.decision))
 }
 
 /// The rule that was broken last, by whichever replica. Of several flaws, those come first that are known to

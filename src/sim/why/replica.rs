@@ -6,49 +6,40 @@ use super::words::{
 };
 use super::{Why, vote};
 use crate::raft::{
-    Decision, ElectionDecision, Leader, Replica, ReplicaId, Rightly, Role, Term, Transfer,
+    Candidate, Decision, ElectionDecision, Leader, Replica, ReplicaId, Rightly, Role, Term,
+    Transfer,
 };
 use crate::sim::causality::Trail;
-use crate::sim::server::Server;
+use crate::sim::server::{Server, Volatile};
 use crate::sim::view::{RoleKind, Status};
 use crate::sim::world::World;
 
 pub(super) fn why(world: &World, server: &Server) -> Why {
     let id = server.id();
-    match server.status() {
-        Status::Crashed => {
-            let corrupt = server.disk().corrupt;
-            return Why::new(if corrupt {
-                format!(
-                    "{id} has crashed and its disk is corrupt, so it can't be restarted with that disk."
-                )
-            } else {
-                format!("{id} has crashed: its clock has stopped, and messages to it are lost.")
-            })
-            .needs([if corrupt {
-                format!("{id} must get an empty disk, and then be restarted.")
-            } else {
-                format!("{id} must be restarted.")
-            }])
+    let Some(volatile) = server.running() else {
+        let (is, needs) = match server.status() {
+            Status::Paused => (
+                "is paused: it does nothing, and messages to it are queued",
+                "be resumed",
+            ),
+            _ if server.disk().corrupt => (
+                "has crashed and its disk is corrupt, so it can't be restarted with that disk",
+                "get an empty disk, and then be restarted",
+            ),
+            _ => (
+                "has crashed: its clock has stopped, and messages to it are lost",
+                "be restarted",
+            ),
+        };
+        return Why::new(format!("{id} {is}."))
+            .needs([format!("{id} must {needs}.")])
             .from(Trail::Role(id));
-        }
-        Status::Paused => {
-            return Why::new(format!(
-                "{id} is paused: it does nothing, and messages to it are queued."
-            ))
-            .needs([format!("{id} must be resumed.")])
-            .from(Trail::Role(id));
-        }
-        Status::Running => {}
-    }
-    let Some(volatile) = server.volatile() else {
-        return Why::default();
     };
     let why = match volatile.replica.role() {
         Role::Leader(leader) => leads(world, &volatile.replica, leader),
-        Role::Candidate(it) => stands(world, server, false, |id| it.votes.contains(&id)),
-        Role::PreCandidate(it) => stands(world, server, true, |id| it.votes.contains(&id)),
-        Role::Follower(_) => follows(world, server),
+        Role::Candidate(it) => stands(world, &volatile.replica, it, false),
+        Role::PreCandidate(it) => stands(world, &volatile.replica, it, true),
+        Role::Follower(_) => follows(world, server, volatile),
     };
     why.needs(removed(world, server))
         .needs(rate(server).map(|rate| format!("{id}'s clock runs {rate}, and so do its timers.")))
@@ -112,25 +103,11 @@ fn leads(world: &World, replica: &Replica, leader: &Leader) -> Why {
 }
 
 /// A candidate, or a pre-candidate: whose vote it lacks, and why.
-fn stands(
-    world: &World,
-    server: &Server,
-    pre_vote: bool,
-    has_voted: impl Fn(ReplicaId) -> bool,
-) -> Why {
-    let id = server.id();
-    let Some(volatile) = server.volatile() else {
-        return Why::default();
-    };
-    let replica = &volatile.replica;
-    let membership = replica.membership();
-    let term = replica.term();
-    let voters = membership.members();
-    let voters: Vec<ReplicaId> = voters
-        .into_iter()
-        .filter(|&it| membership.votes(it))
-        .collect();
-    let granted: Vec<ReplicaId> = voters.iter().copied().filter(|&it| has_voted(it)).collect();
+fn stands(world: &World, replica: &Replica, candidate: &Candidate, pre_vote: bool) -> Why {
+    let (id, term, membership) = (replica.id(), replica.term(), replica.membership());
+    let has_voted = |id| candidate.votes.contains(&id);
+    let (granted, silent): (Vec<_>, Vec<_>) =
+        membership.all_voters().partition(|&it| has_voted(it));
     let (what, so, did, rule) = if pre_vote {
         (
             format!("{id} asks whether it could win term {}", Term(term.0 + 1)),
@@ -146,13 +123,8 @@ fn stands(
             "§5.2",
         )
     };
-    let missing = lacking(membership, &has_voted);
+    let missing = lacking(membership, has_voted);
     let mut needs: Vec<String> = if_they(so, did, &missing).into_iter().collect();
-    let silent: Vec<ReplicaId> = voters
-        .iter()
-        .copied()
-        .filter(|&it| !has_voted(it))
-        .collect();
     let (mut clauses, free) = hindrances(world, id, &silent);
     let free = free.into_iter();
     clauses.extend(grouped(
@@ -167,7 +139,7 @@ fn stands(
     Why::new(format!(
         "{what}: it has {} of {} votes ({}).",
         granted.len(),
-        voters.len(),
+        granted.len() + silent.len(),
         names(&granted)
     ))
     .by(rule)
@@ -176,11 +148,8 @@ fn stands(
 }
 
 /// A follower: why it starts no election.
-fn follows(world: &World, server: &Server) -> Why {
+fn follows(world: &World, server: &Server, volatile: &Volatile) -> Why {
     let id = server.id();
-    let Some(volatile) = server.volatile() else {
-        return Why::default();
-    };
     let replica = &volatile.replica;
     let decision = replica.election_decision();
     let leader = replica.leader();
@@ -277,8 +246,7 @@ pub(super) fn cluster(world: &World) -> Why {
             None => why,
         };
     };
-    let voters = membership.members();
-    let voters = voters.into_iter().filter(|&it| membership.votes(it));
+    let voters = membership.all_voters();
     let (running, down): (Vec<ReplicaId>, Vec<ReplicaId>) = voters.partition(|&it| runs(it));
     let why = Why::new(format!(
         "There is no leader, and none can be elected: only {} of {} voters {} running ({}), and that is not a majority.",

@@ -45,22 +45,14 @@ pub(super) fn last(server: &Server) -> Why {
         }
         _ => reason,
     };
-    let answer = match (purpose, granted) {
-        (VotePurpose::PreVote, true) => {
-            format!("At {at}, {id} told {candidate} that it would vote for it: {reason}.")
-        }
-        (VotePurpose::PreVote, false) => {
-            format!("At {at}, {id} told {candidate} that it would not vote for it: {reason}.")
-        }
-        (_, true) => {
-            format!("At {at}, {id} voted for {candidate} in term {term}: {reason}.")
-        }
-        (_, false) => {
-            format!("At {at}, {id} refused to vote for {candidate} in term {term}: {reason}.")
-        }
+    let did = match (purpose, granted) {
+        (VotePurpose::PreVote, true) => format!("told {candidate} that it would vote for it"),
+        (VotePurpose::PreVote, false) => format!("told {candidate} that it would not vote for it"),
+        (_, true) => format!("voted for {candidate} in term {term}"),
+        (_, false) => format!("refused to vote for {candidate} in term {term}"),
     };
     let (rule, needs) = rule(id, candidate, decision);
-    Why::new(answer)
+    Why::new(format!("At {at}, {id} {did}: {reason}."))
         .by(rule)
         .needs(needs)
         .decided(decided.decision)
@@ -182,13 +174,10 @@ pub(super) fn would(voter: &Server, candidate: &Replica, pre_vote: bool) -> Stri
         VotePurpose::Election
     };
     let last_log = candidate.log().last();
+    let body = Body::RequestVote { last_log, purpose };
+    let request = Message::new(from, id, candidate.term(), body);
     let mut copy = volatile.replica.clone();
-    let effects = copy.step(Input::Receive(Message {
-        from,
-        to: id,
-        term: candidate.term(),
-        body: Body::RequestVote { last_log, purpose },
-    }));
+    let effects = copy.step(Input::Receive(request));
     let decision = effects.decisions.iter().find_map(|it| match it {
         Decision::Vote { decision, .. } => Some(*decision),
         _ => None,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::flaw::Flaw;
 use crate::raft::{
-    CommitDecision, LogIndex, Membership, Position, ReplicaId, Rightly, Role, VoteDecision,
+    CommitDecision, LogIndex, Membership, Position, ReplicaId, Rightly, VoteDecision,
 };
 use crate::sim::server::Server;
 use crate::sim::view::{RoleKind, Status};
@@ -13,11 +13,6 @@ use crate::sim::world::World;
 /// “R1”, “R1 and R2”, “R1, R2 and R3”.
 pub(super) fn names(ids: &[ReplicaId]) -> String {
     listed(ids, "and")
-}
-
-/// “R1”, “R1 or R2”, “R1, R2 or R3”.
-pub(super) fn any_of(ids: &[ReplicaId]) -> String {
-    listed(ids, "or")
 }
 
 /// Of more replicas than this only the first are named.
@@ -267,7 +262,7 @@ pub(super) fn if_they(so: &str, did: &str, lacking: &[(usize, Vec<ReplicaId>)]) 
     let parts: Vec<String> = lacking
         .iter()
         .map(|(more, others)| match (more, others.len()) {
-            (1, _) => any_of(others),
+            (1, _) => listed(others, "or"),
             (more, all) if *more == all => names(others),
             (more, _) => format!("{more} of {}", names(others)),
         })
@@ -279,10 +274,7 @@ pub(super) fn if_they(so: &str, did: &str, lacking: &[(usize, Vec<ReplicaId>)]) 
 pub(super) fn leader_of<'w>(world: &'w World, server: &Server) -> Option<&'w Server> {
     let leader = server.volatile()?.replica.leader()?;
     let leader = world.server(leader);
-    let leads = leader
-        .volatile()
-        .is_some_and(|it| matches!(it.replica.role(), Role::Leader(_)));
-    leads.then_some(leader)
+    leader.volatile()?.replica.leadership().map(|_| leader)
 }
 
 /// “entry 3 from term 2”.
