@@ -1,18 +1,20 @@
 //! What is said of entries, against the rule and against what then happens.
 
-use raftarium::raft::{CommitDecision, Decision, LogIndex};
-use raftarium::sim::Timeline;
+use raftarium::raft::{CommitDecision, Decision, LogIndex, ReplicaId};
+use raftarium::sim::scenario::Shipped;
 use raftarium::sim::view::RoleKind;
 use raftarium::sim::view::Status;
 use raftarium::sim::why::Question;
+use raftarium::sim::{Timeline, World};
 
 use crate::{life, seeds::seeds};
 
 /// At a leader the answer is that of the commit rule, with what the leader knows.
 #[test]
 fn an_entry_waits_for_what_the_commit_rule_waits_for() {
-    let mut seen = [0; 2];
+    let mut seen = [0; 3];
     for seed in seeds(1..61) {
+        let mut given_up = Vec::new();
         let recording = life(seed).case.recording;
         let mut timeline = Timeline::follow(recording).expect("it is one");
         while timeline.world().events() < 20_000 && timeline.step().is_ok_and(|it| it.is_some()) {
@@ -23,6 +25,13 @@ fn an_entry_waits_for_what_the_commit_rule_waits_for() {
             for view in world.view().replicas {
                 let index = view.commit_index.next();
                 let leads = view.role == RoleKind::Leader && view.status == Status::Running;
+                // A leader that is said to have no chance never commits that entry.
+                for &(id, term, lost) in &given_up {
+                    assert!(
+                        !leads || (id, term) != (view.id, view.term) || index <= lost,
+                        "seed {seed}"
+                    );
+                }
                 if !leads || index > view.log.last_index {
                     continue;
                 }
@@ -58,11 +67,15 @@ fn an_entry_waits_for_what_the_commit_rule_waits_for() {
                     }) => {
                         assert!(!quorum, "seed {seed}: {why:?}");
                         assert_eq!(first, index);
+                        let lost = why.needs[0].contains(" can no longer commit it: ");
                         assert!(
-                            why.needs[0].starts_with("It would be committed if "),
+                            lost || why.needs[0].starts_with("It would be committed if "),
                             "{why:?}"
                         );
-                        seen[1] += 1;
+                        if lost {
+                            given_up.push((view.id, view.term, index));
+                        }
+                        seen[1 + usize::from(lost)] += 1;
                     }
                     other => panic!("seed {seed}: {other:?}"),
                 }
@@ -70,6 +83,30 @@ fn an_entry_waits_for_what_the_commit_rule_waits_for() {
         }
     }
     assert!(seen.iter().all(|&times| times > 0), "{seen:?}");
+}
+
+#[test]
+fn a_deposed_leader_is_offered_no_confirmation_from_those_who_committed_another_entry() {
+    let scenario = Shipped::by_name("minority-partition")
+        .expect("it ships")
+        .scenario();
+    let seed = scenario.seed.unwrap_or(1);
+    let mut world = World::new(scenario, seed);
+    world.run_until(2_000_000);
+    let (replica, index) = (ReplicaId(5), LogIndex(21));
+    let needs = world
+        .why(Question::Entry { replica, index })
+        .expect("it is there")
+        .needs;
+    assert!(
+        needs[0].starts_with("R5 can no longer commit it: R2, R3 and R4 are in a later term"),
+        "{needs:?}"
+    );
+    assert!(
+        needs[1].contains("has committed a different entry 21"),
+        "{needs:?}"
+    );
+    assert!(!needs.concat().contains("confirm"), "{needs:?}");
 }
 
 /// What is said to be committed is in the one true history.

@@ -49,7 +49,7 @@ test("under a broken rule its decision gets no clean bill", async ({ page }) => 
   await expect(why(cluster)).toContainText("§5.4.2");
 });
 
-test("an entry that is not committed says who would have to confirm it", async ({ page }) => {
+test("an entry of a deposed leader says why nobody will confirm it", async ({ page }) => {
   const cluster = await at(page, "minority-partition", 2_000_000);
   const [leader, index] = await call(cluster, (element) => {
     const view = element.snapshot?.view;
@@ -70,7 +70,7 @@ test("an entry that is not committed says who would have to confirm it", async (
   await why(cluster)
     .getByRole("button", { name: `Why is entry ${index} not committed?` })
     .click();
-  await expect(why(cluster)).toContainText(/It would be committed if .* confirmed it too/);
+  await expect(why(cluster)).toContainText(/can no longer commit it: .* in a later term/);
   await expect(why(cluster)).toContainText(/[Tt]he links? R\d → .* (is|are) cut/);
 });
 

@@ -7,10 +7,11 @@ use super::words::{
 use super::{Why, latest_broken};
 use crate::order;
 use crate::raft::{
-    CommitDecision, Decision, Leader, LogIndex, ProgressState, Replica, ReplicaId, Replication,
-    Rightly, Role, Term,
+    Body as RaftBody, CommitDecision, Decision, Leader, LogIndex, ProgressState, Replica,
+    ReplicaId, Replication, Rightly, Role, Term,
 };
 use crate::sim::causality::Trail;
+use crate::sim::network::packet::{Body, Packet};
 use crate::sim::server::{Server, Volatile};
 use crate::sim::view::Status;
 use crate::sim::world::World;
@@ -170,29 +171,7 @@ fn by_leader(
             "§5.3, §5.4.2",
         )
     };
-    let mut needs: Vec<String> = if_they("It would be committed", &so, &lacking)
-        .into_iter()
-        .collect();
-    let others = order::set(lacking.into_iter().flat_map(|(_, others)| others));
-    let others: Vec<ReplicaId> = others.into_iter().collect();
-    // Some may hold it though they can't say so.
-    let holds_it = |it: ReplicaId| {
-        let disk = world.server(it).disk();
-        world.log_of(it).term_at(index) == Some(term) && disk.durable_index() >= index
-    };
-    let (mut clauses, free) = hindrances(world, id, &others);
-    let told = others
-        .into_iter()
-        .filter(|it| *it != id && (free.contains(it) || holds_it(*it)));
-    clauses.extend(grouped(
-        told.map(|it| (it, behind(world, id, it, (index, term)))),
-    ));
-    needs.extend(sentences(clauses));
-    if replica.config().settings.replication == Replication::QuorumFirst {
-        needs.push(format!(
-            "To save messages, {id} sends an entry first only to as many replicas as it needs for a majority. The others get it with the next heartbeat."
-        ));
-    }
+    let needs = confirmations(world, replica, (index, term), &so, lacking);
     Why::new(format!(
         "{about} is not committed: {id} knows that {} of {} voters {} stored it ({}), but it needs {needed}{both}.{too}",
         holding.len(),
@@ -204,6 +183,94 @@ fn by_leader(
     .needs(needs)
     .decided(Decision::Commit { decision })
     .broken(broken)
+}
+
+/// Whose confirmations a leader lacks, and what holds them up. `so` says what those voters would have to do.
+fn confirmations(
+    world: &World,
+    leader: &Replica,
+    (index, term): (LogIndex, Term),
+    so: &str,
+    mut lacking: Vec<(usize, Vec<ReplicaId>)>,
+) -> Vec<String> {
+    let id = leader.id();
+    let others = lacking.iter().flat_map(|(_, others)| others);
+    let others = Vec::from_iter(order::set(others.copied()));
+    let (gone, hopeful): (Vec<_>, Vec<_>) = others
+        .iter()
+        .partition(|&&it| has_moved_on(world, leader, it, index));
+    for (_, others) in &mut lacking {
+        others.retain(|it| hopeful.contains(it));
+    }
+    let (mut clauses, free) = hindrances(world, id, &others);
+    let is = if gone.len() == 1 { "is" } else { "are" };
+    let rejects = format!(
+        "{} {is} in a later term, and will reject {id}'s entries (§5.1).",
+        names(&gone)
+    );
+    if lacking.iter().any(|(more, others)| others.len() < *more) {
+        let mut needs = vec![
+            format!("{id} can no longer commit it: {rejects}"),
+            fate(world, id, index, term),
+        ];
+        needs.extend(sentences(clauses));
+        return needs;
+    }
+
+    let mut needs = Vec::from_iter(if_they("It would be committed", so, &lacking));
+    needs.extend((!gone.is_empty()).then_some(rejects));
+    // Some voters may hold the entry though they can't say so.
+    let holds_it = |it: ReplicaId| {
+        let disk = world.server(it).disk();
+        world.log_of(it).term_at(index) == Some(term) && disk.durable_index() >= index
+    };
+    let told = hopeful
+        .into_iter()
+        .filter(|it| *it != id && (free.contains(it) || holds_it(*it)));
+    clauses.extend(grouped(
+        told.map(|it| (it, behind(world, id, it, (index, term)))),
+    ));
+    needs.extend(sentences(clauses));
+    if leader.config().settings.replication == Replication::QuorumFirst {
+        needs.push(format!(
+            "To save messages, {id} sends an entry first only to as many replicas as it needs for a majority. The others get it with the next heartbeat."
+        ));
+    }
+    needs
+}
+
+/// Whether a voter will never confirm an entry to this leader, because it has entered a later term.
+fn has_moved_on(world: &World, leader: &Replica, voter: ReplicaId, index: LogIndex) -> bool {
+    // A confirmation that left before the new term began still counts when it arrives.
+    let confirms = |packet: &Packet| {
+        let Body::Raft(it) = &packet.body else {
+            return false;
+        };
+        (it.from, it.to, it.term) == (voter, leader.id(), leader.term())
+            && matches!(it.body, RaftBody::AppendAccepted { match_index, .. } if match_index >= index)
+    };
+    // The term on the disk counts: a crash would take back a term that is only in memory.
+    world.server(voter).disk().durable.term > leader.term()
+        && !world.network.packets().any(confirms)
+}
+
+/// What becomes of an entry that its leader can no longer commit.
+fn fate(world: &World, id: ReplicaId, index: LogIndex, term: Term) -> String {
+    let replicas = world
+        .servers
+        .iter()
+        .filter_map(Server::volatile)
+        .map(|it| &it.replica);
+    let mut knowing = replicas.filter(|it| it.commit_index() >= index);
+    match knowing.find_map(|it| Some((it.id(), it.log().term_at(index)?))) {
+        Some((other, there)) if there == term => {
+            format!("A later leader has committed it, as {other} already knows.")
+        }
+        Some((other, there)) => format!(
+            "{other} has committed a different entry {index}, from term {there}: {id} will delete its own when a later leader reaches it."
+        ),
+        None => "The log of a later leader decides whether the entry stays or is deleted.".into(),
+    }
 }
 
 /// A quorum holds an entry, and still it is not committed.
