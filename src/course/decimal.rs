@@ -32,7 +32,7 @@ impl Decimal {
         Self { millionths }
     }
 
-    /// A float, to the nearest millionth; none: it is negative, too large, or no number.
+    /// A float, to the nearest millionth; `None` if it is negative, too large, or no number.
     pub(super) fn of_float(number: f64) -> Option<Self> {
         let millionths = (number * 1e6).round();
         #[expect(clippy::cast_precision_loss, reason = "2^53 - 1 is a float")]

@@ -57,7 +57,7 @@ pub struct Tally {
     pub total_msgs: u64,
     /// Answers beyond the first to one and the same sending of a request.
     pub duplicates: u64,
-    /// The median time of an answer in microseconds, of two in the middle the upper one; none: there
+    /// The median time of an answer in microseconds, of two in the middle the upper one; `None` if there
     /// was no answer.
     pub median_latency_us: Option<u64>,
     /// The longest time of an answer in microseconds.
@@ -136,11 +136,11 @@ pub enum Fault {
 pub struct Grade {
     /// Which figure.
     pub figure: Figure,
-    /// Its value; a latency is in seconds. None: there is nothing to measure.
+    /// Its value; a latency is in seconds. `None` if there is nothing to measure.
     pub value: Option<Decimal>,
-    /// The tier that it is in; none: the file has no tiers for it.
+    /// The tier that it is in; `None` if the file has no tiers for it.
     pub tier: Option<Tier>,
-    /// The next better tier begins below this; none: it is in the best.
+    /// The next better tier begins below this; `None` if the figure is in the best tier.
     pub next_below: Option<Decimal>,
 }
 

@@ -13,14 +13,14 @@ use super::outcome::{Figure, Grade, Tier};
 pub struct Row {
     /// The file's name.
     pub file: String,
-    /// In what the settings differ from the default ones, or `default`; empty: there is
+    /// In what the settings differ from the default ones, or `default`; empty if there is
     /// nothing to run.
     pub settings: String,
     /// How the file stands.
     pub standing: Standing,
     /// The same for people: of several runs, how many have passed.
     pub passed: String,
-    /// The four figures, medians of several runs; none: nothing was run.
+    /// The four figures, medians of several runs; `None` if nothing was run.
     pub cells: Vec<Cell>,
     /// The faults, and other remarks for its author.
     pub remarks: Vec<String>,
@@ -54,9 +54,9 @@ pub struct Cell {
     pub figure: Figure,
     /// Its value, without the unit; `-`: there was nothing to measure.
     pub value: String,
-    /// Its unit; empty: it is a count.
+    /// Its unit; empty if it is a count.
     pub unit: &'static str,
-    /// The tier that it is in; none: the file has no tiers for it.
+    /// The tier that it is in; `None` if the file has no tiers for it.
     pub tier: Option<Tier>,
     /// The next better tier that can be reached.
     pub next: Option<Next>,
@@ -70,7 +70,7 @@ pub struct Next {
     pub tier: Tier,
     /// The bound that the figure must be strictly below.
     pub below: String,
-    /// By how much it is above that; none: it has no value.
+    /// By how much it is above that; `None` if the figure has no value.
     pub above: Option<String>,
 }
 

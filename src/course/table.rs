@@ -59,7 +59,7 @@ pub struct Progress {
     pub runs_done: u64,
     /// How many there are.
     pub runs: u64,
-    /// The file that is being run; none: there is nothing to do any more.
+    /// The file that is being run; `None` if there is nothing to do any more.
     pub file: Option<String>,
     /// How far its run is, in microseconds of virtual time.
     pub now_us: u64,
@@ -213,7 +213,7 @@ impl Line {
         Standing::of(self) == Standing::Passed
     }
 
-    /// The median of each figure over the runs, graded; none: there was no run.
+    /// The median of each figure over the runs, graded; `None` if there was no run.
     pub fn medians(&self) -> Vec<Grade> {
         match &self.file {
             Ok(file) if !self.outcomes.is_empty() => {

@@ -70,7 +70,7 @@ pub(super) fn lines(text: &str) -> (Vec<Line>, Vec<Line>) {
     (lines, headings)
 }
 
-/// The cells of a table: those of its heading, if it has one, and those of each line. None: it is no table, since the
+/// The cells of a table: those of its heading, if it has one, and those of each line. `None` if it is no table, since the
 /// lines have no separator in common, or one has far more cells than others.
 pub(super) fn table(headings: &[Line], lines: &[Line]) -> Option<Vec<Vec<String>>> {
     let heading = headings.first().filter(|it| !it.whole.starts_with("# "));

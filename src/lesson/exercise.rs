@@ -127,7 +127,7 @@ pub(super) fn line(recording: &Recording) -> Recording {
     }
 }
 
-/// The link to a run that nobody looks at yet; none: it would be too long.
+/// The link to a run that nobody looks at yet; `None` if it would be too long.
 fn run_link(recording: Recording) -> Result<Option<String>, ScenarioError> {
     let shared = Shared {
         recording,

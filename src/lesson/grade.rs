@@ -15,7 +15,7 @@ const EVENTS_MAX: u64 = 2_000_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Graded {
-    /// The seed of the run; none: the code can't be read.
+    /// The seed of the run; `None` if the code can't be read.
     pub seed: Option<u64>,
     /// How the exercise was solved, or why it was not.
     pub solved: Result<Solved, String>,

@@ -106,7 +106,7 @@ impl CourseTable {
     }
 
     /// All that is needed to watch a row's first run that did not pass, or else the first;
-    /// `undefined`: there was none.
+    /// `undefined` if the file was not run.
     pub fn recording(&self, row: f64) -> Result<Option<Ts<Recording>>, JsValue> {
         let row = usize::from(small(row, "row")?);
         let line = self.table.lines().get(row);

@@ -77,8 +77,7 @@ pub fn fresh_seed() -> Result<u32, JsValue> {
     })
 }
 
-/// Always `false`: this core can open whatever there is. It is here for programs that ask, since an earlier
-/// release had a second core.
+/// Always `false`: this core can open whatever there is. It stays for programs that call it.
 #[wasm_bindgen(js_name = needsWhole)]
 pub fn needs_whole(_text: &str) -> bool {
     false

@@ -125,7 +125,7 @@ impl Simulation {
         give(self.world().scenario())
     }
 
-    /// Why the rule that is broken on purpose makes no difference as the protocol is set now; `undefined`: it can
+    /// Why the rule that is broken on purpose makes no difference as the protocol is set now; `undefined` if it can
     /// make one, or there is none.
     #[wasm_bindgen(js_name = idleFlaw)]
     pub fn idle_flaw(&self) -> Option<String> {
@@ -152,7 +152,7 @@ impl Simulation {
         }
     }
 
-    /// When the next event is due, in microseconds; `undefined`: never.
+    /// When the next event is due, in microseconds; `undefined` if no event will come.
     #[wasm_bindgen(js_name = dueAt)]
     pub fn due_at(&self) -> Option<f64> {
         Some(js_number(self.timeline.due_at()?))
@@ -169,7 +169,7 @@ impl Simulation {
         }
     }
 
-    /// What falls due next; `undefined`: nothing.
+    /// What falls due next; `undefined` if nothing does.
     #[wasm_bindgen(js_name = dueAction)]
     pub fn due_action(&self) -> Result<Option<Ts<Action>>, JsValue> {
         let due = self.timeline.next_due();
@@ -227,7 +227,7 @@ impl Simulation {
         self.enter(take_action(action)?)
     }
 
-    /// Why an action could not be done now; `undefined`: it could. Nothing happens.
+    /// Why an action could not be done now; `undefined` if it could. Nothing happens.
     pub fn refusal(
         &self,
         #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue,

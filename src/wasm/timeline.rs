@@ -63,7 +63,7 @@ impl Simulation {
     #[wasm_bindgen(js_name = deleteBranch)]
     pub fn delete_branch(&mut self, branch: f64) -> Result<(), JsValue> {
         let branch = branch_id(branch, "branch")?;
-        // It may be one of the two.
+        // The branch may be one of the two that are compared.
         self.comparing = None;
         self.timeline.delete(branch).map_err(refused)
     }
@@ -75,8 +75,7 @@ impl Simulation {
         self.timeline.restore(branch).map_err(refused)
     }
 
-    /// Remembers that a branch goes another way than when it was recorded, from `at_us` on: the core
-    /// that opened it found that out.
+    /// Remembers that a branch goes another way than when it was recorded, from `at_us` on.
     #[wasm_bindgen(js_name = noteDifference)]
     pub fn note_difference(&mut self, branch: f64, at_us: f64) -> Result<(), JsValue> {
         let branch = branch_id(branch, "branch")?;

@@ -12,7 +12,7 @@ use crate::sim::why::{Question, Why};
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Answers a question about the world that is shown; `undefined`: there is no such replica or
+    /// Answers a question about the world that is shown; `undefined` if there is no such replica or
     /// client.
     pub fn why(
         &self,
@@ -25,7 +25,7 @@ impl Simulation {
     }
 
     /// The number of the happening to which a trail leads, up to the moment that is shown;
-    /// `undefined`: it is not in what was traced.
+    /// `undefined` if it is not in what was traced.
     #[wasm_bindgen(js_name = whereLeads)]
     pub fn where_leads(
         &self,

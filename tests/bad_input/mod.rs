@@ -8,18 +8,6 @@
 //! HOSTILE_SEEDS=0..100000 cargo test --release --test outside bad_input::
 //! cargo +nightly fuzz run messages -- -max_total_time=300
 //! ```
-//!
-//! On 23 November 2026 each of these ran for five minutes (`-len_control=0 -max_len=1024`, one
-//! job, address sanitizer and all assertions), and none found anything:
-//!
-//! | target | runs | places of the code reached | inputs that reach something new |
-//! |---|---|---|---|
-//! | `messages` | 313,928 | 3,647 | 3,497 |
-//! | `scenarios` | 30,083 | 12,744 | 1,252 |
-//! | `actions` | 3,185 | 14,399 | 955 |
-//! | `cases` | 28,792 | 13,025 | 1,722 |
-//! | `histories` | 360,211 | 4,022 | 1,361 |
-//! | `courses`, for 200 s | 124,747 | 5,763 | 870 |
 
 mod targets;
 

@@ -65,7 +65,7 @@ pub(super) struct AheadPeers(LiteMap<ReplicaId, AheadPeer>);
 struct AheadPeer {
     /// The last place at which the logs were found to match, if there is one.
     matches: Option<Position>,
-    /// The place to ask about next while that is not known; `None`: the end of the log here.
+    /// The place to ask about next while that is not known; `None` stands for the end of the log here.
     probe: Option<Position>,
     /// The end of its log, as far as it was said.
     end: Position,

@@ -61,6 +61,7 @@ impl Core {
             None => (LogIndex(0), Arc::new(config.membership.clone())),
         };
         let mut core = Self {
+            // The commit index is not on the disk. A snapshot covers only committed entries; a leader tells the rest.
             commit_index: base.0,
             memberships: vec![base],
             promised: durable.promised_ticks,
@@ -336,6 +337,7 @@ impl Core {
 
     /// Advances the commit index, and names what became committed, which is returned too.
     pub(super) fn commit_to(&mut self, to: LogIndex, effects: &mut Effects) -> Range<LogIndex> {
+        // A delayed message, or a new leader, may know of less. What was committed stays committed.
         if to <= self.commit_index {
             if self.breaks(Flaw::CommitGoesBack) {
                 if to < self.commit_index {

@@ -49,7 +49,7 @@ pub enum Input {
     /// that was asked for, or the joint one on the way to it, is in the log, the only way back is
     /// another change.
     TakeBackChange,
-    /// The leadership is to be handed over; none: to the best prepared voter.
+    /// The leadership is to be handed over; with `None`, to the best prepared voter.
     TransferLeadership(Option<ReplicaId>),
     /// The state machine has made a snapshot.
     Compact(Compact),

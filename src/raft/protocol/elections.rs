@@ -33,7 +33,7 @@ impl Replica {
         let decision = self.decide_election(promised);
         match decision {
             ElectionDecision::Waiting { .. } => return,
-            // That was said when the timer ran out.
+            // This decision was noted once, when the timer ran out.
             ElectionDecision::Promised { .. } if self.core.elapsed > self.core.timeout => return,
             _ => {}
         }
@@ -64,6 +64,7 @@ impl Replica {
 
     /// Stands for election in `term`: votes for itself and asks all others (§5.2).
     fn stand(&mut self, term: Term, transfer: bool, effects: &mut Effects) {
+        // The own vote is written like any other. Otherwise a restart would free it for a rival in the same term.
         self.core.write_vote(term, Some(self.core.id()), effects);
         self.role.become_candidate(&mut self.core, transfer);
         self.canvass(effects);
@@ -138,7 +139,7 @@ impl Replica {
             let denial = Body::Vote {
                 granted: false,
                 pre_vote: purpose == VotePurpose::PreVote,
-                // Even if it is: its leader will bring it up to date.
+                // Even if the candidate is behind: there is a leader, which will bring it up to date.
                 behind: false,
             };
             core.send(candidate, denial, effects);
@@ -188,7 +189,9 @@ impl Replica {
             core.reset_election_timer(); // flaw
             effects.note_flaw(Flaw::RefusalResetsTimer); // flaw
         }
-        // A vote goes to the disk before the answer leaves; a pre-vote binds nobody.
+        // A vote goes to the disk before the answer leaves, or a restart would allow a second vote in this term.
+        // A pre-vote binds nobody. Only a granted vote resets the timer: if refusals did, a candidate that can't
+        // win could keep the replicas that can from ever standing.
         if granted && !pre_vote {
             if core.durable.voted_for.is_none() {
                 core.write_vote(core.durable.term, Some(candidate), effects);
@@ -219,7 +222,7 @@ impl Replica {
         match &mut self.role {
             Role::PreCandidate(candidate) if pre_vote => candidate.note_vote(from, granted),
             Role::Candidate(candidate) if !pre_vote => candidate.note_vote(from, granted),
-            // It answers a question that is not asked any more.
+            // A late pre-vote must not count as a vote: the voter has promised nothing by it.
             _ => return,
         }
         self.count_votes(effects);

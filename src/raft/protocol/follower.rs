@@ -40,7 +40,7 @@ pub(super) fn on_append_entries(
         leader_commit,
         round,
     } = append;
-    // Any answer promises, also one that rejects: it is the leader that is heard.
+    // A rejection carries a promise too: the promise is about who leads, not about the log.
     let promised_ticks = core.promise(effects);
     let decide = |flaws: Flaws| rules::decide_match(&core.durable.log, prev_log, flaws);
     let decision = decide(core.flaws);
@@ -50,8 +50,12 @@ pub(super) fn on_append_entries(
     }
     let (conflict_term, conflict_index) = match decision {
         MatchDecision::Matched => {
+            // The follower confirms only what this message vouches for. Its log may go on beyond that, with entries
+            // of an older leader, and this leader must not count those.
             let match_index = entries.last().map_or(prev_log.index, |last| last.index);
             core.append_matching(entries, effects);
+            // Figure 2 takes the minimum with the last new entry here. The leader has done that already, and
+            // `refusal` has checked it.
             core.commit_to(leader_commit, effects);
             let answer = Body::AppendAccepted {
                 match_index,
@@ -112,7 +116,7 @@ pub(super) fn on_install_snapshot(
     core.send(leader, answer, effects);
 }
 
-/// A chunk arrives. Returns how many bytes of its snapshot are here now; none: it is complete
+/// A chunk arrives. Returns how many bytes of its snapshot are here now; `None` if the snapshot is complete
 /// and in force, or brings nothing new.
 pub(super) fn receive_chunk(
     core: &mut Core,
@@ -120,6 +124,7 @@ pub(super) fn receive_chunk(
     chunk: Chunk,
     effects: &mut Effects,
 ) -> Option<u64> {
+    // A delayed snapshot would set the store back behind what clients have been told.
     let older = chunk.last.index <= core.commit_index;
     if older && core.breaks(Flaw::OlderSnapshot) {
         effects.note_flaw(Flaw::OlderSnapshot); // flaw

@@ -40,7 +40,8 @@ impl Replica {
             // The term of a candidacy comes with its request for a vote, or not at all.
             return;
         }
-        // Then the terms are compared (§5.1).
+        // Terms are compared before the content (§5.1). A later term means that another leader may have been
+        // elected, so whatever this replica was in its own term is over.
         if term > current {
             self.role.enter_term(&mut self.core, term, effects);
         }
@@ -53,6 +54,7 @@ impl Replica {
                 Body::RequestVote { last_log, purpose } => {
                     self.on_request_vote(from, term, last_log, purpose, effects);
                 }
+                // A deposed leader learns the new term from this answer, and steps down.
                 Body::AppendEntries { .. } | Body::InstallSnapshot { .. } | Body::TimeoutNow => {
                     self.core.send(from, Body::AppendStale, effects);
                 }

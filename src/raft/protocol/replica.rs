@@ -162,7 +162,7 @@ impl Replica {
         self.core.membership()
     }
 
-    /// The index of the entry that holds the configuration in force; zero: it was
+    /// The index of the entry that holds the configuration in force; zero if it was
     /// there before the log.
     pub fn membership_index(&self) -> LogIndex {
         self.core.current_membership().0
@@ -235,7 +235,7 @@ impl Replica {
     }
 
     /// What holds up the change of the membership that is under way, as far as this replica
-    /// knows; none: there is no such change. Only a leader knows which replicas must catch up.
+    /// knows; `None` if there is no such change. Only a leader knows which replicas must catch up.
     pub fn change_stage(&self) -> Option<ChangeStage> {
         let &(index, ref current) = self.core.current_membership();
         if index > self.core.commit_index {
@@ -248,7 +248,7 @@ impl Replica {
         Some(ChangeStage::CatchingUp { newcomers })
     }
 
-    /// Whether the leadership can be handed over to `to`; none: to the best prepared voter.
+    /// Whether the leadership can be handed over to `to`; with `None`, to the best prepared voter.
     pub fn transfer_decision(&self, to: Option<ReplicaId>) -> TransferDecision {
         match &self.role {
             Role::Leader(leader) => leader.transfer_decision(&self.core, to),
@@ -263,7 +263,7 @@ impl Replica {
         self.core.compact_decision(through, bytes)
     }
 
-    /// How many ticks this leader's lease still holds; none: it has none.
+    /// How many ticks this leader's lease still holds; `None` if there is no lease.
     pub fn lease_ticks_left(&self) -> Option<u32> {
         self.leadership()?.lease(&self.core).ok().flatten()
     }

@@ -28,7 +28,7 @@ use crate::flaw::{Flaw, Flaws};
 /// How an `AppendEntries` that matches changes the log (Figure 2, receiver's rules 3 and 4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Merge {
-    /// All entries after this index conflict and are cut off; none: nothing conflicts.
+    /// All entries after this index conflict and are cut off; `None` if nothing conflicts.
     pub truncate_after: Option<LogIndex>,
     /// The log has this many of the first entries already. They stay as they are, so a stale or
     /// reordered message never takes away what matches; those after them are appended.
@@ -72,11 +72,14 @@ pub fn decide_vote(
     theirs: Position,
     purpose: VotePurpose,
 ) -> VoteDecision {
+    // The voter has forgotten its vote of an older term, so a vote there could be its second.
     if candidate_term < voter.term {
         return VoteDecision::OlderTerm {
             current: voter.term,
         };
     }
+    // Any two majorities share a voter, so one vote each means one leader at most. The same candidate may ask
+    // again: the first answer may have been lost.
     let other = voter.voted_for.filter(|&voted| voted != candidate);
     let other = other.filter(|_| voter.flaw != Some(Flaw::VotesTwice)); // flaw
     if let Some(candidate) = other
@@ -84,6 +87,9 @@ pub fn decide_vote(
     {
         return VoteDecision::AlreadyVoted { candidate };
     }
+    // A committed entry is on a majority, so every winner needs the vote of a replica that holds it. That replica
+    // refuses here, unless the candidate holds the entry too. The last term counts before the length: a long
+    // log may be full of a deposed leader's entries, which nobody committed.
     let ignores_log = voter.flaw == Some(Flaw::IgnoresOlderLog); // flaw
     if theirs < voter.last_log && !ignores_log {
         return VoteDecision::LogOutOfDate {
@@ -106,6 +112,8 @@ pub fn decide_match(log: &Log, prev_log: Position, flaws: impl Into<Flaws>) -> M
             last_index: log.last_index(),
         };
     };
+    // One comparison speaks for the whole log before it: a leader writes one entry per index in its term, and
+    // whoever took that entry had passed this same check (Log Matching).
     let unchecked = flaws.into().has(Flaw::NoMatchCheck); // flaw
     if term == prev_log.term || unchecked {
         return MatchDecision::Matched;
@@ -124,6 +132,8 @@ pub fn decide_match(log: &Log, prev_log: Position, flaws: impl Into<Flaws>) -> M
 pub fn merge(log: &Log, entries: &Entries, flaws: impl Into<Flaws>) -> Merge {
     let flaws = flaws.into();
     let keeps_conflicts = flaws.has(Flaw::KeepsConflicts); // flaw
+    // Cutting the log at `prevLogIndex` would be simpler, and wrong: a delayed, shorter message would remove
+    // entries that this follower has confirmed since, and that the leader has counted.
     let known = entries
         .iter()
         .take_while(|entry| {
@@ -162,6 +172,9 @@ pub fn decide_commit(
         };
     }
     let term = log.term_at(to).unwrap_or_default();
+    // A majority of copies does not protect an older entry: a candidate whose log ends in a later term can still
+    // win their votes, and overwrite it (Figure 8). Once that majority holds an entry of the current term, no
+    // such candidate wins, and all entries before it are safe too.
     let counts_older = flaws.into().has(Flaw::CommitsOlderTerm); // flaw
     if term != current && !counts_older {
         return CommitDecision::OlderTerm {
@@ -212,6 +225,7 @@ pub fn decide_election(candidacy: &Candidacy) -> ElectionDecision {
     if elapsed < timeout {
         return ElectionDecision::Waiting { elapsed, timeout };
     }
+    // A candidate votes for itself, and the leader's lease counts on this replica voting for nobody.
     if candidacy.promised > 0 {
         let ticks_left = candidacy.promised;
         return ElectionDecision::Promised { ticks_left };
@@ -223,6 +237,8 @@ pub fn decide_election(candidacy: &Candidacy) -> ElectionDecision {
         return ElectionDecision::LogFull;
     }
     match candidacy.term.next() {
+        // Without asking first, a replica that is cut off raises its term again and again, and deposes a working
+        // leader when it returns.
         Some(term) if candidacy.pre_vote => ElectionDecision::StartPreVote { term },
         Some(term) => ElectionDecision::Start { term },
         None => ElectionDecision::TermExhausted,
@@ -238,6 +254,8 @@ pub fn next_after_rejection(
     conflict_index: LogIndex,
     refused: LogIndex,
 ) -> LogIndex {
+    // Going back by a term instead of an entry saves a round trip for each entry. The `min` makes every
+    // rejection a step back, so the search ends whatever the hint says.
     conflict_term
         .and_then(|term| log.last_index_of_term(term))
         .map_or(conflict_index, LogIndex::next)

@@ -67,7 +67,7 @@ impl VectorClocks {
         &self.places
     }
 
-    /// The clock of a happening; none: there is no such happening.
+    /// The clock of a happening; `None` if there is no such happening.
     pub fn get(&self, id: HappeningId) -> Option<&[u32]> {
         self.clocks.get(id.0 as usize).map(Vec::as_slice)
     }

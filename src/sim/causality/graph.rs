@@ -78,7 +78,7 @@ impl CausalGraph {
 
     // --- writing ---
 
-    /// Adds what has just happened; none: there is no more room.
+    /// Adds what has just happened; `None` if there is no more room.
     pub(super) fn push(
         &mut self,
         mut happening: Happening,

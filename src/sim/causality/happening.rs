@@ -38,7 +38,7 @@ pub struct Happening {
     pub event: u64,
     /// Where.
     pub place: Place,
-    /// What happened before at the same place; none: nothing that is known, or it is no process.
+    /// What happened before at the same place; `None` if that is unknown, or the place is no process.
     pub previous: Option<HappeningId>,
     /// Where its other causes are in the graph's list.
     #[serde(skip)]

@@ -327,7 +327,7 @@ impl Tracer {
         }
     }
 
-    /// It was done: the links may stand otherwise.
+    /// An action from outside is done, and may have cut or healed links.
     pub(in crate::sim) fn after_action(
         &mut self,
         cuts: impl Iterator<Item = (ReplicaId, ReplicaId)>,
@@ -345,7 +345,7 @@ impl Tracer {
         self.graph.note_cuts(self.now_us, cuts);
     }
 
-    /// Somebody who looks on has something to say.
+    /// A checker or the watchdog reports something.
     pub(in crate::sim) fn on_notice(&mut self, what: &TraceEvent) {
         let place = match what {
             TraceEvent::StaleRead { replica, .. } => Place::Replica(*replica),

@@ -44,7 +44,7 @@ pub enum Trail {
 }
 
 impl CausalGraph {
-    /// Where a trail leads, up to an event; none: it leads out of the graph.
+    /// Where a trail leads, up to an event; `None` if it leads out of the graph.
     pub fn find(&self, trail: Trail, upto_event: u64) -> Option<HappeningId> {
         let at = |replica, is: &dyn Fn(&What) -> bool| {
             self.last(upto_event, |it| {

@@ -2,9 +2,8 @@
 //! the latest in its log (§6).
 //!
 //! The checker keeps for each replica the configurations that its disk holds. A leader
-//! appends another one only when the one before is committed: the joint configuration
-//! and the one that it leads to are two, and so are the one in which newcomers learn
-//! and the joint one. So where a leader appends a configuration, the one before it must
+//! appends another one only when the one before is committed: the learners', the joint and the final
+//! configuration of a change are three entries. So where a leader appends a configuration, the one before it must
 //! be known to be committed. Followers only take over what leaders have appended; and a
 //! crash in the middle of a leader's write may leave it where nobody will ever know.
 

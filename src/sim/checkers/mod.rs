@@ -116,7 +116,7 @@ pub(super) struct StaleRead {
 }
 
 impl Checkers {
-    /// Those of a world that is stopped by these properties; none: by all.
+    /// Those of a world that is stopped by these properties, or by all if none are named.
     pub(super) fn new(stopped_by: Option<&[String]>) -> Self {
         Self {
             spared: Spared::all_but(stopped_by),

@@ -2,7 +2,7 @@
 //!
 //! The checker keeps by itself what the world does not need to know: what had been told when a
 //! client was asked, which entry an answer on its way knows of, and which reads were served by
-//! a lease that rested on something that was not so.
+//! a lease whose assumptions did not hold.
 
 use litemap::LiteMap;
 
@@ -23,7 +23,7 @@ pub(super) struct NoStaleRead {
     asked: LiteMap<ClientId, SharedList<(u64, LogIndex)>>,
     /// Of the answers on their way: the last entry that each knows of.
     answers: LiteMap<MessageId, LogIndex>,
-    /// Reads by a lease that rested on something that was not so, by server and its name for
+    /// Reads by a lease whose assumptions did not hold, by server and its name for
     /// the read.
     doubtful: LiteMap<(ReplicaId, u64), Voided>,
 }

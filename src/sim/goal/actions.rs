@@ -64,7 +64,7 @@ pub(crate) fn is_called(action: &Action, name: &str) -> bool {
 /// Whether there are such actions.
 ///
 /// # Errors
-/// If there are none: that names all there are.
+/// If no action has this name. The error lists all names.
 pub(crate) fn check_name(path: &str, name: &str) -> Result<(), ScenarioError> {
     let is_it = |(own, group): &(&str, &str)| *own == name || *group == name;
     if !name.is_empty() && ACTIONS.iter().any(is_it) {

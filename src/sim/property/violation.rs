@@ -129,7 +129,7 @@ pub enum Violation {
         term: Term,
         /// For whom it voted.
         first: ReplicaId,
-        /// For whom it has voted now; none: it has forgotten.
+        /// For whom it has voted now; `None` if the replica has forgotten its vote.
         second: Option<ReplicaId>,
     },
     /// Breaks [`property::INDEX_ORDER`].
@@ -143,7 +143,7 @@ pub enum Violation {
     IndexOrder {
         /// The replica.
         replica: ReplicaId,
-        /// The last index that its snapshot covers; zero: it has none.
+        /// The last index that its snapshot covers; zero if there is no snapshot.
         snapshot: LogIndex,
         /// The last index that it has applied.
         applied: LogIndex,

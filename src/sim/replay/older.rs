@@ -18,7 +18,7 @@ pub struct CarriedOver {
     /// The same things done, at the same times.
     pub recording: Recording,
     /// From when on each branch goes differently, in microseconds; by the place of the branch, as in
-    /// [`RecordedBranch::parent`](super::RecordedBranch::parent). None: as far as is known, it goes as it was
+    /// [`RecordedBranch::parent`](super::RecordedBranch::parent). `None` if as far as is known, it goes as it was
     /// recorded.
     pub differs_from_us: Vec<Option<u64>>,
     /// How many of the things can't be done here.

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::raft::ReplicaId;
 
-/// What a lease rested on, and was not so.
+/// The assumption behind a lease that did not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]

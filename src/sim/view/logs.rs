@@ -14,7 +14,7 @@ pub struct LogsView {
     pub first_index: LogIndex,
     /// The last index that any log holds.
     pub last_index: LogIndex,
-    /// Where a log holds another term than the most up-to-date one; none: each is a beginning of
+    /// Where a log holds another term than the most up-to-date one; `None` if each is a beginning of
     /// it.
     pub differ: Option<LogRange>,
     /// The terms of the most up-to-date log, oldest first; of more than 256 only the newest.

@@ -93,7 +93,7 @@ pub struct MessageView {
     pub sent_us: u64,
     /// When it arrives, or would if it were not lost.
     pub arrive_us: u64,
-    /// When it will be lost; none: it will arrive, as far as is known.
+    /// When it will be lost; `None` if it will arrive, as far as is known.
     pub lost_us: Option<u64>,
     /// Since when it is held, by hand, in a clogged link or at the door of a paused replica.
     pub held_us: Option<u64>,

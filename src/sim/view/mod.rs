@@ -82,7 +82,7 @@ pub struct ReplicaView {
     pub membership: MembershipView,
     /// Its place in that configuration.
     pub standing: MemberKind,
-    /// The last entry that its snapshot covers; zero: it has none.
+    /// The last entry that its snapshot covers; zero if there is no snapshot.
     pub snapshot_index: LogIndex,
     /// As a follower: how much of a snapshot it has received.
     pub receiving: Option<ReceivingView>,
@@ -99,7 +99,7 @@ pub struct ReplicaView {
     pub timer: Option<TimerView>,
     /// How fast its clock runs, in parts per million: 1,000,000 is a true clock.
     pub clock_rate_ppm: u32,
-    /// When its clock ticks next, in microseconds of virtual time; none: it does not run.
+    /// When its clock ticks next, in microseconds of virtual time; `None` if the replica does not run.
     pub next_tick_us: Option<u64>,
     /// Until when its clock stands still, in microseconds of virtual time, if it does: no
     /// timer of its own runs out before.
@@ -128,7 +128,7 @@ pub struct ReplicaView {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct MembershipView {
-    /// The entry that holds it; zero: it was there before the log.
+    /// The entry that holds it; zero if it was there before the log.
     pub index: LogIndex,
     /// Who votes: `C_new` while it is joint.
     pub voters: Vec<ReplicaId>,
@@ -419,7 +419,7 @@ pub struct FollowerView {
     /// Whether it has not answered of late.
     pub silent: bool,
     /// The entries after this index stay in the leader's log for it, though a snapshot covers
-    /// some of them: it is being brought up to date. None: nothing stays for it.
+    /// some of them: it is being brought up to date. `None` if nothing stays for it.
     pub log_kept_after: Option<LogIndex>,
 }
 
@@ -457,7 +457,7 @@ pub struct EntryView {
     pub index: LogIndex,
     /// Its term.
     pub term: Term,
-    /// Its command; none: the no-op at the start of a term, or a configuration.
+    /// Its command; `None` for the no-op at the start of a term, or a configuration.
     pub command: Option<CommandView>,
     /// Its configuration, if it holds one.
     pub membership: Option<MembershipView>,

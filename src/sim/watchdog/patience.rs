@@ -15,7 +15,7 @@ pub(super) struct Patience {
     pub(super) elect_us: u64,
     /// For what a leader does.
     pub(super) commit_us: u64,
-    /// For an answer to a client; none: too much is lost on the way to it.
+    /// For an answer to a client; `None` if too much is lost on the way to it.
     pub(super) answer_us: Option<u64>,
 }
 

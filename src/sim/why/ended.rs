@@ -9,7 +9,7 @@ use crate::sim::scenario::action::MessageId;
 use crate::sim::view::Endpoint;
 use crate::sim::view::trace::LossCause;
 
-/// What became of a message up to an event; none: the graph does not know.
+/// What became of a message up to an event; `None` if the graph does not know.
 pub(super) fn why(graph: &CausalGraph, message: MessageId, upto_event: u64) -> Option<Why> {
     let id = graph.find(Trail::Message(message), upto_event)?;
     let happening = graph.get(id)?;

@@ -84,7 +84,7 @@ pub enum Question {
 pub struct Why {
     /// What is so, with the numbers.
     pub answer: String,
-    /// The sections that have the rule; empty: there is no rule about it.
+    /// The sections that have the rule; empty if there is no rule about it.
     pub rule: &'static str,
     /// What the rule itself said, when it decided, or says now.
     pub decision: Option<Decision>,
@@ -137,7 +137,7 @@ impl Why {
 }
 
 impl World {
-    /// Answers a question about the world as it is; none: there is no such replica or client, or it
+    /// Answers a question about the world as it is; `None` if there is no such replica or client, or it
     /// is about what happened before.
     pub fn why(&self, question: Question) -> Option<Why> {
         match question {

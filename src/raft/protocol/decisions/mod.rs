@@ -325,7 +325,7 @@ pub enum ReadDecision {
         round: u64,
         /// The read sees the log up to here.
         index: LogIndex,
-        /// Why there is no lease, which would make the round unnecessary; none: no lease is
+        /// Why there is no lease, which would make the round unnecessary; `None` if no lease is
         /// asked for.
         no_lease: Option<NoLease>,
     },

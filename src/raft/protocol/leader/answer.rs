@@ -17,7 +17,7 @@ pub(in crate::protocol) struct Answer {
 pub(in crate::protocol) struct Rejection {
     /// The `prevLogIndex` that was refused.
     pub(in crate::protocol) prev_log_index: LogIndex,
-    /// The term of the follower's entry there; none: its log is too short.
+    /// The term of the follower's entry there; `None` if its log is too short.
     pub(in crate::protocol) conflict_term: Option<Term>,
     /// The first index that the follower has for that term, or the first that is missing.
     pub(in crate::protocol) conflict_index: LogIndex,

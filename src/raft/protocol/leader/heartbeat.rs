@@ -22,7 +22,7 @@ impl Leader {
         let settings = core.settings();
         let (heartbeat_ticks, retry_ticks) = (settings.heartbeat_ticks, settings.retry_ticks);
 
-        // May it go on at all?
+        // The quorum is checked first: the heartbeats of a leader that has lost it only hold back an election.
         self.clock += 1;
         self.quorum_elapsed = self.quorum_elapsed.saturating_add(1);
         if self.quorum_elapsed >= settings.election_timeout_ticks_max {
@@ -67,7 +67,7 @@ impl Leader {
     pub(super) fn note_answer(&mut self, core: &Core, answer: Answer) -> Option<&mut Progress> {
         let (round, promised_ticks) = (answer.round, answer.promised_ticks);
         let latest = self.round;
-        // It has promised that since the round began, or later.
+        // The promise counts from when the round began, not from now: the answer may have been under way for long.
         let promised_until = (promised_ticks > 0)
             .then(|| self.begun_at(round))
             .flatten()
@@ -189,7 +189,7 @@ impl Leader {
         }
     }
 
-    /// The start of `round`, or a little earlier; none: that is forgotten.
+    /// The start of `round`, or a little earlier; `None` if that is forgotten.
     fn begun_at(&self, round: u64) -> Option<u64> {
         let mut begun = self.begun.iter().rev();
         begun.find(|&&(first, _)| first <= round).map(|&(_, at)| at)

@@ -96,9 +96,9 @@ pub struct Transfer {
 pub struct WaitingRead {
     /// The asker's name for it.
     pub read: u64,
-    /// The follower that asked; none: a client of this replica.
+    /// The follower that asked; `None` for a client of this replica.
     pub from: Option<ReplicaId>,
-    /// The commit index when it arrived, which the read must see; none: the leader had
+    /// The commit index when it arrived, which the read must see; `None` if the leader had
     /// no own entry committed then.
     pub index: Option<LogIndex>,
     /// The round that a quorum must answer.
@@ -124,6 +124,8 @@ impl Leader {
     pub(super) fn new(core: &Core) -> Self {
         let log = &core.durable.log;
         let mut followers = Followers::default();
+        // The leader guesses that each follower has its whole log, which one rejection corrects. It counts nothing
+        // as matched, because a wrong guess there would commit entries that are not on a quorum.
         followers.set(&core.membership().members(), core.id(), || {
             Progress::new(log.last_index())
         });

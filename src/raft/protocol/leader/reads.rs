@@ -61,7 +61,8 @@ impl Leader {
         effects: &mut Effects,
     ) -> (ReadDecision, Leads) {
         let goes_on = Leads::Continue(());
-        // Does it know what is committed?
+        // A new leader holds all committed entries, but its commit index may lag until it commits one of its own.
+        // A read at that index could miss a write that the leader before has acknowledged (§8).
         if !core.has_own_commit() {
             let term = core.durable.term;
             let wait = ReadDecision::NoOwnCommit { term };
@@ -71,7 +72,7 @@ impl Leader {
             }
             effects.note_broken(Flaw::ReadsTooEarly, Rightly::Read(wait)); // flaw
         }
-        // Does it know that it leads?
+        // A leader that is cut off may have been replaced without knowing it. A lease rules that out.
         let index = core.commit_index;
         let no_lease = match self.lease(core) {
             Ok(Some(ticks_left)) => {
@@ -97,7 +98,7 @@ impl Leader {
             effects.note_flaw(Flaw::ReadsWithoutRound); // flaw
             return (by_round(self.round), goes_on); // flaw
         }
-        // It asks a quorum.
+        // So does the answer of a quorum, but only to a round that began after the read arrived.
         let round = self.join_round(core, effects);
         let waiting = WaitingRead {
             index: Some(index),
@@ -118,7 +119,7 @@ impl Leader {
             .map(|(id, progress)| (id, progress.promised_in))
     }
 
-    /// How many ticks the lease still holds, or why it doesn't; none: no lease is asked for.
+    /// How many ticks the lease still holds, or why it doesn't; `None` if no lease is asked for.
     ///
     /// Nobody else can be elected before a quorum is free of its promises, each half of a
     /// joint configuration included. The leader itself needs no promise:

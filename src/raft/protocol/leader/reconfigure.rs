@@ -30,13 +30,13 @@ impl Leader {
         if let Some(transfer) = self.transfer {
             return ChangeDecision::HandingOver { to: transfer.to };
         }
-        // Is the change before over?
+        // One change at a time: the quorums of neighbouring configurations overlap, those two steps apart need not.
         let (index, current) = core.current_membership();
         if *index > core.commit_index || current.is_joint() {
             return ChangeDecision::UnderWay { index: *index };
         }
-        // The rule whose lack was the bug of 2015: until then the configuration that
-        // is being replaced may itself be taken back.
+        // An earlier leader may have left a different change in some other log. Only an entry of this term on a
+        // quorum keeps that log from winning an election (the single-server bug of 2015).
         let too_early = core.breaks(Flaw::ChangesTooEarly); // flaw
         if !core.has_own_commit() && !too_early {
             return ChangeDecision::NoOwnCommit {
@@ -91,6 +91,7 @@ impl Leader {
         if newcomers.is_empty() {
             return self.drive_change(core, effects);
         }
+        // A voter with an empty log raises the quorum and can't confirm anything yet, so newcomers learn first.
         let mut with_newcomers = (*current).clone();
         with_newcomers.learners.extend(newcomers);
         self.append_membership(core, with_newcomers, effects)
@@ -202,7 +203,7 @@ impl Leader {
         Leads::Continue(())
     }
 
-    /// The newcomers that the change under way waits for; none: it waits for nobody.
+    /// The newcomers that the change under way waits for; `None` if it waits for nobody.
     pub(in crate::protocol) fn newcomers(&self, core: &Core) -> Option<BTreeSet<ReplicaId>> {
         let wish = self.change.as_ref()?;
         let mut newcomers = BTreeSet::new();
@@ -234,6 +235,7 @@ impl Leader {
     ) -> Leads {
         core.append_own(Payload::Membership(Arc::new(membership)), effects);
         self.settled = false;
+        // The rounds so far were answered by a quorum of another configuration.
         self.answered = 0;
         let membership = Arc::clone(core.membership());
         let members = membership.members();

@@ -77,6 +77,8 @@ impl Leader {
     /// The same with flaws in the rules.
     fn commit_decision_by(&self, flaws: Flaws, core: &Core) -> CommitDecision {
         let own = core.durable.log.last_index();
+        // The leader counts its own log before that is on the disk. This is safe because nothing of a step leaves
+        // the replica before the writes up to that step are durable.
         let held = |id| match self.followers.get(id) {
             Some(progress) => progress.match_index,
             None => own,
@@ -284,6 +286,7 @@ impl Leader {
             ProgressState::Replicate { .. } => prev_log_index < progress.next_index,
             ProgressState::Snapshot { .. } => false,
         };
+        // A doubled or delayed rejection is about a place that the leader has left. Heeding it would undo progress.
         if !current || prev_log_index <= progress.match_index {
             return;
         }
@@ -426,7 +429,7 @@ impl<'a> Sending<'a> {
 }
 
 impl Batch {
-    /// What follows that place; none: it has been compacted.
+    /// What follows that place; `None` if it has been compacted.
     fn after(index: LogIndex, carries: bool, core: &Core) -> Option<Self> {
         let (settings, log) = (core.settings(), &core.durable.log);
         let term = log.term_at(index)?;

@@ -10,7 +10,7 @@ use crate::protocol::types::ids::ReplicaId;
 use crate::protocol::types::message::Body;
 
 impl Leader {
-    /// Whether the leadership can be handed over to `to`; none: to the best prepared voter.
+    /// Whether the leadership can be handed over to `to`; with `None`, to the best prepared voter.
     pub(in crate::protocol) fn transfer_decision(
         &self,
         core: &Core,

@@ -8,8 +8,8 @@
 //! So sharing is never seen from outside: a log is what its entries are, wherever they stand.
 
 use std::ops::Range;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU8, Ordering};
-use std::sync::{Arc, OnceLock};
 
 use super::entry::{Entry, Payload};
 use super::ids::{LogIndex, NUMBER_MAX};

@@ -242,7 +242,7 @@ impl Settings {
     }
 
     /// For how many ticks of its own clock a replica with these settings promises to keep
-    /// to its leader; zero: it promises nothing.
+    /// to its leader; zero if it promises nothing.
     pub(in crate::protocol) fn promises(&self) -> u32 {
         let lease = self.lease.filter(|_| self.check_quorum);
         lease.map_or(0, |_| self.election_timeout_ticks_min)

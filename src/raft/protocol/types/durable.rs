@@ -23,7 +23,7 @@ pub struct Durable {
     pub voted_for: Option<ReplicaId>,
     /// The longest promise to a leader that may still bind, in ticks of the
     /// replica's clock. After a restart the replica keeps it for that long, since it can't know
-    /// when it last promised. Zero: it has never promised anything.
+    /// when it last promised. Zero if it has never promised anything.
     pub promised_ticks: u32,
     /// The state that takes the place of the compacted beginning of the log.
     pub snapshot: Option<Snapshot>,

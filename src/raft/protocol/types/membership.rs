@@ -73,6 +73,8 @@ impl Membership {
         flaws: Flaws,
         mut agrees: impl FnMut(ReplicaId) -> bool,
     ) -> bool {
+        // Each half needs its own majority. A majority of the union could lie mostly in one half, and leave the
+        // other half enough voters to decide something else (§6).
         let counted = self.counted(flaws);
         !counted.voters.is_empty()
             && counted.halves().all(|half| {

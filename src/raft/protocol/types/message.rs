@@ -68,7 +68,7 @@ pub enum Body {
         round: u64,
         /// For how many ticks of its own clock the sender keeps to the leader, from the
         /// moment when it answered: it neither votes for another nor stands (thesis
-        /// §6.4.1). Zero: it promises nothing.
+        /// §6.4.1). Zero if it promises nothing.
         promised_ticks: u32,
     },
     /// The answer to `AppendEntries`: the log doesn't match at `prevLogIndex`.
@@ -76,7 +76,7 @@ pub enum Body {
     AppendRejected {
         /// The `prevLogIndex` that was refused; tells the leader which probe this answers.
         prev_log_index: LogIndex,
-        /// The term of the follower's entry there; none: its log is too short.
+        /// The term of the follower's entry there; `None` if its log is too short.
         conflict_term: Option<Term>,
         /// The first index that the follower has for that term; or, without a
         /// term, the first index that is missing.
@@ -85,7 +85,7 @@ pub enum Body {
         round: u64,
         /// For how many ticks of its own clock the sender keeps to the leader, from the
         /// moment when it answered: it neither votes for another nor stands (thesis
-        /// §6.4.1). Zero: it promises nothing.
+        /// §6.4.1). Zero if it promises nothing.
         promised_ticks: u32,
     },
     /// The answer to an `AppendEntries` of a leader whose term is over. It only tells the term.
@@ -116,7 +116,7 @@ pub enum Body {
         round: u64,
         /// For how many ticks of its own clock the sender keeps to the leader, from the
         /// moment when it answered: it neither votes for another nor stands (thesis
-        /// §6.4.1). Zero: it promises nothing.
+        /// §6.4.1). Zero if it promises nothing.
         promised_ticks: u32,
     },
     /// A follower asks for a read index on behalf of a client (thesis §6.4).

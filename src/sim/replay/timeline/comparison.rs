@@ -21,7 +21,7 @@ const PAIRS_MAX: usize = 64;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Comparison {
-    /// The moment before the first event that differs; none: as far as both were run they are
+    /// The moment before the first event that differs; `None` if as far as both were run they are
     /// the same.
     pub differ_after: Option<Moment>,
     /// What that event was on each.
@@ -84,7 +84,7 @@ pub struct ComparedReplica {
 pub struct ComparedPair {
     /// The key.
     pub key: String,
-    /// Its value on the one side; none: it is absent there.
+    /// Its value on the one side; `None` if the key is absent there.
     pub a: Option<String>,
     /// And on the other.
     pub b: Option<String>,
@@ -100,7 +100,7 @@ pub struct ToldApart {
     pub sequence: u64,
     /// What was asked, on the side where it was told first.
     pub operation: Operation,
-    /// What it was told on the one side; none: nothing yet.
+    /// What it was told on the one side; `None` if the client still waits.
     pub a: Option<Told>,
     /// And on the other.
     pub b: Option<Told>,
@@ -110,7 +110,7 @@ pub struct ToldApart {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Told {
-    /// The answer; none: it gave up.
+    /// The answer; `None` if the client gave up.
     pub answer: Option<Answer>,
     /// When, in microseconds.
     pub at_us: u64,
