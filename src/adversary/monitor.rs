@@ -9,7 +9,7 @@ use crate::kv::{Answer, ClientId};
 use crate::raft::{KeepDecision, Refusal, ReplicaId, Term, TransferDecision};
 use crate::sim::World;
 use crate::sim::action::{Action, MessageId, UnfinishedWrite};
-use crate::sim::lease::Voided;
+use crate::sim::lease::BrokenLease;
 use crate::sim::notice::{LossCause, Notice, TraceEvent};
 use crate::sim::property;
 use crate::sim::scenario::Scenario;
@@ -83,7 +83,7 @@ impl Monitor {
                 client,
                 committed_index,
                 read_index,
-                voided_by: Voided::Flaw {},
+                voided_by: BrokenLease::Flaw {},
             } => {
                 let what = format!(
                     "{replica} answered C{} as of entry {read_index}, though {committed_index} was known",

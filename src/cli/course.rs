@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use raftarium::course::{
-    Choice, Line, Reads as ReadsChosen, SEEDS_MAX, Table, TestFile, formats, shipped,
+    Choice, FileRuns, Reads as ReadsChosen, SEEDS_MAX, Table, TestFile, formats, shipped,
 };
 use raftarium::sim::scenario::ReplicationMode;
 
@@ -111,7 +111,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     if let Some((path, fault)) = malformed {
         return Err(Fault::file(path, fault));
     }
-    Ok(Exit::clean_if(table.lines().iter().all(Line::passed)))
+    Ok(Exit::clean_if(table.lines().iter().all(FileRuns::passed)))
 }
 
 /// Adds a file to the table. Says what is wrong with it, if it can't be run.

@@ -92,7 +92,7 @@ pub use row::{Cell, Next, Row, Standing};
 pub use run::Run;
 pub use settings::{CLIENTS, Settings};
 pub use shipped::shipped;
-pub use table::{FILES_MAX, Line, Progress, SEEDS_MAX, Table};
+pub use table::{FILES_MAX, FileRuns, Progress, SEEDS_MAX, Table};
 
 use crate::document::Document;
 use crate::sim::Recording;
@@ -115,3 +115,7 @@ pub fn read_scenario(text: &str) -> Result<Scenario, ScenarioError> {
 pub fn read_recording(text: &str) -> Result<Recording, ScenarioError> {
     Document::read(text)?.into_recording()
 }
+
+/// What [`FileRuns`] was called.
+#[deprecated(note = "it is `FileRuns`")]
+pub type Line = FileRuns;

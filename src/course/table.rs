@@ -28,7 +28,7 @@ pub struct Table {
     choices: Vec<Choice>,
     seeds: Option<u64>,
     files: usize,
-    lines: Vec<Line>,
+    lines: Vec<FileRuns>,
     /// The line that is run next.
     at: usize,
     running: Option<Run>,
@@ -36,7 +36,7 @@ pub struct Table {
 
 /// A test file with a choice of settings, and what came of it so far.
 #[derive(Clone, Debug)]
-pub struct Line {
+pub struct FileRuns {
     /// The file's name.
     pub name: String,
     /// With what it is run.
@@ -120,7 +120,7 @@ impl Table {
             Err(_) => (1, 0),
         };
         for choice in self.choices.iter().take(choices) {
-            self.lines.push(Line {
+            self.lines.push(FileRuns {
                 name: name.to_owned(),
                 choice: *choice,
                 runs,
@@ -172,17 +172,17 @@ impl Table {
     }
 
     /// All lines: by file, and of each by choice.
-    pub fn lines(&self) -> &[Line] {
+    pub fn lines(&self) -> &[FileRuns] {
         &self.lines
     }
 
     /// All lines in words.
     pub fn rows(&self) -> Vec<Row> {
-        self.lines.iter().map(Line::row).collect()
+        self.lines.iter().map(FileRuns::row).collect()
     }
 }
 
-impl Line {
+impl FileRuns {
     fn is_over(&self) -> bool {
         self.outcomes.len() as u64 >= self.runs
     }
@@ -230,7 +230,7 @@ impl Line {
 }
 
 impl Standing {
-    fn of(line: &Line) -> Self {
+    fn of(line: &FileRuns) -> Self {
         if line.file.is_err() {
             Self::Malformed
         } else if line.outcomes.is_empty() {
@@ -243,7 +243,7 @@ impl Standing {
     }
 }
 
-impl Line {
+impl FileRuns {
     /// It in words.
     pub fn row(&self) -> Row {
         let standing = Standing::of(self);

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::words::name;
 use super::{Stretch, words};
 use crate::order;
-use crate::sim::causality::{HappeningId, Letter, Place, What};
+use crate::sim::causality::{HappeningId, MessageSummary, Place, What};
 
 /// One process is the whole cluster.
 const PID: u32 = 1;
@@ -85,7 +85,7 @@ pub fn chrome(stretch: &Stretch<'_>) -> String {
     events.0 + "\n]}\n"
 }
 
-fn end_of_arrow(ph: &str, letter: &Letter, tid: u32, ts: u64) -> Value {
+fn end_of_arrow(ph: &str, letter: &MessageSummary, tid: u32, ts: u64) -> Value {
     json!({
         "ph": ph, "pid": PID, "tid": tid, "ts": ts,
         "id": letter.message.0, "name": name(&letter.kind), "cat": "message",

@@ -11,7 +11,7 @@ use std::fmt::Write as _;
 use super::words::name;
 use super::{Stretch, words};
 use crate::order;
-use crate::sim::causality::{Happening, Letter, Place, What};
+use crate::sim::causality::{Happening, MessageSummary, Place, What};
 use crate::sim::view::{Endpoint, MessageKind, RoleKind};
 
 /// The stretch as a TLA+ module.
@@ -92,7 +92,7 @@ fn step(happening: &Happening, leads: bool, steps: &mut Vec<String>) {
     }
 }
 
-fn between_replicas(letter: &Letter) -> bool {
+fn between_replicas(letter: &MessageSummary) -> bool {
     let ends = [letter.from, letter.to];
     ends.iter().all(|it| matches!(it, Endpoint::Replica(_)))
 }
@@ -106,7 +106,7 @@ fn record(at: Place, action: &str, fields: &str) -> String {
 }
 
 /// The fields of a step that is about a message.
-fn message(letter: &Letter) -> String {
+fn message(letter: &MessageSummary) -> String {
     format!(
         ", source |-> \"{}\", dest |-> \"{}\", kind |-> \"{}\", term |-> {}, number |-> {}, entries |-> {}",
         words::place(letter.from.into()),

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use serde::Serialize;
 
-use crate::sim::causality::{Happening, Letter, Outcome, Place, What};
+use crate::sim::causality::{Happening, MessageSummary, Outcome, Place, What};
 use crate::sim::view::RoleKind;
 use crate::text;
 
@@ -25,7 +25,7 @@ pub(super) fn place(place: Place) -> String {
 }
 
 /// A message at a glance.
-pub(super) fn letter(letter: &Letter) -> String {
+pub(super) fn letter(letter: &MessageSummary) -> String {
     let mut label = name(&letter.kind).to_owned();
     if letter.term.0 > 0 {
         write!(label, " term {}", letter.term).expect("it is a string");

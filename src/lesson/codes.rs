@@ -7,7 +7,7 @@ use crate::link::{self, EXERCISE};
 
 /// A line of such a text.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Line {
+pub(super) struct Submission {
     /// What else stands there, such as a name.
     pub(super) who: String,
     /// The links to runs in it; if there are none, those to exercises.
@@ -20,14 +20,14 @@ pub(super) struct Line {
 const BETWEEN: [char; 3] = [',', ';', '\t'];
 
 /// All lines but blank ones and headings, and then the headings.
-pub(super) fn lines(text: &str) -> (Vec<Line>, Vec<Line>) {
+pub(super) fn lines(text: &str) -> (Vec<Submission>, Vec<Submission>) {
     let codes = codes(text);
     let mut codes = codes.iter().peekable();
     let (mut lines, mut headings) = (Vec::new(), Vec::new());
     let mut begin = 0;
     while begin < text.len() {
         let mut end = begin + record(&text[begin..]);
-        let mut line = Line::default();
+        let mut line = Submission::default();
         let mut rest = begin;
         while let Some((place, code)) = codes.next_if(|(place, _)| place.start < end) {
             let before = &text[rest..place.start];
@@ -72,7 +72,7 @@ pub(super) fn lines(text: &str) -> (Vec<Line>, Vec<Line>) {
 
 /// The cells of a table: those of its heading, if it has one, and those of each line. `None` if it is no table, since the
 /// lines have no separator in common, or one has far more cells than others.
-pub(super) fn table(headings: &[Line], lines: &[Line]) -> Option<Vec<Vec<String>>> {
+pub(super) fn table(headings: &[Submission], lines: &[Submission]) -> Option<Vec<Vec<String>>> {
     let heading = headings.first().filter(|it| !it.whole.starts_with("# "));
     let all = || heading.into_iter().chain(lines);
     let is_between = |it: &char| all().all(|line| cells(&line.whole, *it).len() > 1);

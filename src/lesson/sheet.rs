@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use super::codes::{self, Line};
+use super::codes::{self, Submission};
 use super::grade::Grader;
 use super::{Graded, Lesson, Solved};
 use crate::course::formats::{no_formula, printed, record};
@@ -59,7 +59,7 @@ impl Sheet {
             names.map(|it| vec![it]).collect()
         });
         let mut rows: Vec<Row> = Vec::new();
-        for (line, Line { who, codes, .. }) in (1..).zip(lines) {
+        for (line, Submission { who, codes, .. }) in (1..).zip(lines) {
             if codes.is_empty() {
                 rows.push(Row {
                     line,

@@ -2,7 +2,7 @@
 
 use super::error::LinkError;
 use super::wire::{Column, Digests, Line, WireFault};
-use crate::sim::{FORMAT, Intervention, Moment, RecordedBranch, Recording, Shown};
+use crate::sim::{FORMAT, Intervention, Moment, RecordedBranch, Recording, ShownMoment};
 
 /// How many bits of the digest after each intervention a link has.
 const DIGEST_BITS: u32 = 8;
@@ -57,7 +57,7 @@ fn line(left_at: Moment, interventions: &[Intervention], digests: &[u32]) -> Lin
 pub(super) fn record(
     recording: &mut Recording,
     lines: Vec<Line>,
-    shown: Option<Shown>,
+    shown: Option<ShownMoment>,
 ) -> Result<(), LinkError> {
     let mut lines = lines.into_iter();
     if let Some(first) = lines.next() {

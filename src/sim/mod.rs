@@ -142,13 +142,25 @@ pub use goal::{Goal, GoalView};
 pub use property::violation;
 pub use replay::{
     BEHAVIOUR, BRANCHES_MAX, BranchFault, BranchId, BranchView, Branches, Bucket, CarriedOver,
-    Compare, CompareProgress, ComparedPair, ComparedReplica, Comparison, DeletedBranch, FORMAT,
-    Intervention, MarkKind, Moment, NAME_CHARS_MAX, Overview, RecordedBranch, Recorder, Recording,
-    ReplayError, ReplayFault, Seek, SeekProgress, SeekRequest, SeekTo, Shown, Side, Timeline,
-    TimelineError, Told, ToldApart, TraceProgress, Tracing, Weight,
+    Compare, CompareProgress, ComparedAnswer, ComparedPair, ComparedReplica, ComparedRequest,
+    Comparison, DeletedBranch, FORMAT, Intervention, MarkKind, Moment, NAME_CHARS_MAX, Overview,
+    RecordedBranch, Recorder, Recording, ReplayError, ReplayFault, Seek, SeekProgress, SeekRequest,
+    SeekTo, ShownMoment, Side, Timeline, TimelineError, TraceProgress, Tracing, Weight,
 };
 pub use scenario::{action, ratio};
 pub use view::{lease, trace as notice};
 #[doc(hidden)]
 pub use world::story_event;
 pub use world::{Due, Refused, World};
+
+/// What [`ShownMoment`] was called.
+#[deprecated(note = "it is `ShownMoment`")]
+pub type Shown = ShownMoment;
+
+/// What [`ComparedAnswer`] was called.
+#[deprecated(note = "it is `ComparedAnswer`")]
+pub type Told = ComparedAnswer;
+
+/// What [`ComparedRequest`] was called.
+#[deprecated(note = "it is `ComparedRequest`")]
+pub type ToldApart = ComparedRequest;

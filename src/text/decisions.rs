@@ -2,8 +2,8 @@
 
 use crate::flaw::Flaw;
 use crate::raft::{
-    ChangeDecision, CommitDecision, Decision, ElectionDecision, KeepDecision, MatchDecision,
-    NoLease, QuorumDecision, ReadDecision, ReplicaId, Rightly, Term, TransferDecision,
+    ChangeDecision, CommitDecision, CorrectDecision, Decision, ElectionDecision, KeepDecision,
+    MatchDecision, NoLease, QuorumDecision, ReadDecision, ReplicaId, Term, TransferDecision,
     VoteDecision, VotePurpose,
 };
 
@@ -34,27 +34,27 @@ pub fn decision(id: ReplicaId, decision: &Decision) -> String {
 }
 
 /// That a rule is broken, and what it says.
-fn broken(id: ReplicaId, flaw: Flaw, rightly: Rightly) -> String {
+fn broken(id: ReplicaId, flaw: Flaw, rightly: CorrectDecision) -> String {
     let broken = say!(rule_broken, flaw = flaw.name(), source = flaw.source());
     let right = match rightly {
         // Whose vote it is about was said before.
-        Rightly::Vote(VoteDecision::AlreadyVoted { candidate }) => {
+        CorrectDecision::Vote(VoteDecision::AlreadyVoted { candidate }) => {
             say!(rightly_already_voted, candidate)
         }
-        Rightly::Vote(VoteDecision::LogOutOfDate { ours, theirs }) => {
+        CorrectDecision::Vote(VoteDecision::LogOutOfDate { ours, theirs }) => {
             say!(rightly_log_behind, theirs, voter = id, ours)
         }
-        Rightly::Match(MatchDecision::Matched) => say!(rightly_log_matches),
-        Rightly::Match(MatchDecision::Missing { last_index, .. }) => {
+        CorrectDecision::Match(MatchDecision::Matched) => say!(rightly_log_matches),
+        CorrectDecision::Match(MatchDecision::Missing { last_index, .. }) => {
             say!(rightly_log_missing, last_index)
         }
-        Rightly::Match(MatchDecision::Conflict { prev_log, term, .. }) => {
+        CorrectDecision::Match(MatchDecision::Conflict { prev_log, term, .. }) => {
             say!(rightly_log_conflict, prev_log, term)
         }
-        Rightly::Commit(decision) => commit(decision),
-        Rightly::Read(decision) => read(decision),
-        Rightly::Change(decision) => change(decision),
-        Rightly::Vote(_) | Rightly::Otherwise {} => return broken,
+        CorrectDecision::Commit(decision) => commit(decision),
+        CorrectDecision::Read(decision) => read(decision),
+        CorrectDecision::Change(decision) => change(decision),
+        CorrectDecision::Vote(_) | CorrectDecision::Otherwise {} => return broken,
     };
     say!(by_the_rule, broken, right)
 }

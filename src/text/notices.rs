@@ -4,7 +4,7 @@ use super::decisions;
 use super::requests::{answered, asked};
 use crate::kv::ClientId;
 use crate::raft::{ReplicaId, TransferDecision};
-use crate::sim::lease::Voided;
+use crate::sim::lease::BrokenLease;
 use crate::sim::notice::TraceEvent;
 use crate::sim::view::MembershipView;
 
@@ -169,12 +169,12 @@ pub fn seconds(us: u64) -> String {
 }
 
 /// Why a stale read breaks no property.
-fn voided(by: Voided) -> String {
+fn voided(by: BrokenLease) -> String {
     match by {
-        Voided::Flaw {} => say!(void_flaw),
-        Voided::RatesApart { leader, follower } => say!(void_rates_apart, leader, follower),
-        Voided::ClockJumped { replica } => say!(void_clock_jumped, replica),
-        Voided::ClockStalled { replica } => say!(void_clock_stalled, replica),
-        Voided::TimedOutByHand { replica } => say!(void_timed_out_by_hand, replica),
+        BrokenLease::Flaw {} => say!(void_flaw),
+        BrokenLease::RatesApart { leader, follower } => say!(void_rates_apart, leader, follower),
+        BrokenLease::ClockJumped { replica } => say!(void_clock_jumped, replica),
+        BrokenLease::ClockStalled { replica } => say!(void_clock_stalled, replica),
+        BrokenLease::TimedOutByHand { replica } => say!(void_timed_out_by_hand, replica),
     }
 }

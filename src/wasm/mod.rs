@@ -82,3 +82,13 @@ pub fn fresh_seed() -> Result<u32, JsValue> {
 pub fn needs_whole(_text: &str) -> bool {
     false
 }
+
+#[wasm_bindgen(typescript_custom_section)]
+const DEPRECATED_NAMES: &str = "
+/** @deprecated */ export type Letter = MessageSummary;
+/** @deprecated */ export type Rightly = CorrectDecision;
+/** @deprecated */ export type Shown = ShownMoment;
+/** @deprecated */ export type Told = ComparedAnswer;
+/** @deprecated */ export type ToldApart = ComparedRequest;
+/** @deprecated */ export type Voided = BrokenLease;
+";

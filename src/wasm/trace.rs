@@ -12,7 +12,7 @@ use super::timeline::branch_id;
 use super::values::{give, js_number, small, whole};
 use crate::raft::Decision;
 use crate::sim::causality::{
-    Beginning, CausalGraph, Happening, HappeningId, Letter, Outcome, Place, What,
+    Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, Place, What,
 };
 use crate::sim::view::{Endpoint, LinkView};
 use crate::sim::{TraceProgress, Tracing};
@@ -302,7 +302,7 @@ fn place(place: Place) -> f64 {
 
 /// Its kind, its term, its number, and a detail.
 fn what(what: &What) -> (HappeningKind, u64, u64, u32) {
-    let of = |kind, letter: &Letter, detail| (kind, letter.term.0, letter.number, detail);
+    let of = |kind, letter: &MessageSummary, detail| (kind, letter.term.0, letter.number, detail);
     match what {
         What::Sent(letter) => of(HappeningKind::Sent, letter, letter.entries),
         What::Received { letter, outcome } => {

@@ -2,7 +2,7 @@
 //! flaw it never is.
 
 use raftarium::flaw::Flaw;
-use raftarium::raft::{CommitDecision, Decision, LogIndex, ReplicaId, Rightly, Term};
+use raftarium::raft::{CommitDecision, CorrectDecision, Decision, LogIndex, ReplicaId, Term};
 use raftarium::sim::causality::What;
 use raftarium::sim::scenario::{Scenario, demonstrations};
 use raftarium::sim::why::Question;
@@ -15,7 +15,7 @@ const OF_THE_STORE: [Flaw; 2] = [Flaw::AppliesRetries, Flaw::SnapshotWithoutSess
 
 const UNTIL_US: u64 = 8_000_000;
 
-fn broken_in(scenario: Scenario) -> Vec<(Flaw, Rightly)> {
+fn broken_in(scenario: Scenario) -> Vec<(Flaw, CorrectDecision)> {
     let seed = scenario.seed.unwrap_or(1);
     let mut timeline = Timeline::new(scenario, seed);
     while timeline.due_at().is_some_and(|at_us| at_us <= UNTIL_US)
@@ -90,7 +90,7 @@ fn an_entry_of_an_older_term_that_is_committed_by_a_broken_rule_is_told_so() {
         it.decision
             == Decision::Broken {
                 flaw: Flaw::CommitsOlderTerm,
-                rightly: Rightly::Commit(CommitDecision::OlderTerm {
+                rightly: CorrectDecision::Commit(CommitDecision::OlderTerm {
                     index,
                     term: Term(1),
                     current: Term(3),

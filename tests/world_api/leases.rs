@@ -5,7 +5,7 @@ use raftarium::kv::{Answer, ClientId};
 use raftarium::raft::ReplicaId;
 use raftarium::sim::World;
 use raftarium::sim::action::Action;
-use raftarium::sim::lease::Voided;
+use raftarium::sim::lease::BrokenLease;
 use raftarium::sim::notice::TraceEvent;
 use raftarium::sim::scenario::{Protocol, ReadMode, Scenario, Timers};
 
@@ -220,7 +220,7 @@ fn where_all_promise_reads_need_no_round() {
 
 /// R1 has a lease by R2's promise alone, for R3 was stopped long ago. R3 runs on when R1 is
 /// cut off, R2 gets its vote, and x=2; then R1 is asked. Returns why the read was stale.
-fn voided(tamper: fn(&mut World)) -> Option<Voided> {
+fn voided(tamper: fn(&mut World)) -> Option<BrokenLease> {
     let mut world = before([LEASE, LEASE, NO_LEASE]);
     // R3 has promised nothing, and does not stand by itself.
     let patient = Action::SetTiming {
@@ -261,25 +261,25 @@ fn voided(tamper: fn(&mut World)) -> Option<Voided> {
 fn a_stale_read_names_what_took_away_the_ground_of_its_lease() {
     assert_eq!(voided(|_| ()), None);
     let by_hand = voided(|world| time_out(world, R2));
-    assert_eq!(by_hand, Some(Voided::TimedOutByHand { replica: R2 }));
+    assert_eq!(by_hand, Some(BrokenLease::TimedOutByHand { replica: R2 }));
     let jumped = voided(|world| {
         let (replica, ticks) = (R2.into(), 100);
         apply(world, [Action::JumpClock { replica, ticks }]);
     });
-    assert_eq!(jumped, Some(Voided::ClockJumped { replica: R2 }));
+    assert_eq!(jumped, Some(BrokenLease::ClockJumped { replica: R2 }));
     let fast = voided(|world| {
         let (replica, rate_ppm) = (R2, 100_000_000);
         apply(world, [Action::SetClock { replica, rate_ppm }]);
     });
     let (leader, follower) = (R1, R2);
-    assert_eq!(fast, Some(Voided::RatesApart { leader, follower }));
+    assert_eq!(fast, Some(BrokenLease::RatesApart { leader, follower }));
     let stalled = voided(|world| {
         let (replica, for_us) = (R1.into(), 1_000_000);
         apply(world, [Action::StallClock { replica, for_us }]);
         // R2 stands by itself.
         world.run_until(world.now_us() + 700_000);
     });
-    assert_eq!(stalled, Some(Voided::ClockStalled { replica: R1 }));
+    assert_eq!(stalled, Some(BrokenLease::ClockStalled { replica: R1 }));
 }
 
 /// Stopped and continued a hundred times, a leader never sees a whole tick pass. Its lease

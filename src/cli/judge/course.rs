@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::{Args, ValueEnum};
-use raftarium::course::{Choice, Line, Row, SEEDS_MAX, Standing, Table, formats};
+use raftarium::course::{Choice, FileRuns, Row, SEEDS_MAX, Standing, Table, formats};
 use raftarium::judge::course::{Simulator, Verdict};
 use raftarium::judge::short;
 use serde_json::json;
@@ -44,7 +44,7 @@ enum Protocol {
 /// A file, and what came of it so far.
 struct Judged {
     /// With the outcomes of the runs that no failure cut short.
-    line: Line,
+    line: FileRuns,
     runs: u64,
     failures: Vec<Failing>,
     notes: Vec<String>,
@@ -90,7 +90,7 @@ pub(super) fn run(
     })
 }
 
-fn read_all(options: &Options) -> Result<Vec<Line>, Fault> {
+fn read_all(options: &Options) -> Result<Vec<FileRuns>, Fault> {
     let seeds = options.given_seeds().map(|it| it.end - it.start);
     let mut table = Table::new(&[Choice::default()], seeds).map_err(|_| {
         Fault::option(
@@ -110,7 +110,7 @@ fn read_all(options: &Options) -> Result<Vec<Line>, Fault> {
 
 fn judge_all(
     options: &Options,
-    lines: &[Line],
+    lines: &[FileRuns],
     files: &mut [Judged],
     stop: &AtomicBool,
 ) -> Result<(), Fault> {
@@ -158,7 +158,7 @@ fn judge_all(
 }
 
 impl Judged {
-    fn new(line: &Line) -> Self {
+    fn new(line: &FileRuns) -> Self {
         Self {
             line: line.clone(),
             runs: 0,

@@ -14,7 +14,7 @@ use crate::sim::ratio::Ratio;
 use crate::sim::scenario::{
     Latency, Scenario, ScenarioError, Story, TimedAction, Timing, Workload,
 };
-use crate::sim::{Intervention, Moment, Recording, Shown, World};
+use crate::sim::{Intervention, Moment, Recording, ShownMoment, World};
 
 /// The longest stretch that is measured: one minute.
 const MEASURED_US_MAX: u64 = 60_000_000;
@@ -225,7 +225,7 @@ impl Script {
             world.run_until(self.window_us.start);
         }
         let Moment { events, at_us } = Moment::of(&world);
-        recording.shown = Some(Shown {
+        recording.shown = Some(ShownMoment {
             branch: 0,
             events,
             at_us,

@@ -11,7 +11,7 @@ pub use self::margin::{Headcount, Margin};
 pub use self::trials::{Occasion, Trial, Trials};
 use super::follow::Observer;
 use crate::sim::World;
-use crate::sim::lease::Voided;
+use crate::sim::lease::BrokenLease;
 use crate::sim::notice::{Notice, TraceEvent};
 use crate::sim::property::{Property, WATCHED};
 
@@ -53,7 +53,7 @@ pub enum PropertyState {
 impl PropertyState {
     fn after(breach: &Notice) -> Self {
         match breach.what {
-            TraceEvent::StaleRead { voided_by, .. } if voided_by != (Voided::Flaw {}) => {
+            TraceEvent::StaleRead { voided_by, .. } if voided_by != (BrokenLease::Flaw {}) => {
                 Self::Excused
             }
             _ => Self::Broken,

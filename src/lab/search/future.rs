@@ -3,7 +3,7 @@
 use super::{FaultKind, SearchOrder};
 use crate::lab::past::{Past, election_us};
 use crate::sim::action::Action;
-use crate::sim::lease::Voided;
+use crate::sim::lease::BrokenLease;
 use crate::sim::notice::{Stuck, TraceEvent};
 use crate::sim::property::NO_STALE_READ;
 use crate::sim::scenario::StoryEvent;
@@ -179,7 +179,7 @@ impl<'a> Future<'a> {
             }
             // Where a clock has voided the lease, the protocol has kept its word.
             if let TraceEvent::StaleRead {
-                voided_by: Voided::Flaw {},
+                voided_by: BrokenLease::Flaw {},
                 ..
             } = notice.what
             {

@@ -8,7 +8,7 @@ use crate::link::origin::{Origin, Shipped};
 use crate::link::view::{SharedHappened, SharedLogs, SharedSubject, SharedView, Span};
 use crate::sim::action::Action;
 use crate::sim::scenario::Scenario;
-use crate::sim::{Moment, Shown};
+use crate::sim::{Moment, ShownMoment};
 
 /// All that a link says.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub(in crate::link) struct Said {
     pub(in crate::link) scenario: Scenario,
     pub(in crate::link) seed: u64,
     pub(in crate::link) lines: Vec<Line>,
-    pub(in crate::link) shown: Option<Shown>,
+    pub(in crate::link) shown: Option<ShownMoment>,
     pub(in crate::link) view: SharedView,
 }
 
@@ -131,7 +131,7 @@ record!(Line, "a part of a branch" {
 
 record!(Moment, "a part of a moment" { 1: events, 2: at_us });
 
-record!(Shown, "a part of the shown moment" { 1: branch, 2: events, 3: at_us, 4: digest });
+record!(ShownMoment, "a part of the shown moment" { 1: branch, 2: events, 3: at_us, 4: digest });
 
 /// The last eight bits of digests, a byte each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -224,7 +224,7 @@ record!(Span, "a part of the time shown" { 1: from_us, 2: to_us });
 usual! {
     Line = Self::default();
     Moment = Self::default();
-    Shown = Self {
+    ShownMoment = Self {
         branch: 0,
         events: 0,
         at_us: 0,

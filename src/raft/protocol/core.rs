@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::decisions::{CompactDecision, Rightly};
+use super::decisions::{CompactDecision, CorrectDecision};
 use super::effects::Effects;
 use super::forwarded::Forwarded;
 use super::incoming::IncomingSnapshot;
@@ -229,7 +229,9 @@ impl Core {
         let decide = |flaws: Flaws| rules::merge(&self.durable.log, entries, flaws);
         let merge = decide(self.flaws);
         if self.flaws.any_ever() {
-            effects.note_culprits(self.flaws, Rightly::Otherwise {}, &|it| decide(it) == merge);
+            effects.note_culprits(self.flaws, CorrectDecision::Otherwise {}, &|it| {
+                decide(it) == merge
+            });
         }
         if let Some(index) = merge.truncate_after {
             self.write_truncation(index, effects);

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::decisions::{
-    ChangeDecision, CompactDecision, Decision, ProposalDecision, ReadDecision, Rightly,
+    ChangeDecision, CompactDecision, CorrectDecision, Decision, ProposalDecision, ReadDecision,
     TransferDecision,
 };
 use super::refusal::Refusal;
@@ -118,13 +118,13 @@ pub struct Effects {
 impl Effects {
     /// A rule that is broken on purpose makes a difference here: what it says is kept for
     /// whoever asks.
-    pub(super) fn note_broken(&mut self, flaw: Flaw, rightly: Rightly) {
+    pub(super) fn note_broken(&mut self, flaw: Flaw, rightly: CorrectDecision) {
         self.decisions.push(Decision::Broken { flaw, rightly });
     }
 
     /// The same where no rule's answer says what would have been correct.
     pub(super) fn note_flaw(&mut self, flaw: Flaw) {
-        self.note_broken(flaw, Rightly::Otherwise {});
+        self.note_broken(flaw, CorrectDecision::Otherwise {});
     }
 
     /// Notes the flaws that a decision is due to: those that are left when every flaw is mended without which the
@@ -132,7 +132,7 @@ impl Effects {
     pub(super) fn note_culprits(
         &mut self,
         mut flaws: Flaws,
-        rightly: Rightly,
+        rightly: CorrectDecision,
         stays: &dyn Fn(Flaws) -> bool,
     ) {
         if stays(Flaws::NONE) {

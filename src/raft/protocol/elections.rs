@@ -1,7 +1,7 @@
 //! Leader election (§5.2) with the election restriction (§5.4.1), the pre-vote
 //! (thesis §9.6), and loyalty to a leader that is alive (thesis §4.2.3).
 
-use super::decisions::{Decision, ElectionDecision, Rightly, VoteDecision};
+use super::decisions::{CorrectDecision, Decision, ElectionDecision, VoteDecision};
 use super::effects::Effects;
 use super::leader::Leader;
 use super::replica::Replica;
@@ -175,7 +175,7 @@ impl Replica {
         });
 
         if core.flaws.any_ever() {
-            let rightly = Rightly::Vote(decide(Flaws::NONE));
+            let rightly = CorrectDecision::Vote(decide(Flaws::NONE));
             effects.note_culprits(core.flaws, rightly, &|it| decide(it) == decision);
         }
 
@@ -244,7 +244,7 @@ impl Replica {
             Role::Candidate(it) => {
                 let membership = self.core.membership();
                 let wins = |flaws| membership.is_quorum_by(flaws, |id| it.votes.contains(&id));
-                effects.note_culprits(self.core.flaws, Rightly::Otherwise {}, &wins); // flaw
+                effects.note_culprits(self.core.flaws, CorrectDecision::Otherwise {}, &wins); // flaw
                 self.role.become_leader(&mut self.core);
                 self.as_leader(effects, Leader::take_office);
             }

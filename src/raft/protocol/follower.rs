@@ -3,7 +3,7 @@
 //! `receive` has made the replica a follower of that leader by then.
 
 use super::core::Core;
-use super::decisions::{Decision, MatchDecision, Rightly};
+use super::decisions::{CorrectDecision, Decision, MatchDecision};
 use super::effects::Effects;
 use super::incoming::{Chunk, IncomingSnapshot, Received};
 use super::rules;
@@ -45,7 +45,7 @@ pub(super) fn on_append_entries(
     let decide = |flaws: Flaws| rules::decide_match(&core.durable.log, prev_log, flaws);
     let decision = decide(core.flaws);
     if core.flaws.any_ever() {
-        let rightly = Rightly::Match(decide(Flaws::NONE));
+        let rightly = CorrectDecision::Match(decide(Flaws::NONE));
         effects.note_culprits(core.flaws, rightly, &|it| decide(it) == decision);
     }
     let (conflict_term, conflict_index) = match decision {

@@ -32,8 +32,8 @@ mod types;
 
 pub use candidate::Candidate;
 pub use decisions::{
-    ChangeDecision, CommitDecision, CompactDecision, Decision, ElectionDecision, KeepDecision,
-    MatchDecision, NoLease, ProposalDecision, QuorumDecision, ReadDecision, Rightly,
+    ChangeDecision, CommitDecision, CompactDecision, CorrectDecision, Decision, ElectionDecision,
+    KeepDecision, MatchDecision, NoLease, ProposalDecision, QuorumDecision, ReadDecision,
     TransferDecision, VoteDecision,
 };
 pub use effects::{Compact, Effects, Input, ReadReady};
@@ -55,3 +55,7 @@ pub use types::membership::Membership;
 pub use types::message::{Body, Message, VotePurpose};
 pub use types::news::{ChangeEnd, ChangeStage, ProposalNews};
 pub use types::start::{DurableError, StartError};
+
+// The deprecated name. A type alias would break programs that import the variants.
+#[doc(hidden)]
+pub use CorrectDecision as Rightly;

@@ -54,18 +54,18 @@ pub struct Happening {
 pub enum What {
     // --- messages ---
     /// A message sets out.
-    Sent(Letter),
+    Sent(MessageSummary),
     /// A message is received.
     Received {
         /// The message.
-        letter: Letter,
+        letter: MessageSummary,
         /// What its receiver makes of it.
         outcome: Outcome,
     },
     /// A message is lost.
     Lost {
         /// The message.
-        letter: Letter,
+        letter: MessageSummary,
         /// Why.
         cause: LossCause,
         /// How much of its way it had behind it, in millionths.
@@ -192,7 +192,7 @@ pub enum What {
 /// A message, without what it carries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct Letter {
+pub struct MessageSummary {
     /// Its number.
     pub message: MessageId,
     /// Who sent it.
@@ -237,7 +237,7 @@ pub enum Outcome {
 
 impl Happening {
     /// The message that it is about, if it is.
-    pub fn letter(&self) -> Option<&Letter> {
+    pub fn letter(&self) -> Option<&MessageSummary> {
         match &self.what {
             What::Sent(letter) | What::Received { letter, .. } | What::Lost { letter, .. } => {
                 Some(letter)

@@ -1,6 +1,6 @@
 //! What a message is, and who has a use for it.
 
-use super::happening::Letter;
+use super::happening::MessageSummary;
 use crate::raft::{
     self, CommitDecision, Decision, ElectionDecision, LogIndex, Message, QuorumDecision,
 };
@@ -8,7 +8,7 @@ use crate::sim::network::packet::{Body, Packet};
 use crate::sim::scenario::action::MessageId;
 use crate::sim::view::{Endpoint, MessageKind, RoleKind};
 
-impl Letter {
+impl MessageSummary {
     /// What a packet is.
     pub(in crate::sim) fn of(packet: &Packet) -> Self {
         Self {

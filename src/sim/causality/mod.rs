@@ -31,6 +31,10 @@ mod trail;
 
 pub use clocks::VectorClocks;
 pub use graph::{Beginning, BeginningReplica, CausalGraph, Causes, HAPPENINGS_MAX, Relation};
-pub use happening::{Happening, HappeningId, Letter, Outcome, Place, What};
+pub use happening::{Happening, HappeningId, MessageSummary, Outcome, Place, What};
 pub(super) use tracer::Tracer;
 pub use trail::Trail;
+
+/// What [`MessageSummary`] was called.
+#[deprecated(note = "it is `MessageSummary`")]
+pub type Letter = MessageSummary;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use super::graph::{Beginning, BeginningReplica, CausalGraph};
-use super::happening::{Happening, HappeningId, Letter, Outcome, Place, What};
+use super::happening::{Happening, HappeningId, MessageSummary, Outcome, Place, What};
 use super::letter::{is_worth_telling, listens, says_something};
 use crate::kv::ClientId;
 use crate::order;
@@ -61,7 +61,7 @@ impl Tracer {
         (event, now_us): (u64, u64),
         servers: &[Server],
         cuts: impl Iterator<Item = (ReplicaId, ReplicaId)>,
-        mut under_way: Vec<(u64, Letter)>,
+        mut under_way: Vec<(u64, MessageSummary)>,
         room: usize,
     ) -> Self {
         let replicas = servers.iter().map(|server| BeginningReplica {
@@ -361,7 +361,11 @@ impl Tracer {
     // --- messages ---
 
     /// A message, and the copies that the network makes of it, sets out.
-    pub(in crate::sim) fn on_sent(&mut self, letter: Letter, messages: RangeInclusive<u64>) {
+    pub(in crate::sim) fn on_sent(
+        &mut self,
+        letter: MessageSummary,
+        messages: RangeInclusive<u64>,
+    ) {
         let reasons = match letter.from {
             Endpoint::Replica(id) => self.replica(id).leaving.clone(),
             Endpoint::Client(id) => {
@@ -386,7 +390,7 @@ impl Tracer {
     pub(in crate::sim) fn on_received(&mut self, packet: &Packet) {
         let sent = self.sent.remove(&packet.id);
         let what = What::Received {
-            letter: Letter::of(packet),
+            letter: MessageSummary::of(packet),
             outcome: Outcome::Taken,
         };
         self.trigger = self.push(packet.to.into(), what, sent.into_iter().chain(self.trigger));
@@ -405,7 +409,7 @@ impl Tracer {
             _ => self.trigger,
         };
         let what = What::Lost {
-            letter: Letter::of(packet),
+            letter: MessageSummary::of(packet),
             cause,
             way_ppm,
         };

@@ -76,7 +76,7 @@ use super::footprint::Footprint;
 use super::property::violation::Violation;
 use super::scenario::action::MessageId;
 use super::server::output::{Applied, Pending};
-use super::view::lease::Voided;
+use super::view::lease::BrokenLease;
 use crate::kv::{Answer, ClientId, Command, Logged, Operation};
 use crate::raft::{
     Durable, Effects, Entry, Log, LogIndex, Membership, Message, Payload, Position, Replica,
@@ -112,7 +112,7 @@ pub(super) struct StaleRead {
     /// What it should have seen: the log up to here.
     pub(super) committed_index: LogIndex,
     /// Why it breaks no property.
-    pub(super) voided_by: Voided,
+    pub(super) voided_by: BrokenLease,
 }
 
 impl Checkers {
@@ -382,7 +382,7 @@ impl Checkers {
     pub(super) fn on_doubt(
         &mut self,
         read: (ReplicaId, u64),
-        voided: Voided,
+        voided: BrokenLease,
         awaits: impl Fn(ReplicaId, u64) -> bool,
     ) {
         self.no_stale_read.on_doubt(read, voided, awaits);
@@ -414,7 +414,7 @@ impl Checkers {
         if !safety.any(read_index, committed_index, changes) {
             return Ok(None);
         }
-        let Some(voided_by) = voided.or(flawed.then_some(Voided::Flaw {})) else {
+        let Some(voided_by) = voided.or(flawed.then_some(BrokenLease::Flaw {})) else {
             return Err(Violation::NoStaleRead {
                 replica,
                 client,

@@ -10,7 +10,7 @@ use crate::kv::ClientId;
 use crate::list::SharedList;
 use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::scenario::action::MessageId;
-use crate::sim::view::lease::Voided;
+use crate::sim::view::lease::BrokenLease;
 
 /// A request may still come to a server when its client has been told of this many later ones.
 const LATE: u64 = 256;
@@ -25,7 +25,7 @@ pub(super) struct NoStaleRead {
     answers: LiteMap<MessageId, LogIndex>,
     /// Reads by a lease whose assumptions did not hold, by server and its name for
     /// the read.
-    doubtful: LiteMap<(ReplicaId, u64), Voided>,
+    doubtful: LiteMap<(ReplicaId, u64), BrokenLease>,
 }
 
 impl NoStaleRead {
@@ -75,7 +75,7 @@ impl NoStaleRead {
     pub(super) fn on_doubt(
         &mut self,
         read: (ReplicaId, u64),
-        voided: Voided,
+        voided: BrokenLease,
         awaits: impl Fn(ReplicaId, u64) -> bool,
     ) {
         self.doubtful.retain(|&(id, name), _| awaits(id, name));
@@ -83,7 +83,7 @@ impl NoStaleRead {
     }
 
     /// A read is answered. Returns what voided the lease that it rested on, if that was so.
-    pub(super) fn on_read(&mut self, read: (ReplicaId, u64)) -> Option<Voided> {
+    pub(super) fn on_read(&mut self, read: (ReplicaId, u64)) -> Option<BrokenLease> {
         if self.doubtful.is_empty() {
             return None;
         }
@@ -141,10 +141,10 @@ mod tests {
     fn a_doubt_is_for_one_read_and_as_long_as_that_is_awaited() {
         let mut checker = NoStaleRead::default();
         let (r1, r2) = (ReplicaId(1), ReplicaId(2));
-        checker.on_doubt((r1, 1), Voided::Flaw {}, |_, _| true);
-        checker.on_doubt((r2, 1), Voided::Flaw {}, |id, _| id != r1);
+        checker.on_doubt((r1, 1), BrokenLease::Flaw {}, |_, _| true);
+        checker.on_doubt((r2, 1), BrokenLease::Flaw {}, |id, _| id != r1);
         assert_eq!(checker.on_read((r1, 1)), None);
-        assert_eq!(checker.on_read((r2, 1)), Some(Voided::Flaw {}));
+        assert_eq!(checker.on_read((r2, 1)), Some(BrokenLease::Flaw {}));
         assert_eq!(checker.on_read((r2, 1)), None);
     }
 }

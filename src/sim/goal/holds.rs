@@ -29,7 +29,7 @@ impl Memory {
 }
 
 /// A world right after an event.
-pub(super) struct Sight<'a> {
+pub(super) struct AfterEvent<'a> {
     pub(super) world: &'a World,
     pub(super) now_us: u64,
     /// What has happened after this event is new.
@@ -39,7 +39,7 @@ pub(super) struct Sight<'a> {
     pub(super) writes: &'a [Write],
 }
 
-impl Sight<'_> {
+impl AfterEvent<'_> {
     /// Whether it holds now. Each condition is looked at after each event, whatever the others say, for it remembers.
     pub(super) fn holds(&self, goal: &Goal, memory: &mut Memory) -> bool {
         if let Some(parts) = &goal.all {

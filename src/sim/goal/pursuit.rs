@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::holds::{Memory, Sight};
+use super::holds::{AfterEvent, Memory};
 use super::writes::{Write, gather};
 use super::{Check, Goal, GoalView};
 use crate::kv::Answer;
@@ -135,7 +135,7 @@ impl Pursuit {
     }
 
     fn look(&mut self, world: &World, now_us: u64, did: Option<&Action>) {
-        let sight = Sight {
+        let sight = AfterEvent {
             world,
             now_us,
             looked: self.looked,

@@ -27,10 +27,10 @@ pub use limits::{BEHAVIOUR, BRANCHES_MAX, FORMAT, NAME_CHARS_MAX};
 pub use moment::{MarkKind, Moment};
 pub use older::CarriedOver;
 pub use recorder::Recorder;
-pub use recording::{RecordedBranch, Recording, Shown};
+pub use recording::{RecordedBranch, Recording, ShownMoment};
 pub use timeline::{
-    BranchView, Branches, Compare, CompareProgress, ComparedPair, ComparedReplica, Comparison,
-    DeletedBranch, Overview, Seek, SeekProgress, SeekRequest, SeekTo, Side, Timeline, Told,
-    ToldApart, TraceProgress, Tracing, Weight,
+    BranchView, Branches, Compare, CompareProgress, ComparedAnswer, ComparedPair, ComparedReplica,
+    ComparedRequest, Comparison, DeletedBranch, Overview, Seek, SeekProgress, SeekRequest, SeekTo,
+    Side, Timeline, TraceProgress, Tracing, Weight,
 };
 pub use tree::BranchId;

@@ -5,7 +5,7 @@ use super::fault::{ReplayError, ReplayFault};
 use super::intervention::Intervention;
 use super::limits::BEHAVIOUR;
 use super::moment::Moment;
-use super::recording::{Recording, Shown, is_same_digest, short};
+use super::recording::{Recording, ShownMoment, is_same_digest, short};
 use crate::sim::world::World;
 
 /// So many events are played to find out how a recording goes here: hours of a usual world.
@@ -184,10 +184,10 @@ impl Way {
         }
     }
 
-    fn shown(&mut self, recorded: Shown) -> Shown {
+    fn shown(&mut self, recorded: ShownMoment) -> ShownMoment {
         self.compare(recorded.is_as_shown(&self.world), recorded.at_us);
         let now = Moment::of(&self.world);
-        Shown {
+        ShownMoment {
             events: now.events,
             at_us: now.at_us,
             digest: Some(short(self.world.digest())),

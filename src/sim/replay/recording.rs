@@ -67,7 +67,7 @@ pub struct Recording {
     pub branches: Vec<RecordedBranch>,
     /// What was shown; by default the beginning of the first branch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub shown: Option<Shown>,
+    pub shown: Option<ShownMoment>,
 }
 
 /// A branch that leaves another one. It begins with what was done on that before.
@@ -97,7 +97,7 @@ pub struct RecordedBranch {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct Shown {
+pub struct ShownMoment {
     /// The place of the branch, as in [`RecordedBranch::parent`].
     pub branch: u32,
     /// How many events had happened.
@@ -109,7 +109,7 @@ pub struct Shown {
     pub digest: Option<u32>,
 }
 
-impl Shown {
+impl ShownMoment {
     /// The moment.
     pub fn moment(&self) -> Moment {
         Moment {
@@ -216,7 +216,7 @@ impl Recording {
         };
         let place = usize::try_from(shown.branch).ok();
         let line = place.and_then(|place| self.line(place));
-        let shown = Some(Shown { branch: 0, ..shown });
+        let shown = Some(ShownMoment { branch: 0, ..shown });
         line.map_or(self, |line| Self { shown, ..line })
     }
 

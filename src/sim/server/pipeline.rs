@@ -5,7 +5,9 @@ use super::Server;
 use super::output::{Applied, Fact, Output, Pending, Served, Stepped};
 use crate::flaw::Flaw;
 use crate::kv::Logged;
-use crate::raft::{Decision, Durable, Effects, Entries, Entry, Input, Payload, Rightly, Write};
+use crate::raft::{
+    CorrectDecision, Decision, Durable, Effects, Entries, Entry, Input, Payload, Write,
+};
 use crate::sim::network::packet::Body;
 use crate::sim::scenario::action::{MessageId, UnfinishedWrite};
 use crate::sim::schedule::Alarm;
@@ -46,7 +48,7 @@ impl Server {
         let effects = &mut pending.effects;
         let awaits = !effects.write.is_empty() && !effects.messages.is_empty();
         if self.flaws.has(flaw) && awaits {
-            let rightly = Rightly::Otherwise {}; // flaw
+            let rightly = CorrectDecision::Otherwise {}; // flaw
             effects.decisions.push(Decision::Broken { flaw, rightly }); // flaw
         }
         let stepped = Stepped {

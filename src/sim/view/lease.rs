@@ -8,7 +8,7 @@ use crate::raft::ReplicaId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub enum Voided {
+pub enum BrokenLease {
     /// A rule of the protocol is broken on purpose.
     Flaw {},
     /// The clocks of the leader and of one that had promised ran further apart than the
@@ -35,3 +35,7 @@ pub enum Voided {
         replica: ReplicaId,
     },
 }
+
+// The deprecated name. A type alias would break programs that import the variants.
+#[doc(hidden)]
+pub use BrokenLease as Voided;

@@ -9,7 +9,7 @@ use crate::raft::{
 };
 use crate::sim::property::violation::Violation;
 use crate::sim::scenario::action::{Action, MessageId};
-use crate::sim::view::lease::Voided;
+use crate::sim::view::lease::BrokenLease;
 use crate::sim::view::{Endpoint, MembershipView, MessageKind};
 
 /// Something worth mentioning, with its moment.
@@ -157,7 +157,7 @@ pub enum TraceEvent {
         /// What it saw.
         read_index: LogIndex,
         /// Why that breaks no property.
-        voided_by: Voided,
+        voided_by: BrokenLease,
     },
     /// A client's session has expired, and it has opened another.
     SessionRenewed {

@@ -44,7 +44,7 @@ use crate::kv::ClientId;
 use crate::raft::{Leader, LogIndex, Membership, ProgressState, Replica, ReplicaId, Term};
 use patience::Patience;
 use reach::Reach;
-pub(super) use sight::Sight;
+pub(super) use sight::WorldSight;
 
 /// What is still stuck is reported again after this many times as long.
 const AGAIN: u64 = 10;
@@ -209,7 +209,7 @@ impl Watchdog {
     }
 
     /// Looks at the world, and returns what is stuck.
-    pub(super) fn look(&mut self, world: &Sight<'_>) -> Vec<TraceEvent> {
+    pub(super) fn look(&mut self, world: &WorldSight<'_>) -> Vec<TraceEvent> {
         let now_us = world.now_us;
         let reach = Reach::of(world);
         let patience = Patience::of(world, &reach);
@@ -246,7 +246,7 @@ impl Watchdog {
     /// not hold out for an election timeout, and commits nothing, does not count.
     fn look_for_leader(
         &mut self,
-        world: &Sight<'_>,
+        world: &WorldSight<'_>,
         reach: &Reach,
         patience: &Patience,
     ) -> Option<TraceEvent> {
@@ -273,7 +273,7 @@ impl Watchdog {
 
     fn look_at_commit(
         &mut self,
-        world: &Sight<'_>,
+        world: &WorldSight<'_>,
         leader: &Replica,
         patience: &Patience,
     ) -> Option<TraceEvent> {
@@ -294,7 +294,7 @@ impl Watchdog {
 
     fn look_at_change(
         &mut self,
-        world: &Sight<'_>,
+        world: &WorldSight<'_>,
         reach: &Reach,
         (replica, leader): (&Replica, &Leader),
         patience: &Patience,
@@ -357,7 +357,7 @@ impl Watchdog {
     /// or a change has just been told of, that is the reason and was told.
     fn look_at_requests(
         &mut self,
-        world: &Sight<'_>,
+        world: &WorldSight<'_>,
         reach: &Reach,
         leader: &Replica,
         (patience, passed_us, told): (&Patience, u64, bool),
@@ -423,7 +423,7 @@ impl Past {
         self.stood.get(&replica).copied().unwrap_or(0)
     }
 
-    fn of(world: &Sight<'_>) -> Self {
+    fn of(world: &WorldSight<'_>) -> Self {
         let mut stood = LiteMap::with_capacity(world.servers.len());
         for server in world.servers {
             if let Some(memory) = server.volatile() {

@@ -1,7 +1,7 @@
 //! How long the watchdog waits: by the timeouts, the latencies and the losses as they are now.
 
 use super::reach::{LOSS_MAX, Reach};
-use super::sight::Sight;
+use super::sight::WorldSight;
 
 /// How many timeouts may pass.
 const TIMEOUTS: u64 = 10;
@@ -20,7 +20,7 @@ pub(super) struct Patience {
 }
 
 impl Patience {
-    pub(super) fn of(world: &Sight<'_>, reach: &Reach) -> Self {
+    pub(super) fn of(world: &WorldSight<'_>, reach: &Reach) -> Self {
         let servers = || world.servers.iter();
         let members = || servers().filter(|it| reach.is_member(it.id()));
         let election_us = members().filter_map(|server| {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::sight::Sight;
+use super::sight::WorldSight;
 use crate::raft::{LogIndex, Membership, Replica, ReplicaId, Role};
 use crate::sim::scenario::ratio::Ratio;
 use crate::sim::view::Endpoint;
@@ -50,7 +50,7 @@ pub(super) struct Reach<'a> {
 }
 
 impl<'a> Reach<'a> {
-    pub(super) fn of(world: &Sight<'a>) -> Self {
+    pub(super) fn of(world: &WorldSight<'a>) -> Self {
         let nodes = world.servers.iter();
         let able = nodes.filter(|server| server.clock().stalled_until_us <= world.now_us);
         let able = able.filter_map(|server| Some(&server.running()?.replica));

@@ -8,7 +8,7 @@ use crate::sim::server::Server;
 
 /// A world, for whoever only looks.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) struct Sight<'a> {
+pub(in crate::sim) struct WorldSight<'a> {
     pub(in crate::sim) now_us: u64,
     pub(in crate::sim) scenario: &'a Scenario,
     pub(in crate::sim) servers: &'a [Server],
@@ -19,7 +19,7 @@ pub(in crate::sim) struct Sight<'a> {
     pub(in crate::sim) elections_won: u64,
 }
 
-impl<'a> Sight<'a> {
+impl<'a> WorldSight<'a> {
     pub(super) fn server(&self, ReplicaId(id): ReplicaId) -> &'a Server {
         &self.servers[usize::from(id) - 1]
     }

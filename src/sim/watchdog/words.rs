@@ -2,7 +2,7 @@
 
 use super::Past;
 use super::reach::Reach;
-use super::sight::Sight;
+use super::sight::WorldSight;
 use crate::kv::{ClientId, Operation};
 use crate::raft::{
     CommitDecision, Decision, ElectionDecision, Leader, LogIndex, ProgressState, ReadDecision,
@@ -15,7 +15,7 @@ const REASONS_MAX: usize = 6;
 
 /// There is no leader that could commit.
 pub(super) fn nobody(
-    world: &Sight<'_>,
+    world: &WorldSight<'_>,
     reach: &Reach,
     quorum: &[ReplicaId],
     before: &Past,
@@ -99,7 +99,7 @@ fn without_quorum(reach: &Reach, leader: &Replica) -> String {
 }
 
 /// How many elections a replica has started, or why none.
-fn standing(world: &Sight<'_>, id: ReplicaId, memory: &Volatile, before: &Past) -> String {
+fn standing(world: &WorldSight<'_>, id: ReplicaId, memory: &Volatile, before: &Past) -> String {
     // It may not be able to start one at all.
     let stood = memory.stood.saturating_sub(before.stood_of(id));
     let replica = &memory.replica;
@@ -211,7 +211,7 @@ fn kept_by_pre_vote_alone(reach: &Reach, denials: &[(&Replica, Decision)]) -> Op
 }
 
 /// Whether votes come back too late.
-fn too_slow(world: &Sight<'_>, reach: &Reach) -> Option<String> {
+fn too_slow(world: &WorldSight<'_>, reach: &Reach) -> Option<String> {
     let nodes = world.servers.iter();
     let timeout_us = nodes.filter_map(|server| {
         let settings = &server.running()?.replica.config().settings;
@@ -233,7 +233,7 @@ fn too_slow(world: &Sight<'_>, reach: &Reach) -> Option<String> {
 }
 
 /// A leader commits nothing.
-pub(super) fn commit(world: &Sight<'_>, leader: &Replica, since_us: u64) -> String {
+pub(super) fn commit(world: &WorldSight<'_>, leader: &Replica, since_us: u64) -> String {
     let (id, term, index) = (leader.id(), leader.term(), leader.commit_index().next());
     let mut said = vec![format!(
         "For {} {id}, which leads term {term} and can talk with a quorum, has committed nothing, though its log goes on to entry {}.",
@@ -272,7 +272,7 @@ pub(super) fn commit(world: &Sight<'_>, leader: &Replica, since_us: u64) -> Stri
 
 /// A change of the membership does not end.
 pub(super) fn change(
-    world: &Sight<'_>,
+    world: &WorldSight<'_>,
     replica: &Replica,
     leader: &Leader,
     newcomers: &[ReplicaId],
@@ -312,7 +312,7 @@ fn held(id: ReplicaId, leader: &Leader) -> String {
 
 /// A client is not answered.
 pub(super) fn request(
-    world: &Sight<'_>,
+    world: &WorldSight<'_>,
     leader: &Replica,
     client: ClientId,
     others: usize,
@@ -400,7 +400,7 @@ fn vote(purpose: VotePurpose) -> &'static str {
 }
 
 /// How long it has been, in seconds to the millisecond.
-fn since(world: &Sight<'_>, since_us: u64) -> String {
+fn since(world: &WorldSight<'_>, since_us: u64) -> String {
     seconds(world.now_us - since_us)
 }
 

@@ -62,7 +62,9 @@ pub(super) fn why(world: &World) -> Why {
             .needs(sentences(clauses))
         }
     };
-    let broken = super::latest_broken(volatile, |it| matches!(it, crate::raft::Rightly::Change(_)));
+    let broken = super::latest_broken(volatile, |it| {
+        matches!(it, crate::raft::CorrectDecision::Change(_))
+    });
     why.broken = why.broken.or(broken);
     why.from(Trail::Role(leader))
 }

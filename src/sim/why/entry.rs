@@ -7,8 +7,8 @@ use super::words::{
 use super::{Why, latest_broken};
 use crate::order;
 use crate::raft::{
-    Body as RaftBody, CommitDecision, Decision, Leader, LogIndex, ProgressState, Replica,
-    ReplicaId, Replication, Rightly, Role, Term,
+    Body as RaftBody, CommitDecision, CorrectDecision, Decision, Leader, LogIndex, ProgressState,
+    Replica, ReplicaId, Replication, Role, Term,
 };
 use crate::sim::causality::Trail;
 use crate::sim::network::packet::{Body, Packet};
@@ -142,7 +142,8 @@ fn by_leader(
     let decision = replica.commit_decision();
     let decision = decision.unwrap_or(CommitDecision::NoQuorum { index });
     let volatile = world.server(id).volatile();
-    let broken = volatile.and_then(|it| latest_broken(it, |it| matches!(it, Rightly::Commit(_))));
+    let broken =
+        volatile.and_then(|it| latest_broken(it, |it| matches!(it, CorrectDecision::Commit(_))));
     let about = capital(&entry(index, term));
     if lacking.is_empty() {
         return of_an_older_term(replica, &about, &holding)

@@ -30,7 +30,7 @@ use super::scenario::action::MessageId;
 use super::server::{Server, Volatile};
 use super::world::World;
 use crate::kv::ClientId;
-use crate::raft::{Decision, LogIndex, ReplicaId, Rightly};
+use crate::raft::{CorrectDecision, Decision, LogIndex, ReplicaId};
 
 /// What somebody asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -180,7 +180,7 @@ impl Timeline {
 }
 
 /// The latest rule that a replica has broken in such a decision.
-fn latest_broken(volatile: &Volatile, is: impl Fn(Rightly) -> bool) -> Option<String> {
+fn latest_broken(volatile: &Volatile, is: impl Fn(CorrectDecision) -> bool) -> Option<String> {
     volatile
         .decisions
         .iter()

@@ -3,7 +3,7 @@
 
 use super::words::{broken, seconds};
 use super::{Why, ended, read, replica};
-use crate::raft::{Decision, QuorumDecision, ReplicaId, Rightly, Term};
+use crate::raft::{CorrectDecision, Decision, QuorumDecision, ReplicaId, Term};
 use crate::sim::causality::Trail;
 use crate::sim::property::violation::disks_fault;
 use crate::sim::server::Server;
@@ -299,7 +299,7 @@ fn broken_anywhere(world: &World) -> Option<String> {
     });
     let flaws = world.flaws().mended().chain(world.flaws().broken());
     let suspects = flaws
-        .map(|flaw| (0, flaw, Rightly::Otherwise {}))
+        .map(|flaw| (0, flaw, CorrectDecision::Otherwise {}))
         .chain(decided);
     let violation = world.violation().or(world.broken().last());
     let property = violation.map_or("", |it| it.property().name);

@@ -4,7 +4,7 @@
 use super::words::{hindrance, hindrances, leads_too, names, rate, sentences, ticks};
 use super::{Why, entry, latest_broken};
 use crate::kv::ClientId;
-use crate::raft::{Decision, ReadDecision, ReplicaId, Rightly, Role};
+use crate::raft::{CorrectDecision, Decision, ReadDecision, ReplicaId, Role};
 use crate::sim::causality::Trail;
 use crate::sim::server::{Server, Volatile};
 use crate::sim::world::World;
@@ -67,7 +67,7 @@ pub(super) fn served(world: &World, server: &Server) -> Why {
         .needs(doubts)
         .decided(decided.decision)
         .broken(latest_broken(volatile, |it| {
-            matches!(it, Rightly::Read(_) | Rightly::Otherwise {})
+            matches!(it, CorrectDecision::Read(_) | CorrectDecision::Otherwise {})
         }))
         .from(Trail::Read(id))
 }

@@ -6,7 +6,7 @@ use super::words::{
 };
 use super::{Why, vote};
 use crate::raft::{
-    Candidate, Decision, ElectionDecision, Leader, Replica, ReplicaId, Rightly, Role, Term,
+    Candidate, CorrectDecision, Decision, ElectionDecision, Leader, Replica, ReplicaId, Role, Term,
     Transfer,
 };
 use crate::sim::causality::Trail;
@@ -220,8 +220,11 @@ fn follows(world: &World, server: &Server, volatile: &Volatile) -> Why {
 }
 
 /// Whether a rule that was broken may have to do with who leads.
-fn is_of_elections(rightly: Rightly) -> bool {
-    matches!(rightly, Rightly::Vote(_) | Rightly::Otherwise {})
+fn is_of_elections(rightly: CorrectDecision) -> bool {
+    matches!(
+        rightly,
+        CorrectDecision::Vote(_) | CorrectDecision::Otherwise {}
+    )
 }
 
 /// Why there is a leader, or none.

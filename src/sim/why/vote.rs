@@ -3,7 +3,7 @@
 use super::words::{older_log, seconds, ticks};
 use super::{Why, latest_broken};
 use crate::raft::{
-    Body, Decision, Input, Message, Replica, ReplicaId, Rightly, VoteDecision, VotePurpose,
+    Body, CorrectDecision, Decision, Input, Message, Replica, ReplicaId, VoteDecision, VotePurpose,
 };
 use crate::sim::causality::Trail;
 use crate::sim::server::Server;
@@ -56,7 +56,9 @@ pub(super) fn last(server: &Server) -> Why {
         .by(rule)
         .needs(needs)
         .decided(decided.decision)
-        .broken(latest_broken(volatile, |it| matches!(it, Rightly::Vote(_))))
+        .broken(latest_broken(volatile, |it| {
+            matches!(it, CorrectDecision::Vote(_))
+        }))
         .from(Trail::Vote(id))
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::flaw::Flaw;
 use crate::raft::{
-    CommitDecision, LogIndex, Membership, Position, ReplicaId, Rightly, VoteDecision,
+    CommitDecision, CorrectDecision, LogIndex, Membership, Position, ReplicaId, VoteDecision,
 };
 use crate::sim::server::Server;
 use crate::sim::view::{RoleKind, Status};
@@ -48,7 +48,7 @@ pub(super) fn seconds(us: u64) -> String {
 }
 
 /// That a rule is broken on purpose, and what it says.
-pub(super) fn broken(flaw: Flaw, rightly: Rightly) -> String {
+pub(super) fn broken(flaw: Flaw, rightly: CorrectDecision) -> String {
     let rule = format!(
         "A rule is broken on purpose here ({}; {}). {}",
         flaw.name(),
@@ -56,31 +56,31 @@ pub(super) fn broken(flaw: Flaw, rightly: Rightly) -> String {
         flaw.story()
     );
     let right = match rightly {
-        Rightly::Commit(CommitDecision::OlderTerm {
+        CorrectDecision::Commit(CommitDecision::OlderTerm {
             index,
             term,
             current,
         }) => format!(
             "entry {index} is from term {term}, and a leader of term {current} may only count copies of entries from its own term, so it may not commit anything yet"
         ),
-        Rightly::Commit(CommitDecision::NoQuorum { index }) => {
+        CorrectDecision::Commit(CommitDecision::NoQuorum { index }) => {
             format!("no quorum has stored entry {index}, so it may not be committed yet")
         }
-        Rightly::Commit(CommitDecision::Advanced { to }) => {
+        CorrectDecision::Commit(CommitDecision::Advanced { to }) => {
             format!("only the entries up to {to} may be committed")
         }
-        Rightly::Vote(VoteDecision::AlreadyVoted { candidate }) => {
+        CorrectDecision::Vote(VoteDecision::AlreadyVoted { candidate }) => {
             format!("no vote, because its vote in this term went to {candidate}")
         }
-        Rightly::Vote(VoteDecision::LogOutOfDate { ours, theirs }) => {
+        CorrectDecision::Vote(VoteDecision::LogOutOfDate { ours, theirs }) => {
             format!("no vote, because {}", older_log(ours, theirs))
         }
-        Rightly::Match(_) => {
+        CorrectDecision::Match(_) => {
             "the follower must reject the entries, because the logs do not match".into()
         }
-        Rightly::Read(_) => "the read must wait".into(),
-        Rightly::Change(_) => "the change must wait".into(),
-        Rightly::Vote(_) | Rightly::Otherwise {} => return rule,
+        CorrectDecision::Read(_) => "the read must wait".into(),
+        CorrectDecision::Change(_) => "the change must wait".into(),
+        CorrectDecision::Vote(_) | CorrectDecision::Otherwise {} => return rule,
     };
     format!("{rule} The correct rule says: {right}.")
 }

@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 
 use super::servers::{Servers, place_of};
 use crate::raft::{Replica, ReplicaId, Role};
-use crate::sim::view::lease::Voided;
+use crate::sim::view::lease::BrokenLease;
 
 /// At most this many rounds are remembered; as many as the core counts on.
 const ROUNDS_MAX: usize = 256;
@@ -66,7 +66,7 @@ impl Leases {
     }
 
     /// What the lease of a leader rests on and is not so; none: it holds without that.
-    pub(super) fn voided(&self, servers: Servers<'_>, leader: ReplicaId) -> Option<Voided> {
+    pub(super) fn voided(&self, servers: Servers<'_>, leader: ReplicaId) -> Option<BrokenLease> {
         let replica = &servers.get(leader).volatile()?.replica;
         let drift_ppm = u64::from(replica.config().settings.lease?.drift_ppm);
         let (mut first, mut sound) = (None, vec![leader]);
@@ -88,24 +88,24 @@ fn voided_promise(
     follower: ReplicaId,
     since_us: u64,
     drift_ppm: u64,
-) -> Option<Voided> {
+) -> Option<BrokenLease> {
     let (leads, follows) = (servers.get(leader).clock(), servers.get(follower).clock());
     let lately = |at_us: Option<u64>| at_us.is_some_and(|at_us| at_us >= since_us);
     if leads.stalled_until_us > since_us {
-        return Some(Voided::ClockStalled { replica: leader });
+        return Some(BrokenLease::ClockStalled { replica: leader });
     }
     if lately(follows.timed_out_us) {
-        return Some(Voided::TimedOutByHand { replica: follower });
+        return Some(BrokenLease::TimedOutByHand { replica: follower });
     }
     if lately(follows.jumped_us) {
-        return Some(Voided::ClockJumped { replica: follower });
+        return Some(BrokenLease::ClockJumped { replica: follower });
     }
     let (_, longest_us) = leads.periods_since_us(since_us);
     let (shortest_us, _) = follows.periods_since_us(since_us);
     // By as many parts per million the leader's ticks may be longer.
     let apart = u128::from(longest_us) * 1_000_000
         > u128::from(shortest_us) * u128::from(1_000_000 + drift_ppm);
-    apart.then_some(Voided::RatesApart { leader, follower })
+    apart.then_some(BrokenLease::RatesApart { leader, follower })
 }
 
 #[cfg(test)]
@@ -119,7 +119,7 @@ mod tests {
 
     const R1: ReplicaId = ReplicaId(1);
 
-    fn voided_lease(world: &World) -> Option<Voided> {
+    fn voided_lease(world: &World) -> Option<BrokenLease> {
         let servers = Servers::all(&world.servers);
         world.observers.leases.voided(servers, R1)
     }
@@ -249,7 +249,10 @@ mod tests {
         assert_eq!(voided_lease(&world), None);
         jump(&mut world, 4);
         let replica = ReplicaId(2);
-        assert_eq!(voided_lease(&world), Some(Voided::ClockJumped { replica }));
+        assert_eq!(
+            voided_lease(&world),
+            Some(BrokenLease::ClockJumped { replica })
+        );
         world.run_until(world.now_us() + 500_000);
         assert_eq!(voided_lease(&world), None, "they have promised anew");
     }

@@ -22,7 +22,7 @@ pub use self::refused::Refused;
 use self::servers::place_of;
 pub(super) use self::story::is_about;
 pub use self::story::story_event;
-use super::causality::{CausalGraph, Letter, Tracer};
+use super::causality::{CausalGraph, MessageSummary, Tracer};
 use super::client::{ClientInput, Clients};
 use super::footprint::{Footprint, Span};
 use super::network::Network;
@@ -37,7 +37,7 @@ use super::view::{
     Counters, EntryView, LogsView, MessageDetail, MessageView, PairView, ReplicaDetail,
     StoryMoment, View,
 };
-use super::watchdog::Sight;
+use super::watchdog::WorldSight;
 use crate::kv::ClientId;
 use crate::raft::{ENTRY_BYTES, Log, LogIndex, NUMBER_MAX, ReplicaId, Term};
 use crate::rng::Pcg32;
@@ -323,7 +323,7 @@ impl World {
     /// From now on the event graph of this world is written, with room for so many happenings.
     pub(super) fn begin_trace(&mut self, room: usize) {
         let packets = self.network.packets();
-        let letters = packets.map(|packet| (packet.sent_us, Letter::of(packet)));
+        let letters = packets.map(|packet| (packet.sent_us, MessageSummary::of(packet)));
         self.observers.tracer = Some(Box::new(Tracer::new(
             (self.events, self.now_us),
             &self.servers,
@@ -541,7 +541,7 @@ impl World {
             return;
         }
         let observers = &mut self.observers;
-        let stuck = observers.watchdog.look(&Sight {
+        let stuck = observers.watchdog.look(&WorldSight {
             now_us: self.now_us,
             scenario: &self.scenario,
             servers: &self.servers,

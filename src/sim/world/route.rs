@@ -9,7 +9,7 @@ use super::observers::Observers;
 use super::servers::{Servers, place_of};
 use crate::kv::{Answer, ClientId};
 use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::causality::Letter;
+use crate::sim::causality::MessageSummary;
 use crate::sim::client::{Client, ClientFact, ClientInput, ClientOutput};
 use crate::sim::network::packet::{Body, Fate, Packet, Whereabouts};
 use crate::sim::network::{Moment, Network, STANDING_MAX};
@@ -236,7 +236,7 @@ impl<'a> Route<'a> {
 
     fn send(&mut self, from: Endpoint, to: Endpoint, body: Body) -> RangeInclusive<u64> {
         let traced = self.observers.tracer.is_some();
-        let letter = traced.then(|| Letter::new(MessageId(0), from, to, &body));
+        let letter = traced.then(|| MessageSummary::new(MessageId(0), from, to, &body));
         let mut moment = Moment {
             now_us: self.now_us,
             schedule: self.schedule,
@@ -245,7 +245,7 @@ impl<'a> Route<'a> {
         let messages = self.network.send(from, to, body, &mut moment);
         if let (Some(tracer), Some(letter)) = (&mut self.observers.tracer, letter) {
             let message = MessageId(*messages.start());
-            tracer.on_sent(Letter { message, ..letter }, messages.clone());
+            tracer.on_sent(MessageSummary { message, ..letter }, messages.clone());
         }
         messages
     }

@@ -73,7 +73,7 @@ pub enum Decision {
         /// Which.
         flaw: Flaw,
         /// What the rule says.
-        rightly: Rightly,
+        rightly: CorrectDecision,
     },
 }
 
@@ -81,7 +81,7 @@ pub enum Decision {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub enum Rightly {
+pub enum CorrectDecision {
     /// About the vote.
     Vote(VoteDecision),
     /// About the match of two logs.

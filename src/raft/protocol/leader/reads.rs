@@ -23,7 +23,7 @@
 use super::{Leader, Leads, WaitingRead};
 use crate::flaw::Flaw;
 use crate::protocol::core::Core;
-use crate::protocol::decisions::{Decision, NoLease, ReadDecision, Rightly};
+use crate::protocol::decisions::{CorrectDecision, Decision, NoLease, ReadDecision};
 use crate::protocol::effects::{Effects, ReadReady};
 use crate::protocol::types::ids::{LogIndex, ReplicaId};
 use crate::protocol::types::message::Body;
@@ -70,7 +70,7 @@ impl Leader {
                 self.let_read_wait(waiting, effects);
                 return (wait, goes_on);
             }
-            effects.note_broken(Flaw::ReadsTooEarly, Rightly::Read(wait)); // flaw
+            effects.note_broken(Flaw::ReadsTooEarly, CorrectDecision::Read(wait)); // flaw
         }
         // A leader that is cut off may have been replaced without knowing it. A lease rules that out.
         let index = core.commit_index;

@@ -13,7 +13,7 @@ use super::progress::{Progress, ProgressState};
 use super::{Asked, Leader, Leads, Resigns, Transfer};
 use crate::flaw::Flaw;
 use crate::protocol::core::Core;
-use crate::protocol::decisions::{ChangeDecision, Rightly};
+use crate::protocol::decisions::{ChangeDecision, CorrectDecision};
 use crate::protocol::effects::Effects;
 use crate::protocol::types::entry::Payload;
 use crate::protocol::types::ids::ReplicaId;
@@ -178,7 +178,7 @@ impl Leader {
         }
         if !core.has_own_commit() {
             let term = core.durable.term;
-            let rightly = Rightly::Change(ChangeDecision::NoOwnCommit { term });
+            let rightly = CorrectDecision::Change(ChangeDecision::NoOwnCommit { term });
             effects.note_broken(Flaw::ChangesTooEarly, rightly); // flaw
         }
         self.change = None;

@@ -10,7 +10,7 @@ use super::snapshots::{send_chunk, start_snapshot};
 use super::{Leader, Leads};
 use crate::flaw::{Flaw, Flaws};
 use crate::protocol::core::Core;
-use crate::protocol::decisions::{CommitDecision, Decision, ProposalDecision, Rightly};
+use crate::protocol::decisions::{CommitDecision, CorrectDecision, Decision, ProposalDecision};
 use crate::protocol::effects::Effects;
 use crate::protocol::rules;
 use crate::protocol::types::config::Replication;
@@ -142,7 +142,7 @@ impl Leader {
                 effects.decisions.push(Decision::Commit { decision });
                 if core.flaws.any_ever() {
                     let decide = |flaws| self.commit_decision_by(flaws, core);
-                    let rightly = Rightly::Commit(decide(Flaws::NONE));
+                    let rightly = CorrectDecision::Commit(decide(Flaws::NONE));
                     effects.note_culprits(core.flaws, rightly, &|it| decide(it) == decision);
                 }
                 let new = core.commit_to(to, effects);

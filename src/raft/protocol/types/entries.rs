@@ -23,22 +23,22 @@ enum Held {
     #[default]
     Nothing,
     /// Places of one chunk.
-    Part(Part),
+    Span(Span),
     /// Places of several chunks, each of which goes on in the next.
-    Parts(Arc<[Part]>),
+    Spans(Arc<[Span]>),
     /// Entries from elsewhere.
     Own(Arc<Own>),
 }
 
 /// Places of a chunk.
 #[derive(Clone)]
-pub(super) struct Part {
+pub(super) struct Span {
     pub(super) chunk: Arc<Chunk>,
     from: u16,
     to: u16,
 }
 
-impl Part {
+impl Span {
     pub(super) fn new(chunk: &Arc<Chunk>, places: Range<usize>) -> Self {
         let narrow = |place| u16::try_from(place).expect("a chunk is small");
         let (chunk, from, to) = (Arc::clone(chunk), narrow(places.start), narrow(places.end));
@@ -61,12 +61,12 @@ impl Entries {
     }
 
     /// The entries at these places, of which none is empty, in this order.
-    pub(super) fn of_parts(mut parts: impl Iterator<Item = Part>) -> Self {
+    pub(super) fn of_parts(mut parts: impl Iterator<Item = Span>) -> Self {
         Self(match (parts.next(), parts.next()) {
             (None, _) => Held::Nothing,
-            (Some(only), None) => Held::Part(only),
+            (Some(only), None) => Held::Span(only),
             (Some(first), Some(next)) => {
-                Held::Parts([first, next].into_iter().chain(parts).collect())
+                Held::Spans([first, next].into_iter().chain(parts).collect())
             }
         })
     }
@@ -75,8 +75,8 @@ impl Entries {
     pub fn len(&self) -> usize {
         match &self.0 {
             Held::Nothing => 0,
-            Held::Part(Part { from, to, .. }) => usize::from(to - from),
-            Held::Parts(parts) => {
+            Held::Span(Span { from, to, .. }) => usize::from(to - from),
+            Held::Spans(parts) => {
                 let between = (parts.len() - 1) * CHUNK_LEN;
                 let (first, last) = (&parts[0], &parts[parts.len() - 1]);
                 between - usize::from(first.from) + usize::from(last.to)
@@ -94,11 +94,11 @@ impl Entries {
     pub fn get(&self, place: usize) -> Option<&Entry> {
         match &self.0 {
             Held::Nothing => None,
-            Held::Part(Part { chunk, from, to }) => {
+            Held::Span(Span { chunk, from, to }) => {
                 let place = usize::from(*from).checked_add(place)?;
                 chunk.entry(place).filter(|_| place < usize::from(*to))
             }
-            Held::Parts(parts) => {
+            Held::Spans(parts) => {
                 let place = usize::from(parts[0].from).checked_add(place)?;
                 let part = parts.get(place / CHUNK_LEN)?;
                 let place = place % CHUNK_LEN;
@@ -114,7 +114,7 @@ impl Entries {
     pub fn first(&self) -> Option<&Entry> {
         match &self.0 {
             // Asked for with every message: the short way.
-            Held::Part(Part { chunk, from, .. }) => chunk.entry((*from).into()),
+            Held::Span(Span { chunk, from, .. }) => chunk.entry((*from).into()),
             _ => self.get(0),
         }
     }
@@ -122,7 +122,7 @@ impl Entries {
     /// The last one.
     pub fn last(&self) -> Option<&Entry> {
         match &self.0 {
-            Held::Part(Part { chunk, to, .. }) => chunk.entry(usize::from(*to) - 1),
+            Held::Span(Span { chunk, to, .. }) => chunk.entry(usize::from(*to) - 1),
             _ => self.get(self.len().checked_sub(1)?),
         }
     }
@@ -171,16 +171,16 @@ impl Entries {
             let place = |at: usize| start + at.saturating_sub(before).min(len);
             let inside = place(from)..place(to);
             before += len;
-            (!inside.is_empty()).then(|| Part::new(&part.chunk, inside))
+            (!inside.is_empty()).then(|| Span::new(&part.chunk, inside))
         }))
     }
 
     /// Where the entries stand in chunks; empty if they are from elsewhere.
-    pub(super) fn parts(&self) -> &[Part] {
+    pub(super) fn parts(&self) -> &[Span] {
         match &self.0 {
             Held::Nothing | Held::Own(_) => &[],
-            Held::Part(only) => std::slice::from_ref(only),
-            Held::Parts(parts) => parts,
+            Held::Span(only) => std::slice::from_ref(only),
+            Held::Spans(parts) => parts,
         }
     }
 
@@ -206,7 +206,7 @@ impl Entries {
 
     /// The [weight](Entry::weight) of all together, in bytes.
     pub fn weight(&self) -> u64 {
-        let weight = |part: &Part| part.chunk.weight(part.places());
+        let weight = |part: &Span| part.chunk.weight(part.places());
         match &self.0 {
             Held::Own(own) => own.entries.iter().map(Entry::weight).sum(),
             _ => self.parts().iter().map(weight).sum(),

@@ -9,7 +9,7 @@ use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::chunk::{CHUNK_LEN, Chunk, locate};
-use super::entries::{Entries, Part};
+use super::entries::{Entries, Span};
 use super::entry::{ENTRY_BYTES, Entry};
 use super::ids::{LogIndex, NUMBER_MAX, Position, Term};
 use crate::directory::Directory;
@@ -132,7 +132,7 @@ impl Log {
             return Entries::default();
         }
         let parts = self.spans(from, end.previous());
-        Entries::of_parts(parts.map(|(chunk, places)| Part::new(chunk, places)))
+        Entries::of_parts(parts.map(|(chunk, places)| Span::new(chunk, places)))
     }
 
     /// The same, only to be looked at.

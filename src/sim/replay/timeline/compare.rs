@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::comparison::{Comparison, Side, Told, ToldApart, compared};
+use super::comparison::{ComparedAnswer, ComparedRequest, Comparison, Side, compared};
 use super::present::Timeline;
 use crate::kv::{ClientId, Operation};
 use crate::order;
@@ -67,8 +67,8 @@ enum Phase {
 #[derive(Clone, Debug, Default)]
 struct AnswerDiff {
     /// Told on one side only, so far.
-    waiting: BTreeMap<(ClientId, u64), (usize, Operation, Told)>,
-    apart: Vec<ToldApart>,
+    waiting: BTreeMap<(ClientId, u64), (usize, Operation, ComparedAnswer)>,
+    apart: Vec<ComparedRequest>,
     more: u64,
     same: u64,
 }
@@ -289,7 +289,7 @@ impl AnswerDiff {
                 } => (*client, *sequence, operation, None),
                 _ => continue,
             };
-            let told = Told {
+            let told = ComparedAnswer {
                 answer,
                 at_us: notice.at_us,
             };
@@ -297,7 +297,13 @@ impl AnswerDiff {
         }
     }
 
-    fn tell(&mut self, side: usize, request: (ClientId, u64), operation: &Operation, told: Told) {
+    fn tell(
+        &mut self,
+        side: usize,
+        request: (ClientId, u64),
+        operation: &Operation,
+        told: ComparedAnswer,
+    ) {
         match self.waiting.remove(&request) {
             Some((other, asked, before)) if other != side => {
                 if before.answer == told.answer && asked == *operation {
@@ -318,8 +324,8 @@ impl AnswerDiff {
         &mut self,
         (client, sequence): (ClientId, u64),
         operation: Operation,
-        (side, first): (usize, Told),
-        second: Option<Told>,
+        (side, first): (usize, ComparedAnswer),
+        second: Option<ComparedAnswer>,
     ) {
         if self.apart.len() >= TOLD_MAX {
             self.more += 1;
@@ -329,7 +335,7 @@ impl AnswerDiff {
             0 => (Some(first), second),
             _ => (second, Some(first)),
         };
-        self.apart.push(ToldApart {
+        self.apart.push(ComparedRequest {
             client,
             sequence,
             operation,
@@ -339,12 +345,13 @@ impl AnswerDiff {
     }
 
     /// All that differs, in the order of time, and how much more there is.
-    fn all(&self) -> (Vec<ToldApart>, u64) {
+    fn all(&self) -> (Vec<ComparedRequest>, u64) {
         let mut all = self.clone();
         for (request, (side, operation, told)) in self.waiting.clone() {
             all.push(request, operation, (side, told), None);
         }
-        let when = |told: &Option<Told>| told.as_ref().map_or(u64::MAX, |told| told.at_us);
+        let when =
+            |told: &Option<ComparedAnswer>| told.as_ref().map_or(u64::MAX, |told| told.at_us);
         order::sort_by_key(&mut all.apart, |it| {
             (when(&it.a).min(when(&it.b)), it.client, it.sequence)
         });

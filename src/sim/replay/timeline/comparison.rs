@@ -31,7 +31,7 @@ pub struct Comparison {
     /// Each replica on both.
     pub replicas: Vec<ComparedReplica>,
     /// What clients were told otherwise since they parted, in order; at most 256.
-    pub told: Vec<ToldApart>,
+    pub told: Vec<ComparedRequest>,
     /// How many more there are.
     pub more_told: u64,
     /// How many answers were the same.
@@ -93,7 +93,7 @@ pub struct ComparedPair {
 /// A request of which a client was not told the same on both sides.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct ToldApart {
+pub struct ComparedRequest {
     /// The client.
     pub client: ClientId,
     /// The number of the request in its session.
@@ -101,15 +101,15 @@ pub struct ToldApart {
     /// What was asked, on the side where it was told first.
     pub operation: Operation,
     /// What it was told on the one side; `None` if the client still waits.
-    pub a: Option<Told>,
+    pub a: Option<ComparedAnswer>,
     /// And on the other.
-    pub b: Option<Told>,
+    pub b: Option<ComparedAnswer>,
 }
 
 /// What a client was told.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct Told {
+pub struct ComparedAnswer {
     /// The answer; `None` if the client gave up.
     pub answer: Option<Answer>,
     /// When, in microseconds.

@@ -5,7 +5,9 @@ use crate::sim::replay::fault::ReplayError;
 use crate::sim::replay::intervention::Intervention;
 use crate::sim::replay::limits::FORMAT;
 use crate::sim::replay::moment::Moment;
-use crate::sim::replay::recording::{RecordedBranch, Recording, Shown, is_same_digest, short};
+use crate::sim::replay::recording::{
+    RecordedBranch, Recording, ShownMoment, is_same_digest, short,
+};
 use crate::sim::replay::tree::{Branch, BranchId, ROOT, Tree};
 
 impl Timeline {
@@ -92,7 +94,7 @@ impl Timeline {
             }
         }
         (recording.format, recording.digest_bits) = (FORMAT, self.digest_bits);
-        recording.shown = Some(Shown {
+        recording.shown = Some(ShownMoment {
             branch: place(self.shown()),
             events: world.events(),
             at_us: world.now_us(),
@@ -120,7 +122,7 @@ impl Timeline {
     pub(super) fn compare_shown(&mut self) {
         let now = Moment::of(self.world());
         let branch = self.shown();
-        let there = |it: &mut Shown| it.moment() == now && BranchId(it.branch) == branch;
+        let there = |it: &mut ShownMoment| it.moment() == now && BranchId(it.branch) == branch;
         let recorded = self.recorded.take_if(there);
         if recorded.is_some_and(|it| !it.is_as_shown(self.world())) {
             let branch = self.tree.get_mut(branch);

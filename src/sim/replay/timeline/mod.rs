@@ -44,7 +44,9 @@ mod tracing;
 pub use self::aim::{SeekRequest, SeekTo};
 pub use self::branches::{BranchView, Branches, DeletedBranch};
 pub use self::compare::{Compare, CompareProgress};
-pub use self::comparison::{ComparedPair, ComparedReplica, Comparison, Side, Told, ToldApart};
+pub use self::comparison::{
+    ComparedAnswer, ComparedPair, ComparedReplica, ComparedRequest, Comparison, Side,
+};
 pub use self::overview::Overview;
 pub use self::present::{Timeline, Weight};
 pub use self::seek::{Seek, SeekProgress};

@@ -13,7 +13,7 @@ use crate::sim::replay::fault::TimelineError;
 use crate::sim::replay::follower::Follower;
 use crate::sim::replay::intervention::{Intervention, weight};
 use crate::sim::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before, moment_of};
-use crate::sim::replay::recording::Shown;
+use crate::sim::replay::recording::ShownMoment;
 use crate::sim::replay::tree::{Branch, BranchId, ROOT, Tree};
 use crate::sim::scenario::action::Action;
 use crate::sim::scenario::{Scenario, ScenarioError};
@@ -45,7 +45,7 @@ pub struct Timeline {
     last_copy: u64,
     pub(super) seek: Option<SeekState>,
     /// What was shown when the recording was written.
-    pub(super) recorded: Option<Shown>,
+    pub(super) recorded: Option<ShownMoment>,
     /// How many bits the digests of the recording have.
     pub(super) digest_bits: u32,
     /// How many events were ever played for a seek.
