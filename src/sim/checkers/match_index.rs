@@ -52,6 +52,7 @@ fn holds(leader: &Replica, disk: &Durable, index: LogIndex) -> bool {
 mod tests {
     use super::super::evidence::{R1, R2, R3, log, replica};
     use super::*;
+    use crate::raft::Role;
     use crate::raft::{Body, Effects, Input, Log, Message, Position, Term};
 
     fn receive(replica: &mut Replica, from: ReplicaId, body: Body) -> Effects {

@@ -7,7 +7,7 @@ use crate::sim::scenario::action::Action;
 use crate::sim::world::World;
 
 /// An intervention takes about this many bytes beside what its action says.
-const INTERVENTION_BYTES: usize = 192;
+pub(super) const INTERVENTION_BYTES: usize = 192;
 
 /// Something that was done from outside, and when.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

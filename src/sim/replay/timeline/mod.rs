@@ -20,7 +20,7 @@
 //! - The copies are the closer together the nearer they are to what is shown. They are
 //!   trimmed freely: whatever moment they lie at, the past is the same.
 //! - What was done from outside can't be trimmed, or nobody could see the world again. So once
-//!   there is too much of it nothing more can be [done](TimelineError::RecordingFull), though the
+//!   there is too much of it nothing more can be [done](super::TimelineError::RecordingFull), though the
 //!   world goes on.
 //! - What happened is counted in some thousands of slots for each branch, which become wider, and
 //!   told in a journal that forgets the oldest of what is most frequent.

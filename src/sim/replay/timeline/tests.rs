@@ -1,13 +1,14 @@
 use super::*;
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
+use crate::sim::TimelineError;
 use crate::sim::replay::checkpoints::{COPIES_BYTES_MAX, COPIES_MAX, Checkpoint};
+use crate::sim::replay::intervention::{self, INTERVENTION_BYTES, Intervention};
 use crate::sim::replay::limits::INTERVENTIONS_BYTES_MAX;
 use crate::sim::replay::recording::Recording;
 use crate::sim::replay::tree::ROOT;
 use crate::sim::scenario::action::{Action, Target};
 use crate::sim::scenario::{Scenario, Workload};
-use crate::sim::{Moment, TimelineError};
 
 fn scenario() -> Scenario {
     Scenario {
@@ -234,7 +235,11 @@ fn copies_of_a_large_world_are_fewer_and_the_past_is_the_same() {
     timeline.rewind(events / 2).expect("it was there");
     let again = recording.replay(events / 2).expect("it can be");
     assert_eq!(timeline.world().digest(), again.digest());
-    let bytes: usize = recording.interventions.iter().map(super::weight).sum();
+    let bytes: usize = recording
+        .interventions
+        .iter()
+        .map(intervention::weight)
+        .sum();
     assert_eq!(timeline.tree.bytes(), bytes);
     let mut followed = Timeline::follow(recording).expect("it is one");
     run(&mut followed, events);
