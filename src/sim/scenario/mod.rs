@@ -23,6 +23,7 @@
 
 pub mod action;
 mod defaults;
+mod error;
 mod limits;
 mod parse;
 pub(crate) mod plain;
@@ -35,10 +36,11 @@ mod story;
 use serde::{Deserialize, Serialize};
 
 use self::action::Action;
+pub use self::error::{Place, ScenarioError};
 pub(in crate::sim) use self::limits::clocks_together;
 pub use self::limits::{validate_action, validate_operation};
 pub(in crate::sim) use self::parse::read_field;
-pub use self::parse::{Place, ScenarioError, from_json, read as from_json_of_size};
+pub use self::parse::{from_json, read as from_json_of_size};
 pub(crate) use self::plain::echo;
 pub(crate) use self::reader::{by_hand, comment};
 pub(crate) use self::settings::true_rate;

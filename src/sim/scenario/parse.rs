@@ -1,33 +1,12 @@
 //! From text to a scenario or an action: every fault has a path and a message
 //! that a person can act on, and nothing is built from a text that is too long.
 
-use std::fmt;
-
 use serde::de::DeserializeOwned;
 
 use super::Scenario;
 use super::action::Action;
+use super::error::{Place, ScenarioError};
 use super::reader;
-
-/// What is wrong with a scenario or an action, and where.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScenarioError {
-    /// The field, such as `actions[2].do.crash.replica`; empty: the whole of it.
-    pub path: String,
-    /// What is wrong with it.
-    pub fault: String,
-    /// Where reading stopped, if it was the text that could not be read.
-    pub place: Option<Place>,
-}
-
-/// A place in a text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
-    /// The line, from 1.
-    pub line: usize,
-    /// The column in bytes, from 1.
-    pub column: usize,
-}
 
 impl Scenario {
     /// The longest text that is read, in bytes.
@@ -114,53 +93,12 @@ fn looks_like_json(text: &str, bytes_max: usize) -> Result<&str, ScenarioError> 
         Some(_) => None,
     };
     if let Some(fault) = fault {
-        let before = &text[..text.len() - start.len()];
-        let line = before.matches('\n').count() + 1;
-        let column = before.len() - before.rfind('\n').map_or(0, |at| at + 1) + 1;
         return Err(ScenarioError {
-            place: Some(Place { line, column }),
+            place: Some(Place::of(text, text.len() - start.len())),
             ..ScenarioError::new("", fault)
         });
     }
     Ok(text)
-}
-
-impl ScenarioError {
-    pub(crate) fn new(path: impl Into<String>, fault: impl Into<String>) -> Self {
-        Self {
-            path: path.into(),
-            fault: fault.into(),
-            place: None,
-        }
-    }
-
-    /// The same fault seen from outside, where its field is part of `outer`.
-    #[must_use]
-    pub(crate) fn within(mut self, outer: impl fmt::Display) -> Self {
-        self.path = if self.path.is_empty() {
-            outer.to_string()
-        } else if self.path.starts_with('[') {
-            format!("{outer}{}", self.path)
-        } else {
-            format!("{outer}.{}", self.path)
-        };
-        self
-    }
-}
-
-impl std::error::Error for ScenarioError {}
-
-impl fmt::Display for ScenarioError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if !self.path.is_empty() {
-            write!(f, "{}: ", self.path)?;
-        }
-        f.write_str(&self.fault)?;
-        if let Some(Place { line, column }) = self.place {
-            write!(f, " (line {line}, column {column})")?;
-        }
-        Ok(())
-    }
 }
 
 #[cfg(test)]

@@ -8,7 +8,6 @@ use serde::de::{
     VariantAccess, Visitor,
 };
 
-use super::Reader;
 use super::fault::Fault;
 use super::object::Fields;
 use super::text::{Next, Text, Token};
@@ -81,10 +80,10 @@ struct One<'t, 'a> {
 
 impl<'t, 'a> One<'t, 'a> {
     /// What belongs to the name.
-    fn value(self) -> Result<Reader<'t, 'a>, Fault> {
+    fn value(self) -> Result<&'t mut Text<'a>, Fault> {
         if self.has_more {
             self.text.colon()?;
-            return Ok(Reader(self.text));
+            return Ok(self.text);
         }
         let name = echo(self.name);
         Err(Fault::said(format!(
@@ -96,7 +95,7 @@ impl<'t, 'a> One<'t, 'a> {
     #[inline(never)]
     fn fields(self, names: &'static [&'static str]) -> Result<Box<Fields<'t, 'a>>, Fault> {
         let name = self.name;
-        Fields::begin(self.value()?.0, names, Some(name))
+        Fields::begin(self.value()?, names, Some(name))
     }
 }
 

@@ -5,7 +5,7 @@ use std::fmt;
 
 use serde::de::{self, Expected, Unexpected};
 
-use super::super::parse::{Place, ScenarioError};
+use super::super::error::{Place, ScenarioError};
 use super::super::plain;
 
 /// What is wrong, and where. In a box, since every function of a reader may return it.
@@ -54,10 +54,8 @@ impl Fault {
 
     /// The same fault, in the item of that number.
     #[cold]
-    pub(super) fn in_item(mut self, number: usize) -> Self {
-        let error = std::mem::replace(&mut self.0.error, ScenarioError::new("", ""));
-        self.0.error = error.within(format_args!("[{number}]"));
-        self
+    pub(super) fn in_item(self, number: usize) -> Self {
+        self.in_field(&format!("[{number}]"))
     }
 
     /// As `serde` says it, but for fractions, of which only the digits are known: whoever can tell a
@@ -91,13 +89,7 @@ impl Fault {
     /// The fault in a person's words.
     pub(super) fn tell(self, text: &str) -> ScenarioError {
         let Inner { error, at } = *self.0;
-        let place = at.map(|at| {
-            let before = &text[..text.floor_char_boundary(at)];
-            Place {
-                line: before.matches('\n').count() + 1,
-                column: at - before.rfind('\n').map_or(0, |at| at + 1) + 1,
-            }
-        });
+        let place = at.map(|at| Place::of(text, at));
         ScenarioError {
             path: plain::echo(&error.path),
             fault: error.fault,

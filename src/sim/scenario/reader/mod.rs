@@ -17,22 +17,19 @@ mod text;
 use std::borrow::Cow;
 
 use serde::de::value::CowStrDeserializer;
-use serde::de::{
-    self, DeserializeOwned, DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess,
-    Unexpected, Visitor,
-};
+use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde::forward_to_deserialize_any;
 
 pub(crate) use self::by_hand::{by_hand, comment};
 use self::choice::choose;
 use self::fault::Fault;
 use self::text::{Next, Text, Token};
-use super::parse::ScenarioError;
+use super::error::ScenarioError;
 
 /// Reads one value from a text, and nothing may follow it.
 pub(super) fn read<T: DeserializeOwned>(text: &str) -> Result<T, ScenarioError> {
     let mut json = Text::new(text);
-    let read = T::deserialize(Reader(&mut json)).and_then(|value| {
+    let read = T::deserialize(&mut json).and_then(|value| {
         json.end()?;
         Ok(value)
     });
@@ -46,7 +43,7 @@ pub(super) fn read_field<T: DeserializeOwned>(
 ) -> Result<T, ScenarioError> {
     let mut json = Text::new(text);
     let at = json.next_at();
-    let read = begin_object(&mut json).and_then(|()| {
+    let read = json.begin_object().and_then(|()| {
         let value = object::read_one(&mut json, name)?;
         json.end()?;
         Ok(value)
@@ -54,19 +51,9 @@ pub(super) fn read_field<T: DeserializeOwned>(
     read.map_err(|fault| fault.at(at).tell(text))
 }
 
-fn begin_object(text: &mut Text<'_>) -> Result<(), Fault> {
-    match text.token()? {
-        Token::Object => Ok(()),
-        other => Err(other.is_not(&"an object")),
-    }
-}
-
-/// Reads the next value of a text.
-struct Reader<'t, 'a>(&'t mut Text<'a>);
-
-impl<'a> Reader<'_, 'a> {
+impl<'a> Text<'a> {
     /// Hands the value that has begun to the one who wants it.
-    fn hand<V: Visitor<'a>>(self, token: Token<'a>, visitor: V) -> Result<V::Value, Fault> {
+    fn hand<V: Visitor<'a>>(&mut self, token: Token<'a>, visitor: V) -> Result<V::Value, Fault> {
         match token {
             Token::Null => visitor.visit_unit(),
             Token::Bool(value) => visitor.visit_bool(value),
@@ -78,7 +65,7 @@ impl<'a> Reader<'_, 'a> {
             Token::Text(Cow::Owned(text)) => visitor.visit_string(text),
             Token::List => {
                 let mut items = Items {
-                    text: self.0,
+                    text: self,
                     next: Next::First,
                     number: 0,
                     left: false,
@@ -88,7 +75,7 @@ impl<'a> Reader<'_, 'a> {
                 Ok(value)
             }
             Token::Object => visitor.visit_map(Fields {
-                text: self.0,
+                text: self,
                 next: Next::First,
                 name: Cow::Borrowed(""),
             }),
@@ -96,19 +83,20 @@ impl<'a> Reader<'_, 'a> {
     }
 }
 
-impl<'de> Deserializer<'de> for Reader<'_, 'de> {
+/// A text reads its own next value, so objects and choices need to know nothing of this file.
+impl<'de> Deserializer<'de> for &mut Text<'de> {
     type Error = Fault;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Fault> {
-        let at = self.0.next_at();
-        let token = self.0.token()?;
+        let at = self.next_at();
+        let token = self.token()?;
         self.hand(token, visitor).map_err(|fault| fault.at(at))
     }
 
     /// A fraction is no text, though whoever wants a text would take its digits.
     fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Fault> {
-        let at = self.0.next_at();
-        let read = match self.0.token()? {
+        let at = self.next_at();
+        let read = match self.token()? {
             fraction @ Token::Fraction(_) => Err(fraction.is_not(&visitor)),
             token => self.hand(token, visitor),
         };
@@ -120,8 +108,8 @@ impl<'de> Deserializer<'de> for Reader<'_, 'de> {
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Fault> {
-        if self.0.is_null() {
-            self.0.token()?;
+        if self.is_null() {
+            self.token()?;
             return visitor.visit_none();
         }
         visitor.visit_some(self)
@@ -141,7 +129,7 @@ impl<'de> Deserializer<'de> for Reader<'_, 'de> {
         names: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Fault> {
-        object::Fields::begin(self.0, names, None)?.hand(visitor)
+        object::Fields::begin(self, names, None)?.hand(visitor)
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
@@ -150,40 +138,18 @@ impl<'de> Deserializer<'de> for Reader<'_, 'de> {
         names: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Fault> {
-        let at = self.0.next_at();
-        choose(self.0, names, visitor).map_err(|fault| fault.at(at))
+        let at = self.next_at();
+        choose(self, names, visitor).map_err(|fault| fault.at(at))
     }
 
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Fault> {
-        self.0.skip()?;
+        self.skip()?;
         visitor.visit_unit()
     }
 
     forward_to_deserialize_any! {
         bool i8 i16 i32 i64 i128 u8 u16 u32 u64 u128 f32 f64 char bytes byte_buf unit
         unit_struct seq tuple tuple_struct map identifier
-    }
-}
-
-impl Token<'_> {
-    /// The fault that it is this and not what is expected.
-    #[cold]
-    fn is_not(&self, expected: &dyn de::Expected) -> Fault {
-        let number;
-        let found = match self {
-            Self::Null => Unexpected::Unit,
-            Self::Bool(value) => Unexpected::Bool(*value),
-            Self::Unsigned(number) => Unexpected::Unsigned(*number),
-            Self::Signed(number) => Unexpected::Signed(*number),
-            Self::Fraction(digits) => {
-                number = format!("floating point `{digits}`");
-                Unexpected::Other(&number)
-            }
-            Self::Text(text) => Unexpected::Str(text),
-            Self::List => Unexpected::Seq,
-            Self::Object => Unexpected::Map,
-        };
-        Fault::invalid_type(found, expected)
     }
 }
 
@@ -220,7 +186,7 @@ impl<'a> SeqAccess<'a> for &mut Items<'_, 'a> {
             return Ok(None);
         }
         let number = self.number;
-        let item = seed.deserialize(Reader(self.text));
+        let item = seed.deserialize(&mut *self.text);
         self.next = Next::Other;
         self.number += 1;
         item.map(Some).map_err(|fault| fault.in_item(number))
@@ -254,7 +220,7 @@ impl<'a> MapAccess<'a> for Fields<'_, 'a> {
 
     fn next_value_seed<S: DeserializeSeed<'a>>(&mut self, seed: S) -> Result<S::Value, Fault> {
         self.text.colon()?;
-        let value = seed.deserialize(Reader(self.text));
+        let value = seed.deserialize(&mut *self.text);
         value.map_err(|fault| fault.in_field(&self.name))
     }
 }

@@ -8,7 +8,6 @@ use serde::de::{DeserializeOwned, DeserializeSeed, Error as _, SeqAccess, Visito
 
 use super::fault::Fault;
 use super::text::{Mark, Next, Text};
-use super::{Reader, begin_object};
 
 /// Reads one field of an object that has begun, whatever else is there.
 pub(super) fn read_one<T: DeserializeOwned>(
@@ -19,7 +18,7 @@ pub(super) fn read_one<T: DeserializeOwned>(
     let end = text.mark();
     let place = places[0].ok_or_else(|| Fault::missing_field(names[0]))?;
     text.back_to(place);
-    let value = T::deserialize(Reader(text)).map_err(|fault| fault.in_field(names[0]))?;
+    let value = T::deserialize(&mut *text).map_err(|fault| fault.in_field(names[0]))?;
     text.back_to(end);
     Ok(value)
 }
@@ -81,7 +80,7 @@ impl<'t, 'a> Fields<'t, 'a> {
         within: Option<&'t str>,
     ) -> Result<Box<Self>, Fault> {
         let at = text.next_at();
-        let places = begin_object(text).and_then(|()| survey(text, names, true));
+        let places = text.begin_object().and_then(|()| survey(text, names, true));
         let places = places.map_err(|fault| placed(fault, at, within))?;
         let end = text.mark();
         Ok(Box::new(Self {
@@ -151,7 +150,7 @@ impl<'a> SeqAccess<'a> for &mut Fields<'_, 'a> {
             return Ok(None);
         };
         self.text.back_to(place);
-        let value = seed.deserialize(Reader(self.text));
+        let value = seed.deserialize(&mut *self.text);
         value
             .map(Some)
             .map_err(|fault| fault.in_field(self.names[number]))

@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use serde::de::{self, Error as _, Unexpected};
+
 use super::fault::Fault;
 
 /// Lists and objects stand within one another at most this deep.
@@ -20,6 +22,28 @@ pub(super) enum Token<'a> {
     List,
     /// An object has begun.
     Object,
+}
+
+impl Token<'_> {
+    /// The fault that it is this and not what is expected.
+    #[cold]
+    pub(super) fn is_not(&self, expected: &dyn de::Expected) -> Fault {
+        let number;
+        let found = match self {
+            Self::Null => Unexpected::Unit,
+            Self::Bool(value) => Unexpected::Bool(*value),
+            Self::Unsigned(number) => Unexpected::Unsigned(*number),
+            Self::Signed(number) => Unexpected::Signed(*number),
+            Self::Fraction(digits) => {
+                number = format!("floating point `{digits}`");
+                Unexpected::Other(&number)
+            }
+            Self::Text(text) => Unexpected::Str(text),
+            Self::List => Unexpected::Seq,
+            Self::Object => Unexpected::Map,
+        };
+        Fault::invalid_type(found, expected)
+    }
 }
 
 /// A JSON text, and how far it has been read.
@@ -82,6 +106,13 @@ impl<'a> Text<'a> {
             Some(_) => return Err(Fault::of_text(start, "here should be a value")),
             None => return Err(self.ended("a value")),
         })
+    }
+
+    pub(super) fn begin_object(&mut self) -> Result<(), Fault> {
+        match self.token()? {
+            Token::Object => Ok(()),
+            other => Err(other.is_not(&"an object")),
+        }
     }
 
     /// Whether an item of a list follows; if not, the list has been left.
