@@ -3,8 +3,9 @@
 use super::plan::{Deed, Ending, Plan};
 use crate::kv::ClientId;
 use crate::raft::ReplicaId;
-use crate::sim::action::{Action, Named, Target, UnfinishedWrite};
+use crate::sim::action::{Action, Target, UnfinishedWrite};
 use crate::sim::ratio::Ratio;
+use crate::sim::scenario::concern::Named;
 use crate::sim::scenario::{
     Batch, ClientLink, ClientSettings, Clock, DiskSettings, Link, LinkQuality, Protocol, Scenario,
     SnapshotSettings, StoreSettings, Timing, Workload,

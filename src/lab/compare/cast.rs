@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 
 use crate::raft::ReplicaId;
 use crate::sim::World;
-use crate::sim::action::{Action, Named, Target};
+use crate::sim::action::{Action, Target};
 use crate::sim::scenario::Scenario;
+use crate::sim::scenario::concern::Named;
 
 /// For each replica of the recorded run, the one that plays its part in this run.
 pub(super) struct Cast(BTreeMap<ReplicaId, ReplicaId>);

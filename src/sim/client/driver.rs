@@ -8,7 +8,7 @@ use super::{Asked, Client, Next, Request};
 use crate::kv::{Answer, ClientId, Operation};
 use crate::raft::ReplicaId;
 use crate::sim::network::packet::Body;
-use crate::sim::scenario::action::MessageId;
+use crate::sim::scenario::action::{Action, MessageId};
 use crate::sim::scenario::{ClientSettings, ReadMode, Scenario, Workload};
 use crate::sim::schedule::Alarm;
 
@@ -28,7 +28,7 @@ pub(in crate::sim) struct Clients {
 
 /// What happens to clients.
 #[derive(Debug)]
-pub(in crate::sim) enum ClientInput {
+pub(in crate::sim) enum ClientInput<'a> {
     // --- by itself ---
     /// The world begins.
     Begin,
@@ -45,19 +45,7 @@ pub(in crate::sim) enum ClientInput {
     },
 
     // --- from outside ---
-    Ask {
-        client: ClientId,
-        operation: Operation,
-        reads: Option<ReadMode>,
-    },
-    Leave(ClientId),
-    Return(ClientId),
-    /// A client comes to believe that a replica leads.
-    Mislead(ClientId, ReplicaId),
-    SetWorkload(Workload),
-    /// How reads are served that ask for nothing else.
-    SetReads(ReadMode),
-    Reseed(u64),
+    Act(&'a Action),
 }
 
 /// Receives what comes out of clients.
@@ -113,7 +101,7 @@ impl Clients {
     /// Something happens to them, at a moment of virtual time in microseconds.
     pub(in crate::sim) fn step(
         &mut self,
-        input: ClientInput,
+        input: ClientInput<'_>,
         now_us: u64,
         out: &mut impl ClientOutput,
     ) {
@@ -140,34 +128,42 @@ impl Clients {
             } => self.receive(client, from, message, body, now_us, out),
 
             // From outside.
-            ClientInput::Ask {
-                client,
-                operation,
+            ClientInput::Act(action) => self.act(action, now_us, out),
+        }
+    }
+
+    fn act(&mut self, action: &Action, now_us: u64, out: &mut impl ClientOutput) {
+        match *action {
+            Action::Request {
+                client: Some(client),
+                ref operation,
                 reads,
-            } => self.ask(client, operation, reads, now_us, out),
-            ClientInput::Leave(id) => {
+            } => self.ask(client, operation.clone(), reads, now_us, out),
+            Action::Leave { client: id } => {
                 self.client_mut(id).leave();
                 out.alarm(Alarm::Wake(id), None);
             }
-            ClientInput::Return(id) => {
+            Action::Return { client: id } => {
                 let next = self.client_mut(id).come_back();
                 self.follow(id, next, now_us, out);
                 self.give_out_work(now_us, out);
             }
-            ClientInput::Mislead(id, leader) => self.client_mut(id).believe(leader),
-            ClientInput::SetWorkload(workload) => {
+            Action::Mislead { client, replica } => self.client_mut(client).believe(replica.id()),
+            Action::SetWorkload { workload } => {
                 self.load.change(workload, now_us);
                 self.add_clients(out);
                 self.plan_offer(out);
             }
-            ClientInput::SetReads(reads) => self.reads = reads,
-            ClientInput::Reseed(seed) => {
+            Action::SetProtocol { protocol, .. } => self.reads = protocol.reads,
+            Action::Reseed { seed } => {
                 self.seed = seed;
                 self.load.reseed(seed);
                 for client in &mut self.all {
                     client.reseed(seed);
                 }
             }
+            // The other settings mean nothing to clients.
+            _ => {}
         }
     }
 

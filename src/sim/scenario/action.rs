@@ -366,124 +366,6 @@ impl Action {
             write: UnfinishedWrite::Lost,
         }
     }
-
-    /// What the digest and links know an action by: a number that never changes, wherever the action
-    /// stands above. A new one takes the next.
-    pub(crate) fn tag(&self) -> u8 {
-        match self {
-            Self::Tick { .. } => 0,
-            Self::Deliver { .. } => 1,
-            Self::Drop { .. } => 2,
-            Self::Persist { .. } => 3,
-            Self::Wake { .. } => 4,
-            Self::Offer {} => 5,
-            Self::Crash { .. } => 6,
-            Self::Restart { .. } => 7,
-            Self::Pause { .. } => 8,
-            Self::Resume { .. } => 9,
-            Self::TimeOut { .. } => 10,
-            Self::ChangeMembership { .. } => 11,
-            Self::TransferLeadership { .. } => 12,
-            Self::TakeSnapshot { .. } => 13,
-            Self::Duplicate { .. } => 14,
-            Self::Hold { .. } => 15,
-            Self::Release { .. } => 16,
-            Self::Cut { .. } => 17,
-            Self::Heal { .. } => 18,
-            Self::Isolate { .. } => 19,
-            Self::Rejoin { .. } => 20,
-            Self::Partition { .. } => 21,
-            Self::HealAll {} => 22,
-            Self::SetNetwork { .. } => 23,
-            Self::SetLink { .. } => 24,
-            Self::SetClientNetwork { .. } => 25,
-            Self::SetDisk { .. } => 26,
-            Self::SetClock { .. } => 27,
-            Self::SetProtocol { .. } => 28,
-            Self::SetSnapshots { .. } => 29,
-            Self::SetWorkload { .. } => 30,
-            Self::Request { .. } => 31,
-            Self::Clog { .. } => 32,
-            Self::Unclog { .. } => 33,
-            Self::Corrupt { .. } => 34,
-            Self::Format { .. } => 35,
-            Self::JumpClock { .. } => 36,
-            Self::StallClock { .. } => 37,
-            Self::Leave { .. } => 38,
-            Self::Return { .. } => 39,
-            Self::Mislead { .. } => 40,
-            Self::SetTiming { .. } => 41,
-            Self::ForgetVote { .. } => 42,
-            Self::LoseEntries { .. } => 43,
-            Self::HoldNext { .. } => 44,
-            Self::Reseed { .. } => 45,
-            Self::BreakRule { .. } => 46,
-            Self::MendRule { .. } => 47,
-        }
-    }
-}
-
-/// A replica that an action names.
-pub(crate) enum Named<'a> {
-    /// By its number, or by what it is then.
-    Target(&'a mut Target),
-    /// By its number.
-    Replica(&'a mut ReplicaId),
-}
-
-impl Action {
-    /// Whether it names this replica.
-    pub(in crate::sim) fn names(&self, id: ReplicaId) -> bool {
-        let mut action = self.clone();
-        action.named_replicas().iter().any(|named| match named {
-            Named::Target(target) => **target == Target::Replica(id),
-            Named::Replica(replica) => **replica == id,
-        })
-    }
-
-    /// The replicas that it names in fields of their own, and not in a list.
-    pub(crate) fn named_replicas(&mut self) -> Vec<Named<'_>> {
-        match self {
-            Self::Crash { replica, .. }
-            | Self::Restart { replica }
-            | Self::Pause { replica }
-            | Self::Resume { replica }
-            | Self::TimeOut { replica }
-            | Self::TakeSnapshot { replica }
-            | Self::Isolate { replica }
-            | Self::Rejoin { replica }
-            | Self::Corrupt { replica }
-            | Self::Format { replica }
-            | Self::ForgetVote { replica }
-            | Self::LoseEntries { replica, .. }
-            | Self::JumpClock { replica, .. }
-            | Self::StallClock { replica, .. }
-            | Self::Mislead { replica, .. }
-            | Self::TransferLeadership { to: Some(replica) } => vec![Named::Target(replica)],
-            Self::Cut { from, to, .. }
-            | Self::Heal { from, to, .. }
-            | Self::Clog { from, to, .. }
-            | Self::Unclog { from, to, .. }
-            | Self::HoldNext { from, to, .. } => vec![Named::Target(from), Named::Target(to)],
-            Self::SetLink { from, to, .. } => vec![Named::Replica(from), Named::Replica(to)],
-            Self::Tick { replica }
-            | Self::Persist { replica }
-            | Self::SetClock { replica, .. }
-            | Self::SetDisk {
-                replica: Some(replica),
-                ..
-            }
-            | Self::SetProtocol {
-                replica: Some(replica),
-                ..
-            }
-            | Self::SetTiming {
-                replica: Some(replica),
-                ..
-            } => vec![Named::Replica(replica)],
-            _ => Vec::new(),
-        }
-    }
 }
 
 /// What a crash makes of the write under way. What waits behind that write never comes
@@ -547,6 +429,14 @@ impl Target {
         ("paused", Self::Paused),
         ("any", Self::Any),
     ];
+
+    /// The replica that a target means after a world has resolved it.
+    pub(in crate::sim) fn id(self) -> ReplicaId {
+        match self {
+            Self::Replica(id) => id,
+            role => unreachable!("\"{role}\" was resolved before"),
+        }
+    }
 }
 
 impl From<ReplicaId> for Target {

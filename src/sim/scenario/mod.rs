@@ -22,6 +22,7 @@
 //! has 1 to 256 bytes, a value 4,096 at most.
 
 pub mod action;
+pub(crate) mod concern;
 mod defaults;
 mod error;
 mod limits;

@@ -17,15 +17,14 @@ mod volatile;
 use std::sync::Arc;
 
 use self::clock::Clock;
-pub(super) use self::disk::{Disk, DiskLoss};
+pub(super) use self::disk::Disk;
+use self::disk::DiskLoss;
 use self::output::{Fact, Output, Spare};
 pub(super) use self::requests::Request;
 pub(super) use self::volatile::{Volatile, role_kind};
 use super::footprint::Footprint;
-use super::scenario::action::{MessageId, UnfinishedWrite};
-use super::scenario::{
-    DiskSettings, Protocol, ReadMode, ReplicationMode, Scenario, SnapshotSettings, Timers,
-};
+use super::scenario::action::{Action, MessageId, Target, UnfinishedWrite};
+use super::scenario::{Protocol, ReadMode, ReplicationMode, Scenario, SnapshotSettings, Timers};
 use super::schedule::Alarm;
 use super::view::{RoleKind, Status};
 use crate::flaw::Flaws;
@@ -60,7 +59,7 @@ pub(super) struct Server {
 
 /// What happens to a server.
 #[derive(Debug)]
-pub(super) enum ServerInput {
+pub(super) enum ServerInput<'a> {
     // --- by itself ---
     /// It runs for the first time.
     Begin,
@@ -77,41 +76,11 @@ pub(super) enum ServerInput {
     /// A message that waited at its door is gone.
     Gone(MessageId),
 
-    // --- from outside, to the machine ---
-    Crash(UnfinishedWrite),
-    Restart,
-    Pause,
-    Resume,
-    /// Its disk rots, while it is dead.
-    Corrupt,
-    /// It crashes if it runs, and its disk has lost something.
-    Lose(DiskLoss),
+    // --- from outside ---
+    /// An action that the world has found possible.
+    Act(&'a Action),
     /// It gets an empty disk, while it is dead, and begins in this term.
     Wipe(Term),
-
-    // --- from outside, to its clock ---
-    /// It ticks once more than it should.
-    ExtraTick,
-    /// It finds this many ticks passed at once.
-    JumpClock(u32),
-    /// It stands still for so long, in microseconds.
-    StallClock(u64),
-    /// The election timer runs out.
-    TimeOut,
-
-    // --- from outside, to the replica ---
-    ChangeMembership(Membership),
-    TransferLeadership(Option<ReplicaId>),
-    TakeSnapshot,
-
-    // --- to its settings ---
-    SetDisk(DiskSettings),
-    SetRate(u32),
-    SetProtocol(Protocol),
-    SetTimers(Timers),
-    SetSnapshots(SnapshotSettings),
-    Reseed(u64),
-    SetFlaws(Flaws),
 }
 
 impl Server {
@@ -135,7 +104,7 @@ impl Server {
     }
 
     /// Something happens to it, at a moment of virtual time in microseconds.
-    pub(super) fn step(&mut self, input: ServerInput, now_us: u64, out: &mut impl Output) {
+    pub(super) fn step(&mut self, input: ServerInput<'_>, now_us: u64, out: &mut impl Output) {
         match input {
             // By itself.
             ServerInput::Begin => {
@@ -170,52 +139,67 @@ impl Server {
                 }
             }
 
-            // From outside: to the machine, to its clock, to the replica.
-            ServerInput::Crash(write) => self.crash(write, out),
-            ServerInput::Restart => self.restart(now_us, out),
-            ServerInput::Pause => self.pause(now_us, out),
-            ServerInput::Resume => self.resume(now_us, out),
-            ServerInput::Corrupt => self.disk.corrupt = true,
-            ServerInput::Lose(loss) => self.lose(loss, out),
+            // From outside.
+            ServerInput::Act(action) => self.act(action, now_us, out),
             ServerInput::Wipe(term) => self.wipe(term, out),
-            ServerInput::ExtraTick => {
+        }
+    }
+
+    fn act(&mut self, action: &Action, now_us: u64, out: &mut impl Output) {
+        match *action {
+            // To the machine, to its clock, to the replica.
+            Action::Crash { write, .. } => self.crash(write, out),
+            Action::Restart { .. } => self.restart(now_us, out),
+            Action::Pause { .. } => self.pause(now_us, out),
+            Action::Resume { .. } => self.resume(now_us, out),
+            Action::Corrupt { .. } => self.disk.corrupt = true,
+            Action::ForgetVote { .. } => self.lose(DiskLoss::Vote, out),
+            Action::LoseEntries { count, .. } => self.lose(DiskLoss::Entries(count), out),
+            Action::Tick { .. } => {
                 self.clock.jumped_us = Some(now_us);
                 self.step_replica(Input::Tick, None, now_us, out);
             }
-            ServerInput::JumpClock(ticks) => {
+            Action::JumpClock { ticks, .. } => {
                 self.clock.jumped_us = Some(now_us);
                 self.step_replica(Input::Missed(ticks), None, now_us, out);
             }
-            ServerInput::StallClock(for_us) => self.stall_clock(for_us, now_us, out),
-            ServerInput::TimeOut => {
+            Action::StallClock { for_us, .. } => self.stall_clock(for_us, now_us, out),
+            Action::TimeOut { .. } => {
                 self.clock.timed_out_us = Some(now_us);
                 self.step_replica(Input::Campaign, None, now_us, out);
             }
-            ServerInput::ChangeMembership(wish) => {
+            Action::ChangeMembership {
+                ref voters,
+                ref learners,
+            } => {
+                let wish = wish(voters, learners);
                 self.step_replica(Input::ChangeMembership(wish), None, now_us, out);
             }
-            ServerInput::TransferLeadership(to) => {
+            Action::TransferLeadership { to } => {
+                let to = to.map(Target::id);
                 self.step_replica(Input::TransferLeadership(to), None, now_us, out);
             }
-            ServerInput::TakeSnapshot => self.take_snapshot(now_us, out),
+            Action::TakeSnapshot { .. } => self.take_snapshot(now_us, out),
 
             // To its settings, of which the core must be told some.
-            ServerInput::SetDisk(settings) => self.disk.set(settings),
-            ServerInput::SetRate(rate_ppm) => self.clock.set_rate(rate_ppm, now_us),
-            ServerInput::SetProtocol(protocol) => {
+            Action::SetDisk { disk, .. } => self.disk.set(disk),
+            Action::SetClock { rate_ppm, .. } => self.clock.set_rate(rate_ppm, now_us),
+            Action::SetProtocol { protocol, .. } => {
                 self.protocol = protocol;
                 self.configure();
             }
-            ServerInput::SetTimers(timers) => {
-                self.timers = timers;
+            Action::SetTiming { timing, .. } => {
+                self.timers = timing;
                 self.configure();
             }
-            ServerInput::SetSnapshots(snapshots) => {
+            Action::SetSnapshots { snapshots } => {
                 self.snapshots = snapshots;
                 self.configure();
             }
-            ServerInput::Reseed(seed) => self.reseed(seed),
-            ServerInput::SetFlaws(flaws) => self.set_flaws(flaws),
+            Action::Reseed { seed } => self.reseed(seed),
+            Action::BreakRule { flaw } => self.set_flaws(self.flaws.with(flaw)),
+            Action::MendRule { flaw } => self.set_flaws(self.flaws.without(flaw)),
+            _ => unreachable!("this action concerns no server"),
         }
     }
 
@@ -487,6 +471,13 @@ impl Server {
         };
         footprint.add(snapshot + store + reads);
     }
+}
+
+/// The membership that an action wishes for.
+pub(super) fn wish(voters: &[ReplicaId], learners: &[ReplicaId]) -> Membership {
+    let mut wish = Membership::of_voters(voters.iter().copied());
+    wish.learners.extend(learners);
+    wish
 }
 
 /// For tests that do what no server would.

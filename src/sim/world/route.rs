@@ -175,7 +175,7 @@ impl World {
     // --- servers and clients ---
 
     /// Something happens to a server, and what comes of it goes its way.
-    pub(in crate::sim) fn step_server(&mut self, id: ReplicaId, input: ServerInput) {
+    pub(in crate::sim) fn step_server(&mut self, id: ReplicaId, input: ServerInput<'_>) {
         self.with_server(id, |server, now_us, route| {
             server.step(input, now_us, route);
         });
@@ -202,7 +202,7 @@ impl World {
     }
 
     /// Something happens to clients, and what comes of it goes its way.
-    pub(super) fn step_clients(&mut self, input: ClientInput) {
+    pub(super) fn step_clients(&mut self, input: ClientInput<'_>) {
         let mut route = Route {
             now_us: self.now_us,
             before: &self.servers,

@@ -5,7 +5,7 @@
 
 use super::{
     DELAY_US_MAX, KEY_BYTES_MAX, NUMBER_MAX, Seen, VALUE_BYTES_MAX, Valid, WORKING_CLIENTS_MAX,
-    apart, rate, replica, size, within,
+    apart, inside, rate, replica, size, within,
 };
 use crate::kv::{ClientId, Operation};
 use crate::raft::ReplicaId;
@@ -16,115 +16,45 @@ use crate::sim::scenario::{ReadMode, ScenarioError};
 ///
 /// # Errors
 /// The first fault found, with the path of its field inside the action.
-#[expect(clippy::too_many_lines, reason = "one arm for each kind of action")]
 pub fn validate_action(action: &Action, replicas: u16) -> Valid {
-    let target = |path: &str, target: &Target| targeted(path, *target, replicas);
+    let named = match (action, &action.targets()[..]) {
+        (Action::TransferLeadership { .. }, &[to]) => targeted("to", to, replicas),
+        (_, &[one]) => targeted("replica", one, replicas),
+        (_, &[from, to]) => link(from, to, replicas),
+        _ => Ok(()),
+    };
+    inside(action.name(), named.and_then(|()| values(action, replicas)))
+}
+
+/// Checks what an action says besides whom it names.
+fn values(action: &Action, replicas: u16) -> Valid {
     match action {
-        // Nothing in it can be beyond a limit, or only the moment can tell.
-        Action::Deliver { .. }
-        | Action::Drop { .. }
-        | Action::Wake { .. }
-        | Action::Leave { .. }
-        | Action::Return { .. }
-        | Action::Offer {}
-        | Action::Duplicate { .. }
-        | Action::Hold { .. }
-        | Action::Release { .. }
-        | Action::BreakRule { .. }
-        | Action::MendRule { .. }
-        | Action::HealAll {} => Ok(()),
-        Action::Tick { replica: id } => replica("tick.replica", *id, replicas),
-        Action::Persist { replica: id } => replica("persist.replica", *id, replicas),
-        Action::Crash { replica, .. } => target("crash.replica", replica),
-        Action::Restart { replica } => target("restart.replica", replica),
-        Action::Pause { replica } => target("pause.replica", replica),
-        Action::Resume { replica } => target("resume.replica", replica),
-        Action::TimeOut { replica } => target("time_out.replica", replica),
-        Action::ChangeMembership { voters, learners } => {
-            membership(voters, learners, replicas).map_err(|e| e.within("change_membership"))
+        Action::JumpClock { ticks, .. } => within("ticks", *ticks, 1..=1_000_000),
+        Action::LoseEntries { count, .. } => within("count", *count, 1..=1_000_000),
+        Action::StallClock { for_us, .. } | Action::HoldNext { for_us, .. } => {
+            within("for_us", *for_us, 1..=DELAY_US_MAX)
         }
-        Action::TransferLeadership { to } => to
-            .as_ref()
-            .map_or(Ok(()), |to| target("transfer_leadership.to", to)),
-        Action::TakeSnapshot { replica } => target("take_snapshot.replica", replica),
-        Action::JumpClock { replica, ticks } => {
-            target("jump_clock.replica", replica)?;
-            within("jump_clock.ticks", *ticks, 1..=1_000_000)
-        }
-        Action::StallClock { replica, for_us } => {
-            target("stall_clock.replica", replica)?;
-            within("stall_clock.for_us", *for_us, 1..=DELAY_US_MAX)
-        }
-        Action::Mislead { replica, .. } => target("mislead.replica", replica),
-        Action::Corrupt { replica } => target("corrupt.replica", replica),
-        Action::Format { replica } => target("format.replica", replica),
-        Action::ForgetVote { replica } => target("forget_vote.replica", replica),
-        Action::LoseEntries { replica, count } => {
-            target("lose_entries.replica", replica)?;
-            within("lose_entries.count", *count, 1..=1_000_000)
-        }
-        Action::Isolate { replica } => target("isolate.replica", replica),
-        Action::Rejoin { replica } => target("rejoin.replica", replica),
-        Action::Cut { from, to, .. } => link(*from, *to, replicas).map_err(|e| e.within("cut")),
-        Action::Heal { from, to, .. } => link(*from, *to, replicas).map_err(|e| e.within("heal")),
-        Action::Clog { from, to, .. } => link(*from, *to, replicas).map_err(|e| e.within("clog")),
-        Action::Unclog { from, to, .. } => {
-            link(*from, *to, replicas).map_err(|e| e.within("unclog"))
-        }
-        Action::HoldNext { from, to, for_us } => {
-            link(*from, *to, replicas).map_err(|e| e.within("hold_next"))?;
-            within("hold_next.for_us", *for_us, 1..=DELAY_US_MAX)
-        }
-        Action::Partition { groups } => {
-            partition(groups, replicas).map_err(|e| e.within("partition"))
-        }
-        Action::SetNetwork { quality } => quality
-            .validate()
-            .map_err(|e| e.within("set_network.quality")),
-        Action::SetLink { from, to, quality } => {
-            replica("set_link.from", *from, replicas)?;
-            replica("set_link.to", *to, replicas)?;
-            apart("set_link.to", *from, *to)?;
-            quality.map_or(Ok(()), |quality| {
-                quality.validate().map_err(|e| e.within("set_link.quality"))
-            })
-        }
-        Action::SetClientNetwork { quality } => quality
-            .validate()
-            .map_err(|e| e.within("set_client_network.quality")),
-        Action::SetDisk { replica: id, disk } => {
-            someones(*id, replicas, disk.validate(), "disk").map_err(|e| e.within("set_disk"))
-        }
-        Action::SetClock {
-            replica: id,
-            rate_ppm,
-        } => {
-            replica("set_clock.replica", *id, replicas)?;
-            rate("set_clock.rate_ppm", *rate_ppm)
-        }
-        Action::SetProtocol {
-            replica: id,
-            protocol,
-        } => someones(*id, replicas, protocol.validate(), "protocol")
-            .map_err(|e| e.within("set_protocol")),
-        Action::SetTiming {
-            replica: id,
-            timing,
-        } => {
-            someones(*id, replicas, timing.validate(), "timing").map_err(|e| e.within("set_timing"))
-        }
-        Action::SetSnapshots { snapshots } => snapshots
-            .validate()
-            .map_err(|e| e.within("set_snapshots.snapshots")),
-        Action::SetWorkload { workload } => workload
-            .validate()
-            .map_err(|e| e.within("set_workload.workload")),
-        Action::Reseed { seed } => within("reseed.seed", *seed, 0..=NUMBER_MAX),
+        Action::SetClock { rate_ppm, .. } => rate("rate_ppm", *rate_ppm),
+        Action::Reseed { seed } => within("seed", *seed, 0..=NUMBER_MAX),
+        Action::ChangeMembership { voters, learners } => membership(voters, learners, replicas),
+        Action::Partition { groups } => partition(groups, replicas),
+        Action::SetNetwork { quality }
+        | Action::SetClientNetwork { quality }
+        | Action::SetLink {
+            quality: Some(quality),
+            ..
+        } => inside("quality", quality.validate()),
+        Action::SetDisk { disk, .. } => inside("disk", disk.validate()),
+        Action::SetProtocol { protocol, .. } => inside("protocol", protocol.validate()),
+        Action::SetTiming { timing, .. } => inside("timing", timing.validate()),
+        Action::SetSnapshots { snapshots } => inside("snapshots", snapshots.validate()),
+        Action::SetWorkload { workload } => inside("workload", workload.validate()),
         Action::Request {
             client,
             operation,
             reads,
-        } => request(*client, operation, *reads).map_err(|e| e.within("request")),
+        } => request(*client, operation, *reads),
+        _ => Ok(()),
     }
 }
 
@@ -155,14 +85,6 @@ pub fn validate_operation(operation: &Operation) -> Valid {
             value("compare_and_set.value", new)
         }
     }
-}
-
-/// New settings in the field `field`, for one replica or for all.
-fn someones(id: Option<ReplicaId>, replicas: u16, settings: Valid, field: &str) -> Valid {
-    if let Some(id) = id {
-        replica("replica", id, replicas)?;
-    }
-    settings.map_err(|e| e.within(field))
 }
 
 /// A replica that exists; a name may come to fit one.

@@ -36,6 +36,11 @@ pub(super) type Valid = Result<(), ScenarioError>;
 /// What has been named already.
 type Seen<T> = LiteMap<T, ()>;
 
+/// The result of checking the field `path`, as seen from outside that field.
+fn inside(path: &str, checked: Valid) -> Valid {
+    checked.map_err(|error| error.within(path))
+}
+
 /// A replica that exists.
 pub(super) fn replica(path: &str, ReplicaId(id): ReplicaId, replicas: u16) -> Valid {
     if (1..=replicas).contains(&id) {

@@ -2,10 +2,12 @@
 
 use super::{
     ACTIONS_MAX, DELAY_US_MAX, MEBIBYTE, NUMBER_MAX, REPLICAS_MAX, Seen, TITLE_BYTES_MAX, Valid,
-    WORKING_CLIENTS_MAX, apart, clocks_together, rate, replica, size, validate_action, within,
+    WORKING_CLIENTS_MAX, apart, clocks_together, inside, rate, replica, size, validate_action,
+    within,
 };
 use crate::sim::property::check_name;
 use crate::sim::scenario::action::Action;
+use crate::sim::scenario::concern::Concern;
 use crate::sim::scenario::{
     Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Scenario,
     ScenarioError, TimedAction, Timers, Timing, Workload, true_rate,
@@ -28,23 +30,19 @@ impl Scenario {
         within("spares", self.spares, 0..=REPLICAS_MAX - self.replicas)?;
         let replicas = self.total();
         self.story.validate(replicas)?;
-        self.timing.validate().map_err(|e| e.within("timing"))?;
+        inside("timing", self.timing.validate())?;
         clocks(&self.clocks, replicas)?;
-        self.network.validate().map_err(|e| e.within("network"))?;
+        inside("network", self.network.validate())?;
         links(&self.links, replicas)?;
-        self.client_network
-            .validate()
-            .map_err(|e| e.within("client_network"))?;
+        inside("client_network", self.client_network.validate())?;
         client_links(&self.client_links, replicas)?;
-        self.disk.validate().map_err(|e| e.within("disk"))?;
-        self.batch.validate().map_err(|e| e.within("batch"))?;
-        self.protocol.validate().map_err(|e| e.within("protocol"))?;
-        self.snapshots
-            .validate()
-            .map_err(|e| e.within("snapshots"))?;
-        self.store.validate().map_err(|e| e.within("store"))?;
-        self.clients.validate().map_err(|e| e.within("clients"))?;
-        self.workload.validate().map_err(|e| e.within("workload"))?;
+        inside("disk", self.disk.validate())?;
+        inside("batch", self.batch.validate())?;
+        inside("protocol", self.protocol.validate())?;
+        inside("snapshots", self.snapshots.validate())?;
+        inside("store", self.store.validate())?;
+        inside("clients", self.clients.validate())?;
+        inside("workload", self.workload.validate())?;
         size("actions", self.actions.len(), 0..=ACTIONS_MAX, "actions")?;
         for (number, action) in self.actions.iter().enumerate() {
             action
@@ -96,7 +94,7 @@ impl Timers {
 
 impl LinkQuality {
     pub(super) fn validate(&self) -> Valid {
-        self.latency.validate().map_err(|e| e.within("latency"))
+        inside("latency", self.latency.validate())
     }
 }
 
@@ -123,9 +121,7 @@ impl Latency {
 
 impl DiskSettings {
     pub(super) fn validate(&self) -> Valid {
-        self.write_latency
-            .validate()
-            .map_err(|e| e.within("write_latency"))
+        inside("write_latency", self.write_latency.validate())
     }
 }
 
@@ -172,29 +168,14 @@ impl TimedAction {
     /// Whether a scenario can say it.
     pub(crate) fn validate(&self, replicas: u16) -> Valid {
         within("at_us", self.at_us, 0..=NUMBER_MAX)?;
-        match self.action {
-            Action::Tick { .. }
-            | Action::Persist { .. }
-            | Action::Wake { .. }
-            | Action::Offer {} => {
-                return Err(ScenarioError::new(
-                    "do",
-                    "this happens by itself; a scenario does not time it",
-                ));
+        let fault = match self.action.concern() {
+            Concern::Time => "this happens by itself; a scenario does not time it",
+            Concern::Message => {
+                "a message has no number before it is sent; a scenario acts on links"
             }
-            Action::Deliver { .. }
-            | Action::Drop { .. }
-            | Action::Duplicate { .. }
-            | Action::Hold { .. }
-            | Action::Release { .. } => {
-                return Err(ScenarioError::new(
-                    "do",
-                    "a message has no number before it is sent; a scenario acts on links",
-                ));
-            }
-            _ => {}
-        }
-        validate_action(&self.action, replicas).map_err(|e| e.within("do"))
+            _ => return inside("do", validate_action(&self.action, replicas)),
+        };
+        Err(ScenarioError::new("do", fault))
     }
 }
 
@@ -227,9 +208,8 @@ fn links(links: &[Link], replicas: u16) -> Valid {
             replica("from", link.from, replicas)?;
             replica("to", link.to, replicas)?;
             apart("to", link.from, link.to)?;
-            link.quality.map_or(Ok(()), |quality| {
-                quality.validate().map_err(|e| e.within("quality"))
-            })
+            link.quality
+                .map_or(Ok(()), |quality| inside("quality", quality.validate()))
         };
         check().map_err(|e: ScenarioError| e.within(format_args!("links[{number}]")))?;
         if seen.insert((link.from, link.to), ()).is_some() {
@@ -251,7 +231,7 @@ fn client_links(links: &[ClientLink], replicas: u16) -> Valid {
         let mut check = || {
             within("client", link.client.0, 1..=1 + WORKING_CLIENTS_MAX)?;
             replica("replica", link.replica, replicas)?;
-            link.quality.validate().map_err(|e| e.within("quality"))?;
+            inside("quality", link.quality.validate())?;
             match seen.insert((link.client, link.replica), ()) {
                 Some(()) => Err(ScenarioError::new("", "these two stand here twice")),
                 None => Ok(()),
