@@ -1,8 +1,7 @@
 //! What is usual, and so is left out of a link.
 //!
-//! These are values of the format. They began as the defaults of a scenario's file, but where
-//! those change, these stay: else every link out there would say something else. A field that is
-//! new has here what worlds did before there was such a field.
+//! These values are part of the format: if one changed, every link out there would say something else. Settings
+//! take them from their defaults, and the test below fails when a default moves.
 
 use crate::flaw::Flaw;
 use crate::kv::{ClientId, Operation};
@@ -63,30 +62,7 @@ usual! {
     ReadMode = Self::Log {};
     Latency = Self::Fixed { us: 0 };
 
-    Scenario = Self {
-        title: String::new(),
-        story: Story::Text(String::new()),
-        seed: None,
-        flaw: None,
-        stopped_by: None,
-        replicas: 5,
-        spares: 0,
-        timing: Usual::usual(),
-        clocks: Vec::new(),
-        network: Usual::usual(),
-        links: Vec::new(),
-        client_network: Usual::usual(),
-        client_links: Vec::new(),
-        disk: Usual::usual(),
-        batch: Usual::usual(),
-        protocol: Usual::usual(),
-        candidates_catch_up: true,
-        snapshots: Usual::usual(),
-        store: Usual::usual(),
-        clients: Usual::usual(),
-        workload: Usual::usual(),
-        actions: Vec::new(),
-    };
+    Scenario = Self::default();
     Story = Self::Text(String::new());
     StoryStep = Self {
         say: String::new(),
@@ -95,33 +71,14 @@ usual! {
         replica: None,
     };
     StoryEvent = Self::ElectionStarted;
-    Timing = Self {
-        tick_us: 10_000,
-        heartbeat_ticks: 5,
-        retry_ticks: 0,
-        election_timeout_ticks_min: 15,
-        election_timeout_ticks_max: 30,
-    };
-    Timers = Self {
-        heartbeat_ticks: 5,
-        retry_ticks: 0,
-        election_timeout_ticks_min: 15,
-        election_timeout_ticks_max: 30,
-    };
+    Timing = Self::default();
+    Timers = Self::default();
     Clock = Self {
         replica: ReplicaId(0),
         rate_ppm: 1_000_000,
         phase_us: None,
     };
-    LinkQuality = Self {
-        latency: Latency::Uniform {
-            min_us: 8_000,
-            max_us: 16_000,
-        },
-        loss: Ratio::ZERO,
-        duplication: Ratio::ZERO,
-        reordering: Ratio::ZERO,
-    };
+    LinkQuality = Self::default();
     Link = Self {
         from: ReplicaId(0),
         to: ReplicaId(0),
@@ -129,51 +86,66 @@ usual! {
         quality: None,
     };
     ClientLink = Self::new(ClientId(0), ReplicaId(0), Usual::usual());
-    DiskSettings = Self {
-        write_latency: Latency::Fixed { us: 1_000 },
-    };
-    Batch = Self {
-        entries_max: 64,
-        bytes_max: 65_536,
-    };
-    Protocol = Self {
-        pre_vote: false,
-        check_quorum: false,
-        replication: ReplicationMode::Eager,
-        window_messages: 8,
-        window_bytes: 262_144,
-        reads: ReadMode::Log {},
-        uncommitted_bytes_max: 1_048_576,
-        request_wait_us: 100_000,
-        leader_silence_ticks_max: 0,
-    };
-    SnapshotSettings = Self {
-        every_entries: 0,
-        every_bytes: 2_097_152,
-        retain_entries: 64,
-        catch_up_bytes: 16_777_216,
-        chunk_bytes: 16_384,
-    };
-    StoreSettings = Self {
-        session_expiry_us: 0,
-        sessions_max: 1_024,
-        key_bytes_max: 256,
-        value_bytes_max: 4_096,
-        bytes_max: 16_777_216,
-    };
-    ClientSettings = Self {
-        request_timeout_us: 500_000,
-        retry_delay_us: 50_000,
-        attempts_max: 0,
-    };
-    Workload = Self {
-        clients: 2,
-        operations_per_second: 0,
-        reads: Ratio::new(1, 2),
-        keys: 8,
-    };
+    DiskSettings = Self::default();
+    Batch = Self::default();
+    Protocol = Self::default();
+    SnapshotSettings = Self::default();
+    StoreSettings = Self::default();
+    ClientSettings = Self::default();
+    Workload = Self::default();
     TimedAction = Self {
         at_us: 0,
         action: Usual::usual(),
     };
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    /// If this fails because a default has changed, write the old value out above. Only add to what is pinned here.
+    #[test]
+    fn the_usual_values_never_change() {
+        let network = json!({
+            "latency": {"uniform": {"min_us": 8_000, "max_us": 16_000}},
+            "loss": Ratio::ZERO, "duplication": Ratio::ZERO, "reordering": Ratio::ZERO,
+        });
+        let pinned = json!({
+            "title": "", "story": "", "seed": null, "flaw": null, "stopped_by": null,
+            "replicas": 5, "spares": 0, "candidates_catch_up": true,
+            "clocks": [], "links": [], "client_links": [], "actions": [],
+            "network": network, "client_network": network,
+            "timing": {"tick_us": 10_000, "heartbeat_ticks": 5, "retry_ticks": 0,
+                "election_timeout_ticks_min": 15, "election_timeout_ticks_max": 30},
+            "disk": {"write_latency": {"fixed": {"us": 1_000}}},
+            "batch": {"entries_max": 64, "bytes_max": 65_536},
+            "protocol": {"pre_vote": false, "check_quorum": false, "replication": "eager",
+                "window_messages": 8, "window_bytes": 262_144, "reads": {"log": {}},
+                "uncommitted_bytes_max": 1_048_576, "request_wait_us": 100_000, "leader_silence_ticks_max": 0},
+            "snapshots": {"every_entries": 0, "every_bytes": 2_097_152, "retain_entries": 64,
+                "catch_up_bytes": 16_777_216, "chunk_bytes": 16_384},
+            "store": {"session_expiry_us": 0, "sessions_max": 1_024, "key_bytes_max": 256,
+                "value_bytes_max": 4_096, "bytes_max": 16_777_216},
+            "clients": {"request_timeout_us": 500_000, "retry_delay_us": 50_000, "attempts_max": 0},
+            "workload": {"clients": 2, "operations_per_second": 0, "reads": Ratio::new(1, 2), "keys": 8},
+        });
+        let usual = Scenario::usual();
+        assert_eq!(usual, serde_json::from_value(pinned.clone()).unwrap());
+        // Reading fills in defaults, so a new field would pass unpinned.
+        for (name, value) in json!(usual).as_object().unwrap() {
+            let pinned = pinned.get(name).expect(name);
+            for (field, value) in value.as_object().into_iter().flatten() {
+                assert_eq!(pinned.get(field), Some(value), "{name}.{field}");
+            }
+        }
+        // Actions have these parts without a scenario around them.
+        assert_eq!(Timers::usual(), usual.timing.timers());
+        assert_eq!(LinkQuality::usual(), usual.network);
+        assert_eq!(DiskSettings::usual(), usual.disk);
+        assert_eq!(Protocol::usual(), usual.protocol);
+        assert_eq!(SnapshotSettings::usual(), usual.snapshots);
+        assert_eq!(Workload::usual(), usual.workload);
+    }
 }
