@@ -1,7 +1,7 @@
 //! What is wrong with a link, in words for the person who has opened it.
 
-use super::address::{CHARACTERS_MAX, VERSION};
-use super::wire::WireFault;
+use super::limits::{CHARACTERS_MAX, VERSION};
+use super::wire::bytes::WireFault;
 use crate::sim::ReplayError;
 use crate::sim::scenario::ScenarioError;
 

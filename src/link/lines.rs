@@ -1,7 +1,9 @@
 //! A recording as a link says it, and back.
 
 use super::error::LinkError;
-use super::wire::{Column, Digests, Line, WireFault};
+use super::wire::bytes::WireFault;
+use super::wire::column::Column;
+use super::wire::shared::{Digests, Line};
 use crate::sim::{FORMAT, Intervention, Moment, RecordedBranch, Recording, ShownMoment};
 
 /// How many bits of the digest after each intervention a link has.

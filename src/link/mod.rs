@@ -51,20 +51,22 @@
 
 mod address;
 mod error;
+mod limits;
 mod lines;
-mod origin;
 mod view;
 mod wire;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::address::{EXERCISE, WHOLE_MAX, is_link_of, pack_as, unpack_as};
+pub(crate) use self::address::{EXERCISE, is_link_of, pack_as, unpack_as};
 pub use self::address::{is_link, pack, unpack};
 pub use self::error::LinkError;
+pub(crate) use self::limits::WHOLE_MAX;
 pub use self::view::{SharedHappened, SharedLogs, SharedSubject, SharedView, Span};
 
-use self::origin::{Origin, Shipped};
-use self::wire::{ITEMS_MAX, Reader, Reading, Said};
+use self::wire::bytes::{ITEMS_MAX, Reader, Reading};
+use self::wire::origin::{Origin, Shipped};
+use self::wire::shared::Said;
 use crate::raft::NUMBER_MAX;
 use crate::sim::scenario::{Scenario, ScenarioError, echo, from_json_of_size, validate_action};
 use crate::sim::{Intervention, Recording, ReplayError};
@@ -182,7 +184,7 @@ impl Shared {
     /// The fragment, if it is not too long.
     fn fragment(&self) -> Option<String> {
         let bytes = self.said().write();
-        let fragment = (bytes.len() <= address::BYTES_MAX).then(|| pack(&bytes))?;
+        let fragment = (bytes.len() <= limits::BYTES_MAX).then(|| pack(&bytes))?;
         (fragment.len() <= WHOLE_MAX).then_some(fragment)
     }
 
@@ -283,34 +285,19 @@ pub fn open(text: &str) -> Result<Shared, LinkError> {
             .is_some_and(|it| it.digest != digest);
         Ok::<_, LinkError>(origin)
     })?;
-    let mut shared = shared(said)?;
+    let mut recording = Recording::new(said.scenario, said.seed, Vec::new());
+    recording.behaviour = said.behaviour;
+    lines::record(&mut recording, said.lines, said.shown)?;
     if is_another {
-        shared.recording.behaviour = NO_BEHAVIOUR;
+        recording.behaviour = NO_BEHAVIOUR;
     }
+    let shared = Shared {
+        recording,
+        view: said.view,
+        shipped: said.origin.shipped.map(|Shipped { name, .. }| name),
+    };
     shared.validate()?;
     Ok(shared)
-}
-
-fn shared(said: Said) -> Result<Shared, LinkError> {
-    let Said {
-        behaviour,
-        origin,
-        scenario,
-        seed,
-        lines,
-        shown,
-        view,
-    } = said;
-    let mut recording = Recording {
-        behaviour,
-        ..Recording::new(scenario, seed, Vec::new())
-    };
-    lines::record(&mut recording, lines, shown)?;
-    Ok(Shared {
-        recording,
-        view,
-        shipped: origin.shipped.map(|Shipped { name, .. }| name),
-    })
 }
 
 #[cfg(test)]

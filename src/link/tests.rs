@@ -7,8 +7,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use xxhash_rust::xxh64::xxh64;
 
-use super::origin::DIGESTS;
-use super::wire::{Stopped, Usual, Wire, Writer};
+use super::wire::bytes::{Stopped, Wire, Writer};
+use super::wire::origin::DIGESTS;
+use super::wire::usual::Usual;
 use super::*;
 use crate::flaw::Flaw;
 use crate::sim::action::Action;

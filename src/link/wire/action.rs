@@ -1,6 +1,6 @@
 //! The numbers of the actions, and of what they say. None is ever given twice.
 
-use super::{choice, names};
+use super::bytes::{Form, Reader, Stopped, Wire, Writer, choice, names};
 use crate::kv::Operation;
 use crate::sim::action::{Action, UnfinishedWrite};
 

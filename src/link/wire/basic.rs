@@ -1,6 +1,6 @@
 //! Numbers, texts, lists, and what has a form of its own.
 
-use super::{Form, Reader, Stopped, Wire, Writer};
+use super::bytes::{Form, Reader, Stopped, Wire, Writer};
 use crate::kv::ClientId;
 use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::action::{MessageId, Target};

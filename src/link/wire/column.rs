@@ -10,7 +10,7 @@
 //! chosen for each column, so that it is short. Six hundred times between what a person does take
 //! a third less than as varints, and `deflate` can do nothing for those.
 
-use super::{Form, Reader, Stopped, Wire, Writer};
+use super::bytes::{Form, Reader, Stopped, Wire, Writer};
 
 /// The numbers of a column.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -137,7 +137,7 @@ impl Taken<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Reading, WireFault};
+    use super::super::bytes::{Reading, WireFault};
     use super::*;
     use crate::raft::NUMBER_MAX;
     use crate::rng::Pcg32;

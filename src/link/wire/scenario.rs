@@ -1,6 +1,6 @@
 //! The numbers of a scenario's fields. None is ever given twice.
 
-use super::{Form, Reader, Stopped, Wire, Writer, choice, names, record};
+use super::bytes::{Form, Reader, Stopped, Wire, Writer, choice, names, record};
 use crate::flaw::Flaw;
 use crate::sim::scenario::{
     Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Protocol,

@@ -1,10 +1,9 @@
 //! The numbers of what a link says besides the scenario and the actions. None is ever given twice.
 
-use super::{
-    Column, Form, Key, Reader, Stopped, Usual, Wire, WireFault, Writer, choice, record,
-    usual::usual,
-};
-use crate::link::origin::{Origin, Shipped};
+use super::bytes::{Form, Key, Reader, Stopped, Wire, WireFault, Writer, choice, record};
+use super::column::Column;
+use super::origin::{Origin, Shipped};
+use super::usual::{Usual, usual};
 use crate::link::view::{SharedHappened, SharedLogs, SharedSubject, SharedView, Span};
 use crate::sim::action::Action;
 use crate::sim::scenario::Scenario;
@@ -232,17 +231,7 @@ usual! {
     };
     Column = Self::default();
     Digests = Self::default();
-    SharedView = Self {
-        paused: false,
-        speed_ppm: None,
-        tab: None,
-        selection: None,
-        span: None,
-        compared: None,
-        logs: None,
-        sight: None,
-        happened: None,
-    };
+    SharedView = Self::default();
     SharedHappened = Self::default();
     SharedLogs = Self {
         first: None,

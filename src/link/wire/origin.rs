@@ -2,36 +2,36 @@
 
 use std::sync::LazyLock;
 
-use super::wire::Usual;
+use super::usual::Usual;
 use crate::sim::scenario::{self, Scenario, demonstrations, shipped};
 
 /// The name of each shipped scenario, and what stands for it. Telling that from the scenario takes
 /// whatever writes one into a link, which the core that only opens links does without.
 /// `UPDATE_LINKS=1 cargo test --lib link` writes this anew.
-pub(super) const DIGESTS: &str = include_str!("digests.txt");
+pub(in crate::link) const DIGESTS: &str = include_str!("../digests.txt");
 
 /// What the scenario of a link differs from, as little as it may.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Origin {
+pub(in crate::link) struct Origin {
     /// The shipped scenario; none: the usual one.
-    pub(super) shipped: Option<Shipped>,
+    pub(in crate::link) shipped: Option<Shipped>,
     scenario: Scenario,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Shipped {
-    pub(super) name: String,
+pub(in crate::link) struct Shipped {
+    pub(in crate::link) name: String,
     /// What stands for it as it is in the version that writes the link.
-    pub(super) digest: u32,
+    pub(in crate::link) digest: u32,
 }
 
 impl Origin {
-    pub(super) fn scenario(&self) -> &Scenario {
+    pub(in crate::link) fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
     /// The scenario that the format knows.
-    pub(super) fn usual() -> Self {
+    pub(in crate::link) fn usual() -> Self {
         Self {
             shipped: None,
             scenario: Scenario::usual(),
@@ -39,7 +39,7 @@ impl Origin {
     }
 
     /// The shipped scenario of that name, as it is now.
-    pub(super) fn shipped(name: &str) -> Option<Self> {
+    pub(in crate::link) fn shipped(name: &str) -> Option<Self> {
         let scenario = scenario::Shipped::by_name(name)?.scenario();
         Some(Self {
             shipped: Some(Shipped {
@@ -51,7 +51,7 @@ impl Origin {
     }
 
     /// The shipped scenario of that name as it was before, when this digest stood for it.
-    pub(super) fn edition(name: &str, digest: u32) -> Option<Self> {
+    pub(in crate::link) fn edition(name: &str, digest: u32) -> Option<Self> {
         let mut editions = Self::editions(name);
         editions.find(|it| it.shipped.as_ref().is_some_and(|it| it.digest == digest))
     }
@@ -77,7 +77,7 @@ impl Origin {
 
     /// The shipped scenario that has the title of this one, in the edition that is the same world. If
     /// none is, the link is a little longer than it had to be.
-    pub(super) fn of(scenario: &Scenario) -> Self {
+    pub(in crate::link) fn of(scenario: &Scenario) -> Self {
         /// Names and titles, so that not every file is read for every link.
         static TITLES: LazyLock<Vec<(&str, String)>> = LazyLock::new(|| {
             let all = shipped().iter().chain(demonstrations());

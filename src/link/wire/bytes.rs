@@ -1,0 +1,369 @@
+//! Numbers, fields and records as bytes. Whoever uses the macros at the end imports the types that they name.
+
+use std::cell::Cell;
+
+use super::usual::Usual;
+
+/// At most so many items of lists are read from one link, so that no list takes much more memory
+/// than its bytes.
+pub(in crate::link) const ITEMS_MAX: u32 = 65_536;
+
+/// What is wrong with the bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::link) enum WireFault {
+    /// There is a number that this version does not know.
+    Unknown {
+        /// What it is of, such as "an action".
+        what: &'static str,
+        number: u64,
+    },
+    /// No version writes that.
+    Nonsense,
+    /// There is more than a link may have.
+    TooMuch,
+}
+
+/// The reading has ended early. Why, its [`Reading`] knows: there are a thousand places where it
+/// may, and each has one bit to hand on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::link) struct Stopped;
+
+/// What all readers of one link share.
+pub(in crate::link) struct Reading {
+    /// How many items more may be read.
+    items: Cell<u32>,
+    /// Why it has [`Stopped`].
+    fault: Cell<WireFault>,
+}
+
+impl Reading {
+    pub(in crate::link) fn of_items(most: u32) -> Self {
+        Self {
+            items: Cell::new(most),
+            fault: Cell::new(WireFault::Nonsense),
+        }
+    }
+
+    pub(in crate::link) fn fault(&self) -> WireFault {
+        self.fault.get()
+    }
+}
+
+/// What a value looks like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::link) enum Form {
+    Number,
+    Bytes,
+}
+
+/// What a link can say.
+pub(in crate::link) trait Wire: Usual + PartialEq {
+    const FORM: Form;
+
+    /// Writes it, or how it differs from the usual.
+    fn write(&self, usual: &Self, out: &mut Writer);
+
+    /// Reads it, or how it differs from the usual, which it is before; to the end if it is of bytes.
+    fn read(&mut self, from: &mut Reader<'_>) -> Result<(), Stopped>;
+}
+
+/// The beginning of a field.
+#[derive(Clone, Copy)]
+pub(in crate::link) struct Key {
+    pub(in crate::link) number: u64,
+    form: Form,
+}
+
+#[derive(Default)]
+pub(in crate::link) struct Writer(pub(super) Vec<u8>);
+
+impl Writer {
+    pub(in crate::link) fn into_bytes(self) -> Vec<u8> {
+        self.0
+    }
+
+    pub(super) fn byte(&mut self, byte: u8) {
+        self.0.push(byte);
+    }
+
+    #[inline(never)]
+    pub(super) fn number(&mut self, mut number: u64) {
+        while number >= 0x80 {
+            self.0.push(number.to_le_bytes()[0] | 0x80);
+            number >>= 7;
+        }
+        self.0.push(number.to_le_bytes()[0]);
+    }
+
+    pub(super) fn value<T: Wire>(&mut self, value: &T, usual: &T) {
+        match T::FORM {
+            Form::Number => value.write(usual, self),
+            Form::Bytes => {
+                let mut inner = Self::default();
+                value.write(usual, &mut inner);
+                self.number(inner.0.len() as u64);
+                self.0.append(&mut inner.0);
+            }
+        }
+    }
+
+    /// A field, unless it is as usual.
+    pub(in crate::link) fn field<T: Wire>(&mut self, number: u64, value: &T, usual: &T) {
+        if value != usual {
+            let form = u64::from(T::FORM == Form::Bytes);
+            self.number(number << 1 | form);
+            self.value(value, usual);
+        }
+    }
+}
+
+pub(in crate::link) struct Reader<'a> {
+    pub(super) bytes: &'a [u8],
+    pub(super) reading: &'a Reading,
+    /// The number of the last field.
+    last: u64,
+}
+
+impl<'a> Reader<'a> {
+    pub(in crate::link) fn new(bytes: &'a [u8], reading: &'a Reading) -> Self {
+        Self {
+            bytes,
+            reading,
+            last: 0,
+        }
+    }
+
+    pub(super) fn stop<T>(&self, fault: WireFault) -> Result<T, Stopped> {
+        self.reading.fault.set(fault);
+        Err(Stopped)
+    }
+
+    #[inline(never)]
+    pub(super) fn nonsense<T>(&self) -> Result<T, Stopped> {
+        self.stop(WireFault::Nonsense)
+    }
+
+    #[inline(never)]
+    pub(super) fn unknown(&self, what: &'static str, number: u64) -> Result<(), Stopped> {
+        self.stop(WireFault::Unknown { what, number })
+    }
+
+    /// One item more of a list.
+    pub(super) fn take_item(&mut self) -> Result<(), Stopped> {
+        match self.reading.items.get().checked_sub(1) {
+            Some(left) => {
+                self.reading.items.set(left);
+                Ok(())
+            }
+            None => self.stop(WireFault::TooMuch),
+        }
+    }
+
+    /// Takes this byte if it is the next one.
+    pub(super) fn takes(&mut self, byte: u8) -> bool {
+        let rest = self.bytes.strip_prefix(&[byte]);
+        self.bytes = rest.unwrap_or(self.bytes);
+        rest.is_some()
+    }
+
+    pub(super) fn is_over(&self) -> bool {
+        self.bytes.is_empty()
+    }
+
+    #[inline(never)]
+    pub(super) fn number(&mut self) -> Result<u64, Stopped> {
+        let mut number = 0;
+        for shift in (0..64).step_by(7) {
+            let Some((&byte, rest)) = self.bytes.split_first() else {
+                break;
+            };
+            self.bytes = rest;
+            let bits = u64::from(byte & 0x7f);
+            if bits << shift >> shift != bits {
+                break;
+            }
+            number |= bits << shift;
+            if byte < 0x80 {
+                return Ok(number);
+            }
+        }
+        self.nonsense()
+    }
+
+    /// A number that this type may hold.
+    pub(super) fn number_of<T: TryFrom<u64>>(&mut self) -> Result<T, Stopped> {
+        let number = self.number()?;
+        T::try_from(number).or_else(|_| self.nonsense())
+    }
+
+    #[inline(never)]
+    pub(super) fn bytes(&mut self) -> Result<Reader<'a>, Stopped> {
+        let length = self.number_of()?;
+        let Some((inner, rest)) = self.bytes.split_at_checked(length) else {
+            return self.nonsense();
+        };
+        self.bytes = rest;
+        Ok(Reader::new(inner, self.reading))
+    }
+
+    /// Reads a value over the usual one.
+    pub(super) fn value<T: Wire>(&mut self, value: &mut T) -> Result<(), Stopped> {
+        self.value_of(T::FORM, &mut |from| value.read(from))
+    }
+
+    /// It is not in the wasm for each type.
+    #[inline(never)]
+    pub(super) fn value_of(
+        &mut self,
+        form: Form,
+        read: &mut dyn FnMut(&mut Reader<'a>) -> Result<(), Stopped>,
+    ) -> Result<(), Stopped> {
+        match form {
+            Form::Number => read(self),
+            Form::Bytes => {
+                let mut inner = self.bytes()?;
+                read(&mut inner)?;
+                if inner.is_over() {
+                    Ok(())
+                } else {
+                    self.nonsense()
+                }
+            }
+        }
+    }
+
+    /// The key of the next field; none: there is no more.
+    #[inline(never)]
+    pub(in crate::link) fn key(&mut self) -> Result<Option<Key>, Stopped> {
+        if self.is_over() {
+            return Ok(None);
+        }
+        let key = self.number()?;
+        let number = key >> 1;
+        if number <= self.last {
+            return self.nonsense();
+        }
+        self.last = number;
+        let form = match key & 1 {
+            0 => Form::Number,
+            _ => Form::Bytes,
+        };
+        Ok(Some(Key { number, form }))
+    }
+
+    /// Reads a field over the usual value.
+    pub(in crate::link) fn field<T: Wire>(
+        &mut self,
+        key: Key,
+        value: &mut T,
+    ) -> Result<(), Stopped> {
+        if key.form == T::FORM {
+            self.value(value)
+        } else {
+            self.nonsense()
+        }
+    }
+
+    /// Passes over a field that a newer version has, where nothing depends on it.
+    pub(super) fn skip(&mut self, key: Key) -> Result<(), Stopped> {
+        match key.form {
+            Form::Number => self.number().map(drop),
+            Form::Bytes => self.bytes().map(drop),
+        }
+    }
+}
+
+/// A struct whose fields have numbers: `record!(Type, "what it is" { 1: field, 2: field })`.
+/// A field without a number is an error of the compiler, and so is a number that is there twice.
+macro_rules! record {
+    ($type:ident, $what:literal { $($number:literal: $field:ident),* $(,)? }) => {
+        impl Wire for $type {
+            const FORM: Form = Form::Bytes;
+
+            // Else each of them is in the wasm wherever there is one.
+            #[inline(never)]
+            fn write(&self, usual: &Self, out: &mut Writer) {
+                let Self { $($field),* } = self;
+                $(out.field($number, $field, &usual.$field);)*
+            }
+
+            #[inline(never)]
+            fn read(&mut self, from: &mut Reader<'_>) -> Result<(), Stopped> {
+                while let Some(key) = from.key()? {
+                    match key.number {
+                        $($number => from.field(key, &mut self.$field)?,)*
+                        number => return from.unknown($what, number),
+                    }
+                }
+                Ok(())
+            }
+        }
+    };
+}
+pub(super) use record;
+
+/// An enum whose variants have numbers, and the fields of each:
+/// `choice!(Type, "what it is" { 0: Variant { 1: field }, 1: Other {} })`.
+macro_rules! choice {
+    ($type:ident, $what:literal {
+        $($number:literal: $variant:ident { $($at:literal: $field:ident),* $(,)? }),* $(,)?
+    }) => {
+        impl Wire for $type {
+            const FORM: Form = Form::Bytes;
+
+            #[inline(never)]
+            fn write(&self, _: &Self, out: &mut Writer) {
+                match self {
+                    $(Self::$variant { $($field),* } => {
+                        out.number($number);
+                        $(out.field($at, $field, &$crate::link::wire::usual::Usual::usual());)*
+                    })*
+                }
+            }
+
+            #[inline(never)]
+            #[allow(unused_mut, clippy::never_loop, reason = "some variants have no fields")]
+            fn read(&mut self, from: &mut Reader<'_>) -> Result<(), Stopped> {
+                *self = match from.number()? {
+                    $($number => {
+                        $(let mut $field = $crate::link::wire::usual::Usual::usual();)*
+                        while let Some(key) = from.key()? {
+                            match key.number {
+                                $($at => from.field(key, &mut $field)?,)*
+                                number => return from.unknown($what, number),
+                            }
+                        }
+                        Self::$variant { $($field),* }
+                    })*
+                    number => return from.unknown($what, number),
+                };
+                Ok(())
+            }
+        }
+    };
+}
+pub(super) use choice;
+
+/// An enum of mere names: `names!(Type, "what it is" { 0: Name, 1: Other })`.
+macro_rules! names {
+    ($type:ident, $what:literal { $($number:literal: $name:ident),* $(,)? }) => {
+        impl Wire for $type {
+            const FORM: Form = Form::Number;
+
+            fn write(&self, _: &Self, out: &mut Writer) {
+                out.number(match self {
+                    $(Self::$name => $number,)*
+                });
+            }
+
+            fn read(&mut self, from: &mut Reader<'_>) -> Result<(), Stopped> {
+                *self = match from.number()? {
+                    $($number => Self::$name,)*
+                    number => return from.unknown($what, number),
+                };
+                Ok(())
+            }
+        }
+    };
+}
+pub(super) use names;
