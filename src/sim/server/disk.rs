@@ -25,7 +25,7 @@ pub(in crate::sim) struct Disk {
     writing: Vec<Box<Pending>>,
     /// Those that came after it began.
     waiting: Vec<Box<Pending>>,
-    /// Whether that takes its time.
+    /// Whether a write is under way that takes time. Only such a write can be torn by a crash.
     busy: bool,
 }
 
@@ -105,8 +105,8 @@ impl Disk {
         self.waiting.push(step);
     }
 
-    /// Begins with the steps that wait, and says how long it will take; `None`: there
-    /// are none. The first ones that write nothing need not wait for those that do.
+    /// Begins with the steps that wait, and says how long their write takes, unless no step
+    /// waits. The first ones that write nothing need not wait for those that do.
     pub(super) fn begin(&mut self) -> Option<u64> {
         if self.waiting.is_empty() {
             return None;

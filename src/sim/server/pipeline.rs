@@ -1,5 +1,8 @@
 //! The way of a step: the replica thinks, what it thinks goes by way of the disk, and then
 //! leaves the server: as messages, as commands applied to the store, as answers.
+//!
+//! The order is Figure 2's: stable storage is updated before a replica responds. A vote or a confirmation is a
+//! promise that others count on. If it left before its write, a crash could make the replica break it.
 
 use super::Server;
 use super::output::{Applied, Fact, Output, Pending, Served, Stepped};
@@ -83,6 +86,8 @@ impl Server {
             self.send(&mut pending, out);
         }
         if self.disk.is_busy() {
+            // Even a step that writes nothing waits. Its messages may speak of a term or an entry that an
+            // earlier step is still writing.
             self.disk.queue(pending);
         } else if pending.effects.write.is_empty() {
             self.settle(&pending, out);
@@ -115,16 +120,18 @@ impl Server {
         let mut steps = self.disk.finish();
         for pending in steps.drain(..) {
             let write = &pending.effects.write;
+            // One step at a time, so that the checkers hold each message against the disk that it relies on,
+            // and not against what later steps of the same write add.
             self.disk.durable.apply(write, &pending.appended);
             self.settle(&pending, out);
-            // The disk works on while its replica is paused, but nobody tells of it.
+            // The disk works on while its replica is paused, but a paused process sends nothing.
             match &mut self.volatile {
                 Some(volatile) if volatile.paused => volatile.finished.push(pending),
                 _ => self.release(pending, out),
             }
         }
         self.disk.recycle(steps);
-        // Not before all of the write is on the disk: its own write comes after.
+        // A snapshot starts a write of its own, which must not overtake the rest of this one.
         self.take_snapshot_if_due(now_us, out);
     }
 
@@ -138,7 +145,7 @@ impl Server {
         let whole = self.disk.whole(write, records.len());
         for (record, entries) in &records[..whole] {
             self.disk.durable.apply(record, entries);
-            // Durable but unacknowledged: `leads` stays false.
+            // The checkers must learn what the disk holds. Nothing is sent: the replica died before it could.
             let pending = Pending {
                 effects: Effects {
                     write: record.clone(),
@@ -195,6 +202,7 @@ impl Server {
         let deposed = pending.deposed();
         out.fact(self, Fact::Released { step: pending.step });
         self.send(&mut pending, out);
+        // The snapshot comes first because committed entries follow it, and reads last because they must see both.
         let restore = pending.effects.restore.take();
         if let Some(snapshot) = &restore {
             self.restore(snapshot, out);
@@ -208,6 +216,7 @@ impl Server {
         for reply in pending.replies.drain(..) {
             self.post_reply(reply, out);
         }
+        // Only now, since the entries above may have answered some of the clients that would be sent away.
         if deposed {
             self.disown(pending.term, out);
         }

@@ -44,6 +44,7 @@ impl World {
             return;
         };
         if let (Endpoint::Replica(from), Endpoint::Replica(to)) = (packet.from, packet.to) {
+            // Asked on arrival too, because a cut also takes what was already on its way.
             if self.network.links.is_cut(from, to) {
                 self.lose(id, LossCause::Cut);
                 return;
