@@ -29,7 +29,7 @@ use super::schedule::Alarm;
 use super::view::{RoleKind, Status};
 use crate::flaw::Flaws;
 use crate::raft::{
-    Body, Config, Durable, Input, Lease, Membership, Message, Replica, ReplicaId, Replication,
+    Body, Config, Durable, Input, Lease, Log, Membership, Message, Replica, ReplicaId, Replication,
     Role, Settings, Term,
 };
 use crate::rng::Pcg32;
@@ -418,6 +418,12 @@ impl Server {
 
     pub(super) fn disk(&self) -> &Disk {
         &self.disk
+    }
+
+    /// The log in memory, or the one on the disk while the server is down.
+    pub(super) fn log(&self) -> &Log {
+        self.volatile()
+            .map_or(&self.disk.durable.log, |it| it.replica.log())
     }
 
     /// What it has in memory, unless it is dead.

@@ -14,52 +14,128 @@ use crate::sim::view::{
     BodyView, ClientBodyView, ClientView, CommandView, Counters, DiskView, EntryView,
     FollowerState, FollowerView, LinkView, LogView, MemberKind, MembershipView, MessageDetail,
     MessageView, PairView, ReceivingView, ReplicaDetail, ReplicaView, RequestView, RoleKind,
-    SessionView, TimerTicks, TimerView, View, short,
+    SessionView, StoryMoment, TimerTicks, TimerView, View, short,
 };
 
 /// How much of the end of a log a frame shows at most.
 const LOG_VIEW_MAX: u64 = 48;
 
-/// The world at this moment, without the messages.
-pub(super) fn view(world: &World) -> View {
-    let link = |(from, to)| LinkView { from, to };
-    View {
-        now_us: world.now_us,
-        events: world.events,
-        leader: world.leader(),
-        replicas: (world.servers.iter())
-            .map(|server| replica_view(world, server))
-            .collect(),
-        clients: client_views(world),
-        cuts: world.network.links.cuts().map(link).collect(),
-        clogs: world.network.links.clogs().map(link).collect(),
-        workload: world.clients.workload(),
-        protocol: world.protocol,
-        timing: world.timers,
-        snapshots: world.snapshots,
-        counters: counters(world),
-        violation: world.violation().cloned(),
-        broken: world.broken().to_vec(),
-        flaws: world.flaws().broken().collect(),
-        mended_flaws: world.flaws().mended().collect(),
+impl World {
+    /// The world at this moment, without the messages.
+    pub fn view(&self) -> View {
+        let link = |(from, to)| LinkView { from, to };
+        View {
+            now_us: self.now_us,
+            events: self.events,
+            leader: self.leader(),
+            replicas: (self.servers.iter())
+                .map(|server| replica_view(self, server))
+                .collect(),
+            clients: client_views(self),
+            cuts: self.network.links.cuts().map(link).collect(),
+            clogs: self.network.links.clogs().map(link).collect(),
+            workload: self.clients.workload(),
+            protocol: self.protocol,
+            timing: self.timers,
+            snapshots: self.snapshots,
+            counters: self.counters(),
+            violation: self.violation().cloned(),
+            broken: self.broken().to_vec(),
+            flaws: self.flaws().broken().collect(),
+            mended_flaws: self.flaws().mended().collect(),
+        }
     }
-}
 
-pub(super) fn messages(world: &World) -> impl Iterator<Item = MessageView> {
-    world.network.packets().map(message_view)
-}
+    /// The messages in flight, in the order of their numbers.
+    pub fn messages(&self) -> impl Iterator<Item = MessageView> {
+        self.network.packets().map(message_view)
+    }
 
-pub(super) fn message_detail(world: &World, id: MessageId) -> Option<MessageDetail> {
-    let packet = world.network.get(id)?;
-    Some(MessageDetail {
-        view: message_view(packet),
-        body: body_view(&packet.body),
-        entries: (packet.body.entries().into_iter().flatten())
-            .map(EntryView::of)
-            .collect(),
-        chunk_bytes: packet.body.chunk().len() as u64,
-        short: carried(&packet.body),
-    })
+    /// All of one message; `None` if it is not in flight.
+    pub fn message_detail(&self, id: MessageId) -> Option<MessageDetail> {
+        let packet = self.network.get(id)?;
+        Some(MessageDetail {
+            view: message_view(packet),
+            body: body_view(&packet.body),
+            entries: (packet.body.entries().into_iter().flatten())
+                .map(EntryView::of)
+                .collect(),
+            chunk_bytes: packet.body.chunk().len() as u64,
+            short: carried(&packet.body),
+        })
+    }
+
+    /// All of one replica, with at most `entries` entries from the end of its log.
+    ///
+    /// # Errors
+    /// [`Refused::NoSuchReplica`].
+    pub fn replica_detail(&self, id: ReplicaId, entries: usize) -> Result<ReplicaDetail, Refused> {
+        let server = known(self, id)?;
+        let log = server.log();
+        let tail = log.entries_from(first_of_last(log, entries as u64));
+        let volatile = server.volatile();
+        let replica = volatile.map(|volatile| &volatile.replica);
+        Ok(ReplicaDetail {
+            view: replica_view(self, server),
+            entries: tail.map(EntryView::of).collect(),
+            followers: replica.map_or_else(Vec::new, follower_views),
+            timer_ticks: replica.map(|replica| {
+                let (elapsed, timeout) = replica.timer();
+                TimerTicks { elapsed, timeout }
+            }),
+            decisions: volatile.map_or_else(Vec::new, |volatile| {
+                volatile.decisions.iter().cloned().collect()
+            }),
+            pending_requests: count(volatile.map_or(0, |volatile| volatile.owed.len())),
+            disk: disk_view(server.disk()),
+            sessions: volatile.map_or_else(Vec::new, |volatile| {
+                let open = volatile.store.open_sessions().take(entries);
+                open.map(session_view).collect()
+            }),
+            sessions_open: volatile.map_or(0, |volatile| volatile.store.sessions()),
+        })
+    }
+
+    /// The first `limit` pairs of a replica's store, in the order of their keys. A dead
+    /// replica has none.
+    ///
+    /// # Errors
+    /// [`Refused::NoSuchReplica`].
+    pub fn store(&self, id: ReplicaId, limit: usize) -> Result<Vec<PairView>, Refused> {
+        let volatile = known(self, id)?.volatile();
+        let stores = volatile.iter().map(|volatile| &volatile.store);
+        let pairs = stores.flat_map(Store::pairs).take(limit);
+        Ok(pairs
+            .map(|(key, value)| PairView {
+                key: key.to_owned(),
+                value: value.to_owned(),
+            })
+            .collect())
+    }
+
+    /// What has been counted since the start.
+    pub fn counters(&self) -> Counters {
+        let (replica_messages, client_messages) = self.network.sent();
+        let observers = &self.observers;
+        Counters {
+            replica_messages,
+            client_messages,
+            committed_entries: observers.checkers.last_applied().0,
+            ..observers.counters
+        }
+    }
+
+    /// When the steps of the scenario's story came, as far as they did.
+    pub fn story(&self) -> Vec<StoryMoment> {
+        self.observers.story.moments(self.events, self.now_us)
+    }
+
+    /// The one true history: the entries that any replica has applied, in order, the
+    /// compacted ones too, as far back as the checkers remember them, and before that the
+    /// configurations.
+    pub fn applied(&self) -> impl Iterator<Item = EntryView> {
+        self.observers.checkers.applied().map(EntryView::of)
+    }
 }
 
 /// What a message carries in a few letters.
@@ -73,37 +149,6 @@ fn carried(body: &packet::Body) -> String {
         (Some(only), 0) => short::short(only),
         (Some(_), more) => format!("{} entries", more + 1),
     }
-}
-
-pub(super) fn replica_detail(
-    world: &World,
-    id: ReplicaId,
-    entries: usize,
-) -> Result<ReplicaDetail, Refused> {
-    let server = known(world, id)?;
-    let log = log_of(server);
-    let tail = log.entries_from(first_of_last(log, entries as u64));
-    let volatile = server.volatile();
-    let replica = volatile.map(|volatile| &volatile.replica);
-    Ok(ReplicaDetail {
-        view: replica_view(world, server),
-        entries: tail.map(EntryView::of).collect(),
-        followers: replica.map_or_else(Vec::new, follower_views),
-        timer_ticks: replica.map(|replica| {
-            let (elapsed, timeout) = replica.timer();
-            TimerTicks { elapsed, timeout }
-        }),
-        decisions: volatile.map_or_else(Vec::new, |volatile| {
-            volatile.decisions.iter().cloned().collect()
-        }),
-        pending_requests: count(volatile.map_or(0, |volatile| volatile.owed.len())),
-        disk: disk_view(server.disk()),
-        sessions: volatile.map_or_else(Vec::new, |volatile| {
-            let open = volatile.store.open_sessions().take(entries);
-            open.map(session_view).collect()
-        }),
-        sessions_open: volatile.map_or(0, |volatile| volatile.store.sessions()),
-    })
 }
 
 fn disk_view(disk: &Disk) -> DiskView {
@@ -123,29 +168,6 @@ fn session_view(open: OpenSession<'_>) -> SessionView {
         sequence: open.sequence,
         answer: open.answer.clone(),
         used_us: open.used_us,
-    }
-}
-
-pub(super) fn store(world: &World, id: ReplicaId, limit: usize) -> Result<Vec<PairView>, Refused> {
-    let volatile = known(world, id)?.volatile();
-    let stores = volatile.iter().map(|volatile| &volatile.store);
-    let pairs = stores.flat_map(Store::pairs).take(limit);
-    Ok(pairs
-        .map(|(key, value)| PairView {
-            key: key.to_owned(),
-            value: value.to_owned(),
-        })
-        .collect())
-}
-
-pub(super) fn counters(world: &World) -> Counters {
-    let (replica_messages, client_messages) = world.network.sent();
-    let observers = &world.observers;
-    Counters {
-        replica_messages,
-        client_messages,
-        committed_entries: observers.checkers.last_applied().0,
-        ..observers.counters
     }
 }
 
@@ -254,13 +276,6 @@ fn log_view(log: &Log) -> LogView {
 fn first_of_last(log: &Log, count: u64) -> LogIndex {
     let wanted = LogIndex(log.last_index().0.saturating_sub(count)).next();
     wanted.max(log.first_index())
-}
-
-pub(super) fn log_of(server: &Server) -> &Log {
-    match server.volatile() {
-        Some(volatile) => volatile.replica.log(),
-        None => &server.disk().durable.log,
-    }
 }
 
 fn follower_views(replica: &Replica) -> Vec<FollowerView> {

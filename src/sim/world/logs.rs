@@ -1,11 +1,12 @@
 //! All logs side by side: where they differ, and what a window of them holds.
 
 use super::World;
-use super::capture::log_of;
+use super::capture::known;
+use super::refused::Refused;
 use crate::raft::{Log, LogIndex, Payload, ReplicaId};
 use crate::sim::server::Server;
 use crate::sim::view::short::short;
-use crate::sim::view::{EntryView, LogRange, LogsView, TermRun};
+use crate::sim::view::{EntryView, LogRange, LogsView, TermRun, View};
 
 /// Of more terms than this only the newest are told.
 const RUNS_MAX: usize = 256;
@@ -13,36 +14,86 @@ const RUNS_MAX: usize = 256;
 /// from their ends they are compared entry by entry.
 const SCAN_MAX: u64 = 512;
 
-/// What a [`window`] says of an index beyond the end of a log.
+/// What [`World::log_window`] says of an index beyond the end of a log.
 const BEYOND: i64 = 0;
 /// And of one that is in the snapshot only.
 const COMPACTED: i64 = -1;
 
-pub(super) fn logs(world: &World) -> LogsView {
-    let running = |server: &&Server| server.volatile().is_some();
-    let any_runs = world.servers.iter().any(|server| running(&server));
-    let compared = || (world.servers.iter()).filter(|server| !any_runs || running(server));
-    // The log that would win an election, §5.4.1; of several the first.
-    let newest = compared().rev().max_by_key(|server| {
-        let last = log_of(server).last();
-        (last.term, last.index)
-    });
-    let newest = newest.unwrap_or(&world.servers[0]);
-    let log = log_of(newest);
-    let flawed = world.flaws().any_ever();
-    let differ = compared()
-        .filter_map(|other| difference(log, log_of(other), flawed))
-        .reduce(|a, b| LogRange {
-            first_index: a.first_index.min(b.first_index),
-            last_index: a.last_index.max(b.last_index),
+impl World {
+    /// All logs side by side.
+    pub fn logs(&self) -> LogsView {
+        let running = |server: &&Server| server.volatile().is_some();
+        let any_runs = self.servers.iter().any(|server| running(&server));
+        let compared = || (self.servers.iter()).filter(|server| !any_runs || running(server));
+        // The log that would win an election, §5.4.1; of several the first.
+        let newest = compared().rev().max_by_key(|server| {
+            let last = server.log().last();
+            (last.term, last.index)
         });
-    let logs = || world.servers.iter().map(log_of);
-    LogsView {
-        newest: newest.id(),
-        first_index: logs().map(Log::first_index).min().unwrap_or_default(),
-        last_index: logs().map(Log::last_index).max().unwrap_or_default(),
-        differ,
-        runs: runs(log),
+        let newest = newest.unwrap_or(&self.servers[0]);
+        let log = newest.log();
+        let flawed = self.flaws().any_ever();
+        let differ = compared()
+            .filter_map(|other| difference(log, other.log(), flawed))
+            .reduce(|a, b| LogRange {
+                first_index: a.first_index.min(b.first_index),
+                last_index: a.last_index.max(b.last_index),
+            });
+        let logs = || self.servers.iter().map(Server::log);
+        LogsView {
+            newest: newest.id(),
+            first_index: logs().map(Log::first_index).min().unwrap_or_default(),
+            last_index: logs().map(Log::last_index).max().unwrap_or_default(),
+            differ,
+            runs: runs(log),
+        }
+    }
+
+    /// The same, with what the entries of the logs hold ([`LogView::commands`](super::view::LogView)).
+    pub fn view_with_commands(&self) -> View {
+        let mut view = self.view();
+        for replica in &mut view.replicas {
+            let (id, log) = (replica.id, &mut replica.log);
+            log.commands = Some(commands(self.server(id), log.first_index, log.terms.len()));
+        }
+        view
+    }
+
+    /// For each replica, in the order of their numbers, what is at `count` indices from `first`
+    /// on: twice the term of the entry, and one more if it holds a configuration; 0 beyond the end
+    /// of the log; −1 where only the snapshot has it.
+    pub fn log_window(&self, first: LogIndex, count: usize) -> Vec<i64> {
+        let cells = self.servers.iter().flat_map(|server| {
+            let log = server.log();
+            (first.0..)
+                .take(count)
+                .map(move |index| cell(log, LogIndex(index)))
+        });
+        cells.collect()
+    }
+
+    /// What the log of a replica holds at `count` indices from `first` on, each in so few letters that a
+    /// cell has room for them: `x=1` sets a key, `x=–` removes it, `x=1→2` sets it if it holds 1, `x?`
+    /// reads it; `R1–R3` are the voters of a configuration, after `→` the new ones; `no-op`. Long keys and
+    /// values are cut. Empty where there is no entry.
+    ///
+    /// # Errors
+    /// [`Refused::NoSuchReplica`].
+    pub fn log_commands(
+        &self,
+        id: ReplicaId,
+        first: LogIndex,
+        count: usize,
+    ) -> Result<Vec<String>, Refused> {
+        Ok(commands(known(self, id)?, first, count))
+    }
+
+    /// An entry of a replica's log, if it is there.
+    ///
+    /// # Errors
+    /// [`Refused::NoSuchReplica`].
+    pub fn entry(&self, id: ReplicaId, index: LogIndex) -> Result<Option<EntryView>, Refused> {
+        Ok(known(self, id)?.log().get(index).map(EntryView::of))
     }
 }
 
@@ -90,19 +141,6 @@ fn runs(log: &Log) -> Vec<TermRun> {
     runs
 }
 
-/// For each replica, in the order of their numbers, what is at so many indices from `first` on:
-/// twice the term of the entry, and one more if it holds a configuration; 0 beyond the end of the log;
-/// −1 where only the snapshot has it.
-pub(super) fn window(world: &World, first: LogIndex, count: usize) -> Vec<i64> {
-    let cells = world.servers.iter().flat_map(|server| {
-        let log = log_of(server);
-        (first.0..)
-            .take(count)
-            .map(move |index| cell(log, LogIndex(index)))
-    });
-    cells.collect()
-}
-
 fn cell(log: &Log, index: LogIndex) -> i64 {
     if index > log.last_index() {
         return BEYOND;
@@ -115,17 +153,12 @@ fn cell(log: &Log, index: LogIndex) -> i64 {
 }
 
 /// What the log of a replica has at so many indices from `first` on, in a few letters each.
-pub(super) fn commands(world: &World, id: ReplicaId, first: LogIndex, count: usize) -> Vec<String> {
-    let log = log_of(world.server(id));
+fn commands(server: &Server, first: LogIndex, count: usize) -> Vec<String> {
+    let log = server.log();
     let entries = (first.0..)
         .take(count)
         .map(|index| log.get(LogIndex(index)));
     entries
         .map(|entry| entry.map(short).unwrap_or_default())
         .collect()
-}
-
-/// An entry of a replica's log; none if it isn't there, or not any more.
-pub(super) fn entry(world: &World, id: ReplicaId, index: LogIndex) -> Option<EntryView> {
-    log_of(world.server(id)).get(index).map(EntryView::of)
 }

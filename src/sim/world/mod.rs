@@ -28,18 +28,14 @@ use super::footprint::{Footprint, Span};
 use super::network::Network;
 use super::network::links::Links;
 use super::property::violation::Violation;
-use super::scenario::action::{Action, MessageId};
+use super::scenario::action::Action;
 use super::scenario::{Protocol, Scenario, SnapshotSettings, Timers, validate_action};
 use super::schedule::{Event, Schedule};
 use super::server::{Server, ServerInput};
 use super::view::trace::Notice;
-use super::view::{
-    Counters, EntryView, LogsView, MessageDetail, MessageView, PairView, ReplicaDetail,
-    StoryMoment, View,
-};
 use super::watchdog::WorldSight;
 use crate::kv::ClientId;
-use crate::raft::{ENTRY_BYTES, Log, LogIndex, NUMBER_MAX, ReplicaId, Term};
+use crate::raft::{ENTRY_BYTES, Log, NUMBER_MAX, ReplicaId};
 use crate::rng::Pcg32;
 
 /// A cluster with the world around it, at one moment of virtual time. See the
@@ -182,7 +178,7 @@ impl World {
         Ok(())
     }
 
-    /// Why an action could not be done now; `None`: it could. Nothing happens.
+    /// Why an action would be refused now, if it would. Nothing happens.
     pub fn refusal(&self, action: &Action) -> Option<Refused> {
         let checked = self.check_running().and_then(|()| {
             validate_action(action, self.scenario.total())?;
@@ -236,16 +232,15 @@ impl World {
     /// All that falls due up to `until_us`, that moment included, happens, unless a
     /// property breaks.
     pub fn run_until(&mut self, until_us: u64) {
-        while self
+        while self.step_until(until_us) {}
+        // A world that has stopped stays at its last event, unless nothing more was due anyway.
+        if self
             .schedule
             .first()
-            .is_some_and(|(at_us, _)| at_us <= until_us)
+            .is_none_or(|(at_us, _)| at_us > until_us)
         {
-            if self.step().is_err() {
-                return;
-            }
+            self.advance(until_us);
         }
-        self.advance(until_us);
     }
 
     /// Virtual time in microseconds.
@@ -300,24 +295,24 @@ impl World {
     /// taking them changes nothing. Those of the newest 1,000 events are all there, however
     /// many one event brings about: a caller that takes them after each event misses nothing.
     pub fn take_notices(&mut self) -> Vec<Notice> {
-        self.observers.take_notices()
+        self.observers.notices.drain(..).collect()
     }
 
     /// Hands them over in place of what is in `heard`: after each event that spares its memory.
     pub(super) fn hand_notices_to(&mut self, heard: &mut Vec<Notice>) {
         heard.clear();
-        self.observers.hand_notices_to(heard);
+        heard.extend(self.observers.notices.drain(..));
     }
 
     /// How many notices were dropped since the beginning, because nobody took them for more
     /// than 1,000 events. A caller that finds any here has not heard everything.
     pub fn notices_missed(&self) -> u64 {
-        self.observers.notices_missed()
+        self.observers.notices_missed
     }
 
     /// Forgets the notices since the last call: nobody wants to know.
     pub(super) fn drop_notices(&mut self) {
-        self.observers.drop_notices();
+        self.observers.notices.clear();
     }
 
     /// From now on the event graph of this world is written, with room for so many happenings.
@@ -333,108 +328,9 @@ impl World {
         )));
     }
 
-    /// What was written of it so far; none: nobody has [begun](Self::begin_trace).
+    /// The event graph so far, if a trace was [begun](Self::begin_trace).
     pub(super) fn traced(&self) -> Option<&CausalGraph> {
         self.observers.tracer.as_deref().map(Tracer::graph)
-    }
-
-    // --- what an observer is given ---
-
-    /// The world at this moment, without the messages.
-    pub fn view(&self) -> View {
-        capture::view(self)
-    }
-
-    /// The same, with what the entries of the logs hold ([`LogView::commands`](super::view::LogView)).
-    pub fn view_with_commands(&self) -> View {
-        let mut view = self.view();
-        for replica in &mut view.replicas {
-            let (id, log) = (replica.id, &mut replica.log);
-            log.commands = Some(logs::commands(self, id, log.first_index, log.terms.len()));
-        }
-        view
-    }
-
-    /// The messages in flight, in the order of their numbers.
-    pub fn messages(&self) -> impl Iterator<Item = MessageView> {
-        capture::messages(self)
-    }
-
-    /// All of one message; `None` if it is not in flight.
-    pub fn message_detail(&self, id: MessageId) -> Option<MessageDetail> {
-        capture::message_detail(self, id)
-    }
-
-    /// All of one replica, with at most `entries` entries from the end of its log.
-    ///
-    /// # Errors
-    /// [`Refused::NoSuchReplica`].
-    pub fn replica_detail(&self, id: ReplicaId, entries: usize) -> Result<ReplicaDetail, Refused> {
-        capture::replica_detail(self, id, entries)
-    }
-
-    /// The first `limit` pairs of a replica's store, in the order of their keys. A dead
-    /// replica has none.
-    ///
-    /// # Errors
-    /// [`Refused::NoSuchReplica`].
-    pub fn store(&self, id: ReplicaId, limit: usize) -> Result<Vec<PairView>, Refused> {
-        capture::store(self, id, limit)
-    }
-
-    /// All logs side by side.
-    pub fn logs(&self) -> LogsView {
-        logs::logs(self)
-    }
-
-    /// For each replica, in the order of their numbers, what is at `count` indices from `first`
-    /// on: twice the term of the entry, and one more if it holds a configuration; 0 beyond the end
-    /// of the log; −1 where only the snapshot has it.
-    pub fn log_window(&self, first: LogIndex, count: usize) -> Vec<i64> {
-        logs::window(self, first, count)
-    }
-
-    /// What the log of a replica holds at `count` indices from `first` on, each in so few letters that a
-    /// cell has room for them: `x=1` sets a key, `x=–` removes it, `x=1→2` sets it if it holds 1, `x?`
-    /// reads it; `R1–R3` are the voters of a configuration, after `→` the new ones; `no-op`. Long keys and
-    /// values are cut. Empty where there is no entry.
-    ///
-    /// # Errors
-    /// [`Refused::NoSuchReplica`].
-    pub fn log_commands(
-        &self,
-        id: ReplicaId,
-        first: LogIndex,
-        count: usize,
-    ) -> Result<Vec<String>, Refused> {
-        capture::known(self, id)?;
-        Ok(logs::commands(self, id, first, count))
-    }
-
-    /// An entry of a replica's log, if it is there.
-    ///
-    /// # Errors
-    /// [`Refused::NoSuchReplica`].
-    pub fn entry(&self, id: ReplicaId, index: LogIndex) -> Result<Option<EntryView>, Refused> {
-        capture::known(self, id)?;
-        Ok(logs::entry(self, id, index))
-    }
-
-    /// When the steps of the scenario's story came, as far as they did.
-    pub fn story(&self) -> Vec<StoryMoment> {
-        self.observers.story.moments(self.events, self.now_us)
-    }
-
-    /// The one true history: the entries that any replica has applied, in order, the
-    /// compacted ones too, as far back as the checkers remember them, and before that the
-    /// configurations.
-    pub fn applied(&self) -> impl Iterator<Item = EntryView> {
-        self.observers.checkers.applied().map(EntryView::of)
-    }
-
-    /// What has been counted since the start.
-    pub fn counters(&self) -> Counters {
-        capture::counters(self)
     }
 
     // --- for the other rooms of the simulation ---
@@ -452,7 +348,7 @@ impl World {
         };
         for server in &self.servers {
             server.count(&mut footprint);
-            let log = capture::log_of(server);
+            let log = server.log();
             entries.after = entries.after.min(log.base().index.0);
             entries.last = entries.last.max(log.last_index().0);
             let each = log.bytes() / (log.len() as u64).max(1);
@@ -464,7 +360,7 @@ impl World {
 
     /// The log of a replica; that on its disk, if it is dead.
     pub(super) fn log_of(&self, id: ReplicaId) -> &Log {
-        capture::log_of(self.server(id))
+        self.server(id).log()
     }
 
     pub(super) fn server(&self, id: ReplicaId) -> &Server {
@@ -474,16 +370,6 @@ impl World {
     #[cfg(test)]
     pub(super) fn server_mut(&mut self, id: ReplicaId) -> &mut Server {
         &mut self.servers[place_of(id)]
-    }
-
-    /// All that run and take themselves for the leader, and of which term.
-    pub(super) fn leaders(&self) -> impl Iterator<Item = (Term, ReplicaId)> {
-        resolve::leaders(self)
-    }
-
-    /// The running leader of the highest term.
-    pub(super) fn leader(&self) -> Option<ReplicaId> {
-        resolve::leader(self)
     }
 
     // --- what happens ---

@@ -5,7 +5,6 @@
 
 use std::collections::VecDeque;
 
-use super::capture;
 use super::lease::Leases;
 use super::servers::Servers;
 use super::story::StoryProgress;
@@ -56,9 +55,9 @@ pub(in crate::sim) struct Observers {
     /// The event that happens now, and when.
     event: u64,
     now_us: u64,
-    notices: VecDeque<Notice>,
+    pub(super) notices: VecDeque<Notice>,
     /// How many notices were dropped before anybody took them.
-    notices_missed: u64,
+    pub(super) notices_missed: u64,
 }
 
 impl Observers {
@@ -111,22 +110,6 @@ impl Observers {
         notices
             .take_while(move |notice| notice.event > event)
             .map(|notice| &notice.what)
-    }
-
-    pub(super) fn take_notices(&mut self) -> Vec<Notice> {
-        self.notices.drain(..).collect()
-    }
-
-    pub(super) fn hand_notices_to(&mut self, heard: &mut Vec<Notice>) {
-        heard.extend(self.notices.drain(..));
-    }
-
-    pub(super) fn drop_notices(&mut self) {
-        self.notices.clear();
-    }
-
-    pub(super) fn notices_missed(&self) -> u64 {
-        self.notices_missed
     }
 
     // --- actions ---
@@ -184,7 +167,7 @@ impl Observers {
             // Its store.
             Fact::Applied { entry, command } => {
                 let fingerprint = fingerprint(server);
-                let whose = (server.id(), capture::log_of(server));
+                let whose = (server.id(), server.log());
                 let verdict = self.checkers.on_applied(whose, entry, fingerprint, command);
                 self.conclude(verdict);
                 self.digest.tell(entry.index.0);

@@ -116,25 +116,27 @@ fn must_tick(world: &World, replica: ReplicaId, rate_ppm: u32) -> Result<(), Ref
     Ok(clocks_together("rate_ppm", tick_us, rates)?)
 }
 
-/// The running leader of the highest term.
-pub(super) fn leader(world: &World) -> Option<ReplicaId> {
-    leaders(world)
-        .max_by_key(|&(term, _)| term)
-        .map(|(_, id)| id)
-}
+impl World {
+    /// The running leader of the highest term.
+    pub(in crate::sim) fn leader(&self) -> Option<ReplicaId> {
+        self.leaders()
+            .max_by_key(|&(term, _)| term)
+            .map(|(_, id)| id)
+    }
 
-/// All that run and take themselves for the leader, and of which term.
-pub(super) fn leaders(world: &World) -> impl Iterator<Item = (Term, ReplicaId)> {
-    world
-        .servers
-        .iter()
-        .filter(|server| server.role() == RoleKind::Leader)
-        .filter_map(|server| Some((server.running()?.replica.term(), server.id())))
+    /// All that run and take themselves for the leader, and of which term.
+    pub(in crate::sim) fn leaders(&self) -> impl Iterator<Item = (Term, ReplicaId)> {
+        self.servers
+            .iter()
+            .filter(|server| server.role() == RoleKind::Leader)
+            .filter_map(|server| Some((server.running()?.replica.term(), server.id())))
+    }
 }
 
 /// The replica that leads.
 fn leading(world: &World) -> Result<&Replica, Refused> {
-    leader(world)
+    world
+        .leader()
         .and_then(|id| world.server(id).running())
         .map(|volatile| &volatile.replica)
         .ok_or(Refused::NobodyFits(Target::Leader))
@@ -179,7 +181,7 @@ fn pick(
 ) -> Result<ReplicaId, Refused> {
     let is_role = |id, role| world.server(id).is_running() && world.server(id).role() == role;
     let is = |id, status| world.server(id).status() == status;
-    let leader = leader(world);
+    let leader = world.leader();
     let fits = |id: ReplicaId| match target {
         Target::Replica(replica) => id == replica,
         Target::Leader => Some(id) == leader,
