@@ -97,6 +97,7 @@ fn good(name: &str, named: &mut u16) -> Json {
         "@timing" => json!({ "heartbeat_ticks": 5 }),
         "@snapshots" => json!({ "every_entries": 9 }),
         "@workload" => json!({ "clients": 1 }),
+        "@flaw" => json!("refusal-resets-timer"),
         other => panic!("the table has an unknown {other}"),
     }
 }

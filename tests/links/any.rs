@@ -211,6 +211,10 @@ fn put_in(value: &mut Value, rng: &mut Pcg32, left: &mut Vec<u64>) {
                 "@timing" => json!({ "heartbeat_ticks": 1 + rng.below(10) }),
                 "@snapshots" => json!({ "every_entries": number(rng, 19) }),
                 "@workload" => workload(rng),
+                "@flaw" => {
+                    let flaws: Vec<_> = raftarium::flaw::Flaw::all().collect();
+                    json!(flaws[rng.below(1_000) as usize % flaws.len()])
+                }
                 "@operation" => operation(rng),
                 "@reads" => reads(rng),
                 other => panic!("{other} is not known here"),

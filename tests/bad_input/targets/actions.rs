@@ -159,6 +159,8 @@ fn drawn(name: &str, world: &World, chance: &mut Chance) -> Value {
         }
         "@snapshots" => odd(json!(SnapshotSettings::default()), chance),
         "@workload" => odd(json!(Workload::default()), chance),
+        // This flaw never stops a world, so later actions are still tried. `tests/flaws` switches all flaws.
+        "@flaw" => json!("refusal-resets-timer"),
         other => panic!("the table has an unknown {other}"),
     }
 }
