@@ -5,8 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use super::error::refused;
 use super::simulation::Simulation;
-use super::timeline::branch_id;
-use super::values::{events_at_once, give, whole};
+use super::values::{branch_id, events_at_once, give, whole};
 use crate::sim::{CompareProgress, Comparison};
 
 #[wasm_bindgen]

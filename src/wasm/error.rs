@@ -2,10 +2,9 @@
 
 use js_sys::{Error, Object};
 use serde::Serialize;
-use tsify::Tsify;
+use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use super::values::give;
 use crate::sim::scenario::ScenarioError;
 use crate::sim::{Refused, ReplayError, TimelineError};
 
@@ -105,7 +104,7 @@ pub(super) fn throw(code: SimulationErrorCode, path: Option<String>, message: St
         code,
         path,
     };
-    if let Ok(fields) = give(&fields) {
+    if let Ok(fields) = Ts::from_rust(&fields) {
         Object::<JsValue>::assign(&error, fields.js_value().unchecked_ref());
     }
     error.into()

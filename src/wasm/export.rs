@@ -7,8 +7,7 @@ use wasm_bindgen::prelude::*;
 
 use super::error::{argument, refused};
 use super::simulation::Simulation;
-use super::timeline::branch_id;
-use super::values::{events_at_once, give, whole};
+use super::values::{branch_id, events_at_once, give, whole};
 use crate::export::{ExportFormat, Stretch};
 use crate::sim::TraceProgress;
 use crate::sim::causality::Happening;

@@ -5,9 +5,8 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use super::error::{action_error, argument, not_followed, refused, scenario_error};
-use super::trace::endpoint;
 use super::values::{
-    events_at_once, give, js_number, json_text, replica_id, small, take_action, whole,
+    endpoint, events_at_once, give, js_number, json_text, replica_id, small, take_action, whole,
 };
 use crate::document::Document;
 use crate::kv::{ClientId, Operation};

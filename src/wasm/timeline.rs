@@ -3,12 +3,12 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use super::error::{argument, refused};
+use super::error::refused;
 use super::simulation::Simulation;
-use super::values::{events_at_once, give, js_number, small, take, whole};
+use super::values::{branch_id, events_at_once, give, js_number, small, take, whole};
 use crate::sim::notice::Notice;
 use crate::sim::scenario::Scenario;
-use crate::sim::{BranchId, Branches, Overview, Recording, SeekProgress, SeekRequest};
+use crate::sim::{Branches, Overview, Recording, SeekProgress, SeekRequest};
 
 #[wasm_bindgen]
 impl Simulation {
@@ -142,12 +142,4 @@ impl Simulation {
     pub fn replayed(&self) -> f64 {
         js_number(self.timeline.replayed())
     }
-}
-
-pub(in crate::wasm) fn branch_id(number: f64, name: &str) -> Result<BranchId, JsValue> {
-    let number = whole(number, name)?;
-    let number = u32::try_from(number);
-    number
-        .map(BranchId)
-        .map_err(|_| argument(name, "there is no such branch"))
 }

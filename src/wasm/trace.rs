@@ -8,13 +8,12 @@ use wasm_bindgen::prelude::*;
 
 use super::error::{argument, refused};
 use super::simulation::Simulation;
-use super::timeline::branch_id;
-use super::values::{give, js_number, small, whole};
+use super::values::{branch_id, endpoint, give, js_number, place, small, whole};
 use crate::raft::Decision;
 use crate::sim::causality::{
-    Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, Place, What,
+    Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, What,
 };
-use crate::sim::view::{Endpoint, LinkView};
+use crate::sim::view::LinkView;
 use crate::sim::{TraceProgress, Tracing};
 
 /// The place of each field in a happening of `Simulation.traced()`.
@@ -285,19 +284,6 @@ fn row(
         js_number(number),
         f64::from(detail),
     ]
-}
-
-pub(super) fn endpoint(endpoint: Endpoint) -> f64 {
-    place(endpoint.into())
-}
-
-fn place(place: Place) -> f64 {
-    match place {
-        Place::Replica(id) => f64::from(id.0),
-        Place::Client(id) => -f64::from(id.0),
-        Place::Network => 0.0,
-        Place::Outside => 65_536.0,
-    }
 }
 
 /// Its kind, its term, its number, and a detail.

@@ -7,8 +7,11 @@ use wasm_bindgen::prelude::*;
 
 use super::error::{SimulationErrorCode, action_error, argument, argument_error, throw};
 use crate::raft::{NUMBER_MAX, ReplicaId};
+use crate::sim::BranchId;
 use crate::sim::action::Action;
+use crate::sim::causality::Place;
 use crate::sim::scenario::from_json;
+use crate::sim::view::Endpoint;
 
 /// Plain data, handed over.
 pub(super) fn give<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
@@ -115,4 +118,26 @@ pub(super) fn small(number: f64, name: &str) -> Result<u16, JsValue> {
 
 pub(super) fn replica_id(number: f64) -> Result<ReplicaId, JsValue> {
     small(number, "replica").map(ReplicaId)
+}
+
+pub(super) fn branch_id(number: f64, name: &str) -> Result<BranchId, JsValue> {
+    let number = whole(number, name)?;
+    let number = u32::try_from(number);
+    number
+        .map(BranchId)
+        .map_err(|_| argument(name, "there is no such branch"))
+}
+
+pub(super) fn endpoint(endpoint: Endpoint) -> f64 {
+    place(endpoint.into())
+}
+
+/// A place as one number, for the arrays that a frame reads.
+pub(super) fn place(place: Place) -> f64 {
+    match place {
+        Place::Replica(id) => f64::from(id.0),
+        Place::Client(id) => -f64::from(id.0),
+        Place::Network => 0.0,
+        Place::Outside => 65_536.0,
+    }
 }
