@@ -16,7 +16,7 @@ use crate::sim::view::{EntryView, PairView};
 #[derive(Clone, Debug)]
 pub(super) struct Told {
     pub(super) operation: Operation,
-    /// What it was told; none: it gave up, and nobody knows.
+    /// The answer; `None` if the client gave up, so that nobody knows.
     pub(super) answer: Option<Answer>,
     pub(super) asked_us: u64,
     /// When it was told; if it never was: at the end of time.

@@ -22,7 +22,7 @@ use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::scenario::Scenario;
 use crate::sim::{Recording, ReplayError};
-use plan::{Deed, Ending, Plan};
+use plan::{Ending, Plan, PlannedAction};
 
 /// How much later a simplified case may still fail, in microseconds.
 const GRACE_US: u64 = 200_000;
@@ -118,7 +118,7 @@ pub fn shrink(
     let minimal = loop {
         let before = search.plan().clone();
         search.round();
-        tell(&search.plan().scenario, search.plan().deeds.len());
+        tell(&search.plan().scenario, search.plan().steps.len());
         if search.is_spent() {
             break false;
         }
@@ -167,7 +167,7 @@ fn told(case: &Case, failure: &Failure) -> Result<Plan, ReplayError> {
     let ending = rest.center.map_or(Ending::Rest, Ending::Star);
     let mut plan = Plan::of(&fault_phase, ending)?;
     // Replicas that had to come to rest are alive then. The others are dead, whatever they were.
-    let (at_us, after) = plan.deeds.last().map_or((0, 0), |it| (it.at_us, it.after));
+    let (at_us, after) = plan.steps.last().map_or((0, 0), |it| (it.at_us, it.after));
     let fates = plan.scenario.all_replicas().map(|id| {
         let replica = id.into();
         let action = if rest.living.contains(&id) {
@@ -175,13 +175,13 @@ fn told(case: &Case, failure: &Failure) -> Result<Plan, ReplayError> {
         } else {
             Action::crash(id)
         };
-        Deed {
+        PlannedAction {
             after,
-            ..Deed::new(at_us, action)
+            ..PlannedAction::new(at_us, action)
         }
     });
-    let fates: Vec<Deed> = fates.collect();
-    plan.deeds.extend(fates);
+    let fates: Vec<PlannedAction> = fates.collect();
+    plan.steps.extend(fates);
     Ok(plan)
 }
 
@@ -259,26 +259,26 @@ impl Search {
 
     /// Tries every simplification once.
     fn round(&mut self) {
-        self.drop_deeds();
+        self.drop_steps();
         self.tell_plainly();
         self.drop_replicas();
         self.simplify_settings();
         self.make_requests_explicit();
-        self.drop_deeds();
+        self.drop_steps();
         self.simplify_actions();
         self.save_time();
     }
 
     /// Drops pieces of the list, the large ones first.
-    fn drop_deeds(&mut self) {
-        let mut piece = self.plan().deeds.len();
+    fn drop_steps(&mut self) {
+        let mut piece = self.plan().steps.len();
         while piece > 0 {
             let mut start = 0;
-            while start < self.plan().deeds.len() {
+            while start < self.plan().steps.len() {
                 let mut fewer = self.plan().clone();
-                let end = (start + piece).min(fewer.deeds.len());
-                fewer.deeds.drain(start..end);
-                let seeds = match fewer.deeds.len() {
+                let end = (start + piece).min(fewer.steps.len());
+                fewer.steps.drain(start..end);
+                let seeds = match fewer.steps.len() {
                     0..=ACTIONS_FEW => self.effort.seeds,
                     _ => 0,
                 };
@@ -303,16 +303,16 @@ impl Search {
         {
             return;
         }
-        for place in 0..self.plan().deeds.len() {
+        for place in 0..self.plan().steps.len() {
             for later_us in [0, 1] {
                 let mut simple = self.plan().clone();
-                let deed = &mut simple.deeds[place];
-                if deed.after == 0 {
+                let step = &mut simple.steps[place];
+                if step.after == 0 {
                     break;
                 }
-                deed.after = 0;
-                deed.at_us += later_us;
-                simple.deeds.sort_by_key(|deed| (deed.at_us, deed.after));
+                step.after = 0;
+                step.at_us += later_us;
+                simple.steps.sort_by_key(|step| (step.at_us, step.after));
                 if self.accept(&simple, 0) {
                     break;
                 }
@@ -350,10 +350,10 @@ impl Search {
     }
 
     fn simplify_actions(&mut self) {
-        for place in 0..self.plan().deeds.len() {
-            for action in simpler::instead_of(&self.plan().deeds[place].action) {
+        for place in 0..self.plan().steps.len() {
+            for action in simpler::instead_of(&self.plan().steps[place].action) {
                 let mut simple = self.plan().clone();
-                simple.deeds[place].action = action;
+                simple.steps[place].action = action;
                 if self.accept(&simple, 0) {
                     break;
                 }
@@ -375,18 +375,18 @@ impl Search {
             let at_us = moment.world.now_us();
             for client in moment.world.view().clients {
                 let asked = client.current.filter(|it| it.since_us == at_us);
-                explicit.deeds.extend(asked.map(|asked| {
+                explicit.steps.extend(asked.map(|asked| {
                     let request = Action::Request {
                         client: Some(client.id).filter(|&id| id != ClientId(1)),
                         operation: asked.operation,
                         reads: None,
                     };
-                    Deed::new(at_us, request)
+                    PlannedAction::new(at_us, request)
                 }));
             }
         });
         if asked.is_ok() {
-            explicit.deeds.sort_by_key(|deed| (deed.at_us, deed.after));
+            explicit.steps.sort_by_key(|step| (step.at_us, step.after));
             explicit.scenario.workload.operations_per_second = 0;
             self.accept(&explicit, self.effort.seeds);
         }
@@ -394,14 +394,14 @@ impl Search {
 
     /// Earlier, in rounder numbers, with another seed.
     fn save_time(&mut self) {
-        for place in 0..self.plan().deeds.len() {
-            let deeds = &self.plan().deeds;
-            let before_us = place.checked_sub(1).map_or(0, |it| deeds[it].at_us);
-            let gap_us = deeds[place].at_us - before_us;
+        for place in 0..self.plan().steps.len() {
+            let steps = &self.plan().steps;
+            let before_us = place.checked_sub(1).map_or(0, |it| steps[it].at_us);
+            let gap_us = steps[place].at_us - before_us;
             for less_us in [gap_us, gap_us / 2] {
                 let mut earlier = self.plan().clone();
-                for deed in &mut earlier.deeds[place..] {
-                    deed.hurry(less_us);
+                for step in &mut earlier.steps[place..] {
+                    step.hurry(less_us);
                 }
                 if less_us > 0 && self.accept(&earlier, 0) {
                     break;
@@ -409,13 +409,13 @@ impl Search {
             }
             for unit_us in [100_000, 10_000, 1_000] {
                 let mut rounder = self.plan().clone();
-                let at_us = &mut rounder.deeds[place].at_us;
+                let at_us = &mut rounder.steps[place].at_us;
                 let round_us = *at_us / unit_us * unit_us;
                 if round_us == *at_us {
                     break;
                 }
                 *at_us = round_us;
-                rounder.deeds.sort_by_key(|deed| (deed.at_us, deed.after));
+                rounder.steps.sort_by_key(|step| (step.at_us, step.after));
                 if self.accept(&rounder, 0) {
                     break;
                 }

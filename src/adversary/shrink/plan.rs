@@ -19,14 +19,14 @@ use crate::raft::ReplicaId;
 /// A run that can be carried out with parts of it left out.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Plan {
-    /// The world. Its list of actions is empty: what is done are the deeds.
+    /// The world. Its list of actions is empty: what is done are the steps.
     pub(super) scenario: Scenario,
     /// In order.
-    pub(super) deeds: Vec<Deed>,
+    pub(super) steps: Vec<PlannedAction>,
     pub(super) ending: Ending,
 }
 
-/// The phase after the last deed.
+/// The phase after the last step.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Ending {
     /// Time passes.
@@ -39,18 +39,18 @@ pub(super) enum Ending {
 
 /// An action and its moment.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Deed {
+pub(super) struct PlannedAction {
     pub(super) at_us: u64,
     /// How many events of that very microsecond come before it.
     pub(super) after: u32,
     /// If it is done to a message, the number is that which the message once had.
     pub(super) action: Action,
-    pub(super) message: Option<Likeness>,
+    pub(super) message: Option<MessagePattern>,
 }
 
 /// The features by which a message is recognised.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Likeness {
+pub(super) struct MessagePattern {
     pub(super) from: Endpoint,
     pub(super) to: Endpoint,
     pub(super) kind: MessageKind,
@@ -65,38 +65,38 @@ impl Plan {
     pub(super) fn of(recording: &Recording, ending: Ending) -> Result<Self, ReplayError> {
         let mut world = recording.beginning()?;
         let timed = recording.scenario.actions.iter();
-        let mut deeds: Vec<Deed> = timed.map(Deed::from).collect();
+        let mut steps: Vec<PlannedAction> = timed.map(PlannedAction::from).collect();
         // It may fall over what was done last.
         guarded(|| {
-            watch(&mut world, recording, &mut deeds);
+            watch(&mut world, recording, &mut steps);
             Ok(())
         })
         .ok();
-        deeds.sort_by_key(|deed| (deed.at_us, deed.after));
+        steps.sort_by_key(|step| (step.at_us, step.after));
         let mut scenario = recording.scenario.clone();
         scenario.seed = Some(recording.seed);
         scenario.actions.clear();
         Ok(Self {
             scenario,
-            deeds,
+            steps,
             ending,
         })
     }
 
     /// Without what a scenario can't say.
     pub(super) fn plain(mut self) -> Self {
-        for deed in &mut self.deeds {
-            deed.after = 0;
+        for step in &mut self.steps {
+            step.after = 0;
         }
         let replicas = self.scenario.total();
-        self.deeds.retain(|deed| deed.is_plain(replicas));
+        self.steps.retain(|step| step.is_plain(replicas));
         self
     }
 
     /// The same, but what came after an event of its microsecond comes in the next one.
     pub(super) fn put_off(mut self) -> Self {
-        for deed in &mut self.deeds {
-            deed.at_us += u64::from(deed.after > 0);
+        for step in &mut self.steps {
+            step.at_us += u64::from(step.after > 0);
         }
         self
     }
@@ -104,14 +104,14 @@ impl Plan {
     /// Whether a scenario can say all that is done.
     pub(super) fn is_plain(&self) -> bool {
         let replicas = self.scenario.total();
-        self.deeds.iter().all(|deed| deed.is_plain(replicas))
+        self.steps.iter().all(|step| step.is_plain(replicas))
     }
 
     /// The world, and in it all that is done if a scenario can say it.
     pub(super) fn told(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
         if self.is_plain() {
-            scenario.actions = self.deeds.iter().map(Deed::timed).collect();
+            scenario.actions = self.steps.iter().map(PlannedAction::timed).collect();
         }
         scenario
     }
@@ -122,15 +122,15 @@ impl Plan {
             return Ok(());
         }
         let mut happened = (0, 0);
-        for deed in &self.deeds {
-            let before = if happened.0 == deed.at_us {
+        for step in &self.steps {
+            let before = if happened.0 == step.at_us {
                 happened.1
             } else {
                 0
             };
-            run.pass_until(deed.at_us, deed.after.saturating_sub(before))?;
-            happened = (deed.at_us, deed.after.max(before));
-            if let Some(action) = deed.action_in(&run.world) {
+            run.pass_until(step.at_us, step.after.saturating_sub(before))?;
+            happened = (step.at_us, step.after.max(before));
+            if let Some(action) = step.action_in(&run.world) {
                 run.apply(&action)?;
             }
         }
@@ -138,12 +138,12 @@ impl Plan {
     }
 
     pub(super) fn last_us(&self) -> u64 {
-        self.deeds.last().map_or(0, |deed| deed.at_us)
+        self.steps.last().map_or(0, |step| step.at_us)
     }
 }
 
 /// Sees a recording again and notes what is done in it, roles resolved.
-fn watch(world: &mut World, recording: &Recording, deeds: &mut Vec<Deed>) {
+fn watch(world: &mut World, recording: &Recording, steps: &mut Vec<PlannedAction>) {
     let mut happened = (0, 0);
     for intervention in &recording.interventions {
         while world.events() < intervention.after_events {
@@ -156,18 +156,18 @@ fn watch(world: &mut World, recording: &Recording, deeds: &mut Vec<Deed>) {
             happened = (due.at_us, before + 1);
         }
         let at_us = intervention.at_us;
-        let mut deed = Deed {
+        let mut step = PlannedAction {
             at_us,
             after: if happened.0 == at_us { happened.1 } else { 0 },
-            message: likeness(world, &intervention.action),
+            message: pattern_of(world, &intervention.action),
             action: intervention.action.clone(),
         };
         world.take_notices();
         let done = intervention.repeat(world);
         if let Some(resolved) = world.take_notices().into_iter().find_map(done_by) {
-            deed.action = resolved;
+            step.action = resolved;
         }
-        deeds.push(deed);
+        steps.push(step);
         if done.is_err() {
             return;
         }
@@ -182,10 +182,10 @@ fn done_by(notice: crate::sim::notice::Notice) -> Option<Action> {
 }
 
 /// The features of the message that an action is about.
-fn likeness(world: &World, action: &Action) -> Option<Likeness> {
+fn pattern_of(world: &World, action: &Action) -> Option<MessagePattern> {
     let id = message_of(&mut action.clone()).copied()?;
     let message = world.messages().find(|message| message.id == id)?;
-    Some(Likeness {
+    Some(MessagePattern {
         from: message.from,
         to: message.to,
         kind: message.kind,
@@ -204,13 +204,13 @@ fn message_of(action: &mut Action) -> Option<&mut MessageId> {
     }
 }
 
-impl From<&TimedAction> for Deed {
+impl From<&TimedAction> for PlannedAction {
     fn from(timed: &TimedAction) -> Self {
         Self::new(timed.at_us, timed.action.clone())
     }
 }
 
-impl Deed {
+impl PlannedAction {
     pub(super) fn new(at_us: u64, action: Action) -> Self {
         Self {
             at_us,
@@ -244,16 +244,16 @@ impl Deed {
     /// nothing like it is on its way.
     fn action_in(&self, world: &World) -> Option<Action> {
         let mut action = self.action.clone();
-        let Some(likeness) = &self.message else {
+        let Some(pattern_of) = &self.message else {
             return Some(action);
         };
         let meant = message_of(&mut action)?;
         let alike = |it: &MessageView| {
-            (it.from, it.to, it.kind) == (likeness.from, likeness.to, likeness.kind)
+            (it.from, it.to, it.kind) == (pattern_of.from, pattern_of.to, pattern_of.kind)
         };
         let distance = |it: &MessageView| {
             (
-                it.sent_us.abs_diff(likeness.sent_us),
+                it.sent_us.abs_diff(pattern_of.sent_us),
                 it.id.0.abs_diff(meant.0),
             )
         };
@@ -280,7 +280,7 @@ mod tests {
         for seed in 1..30 {
             let recording = simulate(seed).case.recording;
             let plan = Plan::of(&recording, Ending::None).unwrap();
-            assert_eq!(plan.deeds.len(), recording.interventions.len());
+            assert_eq!(plan.steps.len(), recording.interventions.len());
             let lived = carried_out(&plan).world;
             let seen_again = recording.replay(lived.events()).unwrap();
             assert_eq!(lived.digest(), seen_again.digest(), "seed {seed}");
@@ -312,37 +312,37 @@ mod tests {
         }
         let mut plan = Plan::of(&timeline.recording(), Ending::None).unwrap();
         assert!(!plan.is_plain(), "a scenario can't hold a message");
-        assert_eq!(plan.clone().plain().deeds.len(), 1);
+        assert_eq!(plan.clone().plain().steps.len(), 1);
 
-        plan.deeds.remove(0);
+        plan.steps.remove(0);
         let run = carried_out(&plan);
         let held = run.world.messages().filter(|it| it.held_us.is_some());
         let held: Vec<MessageView> = held.collect();
-        let likeness = |it: &MessageView| (it.from, it.to, it.kind);
+        let pattern_of = |it: &MessageView| (it.from, it.to, it.kind);
         let (held_like, meant_like): (Vec<_>, Vec<_>) = (
-            held.iter().map(likeness).collect(),
-            meant.iter().map(likeness).collect(),
+            held.iter().map(pattern_of).collect(),
+            meant.iter().map(pattern_of).collect(),
         );
         assert_eq!(held_like, meant_like);
         assert_ne!(held[0].id, meant[0].id, "the pause had lost messages");
 
         // Without any like it nothing is done.
-        plan.deeds.retain(|deed| deed.message.is_some());
-        for deed in &mut plan.deeds {
-            deed.hurry(deed.at_us);
+        plan.steps.retain(|step| step.message.is_some());
+        for step in &mut plan.steps {
+            step.hurry(step.at_us);
         }
         assert_eq!(carried_out(&plan).interventions(), 0);
     }
 
     #[test]
     fn what_came_after_an_event_of_its_microsecond_is_put_off() {
-        let deed = |at_us, after| Deed {
+        let step = |at_us, after| PlannedAction {
             after,
-            ..Deed::new(at_us, Action::HealAll {})
+            ..PlannedAction::new(at_us, Action::HealAll {})
         };
         let plan = Plan {
             scenario: Scenario::default(),
-            deeds: vec![deed(5, 0), deed(5, 2)],
+            steps: vec![step(5, 0), step(5, 2)],
             ending: Ending::None,
         };
         assert!(!plan.is_plain());

@@ -1,6 +1,6 @@
 //! Simplifications of a scenario or an action, each in one respect.
 
-use super::plan::{Deed, Ending, Plan};
+use super::plan::{Ending, Plan, PlannedAction};
 use crate::kv::ClientId;
 use crate::raft::ReplicaId;
 use crate::sim::action::{Action, Target, UnfinishedWrite};
@@ -97,23 +97,23 @@ pub(super) fn without(plan: &Plan, gone: ReplicaId) -> Option<Plan> {
         id if id > gone.0 => Some(ReplicaId(id - 1)),
         id => Some(ReplicaId(id)),
     };
-    let deeds = plan.deeds.iter().filter_map(|deed| {
-        let action = renumbered(deed.action.clone(), new)?;
-        let mut message = deed.message.clone();
+    let steps = plan.steps.iter().filter_map(|step| {
+        let action = renumbered(step.action.clone(), new)?;
+        let mut message = step.message.clone();
         for end in message.iter_mut().flat_map(|it| [&mut it.from, &mut it.to]) {
             if let Endpoint::Replica(id) = end {
                 *id = new(*id)?;
             }
         }
-        Some(Deed {
+        Some(PlannedAction {
             action,
             message,
-            ..*deed
+            ..*step
         })
     });
     Some(Plan {
         scenario: world_without(&plan.scenario, gone, new)?,
-        deeds: deeds.collect(),
+        steps: steps.collect(),
         ending: match plan.ending {
             Ending::Star(center) => Ending::Star(new(center)?),
             ending => ending,
