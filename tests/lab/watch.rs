@@ -81,11 +81,11 @@ fn a_follower_plays_only_what_is_new_and_goes_along_back_and_into_branches() {
     let mut timeline = played(shipped("minority-partition"), 6_000_000);
     let mut follower = Follower::<Witness>::default();
     let mut catch_up = |timeline: &Timeline| {
-        let (followed, world) = (follow(&mut follower, timeline), timeline.world());
-        assert_eq!(followed.report, Some((world.events(), world.digest())));
-        assert_eq!(followed.at, Moment::of(world));
+        let (answer, world) = (follow(&mut follower, timeline), timeline.world());
+        assert_eq!(answer.report, Some((world.events(), world.digest())));
+        assert_eq!(answer.at, Moment::of(world));
         assert_eq!(follow(&mut follower, timeline).report, None, "told once");
-        followed.played
+        answer.played
     };
     let first = catch_up(&timeline);
     timeline.apply(Action::crash(ReplicaId(2))).unwrap();

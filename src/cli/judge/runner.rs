@@ -36,8 +36,8 @@ impl Runner<'_> {
     ) -> Result<(), Fault> {
         let enough = AtomicBool::new(false);
         let all = all.take_while(|_| !enough.load(Ordering::Relaxed) && self.goes_on());
-        let make = |settings| (self.one(&settings), settings);
-        let made = side_by_side(self.threads, all, make, |results| {
+        let play = |settings| (self.one(&settings), settings);
+        let made = side_by_side(self.threads, all, play, |results| {
             for (run, settings) in results {
                 if run?.is_some_and(|run| take(settings, run)) {
                     enough.store(true, Ordering::Relaxed);

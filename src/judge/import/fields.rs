@@ -49,14 +49,14 @@ impl<'a> Fields<'a> {
 
     /// The outermost field with one of these names, however that is spelled: `leaderTerm`, `leader_term`, `leader-term`.
     pub(super) fn any_of(&self, names: &[&str]) -> Option<&'a str> {
-        let named = self.0.iter().filter(|it| {
+        let found = self.0.iter().filter(|it| {
             let letters =
                 it.1.bytes()
                     .filter(u8::is_ascii_alphabetic)
                     .map(|it| it.to_ascii_lowercase());
             names.iter().any(|name| letters.clone().eq(name.bytes()))
         });
-        self.word(named.min_by_key(|it| it.0)?.1)
+        self.word(found.min_by_key(|it| it.0)?.1)
     }
 
     pub(super) fn number(&self, name: &str) -> Option<u64> {

@@ -244,7 +244,7 @@ impl Trials {
             } => self.note(Occasion::Truncated, replica, last_index.0),
             TraceEvent::SnapshotTaken { replica, index, .. }
             | TraceEvent::SnapshotInstalled { replica, index } => {
-                self.note(Occasion::Snapshot, replica, index.0)
+                self.note(Occasion::Snapshot, replica, index.0);
             }
             TraceEvent::MembershipAppended {
                 replica,
@@ -291,11 +291,11 @@ impl Trials {
     }
 
     fn count_vote(&mut self, voter: ReplicaId, term: Term, candidate: ReplicaId) {
-        let votes = match &mut self.election {
+        let tally = match &mut self.election {
             Some(won) if (won.term, won.leader) == (term, candidate) => &mut won.votes,
             _ => self.candidacies.entry((term, candidate)).or_default(),
         };
-        votes.insert(voter);
+        tally.insert(voter);
         if self.candidacies.len() > CANDIDACIES_MAX {
             self.candidacies.pop_first();
         }

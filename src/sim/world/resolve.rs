@@ -26,16 +26,16 @@ pub(super) fn resolve(
 ) -> Result<Action, Refused> {
     match &mut action {
         Action::Request { client, .. } => {
-            must_have_room(world, *client.get_or_insert(ClientId(1)))?
+            must_have_room(world, *client.get_or_insert(ClientId(1)))?;
         }
         Action::Leave { client } => must_be_away(world, *client, false)?,
         Action::Return { client } => must_be_away(world, *client, true)?,
         Action::Mislead { client, .. } => known_client(world, *client).map(drop)?,
         Action::Partition { groups } => {
-            pick_apart(world, groups.iter_mut().flatten().collect(), dice)?
+            pick_apart(world, groups.iter_mut().flatten().collect(), dice)?;
         }
         Action::ChangeMembership { voters, learners } => {
-            must_change(world, &wish(voters, learners))?
+            must_change(world, &wish(voters, learners))?;
         }
         Action::TransferLeadership { to: None } => must_transfer(world, None)?,
         Action::Persist { .. } | Action::Wake { .. } | Action::Offer {} => {

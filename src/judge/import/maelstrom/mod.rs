@@ -247,7 +247,10 @@ fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
         let lines = start(after, 2000)
             .lines()
             .take_while(|it| !it.trim_start().starts_with("at "));
-        let reason = Vec::from_iter(lines.flat_map(str::split_whitespace)).join(" ");
+        let reason = lines
+            .flat_map(str::split_whitespace)
+            .collect::<Vec<_>>()
+            .join(" ");
         let reason = reason.trim_start_matches("clojure.lang.ExceptionInfo: ");
         let what = format!("Its log says: {reason}");
         draft.report(at_us, "The test crashed", &what);
