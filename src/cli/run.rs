@@ -47,9 +47,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, Fault
     let (scenario, seed) = (&recording.scenario, recording.seed);
     if !options.json {
         writeln!(out, "{} (seed {seed})", scenario.title)?;
-        if let Some(flaw) = scenario.flaw {
+        for flaw in recording.flaws() {
             writeln!(out, "FLAWED, {}: {}", flaw.name(), flaw.story())?;
-            if let Some(why) = recording.beginning().ok().and_then(|it| it.idle_flaw()) {
+            if scenario.flaw == Some(flaw)
+                && let Some(why) = recording.beginning().ok().and_then(|it| it.idle_flaw())
+            {
                 writeln!(out, "It makes no difference with these settings: {why}.")?;
             }
         }

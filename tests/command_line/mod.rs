@@ -45,6 +45,13 @@ fn lists_what_ships() {
     assert_eq!(stdout(&listed).matches(" FLAWED: ").count(), flawed);
 }
 
+#[test]
+fn a_rule_that_is_broken_on_the_way_marks_the_run() {
+    let late = r#"{"actions":[{"at_us":9,"do":{"break_rule":{"flaw":"keeps-conflicts"}}}]}"#;
+    let ran = raftarium(&["run", file("late-flaw.json", late).to_str().unwrap()]);
+    assert!(stdout(&ran).contains("FLAWED, keeps-conflicts: "));
+}
+
 /// It says what is stuck and why, but that is no verdict.
 #[test]
 fn says_what_is_stuck_whatever_the_seed() {

@@ -6,7 +6,9 @@ use super::fault::ReplayError;
 use super::intervention::{Intervention, repeat};
 use super::limits::BEHAVIOUR;
 use super::moment::Moment;
+use crate::flaw::Flaw;
 use crate::raft::NUMBER_MAX;
+use crate::sim::scenario::action::Action;
 use crate::sim::scenario::{Scenario, ScenarioError, from_json_of_size, read_field};
 use crate::sim::world::World;
 
@@ -163,6 +165,16 @@ impl Recording {
         unshown && unnamed && self.branches.is_empty()
     }
 
+    /// The rules that are broken at some time on the first branch, each once.
+    pub fn flaws(&self) -> impl Iterator<Item = Flaw> {
+        let timed = self.scenario.actions.iter().map(|it| &it.action);
+        let done = timed.chain(self.interventions.iter().map(|it| &it.action));
+        Flaw::all().filter(move |&flaw| {
+            self.scenario.flaw == Some(flaw)
+                || done.clone().any(|it| *it == Action::BreakRule { flaw })
+        })
+    }
+
     /// Whether nothing was done to its world.
     pub fn is_untouched(&self) -> bool {
         self.interventions.is_empty() && self.branches.is_empty()
@@ -280,7 +292,6 @@ impl Recording {
 mod tests {
     use super::*;
     use crate::raft::ReplicaId;
-    use crate::sim::scenario::action::Action;
 
     fn scenario() -> Scenario {
         Scenario {
