@@ -121,7 +121,8 @@ function filled(
         : template(parts, (part) => part);
     }
     const forms = entry(node);
-    if (forms) return JSON.stringify(forms);
+    // After an arrow, bare braces would begin a block.
+    if (forms) return `(${JSON.stringify(forms)})`;
     if (node.type === "TaggedTemplateExpression" && node.tag.name === "html") return markup(node);
     let out = "";
     let at = node.start;

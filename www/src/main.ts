@@ -34,7 +34,16 @@ if (cluster) {
   const { controller } = cluster;
   controller.instruments = {
     define: () => import("./lab/raft-instrument.js"),
-    breakIt: async () => controller.showTab("search"),
+    search(mode) {
+      // “From here” is the moment of the click, however long the code takes to come.
+      controller.pause();
+      controller.showTab("search");
+      import("./lab/search/raft-search.js").then(
+        ({ huntOf }) => huntOf(controller).open(mode),
+        // The tab says why it could not be loaded.
+        () => undefined,
+      );
+    },
   };
 }
 // Files, and the table for the course's, come after all that is seen first.

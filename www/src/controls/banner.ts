@@ -1,14 +1,20 @@
 /** The message about a failure, above the stage; with a button to save what was done so far. */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
+import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import type { Recording } from "../../pkg/raftarium.js";
+import type { Controller } from "../core/controller.js";
 import { saveRecording } from "../core/time/save.js";
+import { isAlarming } from "../text/events/notices.js";
 import { closeIcon } from "../ui/icons.js";
 
 /** `givenUp`: the world that the failure has cost something of. */
-export function banner(failure: string, givenUp: Recording | undefined, close: () => void) {
+export function banner(failure: string, givenUp: Recording | undefined, controller: Controller) {
+  const { instruments, frame } = controller;
+  const asks = instruments && frame?.recent.some(isAlarming);
   return html`<div class="banner" role="alert">
     <p>${failure}</p>
+    ${asks ? html`<button class="since" @click=${() => instruments.search("certainty")}>${lab.since_when_certain}</button>` : nothing}
     ${
       givenUp === undefined
         ? nothing
@@ -19,6 +25,6 @@ export function banner(failure: string, givenUp: Recording | undefined, close: (
             ${words.save_this_run}
           </button>`
     }
-    <button class="plain" aria-label=${words.close_this_message} @click=${close}>${closeIcon}</button>
+    <button class="plain" aria-label=${words.close_this_message} @click=${() => controller.closeFailure()}>${closeIcon}</button>
   </div>`;
 }

@@ -42,9 +42,11 @@ const UNDOABLE_MAX = 50;
 export interface Instruments {
   /** Defines `<raft-instrument>`. */
   define(): Promise<unknown>;
-  /** Searches the futures of the shown moment for a broken property. */
-  breakIt(): Promise<unknown>;
+  /** Turns to the tab “Search”, and begins from the shown moment. */
+  search(mode: SearchMode): void;
 }
+
+export type SearchMode = "break" | "goal" | "certainty";
 
 /** Nothing in here throws but `apply`. */
 export class Controller extends Store {

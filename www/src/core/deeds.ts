@@ -80,6 +80,10 @@ const DEEDS: Record<DeedName, Deed> = {
     );
     return found && say(words.two_leaders, { replica: replicaName(id) });
   }),
+  search(controller) {
+    controller.instruments?.search("goal");
+    return "";
+  },
   lose(controller) {
     controller.open(LOSES_A_WRITE);
     controller.showAs("ring");

@@ -8,7 +8,6 @@ import { banner } from "../controls/banner.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { StageParts } from "../stage/paint/layout.js";
-import type { LazyParts } from "./lazy-parts.js";
 import { type Controls, hasStage, type PartName } from "./options.js";
 
 const SIGHTS: Record<StageMode, string> = {
@@ -25,11 +24,10 @@ interface Options {
   parts: ReadonlySet<PartName>;
   /** Whether the element has children to show in its place on paper. */
   replaced: boolean;
-  lazy: LazyParts;
 }
 
 /** As much of the laboratory as the host wants. */
-export function laboratory(controller: Controller, { controls, parts, replaced, lazy }: Options) {
+export function laboratory(controller: Controller, { controls, parts, replaced }: Options) {
   const { status, failure, givenUp, sight } = controller.state;
   const sided = parts.has("story") || parts.has("narration");
   const full = controls === "all" && hasStage(parts);
@@ -49,8 +47,8 @@ export function laboratory(controller: Controller, { controls, parts, replaced, 
         ? html`<raft-scenario-bar part="scenario" .controller=${controller} .whole=${full && parts.has("story")}></raft-scenario-bar>`
         : nothing
     }
-    ${full ? tools(controller, lazy) : nothing}
-    ${failure === undefined ? nothing : banner(failure, givenUp, () => controller.closeFailure())}
+    ${full ? tools(controller) : nothing}
+    ${failure === undefined ? nothing : banner(failure, givenUp, controller)}
     ${
       full
         ? html`<div class="line">
@@ -147,7 +145,7 @@ export function guided(
 }
 
 /** The ways to look at the moment, and to keep it. */
-function tools(controller: Controller, lazy: LazyParts) {
+function tools(controller: Controller) {
   const shown = controller.state.sight;
   const { instruments } = controller;
   const sights = Object.entries(SIGHTS).filter(([sight]) => controller.offers(sight));
@@ -163,7 +161,7 @@ function tools(controller: Controller, lazy: LazyParts) {
       </button>`,
     )}
     </div>
-    ${instruments && html`<button class="break" title=${lab.break_it_about} @click=${() => lazy.load(instruments.breakIt)}>${lab.break_it}</button>`}
+    ${instruments && html`<button class="break" title=${lab.break_it_about} @click=${() => instruments.search("break")}>${lab.break_it}</button>`}
     <raft-share .controller=${controller}></raft-share>
   </div>`;
 }

@@ -38,21 +38,21 @@ export class LazyParts {
         if (isTimeForAll(controller, frame)) {
           leave();
           this.loadLaboratory();
-          void this.load(async () => define((await import("./later.js")).LATER));
-          void this.load(async () => controller.instruments?.define());
+          void this.#load(async () => define((await import("./later.js")).LATER));
+          void this.#load(async () => controller.instruments?.define());
         }
       },
     });
   }
 
   loadLaboratory(): void {
-    this.#laboratory ??= this.load(async () =>
+    this.#laboratory ??= this.#load(async () =>
       define((await import("./laboratory.js")).LABORATORY),
     );
   }
 
   /** Never rejects: the person is told if the code can't be fetched. */
-  load(fetch: () => Promise<unknown>): Promise<unknown> {
+  #load(fetch: () => Promise<unknown>): Promise<unknown> {
     return fetch().catch((error: unknown) => {
       const message = say(words.part_not_loaded, { reason: errorText(error) });
       this.#controller.fail({ message, code: "page" });

@@ -108,6 +108,10 @@ export const layout = css`
       max-height: 7.5rem;
       overflow: auto;
     }
+    /* The timeline has the same button. */
+    .since {
+      display: none;
+    }
     .cluster.full .banner ~ .stage raft-stage {
       flex-basis: 19rem;
     }
@@ -131,12 +135,17 @@ export const layout = css`
     .line > raft-situation {
       position: absolute;
       inset-inline-end: 1rem;
-      max-width: 28%;
+      max-width: 30%;
       text-align: end;
     }
-    .line:has(> .status:not(:empty)) > raft-situation,
-    .line:has(+ .stage > raft-stage[hidden]) > raft-situation {
+    .line:has(> .status:not(:empty)) > raft-situation {
       opacity: 0;
+    }
+    /* Only the ring has corners to spare. */
+    .line:has(+ .stage > raft-stage[hidden]) {
+      height: auto;
+      min-height: var(--_target);
+      margin-block: -0.25rem;
     }
     .line > raft-partition {
       flex: 0 1 auto;
@@ -213,6 +222,10 @@ export const layout = css`
     border-inline-start-width: 4px;
     border-radius: 6px;
     background: var(--_surface);
+  }
+  .since {
+    flex: 0 0 7.5rem;
+    margin-inline-start: auto;
   }
   .banner p {
     padding-block: 0.25rem;
@@ -373,6 +386,13 @@ export const layout = css`
       min-height: 0;
       /* Never a reason for the grid to grow: what does not fit is scrolled. */
       contain: size;
+    }
+    /* A find tells its own steps, and needs the room for them. */
+    .searching {
+      grid-row: span 2;
+    }
+    .searching + raft-narration {
+      display: none;
     }
     raft-narration {
       max-height: none;

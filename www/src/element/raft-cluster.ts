@@ -408,7 +408,7 @@ export class RaftCluster extends anyDocument(LitElement) {
       return guided(controller, this.logsAlone, showLogsAlone, () => this.#explore());
     }
     this.#lazy.loadLaboratory();
-    return laboratory(controller, { controls, parts, replaced: this.replaced, lazy: this.#lazy });
+    return laboratory(controller, { controls, parts, replaced: this.replaced });
   }
 
   /** From the guide to the laboratory, unless the page has another way there. */

@@ -4,15 +4,11 @@ import type { Part } from "../ui/part.js";
 export type PartName = "clients" | "plots" | "comparison" | "search" | "properties" | "flaws";
 
 /** The class of `<raft-NAME>`, by its name. */
-export const PARTS: Partial<Record<PartName, () => Promise<new () => Part>>> = {
-  // In place of the ring: the clients' lanes and the plots …
+export const PARTS: Record<PartName, () => Promise<new () => Part>> = {
   clients: async () => (await import("./watch/raft-clients.js")).RaftClients,
   plots: async () => (await import("./watch/raft-plots.js")).RaftPlots,
-  // … and two settings side by side.
   comparison: async () => (await import("./compare/raft-comparison.js")).RaftComparison,
-  // The tab “Search”.
-  // The tab “Rules”: what holds …
+  search: async () => (await import("./search/raft-search.js")).RaftSearch,
   properties: async () => (await import("./properties/raft-properties.js")).RaftProperties,
-  // … and the switches that break a rule.
   flaws: async () => (await import("./flaws/raft-flaws.js")).RaftFlaws,
 };

@@ -81,10 +81,7 @@ export class RaftInstrument extends Part {
   async #load(name: PartName): Promise<void> {
     this.#parts.set(name, html`<p class="muted">${words.loading}</p>`);
     try {
-      const part = await PARTS[name]?.();
-      if (!part) {
-        return;
-      }
+      const part = await PARTS[name]();
       if (!customElements.get(`raft-${name}`)) {
         customElements.define(`raft-${name}`, part);
       }

@@ -116,6 +116,10 @@ export class RaftSidePanel extends Part {
     `;
   }
 
+  override updated(): void {
+    this.classList.toggle("searching", this.#selected === "search");
+  }
+
   #panel(tab: Tab) {
     const { controller } = this;
     switch (tab) {

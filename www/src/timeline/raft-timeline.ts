@@ -1,5 +1,6 @@
 /** The timeline under the stage: the scrubber, ways to go to what matters, and the tree of branches. */
 import { css, html, nothing } from "lit";
+import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
 import type { MarkKind } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
@@ -35,6 +36,10 @@ export class RaftTimeline extends Part {
         display: grid;
         grid-template-columns: minmax(0, 1fr);
       }
+      raft-scrubber,
+      raft-chance {
+        grid-area: 1 / 1;
+      }
       .tools,
       .differs {
         margin-block-start: 0.375rem;
@@ -66,6 +71,7 @@ export class RaftTimeline extends Part {
 
   override render() {
     const { controller } = this;
+    const { instruments } = controller;
     const { markKind, seeking, span, branches } = controller.state;
     const shown = branches?.branches.find(({ id }) => id === branches.shown);
     // Beside the marks it asks about the last mark, whether or not an entry waits.
@@ -75,6 +81,7 @@ export class RaftTimeline extends Part {
       commandButton(command, controller, { icon, named: false });
     return html`
       <raft-scrubber .controller=${controller}></raft-scrubber>
+      ${instruments && html`<raft-chance .controller=${controller}></raft-chance>`}
       <div class="tools">
         <div class="group" role="group" aria-label=${words.go_to}>
           ${button(COMMANDS.previousMark, previousMarkIcon)}
@@ -90,6 +97,7 @@ export class RaftTimeline extends Part {
           ${button(COMMANDS.nextMark, nextMarkIcon)}
           ${this.reasons ? commandButton(why, controller) : nothing}
         </div>
+        ${instruments && html`<button title=${lab.since_when_certain} @click=${() => instruments.search("certainty")}>${lab.since_when}</button>`}
         <div class="group" role="group" aria-label=${words.zoom}>
           ${button(COMMANDS.zoomOut, zoomOutIcon)} ${button(COMMANDS.zoomIn, zoomInIcon)}
           ${span ? button(COMMANDS.zoomOff, wholeIcon) : nothing}

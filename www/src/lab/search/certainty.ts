@@ -1,0 +1,90 @@
+/** “Since when was it certain?” in the tab: what one can ask about, and the answer in words and numbers. */
+import { html, nothing } from "lit";
+import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
+import words from "../../../../src/text/en/search.json" with { type: "json" };
+import { momentText } from "../../text/branches.js";
+import { noticeText } from "../../text/events/notices.js";
+import { seconds } from "../../text/names.js";
+import { count, say } from "../../text/say.js";
+import { checkField } from "../../ui/fields.js";
+import { failuresIn } from "./failures.js";
+import { wholeField } from "./forms.js";
+import type { Certainty, Hunt } from "./hunt.js";
+import { jobControls } from "./results.js";
+
+const OFFERED_MAX = 12;
+/** More marks than this do not share one microsecond. */
+const MARKS_MAX = 64;
+
+export function certaintyForm(hunt: Hunt) {
+  const failures = hunt.controller.run?.look(failuresIn)?.slice(0, OFFERED_MAX) ?? [];
+  return html`<h2>${lab.since_when_certain}</h2>
+    <p>${failures.length === 0 ? words.no_failure : words.certainty_about}</p>
+    <ul class="lines">
+      ${failures.map(
+        (it) => html`<li>
+          <button @click=${() => hunt.weigh(it)}><span>${seconds(it.at.at_us)}</span> ${it.text}</button>
+        </li>`,
+      )}
+    </ul>
+    ${failures.length === 0 ? nothing : choices(hunt)}`;
+}
+
+export function certaintyVerdict({ state, report, error, failure }: Certainty): string {
+  if (state !== "done") {
+    return error ?? (state === "running" ? words.weighing : words.unfinished);
+  }
+  const certain = report?.certain;
+  if (!certain || certain.at.events >= failure.at.events) {
+    return words.not_certain;
+  }
+  const isEarliest = certain.at.events === report.points[0]?.at.events && certain.at.events > 0;
+  return say(isEarliest ? words.certain_at_least : words.certain, {
+    time: seconds(certain.at.at_us),
+    tried: count(certain.tried),
+  });
+}
+
+export function certaintyResult(hunt: Hunt, certainty: Certainty) {
+  const { branch, failure, report, keepActions } = certainty;
+  return html`<h2>${lab.since_when_certain}</h2>
+    <p>${seconds(failure.at.at_us)}: ${failure.text}</p>
+    <p class="verdict">${certaintyVerdict(certainty)}</p>
+    ${turningPoint(hunt, certainty)}
+    <p class="muted">${keepActions ? words.actions_kept : words.actions_left_out}</p>
+    ${jobControls(hunt, certainty, () => hunt.weigh(failure, branch))}
+    ${choices(hunt)}
+    <table class="lines" ?hidden=${!report?.points.length}>
+      <caption>${words.curve}</caption>
+      <tr><th>${words.from}</th><th>${words.happened_in}</th></tr>
+      ${report?.points.map(
+        ({ at, tried, failed }) => html`<tr>
+          <td><button @click=${() => hunt.goTo(branch, at)}><span>${momentText(at)}</span></button></td>
+          <td>${say(words.share, { failed: count(failed), tried: count(tried) })}</td>
+        </tr>`,
+      )}
+    </table>`;
+}
+
+function turningPoint(hunt: Hunt, { state, report, branch }: Certainty) {
+  const at = report?.certain?.at;
+  if (state !== "done" || !at) {
+    return nothing;
+  }
+  const marks = hunt.controller.run?.look((world) =>
+    world.marks(branch, at.at_us, at.at_us + 1, MARKS_MAX),
+  );
+  const mark = marks?.find(({ event }) => event === at.events);
+  return html`${mark && html`<p>${say(words.at_that_moment, { what: noticeText(mark) })}</p>`}
+    <div class="buttons">
+      <button class="primary" @click=${() => hunt.goTo(branch, at)}>${words.go_there}</button>
+    </div>`;
+}
+
+function choices(hunt: Hunt) {
+  const { futures, keepActions } = hunt.choices;
+  return html`<div class="fields">
+    ${wholeField(words.futures, futures, [10, 1000], (futures) => hunt.choose({ futures }))}
+    ${checkField(words.keep_actions, keepActions, (keepActions) => hunt.choose({ keepActions }))}
+  </div>`;
+}

@@ -1,0 +1,74 @@
+/** What went wrong in a run: the things of which one can ask since when they were certain. */
+import words from "../../../../src/text/en/search.json" with { type: "json" };
+import type { Moment, Notice, Simulation } from "../../../pkg/raftarium.js";
+import type { CertaintyOrder } from "../../../pkg/workers.js";
+import { noticeText } from "../../text/events/notices.js";
+import { violationText } from "../../text/events/violations.js";
+import { replicaName } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { tagOf } from "../../wasm/match.js";
+import { brokenGoal } from "./questions.js";
+
+const NOTICES_MAX = 1000;
+
+export interface Failure {
+  readonly at: Moment;
+  readonly outcome: CertaintyOrder["outcome"];
+  readonly text: string;
+}
+
+/** The failures up to the shown moment, the latest first. */
+export function failuresIn(world: Simulation): Failure[] {
+  const notices = world.journal(NOTICES_MAX);
+  return [...notices.flatMap(alarmOf), ...lostElections(notices)].sort(
+    (a, b) => b.at.events - a.at.events,
+  );
+}
+
+function alarmOf(notice: Notice): Failure[] {
+  const { what } = notice;
+  const at = momentOf(notice);
+  if ("violated" in what) {
+    const { violation } = what.violated;
+    return [
+      { at, outcome: { goal: brokenGoal(tagOf(violation)) }, text: violationText(violation) },
+    ];
+  }
+  const event = tagOf(what);
+  return event === "stale_read" || event === "stuck"
+    ? [{ at, outcome: { goal: { event } }, text: noticeText(notice) }]
+    : [];
+}
+
+/** A candidate has lost when it stands again, or when another wins its term or a later one. */
+function lostElections(notices: readonly Notice[]): Failure[] {
+  const lost: Failure[] = [];
+  const standing = new Map<number, number>();
+  const lose = (replica: number, notice: Notice) => {
+    const term = standing.get(replica);
+    if (term !== undefined) {
+      standing.delete(replica);
+      const text = say(words.lost_election, { replica: replicaName(replica), term });
+      lost.push({ at: momentOf(notice), outcome: { lost_election: { replica, term } }, text });
+    }
+  };
+  for (const notice of notices) {
+    const { what } = notice;
+    if ("election_started" in what) {
+      lose(what.election_started.replica, notice);
+      standing.set(what.election_started.replica, what.election_started.term);
+    } else if ("leader_elected" in what) {
+      standing.delete(what.leader_elected.replica);
+      for (const [replica, term] of standing) {
+        if (term <= what.leader_elected.term) {
+          lose(replica, notice);
+        }
+      }
+    }
+  }
+  return lost;
+}
+
+function momentOf({ event, at_us }: Notice): Moment {
+  return { events: event, at_us };
+}

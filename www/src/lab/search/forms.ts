@@ -1,0 +1,139 @@
+/** What one chooses before a search: the question, and the faults. */
+import { html, nothing } from "lit";
+import words from "../../../../src/text/en/search.json" with { type: "json" };
+import type { FaultKind } from "../../../pkg/workers.js";
+import { replicaName } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { checkField, choiceField, numberField } from "../../ui/fields.js";
+import { closeIcon } from "../../ui/icons.js";
+import { FAULTS, type Hunt } from "./hunt.js";
+import {
+  type Condition,
+  condition,
+  PROPERTIES,
+  type Question,
+  readyQuestions,
+  titleOf,
+} from "./questions.js";
+
+const CONDITIONS_MAX = 6;
+
+/** The kinds of condition, with their blanks left open. */
+const KINDS = Object.fromEntries(
+  Object.entries(words.conditions).map(([kind, text]) => [kind, say(text, words.blanks)]),
+) as Record<Condition["kind"], string>;
+
+export function breakForm(hunt: Hunt) {
+  return html`<p>${words.break_about}</p>
+    <div class="buttons">
+      <button class="primary" @click=${() => hunt.ask(undefined)}>${words.start}</button>
+    </div>`;
+}
+
+export function goalForm(hunt: Hunt) {
+  const ids = hunt.controller.frame?.view.replicas.map(({ id }) => id) ?? [];
+  return html`<ul class="lines questions">
+      ${readyQuestions(ids.length).map((it) => html`<li><button @click=${() => hunt.ask(it)}>${it.title}</button></li>`)}
+    </ul>
+    <details>
+      <summary>${words.own_question}</summary>
+      ${draftForm(hunt, ids)}
+    </details>`;
+}
+
+export function faultChoices(hunt: Hunt) {
+  const { faults, faultsMax, futureS, searchS } = hunt.choices;
+  const check = (kind: FaultKind) =>
+    checkField(FAULTS[kind], faults.includes(kind), (on) =>
+      hunt.choose({ faults: on ? [...faults, kind] : faults.filter((it) => it !== kind) }),
+    );
+  return html`<details>
+    <summary>${words.choices}</summary>
+    <div class="fields" role="group" aria-label=${words.which_faults}>
+      ${(Object.keys(FAULTS) as FaultKind[]).map(check)}
+    </div>
+    <div class="fields">
+      ${wholeField(words.faults_max, faultsMax, [1, 100], (faultsMax) => hunt.choose({ faultsMax }))}
+      ${wholeField(words.future_s, futureS, [1, 60], (futureS) => hunt.choose({ futureS }))}
+      ${wholeField(words.search_s, searchS, [1, 600], (searchS) => hunt.choose({ searchS }))}
+    </div>
+  </details>`;
+}
+
+export function wholeField(
+  label: string,
+  value: number,
+  [min, max]: [number, number],
+  set: (value: number) => void,
+) {
+  return numberField(label, value, { min, max }, (typed) => set(Math.round(typed)));
+}
+
+function draftForm(hunt: Hunt, ids: number[]) {
+  const { draft } = hunt.choices;
+  const { conditions } = draft;
+  const set = (change: Partial<Question>) => hunt.choose({ draft: { ...draft, ...change } });
+  const row = (it: Condition, at: number) => {
+    const change = (values: Partial<Condition>) =>
+      set({ conditions: conditions.with(at, { ...it, ...values }) });
+    const remove = ({ currentTarget }: Event) => {
+      (currentTarget as HTMLButtonElement).form?.querySelector("select")?.focus();
+      set({ conditions: conditions.toSpliced(at, 1) });
+    };
+    const name = say(words.condition, { number: at + 1 });
+    return html`<div class="fields condition" role="group" aria-label=${name}>
+      ${choiceField(name, it.kind, KINDS, (kind) => change({ kind }))}
+      ${blanks(it, ids, change)}
+      ${checkField(words.negate, it.negated, (negated) => change({ negated }))}
+      <button type="button" class="plain" ?hidden=${conditions.length === 1}
+        aria-label=${say(words.remove, { number: at + 1 })} @click=${remove}>${closeIcon}</button>
+    </div>`;
+  };
+  const add = () =>
+    set({
+      conditions: [...conditions, condition("replica", { replica: ids[conditions.length] ?? 1 })],
+    });
+  const submit = (event: Event) => {
+    event.preventDefault();
+    void hunt.ask(hunt.choices.draft);
+  };
+  return html`<form @submit=${submit}>
+    ${conditions.map(row)}
+    ${conditions.length > 1 ? choiceField(words.join, draft.join, words.joins, (join) => set({ join })) : nothing}
+    <p><b>${titleOf(draft)}</b></p>
+    <div class="buttons">
+      <button type="button" ?disabled=${conditions.length >= CONDITIONS_MAX} @click=${add}>${words.add}</button>
+      <button class="primary">${words.start}</button>
+    </div>
+  </form>`;
+}
+
+/** A field for each blank in the condition's sentence. */
+function blanks(it: Condition, ids: number[], change: (values: Partial<Condition>) => void) {
+  const labels = words.labels;
+  // The replica that was chosen in a larger cluster stays in the list: the search says that it is gone.
+  const named = it.replica === "any" ? ids : [...ids, it.replica];
+  const replicas = {
+    ...Object.fromEntries(named.map((id) => [id, replicaName(id)])),
+    any: words.some_replica,
+  };
+  const fields = {
+    replica: choiceField<string>(labels.replica, String(it.replica), replicas, (id) =>
+      change({ replica: id === "any" ? id : Number(id) }),
+    ),
+    state: choiceField(labels.state, it.state, words.states, (state) => change({ state })),
+    number: wholeField(labels.number, it.number, [0, ids.length], (number) => change({ number })),
+    event: choiceField(labels.event, it.event, words.events, (event) => change({ event })),
+    property: choiceField(labels.property, it.property, PROPERTIES, (property) =>
+      change({ property }),
+    ),
+    write: html`<label class="field">
+      <span>${labels.write}</span>
+      <input required pattern=" *[^= ][^=]*=.*" maxlength="60" title=${labels.write} autocapitalize="off" .value=${it.write}
+        @input=${({ target }: Event) => change({ write: (target as HTMLInputElement).value })} />
+    </label>`,
+  };
+  return Object.entries(fields).map(([name, field]) =>
+    words.conditions[it.kind].includes(`{${name}}`) ? field : nothing,
+  );
+}

@@ -1,0 +1,276 @@
+/**
+ * What is being searched for in a cluster, and what came of it. It outlives the tab, so one can look
+ * elsewhere meanwhile. One job runs at a time, in one worker: the page keeps a core. No Lit in here.
+ */
+import words from "../../../../src/text/en/search.json" with { type: "json" };
+import type { Moment, Recording, View } from "../../../pkg/raftarium.js";
+import type {
+  CertaintyReport,
+  FaultKind,
+  SearchOrder,
+  SearchReport,
+} from "../../../pkg/workers.js";
+import type { Controller, SearchMode } from "../../core/controller.js";
+import { say } from "../../text/say.js";
+import { errorText } from "../../wasm/errors.js";
+import { freshSeed } from "../../wasm/load.js";
+import { LabWorker } from "../lab-worker.js";
+import { type Failure, failuresIn } from "./failures.js";
+import { type Grafted, graft } from "./graft.js";
+import { condition, goalOf, needsSameMembers, type Question } from "./questions.js";
+
+export const FAULTS: Record<FaultKind, string> = words.faults;
+/** Nobody asked for a question's sequel, so nobody waits long for it. */
+const SEQUEL_S = 4;
+
+/** The moment whose futures are searched. */
+interface Origin {
+  readonly branch: number;
+  readonly from: Moment;
+  readonly recording: Recording;
+  readonly view: View;
+}
+
+export interface Job<Report> {
+  state: "running" | "done" | "stopped";
+  /** The result, or else the latest progress. */
+  report?: Report;
+  error?: string | undefined;
+}
+
+export interface Search extends Job<SearchReport> {
+  readonly origin: Origin;
+  readonly question: Question | undefined;
+  readonly order: SearchOrder & { ms_max: number };
+  grafted?: Grafted;
+}
+
+export interface Certainty extends Job<CertaintyReport> {
+  readonly branch: number;
+  readonly failure: Failure;
+  readonly keepActions: boolean;
+}
+
+const hunts = new WeakMap<Controller, Hunt>();
+
+export function huntOf(controller: Controller): Hunt {
+  const hunt = hunts.get(controller) ?? new Hunt(controller);
+  hunts.set(controller, hunt);
+  return hunt;
+}
+
+/** Sends `change` whenever there is something else to show. */
+export class Hunt extends EventTarget {
+  readonly controller: Controller;
+  mode: SearchMode = "break";
+  /** Whether the tab is to take the focus: the button that was pressed is elsewhere, or gone. */
+  wantsFocus = false;
+  choices = {
+    // Raft promises nothing if disks lose what was saved.
+    faults: Object.keys(FAULTS).filter((kind) => kind !== "disks") as FaultKind[],
+    faultsMax: 12,
+    futureS: 10,
+    searchS: 20,
+    futures: 100,
+    keepActions: false,
+    /** The question that the person puts together. */
+    draft: { conditions: [condition("replica")], join: "all" } as Question,
+  };
+  /** The last search of each mode, and after it its sequel. */
+  searches: Partial<Record<SearchMode, Search[]>> = {};
+  certainty: Certainty | undefined;
+
+  readonly #worker = new LabWorker();
+  #job: Job<unknown> | undefined;
+
+  constructor(controller: Controller) {
+    super();
+    this.controller = controller;
+    controller.observe({
+      stateChanged: (before, after) => {
+        if (before.run !== after.run) {
+          this.#abandon();
+          this.searches = {};
+          this.certainty = undefined;
+          this.#changed();
+        }
+      },
+    });
+  }
+
+  choose(change: Partial<Hunt["choices"]>): void {
+    this.choices = { ...this.choices, ...change };
+    this.#changed();
+  }
+
+  turnTo(mode: SearchMode, focus = true): void {
+    this.mode = mode;
+    this.wantsFocus = focus;
+    this.controller.showTab("search");
+    this.#changed();
+  }
+
+  /** From a button outside the tab: begins at once where it is plain what is meant. */
+  open(mode: SearchMode): void {
+    this.clear(mode);
+    const [latest] = mode === "certainty" ? (this.controller.run?.look(failuresIn) ?? []) : [];
+    if (latest) {
+      void this.weigh(latest);
+    } else if (mode === "break") {
+      void this.ask(undefined);
+    }
+  }
+
+  /** From a mode's result back to its form. */
+  clear(mode: SearchMode): void {
+    this.#abandon();
+    this.searches[mode] = [];
+    if (mode === "certainty") {
+      this.certainty = undefined;
+    }
+    this.turnTo(mode);
+  }
+
+  /** What was found so far is kept. */
+  stop(): void {
+    if (this.#job?.state === "running") {
+      this.#worker.stop();
+    }
+  }
+
+  /** Searches for a question's goal, or without one for any broken property. */
+  async ask(question: Question | undefined, from?: Origin): Promise<void> {
+    this.controller.pause();
+    const here = this.#here();
+    if (!here) {
+      return;
+    }
+    const origin = from ?? here;
+    const search = this.#plan(origin, question, this.choices.searchS);
+    const searches = [search];
+    this.turnTo(question ? "goal" : "break");
+    this.searches[this.mode] = searches;
+    await this.#search(search);
+    if (this.#job !== search || !search.report?.find) {
+      return;
+    }
+    // Whoever has gone on meanwhile is not pulled away: a button leads to the find.
+    if (this.isAt(here.branch, here.from)) {
+      this.show(search);
+    }
+    if (question?.sequel && search.state === "done") {
+      const sequel = this.#plan(origin, question.sequel, Math.min(SEQUEL_S, this.choices.searchS));
+      searches.push(sequel);
+      await this.#search(sequel);
+    }
+  }
+
+  /** Opens a find at its end, or at one of its steps. Its branch is made if it is not there. */
+  show(search: Search, step?: Moment): void {
+    const { controller } = this;
+    const { run } = controller;
+    const find = search.report?.find;
+    if (!run || !find) {
+      return;
+    }
+    try {
+      const { branches } = run.call("branches");
+      if (!search.grafted || !branches.some(({ id }) => id === search.grafted?.branch)) {
+        search.grafted = graft(run, search, find);
+      }
+      search.error = undefined;
+      this.goTo(search.grafted.branch, step ?? find.at);
+      if (!step) {
+        controller.inspect(undefined);
+        controller.showAs(search.grafted.isAlarm ? "spacetime" : "ring");
+      }
+    } catch (error) {
+      search.error = say(words.failed, { reason: errorText(error) });
+      this.goTo(search.origin.branch, search.origin.from);
+    }
+    this.#changed();
+  }
+
+  /** Finds out since when a failure was certain. It is on that branch, or else on the shown one. */
+  async weigh(failure: Failure, branch?: number): Promise<void> {
+    this.goTo(branch, failure.at);
+    const here = this.#here();
+    if (!here || here.branch !== (branch ?? here.branch)) {
+      return;
+    }
+    const { futures, keepActions } = this.choices;
+    const { at, outcome } = failure;
+    const order = { recording: here.recording, at, outcome, futures, keep_actions: keepActions };
+    this.certainty = { state: "running", branch: here.branch, failure, keepActions };
+    this.turnTo("certainty");
+    await this.#work(this.certainty, (tell) => this.#worker.run("certainty", order, tell));
+  }
+
+  goTo(branch: number | undefined, moment: Moment): void {
+    this.controller.closeFailure();
+    this.controller.time.seek({ branch, to: { moment } });
+  }
+
+  isAt(branch: number, { events }: Moment): boolean {
+    const branches = this.controller.run?.look((world) => world.branches());
+    return branches?.shown === branch && branches.now.events === events;
+  }
+
+  #here(): Origin | undefined {
+    return this.controller.run?.look((world) => {
+      const { shown, now } = world.branches();
+      return { branch: shown, from: now, recording: world.recording(), view: world.view() };
+    });
+  }
+
+  #plan(origin: Origin, question: Question | undefined, searchS: number): Search {
+    const { faults, faultsMax, futureS } = this.choices;
+    const order = {
+      recording: origin.recording,
+      from: origin.from,
+      ...(question && { goal: goalOf(question, origin.view) }),
+      faults: faults.filter((kind) => kind !== "membership" || !needsSameMembers(question)),
+      faults_max: faultsMax,
+      for_us: futureS * 1e6,
+      seed: freshSeed(),
+      ms_max: searchS * 1000,
+    };
+    return { state: "running", origin, question, order };
+  }
+
+  #search(search: Search): Promise<void> {
+    return this.#work(search, (tell) => this.#worker.run("search", search.order, tell));
+  }
+
+  async #work<Report>(
+    job: Job<Report>,
+    run: (tell: (report: Report) => void) => Promise<Report>,
+  ): Promise<void> {
+    this.stop();
+    this.#job = job;
+    this.#changed();
+    try {
+      job.report = await run((report) => {
+        job.report = report;
+        this.#changed();
+      });
+      job.state = "done";
+    } catch (error) {
+      job.state = "stopped";
+      if (!(error instanceof Error && error.name === "AbortError")) {
+        job.error = say(words.failed, { reason: errorText(error) });
+      }
+    }
+    this.#changed();
+  }
+
+  /** Stops, and what was found so far is not opened. */
+  #abandon(): void {
+    this.stop();
+    this.#job = undefined;
+  }
+
+  #changed(): void {
+    this.dispatchEvent(new Event("change"));
+  }
+}

@@ -1,0 +1,62 @@
+/** The tab “Search”: “Break it from here”, “Can this happen?” and “Since when was it certain?”. */
+import { html } from "lit";
+import words from "../../../../src/text/en/search.json" with { type: "json" };
+import type { SearchMode } from "../../core/controller.js";
+import { panel } from "../../ui/panel.css.js";
+import { shared } from "../../ui/shared.css.js";
+import { certaintyForm, certaintyResult, certaintyVerdict } from "./certainty.js";
+import { breakForm, faultChoices, goalForm } from "./forms.js";
+import { HuntPart } from "./hunt-part.js";
+import { titleOf } from "./questions.js";
+import { RaftChance } from "./raft-chance.js";
+import { searchResults, searchVerdict } from "./results.js";
+import { searchStyle } from "./search.css.js";
+
+export { huntOf } from "./hunt.js";
+
+// The timeline has kept a place for it.
+customElements.define("raft-chance", RaftChance);
+
+const MODES: Record<SearchMode, string> = words.modes;
+const FORMS = { break: breakForm, goal: goalForm, certainty: certaintyForm };
+
+export class RaftSearch extends HuntPart {
+  static override readonly draws = ["run", "frame"] as const;
+  static override styles = [shared, panel, searchStyle];
+
+  override render() {
+    const { hunt } = this;
+    const { mode } = hunt;
+    const searches = hunt.searches[mode] ?? [];
+    const [first, sequel] = searches;
+    const certainty = mode === "certainty" ? hunt.certainty : undefined;
+    const result = certainty
+      ? certaintyResult(hunt, certainty)
+      : first && searchResults(hunt, first, sequel);
+    const spoken = certainty
+      ? [certaintyVerdict(certainty)]
+      : searches.map((it) => `${titleOf(it.question)} ${searchVerdict(it)}`);
+    return html`<div class="modes" role="group" aria-label=${words.what_to_ask}>
+        ${(Object.keys(MODES) as SearchMode[]).map(
+          (it) =>
+            html`<button aria-pressed=${it === mode} @click=${() => hunt.turnTo(it, false)}>${MODES[it]}</button>`,
+        )}
+      </div>
+      <section tabindex="-1" aria-label=${MODES[mode]}>
+        ${result && html`<button class="back" @click=${() => hunt.clear(mode)}>${words.back}</button>`}
+        ${result ?? FORMS[mode](hunt)}
+        ${mode === "certainty" ? undefined : faultChoices(hunt)}
+      </section>
+      <div class="unseen" aria-live="polite">${spoken.map((text) => html`<p>${text}</p>`)}</div>`;
+  }
+
+  override updated(): void {
+    if (this.hunt.wantsFocus && this.isConnected) {
+      this.hunt.wantsFocus = false;
+      this.renderRoot.querySelector("section")?.focus({ preventScroll: true });
+      // As much of the tab as fits, and its top in any case.
+      this.scrollIntoView({ block: "nearest" });
+      this.renderRoot.querySelector(".modes")?.scrollIntoView({ block: "nearest" });
+    }
+  }
+}

@@ -1,0 +1,136 @@
+/** A search while it runs, and what came of it: the way to the find, or what was tried in vain. */
+import { html, nothing } from "lit";
+import inspector from "../../../../src/text/en/inspector.json" with { type: "json" };
+import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
+import words from "../../../../src/text/en/search.json" with { type: "json" };
+import type { Find, SearchReport } from "../../../pkg/workers.js";
+import { actionText } from "../../text/actions.js";
+import { duration, seconds } from "../../text/names.js";
+import { count, counted, say } from "../../text/say.js";
+import { FAULTS, type Hunt, type Job, type Search } from "./hunt.js";
+import { conditionText, needsSameMembers, propertyName, titleOf } from "./questions.js";
+
+const WHY = [{ label: inspector.why, question: { moment: {} } }];
+
+/** All answers come first, since a sequel corrects what the first answer suggests. */
+export function searchResults(hunt: Hunt, first: Search, sequel: Search | undefined) {
+  const last = sequel ?? first;
+  return html`${answer(first)} ${sequel && answer(sequel)}
+    ${last.state === "running" ? html`<progress aria-hidden="true" max=${last.order.ms_max} value=${last.report?.ms ?? 0}></progress>` : details(hunt, first)}
+    ${sequel && details(hunt, sequel, html`<h3>${titleOf(sequel.question)}</h3>`)}
+    ${jobControls(hunt, last, () => hunt.ask(first.question, first.origin))}`;
+}
+
+/** The counters, and one button for Stop and for again, which so keeps the focus. */
+export function jobControls(
+  hunt: Hunt,
+  { state, report }: Job<Pick<SearchReport, "worlds" | "events" | "ms">>,
+  again: () => void,
+) {
+  const { worlds = 0, events = 0, ms = 0 } = report ?? {};
+  const rate = (total: number) => count(Math.round((total * 1000) / Math.max(ms, 1)));
+  const counters = say(words.counters, {
+    worlds: counted(words.worlds, worlds),
+    time: (ms / 1000).toFixed(1),
+    worlds_s: rate(worlds),
+    events_s: rate(events),
+  });
+  const runs = state === "running";
+  return html`<div class="buttons">
+      <button @click=${runs ? () => hunt.stop() : again}>${runs ? words.stop : words.again}</button>
+    </div>
+    <p class="counters muted">${counters}</p>`;
+}
+
+/** The answer so far. It has no number that changes while the search runs: it is read aloud. */
+export function searchVerdict({ state, report, error, grafted, origin }: Search): string {
+  if (error !== undefined) {
+    return error;
+  }
+  if (state === "running") {
+    return report?.shrinking ? words.shrinking : words.searching;
+  }
+  if (report?.find) {
+    return `${words.yes} ${grafted?.text ?? ""}`;
+  }
+  if (origin.view.violation) {
+    return words.no_future;
+  }
+  return report?.worlds ? counted(words.not_found, report.worlds) : words.stopped_early;
+}
+
+function answer(search: Search) {
+  return html`<h2>${titleOf(search.question)}</h2>
+    <p class=${search.grafted?.isAlarm || search.error ? "verdict alarm" : "verdict"}>${searchVerdict(search)}</p>`;
+}
+
+function details(hunt: Hunt, search: Search, title?: unknown) {
+  const { state, report } = search;
+  if (state === "running" || !report || (search.origin.view.violation && !report.find)) {
+    return nothing;
+  }
+  return html`${title} ${report.find ? found(hunt, search, report.find) : inVain(hunt, search, report)}`;
+}
+
+function found(hunt: Hunt, search: Search, find: Find) {
+  const { controller } = hunt;
+  const { sharing } = controller;
+  const { grafted } = search;
+  const weigh = () => {
+    // The branch may have been deleted since.
+    hunt.show(search);
+    return search.grafted && hunt.weigh(search.grafted.failure, search.grafted.branch);
+  };
+  const copy = () => sharing.copy(`${sharing.base}#${grafted?.fragment}`);
+  return html`${steps(hunt, search, find)}
+    <div class="buttons">
+      <button @click=${() => hunt.show(search)}>${words.show}</button>
+      ${grafted?.fragment && html`<button @click=${copy}>${words.copy_link}</button>`}
+      <button title=${lab.since_when_certain} @click=${weigh}>${lab.since_when}</button>
+    </div>
+    ${grafted?.isAlarm && hunt.isAt(grafted.branch, find.at) ? html`<raft-why .controller=${controller} .questions=${WHY}></raft-why>` : nothing}`;
+}
+
+function steps(hunt: Hunt, search: Search, { interventions, at, actions_before: before }: Find) {
+  const { length } = interventions;
+  if (length === 0) {
+    return html`<p>${at.events <= search.origin.from.events ? words.holds_already : words.by_itself}</p>`;
+  }
+  return html`<h3>${counted(words.steps, length)} ${before > length ? say(words.shrunk, { before }) : nothing}</h3>
+    <ol class="lines steps">
+      ${interventions.map(
+        ({ after_events, at_us, action }) => html`<li>
+          <button @click=${() => hunt.show(search, { events: after_events + 1, at_us })}>
+            <span>${seconds(at_us)}</span> ${actionText(action)}
+          </button>
+        </li>`,
+      )}
+    </ol>`;
+}
+
+function inVain({ controller }: Hunt, { origin, order, question }: Search, report: SearchReport) {
+  const isFlawed = origin.view.flaws.length > 0;
+  const parts =
+    question?.join === "all" && question.conditions.length > 1 ? question.conditions : [];
+  return html`<ul class="facts">
+      ${parts.map((it, at) => html`<li>${say(words.part_held, { part: conditionText(it), worlds: counted(words.worlds, report.parts[at] ?? 0) })}</li>`)}
+      ${report.stopped.map(({ property, times: worlds }) => html`<li>${say(words.broke_first, { property: propertyName(property), worlds: counted(words.worlds, worlds) })}</li>`)}
+    </ul>
+    <p>${words.no_proof} ${isFlawed ? words.flawed : words.correct}</p>
+    <div class="buttons" ?hidden=${isFlawed}>
+      <button @click=${() => controller.showTab("flaws")}>${lab.flaws}</button>
+    </div>
+    <details>
+      <summary>${words.what_was_tried}</summary>
+      <p>
+        ${say(words.tried_from, { length: duration(order.for_us), time: seconds(origin.from.at_us), faults: order.faults_max })}
+        ${needsSameMembers(question) ? words.same_members : nothing}
+      </p>
+      <table ?hidden=${report.tried.length === 0}>
+        <tr><th>${words.fault}</th><th>${words.times}</th></tr>
+        ${report.tried.map(({ kind, times }) => html`<tr><td>${FAULTS[kind]}</td><td>${count(times)}</td></tr>`)}
+      </table>
+      <h3 ?hidden=${report.never.length === 0}>${words.never}</h3>
+      <ul class="facts">${report.never.map((text) => html`<li>${text}</li>`)}</ul>
+    </details>`;
+}
