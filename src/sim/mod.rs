@@ -88,10 +88,8 @@
 //! | the past, in a [`Timeline`] | 640 copies and 128 MiB of them, 32 MiB of what was done from outside, 256 branches, 8 MiB of what is known of them |
 //!
 //! With the default settings a world of five replicas and its past take less than 256 MiB, for
-//! ever. Busy for ten million events they took 102 MiB natively and 77 MiB in Chromium; with
-//! no quorum 203 MiB, with replicas that never take in what they are sent 77 MiB, with
-//! elections all the time 109 MiB (five million each). `tests/memory` and `tests/wasm` measure
-//! that.
+//! ever. That also holds without a quorum, with replicas that never take in what they are sent, and
+//! with elections all the time. `tests/memory` and `tests/wasm` measure it.
 //!
 //! Reaching a bound is reported: a snapshot, a message that is lost in a crowd, and a
 //! follower for which the log is kept no longer are [notices](notice::TraceEvent); what no

@@ -58,9 +58,9 @@ fn a_campaign_of_a_few_worlds_has_not_tested_enough() {
     );
 }
 
-/// Worlds in which a campaign of a million once found no leader in time: the center of a star
-/// walked through a log that it had already; and a clock had stood still so often that the
-/// stalls outlasted the adversary's patience.
+/// Two rare worlds in which a leader is hard to get in time: the center of a star must not walk
+/// through a log that it has already, and a clock's many stalls must not outlast the adversary's
+/// patience.
 #[test]
 fn seeds_that_failed_once_hold() {
     for seed in ["7200125268", "8100495703"] {

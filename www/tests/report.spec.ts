@@ -10,7 +10,7 @@ import { longRun } from "./long-run.mjs";
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
 const VIEWER = read("../../src/cli/judge/viewer.html");
-/** As the judge once saved it: it has to open for good. */
+/** A saved run, which every later version has to open. */
 const SAVED: Run & { failure: Failure } = JSON.parse(
   read("../../tests/promises/judged/old-answer.json"),
 );
