@@ -21,11 +21,6 @@ const NOT_RUN: &[&str] = &[
     "git ",
     "node ",
     "npx ",
-    // The README's book: `tests/embeds` makes one.
-    "cd my-book",
-    "cp target/shipped/",
-    "mdbook ",
-    "printf ",
 ];
 
 /// What would take minutes, and what is run in its place.

@@ -197,7 +197,7 @@ timeline. The second click, if you need one, is on the question itself, above th
 moment, or drag the timeline there. Below the answer, “What led here” shows the event that caused it, and the
 causes of that event. The words in bold answer the question.
 
-`tests/why` makes this table, and `www/tests/questions.spec.ts` makes each of the clicks.
+<!-- `tests/why` makes this table, and `www/tests/questions.spec.ts` makes each of the clicks. -->
 
 ";
 

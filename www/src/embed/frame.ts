@@ -1,7 +1,7 @@
 /**
  * `embed.html`: an element in an iframe. The query has its attributes, the fragment is a link. With
  * `origin=` in the query, the page of that origin, and no other, can ask by messages what it could
- * ask of the element itself, and is told its events. `docs/src/embedding.md` has the protocol.
+ * ask of the element itself, and is told its events. `docs/src/element.md` has the protocol.
  */
 import type { RaftCluster } from "../element/raft-cluster.js";
 

@@ -35,6 +35,8 @@ const MADE: &[&str] = &["www/dist", "www/pkg", "www/node_modules"];
 /// What the site has around the manual, as a page of that names it.
 const SITE: &[&str] = &[
     "../#laboratory",
+    "../#learn",
+    "../#own",
     "../?scenario=first-election",
     "../raftarium.js",
 ];
