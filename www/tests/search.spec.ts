@@ -101,6 +101,13 @@ test("on a phone a question is put together, and its search is stopped", async (
   await expect(search.getByText(/^x = 1 was acknowledged: in [1-9]/)).toBeVisible();
   await expect.poll(() => page.workers().length).toBe(0);
   expect(await branches(cluster)).toBe(1);
+
+  // The first half alone can happen, and the way there is a client's request.
+  await button(search, "Back").click();
+  await search.getByText("Put your own question together").click();
+  await button(search, "Remove condition 2").click();
+  await button(search, "Search from here").click();
+  await expect(search.locator(".steps")).toContainText("x = 1");
 });
 
 test("an election is lost from the moment when its candidate stands alone", async ({ page }) => {

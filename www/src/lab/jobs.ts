@@ -11,6 +11,11 @@ import type { Reports } from "./follow.js";
 
 let followers: Followers | undefined;
 
+/** The actions of a find come with `null` where their types, and the page's texts, expect `undefined`. */
+function withoutNulls(report: SearchReport): SearchReport {
+  return JSON.parse(JSON.stringify(report, (_, value) => value ?? undefined));
+}
+
 export const JOBS = {
   compare,
   comparedRuns,
@@ -24,6 +29,6 @@ export const JOBS = {
   search: (
     { ms_max, ...order }: SearchOrder & { ms_max: number },
     tell: (report: SearchReport) => void,
-  ) => search(order, ms_max, tell),
+  ) => withoutNulls(search(order, ms_max, (report: SearchReport) => tell(withoutNulls(report)))),
   certainty,
 };
