@@ -241,6 +241,12 @@ fn roles(run: &Run) -> Vec<(u64, usize, String)> {
 }
 
 #[test]
+fn a_leader_wins_the_term_in_the_head_of_its_line() {
+    let log = "000100 LEAD S0 T4 has the votes for term(5), converting to Leader";
+    assert_eq!(leaders(&read(Form::Lines, log)), [("S0", 4, 10)]);
+}
+
+#[test]
 fn a_leader_does_not_get_the_term_that_deposes_it() {
     let log = "000100 INFO S1 has term 3
 000110 LOG2 S2 received AppendEntries from S1 in term 3

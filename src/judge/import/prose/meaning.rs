@@ -99,9 +99,12 @@ impl Meaning {
     /// `from` is the place of the first word behind the speaker's name.
     pub(super) fn of(words: &Words, own: Option<u64>, from: usize) -> Self {
         let line = Line { words, own, from };
+        let becomes = line.becomes();
+        // Winning does not change the term, so the term in the line's head is the one that was won.
+        let won = (becomes == Some(Role::Leader)).then(|| line.term(from + 1));
         Self {
-            term: line.term(),
-            becomes: line.becomes(),
+            term: won.flatten().or_else(|| line.term(words.all.len())),
+            becomes,
             is: line.is(),
             vote: line.vote(),
             talk: line.talk(),
@@ -151,10 +154,10 @@ impl Line<'_> {
         }
     }
 
-    /// The highest term that it names: a server takes any higher one that it hears of (§5.1).
-    fn term(&self) -> Option<u64> {
+    /// The highest term that it names before a place: a server takes any higher one that it hears of (§5.1).
+    fn term(&self, end: usize) -> Option<u64> {
         let words = self.words;
-        let terms = (0..words.all.len())
+        let terms = (0..end)
             .filter(|&at| words.at(at) == W::Term)
             .filter_map(|at| {
                 let is_own = match words.before(at, 1) {
