@@ -5,6 +5,7 @@ mod command;
 mod lines;
 mod maelstrom;
 mod porcupine;
+mod together;
 mod traces;
 
 use std::path::{Path, PathBuf};
@@ -176,6 +177,7 @@ fn damaged_files_give_a_sound_run_or_an_error() {
     ];
     let mut samples = texts.map(|it| vec![file("some", it)]).to_vec();
     samples.extend([maelstrom::store(&[]), maelstrom::store(&["net-journal"])]);
+    samples.push(together::files());
     for sample in samples {
         for round in 0..150 {
             let mut files = sample.clone();

@@ -6,15 +6,15 @@ use serde_json::{Value, json};
 
 use super::{failure, leaders, read};
 
-fn page(data: &Value) -> String {
+pub(super) fn page(data: &Value) -> String {
     format!("<!doctype html>\n<script>\nconst data = {data}\n\nrender(data)\n</script>")
 }
 
-fn ns(ms: u64) -> u64 {
+pub(super) fn ns(ms: u64) -> u64 {
     (1_740_000_000_000 + ms) * 1_000_000
 }
 
-fn annotated(time: fn(u64) -> u64) -> String {
+pub(super) fn annotated(time: fn(u64) -> u64) -> String {
     let all = [
         ("$ Test Info", 0, 0, "TestBackup3B (5 servers)", ""),
         ("$ Checker", 1, 500, "leader in term 1 = 2", "#C8E6C9"),

@@ -64,6 +64,12 @@ impl Draft {
         }
     }
 
+    pub(super) fn also_read(&mut self, file: &Text) {
+        self.files.insert(file.name.clone());
+        let names: Vec<&str> = self.files.iter().map(String::as_str).collect();
+        self.run.source = text::title(&names);
+    }
+
     pub(super) fn node(&mut self, name: &str) -> usize {
         self.lane(false, name)
     }

@@ -36,9 +36,14 @@ impl<'a> Text<'a> {
         }
     }
 
+    /// Its name without folder.
+    pub(super) fn file_name(&self) -> &str {
+        self.name.rsplit('/').next().unwrap_or_default()
+    }
+
     /// Its name without folder and extension.
     pub(super) fn stem(&self) -> &str {
-        let name = self.name.rsplit('/').next().unwrap_or_default();
+        let name = self.file_name();
         name.rsplit_once('.').map_or(name, |(stem, _)| stem)
     }
 

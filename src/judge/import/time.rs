@@ -7,7 +7,9 @@ pub(super) const SECOND_US: u64 = 1_000_000;
 pub(super) const STEP_US: u64 = 1000;
 /// No time is later, so that sums of a few can't overflow. It is in the year 2255.
 pub(super) const LAST_US: u64 = 1 << 53;
-const DAY_US: u64 = 86_400 * SECOND_US;
+pub(super) const DAY_US: u64 = 86_400 * SECOND_US;
+/// Time zones differ by quarters of an hour.
+pub(super) const ZONE_US: u64 = 900 * SECOND_US;
 
 /// The time of day near the start of a line, with the date if one stands before it, and the rest of the line.
 pub(super) fn wall(line: &str) -> Option<(u64, &str)> {
@@ -147,6 +149,11 @@ impl Scale {
             *us = now;
         }
         Self(known)
+    }
+
+    /// The places whose time is known, with that time, in order.
+    pub(super) fn known(&self) -> &[(u64, u64)] {
+        &self.0
     }
 
     pub(super) fn at_us(&self, place: u64) -> u64 {

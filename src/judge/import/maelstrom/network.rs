@@ -10,7 +10,7 @@ use crate::judge::import::fields::Fields;
 use crate::judge::import::post::{Address, End, Post, Troubles};
 use crate::judge::import::prose::{self, Kind, Said};
 use crate::judge::import::text::Text;
-use crate::judge::import::time::{self, LAST_US, SECOND_US, Scale};
+use crate::judge::import::time::{self, LAST_US, SECOND_US, Scale, ZONE_US};
 use crate::judge::run::{FaultKind, Lost, Message, Role};
 
 /// What Maelstrom itself wrote down of the messages.
@@ -182,8 +182,6 @@ impl<'a> Network<'a> {
 
     /// The time of each line, from the places whose time is `known`, or else from the lines' own stamps.
     fn times(&self, draft: &mut Draft, log: &NodeLog, mut known: Vec<(u64, u64)>) -> Vec<u64> {
-        /// Time zones differ by quarters of an hour.
-        const ZONE_US: u64 = 900 * SECOND_US;
         let count = log.lines.len() as u64;
         if let Some(mut times) = log.stamps() {
             let is_coarse = time::spread(&mut times);

@@ -4,20 +4,23 @@ use std::collections::BTreeMap;
 
 use super::{Item, Times};
 use crate::judge::import::draft::Draft;
-use crate::judge::import::prose::{self, SERVERS_MAX, Said};
+use crate::judge::import::prose::{self, Said};
 use crate::judge::import::text::{number, short, start};
 use crate::judge::run::FaultKind;
 
 /// The tester marks a check that failed by this colour alone.
 const FAILED: &str = "#FFCDD2";
 
-pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
-    let texts: Vec<String> = annotations.iter().map(text).collect();
+/// Adds lines, faults and the tester's verdict. Returns what is said of the servers.
+pub(super) fn read<'a>(draft: &mut Draft, annotations: &'a [Item], times: &Times) -> Vec<Said<'a>> {
+    if times.is_estimated {
+        draft.note("The page has the times of operations, but only the order of annotations. Their times are estimates.");
+    }
     let mut said = Vec::new();
     let mut faults = Faults::default();
     let mut takers = Vec::new();
-    let mut test = "The test";
-    for (item, text) in annotations.iter().zip(&texts) {
+    for item in annotations {
+        let text = &item.text;
         let (from_us, until_us) = times.span(item);
         if item.tag().is_empty() {
             let client = draft.client(&item.client());
@@ -35,12 +38,6 @@ pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
         } else if item.tag().starts_with('$') {
             // A check has its result when it ends.
             draft.line(None, until_us, text);
-            if let Some((name, servers)) = title(&item.description) {
-                test = name;
-                for server in 0..servers.min(SERVERS_MAX) {
-                    prose::lane(draft, server);
-                }
-            }
             if let Some(node) = taker(text).map(|it| prose::lane(draft, it)) {
                 // The tester offers each command to all servers. Who has taken none since this one's last no longer leads.
                 let passed = takers
@@ -67,29 +64,56 @@ pub(super) fn read(draft: &mut Draft, annotations: &[Item], times: &Times) {
             said.extend(speaker.map(|(node, name)| Said::by(node, &name, from_us, text)));
         }
     }
-    said.sort_by_key(|it| it.at_us);
-    prose::roles_and_messages(draft, &said, false);
-    if draft.run.messages.is_empty() {
-        draft.note("The page tells of no messages, so it can't tell which were lost. None crossed a partition, or reached a crashed server.");
-    }
-    report(draft, annotations, times, test);
+    report(draft, annotations, |at| times.at_us(at));
+    said
 }
 
-fn report(draft: &mut Draft, annotations: &[Item], times: &Times, test: &str) {
+/// Adds only lines and the tester's verdict. `time` is asked in the page's order, with the page's own time, and with
+/// the leader and term that the tester found then.
+pub(super) fn read_as_text(
+    draft: &mut Draft,
+    annotations: &[Item],
+    mut time: impl FnMut(i64, Option<(usize, u64)>) -> u64,
+) {
+    let mut events = Vec::new();
+    for item in annotations {
+        let end = item.end.max(item.start);
+        match item.tag() {
+            "$ Failure" => events.extend([(item.start, "begins: ", item), (end, "ends: ", item)]),
+            tag if tag.starts_with('$') => events.push((end, "", item)),
+            _ => events.push((item.start, "", item)),
+        }
+    }
+    events.sort_by_key(|it| it.0);
+    for (at, verb, item) in events {
+        let leader =
+            leaders(draft, &item.text).and_then(|(term, nodes)| Some((*nodes.first()?, term?)));
+        let lane = prose::server_in(item.tag()).map(|it| prose::lane(draft, it));
+        let tag = item.tag().trim_start_matches("$ ");
+        draft.line(
+            lane,
+            time(at, leader),
+            &format!("(page, {tag}) {verb}{}", item.text),
+        );
+    }
+    report(draft, annotations, |at| time(at, None));
+}
+
+fn report(draft: &mut Draft, annotations: &[Item], mut time: impl FnMut(i64) -> u64) {
+    let test = title(annotations).map_or("The test", |it| it.0);
     let testers = || annotations.iter().filter(|it| it.tag().starts_with('$'));
     let title = format!("{test} failed");
-    let failed = testers().filter(|it| it.background_color.eq_ignore_ascii_case(FAILED));
-    if let Some(check) = failed.min_by_key(|it| it.end) {
+    if let Some(check) = failed_check(annotations) {
         draft.report(
-            times.span(check).1,
+            time(check.end.max(check.start)),
             &title,
-            &format!("The tester says: {}", text(check)),
+            &format!("The tester says: {}", check.text),
         );
     } else if let Some(end) =
         testers().find(|it| it.description == "test failed" && draft.reported.is_none())
     {
         draft.report(
-            times.span(end).0,
+            time(end.start),
             &title,
             "The page does not say why the test failed; the output of `go test` does",
         );
@@ -98,7 +122,13 @@ fn report(draft: &mut Draft, annotations: &[Item], times: &Times, test: &str) {
     }
 }
 
-fn text(item: &Item) -> String {
+pub(super) fn failed_check(annotations: &[Item]) -> Option<&Item> {
+    let testers = annotations.iter().filter(|it| it.tag().starts_with('$'));
+    let failed = testers.filter(|it| it.background_color.eq_ignore_ascii_case(FAILED));
+    failed.min_by_key(|it| it.end)
+}
+
+pub(super) fn text(item: &Item) -> String {
     let Item {
         description,
         details,
@@ -114,9 +144,18 @@ fn text(item: &Item) -> String {
 }
 
 /// `TestBackup3B (5 servers)`.
-fn title(text: &str) -> Option<(&str, u64)> {
-    let (name, servers) = text.strip_suffix(" servers)")?.rsplit_once(" (")?;
-    Some((name, servers.parse().ok()?))
+pub(super) fn title(annotations: &[Item]) -> Option<(&str, u64)> {
+    annotations
+        .iter()
+        .rev()
+        .filter(|it| it.tag().starts_with('$'))
+        .find_map(|it| {
+            let (name, servers) = it
+                .description
+                .strip_suffix(" servers)")?
+                .rsplit_once(" (")?;
+            Some((name, servers.parse().ok()?))
+        })
 }
 
 /// `submitted command 77 to server 2`. The tests of Figure 8 tell of leaders in no other way.

@@ -3,14 +3,16 @@
 
 mod annotations;
 mod operations;
+mod together;
 
 use std::collections::BTreeSet;
 
 use serde::Deserialize;
 
 use super::draft::Draft;
+use super::prose::{self, Output, SERVERS_MAX};
 use super::text::{Text, start};
-use super::time::{STEP_US, Scale};
+use super::time::{LAST_US, STEP_US, Scale};
 use super::{Form, Reading};
 use crate::judge::run::Clock;
 
@@ -66,6 +68,9 @@ struct Item {
     details: String,
     #[serde(alias = "backgroundColor")]
     background_color: String,
+    /// Description and details of an annotation in one.
+    #[serde(skip)]
+    text: String,
 }
 
 impl Item {
@@ -79,9 +84,19 @@ impl Item {
 }
 
 pub(super) fn read(texts: &[Text]) -> Reading {
-    let Some((text, data)) = texts.iter().find_map(|it| Some((it, data(&it.body)?))) else {
+    let pages: Vec<_> = texts
+        .iter()
+        .filter_map(|it| Some((it, data(&it.body)?)))
+        .collect();
+    let Some(first) = pages.first() else {
         return Ok(None);
     };
+    let lines = texts.iter().flat_map(|it| it.body.lines());
+    let named: BTreeSet<&str> = lines.filter_map(prose::page_named).collect();
+    let &(text, data) = pages
+        .iter()
+        .find(|it| named.contains(it.0.file_name()))
+        .unwrap_or(first);
     let mut json = serde_json::Deserializer::from_str(data);
     // Before there were annotations, the data was the list of partitions.
     let page = if data.starts_with('[') {
@@ -104,6 +119,9 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     // When the tester ends a fault and there is none, it leaves an empty one that began in 1970.
     annotations.retain(|it| !it.description.is_empty() || !it.details.is_empty());
     annotations.sort_by_key(|it| it.start);
+    for item in &mut annotations {
+        item.text = annotations::text(item);
+    }
     let items: Vec<&Item> = partitions
         .iter()
         .flat_map(|it| it.history.iter().flatten())
@@ -113,11 +131,52 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         return Err(text.fault("this page of Porcupine has no operations and no annotations"));
     }
     let mut draft = Draft::new(Form::Porcupine, [text]);
-    let times = Times::of(&mut draft, &items);
-    let has_passed = annotations.iter().any(|it| it.description == "test passed");
-    operations::read(&mut draft, &partitions, &times, has_passed);
-    annotations::read(&mut draft, &annotations, &times);
+    let times = Times::of(&items);
+    let (title, servers) = annotations::title(&annotations).unzip();
+    for server in 0..servers.unwrap_or(0).min(SERVERS_MAX) {
+        prose::lane(&mut draft, server);
+    }
+    let output = Output::read(&mut draft, texts, text, title);
+    let mut content = Content {
+        partitions,
+        annotations,
+        times,
+    };
+    match output {
+        Some(output) => together::read(&mut draft, &mut content, output),
+        None => content.read(&mut draft),
+    }
+    if draft.run.messages.is_empty() {
+        draft.note("The page tells of no messages, so it can't tell which were lost. None crossed a partition, or reached a crashed server. The output of `go test` adds them, if it has lines such as “S0 -> S1 AppendEntries”.");
+    }
     Ok(Some(draft))
+}
+
+/// A page that is ready to be read.
+struct Content {
+    partitions: Vec<Partition>,
+    annotations: Vec<Item>,
+    times: Times,
+}
+
+impl Content {
+    fn read(&self, draft: &mut Draft) {
+        draft.run.clock = self
+            .times
+            .known_span()
+            .map_or(Clock::Order, |_| Clock::Real);
+        self.read_operations(draft);
+        let said = annotations::read(draft, &self.annotations, &self.times);
+        prose::roles_and_messages(draft, said, false);
+    }
+
+    fn read_operations(&self, draft: &mut Draft) {
+        let has_passed = self
+            .annotations
+            .iter()
+            .any(|it| it.description == "test passed");
+        operations::read(draft, &self.partitions, &self.times, has_passed);
+    }
 }
 
 /// The text from the data on. The file may be the data alone.
@@ -144,10 +203,13 @@ fn data(text: &str) -> Option<&str> {
 struct Times {
     written: Vec<i64>,
     scale: Scale,
+    is_estimated: bool,
+    /// Moves the page to the clock of its test's output.
+    shift_us: i64,
 }
 
 impl Times {
-    fn of(draft: &mut Draft, items: &[&Item]) -> Self {
+    fn of(items: &[&Item]) -> Self {
         let ends = || {
             items.iter().flat_map(|it| {
                 [
@@ -179,24 +241,57 @@ impl Times {
         // No test is that quick: these are ranks.
         if span_us < STEP_US.max(known.len() as u64) {
             known.clear();
-            draft.run.clock = Clock::Order;
-        } else if is_estimated {
-            draft.note("The page has the times of operations, but only the order of annotations. Their times are estimates.");
         }
         let rank = |at: i64| written.partition_point(|&it| it < at) as u64;
         let known = known
             .iter()
             .map(|&(at, ns)| (rank(at), ns.abs_diff(first.min(0)) / 1000));
         let scale = Scale::new(known.collect());
-        Self { written, scale }
+        Self {
+            written,
+            is_estimated: is_estimated && !scale.known().is_empty(),
+            scale,
+            shift_us: 0,
+        }
+    }
+
+    fn shifted(&self, us: u64) -> u64 {
+        us.saturating_add_signed(self.shift_us).min(LAST_US)
+    }
+
+    fn at_us(&self, written: i64) -> u64 {
+        let rank = self.written.partition_point(|&it| it < written);
+        self.shifted(self.scale.at_us(rank as u64))
     }
 
     /// When an item begins and ends.
     fn span(&self, item: &Item) -> (u64, u64) {
-        let at_us = |at: i64| {
-            self.scale
-                .at_us(self.written.partition_point(|&it| it < at) as u64)
-        };
-        (at_us(item.start), at_us(item.end.max(item.start)))
+        (self.at_us(item.start), self.at_us(item.end.max(item.start)))
+    }
+
+    fn whole_span(&self) -> (u64, u64) {
+        (
+            self.at_us(self.written[0]),
+            self.at_us(self.written[self.written.len() - 1]),
+        )
+    }
+
+    /// The first and the last time that is no estimate. `None` if the page has only an order.
+    fn known_span(&self) -> Option<(u64, u64)> {
+        let known = self.scale.known();
+        Some((
+            self.shifted(known.first()?.1),
+            self.shifted(known.last()?.1),
+        ))
+    }
+
+    /// Narrows a span to the first and the last time in it that is no estimate.
+    fn sure_part(&self, (from_us, until_us): (u64, u64)) -> (u64, u64) {
+        let known = self.scale.known();
+        let known = &known[known.partition_point(|it| self.shifted(it.1) < from_us)..];
+        match known[..known.partition_point(|it| self.shifted(it.1) <= until_us)] {
+            [first, .., last] => (self.shifted(first.1), self.shifted(last.1)),
+            _ => (from_us, from_us),
+        }
     }
 }

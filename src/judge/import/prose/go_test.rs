@@ -9,6 +9,8 @@ pub(super) struct Test<'a> {
     pub(super) lines: Vec<&'a str>,
     pub(super) name: Option<&'a str>,
     pub(super) took_us: Option<u64>,
+    /// The name of the page that it wrote.
+    pub(super) page: Option<&'a str>,
     pub(super) has_passed: bool,
     /// The place of the first line that says that it failed.
     pub(super) failed_at: Option<usize>,
@@ -48,6 +50,8 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
                 .and_then(time::epoch)
                 .map(|it| it.0);
             test.failed_at.get_or_insert(place);
+        } else if let Some(page) = page_named(plain) {
+            test.page = Some(page);
         } else if let Some(reason) = fatal(plain).filter(|_| !is_fatal) {
             (test.reason, is_fatal) = (Some((place, reason)), true);
             test.failed_at.get_or_insert(place);
@@ -70,6 +74,15 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
     }
     tests.push(test);
     tests
+}
+
+/// The file's name in `info: wrote history visualization to /tmp/porcupine-1.html`.
+pub(in crate::judge::import) fn page_named(line: &str) -> Option<&str> {
+    let (_, path) = line
+        .trim()
+        .strip_prefix("info: wrote ")?
+        .split_once("visualization to ")?;
+    path.rsplit(['/', '\\']).next()
 }
 
 /// Whether the tester wrote this line, whatever server it names.

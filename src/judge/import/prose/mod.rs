@@ -1,6 +1,7 @@
 //! Log lines in their author's own words. Most students of MIT 6.824 begin theirs alike (`008258 VOTE S3 …`),
 //! and no two go on alike. So a line is read by its words, and all lines stay as text beside what is made of them.
 
+mod beside;
 mod calls;
 mod go_test;
 mod head;
@@ -12,11 +13,13 @@ use std::collections::BTreeMap;
 
 use super::draft::Draft;
 use super::text::Text;
-use super::time::{SECOND_US, past_wall};
+use super::time::{LAST_US, SECOND_US, past_wall};
 use super::{Form, Reading};
 use crate::judge::run::{Clock, FaultKind, Role};
+pub(super) use beside::Output;
 use calls::Calls;
 use go_test::Test;
+pub(super) use go_test::page_named;
 use meaning::Meaning;
 pub(super) use meaning::{Kind, request_kind};
 use roles::Roles;
@@ -114,10 +117,11 @@ pub(super) fn roles(draft: &mut Draft, said: &[Said]) {
     }
 }
 
-/// The same, and the messages that they tell of.
-pub(super) fn roles_and_messages(draft: &mut Draft, said: &[Said], is_later_test: bool) {
-    let (mut roles, mut calls) = (Roles::new(draft, said, is_later_test), Calls::default());
-    for it in said {
+/// Gives the servers the roles and the messages that they tell of.
+pub(super) fn roles_and_messages(draft: &mut Draft, mut said: Vec<Said>, is_later_test: bool) {
+    said.sort_by_key(|it| it.at_us);
+    let (mut roles, mut calls) = (Roles::new(draft, &said, is_later_test), Calls::default());
+    for it in &said {
         roles.take(draft, it);
         calls.take(draft, &mut roles, it);
     }
@@ -143,10 +147,10 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     let is_later_test = logs[0].tests > 1;
     let mut said = Vec::new();
     for log in logs {
+        log.tell_which(&mut draft);
         log.tell(&mut draft, &mut said);
     }
-    said.sort_by_key(|it| it.at_us);
-    roles_and_messages(&mut draft, &said, is_later_test);
+    roles_and_messages(&mut draft, said, is_later_test);
     if draft.run.messages.is_empty() {
         draft.note("No line tells of a message, so nothing tells which were lost. A line such as “S0 -> S1 AppendEntries” would.");
     }
@@ -176,6 +180,15 @@ impl<'a> Log<'a> {
                 .or_else(|| all.iter().rposition(|it| it.lines.len() > 5))
                 .unwrap_or(tests - 1),
         );
+        Self::of_test(file, test, tests, is_one_of_many)
+    }
+
+    fn of_test(
+        file: &'a Text<'a>,
+        test: Test<'a>,
+        tests: usize,
+        is_one_of_many: bool,
+    ) -> Option<Self> {
         // How this log names its servers shows in any few hundred lines.
         let sample = test.lines.iter().step_by(test.lines.len() / 500 + 1);
         let sample: Vec<Words> = sample.map(|it| Words::of(head::split(it).1)).collect();
@@ -239,7 +252,8 @@ impl<'a> Log<'a> {
                 .is_some_and(|first| servers.all(|it| it == first))
     }
 
-    fn tell(self, draft: &mut Draft, said: &mut Vec<Said<'a>>) {
+    /// Returns the earliest and the latest time of its lines.
+    fn tell(self, draft: &mut Draft, said: &mut Vec<Said<'a>>) -> (u64, u64) {
         let times = head::times(draft, &self.heads, self.test.took_us);
         self.tell_end(draft, &times);
         self.tell_faults(draft, &times, said);
@@ -261,9 +275,12 @@ impl<'a> Log<'a> {
         if lanes.is_empty() {
             draft.note("No line names its server. Begin each with the time and the server: “001234 VOTE S1 …”.");
         }
+        times
+            .iter()
+            .fold((LAST_US, 0), |span, &us| (us.min(span.0), us.max(span.1)))
     }
 
-    fn tell_end(&self, draft: &mut Draft, times: &[u64]) {
+    fn tell_which(&self, draft: &mut Draft) {
         let name = self.test.name.unwrap_or("The test");
         if self.tests > 1 {
             let which = if self.test.failed_at.is_some() {
@@ -276,6 +293,10 @@ impl<'a> Log<'a> {
                 self.tests
             ));
         }
+    }
+
+    fn tell_end(&self, draft: &mut Draft, times: &[u64]) {
+        let name = self.test.name.unwrap_or("The test");
         let Some(failed_at) = self.test.failed_at else {
             if self.test.has_passed {
                 draft.note("The tester says that the test passed.");

@@ -1,0 +1,164 @@
+//! A page and the output of its test as one run. The page has operations and faults, the output has leaders and
+//! messages, and each has a clock of its own. The run keeps the output's clock, if the output has anything to show.
+
+use std::collections::BTreeMap;
+
+use super::{Content, annotations};
+use crate::judge::import::draft::Draft;
+use crate::judge::import::finish::elections;
+use crate::judge::import::prose::{self, Output, Said};
+use crate::judge::import::time::{DAY_US, SECOND_US, ZONE_US};
+use crate::judge::run::{Clock, FaultKind};
+
+/// Porcupine may take a second after the last operation. Clocks that are less certain than this are kept apart.
+const DOUBT_MAX_US: u64 = 1_500_000;
+/// `go test` rounds the length of a test to this.
+const ROUNDING_US: u64 = 10_000;
+
+pub(super) fn read(draft: &mut Draft, page: &mut Content, mut output: Output) {
+    // Output that may be of another run of the test must not replace the page's own reason.
+    let gives_reason = output.names_page || annotations::failed_check(&page.annotations).is_none();
+    let mut failure = output.failure.take().filter(|_| gives_reason);
+    let has_events = output.tells() != (false, false);
+    if has_events {
+        draft.note("Roles and messages are read from the wording of the lines, which may mislead.");
+    }
+    if let Some(fit) = page.times.known_span().and_then(|it| fit(it, &output)) {
+        page.times.shift_us = fit.shift_us;
+        draft.note(fit.note);
+        merge(draft, page, output, fit.doubt_us);
+    } else if has_events {
+        keep_apart(draft, page, output);
+    } else {
+        let lines = std::mem::take(&mut draft.run.lines);
+        draft.run.faults.clear();
+        page.read(draft);
+        let end_us = page.times.whole_span().1;
+        for line in lines {
+            draft.line(line.lane, end_us, &line.text);
+        }
+        if let Some(failure) = &mut failure {
+            failure.at_us = draft.reported.as_ref().map_or(end_us, |it| it.at_us);
+        }
+        draft.note(
+            "The output of the test shares no clock with the page. Its lines stand at the end.",
+        );
+    }
+    // The output has the tester's full reason, but only the page can name a wrong answer.
+    if draft
+        .reported
+        .as_ref()
+        .is_none_or(|it| it.contradicting.is_empty())
+    {
+        draft.reported = failure.or(draft.reported.take());
+    }
+}
+
+/// How the page's times become the output's.
+struct Fit {
+    shift_us: i64,
+    /// By how much that may be wrong, either way.
+    doubt_us: u64,
+    note: String,
+}
+
+fn fit((from_us, until_us): (u64, u64), output: &Output) -> Option<Fit> {
+    let (first_us, last_us) = (output.clock == Clock::Real).then_some(output.span)?;
+    let has_day = |us: u64| us >= DAY_US;
+    if has_day(from_us) && has_day(first_us) {
+        // Go logs the local time and does not name the zone.
+        let zone = ZONE_US.cast_signed();
+        let ahead = first_us.cast_signed() - from_us.cast_signed();
+        let shift_us = (ahead + zone / 2).div_euclid(zone) * zone;
+        let is_same_day = first_us < 2 * DAY_US || shift_us.unsigned_abs() <= 14 * 4 * ZONE_US;
+        let overlaps = from_us.saturating_add_signed(shift_us) <= last_us + output.rounding_us
+            && first_us <= until_us.saturating_add_signed(shift_us);
+        return (is_same_day && overlaps).then(|| Fit {
+            shift_us,
+            doubt_us: output.rounding_us,
+            note: "The page and the lines are put together by the time of day.".into(),
+        });
+    }
+    // Both lie within the test, so neither can begin later than the time that it leaves uncovered.
+    let took_us = output.took_us? + ROUNDING_US;
+    let start_us = if last_us <= took_us { 0 } else { first_us };
+    let uncovered_us = took_us.checked_sub(until_us - from_us)?;
+    let doubt_us = uncovered_us.max(took_us.abs_diff(last_us - start_us)) + output.rounding_us;
+    (doubt_us <= DOUBT_MAX_US).then(|| Fit {
+        shift_us: start_us.cast_signed() - from_us.cast_signed(),
+        doubt_us,
+        note: format!(
+            "The page and the lines are put together at the start of the test. They may be up to {} ms out of step.",
+            doubt_us.div_ceil(1000)
+        ),
+    })
+}
+
+fn merge<'a>(draft: &mut Draft, page: &'a Content, mut output: Output<'a>, doubt_us: u64) {
+    let logged = std::mem::take(&mut draft.run.faults);
+    page.read_operations(draft);
+    output.add(annotations::read(draft, &page.annotations, &page.times));
+    let mut shown = draft.run.faults.clone();
+    // A fault proves a loss only for the time in which it surely held.
+    draft.run.faults.retain_mut(|it| {
+        let (from_us, until_us) = page.times.sure_part((it.from_us, it.until_us));
+        (it.from_us, it.until_us) = (from_us + doubt_us, until_us.saturating_sub(doubt_us));
+        it.from_us < it.until_us
+    });
+    let kills = draft
+        .run
+        .faults
+        .iter()
+        .filter(|it| it.kind == FaultKind::Kill);
+    output
+        .said
+        .extend(kills.map(|it| Said::stops(it.nodes[0], it.from_us)));
+    if shown.is_empty() {
+        shown.clone_from(&logged);
+        draft.run.faults = logged;
+    }
+    prose::roles_and_messages(draft, output.said, output.is_later_test);
+    draft.run.faults = shown;
+}
+
+/// A fault at a guessed time would blame the wrong messages, so the annotations become text.
+fn keep_apart(draft: &mut Draft, page: &mut Content, output: Output) {
+    let (first_us, last_us) = output.span;
+    prose::roles_and_messages(draft, output.said, output.is_later_test);
+    if page.partitions.is_empty() {
+        let elected: BTreeMap<_, _> = elections(&draft.run)
+            .map(|it| ((it.node, it.term), it.at_us))
+            .collect();
+        let mut now = first_us;
+        annotations::read_as_text(draft, &page.annotations, |_, leader| {
+            now = now.max(leader.and_then(|it| elected.get(&it)).map_or(0, |us| *us));
+            now
+        });
+        if let Some(failure) = &mut draft.reported {
+            failure.at_us = last_us;
+        }
+        return draft.note("The page shares no clock with the lines, so its faults and checks are shown as text, in their order, at the last election known to come before them. To see faults in time, log “disconnect(1)” and “connect(1)” in the tester.");
+    }
+    let gap_us = if output.clock == Clock::Real {
+        SECOND_US
+    } else {
+        0
+    };
+    page.times.shift_us =
+        (last_us + gap_us).cast_signed() - page.times.whole_span().0.cast_signed();
+    // Nothing tells who led, or who was cut off, during any one operation.
+    for node in 0..draft.lanes.len() {
+        draft.steps_down(node, last_us);
+    }
+    for fault in &mut draft.run.faults {
+        fault.until_us = fault.until_us.min(last_us);
+    }
+    draft.line(
+        None,
+        last_us,
+        "The lines end here. What follows is the page, from its start.",
+    );
+    page.read_operations(draft);
+    annotations::read_as_text(draft, &page.annotations, |at, _| page.times.at_us(at));
+    draft.note("The clocks of the page and the lines can't be matched, so the page's operations are shown after the last line, and its faults as text. If both are of one run, log.SetFlags(log.Ltime | log.Lmicroseconds) helps.");
+}

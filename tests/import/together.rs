@@ -1,0 +1,173 @@
+//! A page of MIT 6.5840's tester with the output of its test.
+
+use raftarium::judge::Run;
+use raftarium::judge::import::{File, Form};
+use raftarium::judge::run::{Clock, Lost};
+use serde_json::json;
+
+use super::porcupine::{annotated, ns, page};
+use super::{failure, file, leaders, lost, read_all};
+
+const PAGE: &str = "porcupine-1234567.html";
+
+/// S0 is cut off at some time between 0.5 s and 1 s, and goes on answering.
+fn stale_read() -> String {
+    let history = [
+        (1, 0, 500, "put('k', 'a', '0') -> ('OK')"),
+        (4, 1000, 1600, "put('k', 'b', '1') -> ('OK')"),
+        (6, 1900, 2000, "get('k') -> ('a', '1', 'OK')"),
+    ];
+    let history = history.map(|(rank, start, end, text)| {
+        json!({"Start": rank, "End": rank + 1, "OriginalStart": ns(start).to_string(), "OriginalEnd": ns(end).to_string(), "Description": text})
+    });
+    page(&json!({
+        "Partitions": [{"History": history, "PartialLinearizations": [[{"Index": 0}, {"Index": 1}]]}],
+        "Annotations": [{"Tag": "$ Failure", "Start": 3, "End": 8, "Description": "partition = [0] [1 2]"}],
+    }))
+}
+
+fn ending(page: &str, seconds: &str) -> String {
+    format!(
+        "Fatal: it went wrong\ninfo: wrote visualization to /tmp/{page}\n--- FAIL: TestBackup3B ({seconds}s)\n"
+    )
+}
+
+fn output(stamp: impl Fn(u64) -> String, seconds: &str) -> String {
+    let lines = [
+        (300, "S0 becomes leader at T1"),
+        (900, "S0 -> S2 sending AppendEntries"),
+        (1200, "S0 -> S1 sending AppendEntries"),
+        (1500, "S1 becomes leader at T2"),
+        (2000, "S2 is idle"),
+    ];
+    let lines = lines.map(|(ms, text)| format!("{} {text}\n", stamp(ms)));
+    format!(
+        "=== RUN   TestBackup3B\n{}{}",
+        lines.concat(),
+        ending(PAGE, seconds)
+    )
+}
+
+fn counted(ms: u64) -> String {
+    format!("{:06} INFO", ms * 10)
+}
+
+/// The page begins on 19 February at 21:20 UTC.
+fn of_day(minute: &str) -> impl Fn(u64) -> String {
+    move |ms| format!("{minute}:0{}.{:03}", ms / 1000, ms % 1000)
+}
+
+pub(super) fn files() -> Vec<File> {
+    vec![
+        file(PAGE, stale_read()),
+        file("out.txt", output(counted, "2.05")),
+    ]
+}
+
+fn both(page: &str, output: &str) -> Run {
+    read_all(
+        Form::Porcupine,
+        &[file(PAGE, page), file("out.txt", output)],
+    )
+}
+
+fn notes(run: &Run, text: &str) -> bool {
+    run.notes.iter().any(|it| it.contains(text))
+}
+
+#[test]
+fn one_run_has_the_leaders_the_losses_and_the_wrong_answer() {
+    for (output, note) in [
+        (output(of_day("2025/02/20 03:05"), "9.00"), "time of day"),
+        (output(of_day("16:20"), "9.00"), "time of day"),
+        (output(counted, "2.05"), "up to 60 ms"),
+    ] {
+        let run = both(&stale_read(), &output);
+        assert_eq!(leaders(&run), [("S0", 1, 300), ("S1", 2, 1500)]);
+        // The request to S2 may have left before the partition.
+        assert_eq!(lost(&run), [("S0", "S1", Lost::Cut)]);
+        assert_eq!(run.operations[2].called_us, 1_900_000);
+        assert!(failure(&run).contains("read \"version 1: a\""));
+        assert!(
+            notes(&run, note) && !notes(&run, "Left out"),
+            "{:?}",
+            run.notes
+        );
+    }
+}
+
+#[test]
+fn a_fault_proves_no_loss_within_the_doubt_of_the_clocks() {
+    let run = both(&stale_read(), &output(counted, "2.40"));
+    assert_eq!((run.faults.len(), lost(&run)), (1, vec![]));
+}
+
+#[test]
+fn clocks_that_do_not_match_are_kept_apart() {
+    for output in [
+        output(counted, "9.00"),
+        output(|_| String::new(), "2.05"),
+        output(of_day("2025/02/19 21:21"), "2.05"),
+        output(of_day("2025/02/21 21:20"), "2.05"),
+    ] {
+        let run = both(&stale_read(), &output);
+        assert!(notes(&run, "can't be matched"), "{output}");
+        assert_eq!((leaders(&run).len(), run.messages.len()), (2, 2));
+        assert!(run.faults.is_empty() && lost(&run).is_empty());
+        assert!(
+            run.states
+                .iter()
+                .all(|it| it.at_us <= run.operations[0].called_us)
+        );
+        assert!(
+            run.lines
+                .iter()
+                .any(|it| it.text.contains("partition = [0] [1 2]"))
+        );
+        assert!(failure(&run).contains("read \"version 1: a\""));
+    }
+}
+
+#[test]
+fn a_page_without_times_is_text_behind_the_elections_that_it_names() {
+    let output = output(counted, "2.05").replace("S0 becomes", "S2 becomes");
+    let run = both(&annotated(|rank| rank), &output);
+    assert_eq!(leaders(&run), [("S2", 1, 300), ("S1", 2, 1500)]);
+    assert_eq!((run.clock, run.nodes.len()), (Clock::Real, 5));
+    assert_eq!(failure(&run), "The tester says: it went wrong");
+    let run = both(
+        &annotated(|rank| rank).replace("term 1 = 2", "term 2 = 1"),
+        &output,
+    );
+    let faults = run.lines.iter().filter(|it| it.text.contains("partition"));
+    assert_eq!(
+        faults.map(|it| it.at_us).collect::<Vec<_>>(),
+        [1_500_000; 4]
+    );
+}
+
+#[test]
+fn the_test_that_names_the_page_gives_its_reason() {
+    let other = ending("porcupine-7654321.html", "1.00").replace("it went", "another went");
+    let page = annotated(|rank| rank);
+    let run = both(
+        &page,
+        &[&*other, &ending(PAGE, "3.00"), &other].join("=== RUN   TestBackup3B\n"),
+    );
+    assert_eq!(failure(&run), "The tester says: it went wrong");
+    assert_eq!((leaders(&run).len(), run.faults.len()), (2, 2));
+    assert!(notes(&both(&page, &other), "Left out"));
+    let renamed = read_all(
+        Form::Porcupine,
+        &[file("mine.html", page), file("out", other)],
+    );
+    assert!(notes(&renamed, "does not name this page"));
+    assert_eq!(failure(&renamed), "The tester says: agreement of 7 failed");
+}
+
+#[test]
+fn of_several_pages_the_one_is_taken_that_the_output_names() {
+    let mut files = files();
+    files.push(file("porcupine-1111111.html", annotated(ns)));
+    assert_eq!(read_all(Form::Porcupine, &files).operations.len(), 3);
+}
