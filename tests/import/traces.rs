@@ -247,3 +247,32 @@ fn a_leader_that_has_stopped_leads_no_longer() {
         assert_eq!((end.map(|it| it.at_us), lost(&run)), (Some(2000), losses));
     }
 }
+
+#[test]
+fn a_trace_may_have_other_names_for_the_same() {
+    let trace = etcd().replace(r#""vote":"0""#, r#""vote":"1""#);
+    let renamed = trace
+        .replace("Receive", "Handle")
+        .replace("vote", "votedFor")
+        .replace("MsgApp", "MsgAppend")
+        .replace("AppendResp", "AppendResponse");
+    let (run, renamed) = (
+        read(Form::EtcdTrace, &trace),
+        read(Form::EtcdTrace, &renamed),
+    );
+    assert_eq!(lost(&renamed), lost(&run));
+    assert_eq!(renamed.states, run.states);
+}
+
+#[test]
+fn a_request_of_a_members_own_program_adds_no_member() {
+    let event = json!({
+        "name": "ReceiveReadIndex", "nid": "7", "role": "StateLeader", "state": {"term": 3},
+        "msg": {"type": "MsgReadIndex", "from": "0", "to": "0"},
+    });
+    let run = read(Form::EtcdTrace, &event.to_string());
+    assert_eq!(
+        (run.nodes.len(), run.messages.len(), run.lines.len()),
+        (1, 0, 1)
+    );
+}

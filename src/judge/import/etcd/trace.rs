@@ -112,6 +112,15 @@ fn records(text: &str) -> Option<Vec<&str>> {
     lines.or_else(|| Some(fields::maps(text).collect()).filter(is_trace))
 }
 
+/// Forks, and other Rafts that trace in etcd's form, have their own names for an arrival.
+fn end_of(event: &str) -> Option<End> {
+    match event.get(..4)? {
+        "Send" => Some(End::Sent),
+        "Rece" | "Recv" | "Hand" => Some(End::Arrived),
+        _ => None,
+    }
+}
+
 struct Event<'a> {
     name: &'a str,
     id: &'a str,
@@ -182,7 +191,8 @@ impl Trace {
             self.draft.note("A replica begins again at term 0: it has lost its disk, or these are several runs.");
         }
         let message = event.fields.raw("msg").filter(|it| it.starts_with('{'));
-        let accepted = message.and_then(|it| self.message(node, at_us, event.name, it));
+        let message = message.zip(end_of(event.name));
+        let accepted = message.and_then(|(text, end)| self.message(node, at_us, end, text));
         if message.is_none() && !matches!(event.name, "Ready" | "Commit" | "Replicate") {
             let more = event.fields.raw("prop").unwrap_or_default();
             self.draft
@@ -195,7 +205,7 @@ impl Trace {
         let log = self.log(node, event, accepted);
         let vote = event
             .state
-            .word("vote")
+            .any_of(&["vote", "votedfor"])
             .filter(|it| !matches!(*it, "0" | "" | "null"));
         let vote = vote.map(|it| self.draft.node(it));
         self.draft.change(node, at_us, |state| {
@@ -216,14 +226,14 @@ impl Trace {
     }
 
     /// Notes a message. If it accepts entries, returns their leader and the last index.
-    fn message(&mut self, node: usize, at_us: u64, name: &str, text: &str) -> Option<(usize, u64)> {
+    fn message(&mut self, node: usize, at_us: u64, end: End, text: &str) -> Option<(usize, u64)> {
         let fields = Fields::of(text);
-        let end = match name.get(..4)? {
-            "Send" => End::Sent,
-            "Rece" | "Recv" => End::Arrived,
-            _ => return None,
-        };
         let other = fields.word(if end == End::Sent { "to" } else { "from" })?;
+        // etcd has no member 0. A message with that id at both ends comes from the member's own program.
+        if other == "0" && fields.word("from") == fields.word("to") {
+            self.draft.line(Some(node), at_us, text);
+            return None;
+        }
         let other = self.draft.node(other);
         // A replica tells itself what its disk has done.
         if other == node {
@@ -237,10 +247,11 @@ impl Trace {
         marks.push(Some(rejects.into()));
         let address = Address::seen_by(node, end, other, kind, &marks);
         self.post.add(address, end, at_us, text);
-        if (end, kind) == (End::Arrived, "MsgApp") {
+        if end == End::Arrived && matches!(kind, "MsgApp" | "MsgAppend") {
             self.logs.entry(node).or_default().offered = index?;
         }
-        ((end, kind, rejects) == (End::Sent, "MsgAppResp", false)).then_some((other, index?))
+        let accepts = !rejects && matches!(kind, "MsgAppResp" | "MsgAppendResponse");
+        (end == End::Sent && accepts).then_some((other, index?))
     }
 
     fn log(
