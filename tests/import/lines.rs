@@ -297,3 +297,18 @@ fn a_leader_that_lists_itself_among_the_followers_still_leads() {
     assert_eq!(leaders(&run), [("S0", 1, 11)]);
     assert_eq!(run.states.last().map(|it| it.role), Some(Role::Leader));
 }
+
+#[test]
+fn a_complaint_of_several_lines_is_told_whole() {
+    let log = "--- FAIL: TestBasic4A (2.00s)
+    test_test.go:10: wrong value, wanted:
+        ab
+        , got
+        a
+    test_test.go:20: failure
+    test_test.go:30: history is not linearizable";
+    assert_eq!(
+        failure(&read(Form::Lines, log)),
+        "The tester says: wrong value, wanted: ab, got a"
+    );
+}

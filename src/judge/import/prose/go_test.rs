@@ -15,7 +15,7 @@ pub(super) struct Test<'a> {
     /// The place of the first line that says that it failed.
     pub(super) failed_at: Option<usize>,
     /// Why, with the place of that line.
-    pub(super) reason: Option<(usize, &'a str)>,
+    pub(super) reason: Option<(usize, String)>,
 }
 
 pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
@@ -23,6 +23,7 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
     // Servers start before the title of their test is printed, so a test begins where the one before ended.
     let mut end = None;
     let mut is_fatal = false;
+    let mut goes_on_at = None;
     for line in log.lines().filter(|it| !it.trim().is_empty()) {
         let plain = line.trim();
         let title = title(plain);
@@ -35,7 +36,7 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
                     ..Test::default()
                 },
             ));
-            is_fatal = false;
+            (is_fatal, goes_on_at) = (false, None);
         }
         let place = test.lines.len();
         test.lines.push(line);
@@ -53,11 +54,22 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
         } else if let Some(page) = page_named(plain) {
             test.page = Some(page);
         } else if let Some(reason) = fatal(plain).filter(|_| !is_fatal) {
-            (test.reason, is_fatal) = (Some((place, reason)), true);
+            (test.reason, is_fatal) = (Some((place, reason.into())), true);
             test.failed_at.get_or_insert(place);
         } else if let Some(reason) = complaint(line).filter(|_| !is_fatal) {
-            // Earlier ones may be `t.Log`.
-            test.reason = Some((place, reason));
+            // Earlier ones may be `t.Log`. These two only follow from a client's complaint, which says more.
+            let is_echo = matches!(reason, "failure" | "history is not linearizable");
+            if !is_echo || test.reason.is_none() {
+                test.reason = Some((place, reason.into()));
+                goes_on_at = Some(place + 1);
+            }
+        } else if let Some((_, reason)) = &mut test.reason
+            && goes_on_at == Some(place)
+            && line.starts_with("        ")
+        {
+            // `go test` indents the further lines of a complaint: what a client wanted, and what it got.
+            reason.extend([if plain.starts_with(',') { "" } else { " " }, plain]);
+            goes_on_at = Some(place + 1);
         } else if (plain.starts_with("exit status ") || plain.starts_with("FAIL\t"))
             && !test.has_passed
         {

@@ -303,8 +303,8 @@ impl<'a> Log<'a> {
             }
             return;
         };
-        let (place, what) = match self.test.reason {
-            Some((place, reason)) => (place.min(failed_at), format!("The tester says: {reason}")),
+        let (place, what) = match &self.test.reason {
+            Some((place, reason)) => (failed_at.min(*place), format!("The tester says: {reason}")),
             None => (
                 failed_at,
                 format!(
