@@ -108,7 +108,15 @@ fn a_log_reads_the_same_however_it_was_saved() {
         .flat_map(u16::to_le_bytes)
         .collect();
     let coloured = LOG.replace("VOTE", "\x1b[1;32mVOTE\x1b[0m");
+    let rows = LOG.replace(
+        '\n',
+        "</span></div>\n<div class=\"log-entry\"><span style=\"color: red\">",
+    );
+    let page = format!(
+        "<html><style>p {{}}</style>\n<div class=\"log-entry\"><span>{rows}</span></div></html>"
+    );
     for bytes in [
+        page.into(),
         wide,
         coloured.into(),
         format!("\u{feff}{}", LOG.replace('\n', "\r\n")).into(),

@@ -28,6 +28,9 @@ impl<'a> Text<'a> {
         }
         // The report of a folder may lie in it, and quotes its lines.
         let is_report = body.contains("\"judged_run\":");
+        if body.contains("<div class=\"log-entry\">") {
+            body = without_columns(&body).into();
+        }
         Self {
             name: file.name.replace('\\', "/"),
             bytes: &file.bytes,
@@ -65,6 +68,23 @@ impl<'a> Text<'a> {
         }
         is_archive(self.bytes).then(|| self.fault("this is an archive; unpack it first"))
     }
+}
+
+/// Students of MIT 6.5840 pass around a script that sets a log in columns of HTML. It escapes nothing, so `<-` and
+/// `<nil>` are text.
+fn without_columns(page: &str) -> String {
+    let rows = page
+        .find("<div class=\"log-")
+        .map_or(page, |at| &page[at..]);
+    let mut text = String::new();
+    for piece in rows.split('<').skip(1) {
+        let name = piece.trim_start_matches('/').split([' ', '>']).next();
+        match (name, piece.split_once('>')) {
+            (Some("div" | "span" | "body" | "html"), Some((_, rest))) => text.push_str(rest),
+            _ => text.extend(["<", piece]),
+        }
+    }
+    text
 }
 
 fn is_archive(bytes: &[u8]) -> bool {

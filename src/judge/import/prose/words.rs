@@ -107,7 +107,7 @@ fn english(word: &str) -> Word {
         "requestvote" | "rv" | "vote" | "voted" | "votes" | "voting" => Word::Vote,
         "ae" | "app" | "append" | "appendentries" | "appendentry" | "appends" | "pli"
         | "replicate" | "replicating" => Word::Append,
-        "hb" | "heart" | "heartbeat" | "heartbeats" => Word::Heartbeat,
+        "hb" | "heart" | "heartbeat" | "heartbeated" | "heartbeats" => Word::Heartbeat,
         "entries" | "entry" | "log" | "logs" => Word::Entries,
         "installsnapshot" | "snapshot" => Word::Snapshot,
         "ask" | "asked" | "asking" | "asks" | "req" | "request" | "requesting" | "requests" => {
