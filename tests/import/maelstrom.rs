@@ -267,3 +267,14 @@ fn the_journal_tells_which_of_two_equal_messages_arrived() {
         .collect();
     assert_eq!(arrivals, [true, false]);
 }
+
+#[test]
+fn a_node_that_nobody_asked_has_its_lane() {
+    let log = "jepsen.core: Running test of maelstrom:\n :nodes [\"n0\" \"n1\"]";
+    let history = "{:process 0 :type :invoke :f :read :value [0 nil]}";
+    let run = read_all(
+        Form::Maelstrom,
+        &[file("jepsen.log", log), file("history.edn", history)],
+    );
+    assert_eq!(run.nodes, ["n0", "n1"]);
+}

@@ -121,6 +121,9 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         } else {
             &nodes
         };
+        for name in nodes {
+            draft.node(name);
+        }
         network.clients = Clients::new(&mut draft, &mut calls.all, nodes, sightings);
         network.length_us = calls
             .all
