@@ -312,3 +312,17 @@ fn a_complaint_of_several_lines_is_told_whole() {
         "The tester says: wrong value, wanted: ab, got a"
     );
 }
+
+#[test]
+fn a_disconnection_whose_end_is_not_logged_ends_when_a_request_gets_through() {
+    let log = "000100 LEAD S0 becomes leader at T1
+001000 TEST connect(0)
+002000 TEST disconnect(1)
+003000 LOG1 S0 -> S1 AppendEntries
+005000 LOG1 S0 -> S1 AppendEntries
+005010 LOG2 S1 <- S0 AppendEntries
+009000 INFO S1 is idle";
+    let run = read(Form::Lines, log);
+    assert_eq!(run.faults[0].until_us, 501_000);
+    assert_eq!(lost(&run), [("S0", "S1", Lost::Cut)]);
+}

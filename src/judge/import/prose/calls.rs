@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Said;
 use super::meaning::{Kind, Part, Talk, Way};
 use super::roles::Roles;
-use crate::judge::import::draft::Draft;
+use crate::judge::import::draft::{Draft, OPEN};
 use crate::judge::import::post::Troubles;
 use crate::judge::import::text::short;
-use crate::judge::run::{Lost, Message, Role};
+use crate::judge::run::{FaultKind, Lost, Message, Role};
 
 /// Lines that are so close are about one message.
 const AT_ONCE_US: u64 = 3000;
@@ -281,6 +281,7 @@ impl<'a> Calls<'a> {
     }
 
     pub(super) fn finish(self, draft: &mut Draft, end_us: u64) {
+        self.end_disproved_cuts(draft);
         let missed = self.missed(draft);
         let troubles = Troubles::of(&draft.run.faults);
         for (call, is_missed) in self.all.iter().zip(missed) {
@@ -312,6 +313,25 @@ impl<'a> Calls<'a> {
             draft.note("A request counts as lost if its receiver is silent about it though it tells of others like it, if a fault was in its way, or if its sender says that the call failed. An answer never counts as lost.");
         } else if !self.all.is_empty() {
             draft.note("No line tells of sending a request, so nothing tells which were lost. A line such as “S0 -> S1 AppendEntries” would.");
+        }
+    }
+
+    /// A log may tell of a disconnection and not of its end. It is over when a later request gets through.
+    fn end_disproved_cuts(&self, draft: &mut Draft) {
+        let faults = draft.run.faults.iter_mut();
+        for cut in faults.filter(|it| (it.kind, it.until_us) == (FaultKind::Cut, OPEN)) {
+            let crosses = |it: &&Call| {
+                it.shape.is_some()
+                    && it.is_announced
+                    && it.sent_us > cut.from_us + AT_ONCE_US
+                    && cut.nodes.contains(&it.from) != cut.nodes.contains(&it.to)
+            };
+            let arrivals = self
+                .all
+                .iter()
+                .filter(crosses)
+                .filter_map(|it| it.arrived_us);
+            cut.until_us = arrivals.min().unwrap_or(OPEN);
         }
     }
 
