@@ -80,6 +80,26 @@ test("two leaders exist, but never in one term", async ({ page }) => {
   await expect(button(cluster, "Break a rule")).toHaveAttribute("aria-pressed", "true");
 });
 
+test("searching again takes a rule into account that was broken since", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await button(cluster, "Break it from here").click();
+  await button(search, "Stop").click();
+  await call(cluster, (it) => it.apply({ break_rule: { flaw: "ignores-older-log" } }));
+  await button(search, "Search again").click();
+  await expect(search.locator(".verdict")).toContainText("Yes.");
+
+  // An element without instruments opens a link to them with the ring and the story.
+  await call(cluster, (it) => {
+    it.controller.showAs("comparison");
+    it.replaceWith(Object.assign(document.createElement("raft-cluster"), { link: it.link }));
+  });
+  await expect(cluster.getByRole("treeitem")).toHaveCount(2);
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(button(cluster, "Ring")).toHaveAttribute("aria-pressed", "true");
+  await expect(button(cluster, "Break it from here")).toHaveCount(0);
+});
+
 test("on a phone a question is put together, and its search is stopped", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openPage(page);

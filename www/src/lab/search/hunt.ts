@@ -113,7 +113,7 @@ export class Hunt extends EventTarget {
   /** From a button outside the tab: begins at once where it is plain what is meant. */
   open(mode: SearchMode): void {
     this.clear(mode);
-    const [latest] = mode === "certainty" ? (this.controller.run?.look(failuresIn) ?? []) : [];
+    const latest = mode === "certainty" && this.#latestFailure();
     if (latest) {
       void this.weigh(latest);
     } else if (mode === "break") {
@@ -165,6 +165,12 @@ export class Hunt extends EventTarget {
     }
   }
 
+  /** From the shown moment. But a find has led away from where its search began, unless a rule was switched since. */
+  again({ question, origin, grafted }: Search): void {
+    const hasSameRules = this.controller.frame?.view.flaws.join() === origin.view.flaws.join();
+    void this.ask(question, grafted && hasSameRules ? origin : undefined);
+  }
+
   /** Opens a find at its end, or at one of its steps. Its branch is made if it is not there. */
   show(search: Search, step?: Moment): void {
     const { controller } = this;
@@ -214,6 +220,14 @@ export class Hunt extends EventTarget {
   isAt(branch: number, { events }: Moment): boolean {
     const branches = this.controller.run?.look((world) => world.branches());
     return branches?.shown === branch && branches.now.events === events;
+  }
+
+  /** The goal that was found, if it is shown; else what went wrong last. */
+  #latestFailure(): Failure | undefined {
+    const found = this.searches.goal?.[0]?.grafted;
+    return found && this.isAt(found.branch, found.failure.at)
+      ? found.failure
+      : this.controller.run?.look(failuresIn)?.[0];
   }
 
   #here(): Origin | undefined {

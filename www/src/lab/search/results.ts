@@ -12,13 +12,11 @@ import { conditionText, needsSameMembers, propertyName, titleOf } from "./questi
 
 const WHY = [{ label: inspector.why, question: { moment: {} } }];
 
-/** All answers come first, since a sequel corrects what the first answer suggests. */
 export function searchResults(hunt: Hunt, first: Search, sequel: Search | undefined) {
   const last = sequel ?? first;
-  return html`${answer(first)} ${sequel && answer(sequel)}
-    ${last.state === "running" ? html`<progress aria-hidden="true" max=${last.order.ms_max} value=${last.report?.ms ?? 0}></progress>` : details(hunt, first)}
-    ${sequel && details(hunt, sequel, html`<h3>${titleOf(sequel.question)}</h3>`)}
-    ${jobControls(hunt, last, () => hunt.ask(first.question, first.origin))}`;
+  return html`${[first, sequel].map((it) => it && [answer(it), details(hunt, it)])}
+    ${last.state === "running" ? html`<progress aria-hidden="true" max=${last.order.ms_max} value=${last.report?.ms ?? 0}></progress>` : nothing}
+    ${jobControls(hunt, last, () => hunt.again(first))}`;
 }
 
 /** The counters, and one button for Stop and for again, which so keeps the focus. */
@@ -64,12 +62,12 @@ function answer(search: Search) {
     <p class=${search.grafted?.isAlarm || search.error ? "verdict alarm" : "verdict"}>${searchVerdict(search)}</p>`;
 }
 
-function details(hunt: Hunt, search: Search, title?: unknown) {
+function details(hunt: Hunt, search: Search) {
   const { state, report } = search;
   if (state === "running" || !report || (search.origin.view.violation && !report.find)) {
     return nothing;
   }
-  return html`${title} ${report.find ? found(hunt, search, report.find) : inVain(hunt, search, report)}`;
+  return report.find ? found(hunt, search, report.find) : inVain(hunt, search, report);
 }
 
 function found(hunt: Hunt, search: Search, find: Find) {
