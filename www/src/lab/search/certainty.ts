@@ -2,6 +2,7 @@
 import { html, nothing } from "lit";
 import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../../src/text/en/search.json" with { type: "json" };
+import type { Moment, Notice } from "../../../pkg/raftarium.js";
 import { momentText } from "../../text/branches.js";
 import { noticeText } from "../../text/events/notices.js";
 import { seconds } from "../../text/names.js";
@@ -13,8 +14,6 @@ import type { Certainty, Hunt } from "./hunt.js";
 import { jobControls } from "./results.js";
 
 const OFFERED_MAX = 12;
-/** More marks than this do not share one microsecond. */
-const MARKS_MAX = 64;
 
 export function certaintyForm(hunt: Hunt) {
   const failures = hunt.controller.run?.look(failuresIn)?.slice(0, OFFERED_MAX) ?? [];
@@ -46,7 +45,8 @@ export function certaintyVerdict({ state, report, error, failure }: Certainty): 
 }
 
 export function certaintyResult(hunt: Hunt, certainty: Certainty) {
-  const { branch, failure, report, keepActions } = certainty;
+  const { branch, failure, report, keepActions, notices } = certainty;
+  const changes = report?.points.filter(({ failed }, at, all) => failed !== all[at - 1]?.failed);
   return html`<h2>${lab.since_when_certain}</h2>
     <p>${seconds(failure.at.at_us)}: ${failure.text}</p>
     <p class="verdict">${certaintyVerdict(certainty)}</p>
@@ -57,28 +57,30 @@ export function certaintyResult(hunt: Hunt, certainty: Certainty) {
     <table class="lines" ?hidden=${!report?.points.length}>
       <caption>${words.curve}</caption>
       <tr><th>${words.from}</th><th>${words.happened_in}</th></tr>
-      ${report?.points.map(
+      ${changes?.map(
         ({ at, tried, failed }) => html`<tr>
-          <td><button @click=${() => hunt.goTo(branch, at)}><span>${momentText(at)}</span></button></td>
+          <td><button @click=${() => hunt.goTo(branch, at)}><span>${momentText(at)}</span></button>${happenedAt(notices, at)}</td>
           <td>${say(words.share, { failed: count(failed), tried: count(tried) })}</td>
         </tr>`,
       )}
     </table>`;
 }
 
-function turningPoint(hunt: Hunt, { state, report, branch }: Certainty) {
+function turningPoint(hunt: Hunt, { state, report, branch, notices }: Certainty) {
   const at = report?.certain?.at;
   if (state !== "done" || !at) {
     return nothing;
   }
-  const marks = hunt.controller.run?.look((world) =>
-    world.marks(branch, at.at_us, at.at_us + 1, MARKS_MAX),
-  );
-  const mark = marks?.find(({ event }) => event === at.events);
-  return html`${mark && html`<p>${say(words.at_that_moment, { what: noticeText(mark) })}</p>`}
+  const what = happenedAt(notices, at);
+  return html`${what && html`<p>${say(words.at_that_moment, { what })}</p>`}
     <div class="buttons">
       <button class="primary" @click=${() => hunt.goTo(branch, at)}>${words.go_there}</button>
     </div>`;
+}
+
+function happenedAt(notices: readonly Notice[], at: Moment): string | undefined {
+  const notice = notices.find(({ event }) => event === at.events);
+  return notice && noticeText(notice);
 }
 
 function choices(hunt: Hunt) {

@@ -9,7 +9,7 @@ import { say } from "../../text/say.js";
 import { tagOf } from "../../wasm/match.js";
 import { brokenGoal } from "./questions.js";
 
-const NOTICES_MAX = 1000;
+export const NOTICES_MAX = 1000;
 
 export interface Failure {
   readonly at: Moment;

@@ -3,7 +3,7 @@
  * elsewhere meanwhile. One job runs at a time, in one worker: the page keeps a core. No Lit in here.
  */
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import type { Moment, Recording, View } from "../../../pkg/raftarium.js";
+import type { Moment, Notice, Recording, View } from "../../../pkg/raftarium.js";
 import type {
   CertaintyReport,
   FaultKind,
@@ -15,7 +15,7 @@ import { say } from "../../text/say.js";
 import { errorText } from "../../wasm/errors.js";
 import { freshSeed } from "../../wasm/load.js";
 import { LabWorker } from "../lab-worker.js";
-import { type Failure, failuresIn } from "./failures.js";
+import { type Failure, failuresIn, NOTICES_MAX } from "./failures.js";
 import { type Grafted, graft } from "./graft.js";
 import { condition, goalOf, needsSameMembers, type Question } from "./questions.js";
 
@@ -49,6 +49,8 @@ export interface Certainty extends Job<CertaintyReport> {
   readonly branch: number;
   readonly failure: Failure;
   readonly keepActions: boolean;
+  /** What happened before the failure, to name the steps of the curve. */
+  readonly notices: readonly Notice[];
 }
 
 const hunts = new WeakMap<Controller, Hunt>();
@@ -207,7 +209,8 @@ export class Hunt extends EventTarget {
     const { futures, keepActions } = this.choices;
     const { at, outcome } = failure;
     const order = { recording: here.recording, at, outcome, futures, keep_actions: keepActions };
-    this.certainty = { state: "running", branch: here.branch, failure, keepActions };
+    const notices = this.controller.run?.look((world) => world.journal(NOTICES_MAX)) ?? [];
+    this.certainty = { state: "running", branch: here.branch, failure, keepActions, notices };
     this.turnTo("certainty");
     await this.#work(this.certainty, (tell) => this.#worker.run("certainty", order, tell));
   }

@@ -79,10 +79,15 @@ function found(hunt: Hunt, search: Search, find: Find) {
     hunt.show(search);
     return search.grafted && hunt.weigh(search.grafted.failure, search.grafted.branch);
   };
+  const show = () => {
+    hunt.show(search);
+    // On a phone the stage is far above the tab.
+    scrollTo(0, 0);
+  };
   const copy = () => sharing.copy(`${sharing.base}#${grafted?.fragment}`);
   return html`${steps(hunt, search, find)}
     <div class="buttons">
-      <button @click=${() => hunt.show(search)}>${words.show}</button>
+      <button @click=${show}>${words.show}</button>
       ${grafted?.fragment && html`<button @click=${copy}>${words.copy_link}</button>`}
       <button title=${lab.since_when_certain} @click=${weigh}>${lab.since_when}</button>
     </div>

@@ -90,6 +90,9 @@ export const searchStyle = css`
     padding-block: calc(var(--_target) / 2 - 0.625rem);
     cursor: pointer;
   }
+  tr > :last-child {
+    white-space: nowrap;
+  }
   caption {
     font-weight: 650;
     text-align: start;
