@@ -14,7 +14,7 @@ use crate::sim::view::{EntryView, PairView};
 
 /// An operation and its answer, with their times.
 #[derive(Clone, Debug)]
-pub(super) struct Told {
+pub(super) struct ClientResult {
     pub(super) operation: Operation,
     /// The answer; `None` if the client gave up, so that nobody knows.
     pub(super) answer: Option<Answer>,
@@ -24,7 +24,7 @@ pub(super) struct Told {
 }
 
 /// By client and number of the request.
-pub(super) type ToldBy = BTreeMap<(ClientId, u64), Told>;
+pub(super) type ClientResults = BTreeMap<(ClientId, u64), ClientResult>;
 
 /// Counts of what was checked.
 #[derive(Debug, Default)]
@@ -38,7 +38,7 @@ pub(super) struct Found {
 /// A command that was carried out, with what was told about it, and what its key held
 /// from then on.
 struct Done<'a> {
-    told: &'a Told,
+    told: &'a ClientResult,
     value: Option<&'a str>,
 }
 
@@ -46,7 +46,7 @@ struct Done<'a> {
 /// answered, or given up. Reads are checked only if none was known to be stale.
 pub(super) fn check(
     log: &[EntryView],
-    answers: &ToldBy,
+    answers: &ClientResults,
     store: &[PairView],
     reads_are_sound: bool,
 ) -> Result<Found, String> {
@@ -140,7 +140,7 @@ fn called((client, sequence): (ClientId, u64)) -> String {
 ///
 /// Operations on other keys need not be looked at: a history is linearizable if each
 /// key's is (Herlihy and Wing, theorem 1).
-fn fits(writes: &[Done], read: &Told) -> bool {
+fn fits(writes: &[Done], read: &ClientResult) -> bool {
     let first = writes
         .iter()
         .rposition(|done| done.told.answered_us < read.asked_us)

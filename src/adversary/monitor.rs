@@ -3,7 +3,7 @@
 
 use super::broken::{self, Broken};
 use super::coverage::{Coverage, Goal};
-use super::log_oracle::{self, Told, ToldBy};
+use super::log_oracle::{self, ClientResult, ClientResults};
 use crate::history::{Completion, History, Verdict, answered, asked};
 use crate::kv::{Answer, ClientId};
 use crate::raft::{KeepDecision, Refusal, ReplicaId, Term, TransferDecision};
@@ -21,7 +21,7 @@ const STEPS_MAX: u64 = 200_000;
 #[derive(Clone, Debug)]
 pub(super) struct Monitor {
     pub(super) seen: Coverage,
-    answers: ToldBy,
+    answers: ClientResults,
     /// The messages that were held by hand, with the term of each.
     held: Vec<(MessageId, Term)>,
 }
@@ -32,7 +32,7 @@ impl Monitor {
         seen.see_if(Goal::LoneReplica, scenario.total() == 1);
         Self {
             seen,
-            answers: ToldBy::new(),
+            answers: ClientResults::new(),
             held: Vec::new(),
         }
     }
@@ -114,7 +114,7 @@ impl Monitor {
                     Answer::NotSwapped { .. } => self.seen.see(Goal::NoSwap),
                     _ => {}
                 }
-                let told = Told {
+                let told = ClientResult {
                     operation: operation.clone(),
                     answer: Some(answer.clone()),
                     asked_us: notice.at_us - took_us,
@@ -130,7 +130,7 @@ impl Monitor {
                 took_us,
                 ..
             } => {
-                let told = Told {
+                let told = ClientResult {
                     operation: operation.clone(),
                     answer: None,
                     asked_us: notice.at_us - took_us,
@@ -146,7 +146,7 @@ impl Monitor {
     }
 
     /// An operation has come to its end.
-    fn end(&mut self, client: ClientId, sequence: u64, told: Told) -> Result<(), Broken> {
+    fn end(&mut self, client: ClientId, sequence: u64, told: ClientResult) -> Result<(), Broken> {
         if self.answers.insert((client, sequence), told).is_some() {
             let what = format!("the operation {sequence} of client {} ends twice", client.0);
             return Err(Broken::new(broken::ANSWERS_FIT_THE_LOG, what));
@@ -304,8 +304,8 @@ impl Monitor {
 /// What the clients asked and were told. An operation may wait in the queue of its client
 /// while another is under way, so each is a process of its own. Of what happens in the same
 /// microsecond nobody can say what was first: calls come before ends, so that they overlap.
-fn history_of(answers: &ToldBy) -> History {
-    let told: Vec<&Told> = answers.values().collect();
+fn history_of(answers: &ClientResults) -> History {
+    let told: Vec<&ClientResult> = answers.values().collect();
     let calls = told.iter().map(|told| told.asked_us);
     let calls = calls
         .enumerate()

@@ -7,6 +7,7 @@ mod lease;
 mod logs;
 mod observers;
 mod perform;
+#[cfg(any(not(target_family = "wasm"), feature = "workers"))]
 mod probe;
 mod refused;
 mod resolve;

@@ -4,7 +4,13 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/comparison.json" with { type: "json" };
-import type { ComparedReplica, Comparison, EntryView, Side, Told } from "../../pkg/raftarium.js";
+import type {
+  ComparedAnswer,
+  ComparedReplica,
+  Comparison,
+  EntryView,
+  Side,
+} from "../../pkg/raftarium.js";
 import { actionPhrase, branchNameOf, momentText } from "../text/branches.js";
 import { violationText } from "../text/events/violations.js";
 import {
@@ -275,7 +281,7 @@ function toldSection({ told, same, more_told: more }: Comparison, a: string, b: 
     </p>`;
 }
 
-function toldText(told: Told | undefined): string {
+function toldText(told: ComparedAnswer | undefined): string {
   if (!told) {
     return words.nothing_told;
   }

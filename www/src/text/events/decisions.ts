@@ -7,6 +7,7 @@ import words from "../../../../src/text/en/decisions.json" with { type: "json" }
 import type {
   ChangeDecision,
   CommitDecision,
+  CorrectDecision,
   Decision,
   ElectionDecision,
   KeepDecision,
@@ -15,7 +16,6 @@ import type {
   Position,
   QuorumDecision,
   ReadDecision,
-  Rightly,
   TransferDecision,
   VoteDecision,
 } from "../../../pkg/raftarium.js";
@@ -63,7 +63,7 @@ const DECISIONS: Cases<Decision, string> = {
 };
 
 /** What the rule says that is broken; empty: see its story. */
-const RIGHTLY: Cases<Rightly, string> = {
+const RIGHTLY: Cases<CorrectDecision, string> = {
   vote: (decision) =>
     decision === "granted"
       ? words.vote_granted_by_rule

@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/happenings.json" with { type: "json" 
 import messages from "../../../../src/text/en/messages.json" with { type: "json" };
 import names from "../../../../src/text/en/names.json" with { type: "json" };
 import notices from "../../../../src/text/en/notices.json" with { type: "json" };
-import type { Happening, Letter, Outcome, Place, What } from "../../../pkg/raftarium.js";
+import type { Happening, MessageSummary, Outcome, Place, What } from "../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { actionText } from "../actions.js";
@@ -124,7 +124,7 @@ const SENTENCES = (who: string, when: { at_us: number; event: number }): Cases<W
 };
 
 /** "AppendEntries (2 entries up to 7, term 3)". */
-export function letterText({ kind, term, number, entries, duplicate }: Letter): string {
+export function letterText({ kind, term, number, entries, duplicate }: MessageSummary): string {
   const parts: string[] = [];
   if (entries > 0) {
     parts.push(range(number - entries + 1, number));
@@ -147,7 +147,7 @@ const upTo = (index: number) => say(words.up_to, { index: count(index) });
 const snapshotUpTo = (index: number) => say(words.snapshot_up_to, { index: count(index) });
 
 /** What the number of a message without entries means. */
-const ABOUT: { readonly [Kind in Letter["kind"]]?: (number: number) => string } = {
+const ABOUT: { readonly [Kind in MessageSummary["kind"]]?: (number: number) => string } = {
   request_vote: logUpTo,
   request_pre_vote: logUpTo,
   heartbeat: logUpTo,

@@ -1,7 +1,13 @@
 /** Notices in sentences, and how much each matters. A new notice is a compile error until it has a sentence. */
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/notices.json" with { type: "json" };
-import type { Endpoint, LossCause, Notice, TraceEvent, Voided } from "../../../pkg/raftarium.js";
+import type {
+  BrokenLease,
+  Endpoint,
+  LossCause,
+  Notice,
+  TraceEvent,
+} from "../../../pkg/raftarium.js";
 import { type Cases, match, type Tag, tagOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { actionText, actionWeight, type Weight } from "../actions.js";
@@ -135,7 +141,7 @@ const NOTICES: Cases<TraceEvent, string> = {
 };
 
 /** Why a stale read breaks no promise. */
-const VOIDED: Cases<Voided, string> = {
+const VOIDED: Cases<BrokenLease, string> = {
   flaw: () => words.void_flaw,
   rates_apart: ({ leader, follower }) =>
     say(words.void_rates_apart_in_full, {
