@@ -2,12 +2,14 @@
 
 mod capture;
 mod flawed;
-mod futures;
 mod lease;
 mod logs;
 mod observers;
 mod perform;
-#[cfg(any(not(target_family = "wasm"), feature = "workers"))]
+#[cfg_attr(
+    target_family = "wasm",
+    allow(dead_code, reason = "the core has no laboratory")
+)]
 mod probe;
 mod refused;
 mod resolve;

@@ -1,7 +1,8 @@
-//! What the laboratory reads of a world after every event, where a whole view would cost too much.
+//! What the laboratory needs of a world beyond its view, which also costs too much to take after every event.
 
 use super::World;
 use crate::raft::{Durable, LogIndex, Membership, Position, Replica, ReplicaId};
+use crate::sim::view::Endpoint;
 
 impl World {
     /// What a replica would come back with after a crash.
@@ -38,5 +39,19 @@ impl World {
     /// The newest applied entry that repeats an earlier command, or zero.
     pub(crate) fn newest_repeat(&self) -> LogIndex {
         self.observers.checkers.newest_repeat()
+    }
+
+    /// About the longest that a message between replicas takes now, with the write that it causes.
+    pub(crate) fn hop_us(&self) -> u64 {
+        // No replica has a link to itself, so this is the network's own quality.
+        let someone = Endpoint::Replica(ReplicaId(1));
+        let quality = self.network.links.quality_of(someone, someone);
+        let writes_us = self.servers.iter().map(|it| it.disk().latency_us_max());
+        quality.latency.us_max() + writes_us.max().unwrap_or(0)
+    }
+
+    /// The scenario does nothing more. No recording can say this, so such a world can't be replayed.
+    pub(crate) fn cancel_timed_actions(&mut self) {
+        self.schedule.cancel_timed();
     }
 }
