@@ -167,3 +167,17 @@ test("the side panel is one key away, and the first stop of the Tab key leads th
   await page.keyboard.press("Enter");
   await expect(tab).toBeFocused();
 });
+
+test("an arrow key that the cluster uses does not turn the host's page", async ({ page }) => {
+  const cluster = await openPage(page);
+  const heard = await page.evaluateHandle(() => {
+    const keys: string[] = [];
+    document.addEventListener("keydown", ({ key }) => keys.push(key));
+    return keys;
+  });
+  await call(cluster, (it) => it.focusStage());
+  await page.keyboard.press("ArrowRight");
+  await cluster.locator("raft-client-form input").first().press("ArrowLeft");
+  await page.keyboard.press("Escape");
+  expect(await heard.jsonValue()).toEqual(["Escape"]);
+});

@@ -122,6 +122,13 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.parts = null;
     this.replaced = false;
     this.logsAlone = false;
+    // Books and slides turn their page at an arrow key, and can't see a field in here.
+    this.addEventListener("keydown", (event) => {
+      const isInField = (event.composedPath()[0] as Element).matches("input, select, textarea");
+      if (/^Arrow/.test(event.key) && (event.defaultPrevented || isInField)) {
+        event.stopPropagation();
+      }
+    });
     this.controller.observe({
       stateChanged: (before, after) => {
         if (DRAWS.some((name) => before[name] !== after[name])) {
