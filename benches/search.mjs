@@ -1,0 +1,127 @@
+// “Break it from here”, as a visitor gets it: from the world of each flaw's demonstration, without its actions.
+//
+//     node benches/search.mjs [SEEDS]    # 10; takes some minutes
+//     node benches/search.mjs frames     # the page's frames with a search beside them, and without
+//
+// "found" is the time from the click to the first find, the worker's start included. A search is stopped as soon as
+// its way has no more actions than the demonstration; "as short" counts the seeds that get there.
+
+import { readFileSync } from "node:fs";
+
+import { DIST, launch, quantile, serve, traced } from "./browser.mjs";
+
+const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
+const OLDER_FLAWS = [...read("../tests/flaws/pins.md").matchAll(/^\| `(.+?)`/gm)].slice(0, 27);
+
+const { server, url } = await serve(DIST);
+const browser = await launch();
+const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+const cluster = page.locator("raft-cluster");
+const start = page.getByRole("button", { name: "Break it from here", exact: true }).first();
+try {
+  await page.addInitScript(overhearSearches);
+  await page.goto(`${url}#laboratory`);
+  await start.waitFor();
+  await (process.argv[2] === "frames" ? frames() : finds(Number(process.argv[2] ?? 10)));
+} finally {
+  await browser.close();
+  server.close();
+}
+
+async function finds(seeds) {
+  console.log(`${"flaw".padEnd(26)} found: median, longest (ms)   futures  actions as short`);
+  const medians = [];
+  for (const [, name] of OLDER_FLAWS) {
+    const demonstration = JSON.parse(read(`../src/sim/scenario/shipped/flaws/${name}.json`));
+    const known = demonstration.actions.length;
+    const runs = [];
+    for (let seed = 1; seed <= seeds; seed += 1) {
+      await open({ ...demonstration, actions: [], story: "" }, seed);
+      runs.push(await start.evaluate(searchOnce, { seed, known }));
+    }
+    const of = (field, share) => Math.round(quantile(runs.map((it) => it[field]), share));
+    const short = runs.filter((it) => it.actions <= known).length;
+    const cells = [of("ms", 0.5), of("ms", 1), of("worlds", 0.5), known, `${short}/${seeds}`];
+    console.log(name.padEnd(26) + cells.map((it) => `${it}`.padStart(11)).join(""));
+    medians.push(cells[0]);
+  }
+  const within = (ms) => `${medians.filter((it) => it <= ms).length} of ${medians.length}`;
+  console.log(`${within(1_000)} within a second, ${within(20_000)} within 20 s`);
+}
+
+/** Correct Raft, so that the search goes on. With and without take turns, since machines drift. */
+async function frames() {
+  const all = { without: { script: [], frame: [] }, with: { script: [], frame: [] } };
+  for (let round = 0; round < 5; round += 1) {
+    for (const [name, { script, frame }] of Object.entries(all)) {
+      await open({ workload: { clients: 3, operations_per_second: 50 } }, 1);
+      await (name === "with" ? start : page.getByRole("tab", { name: "Search" })).click();
+      await cluster.evaluate((it) => Object.assign(it, { speed: 1 }).play());
+      const { frames, result } = await traced(browser, () => page.evaluate(timeFrames));
+      if (name === "with") {
+        await page.getByRole("button", { name: "Stop", exact: true }).click();
+      }
+      script.push(frames.reduce((sum, it) => sum + it.all, 0) / result.length);
+      frame.push(...result);
+    }
+  }
+  const mean = (numbers) => numbers.reduce((sum, it) => sum + it) / numbers.length;
+  for (const [what, figure] of Object.entries({
+    "script, mean": (it) => mean(it.script),
+    "frame to frame, mean": (it) => mean(it.frame),
+    "frame to frame, p95": (it) => quantile(it.frame, 0.95),
+  })) {
+    const [before, during] = [all.without, all.with].map(figure);
+    console.log(`${what}: ${before.toFixed(1)} ms, with a search ${(during / before).toFixed(2)} times that`);
+  }
+}
+
+function open(scenario, seed) {
+  return cluster.evaluate(
+    async (it, [scenario, seed]) => {
+      it.pause();
+      it.open(scenario, seed);
+      await new Promise(requestAnimationFrame);
+    },
+    [scenario, seed],
+  );
+}
+
+/** In the page: gives each search the benchmark's seed, and listens to its reports. */
+function overhearSearches() {
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (message) {
+    if (message.name === "search" && window.benchmark) {
+      message.order.seed = window.benchmark.seed;
+      this.addEventListener("message", window.benchmark.hear);
+    }
+    post.call(this, message);
+  };
+}
+
+/** In the page. */
+function searchOnce(button, { seed, known }) {
+  const began = performance.now();
+  let ms = Infinity;
+  return new Promise((resolve) => {
+    const hear = ({ data }) => {
+      const find = (data.progress ?? data.result)?.find;
+      const actions = find?.interventions.length ?? Infinity;
+      ms = Math.min(ms, find ? performance.now() - began : ms);
+      if (!data.progress || actions <= known) {
+        resolve({ ms, actions, worlds: find?.worlds ?? Infinity });
+      }
+    };
+    window.benchmark = { seed, hear };
+    button.click();
+  });
+}
+
+/** In the page. */
+async function timeFrames() {
+  const times = [];
+  while (times.length <= 180) {
+    times.push(await new Promise(requestAnimationFrame));
+  }
+  return times.slice(1).map((it, at) => it - times[at]);
+}
