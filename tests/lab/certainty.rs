@@ -62,9 +62,8 @@ fn an_election_is_lost_from_the_cut_on_or_all_along_if_the_cut_is_sure_to_come()
 
 #[test]
 fn where_chance_decides_some_futures_fail_and_others_do_not() {
-    let lossy = r#"{ "replicas": 2, "network": { "loss": "1/3" }, "actions": [
-        { "at_us": 50000, "do": { "time_out": { "replica": 1 } } }] }"#;
+    // Each of the three is as likely to win the first election.
     let won = json!({ "goal": { "event": "leader_elected", "replica": 1 } });
-    let first = traced(lossy, 100_000, &won, true).points[0];
-    assert!((1..20).contains(&first.failed), "{first:?}");
+    let first = traced(r#"{ "replicas": 3 }"#, 100_000, &won, true).points[0];
+    assert!((2..13).contains(&first.failed), "{first:?}");
 }

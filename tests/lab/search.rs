@@ -127,6 +127,17 @@ fn an_acknowledged_write_leaves_its_majority_only_on_disks_that_lose_it() {
 }
 
 #[test]
+fn a_goal_may_ask_for_a_cluster_that_does_not_work() {
+    for goal in [
+        r#"{"hold":{"not":{"leader":"any"}},"for_us":3000000}"#,
+        r#"{"running":0}"#,
+    ] {
+        let report = search(&asking(goal), |it| it.find.is_none() && it.worlds < 500);
+        assert!(report.unwrap().find.is_some(), "{goal}");
+    }
+}
+
+#[test]
 fn futures_keep_to_the_kinds_the_number_and_the_length_ordered() {
     let mut order = asking(r#"{"running":3}"#);
     (order.faults, order.faults_max) = (vec![FaultKind::Pauses], 1);

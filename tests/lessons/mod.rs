@@ -404,7 +404,7 @@ fn a_step_allows_what_it_names() {
         let mut fields = serde_json::json!({
             "replica": 1, "message": 1, "client": 1, "from": 1, "to": 2, "groups": [], "voters": [1], "ticks": 1, "count": 1,
             "for_us": 1, "rate_ppm": 1000, "quality": {}, "disk": {}, "protocol": {}, "timing": {}, "snapshots": {},
-            "workload": {}, "operation": {"get": {"key": "x"}}
+            "seed": 1, "flaw": "votes-twice", "workload": {}, "operation": {"get": {"key": "x"}}
         });
         let action = loop {
             match Action::from_json(&serde_json::json!({ *name: fields }).to_string()) {

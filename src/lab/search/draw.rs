@@ -41,6 +41,17 @@ pub(super) fn future<'a>(present: &'a Present<'a>, dice: &mut Pcg32) -> Future<'
         draw.future.come_to_rest();
         return draw.future;
     }
+    // A goal may also ask for a cluster that does not work: then faults pile up, and stay.
+    if order.goal.is_some() && draw.one_in(6) {
+        for _ in 0..draw.dice.between(0, order.faults_max) {
+            draw.pause();
+            let victim = draw.replica();
+            draw.silence(victim);
+        }
+        draw.request();
+        draw.future.wait(order.for_us);
+        return draw.future;
+    }
     // Each future has only some kinds of episodes, so those come often enough to build on one another (swarm
     // testing: Groce et al., 2012).
     let mut episodes: Vec<fn(&mut Draw<'a, '_>)> = vec![
