@@ -107,10 +107,13 @@ impl<K: Ord, V> SharedMap<K, V> {
     }
 
     /// All pairs from this key on, in order.
-    pub fn iter_from<'a>(
+    pub fn iter_from<'a, Q: Ord + ?Sized>(
         &'a self,
-        key: &K,
-    ) -> impl Iterator<Item = (&'a K, &'a V)> + use<'a, K, V> {
+        key: &Q,
+    ) -> impl Iterator<Item = (&'a K, &'a V)> + use<'a, K, V, Q>
+    where
+        K: Borrow<Q>,
+    {
         let (chunk, place) = self.find(key);
         let mut pairs = self.iter_at(chunk, place.unwrap_or_else(|place| place));
         // This hides the iterator's length, which is right only from the first pair on.

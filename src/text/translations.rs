@@ -30,11 +30,15 @@ fn placeholders(sentence: &Json) -> BTreeSet<BTreeSet<&str>> {
     names.collect()
 }
 
+/// The page no longer says these, but a translation may have them.
+const RETIRED: [&str; 1] = ["heartbeat_timer"];
+
 /// What is wrong with a translation of a file.
 fn faults(english: &Words, translated: &Words) -> Vec<String> {
     let fault = |(key, sentence): (&String, &Json)| {
         let Some(original) = english.get(key) else {
-            return Some(format!("{key} is not in the English file"));
+            return (!RETIRED.contains(&key.as_str()))
+                .then(|| format!("{key} is not in the English file"));
         };
         let is_alike = original.is_object() == sentence.is_object()
             && placeholders(original) == placeholders(sentence);

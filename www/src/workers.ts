@@ -1,5 +1,5 @@
 /** What the judge's workers and the laboratory's have in common, as the page sees them. */
-import words from "../../src/text/en/workers.json" with { type: "json" };
+import words from "../../src/text/en/own.json" with { type: "json" };
 import { say } from "./text/say.js";
 import { errorText } from "./wasm/errors.js";
 import { moduleBytes } from "./workers-source.js";
@@ -12,7 +12,7 @@ export function moduleOf(name: "workers" | "interpreter"): Promise<ArrayBuffer> 
     modules.get(name) ??
     moduleBytes(name).catch((error: unknown) => {
       modules.delete(name);
-      throw new Error(say(words.not_loaded, { reason: errorText(error) }));
+      throw new Error(say(words.judge_not_loaded, { reason: errorText(error) }));
     });
   modules.set(name, bytes);
   return bytes;

@@ -179,8 +179,8 @@ test("in a crowd replicas are plain discs, and the traces of messages are on a c
   await expect(between).toBeVisible();
   const drawn = await call(cluster, async () => {
     const prototype = CanvasRenderingContext2D.prototype;
-    const { arc, clearRect } = prototype;
-    const drawn = { curves: 0, traces: 0, frames: 0 };
+    const { arc, drawImage, clearRect } = prototype;
+    const drawn = { curves: 0, canvases: 0, traces: 0, frames: 0 };
     const isFront = ({ canvas }: CanvasRenderingContext2D) => canvas.className === "front";
     prototype.arc = function (...args) {
       drawn.curves += isFront(this) ? 1 : 0;
@@ -191,15 +191,20 @@ test("in a crowd replicas are plain discs, and the traces of messages are on a c
       drawn.frames += isFront(this) ? 1 : 0;
       clearRect.apply(this, args);
     };
+    prototype.drawImage = function (this: CanvasRenderingContext2D, ...args: unknown[]) {
+      drawn.canvases += isFront(this) && args[0] instanceof HTMLCanvasElement ? 1 : 0;
+      (drawImage as (...args: unknown[]) => void).apply(this, args);
+    } as typeof drawImage;
     for (let frame = 0; frame < 30; frame += 1) {
       await new Promise(requestAnimationFrame);
     }
-    Object.assign(prototype, { arc, clearRect });
+    Object.assign(prototype, { arc, drawImage, clearRect });
     return drawn;
   });
   expect(drawn.frames).toBeGreaterThan(2);
   // A disc and a timer for each replica, and some badges and flashes.
   expect(drawn.curves / drawn.frames).toBeLessThan(3 * 51);
+  expect(drawn.canvases).toBe(0);
   expect(drawn.traces).toBeGreaterThan(0);
 
   // Where messages can be followed, they are themselves, in front.

@@ -290,6 +290,26 @@ export class Controller extends Store {
     }
   }
 
+  /** @deprecated Use `session.wake`. */
+  wake(): Promise<void> {
+    return this.session.wake();
+  }
+
+  /** @deprecated Use `session.attach`. */
+  attach(): void {
+    this.session.attach();
+  }
+
+  /** @deprecated Use `session.detach`. */
+  sleep(): void {
+    this.session.detach();
+  }
+
+  /** @deprecated Use `session.see`. */
+  set visible(visible: boolean) {
+    this.session.see(visible);
+  }
+
   /** Asks for a frame soon, even while paused. */
   redraw(): void {
     this.loop?.redraw();

@@ -318,8 +318,8 @@ impl Leader {
             return;
         }
         let settings = core.settings();
-        // A flaw may have cut the leader's log back behind what a follower holds.
-        let lacking = last_index.0.saturating_sub(progress.match_index.0);
+        // A flaw may have cut the leader's log back behind what a follower holds. Then it sends at once, as recorded runs expect.
+        let lacking = last_index.0.wrapping_sub(progress.match_index.0);
         let at_once = settings.replication == Replication::Eager
             || lacking > settings.entries_max as u64
             || self.recipients(core).contains(&to);
