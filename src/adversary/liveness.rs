@@ -75,7 +75,7 @@ struct Survivors {
 
 impl Run {
     /// The liveness phase, until all is at rest. `rest` is set to the replicas that came to
-    /// rest, or should have; `None`: nothing can be asked of this cluster.
+    /// rest, or should have; `None` if nothing can be asked of this cluster.
     pub(super) fn run_liveness_phase(
         &mut self,
         seed: u64,

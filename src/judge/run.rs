@@ -268,7 +268,7 @@ pub enum FaultKind {
 /// A line of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Line {
-    /// Who wrote it; `None`: a tester, or somebody unknown.
+    /// Who wrote it; `None` for a tester, or somebody unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lane: Option<usize>,
     /// When.

@@ -91,7 +91,7 @@ pub struct Shared {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Address {
-    /// The fragment of the address, without the `#`; none: not even the scenario fits into one.
+    /// The fragment of the address, without the `#`; absent if not even the scenario fits into one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fragment: Option<String>,
     /// Whether nothing is left out.

@@ -24,20 +24,20 @@ pub struct SharedView {
     /// What is selected on the stage.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub selection: Option<SharedSubject>,
-    /// Which part of the run is shown at a glance; none: all of it.
+    /// Which part of the run is shown at a glance; by default the whole run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub span: Option<Span>,
     /// The place of the branch that is shown beside; the first has the place 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub compared: Option<u32>,
-    /// Which part of the logs is shown; none: as the page sees fit.
+    /// Which part of the logs is shown; by default the page chooses.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub logs: Option<SharedLogs>,
     /// How the page shows the world, by the page's own name, such as `spacetime`; 32 bytes at most.
-    /// None: the usual way.
+    /// By default the ring is shown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sight: Option<String>,
-    /// Of what happened everything is told; none: what matters.
+    /// If present, every event that passes this filter is told; otherwise only the important ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub happened: Option<SharedHappened>,
 }
@@ -47,7 +47,7 @@ pub struct SharedView {
 #[serde(default, deny_unknown_fields)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct SharedHappened {
-    /// Only what happened at this replica or client; none: at any.
+    /// Only what happened at this replica or client; by default anywhere.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<SharedSubject>,
     /// Only what has this in its sentence; 64 bytes at most.
@@ -63,7 +63,7 @@ pub struct SharedHappened {
 #[serde(deny_unknown_fields)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct SharedLogs {
-    /// The index that they begin with; none: they follow what happens.
+    /// The index that they begin with; by default the logs follow the newest entries.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub first: Option<u64>,
     /// How wide an entry is, in percent of the usual; 10 to 1,000.

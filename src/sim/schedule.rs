@@ -128,7 +128,7 @@ impl Schedule {
         }
     }
 
-    /// Sets an alarm, in place of the one before; none: switches it off.
+    /// Sets an alarm, in place of the one before; `None` switches the alarm off.
     pub(super) fn set(&mut self, alarm: Alarm, at_us: Option<u64>) {
         let before = self.slot(alarm).take();
         if let Some(before) = before {

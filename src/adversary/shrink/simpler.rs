@@ -89,8 +89,8 @@ pub(super) fn instead_of(action: &Action) -> Vec<Action> {
     }
 }
 
-/// The run without a replica: those after it move up. `None`: there is none, or no other, or
-/// it stands in the middle of a star.
+/// The run without a replica: those after it move up. `None` if the replica does not exist, is the only one, or
+/// stands in the middle of a star.
 pub(super) fn without(plan: &Plan, gone: ReplicaId) -> Option<Plan> {
     let new = |ReplicaId(id)| match id {
         id if id == gone.0 => None,

@@ -36,6 +36,7 @@ pub fn judge(
         let (outcome, answer) = match &record.ended {
             Some((_, Completion::Ok(answer))) => (Outcome::Ok, short(&answer.to_string())),
             Some((_, Completion::Fail)) => (Outcome::Fail, "refused".into()),
+            // An operation without a definite answer may still take effect, however late.
             _ if ended.is_some_and(|it| it.node.is_some()) => {
                 (Outcome::Info, "outcome unknown".into())
             }
@@ -70,6 +71,7 @@ pub fn judge(
             let part = &part;
             run.failure = Some(Case { run, history, part }.failure());
         }
+        // The problem is NP-complete. A search that ran out of steps must not count as a pass.
         Verdict::Undecided { .. } => run.undecided = run.failure.is_none(),
     }
 }

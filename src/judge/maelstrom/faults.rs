@@ -18,11 +18,11 @@ pub(in crate::judge) struct Planned {
     /// Since the cluster first answered.
     at_us: u64,
     for_us: u64,
-    /// `None`: an [ambush](super::ambush).
+    /// `None` for an [ambush](super::ambush).
     kind: Option<FaultKind>,
     /// How many nodes.
     nodes: usize,
-    /// Which is the first of them; `None`: the one that sends most, which is mostly the leader.
+    /// Which is the first of them; by default the node that sends most, which is mostly the leader.
     first: Option<usize>,
 }
 

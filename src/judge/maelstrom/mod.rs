@@ -213,6 +213,7 @@ impl Judge {
     /// Learns which nodes have something that outlives a kill. Only those are killed.
     pub fn look(&mut self, keeps: impl Fn(usize) -> bool) {
         for (place, node) in self.nodes.iter_mut().enumerate() {
+            // A node without storage would forget its vote in a kill, and Raft does not promise to survive that.
             node.keeps = node.keeps || keeps(place);
         }
     }
@@ -224,6 +225,7 @@ impl Judge {
 
     /// When it wants to proceed, at the latest.
     pub fn wakes_at_us(&self) -> u64 {
+        // Clients wait until all nodes have started, and a paused node gets no tick: their times would make the caller spin.
         let clients = self
             .clients
             .iter()
@@ -253,6 +255,7 @@ impl Judge {
             lane,
             go_on,
         );
+        // A run that has failed in another way has its verdict, whatever the answers were.
         run.undecided &= run.failure.is_none();
         run
     }
@@ -318,6 +321,7 @@ impl Judge {
     /// A process may be stopped between doing something and telling of it, so in real time claims wait for all.
     fn settle(&mut self) {
         if self.is_lock_step() {
+            // A node tells of a step before its `done`, so all that a claim may rest on has been heard.
             self.recorder.settle(self.now_us);
         } else if !self.is_ready() {
             self.unready_us = self.now_us;
@@ -332,6 +336,7 @@ impl Judge {
             "type": "init", "msg_id": self.inits, "node_id": self.name(place), "node_ids": self.recorder.run.nodes,
         }).to_string();
         if self.is_lock_step() {
+            // Each start has a stream of its own, so a restarted node does not draw the timeouts of its former life.
             let mut dice = Pcg32::fork(self.settings.seed, "judge: start", self.inits);
             let (seed, disk) = (dice.next_u32(), self.nodes[place].disk.recover(&mut dice));
             body.insert_str(body.len() - 1, &format!(r#","seed":{seed},"disk":{disk}"#));
@@ -339,6 +344,7 @@ impl Judge {
         let node = &mut self.nodes[place];
         node.status = Status::Running;
         node.init = Some((self.inits, self.now_us));
+        // A kill may have cut a line short, and the new process must not be blamed for that piece.
         node.lines = Lines::default();
         node.wake_us = None;
         self.recorder.restarted(place, self.now_us);
@@ -351,6 +357,7 @@ impl Judge {
         let is_due = |it: &Node| {
             it.status == Status::Running && it.wake_us.is_some_and(|us| us <= self.now_us)
         };
+        // Only one node works at a time. Otherwise the system's scheduler would order their output, and no run would repeat.
         if self.busy.is_none()
             && let Some(node) = self.nodes.iter().position(is_due)
         {

@@ -51,6 +51,7 @@ const LEADER_COMPLETENESS: Rule = Rule(
 
 impl Watch {
     pub(super) fn check_entries(&mut self, change: &Change) -> Verdict {
+        // Causes come before their effects, since only the first broken rule is reported.
         self.check_gone(change)?;
         if let Some(log) = &change.new.log {
             for (index, entry) in (log.from..).zip(&log.entries) {
@@ -78,9 +79,11 @@ impl Watch {
                     format!("it was still in term {term}, whose leader counts on that copy"),
                 )
             } else {
+                // A later leader may overwrite an uncommitted entry from an older term (§5.3).
                 continue;
             };
             let entry = named(index, entry);
+            // An entry that is missing right after a restart points at saving, and not at the handling of messages.
             if change.is_back {
                 let did = format!("came back from a kill without {entry}");
                 return self.contradicts(

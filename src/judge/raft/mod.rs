@@ -143,6 +143,7 @@ impl Watch {
             commit: told.commit.or(old.commit),
             log: None,
         };
+        // A replica that never tells its votes may have cast any, so their absence proves nothing.
         replica.tells_votes |= told.vote.is_some();
         replica.state = Some(new.clone());
         let is_back = std::mem::take(&mut replica.is_back);
@@ -151,6 +152,7 @@ impl Watch {
         if let Some(told) = told.log {
             (new.log, gone) = replica.log.get_or_insert_default().change(told);
         }
+        // Many replicas print their state after every message. Only changes may use up the memory.
         if !is_first
             && new
                 == (State {
@@ -181,6 +183,7 @@ impl Watch {
         let state = replica.state.as_mut()?;
         replica.is_back = true;
         state.role = Role::Follower;
+        // The commit index is volatile (Figure 2), so its fall after a restart breaks no rule.
         state.commit = state.commit.and(Some(0));
         Some(State {
             at_us,
@@ -190,6 +193,7 @@ impl Watch {
 
     /// Judges what was claimed until then.
     pub(super) fn settle(&mut self, until_us: u64) -> Verdict {
+        // Once facts are no longer kept, a true claim could lack its witnesses.
         while !self.is_full()
             && let Some((when, claim)) =
                 self.claims.pop_front_if(|(when, _)| when.at_us <= until_us)

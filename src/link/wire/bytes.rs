@@ -232,7 +232,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The key of the next field; none: there is no more.
+    /// The key of the next field; `None` after the last.
     #[inline(never)]
     pub(in crate::link) fn key(&mut self) -> Result<Option<Key>, Stopped> {
         if self.is_over() {

@@ -102,7 +102,7 @@ struct Taken<'a> {
 }
 
 impl Taken<'_> {
-    /// The next number, with so many low bits. None: there is none that a link may have.
+    /// The next number, with so many low bits. `None` if the bits are not a valid number.
     fn number(&mut self, low: u32) -> Option<u64> {
         let mut zeros = 0;
         while self.take(1)? == 0 {

@@ -13,7 +13,7 @@ pub(in crate::link) const DIGESTS: &str = include_str!("../digests.txt");
 /// What the scenario of a link differs from, as little as it may.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::link) struct Origin {
-    /// The shipped scenario; none: the usual one.
+    /// The shipped scenario; `None` for the default scenario.
     pub(in crate::link) shipped: Option<Shipped>,
     scenario: Scenario,
 }

@@ -53,7 +53,7 @@ pub(in crate::sim) trait ClientOutput {
     /// A client sends a message.
     fn packet(&mut self, from: ClientId, to: ReplicaId, body: Body);
 
-    /// An alarm is set to a moment, in place of the one before; none: it is switched off.
+    /// An alarm is set to a moment, in place of the one before; `None` switches the alarm off.
     fn alarm(&mut self, alarm: Alarm, at_us: Option<u64>);
 
     /// Something has happened.

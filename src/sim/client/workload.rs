@@ -54,7 +54,7 @@ impl Load {
         self.turn = 0;
     }
 
-    /// When the next operation is issued; none: never.
+    /// When the next operation is issued; `None` if no more will come.
     pub(in crate::sim) fn next_us(&self) -> Option<u64> {
         let rate = u64::from(self.settings.operations_per_second);
         if rate == 0 || self.settings.clients == 0 {

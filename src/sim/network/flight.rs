@@ -16,7 +16,7 @@ const GAPS_MIN: usize = 64;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flight {
-    /// None: a gap.
+    /// `None` marks a gap.
     places: VecDeque<(MessageId, Option<Arc<Packet>>)>,
     gaps: usize,
 }

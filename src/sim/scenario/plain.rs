@@ -154,7 +154,7 @@ fn wanted(expected: &str) -> String {
     }
 }
 
-/// What is wrong with a text that is not JSON; none: that is not what the message says.
+/// What is wrong with a text that is not JSON; `None` if the message is about something else.
 fn syntax(message: &str) -> Option<String> {
     if let Some(what) = message.strip_prefix("EOF while parsing ") {
         return Some(format!("it ends in the middle of {what}"));

@@ -102,6 +102,7 @@ impl Disk {
     }
 
     pub(super) fn queue(&mut self, step: Box<Pending>) {
+        // A step without a write queues too: its messages may tell of what an earlier step has not saved yet.
         self.waiting.push(step);
     }
 
@@ -117,6 +118,7 @@ impl Disk {
             self.writing.extend(self.waiting.drain(..free));
             return Some(0);
         }
+        // All steps that wait share one write, so a slow disk adds latency but does not cap the rate (thesis §10.2.2).
         std::mem::swap(&mut self.writing, &mut self.waiting);
         let latency_us = self.settings.write_latency.draw_us(&mut self.dice);
         self.busy = latency_us > 0;
@@ -138,8 +140,9 @@ impl Disk {
 
     /// The power fails: what is not durable is gone, but for what may be left of the
     /// write under way. That is handed out, in the order of its records, each with entries of which
-    /// it may append one; `None`: nothing was being written.
+    /// it may append one; `None` if nothing was being written.
     pub(super) fn crash(&mut self) -> Option<Vec<(Write, Entries)>> {
+        // The messages of these steps are lost with them, so nobody has heard of what they would have saved.
         self.waiting.clear();
         let unfinished = std::mem::take(&mut self.writing);
         let records = unfinished.iter().flat_map(|step| {

@@ -21,7 +21,7 @@ pub(in crate::sim) trait Output {
     /// A message leaves the server.
     fn packet(&mut self, from: &Server, to: Endpoint, body: Body);
 
-    /// An alarm is set to a moment, in place of the one before; none: it is switched off.
+    /// An alarm is set to a moment, in place of the one before; `None` switches the alarm off.
     fn alarm(&mut self, alarm: Alarm, at_us: Option<u64>);
 
     /// Something has happened; `server` is as it was left by that.

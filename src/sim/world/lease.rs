@@ -65,7 +65,7 @@ impl Leases {
             .map_or(0, |&(_, at_us)| at_us)
     }
 
-    /// What the lease of a leader rests on and is not so; none: it holds without that.
+    /// The broken assumption behind a leader's lease; `None` if the lease is sound.
     pub(super) fn voided(&self, servers: Servers<'_>, leader: ReplicaId) -> Option<BrokenLease> {
         let replica = &servers.get(leader).volatile()?.replica;
         let drift_ppm = u64::from(replica.config().settings.lease?.drift_ppm);

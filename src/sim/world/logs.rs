@@ -49,7 +49,7 @@ impl World {
         }
     }
 
-    /// The same, with what the entries of the logs hold ([`LogView::commands`](super::view::LogView)).
+    /// The same, with what the entries of the logs hold ([`LogView::commands`](crate::sim::view::LogView)).
     pub fn view_with_commands(&self) -> View {
         let mut view = self.view();
         for replica in &mut view.replicas {

@@ -45,7 +45,7 @@ use crate::sim::view::Endpoint;
 
 /// What the committed history says of a replica's membership.
 struct Removal {
-    /// The first configuration without it, since it was in one; none: it is a member.
+    /// The first configuration without it, since it was in one; `None` while the replica is a member.
     out_since: Option<LogIndex>,
     /// The entries that hold configurations, with their terms.
     known: LiteMap<LogIndex, Term>,

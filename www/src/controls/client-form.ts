@@ -178,7 +178,7 @@ export class RaftClientForm extends Part {
     </label>`;
   }
 
-  /** The way that was chosen for a get; none: as the settings say. */
+  /** The way that was chosen for a get; by default the settings decide. */
   #chosenReads(): ReadMode | undefined {
     const { kind, reads } = this;
     if (kind !== "get" || reads === "as_set") {

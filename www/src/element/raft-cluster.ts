@@ -125,7 +125,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     // Books and slides turn their page at an arrow key, and can't see a field in here.
     this.addEventListener("keydown", (event) => {
       const isInField = (event.composedPath()[0] as Element).matches("input, select, textarea");
-      if (/^Arrow/.test(event.key) && (event.defaultPrevented || isInField)) {
+      if (/^Arrow/.test((event as KeyboardEvent).key) && (event.defaultPrevented || isInField)) {
         event.stopPropagation();
       }
     });

@@ -104,7 +104,7 @@ const EDITION = 1;
 /** In a report, the run follows this. */
 const OPENING = /<script type="application\/json" id="raftarium-run">/;
 
-/** The run in a report's HTML, or in JSON. None: the text is neither. Throws if the run is damaged. */
+/** The run in a report's HTML, or in JSON. `undefined` if the text is neither. Throws if the run is damaged. */
 export function runIn(text: string): Run | undefined {
   const whole = text.trimStart();
   const place = whole.startsWith("<") ? placeIn(whole) : undefined;

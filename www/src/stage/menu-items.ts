@@ -24,7 +24,7 @@ export type MenuItem = (
   | ActionItem
   | { label: string; command: Command; group: string; what: string }
 ) & {
-  /** Why it can't be done now; none: it can. */
+  /** Why it can't be done now; `undefined` if the action is possible. */
   refused?: string | undefined;
 };
 

@@ -15,7 +15,7 @@ pub(crate) struct Fault(Box<Inner>);
 #[derive(Debug)]
 struct Inner {
     error: ScenarioError,
-    /// In bytes; none: where the value begins that is looked at.
+    /// In bytes; by default the start of the value being read.
     at: Option<usize>,
 }
 

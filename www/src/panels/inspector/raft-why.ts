@@ -35,7 +35,7 @@ export class RaftWhy extends Part {
   };
   static override readonly draws = ["run", "frame", "playing", "branches"] as const;
   declare questions: readonly Asked[];
-  /** The label of the chosen question; none: the first. */
+  /** The label of the chosen question; by default the first question. */
   declare private chosen: string | undefined;
   /** Whether causes are told as far back as they are known. */
   declare private whole: boolean;

@@ -55,7 +55,7 @@ export class Pen {
     return momentAt(this.look.span, (x - this.left) / (this.right - this.left));
   }
 
-  /** A stretch of time, cut off just out of sight. None: it is not in sight. */
+  /** A stretch of time, cut off just out of sight. `undefined` if no part is in sight. */
   stretch(fromUs: number, toUs: number, y: number, h: number, least = 1): Rect | undefined {
     if (toUs < this.look.span.from_us || fromUs > this.look.span.to_us) {
       return undefined;

@@ -9,7 +9,7 @@ export class Causes {
   /** For each lane, its first moment in the future; infinity: it has none. */
   readonly future: Float64Array;
 
-  /** None: no chain of messages can lead to it. */
+  /** `undefined` if no chain of messages can lead to it. */
   static of(lanes: Lanes, picked: Picked): Causes | undefined {
     const [begin, end] = endsOf(lanes, picked, picked.us);
     if (

@@ -112,7 +112,7 @@ export class Lanes {
     return states[countUntil(states, us, (it) => it.at_us) - 1];
   }
 
-  /** None: it has told nothing since it started. */
+  /** `undefined` if the replica has told nothing since it started. */
   bandAt(node: number, us: number): Band | undefined {
     const { bands } = this.of(node);
     const band = bands[countUntil(bands, us, (it) => it.from_us) - 1];

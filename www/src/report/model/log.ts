@@ -11,7 +11,7 @@ export class Log {
     return this.first + this.entries.length - 1;
   }
 
-  /** None: it is not known. */
+  /** `undefined` if unknown. */
   get lastTerm(): number | undefined {
     return this.last === 0 ? 0 : this.entries.at(-1)?.term || undefined;
   }
@@ -20,7 +20,7 @@ export class Log {
     return this.entries[index - this.first];
   }
 
-  /** Whether it is more up-to-date than another (§5.4.1); none: that is not known. */
+  /** Whether it is more up-to-date than another (§5.4.1); `undefined` if unknown. */
   isAheadOf(other: Log | undefined): boolean | undefined {
     const [ours, theirs] = [this.lastTerm, other?.lastTerm];
     if (!other || ours === undefined || theirs === undefined) {
@@ -30,7 +30,7 @@ export class Log {
   }
 }
 
-/** None: the replica never tells its log, or has told nothing yet. */
+/** `undefined` if the replica never tells its log, or has told nothing yet. */
 export function logAt(lanes: Lanes, node: number, us: number): Log | undefined {
   const { states } = lanes.of(node);
   if (!lanes.stateAt(node, us) || !states.some(({ log }) => log)) {

@@ -19,7 +19,7 @@ export function keyInFocus(run: Run, picked: Thing | undefined): string | undefi
     ?.key;
 }
 
-/** The failure with what it contradicts. None: there is none, or it is not that of a moment. */
+/** The failure with what it contradicts. `undefined` if the run passed, or its failure has no moment. */
 export function failureSpan(run: Run): Span | undefined {
   const { failure } = run;
   const operations = contradicting(run);

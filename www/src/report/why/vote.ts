@@ -14,7 +14,7 @@ export function votersOf(lanes: Lanes, { node, term }: Band, us: number): number
   );
 }
 
-/** Of a request for a vote, or of its answer; none: it is neither. */
+/** Of a request for a vote, or of its answer; `undefined` for any other message. */
 export function whyThisVote(lanes: Lanes, message: Message): Answer | undefined {
   const request =
     partOf(message) === "answer"

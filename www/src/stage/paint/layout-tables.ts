@@ -20,7 +20,7 @@ export interface LogsPlan {
   readonly columns: number;
   /** The smallest rectangle around all rows, their header included. */
   readonly area: Rect;
-  /** All of the log at a glance; none: there is no room for it. */
+  /** All of the log at a glance; `undefined` if the stage is too small. */
   readonly map: Rect | undefined;
 }
 
