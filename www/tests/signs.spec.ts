@@ -200,3 +200,18 @@ function greenAround(cluster: Locator, id: number, colour: number[]): Promise<nu
     { id, colour },
   );
 }
+
+test("the timeline of a healthy run has nothing red", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=agreement");
+  const hasRed = () =>
+    cluster.locator("raft-scrubber canvas").evaluate((canvas: HTMLCanvasElement) => {
+      const pixels = canvas.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height).data;
+      return pixels?.some(
+        (red, at) => at % 4 === 0 && red - (pixels[at + 1] ?? 0) > 120 && pixels[at + 3] === 255,
+      );
+    });
+  await goTo(cluster, 1_100_000);
+  expect(await hasRed()).toBe(false);
+  await call(cluster, (element) => element.apply({ crash: { replica: 1 } }));
+  await expect.poll(hasRed).toBe(true);
+});

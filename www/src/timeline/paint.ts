@@ -20,7 +20,8 @@ const BAND_HEIGHT = 18;
 const RIVAL_HEIGHT = 4;
 const COMMITS = BAND + BAND_HEIGHT + 2;
 const COMMITS_HEIGHT = 14;
-const AXIS = COMMITS + COMMITS_HEIGHT + 9;
+export const ABOVE_AXIS = COMMITS + COMMITS_HEIGHT;
+const AXIS = ABOVE_AXIS + 9;
 export const SCRUBBER_HEIGHT = AXIS + 9;
 /** Pins that are nearer to one another than this hide one another: the one that matters most stays. */
 const PIN_ROOM = 13;
@@ -175,7 +176,7 @@ function drawAxis(brush: Brush, width: number, span: Span, place: (us: number) =
 }
 
 /** What a pin looks like; the later ones matter more. */
-const LOOKS = ["mended", "election", "fault", "network", "alarm"] as const;
+const LOOKS = ["harmless", "mended", "election", "fault", "network", "alarm"] as const;
 type Look = (typeof LOOKS)[number];
 
 /** `undefined` for an event without a pin. */
@@ -187,6 +188,9 @@ function lookOf(what: TraceEvent): Look | undefined {
     const [name = ""] = Object.keys(what.done.action);
     if (name === "request" || name === "mislead") {
       return undefined;
+    }
+    if (HARMLESS.test(name)) {
+      return "harmless";
     }
     return NETWORK.has(name) ? "network" : MENDED.test(name) ? "mended" : "fault";
   }
@@ -218,7 +222,7 @@ function choosePins(marks: readonly Notice[], place: (us: number) => number): Pi
   });
 }
 
-/** Elected: a star. Fault: a cross, or two bars for the network's. Mended: a ring. An alarm: a triangle with a bang. */
+/** Elected: a star. Fault: a cross, or two bars for the network's. Mended: a ring. An alarm: a triangle with a bang. Else a dot. */
 function drawPin(brush: Brush, mark: Notice, x: number): void {
   const { ink, line, danger, success } = brush.theme;
   brush.line(x, PINS + 6, x, BAND).stroke(line);
@@ -229,6 +233,9 @@ function drawPin(brush: Brush, mark: Notice, x: number): void {
     case "alarm":
       brush.shape("M0,-7 L7,6 H-7 z", x, PINS).fill(danger.fill);
       brush.shape("M0,-2.5 V1 M0,3.8 V4", x, PINS).stroke(danger.ink, 1.75);
+      break;
+    case "harmless":
+      brush.circle(x, PINS, 2.5).fill(brush.theme.muted);
       break;
     case "mended":
       brush.circle(x, PINS, 4.5).stroke(success.edge, 2);
@@ -244,4 +251,7 @@ function drawPin(brush: Brush, mark: Notice, x: number): void {
 
 /** Actions on the network, and those that mend something, by their names. */
 const NETWORK: ReadonlySet<string> = new Set(["partition", "isolate", "cut", "clog"]);
-const MENDED = /^(heal|restart|resume|rejoin|unclog|return|replace)/;
+const MENDED = /^(heal|restart|resume|rejoin|unclog|return|replace|release|mend)/;
+/** Actions that a healthy cluster sees too. Many scenarios choose their first leader by a timeout. */
+const HARMLESS =
+  /^(time_out|tick|deliver|persist|wake|offer|change_|transfer_|take_|reseed|set_(protocol|timing|snapshots|workload))/;

@@ -224,8 +224,10 @@ export class RaftScrubber extends Part {
     const span = this.#span();
     const sight = [branches.shown, span.from_us, span.to_us, width].join();
     const { endUs } = this.controller.time;
+    const shown = branches.branches.find(({ id }) => id === branches.shown);
+    // An action during a pause adds an event, but no time.
     // A link knows its end before it has been played up to there: the run is complete when it is.
-    const known = `${sight} ${endUs} ${seeking === undefined}`;
+    const known = `${sight} ${endUs} ${shown?.end.events} ${seeking === undefined}`;
     const nowMs = performance.now();
     const due = !playing || nowMs - this.#seenMs >= RENEWED_MS;
     if (this.#seen === known || (this.#seen.startsWith(`${sight} `) && !due)) {
@@ -235,7 +237,6 @@ export class RaftScrubber extends Part {
     this.#seenMs = nowMs;
     const { from_us, to_us } = span;
     this.#marks = run.look((world) => world.marks(branches.shown, from_us, to_us, MARKS_MAX)) ?? [];
-    const shown = branches.branches.find(({ id }) => id === branches.shown);
     const overview = this.#overview(run, branches.shown, span, width);
     const leftUs = shown?.parent === undefined ? undefined : shown.left_at.at_us;
     const brush = this.#canvas.clear(SCRUBBER_HEIGHT);
