@@ -64,10 +64,10 @@ export interface Layout {
 const MARGIN = 10;
 /** A node's timer arc and badges reach this far beyond its rim. */
 const RIM = 15;
-/** Nodes smaller than this have their name outside. */
+/** Nodes smaller than this have room for their name at most; their term is outside. */
 export const NAMED_INSIDE = 18;
 /** Nodes smaller than this have no text in them. */
-export const TERM_INSIDE = 9;
+export const TEXT_INSIDE = 9;
 const OUTSIDE_NAME = 15;
 const SMALL_RIM = 6;
 const NODE_MAX = 60;

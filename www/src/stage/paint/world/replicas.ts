@@ -15,7 +15,7 @@ import { say } from "../../../text/say.js";
 import { halvesOf, isJoint, standingIn } from "../../../wasm/membership.js";
 import type { Brush } from "../brush.js";
 import { TEXT_MIN } from "../canvas-text.js";
-import { type Disc, type Layout, NAMED_INSIDE, type Seat, TERM_INSIDE } from "../layout.js";
+import { type Disc, type Layout, NAMED_INSIDE, type Seat, TEXT_INSIDE } from "../layout.js";
 import {
   drawCorruptBadge,
   drawCrossBadge,
@@ -185,21 +185,29 @@ function drawTexts(brush: Brush, { x, y, r }: Seat, member: Member): void {
   }
 }
 
-/** The term inside, the name outside, as far as there is room for them. */
+/** The name inside, the term outside. Where a cross or lack of room keeps the name out, it takes the term's place. */
 function drawSmallTexts(brush: Brush, { x, y, r, labelX, labelY }: Seat, { replica, ink }: Member) {
   const { theme } = brush;
   const follows = replica.role === "follower";
-  const term = String(replica.term);
   brush.font("center", follows ? 400 : 700);
+  let outside = nameOf(brush, replica, 30);
+  const inside = [outside, nameOf(brush, replica, 30, "")].find(
+    (it) => brush.width(it) <= 2 * r - 3,
+  );
   if (replica.status === "crashed") {
     brush.shape(CROSS, x, y, r * 0.4).stroke(theme.muted, 2);
-  } else if (r >= TERM_INSIDE && brush.width(term) <= 2 * r - 4) {
-    brush.text(term, x, y, ink);
+  } else if (r >= TEXT_INSIDE && inside) {
+    brush.text(inside, x, y, ink);
+    outside = `t${replica.term}`;
   }
   if (r >= 11 || !follows) {
-    const [nameX, nameY] = [x + labelX * (r + 14), y + labelY * (r + 14)];
     brush.font("center", replica.role === "leader" ? 700 : 400);
-    brush.text(nameOf(brush, replica, 30, ""), nameX, nameY, follows ? theme.muted : theme.ink);
+    brush.text(
+      outside,
+      x + labelX * (r + 14),
+      y + labelY * (r + 14),
+      follows ? theme.muted : theme.ink,
+    );
   }
 }
 
