@@ -20,11 +20,11 @@ test("the line above the stage says who leads, and what stands in the way of sav
   await expect(special(cluster)).toHaveText("R5 leads term 1.");
   await goTo(cluster, 2_000_000);
   await expect(special(cluster)).toHaveText(
-    "Two leaders. Only R4 can save anything: R5 reaches no majority.",
+    "Two leaders, of terms 1 and 2. Only R4 can save anything: R5 reaches no majority.",
   );
   await does({ heal_all: {} });
   await expect(special(cluster)).toHaveText(
-    "Two leaders. R5 doesn't know yet that R4 leads term 2.",
+    "Two leaders, of terms 1 and 2. R5 doesn't know yet that R4 leads term 2.",
   );
   await does({ crash: { replica: 4 } });
   await does({ crash: { replica: 3 } });

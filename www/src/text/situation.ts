@@ -25,7 +25,12 @@ export function situationOf(view: View): Situation {
   }
   const stuck = leaders.filter(({ id, membership }) => !reachesQuorum(view, membership, id));
   if (older.length > 0) {
-    const first = leaders.length === 2 ? words.two_leaders : counted(words.leaders, leaders.length);
+    const terms = listed(leaders.map(({ term }) => String(term)).reverse());
+    const two =
+      older[0]?.term === newest.term
+        ? say(words.two_in_one_term, { term: newest.term })
+        : say(words.two_leaders, { terms });
+    const first = older.length > 1 ? say(words.leaders, { count: leaders.length, terms }) : two;
     const [able] = leaders.filter((leader) => !stuck.includes(leader));
     const more =
       stuck.length === leaders.length - 1 && able
