@@ -39,6 +39,7 @@ export class RaftTimeline extends Part {
       raft-scrubber,
       raft-chance {
         grid-area: 1 / 1;
+        align-self: start;
       }
       .tools,
       .differs {

@@ -11,6 +11,7 @@ import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import { Follow } from "../follow.js";
+import { toStage } from "../to-stage.js";
 import { isUsedUp, marginText } from "./margins.js";
 import { style } from "./raft-properties.css.js";
 
@@ -84,7 +85,7 @@ export class RaftProperties extends Part {
       this.controller.time.seek({ to: { moment } });
     };
     const label = say(words.go_to, { time, title: titleOf(standing) });
-    return html`<button class="link" aria-label=${label} @click=${go}>${time}</button>`;
+    return html`<button class="link" aria-label=${label} @click=${toStage(go)}>${time}</button>`;
   }
 }
 

@@ -8,6 +8,7 @@ import { noticeText } from "../../text/events/notices.js";
 import { seconds } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
 import { checkField } from "../../ui/fields.js";
+import { toStage } from "../to-stage.js";
 import { failuresIn } from "./failures.js";
 import { wholeField } from "./forms.js";
 import type { Certainty, Hunt } from "./hunt.js";
@@ -59,7 +60,7 @@ export function certaintyResult(hunt: Hunt, certainty: Certainty) {
       <tr><th>${words.from}</th><th>${words.happened_in}</th></tr>
       ${changes?.map(
         ({ at, tried, failed }) => html`<tr>
-          <td><button @click=${() => hunt.goTo(branch, at)}><span>${momentText(at)}</span></button>${happenedAt(notices, at)}</td>
+          <td><button @click=${toStage(() => hunt.goTo(branch, at))}><span>${momentText(at)}</span></button>${happenedAt(notices, at)}</td>
           <td>${say(words.share, { failed: count(failed), tried: count(tried) })}</td>
         </tr>`,
       )}
@@ -74,7 +75,7 @@ function turningPoint(hunt: Hunt, { state, report, branch, notices }: Certainty)
   const what = happenedAt(notices, at);
   return html`${what && html`<p>${say(words.at_that_moment, { what })}</p>`}
     <div class="buttons">
-      <button class="primary" @click=${() => hunt.goTo(branch, at)}>${words.go_there}</button>
+      <button class="primary" @click=${toStage(() => hunt.goTo(branch, at))}>${words.go_there}</button>
     </div>`;
 }
 

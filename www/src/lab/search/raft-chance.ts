@@ -3,6 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/search.json" with { type: "json" };
 import { shareOf } from "../../core/time/scale.js";
 import { count, say } from "../../text/say.js";
+import { ABOVE_AXIS, SCRUBBER_HEIGHT } from "../../timeline/paint.js";
 import { shared } from "../../ui/shared.css.js";
 import { styled } from "../../ui/styled.js";
 import { certaintyVerdict } from "./certainty.js";
@@ -17,13 +18,13 @@ export class RaftChance extends HuntPart {
       /* A click on the curve goes through to the slider, and so to that moment. */
       :host {
         position: relative;
-        margin: 1px 1px 1.125rem;
+        margin: 1px;
         pointer-events: none;
       }
       svg {
         position: absolute;
         width: 100%;
-        height: 100%;
+        height: ${ABOVE_AXIS}px;
       }
       polygon {
         fill: var(--_danger);
@@ -41,13 +42,13 @@ export class RaftChance extends HuntPart {
         stroke-width: 5;
       }
       .mark {
-        position: absolute;
-        inset-block: 0 -1.125rem;
+        position: relative;
+        width: 0;
+        /* The label has a row of its own, under the time axis. */
+        padding-block-start: ${SCRUBBER_HEIGHT}px;
         border-inline-start: 2px dashed var(--_danger);
       }
       button {
-        position: absolute;
-        bottom: -0.25rem;
         width: max-content;
         max-width: none;
         min-height: 1.5rem;

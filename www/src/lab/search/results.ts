@@ -7,6 +7,7 @@ import type { Find, SearchReport } from "../../../pkg/workers.js";
 import { actionText } from "../../text/actions.js";
 import { duration, seconds } from "../../text/names.js";
 import { count, counted, say } from "../../text/say.js";
+import { toStage } from "../to-stage.js";
 import { FAULTS, type Hunt, type Job, type Search } from "./hunt.js";
 import { conditionText, needsSameMembers, propertyName, titleOf } from "./questions.js";
 
@@ -79,11 +80,7 @@ function found(hunt: Hunt, search: Search, find: Find) {
     hunt.show(search);
     return search.grafted && hunt.weigh(search.grafted.failure, search.grafted.branch);
   };
-  const show = () => {
-    hunt.show(search);
-    // On a phone the stage is far above the tab.
-    scrollTo(0, 0);
-  };
+  const show = toStage(() => hunt.show(search));
   const copy = () => sharing.copy(`${sharing.base}#${grafted?.fragment}`);
   return html`${steps(hunt, search, find)}
     <div class="buttons">
@@ -103,7 +100,7 @@ function steps(hunt: Hunt, search: Search, { interventions, at, actions_before: 
     <ol class="lines steps">
       ${interventions.map(
         ({ after_events, at_us, action }) => html`<li>
-          <button @click=${() => hunt.show(search, { events: after_events + 1, at_us })}>
+          <button @click=${toStage(() => hunt.show(search, { events: after_events + 1, at_us }))}>
             <span>${seconds(at_us)}</span> ${actionText(action)}
           </button>
         </li>`,
