@@ -1,7 +1,7 @@
 /** Small screens and fingers. */
 import type { Page } from "@playwright/test";
 import { call, expect, goTo, openPage, replica, speedUp, test } from "./cluster.js";
-import { boxOf } from "./looks.js";
+import { boxOf, textsOf } from "./looks.js";
 
 test("on a phone the stage, play and the story are in sight together", async ({
   browser,
@@ -112,3 +112,25 @@ function tooSmall(page: Page): Promise<string[]> {
     return found;
   });
 }
+
+test.describe("by touch", () => {
+  test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
+
+  test("a lost write can be followed back to the moment that decided it", async ({ page }) => {
+    const cluster = await openPage(page, "?scenario=ignores-older-log");
+    await goTo(cluster, 500_000);
+    const leader = await boxOf(replica(cluster, 1));
+    expect((await boxOf(cluster.locator("p.status"))).x).toBeGreaterThan(leader.x + leader.width);
+    expect((await textsOf(cluster, "front")).join()).toContain("R3,t1");
+    await speedUp(cluster);
+    await call(cluster, (element) => element.play());
+    const banner = cluster.locator(".banner");
+    await expect(banner.locator("p")).toBeInViewport({ ratio: 1 });
+    await banner.getByRole("button", { name: "Since when" }).tap();
+    await cluster.getByRole("button", { name: "Go to that moment" }).tap();
+    await expect(cluster.locator("raft-stage")).toBeInViewport({ ratio: 1 });
+    const axis = await boxOf(cluster.locator("raft-scrubber canvas"));
+    const label = await boxOf(cluster.locator("raft-chance button"));
+    expect(label.y).toBeGreaterThanOrEqual(axis.y + axis.height);
+  });
+});

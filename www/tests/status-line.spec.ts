@@ -60,3 +60,19 @@ test("the status line does not speak of a moment that is gone", async ({ page })
   await call(cluster, (element) => element.play());
   await expect(status).toHaveText("");
 });
+
+test("the message about a stale read leaves the form free, and goes when its moment is left", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=reads-without-round");
+  const banner = cluster.locator(".banner");
+  await speedUp(cluster);
+  await expect(banner).toContainText(/entry \d+\. Bug on purpose/);
+  await cluster.getByRole("button", { name: "Send" }).click({ trial: true });
+  await goTo(cluster, 900_000);
+  await expect(banner).toBeHidden();
+  await call(cluster, (element) => element.play());
+  await expect(banner).toContainText("Stale read!");
+  await call(cluster, (element) => element.play());
+  await expect(banner).toBeHidden();
+});

@@ -12,9 +12,10 @@ import { closeIcon } from "../ui/icons.js";
 export function banner(failure: string, givenUp: Recording | undefined, controller: Controller) {
   const { instruments, frame } = controller;
   const asks = instruments && frame?.recent.some(isAlarming);
-  return html`<div class="banner" role="alert">
-    <p>${failure}</p>
-    ${asks ? html`<button class="since" @click=${() => instruments.search("certainty")}>${lab.since_when_certain}</button>` : nothing}
+  const { harm = failure } = controller.state;
+  return html`<div class=${frame?.view.violation ? "banner ended" : "banner"} role="alert">
+    <p>${harm}<span>${failure.slice(harm.length)}</span></p>
+    ${asks ? html`<button class="since primary" aria-label=${lab.since_when_certain} @click=${() => instruments.search("certainty")}>${lab.since_when}</button>` : nothing}
     ${
       givenUp === undefined
         ? nothing

@@ -429,8 +429,8 @@ export class Controller extends Store {
     this.set({ helpShown: shown });
   }
 
-  override fail(failure: Failure): void {
-    super.fail(failure);
+  override fail(failure: Failure, harm?: string): void {
+    super.fail(failure, harm);
     if (failure.code === "stopped") {
       this.#report("person", { watched: {} }, { stopped: { message: failure.message } });
     }

@@ -3,6 +3,7 @@
  * a person must not miss.
  */
 import words from "../../../src/text/en/failures.json" with { type: "json" };
+import noticeWords from "../../../src/text/en/notices.json" with { type: "json" };
 import status from "../../../src/text/en/status.json" with { type: "json" };
 import type { Notice, SeekProgress, View } from "../../pkg/raftarium.js";
 import { momentText } from "../text/branches.js";
@@ -10,7 +11,7 @@ import { withNotices } from "../text/events/journal.js";
 import { isAlarming, noticeText } from "../text/events/notices.js";
 import { diskFaultText, lossText, violationText } from "../text/events/violations.js";
 import { flawsText } from "../text/flaws.js";
-import { sentenceCase } from "../text/names.js";
+import { sentence, sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
 import { errorText, isSimulationError } from "../wasm/errors.js";
 import type { Controller } from "./controller.js";
@@ -57,6 +58,9 @@ export class Presenter implements FrameSink {
     const frame = { ...seen, nowUs, recent: this.#recent };
     controller.frame = frame;
     this.#run.drawn(frame.view.events);
+    if (controller.playing) {
+      this.#leaveHarm();
+    }
     this.#haltAtHarm(frame.view, notices);
     if (!this.#isShown) {
       return;
@@ -94,6 +98,7 @@ export class Presenter implements FrameSink {
     const { done, found, now } = progress;
     this.#recent = this.#run.enter((world) => recentAfterJump(world, progress));
     this.#moves += 1;
+    this.#leaveHarm();
     this.#unreported = [];
     if (!done) {
       controller.set({ seeking: progress });
@@ -128,15 +133,24 @@ export class Presenter implements FrameSink {
     }
   }
 
+  /** The message about harm is true only where the world has halted. Other failures stay until closed. */
+  #leaveHarm(): void {
+    if (this.#controller.state.harm) {
+      this.#controller.closeFailure();
+    }
+  }
+
   #haltAtHarm(view: View, notices: readonly Notice[]): void {
     const { violation } = view;
-    const halt = (harm: string[], end: string) => {
+    const halt = (sentences: string[], end: string) => {
+      const harm = sentences.filter(Boolean).join(" ");
       // A rule that is broken on purpose explains what correct Raft would never do.
       const flaws = flawsText(view);
-      const message = [...harm, flaws && `${flaws}.`, end].filter(Boolean).join(" ");
+      const message = [harm, flaws && `${flaws}.`, end].filter(Boolean).join(" ");
       this.#controller.pause();
       this.#controller.halted = true;
-      this.#controller.fail({ message, code: "stopped" });
+      this.#controller.say("");
+      this.#controller.fail({ message, code: "stopped" }, harm);
     };
     if (violation && this.#controller.playing) {
       const loss = lossText(violation, view, (id, index) => this.#run.call("entry", id, index));
@@ -147,7 +161,11 @@ export class Presenter implements FrameSink {
     // At a broken property the world has stopped by itself, or its scenario lets it go on.
     const alarm = notices.findLast((notice) => isAlarming(notice) && !("violated" in notice.what));
     if (alarm && view.flaws.length > 0 && this.#isShown && this.#controller.playing) {
-      halt([noticeText(alarm)], words.is_paused);
+      // The message goes on to name the broken rule, so it need not say that there is one.
+      halt(
+        [noticeText(alarm).replace(sentence(noticeWords.void_flaw), "").trim()],
+        words.is_paused,
+      );
     }
   }
 }

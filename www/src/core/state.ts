@@ -88,6 +88,8 @@ export interface State extends TimeState {
   readonly link: string | undefined;
   /** The message about a failure, until it is closed. */
   readonly failure: string | undefined;
+  /** If the world has halted at some harm: the first sentences of `failure`, which tell of it. */
+  readonly harm: string | undefined;
   /** Why the core could not be loaded; `undefined` if it is loaded or still loading. */
   readonly unavailable: string | undefined;
   /** If the failure has cost something of the world: all that was done to it. */
@@ -130,6 +132,7 @@ export function stateAtFirst(playing: boolean, speed: number): State {
     helpShown: false,
     link: undefined,
     failure: undefined,
+    harm: undefined,
     unavailable: undefined,
     givenUp: undefined,
     colours: 0,

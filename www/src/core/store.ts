@@ -61,13 +61,13 @@ export class Store {
   }
 
   /** Tells of something that went wrong, until the person closes the message. */
-  fail(failure: Failure): void {
-    this.set({ failure: failure.message, givenUp: failure.recording });
+  fail(failure: Failure, harm?: string): void {
+    this.set({ failure: failure.message, harm, givenUp: failure.recording });
     this.send("raft-error", failure);
   }
 
   closeFailure(): void {
-    this.set({ failure: undefined, givenUp: undefined });
+    this.set({ failure: undefined, harm: undefined, givenUp: undefined });
   }
 
   /** Tells the host. Its listeners run at once and may do anything: afterwards the world may be gone. */

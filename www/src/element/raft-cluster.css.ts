@@ -83,8 +83,8 @@ export const layout = css`
     overflow: auto;
   }
   .line > .status {
-    flex: 1 1 0;
-    min-width: 40%;
+    flex: 1 1 auto;
+    min-width: 20%;
   }
   .line > raft-partition {
     flex: none;
@@ -105,11 +105,25 @@ export const layout = css`
     /* What went wrong takes the place of the story. */
     .cluster.full .banner {
       order: 1;
-      max-height: 7.5rem;
-      overflow: auto;
     }
-    /* The timeline has the same button. */
-    .since {
+    .banner:has(.since) {
+      display: grid;
+      grid-template-columns: 1fr 4.25rem;
+      gap: 0 0.25rem;
+      padding: 0 0 0 0.5rem;
+      font-size: 0.8125rem;
+    }
+    .banner p {
+      grid-row: span 2;
+    }
+    .banner .since {
+      grid-area: 2 / 2;
+      align-self: end;
+      margin: 0 0.25rem 0.25rem 0;
+      padding: 0 0.375rem;
+    }
+    /* The strip above names the broken rule, and the button is the next step. */
+    .banner:has(.since) p span {
       display: none;
     }
     .cluster.full .banner ~ .stage raft-stage {
@@ -154,6 +168,16 @@ export const layout = css`
     .line > .status:not(:empty) {
       padding: 0.125rem 0.5rem;
       background: var(--_surface);
+    }
+    /* In the corner: the middle of the upper edge has the first replica. */
+    .line:not(:has(+ .stage > raft-stage[hidden])) > .status {
+      flex: 0 0 38%;
+      min-width: 0;
+      margin-inline: auto 0.25rem;
+      padding: 0 0.125rem;
+      font-size: 0.75rem;
+      line-height: 1.2;
+      text-align: end;
     }
     /* Where a page dissolves the transport's box, as ours does, the timeline comes between its parts. */
     .cluster.full :is(raft-client-form, raft-transport),
@@ -224,7 +248,7 @@ export const layout = css`
     background: var(--_surface);
   }
   .since {
-    flex: 0 0 7.5rem;
+    flex: none;
     margin-inline-start: auto;
   }
   .banner p {
@@ -356,15 +380,19 @@ export const layout = css`
     .line {
       grid-area: line;
     }
-    /* Over the form and the foot of the stage, which keeps its size. */
+    /* Over the foot of the stage, which keeps its size. */
     .banner {
       z-index: 2;
-      grid-area: stage-start / stage-start / form-end / stage-end;
+      grid-area: stage;
       align-self: end;
       max-height: 60%;
       margin: 0.5rem;
       overflow: auto;
       box-shadow: 0 4px 16px rgb(0 0 0 / 0.25);
+    }
+    /* Nothing can be sent once a property is broken, so the form's room is free. */
+    .banner.ended {
+      grid-row-end: form-end;
     }
     raft-timeline {
       grid-area: timeline;
