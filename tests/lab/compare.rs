@@ -76,6 +76,11 @@ fn no_difference_is_claimed_without_evidence() {
         ..whole
     };
     assert_eq!(Contrast::of(Measure::Messages, &[[whole, stopped]]), None);
+    let spared = Measured {
+        skipped: 1,
+        ..whole
+    };
+    assert_eq!(Contrast::of(Measure::Messages, &[[whole, spared]]), None);
     assert_eq!(Contrast::of(Measure::LatencyUs, &[[whole, whole]]), None);
 }
 
@@ -119,6 +124,32 @@ fn the_run_that_is_watched_has_no_leader_for_just_the_time_that_was_measured() {
             world.counters().replica_messages - before.replica_messages
         );
     }
+}
+
+#[test]
+fn a_fault_waits_for_a_leader_and_a_run_that_never_has_one_counts() {
+    let hasty = |min: u32, max: u32| {
+        json!({ "timing": {
+        "heartbeat_ticks": min - 1,
+        "election_timeout_ticks_min": min,
+        "election_timeout_ticks_max": max,
+    } })
+    };
+    // With seed 1 nobody leads B when the fault is due.
+    for mishap in ["leader_crashes", "leader_cut_off", "leader_deaf"] {
+        let runs = experiment(&standard(mishap), &hasty(3, 6))
+            .unwrap()
+            .recordings(1);
+        let [a, b] = runs.map(|run| run.interventions);
+        assert_eq!(a.len(), b.len(), "{mishap}");
+        let late_us = b[0].at_us - a[0].at_us;
+        assert!(late_us > 0);
+        assert!(a.iter().zip(&b).all(|(a, b)| a.at_us + late_us == b.at_us));
+    }
+    let mut slow = standard("leader_crashes");
+    slow["standard"]["latency_us_max"] = json!(50_000);
+    let contrast = Contrast::of(Measure::LeaderlessUs, &pairs(&slow, &hasty(2, 2))).unwrap();
+    assert_eq!(contrast.sides[1].values, [2_000_000; 4]);
 }
 
 #[test]

@@ -69,7 +69,7 @@ pub struct Measured {
     pub messages: u64,
     /// Operations that were answered.
     pub answered: u64,
-    /// Actions that could not be done, such as crashing the leader while there is none.
+    /// Actions that could not be done, such as restarting a replica that runs.
     pub skipped: u64,
     /// Whether a property broke, or a read was stale.
     pub broken: bool,
@@ -114,6 +114,18 @@ impl Gauge {
                 self.count(&notice.what);
             }
         }
+    }
+
+    /// Lets the world run, a tick at a time, until some replica leads. Returns whether one does.
+    pub(super) fn await_leader(&mut self, world: &mut World, until_us: u64) -> bool {
+        while leaders(world).next().is_none() {
+            if world.now_us() >= until_us || world.violation().is_some() {
+                return false;
+            }
+            let next_us = world.now_us() + world.scenario().timing.tick_us;
+            self.run_until(world, next_us.min(until_us));
+        }
+        true
     }
 
     pub(super) fn count_skipped(&mut self) {
@@ -168,7 +180,11 @@ fn is_led(world: &World) -> bool {
             world.can_talk(leader.id(), id) && world.disk_of(id).term <= leader.term()
         })
     };
+    leaders(world).any(is_followed)
+}
+
+fn leaders(world: &World) -> impl Iterator<Item = &Replica> {
     (world.scenario().all_replicas())
         .filter_map(|id| world.running_replica(id))
-        .any(|replica| matches!(replica.role(), Role::Leader(_)) && is_followed(replica))
+        .filter(|replica| matches!(replica.role(), Role::Leader(_)))
 }

@@ -77,6 +77,8 @@ pub enum Mishap {
 struct Cue {
     timed: TimedAction,
     leader: Option<ReplicaId>,
+    /// Whether it waits for a leader. Settings that often have none would otherwise escape the fault.
+    waits: bool,
 }
 
 /// A situation, ready to be played.
@@ -178,12 +180,14 @@ impl Script {
             .take_while(|it| it.at_us <= for_us)
         {
             while world.events() < done.after_events && world.step_until(done.at_us) {}
+            let leader = world.view().leader;
             cues.push(Cue {
                 timed: TimedAction {
                     at_us: done.at_us,
                     action: done.action.clone(),
                 },
-                leader: world.view().leader,
+                leader,
+                waits: leader.is_some_and(|id| strikes(&done.action, id)),
             });
             done.repeat(&mut world)
                 .map_err(|it| faulty(it.to_string()))?;
@@ -233,13 +237,30 @@ impl Script {
         });
 
         let mut gauge = Gauge::starting_at(&mut world);
-        let delay_us = Pcg32::fork(seed, "comparison", 0).between(0, self.jitter_us);
-        for Cue { timed, leader } in &self.cues {
-            gauge.run_until(&mut world, timed.at_us + delay_us);
+        let mut delay_us = Pcg32::fork(seed, "comparison", 0).between(0, self.jitter_us);
+        for cue in &self.cues {
+            let due_us = |cue: &Cue| (cue.timed.at_us + delay_us).min(self.window_us.end);
+            let from_us = due_us(cue).max(world.now_us());
+            gauge.run_until(&mut world, from_us);
+            if cue.waits {
+                // The next cue may be the repair without which nobody can be elected.
+                let next = self
+                    .cues
+                    .partition_point(|it| it.timed.at_us <= cue.timed.at_us);
+                let until_us = self.cues.get(next).map_or(self.window_us.end, due_us);
+                if !gauge.await_leader(&mut world, until_us) {
+                    // A run without a leader for half of its time was spared nothing, so it counts.
+                    if until_us - due_us(cue) < (self.window_us.end - self.window_us.start) / 2 {
+                        gauge.count_skipped();
+                    }
+                    continue;
+                }
+                delay_us += world.now_us() - from_us;
+            }
             let done = Intervention {
                 after_events: world.events(),
                 at_us: world.now_us(),
-                action: cast.translate(timed.action.clone(), *leader, &world),
+                action: cast.translate(cue.timed.action.clone(), cue.leader, &world),
             };
             match done.repeat(&mut world) {
                 Ok(()) => recording.interventions.push(done),
@@ -276,9 +297,19 @@ impl Mishap {
             .map(|(at_us, action)| Cue {
                 timed: TimedAction { at_us, action },
                 leader: Some(FIRST),
+                waits: at_us == during_us.start,
             })
             .collect()
     }
+}
+
+/// Whether an action stops the leader, or cuts it off.
+fn strikes(action: &Action, leader: ReplicaId) -> bool {
+    matches!(
+        action,
+        Action::Crash { replica, .. } | Action::Pause { replica } | Action::Isolate { replica }
+            if [Target::Leader, leader.into()].contains(replica)
+    )
 }
 
 /// Whether an action belongs in every run. One on a single message means nothing with another

@@ -71,9 +71,11 @@ pub struct Spread {
 }
 
 impl Contrast {
-    /// The contrast in these pairs of runs, if any pair has both values.
+    /// The contrast in these pairs of runs, if any pair has both values. A pair in which one side
+    /// was spared an action compares two situations, and is left out.
     pub fn of(measure: Measure, pairs: &[[Measured; 2]]) -> Option<Self> {
         let (a, b): (Vec<_>, Vec<_>) = (pairs.iter())
+            .filter(|[a, b]| a.skipped == b.skipped)
             .filter_map(|[a, b]| Some(((measure.of(a)?, a.seed), (measure.of(b)?, b.seed))))
             .unzip();
         let differences: Vec<f64> = (a.iter().zip(&b))
