@@ -138,6 +138,14 @@ test("the plots go with the timeline both ways, and their CSV adds up", async ({
       }, share);
   expect([await isShaded(0.5), await isShaded(0.7)]).toEqual([true, false]);
   await expectAccessible(page);
+  await expect(page.locator("raft-plots .shaded")).toContainText("R1 and R5: cut off");
+  const canvases = page.locator("raft-plots canvas");
+  await button(page, "Enlarge").first().press("Enter");
+  await expect(canvases).toHaveCount(1);
+  expect((await canvases.boundingBox())?.height).toBeGreaterThan(200);
+  await expect.poll(() => isShaded(0.5)).toBe(true);
+  await page.keyboard.press("Enter");
+  await expect(canvases).toHaveCount(5);
 
   const [saved] = await Promise.all([
     page.waitForEvent("download"),

@@ -6,6 +6,7 @@ import { download } from "../../core/time/save.js";
 import { momentAt, type Span, shareOf, showing } from "../../core/time/scale.js";
 import { toolsStyle, zoomButtons } from "../../report/diagram/tools.js";
 import type { Lanes } from "../../report/model/lanes.js";
+import { faultText } from "../../report/model/told.js";
 import { seconds } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
 import { saveIcon } from "../../ui/icons.js";
@@ -31,7 +32,7 @@ const STEPS: Record<string, number> = {
 
 export class RaftPlots extends Part {
   static override readonly draws = ["frame", "span", "colours"] as const;
-  static override properties = { pointedUs: { state: true } };
+  static override properties = { pointedUs: { state: true }, enlarged: { state: true } };
   static override styles = [
     shared,
     toolsStyle,
@@ -53,6 +54,17 @@ export class RaftPlots extends Part {
           min-height: 4lh;
         }
       }
+      .shaded {
+        contain: inline-size;
+        min-height: 1lh;
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+      }
+      .shaded span {
+        padding-inline: 0.25rem;
+        background: color-mix(in srgb, var(--_danger) 12%, transparent);
+      }
       section {
         display: flex;
         flex: 1 0 auto;
@@ -65,6 +77,13 @@ export class RaftPlots extends Part {
       }
       h2 {
         font-size: 0.8125rem;
+      }
+      h2 button.plain {
+        min-height: calc(var(--_target) - 0.5rem);
+        padding: 0 0.25rem;
+        color: var(--_accent);
+        font-weight: 400;
+        text-decoration: underline;
       }
       ul {
         display: grid;
@@ -84,6 +103,17 @@ export class RaftPlots extends Part {
       }
       section:last-of-type .chart {
         min-height: 4.5rem;
+      }
+      section.large {
+        flex-flow: column;
+      }
+      .large .legend {
+        flex: none;
+        align-self: start;
+        width: 15.5rem;
+      }
+      .large .chart {
+        flex-basis: 14rem;
       }
       /* All that is needed of uPlot's style sheet. */
       .plot, .uplot, .u-wrap > * {
@@ -122,6 +152,9 @@ export class RaftPlots extends Part {
   /** The moment under the mouse. The legends tell of it, in place of the shown one. */
   declare pointedUs: number | undefined;
 
+  /** The chart that has the room of all. */
+  declare enlarged: Chart | undefined;
+
   readonly #follow = new Follow(this, "series");
   readonly #sizes = new ResizeObserver(() => this.#draw());
   #plots: Plot[] = [];
@@ -133,11 +166,21 @@ export class RaftPlots extends Part {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    this.#destroyPlots();
+  }
+
+  #destroyPlots(): void {
     this.#sizes.disconnect();
     // A uPlot listens on the window until it is destroyed.
     for (const plot of this.#plots.splice(0)) {
       plot.destroy();
     }
+  }
+
+  #enlarge(chart: Chart): void {
+    this.enlarged = this.enlarged ? undefined : chart;
+    // They are made anew, since another one now has the axis of time.
+    this.#destroyPlots();
   }
 
   get #span(): Span {
@@ -174,15 +217,26 @@ export class RaftPlots extends Part {
     return html`<div class="tools">
         <p class="situation">${situation}</p>
         <p>
-          ${startClients(controller, () => this.renderRoot.querySelector<HTMLElement>("[role=slider]")?.focus())}
+          ${startClients(controller, () => this.renderRoot.querySelector<HTMLElement>("section:not([hidden]) [role=slider]")?.focus())}
           ${zoomButtons((by) => controller.time.zoom(by))}
           <button ?disabled=${!lanes} @click=${this.#save}>${saveIcon}${words.save_csv}</button>
         </p>
       </div>
+      <p class="shaded">${lanes && this.#shaded(lanes)}</p>
       ${CHARTS.map((chart) => this.#section(chart, interval, situation))}`;
   }
 
-  #section({ title, lines }: Chart, interval: Interval | undefined, situation: string) {
+  /** The key to the bands in sight. */
+  #shaded(lanes: Lanes) {
+    const { from_us, to_us } = this.#span;
+    const faults = lanes.run.faults.filter((it) => it.from_us <= to_us && it.until_us >= from_us);
+    const told = [...new Set(faults.map((it) => faultText(lanes, it)))].join("; ");
+    return told && html`<span>${words.shaded}</span> ${told}`;
+  }
+
+  #section(chart: Chart, interval: Interval | undefined, situation: string) {
+    const { title, lines } = chart;
+    const isLarge = chart === this.enlarged;
     const values = lines.map(([, label, of]) => {
       const value = interval ? of(interval) : null;
       return [
@@ -191,9 +245,11 @@ export class RaftPlots extends Part {
       ];
     });
     const pointed = this.pointedUs === undefined ? -1 : shareOf(this.#span, this.pointedUs);
-    return html`<section>
+    return html`<section class=${isLarge ? "large" : ""} ?hidden=${this.enlarged && !isLarge}>
       <div class="legend">
-        <h2>${title}</h2>
+        <h2>${title}
+          <button class="plain" @click=${() => this.#enlarge(chart)}>${isLarge ? words.show_all : words.enlarge}</button>
+        </h2>
         <ul>
           ${values.map(
             ([label, value], at) => html`<li>
@@ -215,9 +271,11 @@ export class RaftPlots extends Part {
 
   protected override updated(): void {
     if (this.isConnected && this.#plots.length === 0) {
-      this.#plots = [...this.renderRoot.querySelectorAll<HTMLElement>(".plot")].map((box, at) => {
+      const charts = this.enlarged ? [this.enlarged] : CHARTS;
+      const boxes = this.renderRoot.querySelectorAll<HTMLElement>("section:not([hidden]) .plot");
+      this.#plots = [...boxes].map((box, at) => {
         this.#sizes.observe(box);
-        return new Plot(box, CHARTS[at] as Chart, at === CHARTS.length - 1);
+        return new Plot(box, charts[at] as Chart, at === charts.length - 1);
       });
     }
     const drawn = [
