@@ -58,7 +58,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
           </div>`
         : nothing
     }
-    <div class="stage">
+    <div class="stage" ?data-comparing=${full && sight === "comparison"}>
       <raft-flaw .controller=${controller} .told=${!parts.has("story")}></raft-flaw>
       ${
         hasStage(parts)
@@ -71,7 +71,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
             ></raft-stage>`
           : nothing
       }
-      ${full && isInstrument(sight) ? html`<raft-instrument .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
+      ${full && isInstrument(sight) ? html`<raft-instrument role="group" tabindex="0" aria-label=${SIGHTS[sight]} .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
       ${full && (sight === "both" || sight === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
     </div>
     ${full ? form : nothing}

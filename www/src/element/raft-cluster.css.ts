@@ -210,6 +210,10 @@ export const layout = css`
   raft-now {
     display: none;
   }
+  /* A comparison has runs of its own, and needs the room. */
+  [data-comparing] ~ :is(raft-client-form, raft-timeline) {
+    display: none;
+  }
   /* A dialog: it takes no room. */
   raft-compare {
     position: absolute;
@@ -415,11 +419,11 @@ export const layout = css`
       /* Never a reason for the grid to grow: what does not fit is scrolled. */
       contain: size;
     }
-    /* A find tells its own steps, and needs the room for them. */
-    .searching {
+    /* A find with its steps needs the room, and so do twenty properties. */
+    .tall {
       grid-row: span 2;
     }
-    .searching + raft-narration {
+    .tall + raft-narration {
       display: none;
     }
     raft-narration {

@@ -117,7 +117,7 @@ export class RaftSidePanel extends Part {
   }
 
   override updated(): void {
-    this.classList.toggle("searching", this.#selected === "search");
+    this.classList.toggle("tall", ["search", "rules"].includes(this.controller.state.tab));
   }
 
   #panel(tab: Tab) {
