@@ -24,6 +24,9 @@ test("margins follow the shown moment, and a time leads to the last test", async
   await expect(row("committed-on-quorum")).toContainText(
     "no running majority holds it. R4 is down",
   );
+  await expect(part.locator(".smallest")).toContainText("Committed on a majority. Entry");
+  await expect(row("leader-completeness")).toContainText("holds, margin 1");
+  await expect(row("committed-on-quorum")).toBeInViewport();
 
   await row("election-safety").locator("summary").press("Enter");
   await expect(part.getByText("Raft §5.2, Figure 3")).toBeVisible();

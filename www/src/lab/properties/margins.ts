@@ -44,13 +44,18 @@ export function marginText(margin: Margin): string {
   });
 }
 
-/** Whether nothing is left of the margin. "One crash" is not: every commit passes through it. */
-export function isUsedUp(margin: Margin): boolean {
-  return (
-    ("copies" in margin && margin.copies.crashes === 0) ||
-    ("rivals" in margin && margin.rivals.could_win) ||
-    ("votes" in margin && margin.votes.double_votes === 0)
-  );
+/** How many replicas must crash or vote wrongly to use a margin up, if it can be counted so. */
+export function sizeOf(margin: Margin | null | undefined): number | undefined {
+  if (!margin) {
+    return undefined;
+  }
+  if ("rivals" in margin && margin.rivals.lacking.length > 0) {
+    return Math.max(0, ...margin.rivals.votes.map(({ some, of }) => Math.floor(of / 2) + 1 - some));
+  }
+  if ("votes" in margin) {
+    return margin.votes.double_votes;
+  }
+  return "copies" in margin ? margin.copies.crashes : undefined;
 }
 
 /** "3 of 5", or in a joint configuration "3 of 3 new and 2 of 3 old". */

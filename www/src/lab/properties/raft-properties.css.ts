@@ -3,10 +3,10 @@ import { css } from "lit";
 
 export const style = css`
   :host {
+    padding-block-start: 0;
     font-variant-numeric: tabular-nums;
   }
   li {
-    padding-block: 0.25rem;
     border-block-start: 1px solid var(--_line);
   }
   li p {
@@ -41,6 +41,14 @@ export const style = css`
   }
   .margin {
     min-height: 2lh;
+  }
+  .smallest,
+  .about {
+    font-size: 0.8125rem;
+  }
+  /* The rows must not move when the sentence changes. */
+  .smallest {
+    min-height: 4lh;
   }
   .tight {
     padding-inline-start: 0.5rem;

@@ -12,7 +12,7 @@ import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import { Follow } from "../follow.js";
 import { toStage } from "../to-stage.js";
-import { isUsedUp, marginText } from "./margins.js";
+import { marginText, sizeOf } from "./margins.js";
 import { style } from "./raft-properties.css.js";
 
 /** The report begins with the properties of the paper's Figure 3. */
@@ -40,27 +40,29 @@ export class RaftProperties extends Part {
             : say(words.all_hold, { all: report.length })
         }
       </h2>
-      <p class="muted">${words.about} ${view && diskFaultText(view)}</p>
+      ${broken.length > 0 ? nothing : smallestMargin(report)}
+      <p class="muted about">${words.about} ${view && diskFaultText(view)}</p>
       <h3>${words.papers}</h3>
-      <ul>${report.slice(0, IN_THE_PAPER).map((it) => this.#row(it, true))}</ul>
+      <ul>${report.slice(0, IN_THE_PAPER).map((it) => this.#row(it))}</ul>
       <h3>${words.others}</h3>
-      <ul>${report.slice(IN_THE_PAPER).map((it) => this.#row(it, false))}</ul>
+      <ul>${report.slice(IN_THE_PAPER).map((it) => this.#row(it))}</ul>
     `;
   }
 
-  /** Most rows fold their last trial away: twenty times that change at once could not be read. */
-  #row(standing: PropertyReport, showsTrial: boolean) {
+  /** One line until it is opened or broken, so that many fit. */
+  #row(standing: PropertyReport) {
     const { name, statement, source, state, margin, breach } = standing;
     const last = html`<p class=${breach ? "" : "muted"}>${this.#last(standing)}</p>`;
-    const isOutside = breach || (showsTrial && state !== "untested");
+    const size = state === "holds" ? sizeOf(margin) : undefined;
+    const told = size === undefined ? words.states[state] : say(words.holds_by, { size });
     return html`<li class=${state} data-property=${name}>
       <details>
-        <summary>${titleOf(standing)} <span class="state">${words.states[state]}</span></summary>
+        <summary>${titleOf(standing)} <span class="state">${told}</span></summary>
         <p>${statement} <cite>${source}</cite></p>
-        ${isOutside ? nothing : last}
+        ${margin && html`<p class="margin">${marginText(margin)}</p>`}
+        ${breach ? nothing : last}
       </details>
-      ${margin && html`<p class="margin ${isUsedUp(margin) ? "tight" : ""}">${marginText(margin)}</p>`}
-      ${isOutside ? last : nothing}
+      ${breach ? last : nothing}
     </li>`;
   }
 
@@ -87,6 +89,18 @@ export class RaftProperties extends Part {
     const label = say(words.go_to, { time, title: titleOf(standing) });
     return html`<button class="link" aria-label=${label} @click=${toStage(go)}>${time}</button>`;
   }
+}
+
+/** Of equal margins the last is told: that one counts crashes, which happen in a correct Raft too. */
+function smallestMargin(report: readonly PropertyReport[]) {
+  const least = Math.min(...report.flatMap(({ margin }) => sizeOf(margin) ?? []));
+  const closest = report.filter(({ margin }) => sizeOf(margin) === least).at(-1);
+  return (
+    closest?.margin &&
+    html`<p class="smallest ${least === 0 ? "tight" : ""}">
+      <b>${say(words.smallest, { title: titleOf(closest) })}</b> ${marginText(closest.margin)}
+    </p>`
+  );
 }
 
 function titleOf({ name }: PropertyReport): string {
