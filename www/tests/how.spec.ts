@@ -1,6 +1,7 @@
 /** “How do I…?”: each line does what its name says, and the result is in sight. */
 import AxeBuilder from "@axe-core/playwright";
 import type { Locator } from "@playwright/test";
+import words from "../../src/text/en/how.json" with { type: "json" };
 import {
   call,
   choose,
@@ -72,8 +73,26 @@ test("the keyboard goes through the list, and on to what it leads to", async ({ 
   expect(await call(cluster, ({ playing }) => playing)).toBe(true);
   await page.keyboard.press("Enter");
   await expect(cluster.getByRole("button", { name: "Crash the leader" })).toBeFocused();
-  for (const key of ["ArrowDown", "ArrowDown", "Tab", "Enter"]) {
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Shift+Tab");
+  await expect(cluster.locator("raft-how button").last()).toBeFocused();
+  for (const key of ["Tab", "Tab", "ArrowDown", "ArrowDown", "Tab", "Enter"]) {
     await page.keyboard.press(key);
   }
   await expect(cluster.getByRole("menuitem", { name: "Drop" })).toBeFocused();
+});
+
+test("the focus goes to what a line opens", async ({ page }) => {
+  const cluster = await openPage(page);
+  for (const [name, part] of [
+    ["comparison", "instrument"],
+    ["back", "timeline"],
+    ["rules", "side-panel"],
+    ["diagram", "spacetime"],
+    ["branch", "branches"],
+    ["search", "side-panel"],
+  ] as const) {
+    await how(cluster, `${words.names[name]} ${words.by_hand[name]}`);
+    await expect(cluster.locator(`raft-${part}:focus-within`)).toBeVisible();
+  }
 });

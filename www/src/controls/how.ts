@@ -5,13 +5,18 @@ import { type DeedName, perform } from "../core/deeds.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
-/** The part that shows what came of it, where that is not the stage. On a phone it is out of sight. */
+/** The part that shows what came of it, where that is not the ring. It gets the focus. */
 const SHOWN_IN: Partial<Record<DeedName, string>> = {
   flaws: "raft-side-panel",
   back: "raft-timeline",
   branch: "raft-branches",
   rules: "raft-side-panel",
   why: "raft-side-panel",
+  search: "raft-side-panel",
+  diagram: "raft-spacetime",
+  clients: "raft-instrument",
+  plots: "raft-instrument",
+  comparison: "raft-instrument",
 };
 const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
@@ -56,9 +61,23 @@ export class RaftHow extends Part {
       </div>`;
   }
 
+  /** Keeps the Tab key in the dialog, which has `close` before the lines. */
+  wrapTab(event: KeyboardEvent, close: HTMLElement | null): void {
+    const last = this.renderRoot.querySelector<HTMLElement>("button:last-of-type");
+    const [from, to] = event.shiftKey ? [close, last] : [last, close];
+    if (event.key === "Tab" && event.composedPath()[0] === from) {
+      event.preventDefault();
+      to?.focus();
+    }
+  }
+
   #choose(name: DeedName): void {
     const detail = SHOWN_IN[name] ?? null;
     this.dispatchEvent(new CustomEvent("chosen", { detail }));
+    // A comparison shows nothing of what is done to the cluster.
+    if (this.controller.state.sight === "comparison" && name !== "link") {
+      this.controller.showAs("ring");
+    }
     perform(name, this.controller);
   }
 

@@ -1,4 +1,5 @@
 /** Which world runs: the menu of scenarios, the file picker, the seed. Before them, “How do I…?”. */
+
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { ShippedTitle } from "../../pkg/raftarium.js";
@@ -11,6 +12,7 @@ import { closeIcon, diceIcon, fileIcon, linkIcon, moreIcon, restartIcon } from "
 import { switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import type { RaftHow } from "./how.js";
 import { openFile } from "./scenario-file.js";
 
 export class RaftScenarioBar extends Part {
@@ -174,7 +176,7 @@ export class RaftScenarioBar extends Part {
       <div id="how" popover role="dialog" aria-label=${words.how}
         @beforetoggle=${this.#toggling}
         @toggle=${() => this.renderRoot.querySelector<HTMLElement>("raft-how")?.focus()}
-        @keydown=${(event: Event) => event.stopPropagation()}
+        @keydown=${this.#keyInList}
       >
         ${
           this.asking
@@ -186,6 +188,12 @@ export class RaftScenarioBar extends Part {
             : nothing
         }
       </div>`;
+  }
+
+  #keyInList(event: KeyboardEvent) {
+    event.stopPropagation();
+    const close = this.renderRoot.querySelector<HTMLElement>("header button");
+    this.renderRoot.querySelector<RaftHow>("raft-how:defined")?.wrapTab(event, close);
   }
 
   /** Time waits while one reads the list. */
@@ -200,14 +208,19 @@ export class RaftScenarioBar extends Part {
     }
   }
 
-  /** Closes the list, and brings the part into sight that shows the result, once that is drawn. */
+  /** Closes the list, and goes to the part that shows the result, once that is drawn. */
   async #chosen({ detail: part }: CustomEvent<string | null>) {
     this.#played = false;
     this.renderRoot.querySelector<HTMLElement>("[popover]")?.hidePopover();
     if (part) {
       await new Promise(requestAnimationFrame);
       await new Promise(requestAnimationFrame);
-      (this.getRootNode() as ShadowRoot).querySelector(part)?.scrollIntoView({ block: "nearest" });
+      const shown = (this.getRootNode() as ShadowRoot).querySelector<HTMLElement>(part);
+      // The part may have taken the focus itself, or the person may have moved on.
+      if (this.matches(":focus-within")) {
+        tabStopIn(shown)?.focus();
+      }
+      shown?.scrollIntoView({ block: "nearest" });
     }
   }
 
@@ -256,4 +269,13 @@ export class RaftScenarioBar extends Part {
 function caption(scenario: Pick<ShippedTitle, "title" | "flaw"> | undefined): string {
   const title = scenario?.title || words.your_own;
   return scenario?.flaw === undefined ? title : say(words.with_a_bug, { title });
+}
+
+/** The first widget of a part, however deep it lies: its selected tab, its slider, its canvas. */
+function tabStopIn(part: HTMLElement | null): HTMLElement | undefined {
+  return part?.matches('[tabindex="0"]')
+    ? part
+    : [...(part?.shadowRoot?.querySelectorAll<HTMLElement>("*") ?? [])]
+        .map(tabStopIn)
+        .find(Boolean);
 }
