@@ -2,6 +2,8 @@
 import { readFile } from "node:fs/promises";
 import AxeBuilder from "@axe-core/playwright";
 import type { Locator, Page } from "@playwright/test";
+import type { CompareReport } from "../pkg/workers.js";
+import { verdicts } from "../src/lab/compare/told.js";
 import { call, expect, goTo, openPage, test, view } from "./cluster.js";
 
 const MEASURED = { timeout: 120_000 };
@@ -30,13 +32,13 @@ test("longer timeouts cost time without a leader, and the worst seed can be watc
   const { cluster, part, press, show } = await openComparison(page);
   const before = await call(cluster, (it) => it.simulation?.digest());
   await part.getByText("Change the settings").press("Enter");
-  await type(part, "Seeds", 30);
+  await type(part, "Pairs of runs", 30);
   await press("Compare A and B");
   await expect(part.locator(".verdict")).toContainText(
     "A has less time without a leader",
     MEASURED,
   );
-  await expect(part.locator(".counter")).toHaveText(/^60 of 60 worlds · .* events a second/);
+  await expect(part.locator(".counter")).toHaveText(/^60 of 60 runs · .* events a second/);
   await expect(part.getByRole("img").first()).toBeInViewport();
   const axe = new AxeBuilder({ page }).include({
     fromShadowDom: ["raft-cluster", "raft-instrument"],
@@ -49,6 +51,10 @@ test("longer timeouts cost time without a leader, and the worst seed can be watc
     .split("\r\n")
     .map((row) => row.split(","));
   expect(head?.slice(0, 3)).toEqual(["side", "seed", "leaderless_us"]);
+  const cells = ["replicas", "network_latency_us_max"].map(
+    (it) => rows[0]?.[head?.indexOf(it) ?? 0],
+  );
+  expect(cells).toEqual(["5", "16000"]);
   expect(rows).toHaveLength(60);
   const [worst] = rows.filter(([side]) => side === "B").sort((a, b) => Number(b[2]) - Number(a[2]));
 
@@ -74,17 +80,17 @@ test("equal settings show no difference in one's own cluster, and Stop keeps wha
   const { cluster, part, press } = await openComparison(page);
   await call(cluster, (it) => it.apply({ crash: { replica: "leader" } }));
   await press("Start from my cluster");
-  await type(part, "Seeds", 30);
+  await type(part, "Pairs of runs", 30);
   await type(part, "Length of a run, s", 1);
   await press("Compare A and B");
   await expect(part.locator(".verdict")).toContainText("no difference", MEASURED);
   await expect(part.getByRole("region", { name: "Elections" })).toContainText("median 2,");
 
-  await type(part, "Seeds", 2000);
+  await type(part, "Pairs of runs", 2000);
   await type(part, "Length of a run, s", 20);
   await expect(part.getByRole("status")).toContainText("from before");
   await press("Compare A and B");
-  await expect(part.locator(".counter")).toContainText("of 4,000 worlds", MEASURED);
+  await expect(part.locator(".counter")).toContainText("of 4,000 runs", MEASURED);
   await press("Stop");
   await expect(part.getByRole("status")).toHaveText("Stopped.");
   await expect(part.getByRole("region")).toHaveCount(6);
@@ -110,4 +116,30 @@ test("wherever timeouts are set, a warning says when messages may outlive them",
   await expect(notes).toContainText(["may take 150 ms", "may take 150 ms"]);
   await type(cluster, "Election, shortest", 16);
   await expect(notes).toHaveText(["", ""]);
+});
+
+test("Enter compares what was typed, and a heartbeat that gave way is named", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const { part } = await openComparison(page);
+  await part.getByText("Change the settings").click();
+  const b = part.getByRole("group", { name: "Settings B" });
+  await type(part, "Pairs of runs", 30);
+  await type(b, "Election timeout from, ms", 30);
+  await expect(b).toContainText("every 20 ms instead of 50 ms");
+  await expect(part.getByRole("button", { name: "Compare A and B" })).toBeInViewport({ ratio: 1 });
+  await b.getByLabel("Election timeout to").fill("60");
+  await page.keyboard.press("Enter");
+  await expect(part.locator(".verdict")).toContainText("B's heartbeat differs too", MEASURED);
+  await expect(part.locator(".subject")).toContainText("30 ms to 60 ms");
+  await expect(part.getByRole("img").nth(1)).toBeInViewport();
+});
+
+test("the verdict never sets a number against itself", () => {
+  const verdict = (...means: number[]) => {
+    const sides = means.map((mean) => ({ mean }));
+    const contrasts = [{ measure: "answered", difference: "higher", sides }];
+    return verdicts({ contrasts } as CompareReport).join();
+  };
+  expect(verdict(39.6, 40.2)).toContain("(40.2 against 39.6)");
+  expect(verdict(40.01, 40.04)).toContain("no difference to speak of");
 });

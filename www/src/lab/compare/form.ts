@@ -9,7 +9,7 @@ import { driftOf, READ_MODES, readModeName, readModeOf } from "../../text/read-m
 import { say } from "../../text/say.js";
 import { checkField, choiceField, numberField } from "../../ui/fields.js";
 import { type Ground, type Plan, SECONDS_MAX, SIDE_NAMES, SIDES, type Tuning } from "./plan.js";
-import { REPLICATION } from "./told.js";
+import { heartbeatText, REPLICATION } from "./told.js";
 
 /** The longest timeout that the core allows. */
 const TICKS_MAX = 10_000;
@@ -52,7 +52,9 @@ export function planForm(
         const tune = (it: Tuning) => set({ sides: side === 0 ? [it, b] : [a, it] });
         return html`<fieldset class=${SIDE_NAMES[side]}>
           <legend>${say(words.side, { side: SIDE_NAMES[side] })}</legend>
-          <div class="fields">${timerFields(tuning, tickUs, tune)}${protocolFields(tuning, tune)}</div>
+          <div class="fields">${timerFields(tuning, tickUs, tune)}</div>
+          <p class="small" aria-live="polite">${heartbeatText(plan, side, tickUs)}</p>
+          <div class="fields">${protocolFields(tuning, tune)}</div>
           ${timingNote({ ...tuning.timing, tick_us: tickUs }, delays)}
         </fieldset>`;
       })}

@@ -5,6 +5,12 @@ export const style = css`
   :host {
     position: relative;
     overflow: auto;
+    scroll-padding-block-end: 3rem;
+  }
+  .actions {
+    position: sticky;
+    inset-block-end: -0.75rem;
+    background: var(--_ground);
   }
   .A {
     --_side: light-dark(#0067a3, #6cb8ee);

@@ -30,7 +30,7 @@ import {
   type Side,
 } from "./plan.js";
 import { style } from "./raft-comparison.css.js";
-import { csvOf, MEASURES, sideText, verdicts } from "./told.js";
+import { csvOf, heartbeatText, MEASURES, sideText, verdicts } from "./told.js";
 
 /** A watched run of more events is not played ahead, since that would hold up the page. */
 const SURVEYED_EVENTS_MAX = 30_000;
@@ -103,7 +103,10 @@ export class RaftComparison extends Part {
       </div>
       <details>
         <summary>${words.change}</summary>
-        ${ground && planForm(plan, ground, (change) => this.#change(change))}
+        <form novalidate @submit=${this.#submit}>
+          ${ground && planForm(plan, ground, (change) => this.#change(change))}
+          <input type="submit" hidden />
+        </form>
       </details>
       <div class="row actions">
         <button class="primary" @click=${() => (running ? this.#stop() : this.#run(this.plan))}>
@@ -116,7 +119,7 @@ export class RaftComparison extends Part {
       </div>
       ${results ? this.#subject(results, results.report) : ground && this.#subject({ plan, ground })}
       <div class="verdict" aria-live="polite">
-        ${results && !running ? verdicts(results.report).map((it) => html`<p>${it}</p>`) : nothing}
+        ${results && !running ? verdict(results) : nothing}
       </div>
       ${results && this.#findings(results)}
     `;
@@ -187,6 +190,13 @@ export class RaftComparison extends Part {
   #change(change: Partial<Plan>): void {
     const { seconds } = (change.situation === "own" && this.#own()) || this.plan;
     this.plan = { ...this.plan, seconds, ...change };
+  }
+
+  /** Enter in a field. The field is about to be scrolled away, so the focus moves on to Stop. */
+  #submit(event: Event): void {
+    event.preventDefault();
+    this.renderRoot.querySelector<HTMLElement>(".primary")?.focus();
+    void this.#run(this.plan);
   }
 
   #startFromOwn(): void {
@@ -302,9 +312,15 @@ export class RaftComparison extends Part {
   }
 
   #save({ report, plan, ground }: Results): void {
-    const text = csvOf(report, plan, ground.tickUs);
+    const text = csvOf(report, plan, ground);
     this.controller.say(download("raftarium-comparison.csv", "text/csv", text));
   }
+}
+
+function verdict({ report, plan, ground }: Results) {
+  const caveat = SIDES.map((side) => heartbeatText(plan, side, ground.tickUs)).join("");
+  return html`${verdicts(report).map((it) => html`<p>${it}</p>`)}
+    ${caveat && html`<p class="small">${caveat}</p>`}`;
 }
 
 function counterText({ report, plan, tookMs }: Results): string {
@@ -313,7 +329,7 @@ function counterText({ report, plan, tookMs }: Results): string {
   return say(words.counter, {
     done: count(runs.length),
     all: count(2 * plan.seeds),
-    worlds: rate(runs.length),
+    runs: rate(runs.length),
     events: rate(runs.reduce((sum, { events }) => sum + events, 0)),
   });
 }

@@ -5,7 +5,7 @@ import type { CompareReport, Contrast, Measure } from "../../../pkg/workers.js";
 import { duration, listed } from "../../text/names.js";
 import { READ_MODES, readModeName } from "../../text/read-modes.js";
 import { count, say } from "../../text/say.js";
-import { type Plan, SIDE_NAMES, SIDES, type Side, type Tuning } from "./plan.js";
+import { type Ground, type Plan, SIDE_NAMES, SIDES, type Side, type Tuning } from "./plan.js";
 
 export const MEASURES = Object.keys(words.measures) as Measure[];
 export const REPLICATION = { eager: settings.all_at_once, quorum_first: settings.a_majority_first };
@@ -14,7 +14,7 @@ export function amount(measure: Measure, value: number): string {
   if (measure.endsWith("_us")) {
     return duration(value);
   }
-  return count(value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
+  return count(value < 100 ? Number(value.toPrecision(value < 10 ? 2 : 3)) : Math.round(value));
 }
 
 /** What sets one side apart from the other. */
@@ -23,6 +23,18 @@ export function sideText({ sides }: Plan, side: Side, tickUs: number): string {
   return (
     both[side].filter((_, at) => both[0][at] !== both[1][at]).join(", ") || words.same_settings
   );
+}
+
+/** Says so if a side's timeout has no room for the other side's heartbeat, so that two things are compared at once. */
+export function heartbeatText({ sides }: Plan, side: Side, tickUs: number): string {
+  const [own, other] = [sides[side].timing, sides[side === 0 ? 1 : 0].timing];
+  return other.heartbeat_ticks < own.election_timeout_ticks_min
+    ? ""
+    : say(words.heartbeat_gave_way, {
+        side: SIDE_NAMES[side],
+        own: duration(own.heartbeat_ticks * tickUs),
+        other: duration(other.heartbeat_ticks * tickUs),
+      });
 }
 
 function traits({ timing, protocol }: Tuning, tickUs: number): string[] {
@@ -59,13 +71,13 @@ export function verdicts({ contrasts }: CompareReport): string[] {
   const lines = SIDES.flatMap((side) => {
     const won = contrasts
       .filter((it) => winner(it) === side)
-      .map(({ measure, sides }) =>
-        say(words.means, {
-          measure: words.advantages[measure],
-          own: amount(measure, sides[side].mean),
-          other: amount(measure, sides[side === 0 ? 1 : 0].mean),
-        }),
-      );
+      .map(({ measure, sides }) => ({
+        measure: words.advantages[measure],
+        own: amount(measure, sides[side].mean),
+        other: amount(measure, sides[side === 0 ? 1 : 0].mean),
+      }))
+      .filter(({ own, other }) => own !== other)
+      .map((means) => say(words.means, means));
     return won.length > 0
       ? say(words.is_ahead, { side: SIDE_NAMES[side], measures: listed(won) })
       : [];
@@ -81,7 +93,11 @@ function winner({ measure, difference }: Contrast): Side | undefined {
 }
 
 /** A row for each run, with its settings, so that the file can be read without the page. */
-export function csvOf({ pairs, measured_us }: CompareReport, plan: Plan, tickUs: number) {
+export function csvOf(
+  { pairs, measured_us }: CompareReport,
+  plan: Plan,
+  { tickUs, replicas, situation }: Ground,
+) {
   const rows = pairs.flatMap((pair) =>
     SIDES.map((side) => {
       const { timing, protocol } = plan.sides[side];
@@ -89,6 +105,9 @@ export function csvOf({ pairs, measured_us }: CompareReport, plan: Plan, tickUs:
         side: SIDE_NAMES[side],
         ...pair[side],
         situation: plan.situation,
+        replicas,
+        // One's own cluster may have another latency on each link and at each moment.
+        network_latency_us_max: "standard" in situation ? situation.standard.latency_us_max : "",
         measured_us,
         timeout_us_min: timing.election_timeout_ticks_min * tickUs,
         timeout_us_max: timing.election_timeout_ticks_max * tickUs,
