@@ -5,6 +5,7 @@ mod command;
 mod lines;
 mod maelstrom;
 mod porcupine;
+mod rows;
 mod together;
 mod traces;
 
@@ -181,6 +182,7 @@ fn damaged_files_give_a_sound_run_or_an_error() {
         &traces::etcd(),
         traces::ETCD_LOG,
         traces::SHIVIZ,
+        rows::STALE,
         &own,
     ];
     let mut samples = texts.map(|it| vec![file("some", it)]).to_vec();

@@ -10,6 +10,7 @@ use crate::judge::{listed, short};
 const AFTERMATH_US: u64 = 200_000;
 
 const CHECK_LEADS: &str = "Before a replica answers a read, it must hear from a majority that its leader still leads, or send the read through the log. Raft thesis, §6.4";
+const CHECK_OLD_READ: &str = "Did a deposed leader answer, or a follower that lags? Before a replica answers a read, it must hear from a majority that its leader still leads, and apply all that is committed. Answer a write only when it is committed, and apply it once. Raft paper, §8";
 const CHECK_DISK: &str = "Answer a write only when a majority has it on the disk. After a kill, a replica needs its term, its vote and its log again, and a new leader must commit an entry from its own term before it answers a read. Raft paper, Figure 2 and §8";
 const CHECK_ONE_LEADER: &str = "Did two replicas lead at once? They can if a voter forgets its vote in a kill, and votes again in the same term. If their terms differ, the older leader must not answer without a majority. Raft paper, §5.2 and §8";
 const CHECK_ORDER: &str = "Answer a request only when its entry is committed and applied, reads too. Apply each request once, even if it arrives twice. Raft paper, §5.3 and §8";
@@ -49,6 +50,7 @@ impl Case<'_> {
         let others = records.iter().copied().filter(|record| *record != last);
         let mut steps = self.steps(others.clone(), fault, at_us);
         steps.push(Step::new(at_us, Some(wrong.client), told.clone()));
+        let is_old_read = reason.title == OLD && last.operation == Operation::Read;
         let is_apart = |fault: &Fault| node.is_some_and(|node| fault.nodes.contains(&node));
         let others_are_killed = |fault: &Fault| {
             let mut kills = run
@@ -75,13 +77,8 @@ impl Case<'_> {
                 _ if reason.title == REFUSED => CHECK_REFUSAL,
                 Some(fault) if fault.kind == FaultKind::Kill => CHECK_DISK,
                 Some(fault) if is_apart(fault) && others_are_killed(fault) => CHECK_ONE_LEADER,
-                Some(fault)
-                    if is_apart(fault)
-                        && reason.title == OLD
-                        && last.operation == Operation::Read =>
-                {
-                    CHECK_LEADS
-                }
+                Some(fault) if is_apart(fault) && is_old_read => CHECK_LEADS,
+                _ if is_old_read => CHECK_OLD_READ,
                 _ => CHECK_ORDER,
             }),
             is_at_start: false,

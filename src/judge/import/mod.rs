@@ -12,6 +12,7 @@ mod maelstrom;
 mod porcupine;
 mod post;
 mod prose;
+mod rows;
 mod shiviz;
 mod text;
 mod time;
@@ -71,7 +72,8 @@ pub enum ImportError {
     #[error(
         "{0}: no run was recognised. Raftarium reads log lines that name their server \
          (“001234 VOTE S1 …”), Porcupine's pages, Maelstrom's store folders, etcd's traces and logs, \
-         ShiViz logs, histories, and its own JSON Lines"
+         ShiViz logs, its own JSON Lines, and histories with lines such as {sample}",
+        sample = rows::SAMPLE
     )]
     Unknown(String),
     /// A file has a known form, but can't be read.
@@ -98,11 +100,12 @@ pub fn read(files: &[File]) -> Result<Run, ImportError> {
 /// [`ImportError`].
 pub fn recognise(files: &[File]) -> Result<(Form, Run), ImportError> {
     /// The strictest come first: nearly anything passes for log lines.
-    const READERS: [fn(&[Text]) -> Reading; 7] = [
+    const READERS: [fn(&[Text]) -> Reading; 8] = [
         trace::read,
         porcupine::read,
         etcd::trace::read,
         maelstrom::read,
+        rows::read,
         shiviz::read,
         etcd::log::read,
         prose::read,
@@ -124,10 +127,15 @@ pub fn recognise(files: &[File]) -> Result<(Form, Run), ImportError> {
             return Ok((draft.form, draft.finish()?));
         }
     }
-    Err(match texts.iter().find_map(Text::refusal) {
-        Some(refusal) => refusal,
-        None => ImportError::Unknown(text::title(&names)),
-    })
+    Err(
+        match texts
+            .iter()
+            .find_map(|it| it.refusal().or_else(|| rows::refusal(it)))
+        {
+            Some(refusal) => refusal,
+            None => ImportError::Unknown(text::title(&names)),
+        },
+    )
 }
 
 /// For each path, whether [`read`] looks at the file. Of a store with many runs it takes the latest.
