@@ -71,7 +71,7 @@ const violations = async (page: Page) =>
 test("a saved run opens on its failure, and is stepped through", async ({ page }) => {
   await open(page, SAVED);
   await expect(page.getByRole("heading", { level: 2 })).toHaveText(/gave an old answer/);
-  for (const pattern of [/^believes that it still leads/, /ms later$/, /write \d+ → done/]) {
+  for (const pattern of [/^believes that it still leads/, /ms later$/, /write \d+/]) {
     await seen(page, pattern);
   }
   await page.mouse.click(...(await seen(page, /wrong$/)));

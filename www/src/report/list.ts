@@ -15,6 +15,7 @@ interface Item extends Picked {
   readonly text: string;
   /** Of a message: its receiver. */
   readonly to?: number;
+  readonly isWrong?: boolean;
 }
 
 /** So many are in the page on each side of the current one. */
@@ -62,6 +63,9 @@ export class ReportList extends ReportPart {
       li button[aria-current="true"] {
         background: var(--_tint);
       }
+      .wrong {
+        color: var(--_danger);
+      }
       samp {
         flex: 1 0 50%;
         font: inherit;
@@ -106,10 +110,11 @@ export class ReportList extends ReportPart {
           (!whose || [lane, to].includes(Number(whose))) && (pattern?.test(text) ?? true),
       );
     }
-    const picked =
-      look.picked?.kind === this.kind
-        ? this.#found.findIndex(({ at }) => at === look.picked?.at)
-        : -1;
+    // Operations are listed by their calls, and others may have been called before the wrong answer came.
+    const isAtFailure = look.cursorUs === this.lanes.run.failure?.at_us;
+    const picked = this.#found.findIndex(({ at, isWrong }) =>
+      look.picked?.kind === this.kind ? at === look.picked.at : isAtFailure && isWrong,
+    );
     this.#current =
       picked >= 0 ? picked : Math.max(0, countUntil(this.#found, look.cursorUs, (it) => it.us) - 1);
     this.#hasMoved =
@@ -162,14 +167,14 @@ export class ReportList extends ReportPart {
     }
   }
 
-  #row({ us, lane, text }: Item, place: number) {
+  #row({ us, lane, text, isWrong }: Item, place: number) {
     const isCurrent = place === this.#current;
     const parts = this.#pattern ? text.split(this.#pattern) : [text];
     return html`<li><button class="plain" aria-current=${isCurrent} tabindex=${isCurrent ? 0 : -1}
       @click=${() => this.#pick(place)}>
       <span class="muted">${this.lanes.time(us)}</span>
       <b>${this.lanes.name(lane)}</b>
-      <samp>${parts.map((part, at) => (at % 2 === 1 ? html`<mark>${part}</mark>` : part))}</samp>
+      <samp class=${isWrong ? "wrong" : ""}>${parts.map((part, at) => (at % 2 === 1 ? html`<mark>${part}</mark>` : part))}</samp>
     </button></li>`;
   }
 
@@ -191,7 +196,8 @@ export class ReportList extends ReportPart {
 }
 
 function itemsOf(lanes: Lanes, kind: Listed): Item[] {
-  const { lines, messages, operations } = lanes.run;
+  const { lines, messages, operations, failure } = lanes.run;
+  const involved = failure?.contradicting ?? [];
   switch (kind) {
     case "line":
       return lines.map(({ lane = lanes.nobody, at_us: us, text }, at) => ({
@@ -202,13 +208,20 @@ function itemsOf(lanes: Lanes, kind: Listed): Item[] {
         text,
       }));
     case "operation":
-      return operations.map((it, at) => ({
-        kind,
-        at,
-        lane: it.client,
-        us: it.called_us,
-        text: operationText(it),
-      }));
+      return operations.map((it, at) => {
+        const isWrong = at === involved.at(-1);
+        const mark = involved.includes(at)
+          ? ` (${isWrong ? words.wrong : words.contradicted})`
+          : "";
+        return {
+          kind,
+          at,
+          lane: it.client,
+          us: it.called_us,
+          text: operationText(it) + mark,
+          isWrong,
+        };
+      });
     case "message":
       return messages.map((it, at) => {
         const fate = it.arrived_us === undefined ? ` (${fateText(lanes, it)})` : "";

@@ -5,7 +5,7 @@ import type { Rect } from "../../stage/paint/layout-tables.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { contradicting, keyInFocus, overlooked } from "../model/spans.js";
-import { operationText } from "../model/told.js";
+import { keyName } from "../model/told.js";
 import type { Operation } from "../run.js";
 import type { Pen } from "./pen.js";
 import { BAND, type Row } from "./rows.js";
@@ -61,21 +61,17 @@ export function drawOperations(pen: Pen, row: Row): void {
   });
 }
 
-/** For less and less room, down to `x=1` for a write and `x→1` for a read. */
+/** One notation, cut down for less and less room: `x: write 1` to `w 1`, and `x: read → 1` to `r→1`. */
 function textsOf({ look, lanes }: Pen, it: Operation): [string, string, string, string] {
-  const short = `${it.asked} → ${it.answer}`;
-  const sign =
-    it.asked === "read" && it.outcome === "ok" ? `→${it.answer}` : it.asked.replace(/^write /, "=");
-  // A key that is a number would make it read as a false equation.
-  const terse =
-    sign !== it.asked && /^"?[a-z]/i.test(it.key) && it.key !== "null" ? it.key + sign : sign;
+  const whole = it.answer === "done" ? it.asked : `${it.asked} → ${it.answer}`;
+  const terse = (it.asked === "read" && it.outcome === "ok" ? `r→${it.answer}` : it.asked).replace(
+    /^write /,
+    "w ",
+  );
+  const owner = look.byKey ? lanes.name(it.client) : keyName(it.key);
+  const owned = (text: string) => (owner ? `${owner}: ${text}` : text);
   const bare = (text: string) => text.replaceAll(/"(\w+)"/g, "$1");
-  return [
-    look.byKey ? `${lanes.name(it.client)}: ${short}` : operationText(it),
-    short,
-    bare(terse),
-    bare(sign),
-  ];
+  return [owned(whole), whole, bare(owned(terse)), bare(terse)];
 }
 
 /** The height of the operations in a row. */
@@ -113,23 +109,29 @@ export function drawContradiction(pen: Pen): void {
   pen.font(13, 700);
   for (const { it, box, paint, thing } of lit.reverse()) {
     const texts = textsOf(pen, it);
-    const beside = pen.within(box, texts.slice(0, 2), paint.ink)
-      ? []
-      : [fit(pen.ctx, texts[1], 220), texts[2]];
+    const marked = it === wrong ? texts.map((text) => `${text}: ${words.wrong}`) : texts;
+    if (pen.within(box, marked.slice(0, 2), paint.ink)) {
+      continue;
+    }
+    const isNamed = pen.within(box, texts, paint.ink);
+    const beside = isNamed ? [] : [fit(pen.ctx, texts[1], 220), texts[3]];
     const y = box.y + box.h / 2;
-    const free = (
+    const spots = (
       it === wrong ? [...beside.map((text) => `${text}: ${words.wrong}`), words.wrong] : beside
     )
       .flatMap((text) => {
         const sides = [box.x - pen.width(text) - 7, box.x + box.w + 7];
         return (it === wrong ? sides.reverse() : sides).map((x) => ({ text, x }));
       })
-      .find(({ text, x }) => pen.isFree(text, x, y));
+      .filter(({ text, x }) => pen.isFree(text, x, y));
+    // Only a bar that is too short for any words may hide its neighbours.
+    const clear = spots.find(
+      ({ text, x }) => (isNamed || text !== words.wrong) && !pen.hidesOperation(text, x, y),
+    );
+    const free = clear ?? (isNamed ? undefined : spots[0]);
     if (free) {
       pen.box({ ...box, x: free.x - 6, w: pen.width(free.text) + 12 }, theme.ground);
       pen.note(thing, pen.label(free.text, free.x, y, paint.edge));
-    } else if (beside.length > 0) {
-      pen.within(box, texts, paint.ink);
     }
   }
   nameGap?.();
@@ -194,7 +196,8 @@ function drawGap(pen: Pen, from: Rect | undefined, to: Rect | undefined, gapUs: 
     pen.font(13);
     const w = pen.width(text);
     const onArrow = w + 24 < x - start ? [(start + x - w) / 2, x - w - 12] : [];
-    const free = [...onArrow, ...(down === 0 ? [] : [x + 9])].find((x) => pen.isFree(text, x, y));
+    const behind = down === 0 || pen.hidesOperation(text, x + 9, y) ? [] : [x + 9];
+    const free = [...onArrow, ...behind].find((x) => pen.isFree(text, x, y));
     if (free !== undefined) {
       pen.box({ ...from, x: free - 7, w: w + 14 }, ground);
       pen.label(text, free, y, ink);

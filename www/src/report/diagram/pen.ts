@@ -12,6 +12,10 @@ import { AXIS, type Row, type Rows } from "./rows.js";
 /** So many names decide how wide their column is. */
 const MEASURED_MAX = 200;
 
+function overlap(a: Rect, b: Rect): boolean {
+  return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
+}
+
 export class Pen {
   readonly ctx: CanvasRenderingContext2D;
   readonly theme: Theme;
@@ -100,9 +104,13 @@ export class Pen {
   /** Whether a label would be whole, and cover no other. */
   isFree(text: string, x: number, y: number): boolean {
     const a = this.#around(text, x, y);
-    const covers = (b: Rect) =>
-      a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
-    return a.x >= this.left && a.x + a.w <= this.right && !this.#taken.some(covers);
+    return a.x >= this.left && a.x + a.w <= this.right && !this.#taken.some((b) => overlap(a, b));
+  }
+
+  /** Whether a label would hide some of an operation. */
+  hidesOperation(text: string, x: number, y: number): boolean {
+    const label = this.#around(text, x, y);
+    return this.#boxes.some(([{ kind }, box]) => kind === "operation" && overlap(label, box));
   }
 
   /** Wipes the place of the axis, into which a lane may reach. Nothing is in a label's way after that. */

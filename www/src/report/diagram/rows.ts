@@ -140,9 +140,10 @@ function stripRows({ reigns, run }: Lanes): Content[] {
   ];
 }
 
-/** The key of the wrong answer comes first. */
+/** The key of the wrong answer comes first, and its contradiction has rows of its own, with room for words. */
 function keyRows({ run }: Lanes): Content[] {
   const wrong = contradicting(run).at(-1)?.key;
+  const involved = new Set(run.failure?.contradicting);
   const { compare } = new Intl.Collator("en", { numeric: true });
   const timesOf = (at: number): [number, number] => {
     const { called_us = 0, ended_us = run.end_us } = run.operations[at] ?? {};
@@ -151,12 +152,15 @@ function keyRows({ run }: Lanes): Content[] {
   return [...grouped(run.operations.keys(), (at) => run.operations[at]?.key ?? "")]
     .sort(([a], [b]) => Number(b === wrong) - Number(a === wrong) || compare(a, b))
     .flatMap(([key, all]) =>
-      onTracks(all, TRACKS_MAX.key, timesOf).map((operations, at) => ({
-        name: at === 0 ? keyName(key) || words.all : "",
-        lanes: [],
-        key,
-        operations,
-      })),
+      [all.filter((at) => involved.has(at)), all.filter((at) => !involved.has(at))]
+        .filter((some) => some.length > 0)
+        .flatMap((some) => onTracks(some, TRACKS_MAX.key, timesOf))
+        .map((operations, at) => ({
+          name: at === 0 ? keyName(key) || words.all : "",
+          lanes: [],
+          key,
+          operations,
+        })),
     );
 }
 
