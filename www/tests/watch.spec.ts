@@ -59,6 +59,13 @@ const expectDrawn = (page: Page, ...texts: string[]) =>
 const expectAt = (cluster: Locator, us: number) =>
   expect.poll(async () => (await view(cluster)).now_us).toBe(us);
 
+const drop = (page: Page, text: string) =>
+  page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "history.json"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  }, text);
+
 async function expectAccessible(page: Page): Promise<void> {
   const axe = new AxeBuilder({ page })
     .setLegacyMode()
@@ -101,6 +108,57 @@ test("a wrong answer is marked when it comes, leads to its moment, and is gone o
   await expect(lanes.getByRole("listitem").last()).toContainText('read → "2"');
   await button(page, "Ring").click();
   await expect.poll(() => page.workers()).toHaveLength(0);
+});
+
+test("a scenario's own requests are played, and its stale answer is followed to the client", async ({
+  page,
+}) => {
+  const cluster = await openPage(page);
+  await call(cluster, ({ controller }) => {
+    controller.open("reads-without-round");
+    controller.pause();
+  });
+  const lanes = page.locator("raft-clients");
+  await button(page, "Clients").click();
+  await button(page, "Play the scenario").click();
+  expect((await view(cluster)).workload.operations_per_second).toBe(0);
+  await goTo(cluster, 1_010_700);
+  await expect(lanes).toContainText("A stale answer is on its way to C2.");
+  await expectDrawn(page, "1.011 s");
+  await button(page, "As a list").click();
+  await expect(lanes).toContainText("read → under way");
+  await button(page, "Go to its arrival").click();
+  await expect(lanes).toContainText("R1 gave an old answer.");
+});
+
+test("a history opens on the wrong read, whose words hide no neighbour", async ({ page }) => {
+  const operations = [
+    ["a", "put", 1, 0, 20],
+    ["a", "put", 2, 22, 40],
+    ["b", "get", 2, 23, 41.5],
+    ["b", "get", 1, 42, 48],
+    ["b", "get", 2, 48.5, 60],
+    ["a", "get", 2, 42.5, 60],
+  ] as const;
+  const events = operations.flatMap(([process, f, value, ...ms]) =>
+    ms.map((ms, at) => ({
+      process,
+      type: at ? "ok" : "invoke",
+      f,
+      key: "x",
+      value,
+      time: ms * 1e6,
+    })),
+  );
+  await openPage(page);
+  await drop(page, JSON.stringify(events.sort((a, b) => a.time - b.time)));
+  await expectDrawn(page, '"x": write 2');
+  expect(Object.keys((await picture(page)).texts).join()).not.toMatch(/wrong|later/);
+  await expect(page.locator('raft-report-list [aria-current="true"]')).toContainText(
+    "read → 1 (wrong)",
+  );
+  await button(page, "By key").click();
+  await expectDrawn(page, "wrong");
 });
 
 test("empty lanes start clients, and follow the world as it plays", async ({ page }) => {
@@ -167,12 +225,6 @@ test("the plots go with the timeline both ways, and their CSV adds up", async ({
 test("a history from a file has the same lanes, and a long one no more shapes than pixels allow", async ({
   page,
 }) => {
-  const open = (text: string) =>
-    page.evaluate((text) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([text], "history.json"));
-      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
-    }, text);
   const events = [
     ["write", "a", 1],
     ["write", "b", 1],
@@ -183,12 +235,12 @@ test("a history from a file has the same lanes, and a long one no more shapes th
     ["invoke", "ok"].map((type) => ({ process, type, f, key, value })),
   );
   await openPage(page);
-  await open(JSON.stringify(events));
+  await drop(page, JSON.stringify(events));
   await button(page, "By key").click();
   await expect(page.locator("raft-report")).toContainText('read 1 for key "b"');
   await expectDrawn(page, '"a"', '"b"');
   expect((await picture(page)).dots).toBe(3);
-  await open(JSON.stringify(longHistory(20_000)));
+  await drop(page, JSON.stringify(longHistory(20_000)));
   await expectDrawn(page, "c10", "zoom in for the order");
   expect((await picture(page)).boxes).toBeLessThan(3000);
 });

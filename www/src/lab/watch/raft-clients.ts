@@ -1,6 +1,7 @@
 /** `<raft-clients>`: the clients' operations as lanes, live. It is the diagram of a report, fed by a follower. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/watch.json" with { type: "json" };
+import type { View } from "../../../pkg/raftarium.js";
 import { type Span, shareOf } from "../../core/time/scale.js";
 import { ReportDiagram } from "../../report/diagram/diagram.js";
 import { diagramButtons, toolsStyle } from "../../report/diagram/tools.js";
@@ -15,7 +16,7 @@ import { say } from "../../text/say.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import { Follow } from "../follow.js";
-import { goTo, lanesOf, situationAt, startClients } from "./common.js";
+import { goTo, lanesOf, nextRequestUs, situationAt, startClients } from "./common.js";
 import type { Answers } from "./reports.js";
 
 /** Until somebody zooms, an operation gets about this many pixels of its lane. */
@@ -53,7 +54,7 @@ export class RaftClients extends Part {
       .right {
         border-color: var(--_success);
       }
-      .wrong {
+      .wrong, .coming {
         border-color: var(--_danger);
       }
       .wrong b {
@@ -156,9 +157,10 @@ export class RaftClients extends Part {
       return html`<p class="empty muted" role="status">${status || words.loading}</p>`;
     }
     if (lanes.run.operations.length === 0) {
+      const us = nextRequestUs(this.controller);
       return html`<div class="empty">
         <h2>${words.empty_title}</h2>
-        <p class="muted">${words.empty_about}</p>
+        <p class="muted">${us === undefined ? words.empty_about : say(words.requests_to_come, { time: lanes.time(us) })}</p>
         ${startClients(this.controller, () => {
           this.#wantsFocus = true;
         })}
@@ -168,7 +170,8 @@ export class RaftClients extends Part {
     return html`<p class="verdict ${kind}" role="status"><b>${title}</b> ${about}</p>
       <div class="tools">
         <p>
-          <button class="primary" ?hidden=${kind !== "wrong"} @click=${this.#goToWrong}>${words.go_to_wrong}</button>
+          <button class="primary" ?hidden=${kind !== "wrong" && kind !== "coming"}
+            @click=${kind === "coming" ? this.#goToArrival : this.#goToWrong}>${kind === "coming" ? words.go_to_arrival : words.go_to_wrong}</button>
           ${isList ? nothing : diagramButtons(lanes.run, look, this.#lookAt)}
         </p>
         <button class="plain" aria-pressed=${isList} @click=${() => {
@@ -215,6 +218,13 @@ export class RaftClients extends Part {
     if (this.controller.state.frame?.view.violation) {
       return ["", words.right, words.stopped];
     }
+    const client = this.#staleClient();
+    if (client !== undefined) {
+      return ["coming", say(words.stale_coming, { client }), words.stale_coming_about];
+    }
+    if (this.controller.state.frame?.view.counters.stale_reads) {
+      return ["", words.stale_unseen, words.stale_unseen_about];
+    }
     const right = is_full ? say(words.right_until, { time: lanes.time(run.end_us) }) : words.right;
     return run.order ? ["right", right, words.right_about] : ["", words.waiting];
   }
@@ -234,6 +244,30 @@ export class RaftClients extends Part {
     return from_us > 0 || is_full
       ? say(words.window, { from: lanes.time(from_us), to: lanes.time(run.end_us) })
       : "";
+  }
+
+  /** Who still waits for a stale answer. The world tells of one, and pauses, as soon as it is sent. */
+  #staleClient(): number | undefined {
+    const { recent = [], nowUs = 0 } = this.controller.state.frame ?? {};
+    const { operations = [], nodes = [] } = this.#lanes?.run ?? {};
+    for (const { what, at_us } of recent) {
+      if ("stale_read" in what) {
+        const lane = nodes.length + what.stale_read.client - 1;
+        const read = operations.findLast((it) => it.client === lane && it.called_us <= at_us);
+        if (read?.ended_us === undefined || read.ended_us > nowUs) {
+          return what.stale_read.client;
+        }
+      }
+    }
+    return undefined;
+  }
+
+  #goToArrival(): void {
+    const client = this.#staleClient();
+    const request = (view?: View) =>
+      view?.clients.find((it) => it.id === client)?.current?.sequence;
+    const read = request(this.controller.state.frame?.view);
+    this.controller.time.onTo((world) => request(world.view()) !== read);
   }
 
   #goToWrong(): void {
