@@ -6,6 +6,7 @@
 // "found" is the time from the click to the first find, the worker's start included. A search is stopped as soon as
 // its way has no more actions than the demonstration; "as short" counts the seeds that get there.
 
+import assert from "node:assert";
 import { readFileSync } from "node:fs";
 
 import { DIST, launch, quantile, serve, traced } from "./browser.mjs";
@@ -18,6 +19,7 @@ const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
 const cluster = page.locator("raft-cluster");
 const start = page.getByRole("button", { name: "Break it from here", exact: true }).first();
+const stop = page.getByRole("button", { name: "Stop", exact: true });
 try {
   await page.addInitScript(overhearSearches);
   await page.goto(`${url}#laboratory`);
@@ -56,10 +58,13 @@ async function frames() {
     for (const [name, { script, frame }] of Object.entries(all)) {
       await open({ workload: { clients: 3, operations_per_second: 50 } }, 1);
       await (name === "with" ? start : page.getByRole("tab", { name: "Search" })).click();
+      // A search pauses the world as it begins.
+      await stop.waitFor({ state: name === "with" ? "visible" : "hidden" });
       await cluster.evaluate((it) => Object.assign(it, { speed: 1 }).play());
       const { frames, result } = await traced(browser, () => page.evaluate(timeFrames));
+      assert(await cluster.evaluate((it) => it.simulation.view().now_us > 2e6), "the world must play meanwhile");
       if (name === "with") {
-        await page.getByRole("button", { name: "Stop", exact: true }).click();
+        await stop.click();
       }
       script.push(frames.reduce((sum, it) => sum + it.all, 0) / result.length);
       frame.push(...result);
