@@ -12,8 +12,8 @@ use crate::rng::Pcg32;
 use crate::sim::Moment;
 use crate::sim::action::Action;
 
-/// Shrinking ends when this many events for each action left have brought no shorter way.
-const PATIENCE_EVENTS: u64 = 60_000;
+/// Shrinking ends when a few times this many events have brought no shorter way.
+const PATIENCE_EVENTS: u64 = 150_000;
 
 pub(super) fn shrink(
     found: Future<'_>,
@@ -61,9 +61,7 @@ struct Shrinker<'a, 'b> {
 impl<'a> Shrinker<'a, '_> {
     fn run(&mut self) -> Option<()> {
         let mut current = self.pruned(self.best.clone())?;
-        while self.report.events - self.shortened
-            < PATIENCE_EVENTS * cost(&self.best).0.min(12) as u64
-        {
+        while self.report.events - self.shortened < PATIENCE_EVENTS * self.patience() {
             let is_new = self.dice.below(4) == 0;
             let next = if is_new {
                 let drawn = draw::future(self.best.present, self.dice);
@@ -87,6 +85,14 @@ impl<'a> Shrinker<'a, '_> {
             }
         }
         self.pruned(self.best.clone()).map(drop)
+    }
+
+    /// A long way is worth more work, and an empty one none.
+    fn patience(&self) -> u64 {
+        match cost(&self.best).0 {
+            0 => 0,
+            actions => actions.clamp(5, 12) as u64,
+        }
     }
 
     /// Leaves out pieces, the large ones first (delta debugging: Zeller and Hildebrandt, 2002).
