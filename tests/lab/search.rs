@@ -63,6 +63,7 @@ fn each_older_flaw_is_found_by_a_way_no_longer_than_its_demonstration() {
         });
         let find = report.unwrap().find.filter(is_short).expect(name);
         let mut world = replayed(&order, &find);
+        assert_eq!(world.idle_flaw(), None, "{name} has made a difference");
         let last = format!(
             "{:?}",
             world

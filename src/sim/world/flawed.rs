@@ -26,7 +26,9 @@ impl World {
             Action::SetProtocol { .. } | Action::ChangeMembership { .. } => true,
             _ => false,
         };
-        if self.scenario.actions.iter().any(chooses) {
+        // A single request may ask for another kind of read than the settings name.
+        let is_harmed = self.violation().is_some() || self.counters().stale_reads > 0;
+        if is_harmed || self.scenario.actions.iter().any(chooses) {
             return None;
         }
         let reads = self.protocol.reads;
