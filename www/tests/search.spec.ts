@@ -144,3 +144,14 @@ test("an election is lost from the moment when its candidate stands alone", asyn
   await expect.poll(async () => (await view(cluster)).events).toBe(1);
   await expect(search).toContainText(/At that moment: R2/);
 });
+
+test("a bug that needs other settings leads to its own scenario", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await call(cluster, (it) => it.open({ flaw: "lease-after-transfer" }, 1));
+  await button(cluster, "Break it from here").click();
+  await expect(search.locator(".counters")).toContainText(/^[\d,]{2,} worlds/);
+  await button(search, "Stop").click();
+  await button(search, "Open a scenario in which it does harm").click();
+  await expect.poll(async () => (await view(cluster)).protocol.reads).toHaveProperty("lease");
+});

@@ -32,7 +32,10 @@ export function graft(run: RunningWorld, { origin, question, order }: Search, fi
   const branch = run.call("branches").shown;
   const what = question ? goalText(question) : propertyName(find.property ?? "any");
   if (!known.includes(branch)) {
-    const name = say(words.branch, { what }).replaceAll(/\p{Cc}/gu, " ");
+    const name = say(question ? words.branch : words.branch_broken, { what }).replaceAll(
+      /\p{Cc}/gu,
+      " ",
+    );
     run.call("renameBranch", branch, [...name].slice(0, NAME_CHARS_MAX).join(""));
   }
   return { branch, ...describe(run, find.at, order.goal, what) };

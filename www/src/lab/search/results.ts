@@ -109,16 +109,16 @@ function steps(hunt: Hunt, search: Search, { interventions, at, actions_before: 
 }
 
 function inVain({ controller }: Hunt, { origin, order, question }: Search, report: SearchReport) {
-  const isFlawed = origin.view.flaws.length > 0;
+  const [flaw] = origin.view.flaws;
   const parts =
     question?.join === "all" && question.conditions.length > 1 ? question.conditions : [];
   return html`<ul class="facts">
       ${parts.map((it, at) => html`<li>${say(words.part_held, { part: conditionText(it), worlds: counted(words.worlds, report.parts[at] ?? 0) })}</li>`)}
       ${report.stopped.map(({ property, times: worlds }) => html`<li>${say(words.broke_first, { property: propertyName(property), worlds: counted(words.worlds, worlds) })}</li>`)}
     </ul>
-    <p>${words.no_proof} ${isFlawed ? words.flawed : words.correct}</p>
-    <div class="buttons" ?hidden=${isFlawed}>
-      <button @click=${() => controller.showTab("flaws")}>${lab.flaws}</button>
+    <p>${words.no_proof} ${flaw ? words.flawed : words.correct}</p>
+    <div class="buttons">
+      <button @click=${() => (flaw ? controller.open(flaw) : controller.showTab("flaws"))}>${flaw ? words.demonstration : lab.flaws}</button>
     </div>
     <details>
       <summary>${words.what_was_tried}</summary>
