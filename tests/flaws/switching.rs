@@ -101,8 +101,8 @@ fn the_view_tells_what_is_broken_and_what_was() {
 }
 
 /// Worlds in which a log is offered falling terms, or is cut back too far.
-const HARD: [u64; 14] = [
-    107, 154, 209, 327, 383, 389, 440, 452, 513, 533, 547, 552, 594, 2157,
+const HARD: [u64; 15] = [
+    107, 154, 209, 327, 383, 389, 440, 452, 513, 533, 547, 552, 594, 2157, 2688,
 ];
 
 /// `SEEDS=0..10000` tries more.

@@ -302,6 +302,8 @@ impl Core {
 
     /// Drops the log up to `through`, which the snapshot covers.
     pub(super) fn compact_log(&mut self, through: LogIndex, effects: &mut Effects) {
+        // A flaw may have cut off entries that were kept for a follower, to be dropped later.
+        let through = through.min(self.durable.log.last_index());
         if through > self.durable.log.base().index {
             self.durable.log.compact_through(through);
             effects.write.compact_through = Some(through);
