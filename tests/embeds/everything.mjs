@@ -54,6 +54,11 @@ export async function useEverything(frame) {
   await button("Close the comparison").click();
 
   for (const name of ["Embed", "Export"]) {
+    // The whole page keeps them under one button.
+    const share = cluster.getByRole("button", { name: "Share…" });
+    if (await share.isVisible()) {
+      await share.click();
+    }
     await button(name).click();
     const dialog = cluster.getByRole("dialog", { name });
     await isFilled(dialog);

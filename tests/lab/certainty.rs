@@ -62,8 +62,11 @@ fn an_election_is_lost_from_the_cut_on_or_all_along_if_the_cut_is_sure_to_come()
 
 #[test]
 fn where_chance_decides_some_futures_fail_and_others_do_not() {
-    // Each of the three is as likely to win the first election.
-    let won = json!({ "goal": { "event": "leader_elected", "replica": 1 } });
-    let first = traced(r#"{ "replicas": 3 }"#, 100_000, &won, true).points[0];
-    assert!((2..13).contains(&first.failed), "{first:?}");
+    // The first timers are drawn with the world. Later ones are not, so either follower may succeed R1.
+    let crash = r#"{ "replicas": 3, "actions": [
+        { "at_us": 10000, "do": { "time_out": { "replica": 1 } } },
+        { "at_us": 200000, "do": { "crash": { "replica": 1 } } }] }"#;
+    let won = json!({ "goal": { "event": "leader_elected", "replica": 2 } });
+    let first = traced(crash, 600_000, &won, true).points[0];
+    assert!((4..17).contains(&first.failed), "{first:?}");
 }
