@@ -55,9 +55,8 @@ export async function useEverything(frame) {
 
   for (const name of ["Embed", "Export"]) {
     // The whole page keeps them under one button.
-    const share = cluster.getByRole("button", { name: "Share…" });
-    if (await share.isVisible()) {
-      await share.click();
+    if (!(await button(name).isVisible())) {
+      await button("Share…").click();
     }
     await button(name).click();
     const dialog = cluster.getByRole("dialog", { name });
