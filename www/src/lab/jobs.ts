@@ -19,8 +19,6 @@ function withoutNulls(report: SearchReport): SearchReport {
 export const JOBS = {
   compare,
   comparedRuns,
-  /** Nothing: whoever is about to need the worker has it loaded meanwhile. */
-  prepare: (_order: undefined) => undefined,
   /** Catches up with the shown branch, from where the last call left off. */
   follow: ({ name, json }: { name: keyof Reports; json: string }) => {
     followers ??= new Followers();
