@@ -91,26 +91,41 @@ impl Post {
 
     /// All messages, each with its marks, in the order of sending. Unless the account is `complete`, a kind of
     /// message that never arrives may just not be written down.
-    pub(super) fn settle(self, complete: bool) -> Vec<(Message, Vec<Option<u64>>)> {
+    pub(super) fn settle(mut self, complete: bool) -> Vec<(Message, Vec<Option<u64>>)> {
         let mut messages = Vec::new();
         let mut arriving = BTreeSet::new();
-        let mut slowest_us = 0;
-        for (address, [sent, arrived]) in self.ends {
+        self.ends.values_mut().flatten().for_each(|it| it.sort());
+        let (quickest, sure_us) = self.pace();
+        let mut delays = Vec::new();
+        for (address, [mut sent, arrived]) in self.ends {
             let Address { from, to, kind, .. } = address;
             if !sent.is_empty() && !arrived.is_empty() {
                 arriving.insert(kind.clone());
             }
-            for ((sent_us, text), arrived_us) in paired(sent, arrived, complete) {
+            let until_us = self.watched.get(&to).map_or(0, |it| it.1);
+            // Of equal messages none is lost, if they can have come in turn and the rest can be under way.
+            let is_recent = sent
+                .get(arrived.len())
+                .is_some_and(|it| until_us <= it.0 + sure_us);
+            let came = if is_recent && came_in_turn(&sent, &arrived, sure_us / 2) {
+                arrived.len()
+            } else {
+                sent.len()
+            };
+            let under_way = sent.split_off(came).into_iter().map(|it| (it, None));
+            let quickest_us = quickest.get(&(from, to)).copied().unwrap_or(0);
+            let pairs = paired(sent, arrived, quickest_us, complete);
+            for ((sent_us, text), arrived_us) in pairs.into_iter().chain(under_way) {
                 // Two clocks may differ.
                 let arrived_us = arrived_us.map(|us| us.max(sent_us));
-                slowest_us = slowest_us.max(arrived_us.map_or(0, |us| us - sent_us));
+                delays.extend(arrived_us.map(|us| us - sent_us));
                 let message =
                     Message::new(from, to, sent_us, &short(&kind), &text).arriving(arrived_us);
                 messages.push((message, address.marks.clone()));
             }
         }
         // What was sent just before the end may still have been under way.
-        let patience_us = (2 * slowest_us).min(SECOND_US);
+        let patience_us = patience_us(delays);
         for (it, _) in &mut messages {
             let span = self.watched.get(&it.to);
             let is_watched =
@@ -122,18 +137,60 @@ impl Post {
         messages.sort_by_key(|(it, _)| it.sent_us);
         messages
     }
+
+    /// The shortest delay of each link, and the patience, by those messages alone whose arrival is beyond doubt.
+    fn pace(&self) -> (BTreeMap<(usize, usize), u64>, u64) {
+        let (mut quickest, mut delays) = (BTreeMap::new(), Vec::new());
+        for (address, [sent, arrived]) in self
+            .ends
+            .iter()
+            .filter(|(_, it)| it[0].len() == it[1].len())
+        {
+            for (sending, arrival) in sent.iter().zip(arrived) {
+                let us = arrival.0.saturating_sub(sending.0);
+                let least_us = quickest.entry((address.from, address.to)).or_insert(us);
+                *least_us = us.min(*least_us);
+                delays.push(us);
+            }
+        }
+        (quickest, patience_us(delays))
+    }
 }
 
-/// Sendings with their arrivals, of messages that look the same. An arrival belongs to the latest sending before it,
-/// or to the nearest if the times are estimates.
-fn paired(mut sent: Vec<Seen>, mut arrived: Vec<Seen>, is_exact: bool) -> Vec<(Seen, Option<u64>)> {
-    sent.sort();
-    arrived.sort();
+/// For how long a message may be under way. The few that waited for a paused replica count for a second at most.
+fn patience_us(mut delays: Vec<u64>) -> u64 {
+    delays.sort_unstable();
+    let Some(slowest_us) = delays.last() else {
+        return 0;
+    };
+    (2 * slowest_us)
+        .min(SECOND_US)
+        .max(2 * delays[delays.len() * 3 / 4])
+}
+
+/// Whether the n-th arrival can be that of the n-th sending. A queue grows by degrees, while after a loss the delay
+/// would leap by the whole time between two sendings.
+fn came_in_turn(sent: &[Seen], arrived: &[Seen], mut slowest_us: u64) -> bool {
+    sent.windows(2).zip(arrived).all(|(two, arrival)| {
+        let fits = arrival.0 <= two[0].0.midpoint(two[1].0) + slowest_us;
+        slowest_us = slowest_us.max(arrival.0.saturating_sub(two[0].0));
+        fits
+    })
+}
+
+/// Sendings with their arrivals, of messages that look the same, both in order. An arrival belongs to the sending that
+/// is nearest to `quickest_us` before it. That may be a later one only if the times are estimates.
+fn paired(
+    mut sent: Vec<Seen>,
+    mut arrived: Vec<Seen>,
+    quickest_us: u64,
+    is_exact: bool,
+) -> Vec<(Seen, Option<u64>)> {
     let mut pairs = Vec::new();
     while let Some(sending) = sent.pop() {
         let is_needed = arrived.len() > sent.len();
-        let before = sent.last().filter(|_| !is_exact);
-        let earliest_us = before.map_or(sending.0, |it| it.0.midpoint(sending.0));
+        let nearest_us = sent.last().map_or(0, |it| it.0.midpoint(sending.0)) + quickest_us;
+        let earliest_us = nearest_us.max(if is_exact { sending.0 } else { 0 });
         let arrival = arrived.pop_if(|it| is_needed || it.0 >= earliest_us);
         pairs.push((sending, arrival.map(|it| it.0)));
     }
