@@ -2,6 +2,7 @@
 //! Clojure's Fressian library.
 
 mod command;
+mod etcd;
 mod lines;
 mod maelstrom;
 mod porcupine;

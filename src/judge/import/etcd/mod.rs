@@ -1,6 +1,7 @@
 //! What etcd's Raft library writes, in etcd or in whatever embeds it.
 
 pub(super) mod log;
+mod members;
 pub(super) mod trace;
 
 use super::draft::Draft;

@@ -3,15 +3,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::members::Members;
 use crate::judge::import::draft::Draft;
 use crate::judge::import::fields::{self, Fields};
-use crate::judge::import::finish::elections;
 use crate::judge::import::post::{Address, End, Post, Troubles};
 use crate::judge::import::text::Text;
 use crate::judge::import::time::LAST_US;
 use crate::judge::import::trace::{ENTRIES_MAX, role};
 use crate::judge::import::{Form, Reading};
-use crate::judge::run::{Clock, Entry, FaultKind, LogChange, Lost, Message, Role};
+use crate::judge::run::{Clock, Entry, LogChange, Lost, Message, Role};
 
 #[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
 pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
@@ -33,7 +33,7 @@ pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
         draft: Draft::new(Form::EtcdTrace, files.iter().map(|it| it.0)),
         post: Post::default(),
         logs: BTreeMap::new(),
-        last_us: BTreeMap::new(),
+        members: Members::default(),
     };
     trace.draft.is_exact = true;
     let mut all = Vec::new();
@@ -51,28 +51,14 @@ pub(in crate::judge::import) fn read(texts: &[Text]) -> Reading {
         );
     }
     all.sort_by_key(|it| it.0);
+    let has_one_clock = files.len() == 1 || trace.draft.run.clock == Clock::Real;
     for (at_us, span, record) in all {
         match Event::of(record) {
-            Some(event) => trace.event(&event, at_us, span),
+            Some(event) => trace.event(&event, at_us, has_one_clock.then_some(span)),
             None => trace.draft.line(None, at_us, record),
         }
     }
-    trace.end_silent_leaders();
-    let Trace {
-        mut draft, post, ..
-    } = trace;
-    draft.run.messages = post.settle(true).into_iter().map(|it| it.0).collect();
-    lose_overtaken(&mut draft.run.messages);
-    let troubles = Troubles::of(&draft.run.faults);
-    for it in draft.run.messages.iter_mut().filter(|it| it.lost.is_some()) {
-        it.lost = troubles.loss(it.from, it.to, it.sent_us).or(it.lost);
-    }
-    if files.len() > 1 && draft.run.clock == Clock::Order {
-        draft.note("The files have no times, so only the order within each is right, and not the order between members.");
-    }
-    draft.note("A message counts as lost if it was sent, and its receiver's file goes on without its arrival. The trace does not tell of partitions.");
-    draft.note("The trace has no requests of clients and no commands, so no answers are judged.");
-    Ok(Some(draft))
+    Ok(Some(trace.finish(has_one_clock)))
 }
 
 /// Whether a file has several members before their first election.
@@ -82,18 +68,35 @@ fn founds_cluster(records: &[&str]) -> bool {
     early.map(|it| it.id).collect::<BTreeSet<_>>().len() > 1
 }
 
-/// A link keeps the order of each kind of message. One that is missing between two that came is lost, even if the
-/// trace ends soon after: that of a test lasts only milliseconds.
-fn lose_overtaken(messages: &mut [Message]) {
-    let mut missing: BTreeMap<_, Vec<&mut Option<Lost>>> = BTreeMap::new();
-    for it in messages {
-        let link = (it.from, it.to, &it.kind);
+/// Whether no message arrives before one that was sent earlier on its link.
+fn keeps_order(messages: &[Message]) -> bool {
+    let mut latest = BTreeMap::new();
+    let mut arrived = messages.iter().filter(|it| it.arrived_us.is_some());
+    arrived.all(|it| {
+        let before = latest.insert((it.from, it.to), it);
+        before
+            .is_none_or(|before| before.sent_us == it.sent_us || before.arrived_us <= it.arrived_us)
+    })
+}
+
+/// A message that is missing between two of its kind that came is lost, even if the trace ends soon after: that of a
+/// test lasts only milliseconds. Without one clock, nothing tells which of two equal messages came.
+fn lose_overtaken(messages: &mut [Message], has_one_clock: bool) {
+    let mut spans = BTreeMap::new();
+    let link = |it: &Message| (it.from, it.to, it.kind.clone());
+    for (place, it) in messages.iter().enumerate() {
         if it.arrived_us.is_some() {
-            for lost in missing.entry(link).or_default().drain(..) {
-                *lost = Some(Lost::Unknown);
-            }
-        } else if let Some(missing) = missing.get_mut(&link) {
-            missing.push(&mut it.lost);
+            spans.entry(link(it)).or_insert(place..place).end = place;
+        }
+    }
+    for place in 0..messages.len() {
+        let it = &messages[place];
+        if it.arrived_us.is_none()
+            && let Some(span) = spans.get(&link(it))
+            && span.contains(&place)
+            && (has_one_clock || messages[span.end].text != it.text)
+        {
+            messages[place].lost = Some(Lost::Unknown);
         }
     }
 }
@@ -153,12 +156,11 @@ impl<'a> Event<'a> {
     }
 }
 
-struct Trace {
+struct Trace<'a> {
     draft: Draft,
     post: Post,
     logs: BTreeMap<usize, Log>,
-    /// When each member had its latest event.
-    last_us: BTreeMap<usize, u64>,
+    members: Members<'a>,
 }
 
 /// The trace has only the length of a log. The terms of its entries follow from who appended them.
@@ -168,38 +170,41 @@ struct Log {
     terms: BTreeMap<u64, u64>,
     /// The index behind which the latest `MsgApp` began.
     offered: u64,
+    /// Whether the latest arrival was a snapshot.
+    is_restoring: bool,
 }
 
-impl Trace {
-    /// `span` is the time that the event's file covers.
-    fn event(&mut self, event: &Event, at_us: u64, span: (u64, u64)) {
+impl<'a> Trace<'a> {
+    /// `span` is the time that the event's file covers, if all files have one clock.
+    fn event(&mut self, event: &Event<'a>, at_us: u64, span: Option<(u64, u64)>) {
         let node = self.draft.node(event.id);
-        self.post.watch(node, span);
-        if let Some(last_us) = self.last_us.insert(node, at_us)
-            && event.name == "InitState"
-            && self.draft.state(node).term > 0
-        {
-            self.draft.steps_down(node, last_us);
-            self.draft
-                .run
-                .fault(FaultKind::Kill, vec![node], (last_us, at_us), None);
-            self.draft
-                .note("A member that starts again is shown as down since its last event.");
+        if let Some(span) = span {
+            self.post.watch(node, span);
         }
-        if event.term == 0 && event.name != "InitState" && self.draft.state(node).term > 1 {
+        self.members
+            .acts(&mut self.draft, node, at_us, event.name == "InitState");
+        if event.role == Role::Leader
+            && let Some(conf) = event.fields.raw("conf")
+        {
+            self.members
+                .configure(&mut self.draft, at_us, event.term, conf);
+        }
+        // These events come before the replica has read its term from the disk.
+        let is_starting = event.term == 0 && matches!(event.name, "InitState" | "ApplyConfChange");
+        if event.term == 0 && !is_starting && self.draft.state(node).term > 0 {
             self.draft.is_exact = false;
             self.draft.note("A replica begins again at term 0: it has lost its disk, or these are several runs.");
         }
         let message = event.fields.raw("msg").filter(|it| it.starts_with('{'));
         let message = message.zip(end_of(event.name));
         let accepted = message.and_then(|(text, end)| self.message(node, at_us, end, text));
-        if message.is_none() && !matches!(event.name, "Ready" | "Commit" | "Replicate") {
+        if message.is_none() && !matches!(event.name, "Ready" | "Advance" | "Commit" | "Replicate")
+        {
             let more = event.fields.raw("prop").unwrap_or_default();
             self.draft
                 .line(Some(node), at_us, &format!("{} {more}", event.name));
         }
-        // This event comes before the replica has read its term from the disk.
-        if event.name == "InitState" && event.term == 0 {
+        if is_starting {
             return self.draft.steps_down(node, at_us);
         }
         let log = self.log(node, event, accepted);
@@ -214,15 +219,31 @@ impl Trace {
         });
     }
 
-    /// A leader traces each heartbeat, also when it is cut off. One that is silent for good while another is elected has stopped.
-    fn end_silent_leaders(&mut self) {
-        let elected_us = elections(&self.draft.run).map(|it| it.at_us).max();
-        for (&node, &last_us) in &self.last_us {
-            if self.draft.state(node).role == Role::Leader && Some(last_us) < elected_us {
-                self.draft.steps_down(node, last_us);
-                self.draft.note("A leader whose events end before the next election is shown to lead until its last event.");
-            }
+    fn finish(self, has_one_clock: bool) -> Draft {
+        let mut draft = self.draft;
+        draft.run.messages = self.post.settle(true).into_iter().map(|it| it.0).collect();
+        if !has_one_clock || keeps_order(&draft.run.messages) {
+            lose_overtaken(&mut draft.run.messages, has_one_clock);
         }
+        if has_one_clock {
+            self.members.end_silent(&mut draft);
+            let troubles = Troubles::of(&draft.run.faults);
+            for it in draft
+                .run
+                .messages
+                .iter_mut()
+                .filter(|it| it.arrived_us.is_none())
+            {
+                it.lost = troubles.loss(it.from, it.to, it.sent_us).or(it.lost);
+            }
+        } else {
+            draft.note("The files have no times, so only the order within each is right, and not the order between members. A loss shows only if a later message arrived.");
+        }
+        draft.note("A message counts as lost if it was sent, and its receiver's file goes on without its arrival. The trace does not tell of partitions.");
+        draft.note(
+            "The trace has no requests of clients and no commands, so no answers are judged.",
+        );
+        draft
     }
 
     /// Notes a message. If it accepts entries, returns their leader and the last index.
@@ -247,6 +268,11 @@ impl Trace {
         marks.push(Some(rejects.into()));
         let address = Address::seen_by(node, end, other, kind, &marks);
         self.post.add(address, end, at_us, text);
+        if end == End::Arrived
+            && let Some(log) = self.logs.get_mut(&node)
+        {
+            log.is_restoring = matches!(kind, "MsgSnap" | "MsgSnapshot");
+        }
         if end == End::Arrived && matches!(kind, "MsgApp" | "MsgAppend") {
             self.logs.entry(node).or_default().offered = index?;
         }
@@ -263,6 +289,20 @@ impl Trace {
         let last = event.fields.number("log")?.min(LAST_US);
         let is_new = !self.logs.contains_key(&node);
         let mut log = self.logs.remove(&node).unwrap_or_default();
+        if log.is_restoring && last != log.last && event.state.number("commit") == Some(last) {
+            self.logs.insert(
+                node,
+                Log {
+                    last,
+                    ..Log::default()
+                },
+            );
+            return Some(LogChange {
+                from: last + 1,
+                entries: Vec::new(),
+                snapshot: true,
+            });
+        }
         // A leader's log is what it sent only for as long as its term lasts.
         let leader = accepted.filter(|it| self.draft.state(it.0).term == event.term);
         let leader = leader.and_then(|it| self.logs.get(&it.0));

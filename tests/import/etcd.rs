@@ -1,0 +1,150 @@
+//! What etcd's state trace does not say outright: who stopped, and which of equal messages came.
+
+use raftarium::judge::Run;
+use raftarium::judge::import::Form;
+use raftarium::judge::run::{FaultKind, Lost};
+use serde_json::{Value, json};
+
+use super::{failure, file, lost, read_all};
+
+/// Member 1 leads in term 2.
+fn event(ms: u64, name: &str, id: u8) -> Value {
+    json!({
+        "ts": 1_740_000_000_000 + ms, "name": name, "nid": id.to_string(), "log": 3,
+        "role": if id == 1 { "StateLeader" } else { "StateFollower" }, "state": {"term": 2, "commit": 3},
+    })
+}
+
+fn with(mut event: Value, field: &str, value: Value) -> Value {
+    event[field] = value;
+    event
+}
+
+/// Between 1 and 2.
+fn message(kind: &str, from: u8, ms: u64, delay: Option<u64>) -> Vec<Value> {
+    let message = json!({"type": kind, "from": from, "to": 3 - from, "index": 3});
+    let arrival = delay.map(|it| event(ms + it, "Receive", 3 - from));
+    let ends = arrival.into_iter().chain([event(ms, "Send", from)]);
+    ends.map(|it| with(it, "msg", message.clone())).collect()
+}
+
+/// An append, then a heartbeat every 10 ms.
+fn beats(count: u64, delay: impl Fn(u64) -> Option<u64>) -> Vec<Value> {
+    let kind = |beat| if beat == 0 { "MsgApp" } else { "MsgHeartbeat" };
+    (0..=count)
+        .flat_map(|it| message(kind(it), 1, it * 10, delay(it)))
+        .collect()
+}
+
+/// Of a file for each member.
+fn run(mut events: Vec<Value>) -> Run {
+    events.extend([event(0, "Ready", 1), event(0, "Ready", 2)]);
+    events.sort_by_key(|it| it["ts"].as_u64());
+    let files = ["1", "2"].map(|id| {
+        let lines: Vec<_> = events
+            .iter()
+            .filter(|it| it["nid"] == id)
+            .map(Value::to_string)
+            .collect();
+        file(id, lines.join("\n"))
+    });
+    read_all(Form::EtcdTrace, &files)
+}
+
+fn faults(run: &Run) -> Vec<(FaultKind, &str, u64, u64)> {
+    run.faults
+        .iter()
+        .map(|it| {
+            (
+                it.kind,
+                run.name(it.nodes[0]),
+                it.from_us / 1000,
+                it.until_us / 1000,
+            )
+        })
+        .collect()
+}
+
+#[test]
+fn a_member_that_is_silent_for_good_is_down() {
+    let silent = |count| beats(count, |it| (it < 3).then_some(1));
+    let stopped = run(silent(30));
+    assert_eq!(faults(&stopped), [(FaultKind::Kill, "2", 21, 300)]);
+    assert_eq!(lost(&stopped), [("1", "2", Lost::Down); 28]);
+    assert_eq!(faults(&run(silent(15))), []);
+
+    // Only its file ends: the leader still hears from it.
+    let mut events = silent(30);
+    events.push(message("MsgHeartbeatResp", 2, 291, Some(1)).remove(0));
+    let alive = run(events);
+    assert_eq!((faults(&alive), lost(&alive)), (vec![], vec![]));
+}
+
+#[test]
+fn on_a_slow_link_the_right_heartbeat_is_lost_and_none_that_is_under_way() {
+    let slow = run(beats(20, |it| (it != 7 && it < 18).then_some(25)));
+    let missing = slow.messages.iter().filter(|it| it.lost.is_some());
+    assert_eq!(missing.map(|it| it.sent_us).collect::<Vec<_>>(), [70_000]);
+    let slowing = beats(20, |it| (it < 18).then_some(25.min(14 + it)));
+    assert_eq!(lost(&run(slowing)), []);
+}
+
+#[test]
+fn where_messages_overtake_each_other_one_that_is_overtaken_may_still_come() {
+    let ends = [(0, Some(9)), (1, Some(1)), (7, None), (8, Some(2))];
+    let events = ends.map(|(ms, delay)| {
+        let mut ends = message("MsgApp", 1, ms, delay);
+        for it in &mut ends {
+            it["msg"]["index"] = ms.into();
+        }
+        ends
+    });
+    assert_eq!(lost(&run(events.concat())), []);
+}
+
+#[test]
+fn a_restart_is_no_lost_disk_and_hides_no_second_leader() {
+    let early = |name| with(event(5, name, 2), "state", json!({"term": 0}));
+    let leads = with(event(9, "BecomeLeader", 2), "role", json!("StateLeader"));
+    let run = run(vec![early("InitState"), early("ApplyConfChange"), leads]);
+    assert_eq!(failure(&run), "1 and 2 both led in term 2");
+    assert!(run.states.iter().all(|it| it.term == 2));
+}
+
+#[test]
+fn a_member_is_removed_when_neither_half_of_the_leaders_configuration_has_it() {
+    let configurations = [
+        (1, json!([["1", "2"], []])),
+        (2, json!([["1"], []])),
+        (1, json!([["1"], ["1", "2"]])),
+        (1, json!([["1"], []])),
+        (1, json!([["1", "2"], []])),
+        (1, json!([[], []])),
+    ];
+    let events = (1..)
+        .zip(configurations)
+        .map(|(ms, (id, it))| with(event(ms, "Ready", id), "conf", it));
+    assert_eq!(
+        faults(&run(events.collect())),
+        [(FaultKind::Other, "2", 4, 5)]
+    );
+}
+
+#[test]
+fn a_snapshot_takes_the_place_of_the_log() {
+    let mut events = message("MsgSnap", 1, 1, Some(1));
+    let restored = with(event(3, "ApplyConfChange", 2), "log", json!(9));
+    events.push(with(restored, "state", json!({"term": 2, "commit": 9})));
+    let log = run(events).states.pop().and_then(|it| it.log);
+    assert_eq!(
+        log.map(|it| (it.from, it.entries.len(), it.snapshot)),
+        Some((10, 0, true))
+    );
+}
+
+#[test]
+fn in_a_trace_of_elections_alone_a_leader_leads_until_the_next() {
+    let next = with(event(9, "BecomeLeader", 2), "role", json!("StateLeader"));
+    let run = run(vec![with(next, "state", json!({"term": 3}))]);
+    assert_eq!(run.reigns()[0].1, Some(9000));
+}
