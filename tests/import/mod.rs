@@ -7,6 +7,7 @@ mod lines;
 mod maelstrom;
 mod porcupine;
 mod rows;
+mod stores;
 mod together;
 mod traces;
 

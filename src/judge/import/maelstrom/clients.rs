@@ -1,5 +1,6 @@
 //! Ties messages to the history. The history has times but knows its clients as processes; messages know them
 //! as `c4`, and often have no times. A client numbers its requests from 1, so its n-th is a worker's n-th.
+//! In some workloads a worker opens a new client whenever an outcome is unknown.
 
 use std::collections::BTreeMap;
 
@@ -9,13 +10,27 @@ use crate::judge::import::fields::{self, Fields};
 use crate::judge::import::history::Call;
 use crate::judge::import::text::natural;
 
-/// By a client's name, when each of its operations was called, and when it was answered.
+/// What Maelstrom runs beside the nodes.
+const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
+
+/// By their names in messages.
 #[derive(Default)]
-pub(super) struct Clients(BTreeMap<String, Vec<(u64, Option<u64>)>>);
+pub(super) struct Clients(BTreeMap<String, Client>);
+
+#[derive(Default)]
+struct Client {
+    /// The name of its lane.
+    worker: String,
+    /// When each of its operations was called, and when it was answered.
+    times: Vec<(u64, Option<u64>)>,
+}
+
+pub(super) fn client_number(name: &str) -> Option<u64> {
+    name.strip_prefix('c')?.parse().ok()
+}
 
 pub(super) fn is_client(name: &str) -> bool {
-    name.strip_prefix('c')
-        .is_some_and(|it| it.parse::<u64>().is_ok())
+    client_number(name).is_some()
 }
 
 impl Clients {
@@ -53,8 +68,8 @@ impl Clients {
             call.node = home(call, nodes).map(|it| draft.node(it));
         }
         // A worker opens its client, which takes the next number, when it first needs one.
-        let mut workers: Vec<Vec<usize>> = workers.into_values().collect();
-        workers.sort();
+        let mut free: BTreeMap<usize, &[usize]> =
+            workers.values().map(|it| (it[0], &it[..])).collect();
         let mut clients = Self::default();
         for ((_, _, name), requests) in requests {
             let call = |worker: &[usize], id: u64| {
@@ -74,31 +89,70 @@ impl Clients {
             let is_away = |worker: &[usize]| {
                 requests.values().next().map(|it| &*it.to) != home(&calls[worker[0]], nodes)
             };
-            let fitting = workers
-                .iter()
-                .enumerate()
-                .take(TRIED_MAX)
-                .filter(|(_, it)| fits(it));
-            let Some((place, _)) =
-                fitting.min_by_key(|(_, it)| (it.len() < requests.len(), is_away(it)))
+            let fitting = free.values().copied().take(TRIED_MAX).filter(|it| fits(it));
+            let Some(mut worker) =
+                fitting.min_by_key(|it| (it.len() < requests.len(), is_away(it)))
             else {
                 continue;
             };
-            let times = clients.0.entry(name.into()).or_default();
-            for (id, place) in (1..).zip(workers.remove(place)) {
+            free.remove(&worker[0]);
+            // What follows its last request may be that of the worker's next client.
+            let count = requests
+                .keys()
+                .next_back()
+                .and_then(|&id| usize::try_from(id).ok());
+            if let Some((own @ [.., last], rest @ [next, ..])) =
+                count.and_then(|it| worker.split_at_checked(it))
+                && calls[*last].called.process != calls[*next].called.process
+            {
+                worker = own;
+                free.insert(*next, rest);
+            }
+            let client = clients.0.entry(name.into()).or_default();
+            client.worker.clone_from(&calls[worker[0]].worker);
+            for (id, &place) in (1..).zip(worker) {
                 let call = &mut calls[place];
                 let answered = call.ended.filter(|it| it.kind != "info");
-                call.worker = name.into();
                 call.node = call
                     .node
                     .or_else(|| requests.get(&id).map(|it| draft.node(&it.to)));
                 call.answered_by = answered
                     .and(answers.get(&(name, id)))
                     .map(|it| draft.node(it));
-                times.push((call.called.at_us, answered.map(|it| it.at_us)));
+                client
+                    .times
+                    .push((call.called.at_us, answered.map(|it| it.at_us)));
             }
         }
+        clients.name_lanes(draft, calls);
         clients
+    }
+
+    /// All lanes are named one way: as in the messages if each worker has one client, or else as in the history.
+    fn name_lanes(&mut self, draft: &mut Draft, calls: &mut [Call]) {
+        let names: BTreeMap<_, _> = self.0.iter().map(|(name, it)| (&it.worker, name)).collect();
+        let Some((worker, name)) = names.first_key_value() else {
+            return;
+        };
+        if names.len() < self.0.len() || calls.iter().any(|it| !names.contains_key(&it.worker)) {
+            return draft.note(format!("Clients are named by their first process in the history. Messages have other names for them, such as {name} for {worker}."));
+        }
+        draft.note(format!("Clients are named as in the messages. The history knows them as processes: {name} begins as process {}.", worker.trim_start_matches('p')));
+        for call in calls {
+            call.worker = names[&call.worker].clone();
+        }
+        for (name, client) in &mut self.0 {
+            client.worker.clone_from(name);
+        }
+    }
+
+    /// The lane of a name in a message. A service is no replica.
+    pub(super) fn lane(&self, draft: &mut Draft, name: &str) -> usize {
+        if is_client(name) || SERVICES.contains(&name) {
+            draft.client(self.0.get(name).map_or(name, |it| &it.worker))
+        } else {
+            draft.node(name)
+        }
     }
 
     /// When the history has a request called, or an answer heard.
@@ -106,6 +160,7 @@ impl Clients {
         let call = |client: &str, id: u64| {
             self.0
                 .get(client)?
+                .times
                 .get(usize::try_from(id.checked_sub(1)?).ok()?)
         };
         match it.in_reply_to {

@@ -14,6 +14,9 @@ mod fressian;
 mod nemesis;
 mod network;
 mod sightings;
+mod verdict;
+
+use std::collections::BTreeSet;
 
 use super::draft::Draft;
 use super::fields::{self, Fields, bare};
@@ -32,11 +35,19 @@ pub(super) fn latest(names: &[String]) -> Option<&str> {
             .or(it.strip_suffix("history.edn"))
     });
     let folders = marks.filter(|it| it.is_empty() || it.ends_with('/'));
-    folders.max_by_key(|it| {
+    let latest = folders.max_by_key(|it| {
         // In a store that was zipped or copied, each workload's link `latest` has become a folder.
         let name = it.rsplit('/').nth(1);
         let is_link = matches!(name, Some("latest" | "current"));
         (!it.contains("independent/"), !is_link, name)
+    });
+    // A run that crashed has no history, and Git is often told to leave out logs.
+    latest.or_else(|| {
+        let folders = names
+            .iter()
+            .filter_map(|it| Some(&it[..=it.find("/net-journal/")?]));
+        let folders: BTreeSet<_> = folders.map(|it| (it.rsplit('/').nth(1), it)).collect();
+        folders.last().filter(|_| folders.len() > 1).map(|it| it.1)
     })
 }
 
@@ -87,7 +98,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         Some(calls) if !is_store && logs.is_empty() => {
             Draft::new(Form::History, [calls.file].into_iter().chain(results))
         }
-        None if !is_store && results.is_none() => return Ok(None),
+        None if !is_store && results.is_none() => return refuse_link(texts),
         _ => Draft::new(Form::Maelstrom, texts),
     };
     let log = log.map_or("", |it| &it.body);
@@ -139,21 +150,34 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     if !calls.map_or_else(|| account.has_times || is_stamped(), |it| it.has_times) {
         draft.run.clock = Clock::Order;
     }
-    network.take_account(&mut draft, &account);
+    network.take_account(&mut draft, &account, &logs);
     for log in &logs {
         network.take_log(&mut draft, log);
     }
     let end_us = network
         .length_us
         .or(draft.run.lines.iter().map(|it| it.at_us).max());
-    network.finish(&mut draft, &cuts);
-    report(
+    network.finish(&mut draft, &cuts, verdict::crashed_node(log));
+    verdict::report(
         &mut draft,
         end_us.unwrap_or(0),
         results.map_or("", |it| &it.body),
         log,
     );
     Ok(Some(draft))
+}
+
+/// Git on Windows, and some archives, make a link into a file that holds its target.
+fn refuse_link(texts: &[Text]) -> Reading {
+    match texts {
+        [file]
+            if matches!(file.file_name(), "latest" | "current")
+                && file.body.split_whitespace().count() == 1 =>
+        {
+            Err(file.fault("this link has become a text file; give the folder that holds it"))
+        }
+        _ => Ok(None),
+    }
 }
 
 fn is_node_log(file: &Text) -> bool {
@@ -175,7 +199,8 @@ fn account(draft: &mut Draft, texts: &[Text], log: &str) -> Account {
     }
     if !journal.is_whole() {
         account.is_complete = false;
-        draft.note("A part of net-journal is missing or damaged, so it can't tell which messages were lost.");
+        draft.note("A part of net-journal is missing or damaged, as after a run that was interrupted. More messages may have been lost than it shows.");
+        account.heard = journal.heard;
     }
     account.sightings = journal.sightings;
     if account.sightings.is_empty() {
@@ -203,66 +228,4 @@ fn account(draft: &mut Draft, texts: &[Text], log: &str) -> Account {
     }
     account.sightings.sort_by_key(|it| it.at);
     account
-}
-
-/// What `:stats` objects to: the kinds of operations of which none succeeded.
-fn never_succeeded(results: &str) -> Option<String> {
-    let kinds = fields::pairs(Fields::of(results).raw("by-f")?);
-    let failed = kinds.filter(|it| Fields::of(it.1).number("ok-count") == Some(0));
-    let names: Vec<&str> = failed.map(|it| it.0).collect();
-    (!names.is_empty()).then(|| format!(". No {} ever succeeded", names.join(" or ")))
-}
-
-/// What the workload's checker objects to, in its own words.
-fn finding(results: &str) -> Option<String> {
-    let workload = Fields::of(Fields::of(results).raw("workload")?);
-    workload.word("valid?").filter(|it| *it == "false")?;
-    let names = [
-        "anomaly-types",
-        "bad-error-types",
-        "lost",
-        "duplicated",
-        "errors",
-    ];
-    names.iter().find_map(|name| {
-        let found = workload
-            .raw(name)
-            .filter(|it| fields::items(it).next().is_some())?;
-        let words: Vec<&str> = start(found, 5000).split_whitespace().collect();
-        Some(format!(". It has :{name} {}", words.join(" ")))
-    })
-}
-
-/// What Maelstrom found.
-fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
-    const INVALID: &str = "Jepsen's checks failed";
-    let is_invalid = |map: &str| Fields::of(map).word("valid?") == Some("false");
-    if is_invalid(results) {
-        let failed = fields::pairs(results.trim_start()).filter(|it| is_invalid(it.1));
-        let mut what = "results.edn calls the run invalid".to_owned();
-        for (place, (check, _)) in failed.enumerate() {
-            what.extend([if place == 0 { ", under :" } else { " and :" }, check]);
-        }
-        what.extend(finding(results).or_else(|| never_succeeded(results)));
-        draft.report(at_us, INVALID, &what);
-    } else if let Some((_, after)) = log.split_once("Test crashed!") {
-        // What a crashed node wrote follows on further lines, up to Java's stack.
-        let lines = start(after, 2000)
-            .lines()
-            .take_while(|it| !it.trim_start().starts_with("at "));
-        let reason = lines
-            .flat_map(str::split_whitespace)
-            .collect::<Vec<_>>()
-            .join(" ");
-        let reason = reason.trim_start_matches("clojure.lang.ExceptionInfo: ");
-        let what = format!("Its log says: {reason}");
-        draft.report(at_us, "The test crashed", &what);
-    } else if log.contains("Analysis invalid!") {
-        draft.report(at_us, INVALID, "jepsen.log calls the run invalid");
-    } else if Fields::of(results).word("valid?") == Some("true")
-        || log.contains("Everything looks good!")
-    {
-        draft.run.undecided = false;
-        draft.note("Jepsen's own checks call the run valid.");
-    }
 }

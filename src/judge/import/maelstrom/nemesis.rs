@@ -7,6 +7,7 @@ use crate::judge::import::fields::{self, bare, items};
 use crate::judge::import::finish::NODES_MAX;
 use crate::judge::import::history::Event;
 use crate::judge::import::text::short;
+use crate::judge::import::time::SECOND_US;
 use crate::judge::run::FaultKind;
 
 /// For each node, those that it does not hear.
@@ -17,11 +18,14 @@ type Grudge<'a> = BTreeMap<&'a str, BTreeSet<&'a str>>;
 pub(super) struct Cuts(BTreeMap<u64, BTreeSet<(usize, usize)>>);
 
 impl Cuts {
-    pub(super) fn has(&self, from: usize, to: usize, at_us: u64) -> bool {
-        self.0
-            .range(..=at_us)
-            .next_back()
-            .is_some_and(|it| it.1.contains(&(from, to)))
+    /// Whether a cut explains the loss of what was sent at this time. Maelstrom drops a message when its receiver
+    /// fetches it, and tells of a cut only when that is done, so the cut may begin a little later.
+    pub(super) fn explains(&self, from: usize, to: usize, at_us: u64) -> bool {
+        let now = self.0.range(..=at_us).next_back();
+        let next = self.0.range(at_us..at_us + SECOND_US).next();
+        now.into_iter()
+            .chain(next)
+            .any(|it| it.1.contains(&(from, to)))
     }
 }
 

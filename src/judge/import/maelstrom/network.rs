@@ -1,8 +1,8 @@
 //! Messages, lines and leaders of a run of Maelstrom, on the clock of its history.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::clients::{Clients, is_client};
+use super::clients::{Clients, client_number, is_client};
 use super::nemesis::Cuts;
 use super::sightings::{self, Sighting};
 use crate::judge::import::draft::Draft;
@@ -21,6 +21,8 @@ pub(super) struct Account {
     pub(super) has_times: bool,
     /// Whether it has every sending and every arrival.
     pub(super) is_complete: bool,
+    /// If not: by node, from when to when it has every arrival.
+    pub(super) heard: BTreeMap<String, (u64, u64)>,
 }
 
 /// The standard error of a node.
@@ -86,23 +88,19 @@ pub(super) struct Network<'a> {
 }
 
 /// `None` for what sets a test up: each of these messages has a client of its own.
-fn address(draft: &mut Draft, it: &Sighting) -> Option<Address> {
+fn address(draft: &mut Draft, clients: &Clients, it: &Sighting) -> Option<Address> {
     if matches!(it.kind.trim_end_matches("_ok"), "init" | "topology") {
         return None;
     }
-    let [from, to] = [&it.from, &it.to].map(|it| {
-        if is_client(it) {
-            draft.client(it)
-        } else {
-            draft.node(it)
-        }
-    });
-    let marks = [it.term, it.in_reply_to, it.id];
+    let [from, to] = [&it.from, &it.to].map(|it| clients.lane(draft, it));
+    // Clients that share a lane each number their requests from 1.
+    let client = client_number(&it.from).or_else(|| client_number(&it.to));
+    let marks = [it.term, it.in_reply_to, it.id, client];
     Some(Address::seen_by(from, End::Sent, to, &it.kind, &marks))
 }
 
 impl<'a> Network<'a> {
-    pub(super) fn take_account(&mut self, draft: &mut Draft, account: &Account) {
+    pub(super) fn take_account(&mut self, draft: &mut Draft, account: &Account, logs: &[NodeLog]) {
         let (Some(first), Some(last)) = (account.sightings.first(), account.sightings.last())
         else {
             return;
@@ -117,7 +115,11 @@ impl<'a> Network<'a> {
         let known = |it: &Sighting| Some((it.at, self.clients.time(it)?));
         let scale = if account.has_times {
             // No request left before it was called, and the quickest left at once.
-            let delays = at_client.filter(|it| it.end == End::Sent).filter_map(known);
+            let delays = account
+                .sightings
+                .iter()
+                .filter(|it| is_client(&it.from))
+                .filter_map(known);
             let mut zeros: Vec<u64> = delays.map(|(at, us)| at.saturating_sub(us)).collect();
             zeros.sort_unstable();
             let zero = zeros.get(zeros.len() / 20).copied().unwrap_or(first.at);
@@ -128,10 +130,15 @@ impl<'a> Network<'a> {
         self.is_complete = account.is_complete;
         // After the history the nodes are stopped one by one. What they miss then is no loss.
         let until_us = scale.at_us(last.at).min(self.length_us.unwrap_or(LAST_US));
+        for (name, &(first, last)) in &account.heard {
+            let span = (scale.at_us(first), scale.at_us(last).min(until_us));
+            self.post.watch(self.clients.lane(draft, name), span);
+        }
+        let stands_alone = account.is_complete || logs.iter().all(|it| it.sightings.is_empty());
         for it in &account.sightings {
-            if let Some(mut address) = address(draft, it) {
+            if let Some(mut address) = address(draft, &self.clients, it) {
                 // Heartbeats without a `msg_id` look alike, and with latency several are under way at once.
-                if account.is_complete && it.id.or(it.in_reply_to).is_none() {
+                if stands_alone && it.id.or(it.in_reply_to).is_none() {
                     address.marks.push(it.serial);
                 }
                 if account.is_complete || !account.has_times {
@@ -149,7 +156,7 @@ impl<'a> Network<'a> {
         let ends = log
             .sightings
             .iter()
-            .filter_map(|it| Some((address(draft, it)?, it)));
+            .filter_map(|it| Some((address(draft, &self.clients, it)?, it)));
         let ends: Vec<_> = ends
             .filter(|(address, it)| {
                 it.id.or(it.in_reply_to).is_none() || seen.insert((address.clone(), it.end))
@@ -222,9 +229,18 @@ impl<'a> Network<'a> {
             .collect()
     }
 
-    pub(super) fn finish(mut self, draft: &mut Draft, cuts: &Cuts) {
+    pub(super) fn finish(mut self, draft: &mut Draft, cuts: &Cuts, crashed: Option<&str>) {
         if !self.is_complete {
             self.post.merge(self.logged);
+        }
+        let messages = self.post.settle(self.is_complete);
+        if let Some(node) = crashed
+            .filter(|_| self.is_complete)
+            .map(|it| draft.node(it))
+        {
+            let last = messages.iter().rfind(|it| it.0.from == node);
+            draft.begin(node, last.map_or(0, |it| it.0.sent_us + 1), FaultKind::Kill);
+            draft.note("The node that crashed is shown as down since its last message.");
         }
         let troubles = Troubles::of(&draft.run.faults);
         let clients: BTreeSet<usize> = draft
@@ -242,7 +258,7 @@ impl<'a> Network<'a> {
         let mut deeds: Vec<(u64, usize, Option<u64>, Option<Kind>)> = kills
             .map(|it| (it.from_us, it.nodes[0], None, None))
             .collect();
-        for (mut message, marks) in self.post.settle(self.is_complete) {
+        for (mut message, marks) in messages {
             let (from, to, at_us) = (message.from, message.to, message.sent_us);
             if clients.contains(&to) {
                 // Maelstrom loses nothing on the way to a client. One that has given up just does not look.
@@ -255,10 +271,10 @@ impl<'a> Network<'a> {
                     .loss(from, to, at_us)
                     .filter(|it| *it == Lost::Down);
                 message.lost = down
-                    .or(cuts.has(from, to, at_us).then_some(Lost::Cut))
+                    .or(cuts.explains(from, to, at_us).then_some(Lost::Cut))
                     .or(message.lost);
             }
-            if marks[0].is_some() && !clients.contains(&from) {
+            if marks[0].is_some() && !clients.contains(&from) && !is_pre_vote(&message) {
                 deeds.push((
                     at_us,
                     from,
@@ -282,22 +298,27 @@ impl<'a> Network<'a> {
     }
 }
 
+/// A pre-vote and its answer name a term that nobody is in yet (§9.6 of the thesis).
+fn is_pre_vote(message: &Message) -> bool {
+    let kind = message.kind.to_lowercase();
+    kind.contains("pre") && kind.contains("vote")
+}
+
 /// Types are their authors' own (`ARPC`, `raft`), but most take the names of the fields from the paper's Figure 2.
 fn request_kind(message: &Message) -> Option<Kind> {
-    prose::request_kind(&message.kind).or_else(|| {
-        let fields = Fields::of(&message.text);
-        let has = |names| fields.any_of(names).is_some();
-        let appends = has(&["entries"]) && has(&["leadercommit", "prevlogindex", "prevlogterm"]);
-        let campaigns = has(&["candidateid"]) && has(&["lastlogindex", "lastlogterm"]);
-        // Some give all their messages all fields.
-        let is_other = has(&["success", "votegranted", "prevote"])
-            || message.kind.to_lowercase().contains("pre");
-        (appends != campaigns && !is_other).then_some(if appends {
-            Kind::Append
-        } else {
-            Kind::Vote
-        })
-    })
+    let fields = Fields::of(&message.text);
+    let has = |names| fields.any_of(names).is_some();
+    let is_answer = has(&["success", "votegranted"]);
+    if let Some(kind) = prose::request_kind(&message.kind) {
+        // Some answer under the type of the request. Others give all their messages all fields.
+        return (!is_answer || has(&["entries", "prevlogterm", "lastlogterm"])).then_some(kind);
+    }
+    if is_answer || has(&["prevote"]) || message.kind.to_lowercase().contains("pre") {
+        return None;
+    }
+    let appends = has(&["entries"]) && has(&["leadercommit", "prevlogindex", "prevlogterm"]);
+    let campaigns = has(&["candidateid"]) && has(&["lastlogindex", "lastlogterm"]);
+    (appends != campaigns).then_some(if appends { Kind::Append } else { Kind::Vote })
 }
 
 fn take_deed(draft: &mut Draft, at_us: u64, node: usize, term: Option<u64>, asks: Option<Kind>) {

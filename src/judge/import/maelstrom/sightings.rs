@@ -1,6 +1,7 @@
 //! The places in a store folder that tell of messages.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
@@ -36,8 +37,9 @@ impl Sighting {
             from: from.into(),
             to: to.into(),
             kind: fields.word("type").unwrap_or("message").into(),
-            id: fields.number("msg_id"),
-            in_reply_to: fields.number("in_reply_to"),
+            // Go writes 0 for a field that was not set.
+            id: fields.number("msg_id").filter(|&it| it > 0),
+            in_reply_to: fields.number("in_reply_to").filter(|&it| it > 0),
             term: fields
                 .any_of(&["term", "currentterm", "leaderterm", "candidateterm"])
                 .and_then(|it| it.parse().ok()),
@@ -55,6 +57,9 @@ pub(super) fn is_journal(file: &Text) -> bool {
 #[derive(Default)]
 pub(super) struct Journal {
     pub(super) sightings: Vec<Sighting>,
+    /// By node, from when to when no arrival is missing. One thread writes those of a process, so even a torn file
+    /// has all up to its end.
+    pub(super) heard: BTreeMap<String, (u64, u64)>,
     last: Option<u64>,
     is_damaged: bool,
 }
@@ -62,11 +67,20 @@ pub(super) struct Journal {
 impl Journal {
     pub(super) fn read(&mut self, bytes: &[u8]) {
         let mut reader = fressian::Reader::new(bytes);
+        let first = self.sightings.len();
         while !reader.rest.is_empty() {
             if reader.value(0).and_then(|it| self.take(&it)).is_none() {
                 self.is_damaged = true;
                 break;
             }
+        }
+        let own = &self.sightings[first..];
+        if let [first, .., last] = own
+            && own
+                .iter()
+                .all(|it| it.end == End::Arrived && it.to == first.to)
+        {
+            self.heard.insert(first.to.clone(), (first.at, last.at));
         }
     }
 

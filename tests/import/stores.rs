@@ -1,0 +1,148 @@
+//! Stores as people hand them over: crashed, interrupted, copied, or of another workload.
+
+use raftarium::judge::Run;
+use raftarium::judge::import::{self, File, Form};
+use raftarium::judge::run::{FaultKind, Lost};
+
+use super::maelstrom::store;
+use super::{failure, file, leaders, lost, read_all};
+
+/// The log of n0, from the sender, the receiver and the fields of each message.
+fn log(messages: &[(&str, &str, &str)]) -> File {
+    let lines = messages
+        .iter()
+        .map(|(from, to, body)| format!(r#"{{"src":"{from}","dest":"{to}","body":{{{body}}}}}"#));
+    file("n0.log", lines.collect::<Vec<_>>().join("\n"))
+}
+
+fn run(files: &[File]) -> Run {
+    read_all(Form::Maelstrom, files)
+}
+
+#[test]
+fn a_worker_has_one_lane_and_all_lanes_are_named_one_way() {
+    let echo = r#""type":"echo","msg_id":1"#;
+    let first = "0 :invoke :echo 1\n0 :info :echo 1\n";
+    // After an unknown outcome, the one worker opens a new client.
+    let fresh = run(&[
+        file("history.txt", format!("{first}1 :invoke :echo 2")),
+        log(&[("c2", "n0", echo), ("c3", "n0", echo)]),
+    ]);
+    assert_eq!(
+        (fresh.clients.join(" "), fresh.messages.len()),
+        ("p0".into(), 2)
+    );
+    // The log of the node that the second worker asked is missing.
+    let half = run(&[
+        file("history.txt", format!("1 :invoke :add 2\n{first}")),
+        log(&[("c2", "n0", echo)]),
+    ]);
+    assert_eq!(half.clients, ["p0", "p1"]);
+    assert_eq!(half.name(half.messages[0].from), "p0");
+}
+
+#[test]
+fn a_service_is_no_replica() {
+    assert_eq!(
+        run(&[log(&[("n0", "seq-kv", r#""type":"read""#)])]).nodes,
+        ["n0"]
+    );
+}
+
+#[test]
+fn neither_an_answer_nor_a_pre_vote_changes_who_leads() {
+    let run = run(&[log(&[
+        ("n0", "n1", r#""type":"append_entries","term":1"#),
+        (
+            "n1",
+            "n0",
+            r#""type":"append_entries","term":1,"success":true"#,
+        ),
+        ("n0", "n2", r#""type":"pre_vote_res","term":2"#),
+    ])]);
+    assert_eq!((leaders(&run).len(), run.reigns()[0].1), (1, None));
+}
+
+#[test]
+fn a_node_that_crashed_is_down_and_its_error_is_the_reason() {
+    let chatter = "a line of no interest\n".repeat(30);
+    let log = format!(
+        "jepsen.core: Test crashed!\nNode n2 crashed with exit status 2. Before crashing, it wrote to STDOUT:\n\
+         {chatter}And to STDERR:\n{chatter}panic: no entry 7\n\terrors.go:4\nFull STDERR logs are"
+    );
+    let mut files = store(&["history"]);
+    files.push(file("lin-kv/2026/jepsen.log", log));
+    let run = run(&files);
+    assert!(failure(&run).ends_with("status 2. It wrote: panic: no entry 7 errors.go:4"));
+    assert_eq!(
+        (run.faults[0].kind, run.name(run.faults[0].nodes[0])),
+        (FaultKind::Kill, "n2")
+    );
+}
+
+#[test]
+fn a_torn_journal_tells_the_losses_before_the_tear() {
+    let stripe = |kind: &[u8], serials: &[u8]| -> Vec<u8> {
+        let events = serials.iter().flat_map(|&it| {
+            [
+                &b"\xef\xdcev\x04"[..],
+                &[it, 0x68 + it, 0, 0, 0xde],
+                kind,
+                b"\xef\xddmsg\x04",
+                &[it],
+                b"\xdcn0\xdcn1\xc0\xe4",
+            ]
+            .concat()
+        });
+        events.collect()
+    };
+    let mut arrivals = stripe(b"recv", &[0, 2, 3]);
+    arrivals.pop();
+    let run = run(&[
+        file("0.fressian", stripe(b"send", &[0, 1, 2, 3, 4])),
+        file("1.fressian", arrivals),
+    ]);
+    assert_eq!(lost(&run), [("n0", "n1", Lost::Unknown)]);
+}
+
+#[test]
+fn a_cut_explains_a_loss_just_before_it() {
+    let mut lines: Vec<&str> = include_str!("files/store/history.edn").lines().collect();
+    // The nemesis tells of the cut only after the last loss.
+    let cut = lines.remove(3).replace("301000000", "800000000");
+    lines.insert(7, &cut);
+    let mut files = store(&["history"]);
+    files.push(file("lin-kv/2026/history.edn", lines.join("\n")));
+    let run = run(&files);
+    assert_eq!(run.faults[0].from_us, 800_000);
+    assert_eq!(
+        lost(&run),
+        [("n0", "n1", Lost::Cut), ("n1", "n0", Lost::Cut)]
+    );
+}
+
+#[test]
+fn a_number_that_go_left_at_zero_is_no_number() {
+    let beat = (
+        "n0",
+        "n1",
+        r#""type":"append_entries","term":1,"msg_id":0,"in_reply_to":0"#,
+    );
+    let run = run(&[log(&[beat, beat])]);
+    assert_eq!((leaders(&run).len(), run.messages.len()), (1, 2));
+}
+
+#[test]
+fn the_journals_of_two_runs_are_not_mixed() {
+    let names = [
+        "txn/2025/net-journal/0.fressian",
+        "echo/2026/net-journal/0.fressian",
+    ];
+    assert_eq!(import::wanted(&names), [false, true]);
+}
+
+#[test]
+fn a_link_that_became_a_file_says_what_to_give() {
+    let error = import::read(&[file("store/latest", "lin-kv/2026")]).expect_err("it is no run");
+    assert!(error.to_string().ends_with("give the folder that holds it"));
+}
