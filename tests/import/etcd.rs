@@ -148,3 +148,25 @@ fn in_a_trace_of_elections_alone_a_leader_leads_until_the_next() {
     let run = run(vec![with(next, "state", json!({"term": 3}))]);
     assert_eq!(run.reigns()[0].1, Some(9000));
 }
+
+#[test]
+fn files_without_times_show_a_loss_by_a_later_arrival() {
+    let mut later = message("MsgHeartbeat", 1, 0, Some(0));
+    for it in &mut later {
+        it["msg"]["commit"] = 4.into();
+    }
+    let events = beats(2, |it| (it == 0).then_some(0))
+        .into_iter()
+        .chain(later);
+    let files = ["1", "2"].map(|id| {
+        let own = events.clone().filter(|it| it["nid"] == id);
+        let lines: Vec<_> = own
+            .map(|it| with(it, "ts", Value::Null).to_string())
+            .collect();
+        file(id, lines.join("\n"))
+    });
+    assert_eq!(
+        lost(&read_all(Form::EtcdTrace, &files)),
+        [("1", "2", Lost::Unknown); 2]
+    );
+}

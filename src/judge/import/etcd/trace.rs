@@ -79,14 +79,16 @@ fn keeps_order(messages: &[Message]) -> bool {
     })
 }
 
-/// A message that is missing between two of its kind that came is lost, even if the trace ends soon after: that of a
+/// A missing message is lost if a later one of its kind came, even if the trace ends soon after: that of a
 /// test lasts only milliseconds. Without one clock, nothing tells which of two equal messages came.
 fn lose_overtaken(messages: &mut [Message], has_one_clock: bool) {
-    let mut spans = BTreeMap::new();
+    let (mut firsts, mut spans) = (BTreeMap::new(), BTreeMap::new());
     let link = |it: &Message| (it.from, it.to, it.kind.clone());
     for (place, it) in messages.iter().enumerate() {
         if it.arrived_us.is_some() {
-            spans.entry(link(it)).or_insert(place..place).end = place;
+            // The receiver's file may begin late.
+            let first = *firsts.entry((it.from, it.to)).or_insert(place);
+            spans.insert(link(it), first..place);
         }
     }
     for place in 0..messages.len() {
