@@ -92,3 +92,41 @@ fn a_doubt_is_refused_with_its_place_and_a_sample_that_can_be_read() {
         read(Form::History, &error[error.find('{').expect("a sample")..]);
     }
 }
+
+#[test]
+fn a_history_inside_an_object_is_read_as_if_it_stood_alone() {
+    let list = format!("[{}]", STALE.replace('\n', ",\n"));
+    let wrapped = |around: &str| around.replace("LIST", &list);
+    for around in [
+        r#"{"operations":LIST}"#,
+        r#"{"seed":7,"faults":[{"kind":"cut","start":1,"end":2}],"run":{"ops":LIST},"ok":false}"#,
+    ] {
+        assert_eq!(
+            read(Form::History, &wrapped(around)),
+            read(Form::History, STALE)
+        );
+    }
+    for read_of_5 in [
+        r#"{"client":1,"op":"get","key":"x","result":5,"start":1,"end":2}"#,
+        r#"{"process":0,"type":"invoke","f":"read"},{"process":0,"type":"ok","f":"read","value":5}"#,
+    ] {
+        for initial in [4, 5] {
+            let text = format!(r#"{{"history":[{read_of_5}],"initial":{initial}}}"#);
+            assert_eq!(read(Form::History, &text).failure.is_some(), initial == 4);
+        }
+    }
+    for (text, said) in [
+        (
+            wrapped("{\n\"ops\":\nLIST}").replace("get", "peek"),
+            "line 4: ",
+        ),
+        (
+            wrapped(r#"{"a":LIST,"b":LIST}"#),
+            "several lists of operations (a, b)",
+        ),
+        (wrapped(r#"{"ops":LIST"#), "line 3: the JSON is cut off"),
+    ] {
+        let error = import::read(&[file("some", text)]).expect_err(said);
+        assert!(error.to_string().contains(said), "{error}");
+    }
+}

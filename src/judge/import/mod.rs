@@ -121,12 +121,16 @@ pub fn recognise(files: &[File]) -> Result<(Form, Run), ImportError> {
     }
     let mut texts: Vec<Text> = chosen.into_iter().map(Text::of).collect();
     texts.sort_by(|one, other| one.name.cmp(&other.name));
+    // A folder with a log in it may hold other JSON too, so a fault here counts only if nothing can be read.
+    let wrapped = texts.iter_mut().map(rows::wrapper::take_out);
+    let unwrapped = wrapped.reduce(Result::and);
     for reader in READERS {
         if let Some(mut draft) = reader(&texts)? {
             draft.name_unread(&texts);
             return Ok((draft.form, draft.finish()?));
         }
     }
+    unwrapped.transpose()?;
     Err(
         match texts
             .iter()

@@ -65,8 +65,8 @@ export function isDocument(head: string): boolean {
     const [line = ""] = head.trimStart().split("\n", 1);
     return !line.startsWith("<!") && (/(^|#|%23)run\.\d/i.test(line) || isExercise(line));
   }
-  // A map of EDN, or a judged run.
-  if (/^\{\s*:/.test(bare) || head.includes('"judged_run"')) {
+  // A map of EDN, a judged run, or a history in an object.
+  if (/^\{\s*:/.test(bare) || head.includes('"judged_run"') || hasOperations(head)) {
     return false;
   }
   let depth = 0;
@@ -78,4 +78,16 @@ export function isDocument(head: string): boolean {
     }
   }
   return true;
+}
+
+/** Whether a list begins with a thing that has a start and an end, or with an event of Jepsen. None of the simulator's does. */
+function hasOperations(json: string): boolean {
+  const firsts = json.match(/\[\s*\{(?:[^{}]|\{[^{}]*\})*\}/g) ?? [];
+  return firsts.some((first) => {
+    const has = (names: string) => new RegExp(`"(${names})[\\w-]*"\\s*:`, "i").test(first);
+    return (
+      (has("start|call|invoke|begin") && has("end|return|complete|finish")) ||
+      (has("process") && has("type"))
+    );
+  });
 }

@@ -44,6 +44,7 @@ export function start(take: (files: NamedFile[]) => void) {
         <h3>${words.log_title}</h3>
         <p>${words.log_about}</p>
         <div class="row">${picker(words.choose_logs, "files")} ${picker(words.choose_folder, "folder")}</div>
+        <div class="links row">${manual("import", words.log_forms)}</div>
       </section>
       <section>
         <h3>${words.saved_title}</h3>

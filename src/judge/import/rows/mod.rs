@@ -1,8 +1,11 @@
 //! A history as people's own harnesses write it: one JSON object for each operation, with its start and its end.
 
 mod row;
+pub(super) mod wrapper;
 
 use std::collections::{BTreeMap, BTreeSet};
+
+use serde::de::IgnoredAny;
 
 use super::draft::{Answers, Draft};
 use super::text::{Text, short};
@@ -30,11 +33,28 @@ pub(super) fn read(texts: &[Text]) -> Reading {
 
 /// What a file lacks that no reader took, if it looks like an attempt at a history.
 pub(super) fn refusal(file: &Text) -> Option<ImportError> {
-    let missing = first_row(file)?.missing();
+    let Some(row) = first_row(file) else {
+        return broken_json(file);
+    };
+    let missing = row.missing();
     (missing.len() < row::NEEDED.len()).then(|| {
         let missing = missing.join("`, `");
         with_sample(file, &format!("as a history, it lacks `{missing}`"))
     })
+}
+
+/// A harness that dies leaves its object open.
+fn broken_json(file: &Text) -> Option<ImportError> {
+    let inside = file.body.trim_start().strip_prefix('{')?;
+    inside.trim_start().strip_prefix('"')?;
+    let values = serde_json::Deserializer::from_str(&file.body);
+    let error = values.into_iter::<IgnoredAny>().next()?.err()?;
+    let fault = if error.is_eof() {
+        "is cut off"
+    } else {
+        "is not valid"
+    };
+    Some(file.fault(format!("line {}: the JSON {fault} here", error.line())))
 }
 
 fn with_sample(file: &Text, fault: &str) -> ImportError {
