@@ -15,6 +15,8 @@ interface Item extends Picked {
   readonly text: string;
   /** Of a message: its receiver. */
   readonly to?: number;
+  /** Of an operation: a verdict names its end, and the list is in the order of calls. */
+  readonly endUs?: number | undefined;
   readonly isWrong?: boolean;
 }
 
@@ -167,12 +169,15 @@ export class ReportList extends ReportPart {
     }
   }
 
-  #row({ us, lane, text, isWrong }: Item, place: number) {
+  #row({ us, endUs, lane, text, isWrong }: Item, place: number) {
     const isCurrent = place === this.#current;
     const parts = this.#pattern ? text.split(this.#pattern) : [text];
+    const from = this.lanes.time(us);
+    const when =
+      endUs === undefined ? from : say(words.from_until, { from, until: this.lanes.time(endUs) });
     return html`<li><button class="plain" aria-current=${isCurrent} tabindex=${isCurrent ? 0 : -1}
       @click=${() => this.#pick(place)}>
-      <span class="muted">${this.lanes.time(us)}</span>
+      <span class="muted">${when}</span>
       <b>${this.lanes.name(lane)}</b>
       <samp class=${isWrong ? "wrong" : ""}>${parts.map((part, at) => (at % 2 === 1 ? html`<mark>${part}</mark>` : part))}</samp>
     </button></li>`;
@@ -218,6 +223,7 @@ function itemsOf(lanes: Lanes, kind: Listed): Item[] {
           at,
           lane: it.client,
           us: it.called_us,
+          endUs: it.ended_us,
           text: operationText(it) + mark,
           isWrong,
         };

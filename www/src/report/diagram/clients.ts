@@ -52,7 +52,9 @@ export function drawOperations(pen: Pen, row: Row): void {
     const gap =
       row.lanes.length > 1 ? 0 : pen.x(operations[all[place + 1] ?? -1]?.called_us ?? to_us) - x;
     if (Math.max(box.w, gap) > 24 && !lanes.run.failure?.contradicting.includes(at)) {
-      const texts = textsOf(pen, it);
+      // Among neighbours on other keys, the key says more than the whole verb.
+      const [named, whole, namedTerse, terse] = textsOf(pen, it);
+      const texts = [named, namedTerse, whole, terse];
       const ink = matters ? theme.ink : theme.muted;
       if (!pen.within(box, texts, ink)) {
         pen.within({ ...box, x, w: gap }, texts, theme.muted);
@@ -68,9 +70,9 @@ function textsOf({ look, lanes }: Pen, it: Operation): [string, string, string, 
     /^write /,
     "w ",
   );
-  const owner = look.byKey ? lanes.name(it.client) : keyName(it.key);
-  const owned = (text: string) => (owner ? `${owner}: ${text}` : text);
   const bare = (text: string) => text.replaceAll(/"(\w+)"/g, "$1");
+  const owner = look.byKey ? lanes.name(it.client) : bare(keyName(it.key));
+  const owned = (text: string) => (owner ? `${owner}: ${text}` : text);
   return [owned(whole), whole, bare(owned(terse)), bare(terse)];
 }
 
