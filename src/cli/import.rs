@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use raftarium::judge::Run;
 use raftarium::judge::import::{self, BYTES_MAX, File, Form, ImportError};
-use raftarium::judge::run::{FaultKind, Lost};
+use raftarium::judge::run::{FaultKind, Lost, Outcome};
 
 use super::judge::report;
 use super::{Exit, Fault, files, open, write_json};
@@ -152,6 +152,7 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
         lines.extend((more > 0).then(|| format!("  ({more} more in the report)")));
         lines.extend(rows[more..].iter().map(|it| format!("  {it}")));
     }
+    lines.extend(outcomes(run));
     match &run.failure {
         Some(failure) => {
             let (at, rows) = (run.time(failure.at_us), &failure.operations);
@@ -166,6 +167,24 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
     }
     lines.extend(run.notes.iter().map(|it| format!("note: {it}")));
     lines
+}
+
+/// A store that has stopped gives no wrong answer. These counts show it.
+fn outcomes(run: &Run) -> Option<String> {
+    run.operations.first()?;
+    let with = |outcome| {
+        run.operations
+            .iter()
+            .filter(move |it| it.outcome == outcome)
+    };
+    let [done, refused, open] =
+        [Outcome::Ok, Outcome::Fail, Outcome::Info].map(|it| with(it).count());
+    let last = with(Outcome::Ok).filter_map(|it| it.ended_us).max();
+    let last = last.map(|us| format!(" (the last at {})", run.time(us)));
+    Some(format!(
+        "operations: {done} carried out{}, {refused} without effect, {open} with an unknown outcome",
+        last.unwrap_or_default()
+    ))
 }
 
 fn leaders(run: &Run) -> Vec<String> {

@@ -1,5 +1,6 @@
 /** “Your own Raft”: a replica that is written in the page, and runs that come as files. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import AxeBuilder from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import type { RaftReport } from "../src/report/raft-report.js";
@@ -193,6 +194,40 @@ test("histories, folders and saved runs end in the report, and the laboratory wa
   // A scenario goes where it went, also one with a fault.
   await drop(page, "mine.json", '// by hand\n{ "title": "}{", "replicas": ');
   await expect(cluster.getByRole("alert")).toContainText("line 2");
+});
+
+test("a history in an object is judged, and a store that stops has not passed", async ({
+  page,
+}) => {
+  await page.goto("./#own");
+  await button(page, "Choose logs").waitFor();
+  const report = page.locator("raft-report");
+  for (const [done, title] of [
+    [35, "No answer was wrong"],
+    [20, "The store stopped making progress"],
+  ] as const) {
+    const operations = Array.from({ length: 40 }, (_, at) => {
+      const status = at < done ? "ok" : "timeout";
+      return { client: "a", op: "put", key: "x", value: at, start_s: at, end_s: at + 0.5, status };
+    });
+    await drop(page, "mine.json", JSON.stringify({ seed: 7, replicas: 3, operations }, null, 1));
+    await expect(report.getByRole("heading", { level: 2 })).toHaveText(title);
+    await expect(report).toContainText(`${40 - done} with an unknown outcome`);
+  }
+  await expect(report.getByRole("button", { name: /write 19 → done/ })).toBeVisible();
+});
+
+test("a log and a store each show leaders, losses and the failure", async ({ page }) => {
+  await page.goto("./#own");
+  const report = page.locator("raft-report");
+  for (const [field, name, said] of [
+    ["[multiple]", "raft.log", /TestRejoin3B failed.*S1, term 2.*S0 → S1: the link was cut/s],
+    ["[webkitdirectory]", "store", /old answer.*n1, term 2.*n0 → n1: the link was cut/s],
+  ] as const) {
+    const path = fileURLToPath(new URL(`../../tests/import/files/${name}`, import.meta.url));
+    await page.locator(`.ways ${field}`).setInputFiles(path);
+    await expect(report).toContainText(said);
+  }
 });
 
 test("axe finds nothing wrong, and a phone has room", async ({ page }) => {

@@ -7,9 +7,10 @@ import { backIcon, copyIcon, nextIcon } from "../ui/icons.js";
 import type { LookAt } from "./drawn.js";
 import { arrival, type Lanes } from "./model/lanes.js";
 import { spanAt } from "./model/spans.js";
+import { stallOf } from "./model/stall.js";
 import { type Picked, pick } from "./model/things.js";
 import { faultText, LOSSES, thingText } from "./model/told.js";
-import type { Run } from "./run.js";
+import type { Operation, Run } from "./run.js";
 
 /** Longer lists are cut short: the diagram has all. */
 const ROWS_MAX = 100;
@@ -31,6 +32,11 @@ export function verdictOf({ failure, undecided, operations }: Run) {
       title: words.undecided_title,
       what: words.undecided_what,
     };
+  }
+  const stall = stallOf(operations);
+  if (stall) {
+    const what = say(words.stalled_what, { count: count(stall.unserved) });
+    return { look: "", word: words.stalled, title: words.stalled_title, what };
   }
   return operations.some(({ outcome }) => outcome === "ok")
     ? { look: "passed", word: words.passed, title: words.passed_title, what: words.passed_what }
@@ -92,7 +98,7 @@ export function advice(lanes: Lanes, lookAt: LookAt) {
   return html`${contradiction(lanes, lookAt)}
     ${failure?.check && html`<div class="card check"><h3>${words.what_to_check}</h3>${stopped(failure.check)}</div>`}
     ${again && command(again)}
-    <div class="summary">${leaders(lanes, lookAt)}${losses(lanes, lookAt)}${faults(lanes, lookAt)}${answers(lanes.run)}</div>
+    <div class="summary">${leaders(lanes, lookAt)}${losses(lanes, lookAt)}${faults(lanes, lookAt)}${answers(lanes, lookAt)}</div>
     ${notes.length > 0 ? html`<div class="notes"><h3>${words.notes}</h3>${notes.map((note) => html`<p class="muted">${stopped(note)}</p>`)}</div>` : nothing}`;
 }
 
@@ -214,11 +220,26 @@ function faults(lanes: Lanes, lookAt: LookAt) {
     : nothing;
 }
 
-function answers({ operations }: Run) {
-  const done = count(operations.filter(({ outcome }) => outcome === "ok").length);
-  return operations.length > 0
-    ? html`<p>${say(words.carried_out, { count: operations.length, done })}</p>`
-    : nothing;
+function answers(lanes: Lanes, lookAt: LookAt) {
+  const { operations } = lanes.run;
+  if (operations.length === 0) {
+    return nothing;
+  }
+  const places = (outcome: Operation["outcome"]) =>
+    [...operations.keys()].filter((at) => operations[at]?.outcome === outcome);
+  const list = (title: string, all: number[], isOpen = false) =>
+    all.length > 0
+      ? fold(title, all, lookAt, isOpen, (at) => {
+          const picked = pick(lanes, { kind: "operation", at });
+          return [thingText(lanes, picked, picked.us), lanes.time(picked.us), picked];
+        })
+      : nothing;
+  const [done, refused, open] = [places("ok"), places("fail"), places("info")];
+  const stall = stallOf(operations);
+  return html`<p>${say(words.carried_out, { count: operations.length, done: count(done.length) })}</p>
+    ${list(counted(words.without_effect, refused.length), refused)}
+    ${list(counted(words.outcome_unknown, open.length), open)}
+    ${stall && list(words.last_done, [stall.last], true)}`;
 }
 
 function fold<T>(
