@@ -170,6 +170,12 @@ impl Judge {
             self.progress.late += u64::from(is_late && message.kind == "write_ok");
             return Ok(());
         };
+        if let Some(field) = misnamed(&body, self.known[key as usize]) {
+            let field = short(field);
+            return Err(format!(
+                "answered a `read` of {asker} with `{field}` in place of `value`"
+            ));
+        }
         let kind = operation.name();
         let completion = completion(&operation, &body).ok_or_else(|| {
             format!("answered a `{kind}` of {asker} with what is no answer to it")
@@ -210,6 +216,21 @@ impl Judge {
             node,
         });
     }
+}
+
+/// The field of a `read_ok` that has the key's value under another name. Without `value`, the answer would
+/// mean that the key does not exist, and Raft would be blamed for a typo.
+fn misnamed(body: &Json, known: Option<i64>) -> Option<&str> {
+    let (known, fields) = (known?, body.as_object()?);
+    if body["type"] != "read_ok" || fields.contains_key("value") {
+        return None;
+    }
+    let mut others = fields
+        .iter()
+        .filter(|(name, _)| !matches!(name.as_str(), "msg_id" | "in_reply_to"));
+    others
+        .find(|(_, value)| **value == known)
+        .map(|(name, _)| name.as_str())
 }
 
 /// What an answer says of an operation; `None` if it answers something else.

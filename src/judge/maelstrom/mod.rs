@@ -255,6 +255,7 @@ impl Judge {
             lane,
             go_on,
         );
+        phases::check_served(&mut run);
         // A run that has failed in another way has its verdict, whatever the answers were.
         run.undecided &= run.failure.is_none();
         run

@@ -1,7 +1,7 @@
 //! The phases of a run, and the verdict on nodes that never let one end.
 
 use super::{Failure, Judge, Settings, Status};
-use crate::judge::run::{FaultKind, Role};
+use crate::judge::run::{FaultKind, Outcome, Role, Run, Step};
 use crate::judge::seconds;
 
 /// How long the end of a run takes at least, so that all keys are asked for once more.
@@ -10,12 +10,15 @@ const END_US: u64 = 1_000_000;
 const END_ANSWERS: u64 = 3;
 /// A node is called deaf only after so many requests.
 const UNHEARD_MIN: u64 = 3;
+/// After so many writes it is no chance that no read was carried out: clients read more often than they write.
+const WRITES_MIN: usize = 24;
 /// When an election is timed: how long answers of the old leader may still come, and how long it may take.
 const ECHO_US: u64 = 120_000;
 const ELECTION_US_MAX: u64 = 2_000_000;
 
 const CHECK_ELECTION: &str = "Does anybody come to lead? Election timeouts must be random, and begin anew only for a granted vote or a message of the leader. If somebody leads: does it send again what was lost, commit, and answer? Raft paper, §5.2 and §5.3";
 const CHECK_COMMIT: &str = "A leader puts each request into its log, and sends again what a follower lacks. It commits an entry from its own term once a majority has it, and then applies it and answers. Raft paper, §5.3";
+const CHECK_READS: &str = "Answer a `read` with `read_ok`. The simplest right way is that of a write: put it into the log, and answer when it is committed. Raft paper, §8";
 
 /// What clients have got in this phase.
 #[derive(Debug, Default)]
@@ -171,5 +174,26 @@ impl Judge {
             ..Failure::default()
         };
         self.recorder.fail(None, self.now_us, failure);
+    }
+}
+
+/// A store that answers no read can hardly answer wrongly, and must not pass for that.
+pub(super) fn check_served(run: &mut Run) {
+    let served = |kind: &str| {
+        let all = run.operations.iter().filter(|it| it.outcome == Outcome::Ok);
+        all.filter(|it| it.asked.starts_with(kind)).count()
+    };
+    let writes = served("write");
+    if run.failure.is_none() && writes >= WRITES_MIN && served("read") == 0 {
+        let what = format!("the cluster carried out {writes} writes, but not one read");
+        run.failure = Some(Failure {
+            kind: "silent",
+            title: "The cluster carries out no read".into(),
+            steps: vec![Step::new(run.end_us, None, what.clone())],
+            what,
+            at_us: run.end_us,
+            check: Some(CHECK_READS),
+            ..Failure::default()
+        });
     }
 }

@@ -279,3 +279,20 @@ fn nothing_crosses_a_cut_or_reaches_a_paused_node() {
     }
     assert!(cut > 0 && waited > 0, "{cut} {waited}");
 }
+
+#[test]
+fn a_store_that_serves_no_read_does_not_pass() {
+    let failure = tampered("read", |it| {
+        (it["body"]["type"], it["body"]["code"]) = ("error".into(), 11.into());
+    });
+    tells(&failure, "silent", "but not one read");
+}
+
+#[test]
+fn a_value_under_another_name_is_no_old_answer() {
+    let failure = tampered("read", |it| {
+        let value = it["body"].as_object_mut().and_then(|it| it.remove("value"));
+        it["body"]["val"] = value.unwrap_or_default();
+    });
+    tells(&failure, "form", "with `val` in place of `value`");
+}
