@@ -54,7 +54,8 @@ export class ReportList extends ReportPart {
       }
       li button {
         display: flex;
-        gap: 0.75rem;
+        flex-wrap: wrap;
+        gap: 0 0.75rem;
         align-items: baseline;
         width: 100%;
         min-height: calc(var(--_target) - 0.5rem);
