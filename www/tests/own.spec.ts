@@ -94,11 +94,15 @@ test("code that can't go on is told why and where, and other code runs after it"
   await page.goto("./#own.write");
   await choose(page, "Runs", "1");
   const handler = (line: string) => `function onMessage(from, body) {\n${line}\n}`;
+  const talks = `${handler("")} const onInit = () => send("n1", { type: "hello" });`;
   for (const [code, verdict] of [
     [handler("let a = ;"), /syntax error\s+Line 2: /],
     [handler("if (from) {"), /a bracket above is not closed/],
     [handler("send(from, {});"), /Answer a client with reply/],
-    [`${handler("")} const onShow = () => ({ term: 0 });`, /never showed a leader/],
+    [`${handler("")} const onShow = () => ({ term: 0 });`, /sent anything to another/],
+    [`${talks} const onShow = () => ({ term: 0 });`, /Start an election/],
+    [`${talks} const onShow = () => ({ role: "candidate" });`, /Do voters send/],
+    [read("../src/own/replicas/skeleton.js"), /sent anything to another/],
     ["let a;", /no function onMessage/],
     [handler("body.no.term;"), /threw an error\s+Line 2: TypeError.*term/],
     [`async ${handler("await 1; fetch;")}`, /Line 2: .*'fetch' is not defined/],

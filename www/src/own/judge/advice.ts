@@ -13,11 +13,27 @@ export function inOwnWords(run: Run, crash: Crash | undefined): Run {
     return { ...run, failure: { ...failure, check: words.use_reply } };
   }
   if (failure?.kind === "silent" && failure.is_at_start && run.states.length > 0) {
-    const next = [words.next_elect, words.next_copy, words.next_commit][reached(run).length];
-    const check = next ?? words.next_answer;
-    return { ...run, failure: { ...failure, what: words.never_answers, check } };
+    return { ...run, failure: { ...failure, what: words.never_answers, check: nextStep(run) } };
+  }
+  // Advice on deposed leaders is of no use to a replica that has no Raft yet.
+  const copiesNothing = reached(run).length === 1 && run.states.some(({ log }) => log);
+  if (failure?.kind === "linearizability" && (keepApart(run) || copiesNothing)) {
+    return { ...run, failure: { ...failure, check: nextStep(run) } };
   }
   return run;
+}
+
+function keepApart({ nodes: { length }, messages }: Run): boolean {
+  return length > 1 && !messages.some(({ from, to }) => from < length && to < length);
+}
+
+function nextStep(run: Run): string {
+  if (keepApart(run)) {
+    return words.next_talk;
+  }
+  const stands = run.states.some(({ role }) => role === "candidate");
+  const steps = [stands ? words.next_win : words.next_elect, words.next_copy, words.next_commit];
+  return steps[reached(run).length] ?? words.next_answer;
 }
 
 /** How far replicas came on the way to Raft, by what they showed: a sentence for each step. */

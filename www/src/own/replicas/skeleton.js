@@ -1,5 +1,6 @@
 // Each replica runs this code. So far each keeps a store of its own and talks to
-// nobody: press Run, and see what goes wrong. Then make it Raft (the paper's Figure 2):
+// nobody: press Run, and see what goes wrong. Then make it Raft, step by step.
+// "Raft's rules, in short" on this page has the details.
 //
 // 1. Elect a leader. The others answer clients with error 11.
 // 2. Put each request into the leader's log, and copy the log to the others.

@@ -8,6 +8,7 @@ import words from "../../../../src/text/en/own.json" with { type: "json" };
 import status from "../../../../src/text/en/status.json" with { type: "json" };
 import { fileText } from "../../core/file-text.js";
 import { download } from "../../core/time/save.js";
+import { stopped } from "../../report/verdict.js";
 import { counted, say } from "../../text/say.js";
 import { linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
@@ -259,8 +260,11 @@ export class RaftWorkshop extends LitElement {
 
   #hints() {
     const hints = exampleOf(this.opened.example)?.hints ?? [];
-    if (hints.length === 0 || this.#next) {
+    if (hints.length === 0) {
       return nothing;
+    }
+    if (this.#next) {
+      return html`<div class="hints"><p>${hints.at(-1)}</p></div>`;
     }
     const left = hints.length - this.hints;
     const more = () => {
@@ -393,7 +397,7 @@ export class RaftWorkshop extends LitElement {
 
 /** With a capital and a full stop. A name such as n1 stays as it is. */
 function sentence(text: string): string {
-  return `${text.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase())}.`;
+  return stopped(text.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase()));
 }
 
 declare global {
