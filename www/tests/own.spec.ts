@@ -218,7 +218,8 @@ test("a history in an object is judged, and a store that stops has not passed", 
     await expect(report.getByRole("heading", { level: 2 })).toHaveText(title);
     await expect(report).toContainText(`${40 - done} with an unknown outcome`);
   }
-  await expect(report.getByRole("button", { name: /write 19 → done/ })).toBeVisible();
+  await expect(report.locator("details[open]")).toContainText("write 19 → done");
+  await expect(report).toContainText("39.000 s to 39.500 s");
 });
 
 test("a log and a store each show leaders, losses and the failure", async ({ page }) => {
