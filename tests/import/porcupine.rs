@@ -1,7 +1,8 @@
 //! The pages of MIT 6.5840's tester.
 
+use raftarium::judge::Run;
 use raftarium::judge::import::Form;
-use raftarium::judge::run::{Clock, FaultKind, Role};
+use raftarium::judge::run::{Clock, FaultKind, Outcome, Role};
 use serde_json::{Value, json};
 
 use super::{failure, leaders, read};
@@ -88,7 +89,7 @@ fn a_failed_test_shows_leaders_faults_and_the_check_that_failed() {
 #[test]
 fn a_contradiction_leaves_out_the_versions_before_it() {
     let failure = read(Form::Porcupine, &stale_get()).failure;
-    assert_eq!(failure.map(|it| it.contradicting), Some(vec![3, 4, 5]));
+    assert_eq!(failure.map(|it| it.contradicting), Some(vec![4, 5]));
 }
 
 #[test]
@@ -96,14 +97,14 @@ fn the_wrong_answer_is_named_in_each_model() {
     for (descriptions, said) in [
         (
             &VERSIONED[..],
-            "C5 read \"version 2: c\" for key \"k\" from the store at 0.055 s, though",
+            "C5's get of key k returned 'c' (version 2), though C4 had written version 3",
         ),
         (
             &[
                 "put('k', 'a', '0') -> ('OK')",
                 "put('k', 'b', '0') -> ('OK')",
             ],
-            "the store told C1",
+            "C1's put on key k at version 0 returned OK, though",
         ),
         (
             &[
@@ -171,7 +172,7 @@ fn a_store_that_counts_its_versions_anew_is_wrong_where_it_forgot() {
     ];
     let run = read(Form::Porcupine, &operations(&all, 3));
     assert!(
-        failure(&run).starts_with("the store told C3"),
+        failure(&run).starts_with("C3's get of key k returned ErrNoKey, though C2"),
         "{}",
         failure(&run)
     );
@@ -184,7 +185,7 @@ fn two_puts_at_once_cannot_both_replace_a_version() {
     let data = json!([{"History": history, "PartialLinearizations": [[{"Index": 0}]]}]);
     let run = read(Form::Porcupine, &page(&data));
     assert!(
-        failure(&run).contains("had let C1 replace the same value"),
+        failure(&run).contains("C1 had written version 1 as '1'"),
         "{}",
         failure(&run)
     );
@@ -218,4 +219,196 @@ fn all_that_the_tester_says_of_leaders_counts() {
         ["0 S1 Leader", "2 S1 Follower", "2 S2 Leader"]
     );
     assert_eq!(changes(&["leader found = 4"]), ["0 S4 Leader"]);
+}
+
+#[test]
+fn the_put_is_blamed_and_not_who_saw_what_it_did() {
+    let (a, b) = ("'a', '1', 'OK'", "'b', '2', 'OK'");
+    for (status, seen, title, places) in [
+        ("ErrVersion", b, "A refused put took effect", &[2, 1][..]),
+        (
+            "ErrVersion",
+            a,
+            "A put with the right version was refused",
+            &[0, 1],
+        ),
+        ("ErrMaybe", a, "A put was given up or lost", &[0, 2, 1]),
+        ("ErrWrongGroup", a, "A clerk gave up", &[1]),
+        ("ErrNoKey", a, "A put found no key", &[0, 1]),
+        (
+            "OK",
+            "'c', '2', 'OK'",
+            "The store gave an impossible answer",
+            &[2],
+        ),
+    ] {
+        let (put, get) = (
+            format!("put('k', 'b', '1') -> ('{status}')"),
+            format!("get('k') -> ({seen})"),
+        );
+        let run = read(
+            Form::Porcupine,
+            &operations(&["put('k', 'a', '0') -> ('OK')", &put, &get], 1),
+        );
+        let failure = run.failure.expect(title);
+        assert_eq!((&*failure.title, &*failure.contradicting), (title, places));
+        assert!(
+            failure.operations.len() == places.len()
+                && failure.steps.is_sorted_by_key(|it| it.at_us)
+        );
+    }
+}
+
+#[test]
+fn right_answers_that_porcupine_had_no_time_for_are_not_blamed() {
+    let partition = |texts: &[&str], from: u64| {
+        let history = (from..)
+            .zip(texts)
+            .map(|(at, text)| json!({"ClientId": -1, "Start": at, "End": at, "Description": text}));
+        json!({"History": history.collect::<Value>()})
+    };
+    let (right, wrong) = (
+        partition(&VERSIONED[..5], 0),
+        partition(&["get('j') -> ('x', '1', 'OK')"], 9),
+    );
+    let run = read(Form::Porcupine, &page(&json!([right, wrong])));
+    assert!(failure(&run).starts_with("Tester's get of key j"));
+    let passed = json!({"Tag": "$ Test Info", "Description": "test passed"});
+    let run = read(
+        Form::Porcupine,
+        &page(&json!({"Annotations": [passed], "Partitions": [right]})),
+    );
+    assert!(run.undecided && run.failure.is_none());
+}
+
+/// Annotations with their tag, start, end and `description|details`, in milliseconds.
+fn marked(all: &[(&str, u64, u64, &str)]) -> Run {
+    let all = all.iter().map(|&(tag, start, end, text)| {
+        let (text, details) = text.split_once('|').unwrap_or((text, ""));
+        json!({"Tag": tag, "Start": ns(start), "End": ns(end), "Description": text, "Details": details})
+    });
+    read(
+        Form::Porcupine,
+        &page(&json!({"Annotations": all.collect::<Value>()})),
+    )
+}
+
+fn faults(run: &Run) -> Vec<String> {
+    let all = run.faults.iter().map(|it| {
+        let names: String = it.nodes.iter().map(|&it| run.name(it)).collect();
+        format!(
+            "{:?} {names} {}-{}",
+            it.kind,
+            it.from_us / 1000,
+            it.until_us / 1000
+        )
+    });
+    all.collect()
+}
+
+#[test]
+fn a_leader_ends_when_a_check_shows_that_it_has() {
+    for (apart, check, ends) in [
+        (1, "no leader", true),
+        (0, "no leader", false),
+        (1, "term agreed|checking term agreement: term = 3", true),
+        (1, "term agreed|checking term agreement: term = 2", false),
+        (1, "retry|checking: 0 is no longer a leader", true),
+        (0, "agreement of 7 reached", true),
+        (0, "agreement of 7 failed", false),
+        (1, "agreement of 7 reached", false),
+    ] {
+        let run = marked(&[
+            ("$ Checker", 0, 0, "leader in term 2 = 0"),
+            (
+                "$ Failure",
+                20,
+                50,
+                &format!("partition = [{apart}] [{} 2]", 1 - apart),
+            ),
+            ("$ Checker", 30, 40, check),
+        ]);
+        assert_eq!(run.reigns()[0].1, ends.then_some(40_000), "{apart} {check}");
+    }
+}
+
+#[test]
+fn the_testers_own_slips_are_not_repeated() {
+    let run = marked(&[
+        ("$ Failure", 0, 10, "partition = [0 2] / crash = [1]"),
+        ("$ Failure", 10, 20, "partition = [1] [0 2]"),
+        (
+            "$ Checker",
+            5,
+            30,
+            "apply error|checking something else: nil snapshot",
+        ),
+        ("Server 2", 35, 35, "killed"),
+        ("$ Failure", 40, 50, "partition = [1] [0 2]"),
+    ]);
+    assert_eq!(faults(&run), ["Kill S1 0-10", "Cut S1 40-50"]);
+    assert_eq!(run.lines[0].text, "apply error (nil snapshot)");
+    let sharded = marked(&[("$ Test Info", 0, 0, "Test (5A): joins... (1 servers)")]);
+    assert!(sharded.nodes.is_empty());
+}
+
+#[test]
+fn another_testers_marks_are_leaders_and_faults() {
+    let run = marked(&[
+        ("events", 0, 0, "n1 leads in term 4"),
+        ("events", 10, 10, "partition [n1] [n2, n3]"),
+        ("leader", 20, 20, "node 2 (term 5)"),
+        ("leader", 25, 25, "3 lost term 5"),
+        ("events", 30, 30, "partition [3] [1 2]"),
+        ("Node 2", 40, 40, "Crash"),
+        ("events", 50, 50, "restart(2)"),
+        ("events", 60, 60, "heal"),
+        ("events", 70, 80, "pause node 1"),
+        ("nemesis", 90, 99, "slow disk"),
+    ]);
+    assert_eq!(leaders(&run), [("S1", 4, 0), ("S2", 5, 20)]);
+    assert_eq!(
+        faults(&run),
+        [
+            "Cut S1 10-30",
+            "Cut S3 30-60",
+            "Kill S2 40-50",
+            "Pause S1 70-80",
+            "Other  90-99"
+        ]
+    );
+}
+
+#[test]
+fn another_model_is_explained_by_its_own_states() {
+    let all = [
+        "SET(k, 1)",
+        "SET(k, 2)",
+        "GET(k) -> 2",
+        "GET(k) -> 1",
+        "SET(k, 3) -> ?",
+    ];
+    let history = (0..).zip(all).map(|(at, text)| {
+        json!({"ClientId": at, "Start": at * 1_000_000, "End": at * 1_000_000 + 9, "Description": text, "Metadata": "via node 2"})
+    });
+    let order = [(0, "1"), (1, "2"), (2, "2")]
+        .map(|(index, state)| json!({"Index": index, "StateDescription": state}));
+    let data = json!([{"History": history.collect::<Value>(), "PartialLinearizations": [order]}]);
+    let run = read(Form::Porcupine, &page(&data));
+    // Four million of an unknown unit are no time to show.
+    assert_eq!((run.clock, run.order), (Clock::Order, vec![0, 1, 2]));
+    let last = &run.operations[4];
+    assert_eq!(
+        (&*last.key, &*last.asked, last.outcome),
+        ("k", "SET 3", Outcome::Info)
+    );
+    let failure = run.failure.expect("it is stale");
+    assert_eq!(
+        (
+            &*failure.title,
+            failure.node.as_deref(),
+            failure.contradicting
+        ),
+        ("C3 got an old answer", Some("S2"), vec![1, 3])
+    );
 }

@@ -87,7 +87,7 @@ fn one_run_has_the_leaders_the_losses_and_the_wrong_answer() {
         // The request to S2 may have left before the partition.
         assert_eq!(lost(&run), [("S0", "S1", Lost::Cut)]);
         assert_eq!(run.operations[2].called_us, 1_900_000);
-        assert!(failure(&run).contains("read \"version 1: a\""));
+        assert!(failure(&run).contains("returned 'a' (version 1)"));
         assert!(
             notes(&run, note) && !notes(&run, "Left out"),
             "{:?}",
@@ -124,7 +124,7 @@ fn clocks_that_do_not_match_are_kept_apart() {
                 .iter()
                 .any(|it| it.text.contains("partition = [0] [1 2]"))
         );
-        assert!(failure(&run).contains("read \"version 1: a\""));
+        assert!(failure(&run).contains("returned 'a' (version 1)"));
     }
 }
 
@@ -133,6 +133,7 @@ fn a_page_without_times_is_text_behind_the_elections_that_it_names() {
     let output = output(counted, "2.05").replace("S0 becomes", "S2 becomes");
     let run = both(&annotated(|rank| rank), &output);
     assert_eq!(leaders(&run), [("S2", 1, 300), ("S1", 2, 1500)]);
+    assert!(notes(&run, "had: partition = [2] [0 1 3] / crash = [4]"));
     assert_eq!((run.clock, run.nodes.len()), (Clock::Real, 5));
     assert_eq!(failure(&run), "The tester says: it went wrong");
     let run = both(

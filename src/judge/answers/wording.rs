@@ -3,7 +3,7 @@
 use super::Case;
 use super::reason::{IMPOSSIBLE, OLD, REFUSED, Reason, answer};
 use crate::history::{Answer, Operation, Record, Value};
-use crate::judge::run::{self, Failure, Fault, FaultKind, Role, Step};
+use crate::judge::run::{self, Failure, Fault, FaultKind, Role, Run, Step};
 use crate::judge::{listed, short};
 
 /// A fault that ended so long before an answer may still be its cause.
@@ -39,7 +39,9 @@ impl Case<'_> {
         let fault = self.fault(wrong, reason.overlooked.map(|it| self.shown(it)));
         let at_us = end_us(wrong);
         let told = format!("{}, {}", self.told(last), reason.words);
-        let trouble = fault.map_or_else(String::new, |it| format!("; {}", self.trouble(it, at_us)));
+        let trouble = fault.map_or_else(String::new, |it| {
+            format!("; {}", trouble(self.run, it, at_us))
+        });
 
         let mut records: Vec<&Record> = part
             .operations
@@ -106,7 +108,7 @@ impl Case<'_> {
             Step::new(
                 fault.from_us,
                 fault.nodes.first().copied(),
-                self.trouble(fault, u64::MAX),
+                trouble(self.run, fault, u64::MAX),
             )
         }));
         let from_us = steps.iter().map(|it| it.at_us).min().unwrap_or(at_us);
@@ -218,35 +220,6 @@ impl Case<'_> {
         })
     }
 
-    /// A fault, as it is told at a moment.
-    fn trouble(&self, fault: &Fault, at_us: u64) -> String {
-        let mut names: Vec<&str> = fault.nodes.iter().map(|&it| self.run.name(it)).collect();
-        names.sort_unstable();
-        let names = if names.is_empty() {
-            "some replicas".into()
-        } else {
-            listed(&names)
-        };
-        let from = self.run.time(fault.from_us);
-        let what = match fault.kind {
-            FaultKind::Cut => format!("{names} had been cut off from the others"),
-            FaultKind::Mute => format!("{names} had been unable to send to the others"),
-            FaultKind::Deaf => format!("{names} had been unable to hear the others"),
-            FaultKind::Loss => "the network had been losing messages".into(),
-            FaultKind::Pause => format!("{names} had been paused"),
-            FaultKind::Kill => return format!("{names} had been killed at {from}"),
-            FaultKind::Other => match short(fault.text.as_deref().unwrap_or(&names)) {
-                text if text.starts_with("no ") => format!("there had been {text}"),
-                text => format!("there had been a fault ({text})"),
-            },
-        };
-        if fault.until_us >= at_us {
-            format!("{what} since {from}")
-        } else {
-            format!("{what} from {from} to {}", self.run.time(fault.until_us))
-        }
-    }
-
     /// An operation as a line of a table.
     fn line(&self, record: &Record) -> String {
         let shown = self.shown(record);
@@ -262,6 +235,95 @@ impl Case<'_> {
             "{from} to {until:>8}  {client} asked {asked}, {key}: {}: {outcome}",
             shown.asked
         )
+    }
+}
+
+/// Adds to a failure that another checker has found what is told of our own: its operations, and the faults near it.
+pub(in crate::judge) fn surround(run: &Run, failure: &mut Failure) {
+    const FAULTS_MAX: usize = 4;
+    let (last, at_us) = (failure.steps.pop(), failure.at_us);
+    let mut operations: Vec<_> = failure
+        .contradicting
+        .iter()
+        .map(|&it| &run.operations[it])
+        .collect();
+    let node = operations.last().and_then(|it| it.answered_by);
+    operations.sort_by_key(|it| it.called_us);
+    for it in &operations {
+        let (client, node) = (
+            run.name(it.client),
+            it.node.map_or("the store", |it| run.name(it)),
+        );
+        let key = if it.key.is_empty() {
+            String::new()
+        } else {
+            format!(", key {}", it.key)
+        };
+        let told = format!("{client} asked {node}{key}: {}: {}", it.asked, it.answer);
+        let (from, until) = (run.time(it.called_us), run.time(end_us(it)));
+        failure
+            .operations
+            .push(format!("{from} to {until:>8}  {told}"));
+        failure
+            .steps
+            .extend((end_us(it) < at_us).then(|| Step::new(end_us(it), Some(it.client), told)));
+    }
+    let from_us = operations.first().map_or(at_us, |it| it.called_us);
+    let near: Vec<_> = run
+        .faults
+        .iter()
+        .filter(|it| it.from_us <= at_us && from_us <= it.until_us)
+        .collect();
+    // Replicas that were killed together are told of together.
+    let together = near.chunk_by(|a, b| {
+        (a.kind, b.kind, a.from_us) == (FaultKind::Kill, FaultKind::Kill, b.from_us)
+    });
+    for (place, faults) in together.rev().take(FAULTS_MAX).enumerate() {
+        let nodes = faults.iter().flat_map(|it| it.nodes.clone()).collect();
+        let fault = Fault {
+            nodes,
+            ..faults[0].clone()
+        };
+        if place == 0 && !operations.is_empty() {
+            failure.what = format!("{}; {}", failure.what, trouble(run, &fault, at_us));
+        }
+        failure.steps.push(Step::new(
+            fault.from_us,
+            fault.nodes.first().copied(),
+            trouble(run, &fault, at_us),
+        ));
+    }
+    failure.node = node.map(|it| run.name(it).into());
+    failure.steps.sort_by_key(|it| it.at_us);
+    failure.steps.extend(last);
+}
+
+/// A fault, as it is told at a moment.
+fn trouble(run: &Run, fault: &Fault, at_us: u64) -> String {
+    let mut names: Vec<&str> = fault.nodes.iter().map(|&it| run.name(it)).collect();
+    names.sort_unstable();
+    let names = if names.is_empty() {
+        "some replicas".into()
+    } else {
+        listed(&names)
+    };
+    let from = run.time(fault.from_us);
+    let what = match fault.kind {
+        FaultKind::Cut => format!("{names} had been cut off from the others"),
+        FaultKind::Mute => format!("{names} had been unable to send to the others"),
+        FaultKind::Deaf => format!("{names} had been unable to hear the others"),
+        FaultKind::Loss => "the network had been losing messages".into(),
+        FaultKind::Pause => format!("{names} had been paused"),
+        FaultKind::Kill => return format!("{names} had been killed at {from}"),
+        FaultKind::Other => match short(fault.text.as_deref().unwrap_or(&names)) {
+            text if text.starts_with("no ") => format!("there had been {text}"),
+            text => format!("there had been a fault ({text})"),
+        },
+    };
+    if fault.until_us >= at_us {
+        format!("{what} since {from}")
+    } else {
+        format!("{what} from {from} to {}", run.time(fault.until_us))
     }
 }
 

@@ -158,6 +158,9 @@ impl Draft {
         };
         if self.run.failure.is_none() {
             reported.steps = steps_to(&self.run, &reported);
+            if self.form == Form::Porcupine {
+                answers::surround(&self.run, &mut reported);
+            }
             (self.run.failure, self.run.undecided) = (Some(reported), false);
         }
     }

@@ -1,71 +1,111 @@
 //! The annotations of a page: what the tester did and found, and what the servers said.
 
-use std::collections::BTreeMap;
-
+use super::faults::Faults;
+use super::leaders::{self, Leaders};
 use super::{Item, Times};
 use crate::judge::import::draft::Draft;
 use crate::judge::import::prose::{self, Said};
-use crate::judge::import::text::{number, short, start};
-use crate::judge::run::FaultKind;
 
+/// The row of partitions and crashes.
+pub(super) const FAULTS: &str = "$ Failure";
 /// The tester marks a check that failed by this colour alone.
 const FAILED: &str = "#FFCDD2";
+
+/// What to look at, by words of the check that failed.
+const CHECKS: [(&str, &str); 6] = [
+    (
+        "multiple leaders",
+        "A server votes once in a term, and a candidate counts only votes of its current term. Raft paper, §5.2",
+    ),
+    (
+        "unexpected leader",
+        "A candidate needs votes from a majority of all servers, not of those that answer. Raft paper, §5.2",
+    ),
+    (
+        "no leader",
+        "Are election timeouts random, and drawn anew each time? Does a candidate ask all servers at once, without waiting for one that is cut off or holding its lock? Raft paper, §5.2",
+    ),
+    (
+        "out of order",
+        "Apply entries and snapshots from one thread, in the order of their indexes. After a snapshot or a restart, go on behind the snapshot's last index. Raft paper, Figure 2 and §7",
+    ),
+    (
+        "commit index=",
+        "Two different commands were applied at one index. Vote only for a log that is at least as up to date, commit by counting only entries of the current term, and save term, vote and log before answering. Raft paper, §5.4 and Figure 2",
+    ),
+    (
+        "agreement of ",
+        "Too few servers applied the command in time. Did a leader stay in office? Does a follower that was away catch up, by whole terms or by a snapshot? Is a lock held during a call, or while sending on applyCh? Raft paper, §5.3 and §7",
+    ),
+];
 
 /// Adds lines, faults and the tester's verdict. Returns what is said of the servers.
 pub(super) fn read<'a>(draft: &mut Draft, annotations: &'a [Item], times: &Times) -> Vec<Said<'a>> {
     if times.is_estimated {
         draft.note("The page has the times of operations, but only the order of annotations. Their times are estimates.");
     }
-    let mut said = Vec::new();
-    let mut faults = Faults::default();
-    let mut takers = Vec::new();
-    for item in annotations {
-        let text = &item.text;
-        let (from_us, until_us) = times.span(item);
-        if item.tag().is_empty() {
-            let client = draft.client(&item.client());
-            draft.line(Some(client), from_us, text);
-        } else if let Some(server) = prose::server_in(item.tag()) {
-            let node = prose::lane(draft, server);
-            draft.line(Some(node), from_us, text);
-            said.push(Said::by(node, &format!("S{server}"), from_us, text));
-        } else if item.tag() == "$ Failure"
-            || item.description.starts_with("partition") && from_us < until_us
-        {
-            for node in faults.add(draft, &item.description, (from_us, until_us)) {
-                said.push(Said::stops(node, from_us));
-            }
-        } else if item.tag().starts_with('$') {
-            // A check has its result when it ends.
-            draft.line(None, until_us, text);
-            if let Some(node) = taker(text).map(|it| prose::lane(draft, it)) {
-                // The tester offers each command to all servers. Who has taken none since this one's last no longer leads.
-                let passed = takers
-                    .iter()
-                    .position(|&it| it == node)
-                    .map_or(0, |it| it + 1);
-                let deposed = takers.drain(..passed).filter(|&it| it != node);
-                said.extend(deposed.map(|it| Said::stops(it, until_us)));
-                said.push(Said::leads(node, until_us, None));
-                takers.push(node);
-                draft.note("A server is shown to lead while it takes the tester's commands. The tester does not tell in which term.");
-            } else if let Some((term, nodes)) = leaders(draft, text) {
-                said.extend(nodes.into_iter().map(|it| Said::leads(it, until_us, term)));
-                draft.note("The tester looks for a leader only now and then: one that it found was elected earlier, and others may be missing.");
-            }
+    let (mut said, mut stopped) = (Vec::new(), Vec::new());
+    let (mut faults, mut leaders) = (Faults::default(), Leaders::default());
+    // The course's tester tells of all faults itself. A student's “killed” comes late, and has no end.
+    let is_courses = annotations.iter().any(Item::is_testers);
+    let is_check = |it: &Item| it.is_testers() && it.tag() != FAULTS;
+    let mut in_order: Vec<&Item> = annotations.iter().collect();
+    in_order.sort_by_key(|it| {
+        if is_check(it) {
+            it.end.max(it.start)
         } else {
-            let speaker =
-                prose::server_in(text).map(|it| (prose::lane(draft, it), format!("S{it}")));
-            draft.line(
-                speaker.as_ref().map(|it| it.0),
-                from_us,
-                &format!("{}: {text}", item.tag()),
+            it.start
+        }
+    });
+    for item in in_order {
+        let (tag, text, span) = (item.tag(), &item.text, times.span(item));
+        let stops = |node| Said::stops(node, span.0);
+        if tag.is_empty() {
+            let client = draft.client(&item.client());
+            draft.line(Some(client), span.0, text);
+        } else if tag == FAULTS {
+            stopped.extend(
+                faults
+                    .add(draft, &item.description, span)
+                    .into_iter()
+                    .map(stops),
             );
-            said.extend(speaker.map(|(node, name)| Said::by(node, &name, from_us, text)));
+        } else if is_check(item) {
+            draft.line(None, span.1, text);
+            leaders.take(draft, text, span, &faults);
+        } else if !is_courses && let Some(down) = faults.add_marked(draft, item, span) {
+            draft.line(None, span.0, &format!("{tag}: {text}"));
+            stopped.extend(down.into_iter().map(stops));
+        } else {
+            said.extend(own(draft, item, span.0));
         }
     }
+    if !said.iter().any(Said::steps_down) {
+        stopped.append(&mut leaders.concluded);
+    }
+    said.extend(leaders.said.into_iter().chain(stopped));
     report(draft, annotations, |at| times.at_us(at));
     said
+}
+
+/// An annotation in its author's own words.
+fn own<'a>(draft: &mut Draft, item: &'a Item, at_us: u64) -> Option<Said<'a>> {
+    let (tag, text) = (item.tag(), &item.text);
+    let owner = prose::server_in(tag);
+    let leader = leaders::marked(tag, text).filter(|_| owner.is_none());
+    let server = owner
+        .or(leader.map(|it| it.0))
+        .or_else(|| prose::server_in(text));
+    let node = server.map(|it| prose::lane(draft, it));
+    match owner {
+        Some(_) => draft.line(node, at_us, text),
+        None => draft.line(node, at_us, &format!("{tag}: {text}")),
+    }
+    Some(match leader {
+        Some((_, term @ Some(_))) => Said::leads(node?, at_us, term),
+        Some(_) => Said::by(node?, "", at_us, "becomes leader"),
+        None => Said::by(node?, &format!("S{}", server?), at_us, text),
+    })
 }
 
 /// Adds only lines and the tester's verdict. `time` is asked in the page's order, with the page's own time, and with
@@ -79,15 +119,15 @@ pub(super) fn read_as_text(
     for item in annotations {
         let end = item.end.max(item.start);
         match item.tag() {
-            "$ Failure" => events.extend([(item.start, "begins: ", item), (end, "ends: ", item)]),
+            FAULTS => events.extend([(item.start, "begins: ", item), (end, "ends: ", item)]),
             tag if tag.starts_with('$') => events.push((end, "", item)),
             _ => events.push((item.start, "", item)),
         }
     }
     events.sort_by_key(|it| it.0);
     for (at, verb, item) in events {
-        let leader =
-            leaders(draft, &item.text).and_then(|(term, nodes)| Some((*nodes.first()?, term?)));
+        let leader = leaders::named(draft, &item.text)
+            .and_then(|(term, nodes)| Some((*nodes.first()?, term?)));
         let lane = prose::server_in(item.tag()).map(|it| prose::lane(draft, it));
         let tag = item.tag().trim_start_matches("$ ");
         draft.line(
@@ -101,17 +141,18 @@ pub(super) fn read_as_text(
 
 fn report(draft: &mut Draft, annotations: &[Item], mut time: impl FnMut(i64) -> u64) {
     let test = title(annotations).map_or("The test", |it| it.0);
-    let testers = || annotations.iter().filter(|it| it.tag().starts_with('$'));
+    let testers = || annotations.iter().filter(|it| it.is_testers());
     let title = format!("{test} failed");
     if let Some(check) = failed_check(annotations) {
-        draft.report(
-            time(check.end.max(check.start)),
-            &title,
-            &format!("The tester says: {}", check.text),
-        );
-    } else if let Some(end) =
-        testers().find(|it| it.description == "test failed" && draft.reported.is_none())
-    {
+        let advice = CHECKS.iter().find(|it| check.text.contains(it.0));
+        draft
+            .report(
+                time(check.end.max(check.start)),
+                &title,
+                &format!("The tester says: {}", check.text),
+            )
+            .check = advice.map(|it| it.1);
+    } else if let Some(end) = testers().find(|it| it.description == "test failed") {
         draft.report(
             time(end.start),
             &title,
@@ -119,11 +160,13 @@ fn report(draft: &mut Draft, annotations: &[Item], mut time: impl FnMut(i64) -> 
         );
     } else if testers().any(|it| it.description == "interrupted") {
         draft.note("The test was interrupted before its end.");
+    } else if testers().any(|it| it.description == "test passed") {
+        draft.note("The tester says that the test passed.");
     }
 }
 
 pub(super) fn failed_check(annotations: &[Item]) -> Option<&Item> {
-    let testers = annotations.iter().filter(|it| it.tag().starts_with('$'));
+    let testers = annotations.iter().filter(|it| it.is_testers());
     let failed = testers.filter(|it| it.background_color.eq_ignore_ascii_case(FAILED));
     failed.min_by_key(|it| it.end)
 }
@@ -134,8 +177,18 @@ pub(super) fn text(item: &Item) -> String {
         details,
         ..
     } = item;
+    let mut details = details.as_str();
+    if item.tag() == "$ Checker" {
+        // The tester puts the last check that it began before the details, even if that is long over.
+        details = match details.split_once(": ") {
+            _ if details.ends_with(description) => "",
+            Some((_, error)) if description == "apply error" => error,
+            // It writes “OK” behind some checks that failed, too.
+            _ => details.trim_end_matches(": OK"),
+        };
+    }
     if details.contains(description) {
-        details.clone()
+        details.into()
     } else if details.is_empty() {
         description.clone()
     } else {
@@ -148,89 +201,12 @@ pub(super) fn title(annotations: &[Item]) -> Option<(&str, u64)> {
     annotations
         .iter()
         .rev()
-        .filter(|it| it.tag().starts_with('$'))
+        .filter(|it| it.is_testers())
         .find_map(|it| {
             let (name, servers) = it
                 .description
                 .strip_suffix(" servers)")?
                 .rsplit_once(" (")?;
-            Some((name, servers.parse().ok()?))
+            Some((name.trim_end_matches(['.', ' ']), servers.parse().ok()?))
         })
-}
-
-/// `submitted command 77 to server 2`. The tests of Figure 8 tell of leaders in no other way.
-fn taker(text: &str) -> Option<u64> {
-    let (_, server) = text
-        .strip_prefix("submitted command ")?
-        .split_once(" to server ")?;
-    server.parse().ok()
-}
-
-/// `leader in term 3 = 1`, `multiple leaders in term 3 = [0 1]`, or without a term `leader found = 1`.
-fn leaders(draft: &mut Draft, text: &str) -> Option<(Option<u64>, Vec<usize>)> {
-    if let Some((_, server)) = text
-        .split_once("leader found = ")
-        .or(text.split_once(": leader = "))
-    {
-        return Some((None, vec![prose::lane(draft, number(server)?.0)]));
-    }
-    let (_, rest) = text
-        .split_once("leader in term ")
-        .or_else(|| text.split_once("leaders in term "))?;
-    let (term, rest) = number(rest)?;
-    let servers = start(rest.strip_prefix(" = ")?, 100);
-    let nodes = match number(servers) {
-        Some((server, _)) => vec![prose::lane(draft, server)],
-        None => groups(draft, servers).concat(),
-    };
-    Some((Some(term), nodes))
-}
-
-/// The tester tells the whole state of the network at each change. A fault that goes on stays one.
-#[derive(Default)]
-struct Faults {
-    /// The places of the faults, by kind and servers.
-    latest: BTreeMap<(FaultKind, Vec<usize>), usize>,
-}
-
-impl Faults {
-    /// Takes `partition = [0] [1 2] / crash = [3]`, and returns who is down.
-    fn add(&mut self, draft: &mut Draft, text: &str, span: (u64, u64)) -> Vec<usize> {
-        /// The tester leaves a gap between two states.
-        const GAP_US: u64 = 1000;
-        let text = start(text, 1000);
-        let (parted, crashed) = text.split_once("crash").unwrap_or((text, ""));
-        let (mut sides, crashed) = (groups(draft, parted), groups(draft, crashed).concat());
-        if sides.is_empty() && crashed.is_empty() {
-            draft
-                .run
-                .fault(FaultKind::Other, Vec::new(), span, Some(short(text)));
-        }
-        // The largest side is “the others”.
-        sides.sort_by_key(Vec::len);
-        sides.pop();
-        let sides = sides.into_iter().map(|it| (FaultKind::Cut, it));
-        for key in sides.chain(crashed.iter().map(|&it| (FaultKind::Kill, vec![it]))) {
-            match self.latest.get(&key).map(|&it| &mut draft.run.faults[it]) {
-                Some(fault) if span.0 <= fault.until_us + GAP_US => fault.until_us = span.1,
-                _ => {
-                    draft.run.fault(key.0, key.1.clone(), span, None);
-                    self.latest.insert(key, draft.run.faults.len() - 1);
-                }
-            }
-        }
-        crashed
-    }
-}
-
-fn groups(draft: &mut Draft, text: &str) -> Vec<Vec<usize>> {
-    let lists = text
-        .split('[')
-        .skip(1)
-        .filter_map(|it| Some(it.split_once(']')?.0));
-    let group = |list: &str| {
-        let servers = list.split([' ', ',']).filter_map(|it| it.parse().ok());
-        servers.map(|it| prose::lane(draft, it)).collect::<Vec<_>>()
-    };
-    lists.map(group).filter(|it| !it.is_empty()).collect()
 }

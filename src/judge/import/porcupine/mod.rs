@@ -2,8 +2,12 @@
 //! its checks, its faults, and whatever the student wrote.
 
 mod annotations;
+mod call;
+mod faults;
+mod leaders;
 mod operations;
 mod together;
+mod versions;
 
 use std::collections::BTreeSet;
 
@@ -14,7 +18,7 @@ use super::prose::{self, Output, SERVERS_MAX};
 use super::text::{Text, start};
 use super::time::{LAST_US, STEP_US, Scale};
 use super::{Form, Reading};
-use crate::judge::run::Clock;
+use crate::judge::run::{Clock, FaultKind};
 
 /// Go writes an empty list as `null`.
 type List<T> = Option<Vec<T>>;
@@ -39,11 +43,25 @@ struct Partition {
     partial_linearizations: List<List<Linearized>>,
 }
 
+impl Partition {
+    fn history(&self) -> &[Item] {
+        self.history.as_deref().unwrap_or_default()
+    }
+
+    /// The longest order that Porcupine found.
+    fn longest(&self) -> &[Linearized] {
+        let orders = self.partial_linearizations.iter().flatten().flatten();
+        orders.max_by_key(|it| it.len()).map_or(&[], |it| it)
+    }
+}
+
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Linearized {
     #[serde(alias = "index")]
     index: usize,
+    #[serde(default, alias = "stateDescription")]
+    state_description: String,
 }
 
 /// An operation or an annotation.
@@ -68,6 +86,8 @@ struct Item {
     details: String,
     #[serde(alias = "backgroundColor")]
     background_color: String,
+    #[serde(alias = "metadata")]
+    metadata: serde_json::Value,
     /// Description and details of an annotation in one.
     #[serde(skip)]
     text: String,
@@ -75,7 +95,23 @@ struct Item {
 
 impl Item {
     fn client(&self) -> String {
-        format!("C{}", self.client_id.unwrap_or(0))
+        match self.client_id.unwrap_or(0) {
+            // The course's number for the clerk of the test itself. “C-1” would be taken for C1.
+            -1 => "Tester".into(),
+            number => format!("C{number}"),
+        }
+    }
+
+    fn asked_and_answer(&self) -> (&str, &str) {
+        let parts = [" -> ", " → "]
+            .iter()
+            .find_map(|it| self.description.split_once(it));
+        parts.unwrap_or((&self.description, "done"))
+    }
+
+    /// Whether the course's tester wrote it.
+    fn is_testers(&self) -> bool {
+        self.tag().starts_with('$')
     }
 
     fn tag(&self) -> &str {
@@ -124,7 +160,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     }
     let items: Vec<&Item> = partitions
         .iter()
-        .flat_map(|it| it.history.iter().flatten())
+        .flat_map(Partition::history)
         .chain(&annotations)
         .collect();
     if items.is_empty() {
@@ -133,10 +169,12 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     let mut draft = Draft::new(Form::Porcupine, [text]);
     let times = Times::of(&items);
     let (title, servers) = annotations::title(&annotations).unzip();
-    for server in 0..servers.unwrap_or(0).min(SERVERS_MAX) {
+    // The tests of the sharded store claim one server, whatever their groups have.
+    for server in 0..servers.filter(|&it| it > 1).unwrap_or(0).min(SERVERS_MAX) {
         prose::lane(&mut draft, server);
     }
     let output = Output::read(&mut draft, texts, text, title);
+    let has_output = output.is_some();
     let mut content = Content {
         partitions,
         annotations,
@@ -146,9 +184,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         Some(output) => together::read(&mut draft, &mut content, output),
         None => content.read(&mut draft),
     }
-    if draft.run.messages.is_empty() {
-        draft.note("The page tells of no messages, so it can't tell which were lost. None crossed a partition, or reached a crashed server. The output of `go test` adds them, if it has lines such as “S0 -> S1 AppendEntries”.");
-    }
+    content.note_gaps(&mut draft, has_output);
     Ok(Some(draft))
 }
 
@@ -165,17 +201,48 @@ impl Content {
             .times
             .known_span()
             .map_or(Clock::Order, |_| Clock::Real);
-        self.read_operations(draft);
         let said = annotations::read(draft, &self.annotations, &self.times);
         prose::roles_and_messages(draft, said, false);
+        operations::read(draft, self);
     }
 
-    fn read_operations(&self, draft: &mut Draft) {
-        let has_passed = self
-            .annotations
-            .iter()
-            .any(|it| it.description == "test passed");
-        operations::read(draft, &self.partitions, &self.times, has_passed);
+    fn says(&self, text: &str) -> bool {
+        self.annotations.iter().any(|it| it.description == text)
+    }
+
+    /// Says what a reader will look for in vain.
+    fn note_gaps(&self, draft: &mut Draft, has_output: bool) {
+        let title = annotations::title(&self.annotations).map_or("", |it| it.0);
+        if draft.run.messages.is_empty() {
+            let how = if has_output {
+                ""
+            } else {
+                ", and add the test's output to the page"
+            };
+            draft.note(format!("The page does not record messages. To see which were lost, log lines such as “S0 -> S1 AppendEntries”{how}."));
+            if draft
+                .run
+                .faults
+                .iter()
+                .any(|it| matches!(it.kind, FaultKind::Cut | FaultKind::Kill))
+            {
+                draft.note("While a server was cut off or down, all messages between it and the other side were lost.");
+            }
+        }
+        if title.to_lowercase().contains("unreliable") {
+            draft.note(
+                "This test also drops and delays messages at random. The page does not say which.",
+            );
+        }
+        if title.starts_with("Test (5") {
+            draft.note("For the sharded store, the tester records neither groups nor their leaders and crashes.");
+        }
+        let mut items = self.partitions.iter().flat_map(Partition::history);
+        if self.times.is_unit_assumed && items.any(|it| call::Call::of(&it.description).is_none()) {
+            draft.note(
+                "The page does not name the unit of its times. They are read as nanoseconds.",
+            );
+        }
     }
 }
 
@@ -204,6 +271,7 @@ struct Times {
     written: Vec<i64>,
     scale: Scale,
     is_estimated: bool,
+    is_unit_assumed: bool,
     /// Moves the page to the clock of its test's output.
     shift_us: i64,
 }
@@ -233,23 +301,32 @@ impl Times {
         // An operation without an answer is often given the end of all time.
         known.retain(|it| it.1 < i64::MAX / 2);
         let first = known.iter().map(|it| it.1).min().unwrap_or(0);
+        // A date shows its unit by its size.
+        let is_date = first >= 10_i64.pow(15);
+        let per_us = if is_date && first < 10_i64.pow(16) {
+            1
+        } else {
+            1000
+        };
         let span_us = known
             .iter()
-            .map(|it| it.1.abs_diff(first) / 1000)
+            .map(|it| it.1.abs_diff(first) / per_us)
             .max()
             .unwrap_or(0);
-        // No test is that quick: these are ranks.
-        if span_us < STEP_US.max(known.len() as u64) {
+        // No test is that quick: these are ranks, or times in another unit.
+        let least_us = if is_date { STEP_US } else { 100 * STEP_US };
+        if span_us < least_us.max(known.len() as u64) {
             known.clear();
         }
         let rank = |at: i64| written.partition_point(|&it| it < at) as u64;
         let known = known
             .iter()
-            .map(|&(at, ns)| (rank(at), ns.abs_diff(first.min(0)) / 1000));
+            .map(|&(at, ns)| (rank(at), ns.abs_diff(first.min(0)) / per_us));
         let scale = Scale::new(known.collect());
         Self {
             written,
             is_estimated: is_estimated && !scale.known().is_empty(),
+            is_unit_assumed: !is_date && !scale.known().is_empty(),
             scale,
             shift_us: 0,
         }

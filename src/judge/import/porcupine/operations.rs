@@ -1,197 +1,134 @@
 //! The operations of a page. Porcupine keeps only their descriptions. Those of the course's models are read
 //! and judged again, to name the wrong answer; for any other model the page's own finding stands.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use super::{Item, Partition, Times};
-use crate::history::{Answer, Completion, History, Operation, Value, Verdict};
+use super::call::Call;
+use super::{Content, Item, Partition, Times, versions};
+use crate::history::{Completion, History};
+use crate::judge::cut;
 use crate::judge::import::draft::{Answers, Draft};
-use crate::judge::import::text::short;
+use crate::judge::import::prose;
+use crate::judge::import::text::{between, short};
 use crate::judge::run::{self, Outcome};
 
-/// The steps for a first look at the operations near the one that does not fit.
-const STEPS_MAX: u64 = 500_000;
+pub(super) const CHECK_OLD: &str = "Did a deposed leader answer, or a follower that lags? Send reads through the log, and answer a write only when it is committed. After a restart, a snapshot or the move of a shard, all that was committed must still be there. Raft paper, §8";
 
-pub(super) fn read(draft: &mut Draft, partitions: &[Partition], times: &Times, has_passed: bool) {
-    // Each operation, and whether the longest order that Porcupine found lacks it.
-    let mut items: Vec<(&Item, bool)> = Vec::new();
-    for partition in partitions {
-        let longest = partition
-            .partial_linearizations
+/// What is wrong among the operations of a partition.
+pub(super) struct Finding {
+    pub(super) title: String,
+    pub(super) what: String,
+    /// Places in the partition. The wrong answer is the last.
+    pub(super) places: Vec<usize>,
+    /// When it shows, by the page's clock.
+    pub(super) at: i64,
+    pub(super) check: Option<&'static str>,
+}
+
+pub(super) fn read(draft: &mut Draft, page: &Content) {
+    let (items, places) = list(draft, page);
+    let mut findings = Vec::new();
+    for (partition, places) in page.partitions.iter().zip(&places) {
+        let order = partition
+            .longest()
             .iter()
-            .flatten()
-            .flatten()
-            .max_by_key(|it| it.len());
-        let ordered: BTreeSet<usize> = longest.into_iter().flatten().map(|it| it.index).collect();
-        let history = partition.history.iter().flatten().enumerate();
-        items.extend(history.map(|(index, it)| (it, !ordered.contains(&index))));
+            .filter_map(|it| places.get(it.index));
+        draft.run.order.extend(order);
+        if let Some(stuck) = stuck(partition) {
+            let history = partition.history();
+            let calls = calls(history, true);
+            let proven = calls.and_then(|it| versions::contradiction(history, &it));
+            // Porcupine may only have run out of time for one key, so what is proven of another goes first.
+            let (is_unproven, finding) = (proven.is_none(), proven.unwrap_or(stuck));
+            findings.push(((is_unproven, finding.at), finding, places));
+        }
     }
-    items.sort_by_key(|it| it.0.start);
-    let calls: Vec<Option<Call>> = items.iter().map(|it| Call::of(&it.0.description)).collect();
-    for ((item, _), call) in items.iter().zip(&calls) {
-        let operation = listed(draft, item, call.as_ref(), times);
-        draft.run.operations.push(operation);
-    }
-    if items.iter().any(|it| it.0.description == "<invalid>") {
-        draft.note("The course's model writes “<invalid>” for an append that returns the old value. The page lacks their values, so the answers can't be judged again.");
-    }
-    let left_out = items.iter().enumerate().filter(|(_, it)| it.1);
-    let Some((place, (stuck, _))) = left_out.min_by_key(|(_, it)| it.0.end) else {
+    let Some(((is_unproven, at), finding, places)) = findings.into_iter().min_by_key(|it| it.0)
+    else {
         if !items.is_empty() {
             draft.note("Porcupine has found an order in which all answers are right.");
         }
         return;
     };
-    if let Some(calls) = calls.into_iter().collect::<Option<Vec<Call>>>() {
-        let part = |first, until| answers(&items, &calls, &draft.run.operations, first, until);
-        let is_wrong =
-            |it: &Answers| matches!(it.history.check(STEPS_MAX), Verdict::NotLinearizable(_));
-        // The smaller the part that is wrong, the fewer operations a reader has to look at.
-        let mut near = [stuck.end, i64::MAX]
-            .into_iter()
-            .filter_map(|until| part(last_good_put(&items, &calls, place, until), until));
-        draft.answers = near.find(is_wrong).or_else(|| part(None, i64::MAX));
-        // This model is judged here just as Porcupine judges it. What the page lacks besides, it had no time for.
-        if draft.answers.is_some() && calls.iter().all(|it| it.version.is_none()) {
-            return;
-        }
+    // The model without versions is judged here just as Porcupine judges it.
+    draft.answers = answers(&items, &draft.run.operations);
+    if draft.answers.is_some() {
+        return;
     }
-    if has_passed {
+    if items.iter().any(|it| it.description == "<invalid>") {
+        draft.note("The course's model writes “<invalid>” for an append that returns the old value. The page lacks their values, so the answers can't be judged again.");
+    }
+    if is_unproven && page.says("test passed") {
+        draft.run.undecided = true;
         return draft
             .note("Porcupine did not finish its search, and the tester let the test pass.");
     }
-    let client = stuck.client();
-    let what = format!(
-        "Porcupine found no order of the operations that gets past {client}'s {}",
-        stuck.description
-    );
-    let failure = draft.report(
-        times.span(stuck).1,
-        &format!("An answer to {client} does not fit"),
-        &what,
-    );
-    failure.contradicting = vec![place];
-    failure.check = Some(
-        "The page looks the same if Porcupine only ran out of time. The test's output tells which it was.",
-    );
-}
-
-/// An operation of the course's key-value store.
-struct Call<'a> {
-    name: &'a str,
-    key: &'a str,
-    /// What is written, or was read.
-    value: &'a str,
-    /// Since 2025: the version that a put expects, or that a get saw.
-    version: Option<u64>,
-    status: &'a str,
-}
-
-impl<'a> Call<'a> {
-    fn of(description: &'a str) -> Option<Self> {
-        const COMMA: &str = "', '";
-        let (name, rest) = description.split_once("('")?;
-        let (key, value, version, status) = match (name, rest.split_once("') -> ('")) {
-            ("get", Some((key, answer))) => {
-                let (answer, status) = answer.strip_suffix("')")?.rsplit_once(COMMA)?;
-                let (value, version) = answer.rsplit_once(COMMA)?;
-                (key, value, Some(version.parse().ok()?), status)
-            }
-            ("put", Some((asked, status))) => {
-                let (key, rest) = asked.split_once(COMMA)?;
-                let (value, version) = rest.rsplit_once(COMMA)?;
-                (
-                    key,
-                    value,
-                    Some(version.parse().ok()?),
-                    status.strip_suffix("')")?,
-                )
-            }
-            ("get", None) => {
-                let (key, value) = rest.strip_suffix('\'')?.split_once("') -> '")?;
-                (key, value, None, "OK")
-            }
-            ("put" | "append", None) => {
-                let (key, value) = rest.strip_suffix("')")?.split_once(COMMA)?;
-                (key, value, None, "OK")
-            }
-            _ => return None,
-        };
-        Some(Self {
-            name,
-            key,
-            value,
-            version,
-            status,
-        })
+    if is_unproven && !page.says("test failed") {
+        draft.note("The page looks the same if Porcupine only ran out of time. The test's output tells which it was.");
     }
+    let failure = draft.report(page.times.at_us(at), &finding.title, &finding.what);
+    (failure.kind, failure.check) = ("linearizability", finding.check);
+    failure.contradicting = finding.places.iter().map(|&it| places[it]).collect();
+}
 
-    /// In a history's words. A put with a version is a compare-and-set from that version to the next.
-    fn meaning(&self, values: &BTreeMap<(&str, u64), &str>) -> (Operation, Completion) {
-        let Some(version) = self.version else {
-            let (operation, answer) = match self.name {
-                "get" => (Operation::Read, Answer::Value(self.value.into())),
-                "put" => (Operation::Write(self.value.into()), Answer::Done),
-                _ => (Operation::Append(self.value.into()), Answer::Done),
-            };
-            return (operation, Completion::Ok(answer));
-        };
-        let held = |version: u64, value: Option<&str>| match (version, value) {
-            (0, None | Some("")) => Value::Null,
-            (_, None) => Value::Word(format!("version {version}").into()),
-            (_, Some(value)) => Value::Word(format!("version {version}: {value}").into()),
-        };
-        let known = |version: u64| values.get(&(self.key, version)).copied();
-        let completion = match (self.name, self.status) {
-            ("get", "OK" | "ErrNoKey") => {
-                Completion::Ok(Answer::Value(held(version, Some(self.value))))
-            }
-            ("put", "OK") => Completion::Ok(Answer::Swapped),
-            ("put", "ErrVersion") => Completion::Ok(Answer::NotSwapped { found: None }),
-            ("put", "ErrNoKey") => Completion::Fail,
-            _ => Completion::Info,
-        };
-        if self.name == "get" {
-            return (Operation::Read, completion);
-        }
-        // If nobody saw the value of a version, any of the puts that may have made it will do.
-        let next = version.saturating_add(1);
-        let (expected, new) = (
-            held(version, known(version)),
-            held(next, known(next).map(|_| self.value)),
+/// Puts the operations into the run. Returns them in its order, and their places there for each partition.
+fn list<'a>(draft: &mut Draft, page: &'a Content) -> (Vec<&'a Item>, Vec<Vec<usize>>) {
+    let (mut all, mut places) = (Vec::new(), Vec::new());
+    for (part, history) in page.partitions.iter().map(Partition::history).enumerate() {
+        // A model is partitioned by key, so the first argument is the key if all have the same.
+        let keys: BTreeSet<_> = history.iter().map(first_argument).collect();
+        let key = keys.first().copied().flatten().filter(|_| keys.len() == 1);
+        all.extend(
+            history
+                .iter()
+                .enumerate()
+                .map(|(index, it)| (it, key, part, index)),
         );
-        (Operation::Cas { expected, new }, completion)
+        places.push(vec![0; history.len()]);
     }
+    all.sort_by_key(|it| it.0.start);
+    for (place, &(item, key, part, index)) in all.iter().enumerate() {
+        places[part][index] = place;
+        let operation = listed(draft, item, key.unwrap_or_default(), &page.times);
+        draft.run.operations.push(operation);
+    }
+    (all.into_iter().map(|it| it.0).collect(), places)
 }
 
-fn listed(draft: &mut Draft, item: &Item, call: Option<&Call>, times: &Times) -> run::Operation {
-    let (asked, answer) = item
-        .description
-        .split_once(" -> ")
-        .unwrap_or((&item.description, "done"));
-    let (asked, answer) = match call.map(|it| (it.name, it.value, it.version, it.status)) {
-        Some(("get", value, Some(version), "OK")) => {
-            ("get".into(), format!("'{value}' (version {version})"))
-        }
-        Some(("get", _, Some(_), status)) => ("get".into(), status.into()),
-        Some(("get", ..)) => ("get".into(), answer.into()),
-        Some((name, value, Some(version), status)) => (
-            format!("{name} '{value}' at version {version}"),
-            status.into(),
-        ),
-        Some((name, value, ..)) => (format!("{name} '{value}'"), answer.into()),
-        None => (asked.to_owned(), answer.to_owned()),
+fn first_argument(item: &Item) -> Option<&str> {
+    between(&item.description, "(", ")")?.split(',').next()
+}
+
+fn listed(draft: &mut Draft, item: &Item, key: &str, times: &Times) -> run::Operation {
+    let (key, (asked, answer)) = if let Some(call) = Call::of(&item.description) {
+        (call.key, call.labels())
+    } else {
+        let (asked, answer) = item.asked_and_answer();
+        let parts = asked.strip_suffix(')').and_then(|it| it.split_once('('));
+        let asked = match parts.and_then(|(name, rest)| Some((name, rest.strip_prefix(key)?))) {
+            Some((name, rest)) => format!("{name} {}", rest.trim_start_matches([',', ' '])),
+            None => asked.into(),
+        };
+        (key.trim_matches(['"', '\'']), (asked, answer.into()))
     };
+    let is_unknown = ["ErrMaybe", "?", "unknown", "timeout"]
+        .iter()
+        .any(|it| answer.eq_ignore_ascii_case(it));
+    let metadata = item.metadata.as_str().unwrap_or_default();
+    let server = ["node", "server", "replica"]
+        .iter()
+        .find_map(|it| prose::server_in(&metadata[metadata.find(it)?..]));
+    let node = server.map(|it| prose::lane(draft, it));
     let (called_us, ended_us) = times.span(item);
     run::Operation {
         client: draft.client(&item.client()),
-        node: None,
-        answered_by: None,
+        node,
+        answered_by: node.filter(|_| !is_unknown),
         called_us,
         ended_us: Some(ended_us),
-        key: short(call.map_or("", |it| it.key)),
+        key: short(key),
         asked: short(&asked),
-        outcome: if answer == "ErrMaybe" {
+        outcome: if is_unknown {
             Outcome::Info
         } else {
             Outcome::Ok
@@ -200,55 +137,86 @@ fn listed(draft: &mut Draft, item: &Item, call: Option<&Call>, times: &Times) ->
     }
 }
 
-/// Each version rests on the one before, so a contradiction would list all puts since the first. Returns the place of a
-/// put to begin with instead: one that comes before all versions that are in play where Porcupine is stuck.
-fn last_good_put(
-    items: &[(&Item, bool)],
-    calls: &[Call],
-    stuck: usize,
-    until: i64,
-) -> Option<usize> {
-    let of_key = || (0..calls.len()).filter(|&it| calls[it].key == calls[stuck].key);
-    let in_play = of_key().filter(|&it| items[it].1 && items[it].0.start <= items[stuck].0.end);
-    let in_play = in_play.filter(|&it| items[it].0.end <= until);
-    let lowest = in_play.map(|it| calls[it].version).min()?;
-    let puts = of_key().filter(|&it| (calls[it].name, calls[it].status) == ("put", "OK"));
-    puts.filter(|&it| calls[it].version < lowest)
-        .max_by_key(|&it| calls[it].version)
-}
-
-/// The history. With a `first` put, that is a plain write, and only what concerns later versions of its key counts.
-/// Answers that came after `until` count as unknown.
-fn answers(
-    items: &[(&Item, bool)],
-    calls: &[Call],
-    listed: &[run::Operation],
-    first: Option<usize>,
-    until: i64,
-) -> Option<Answers> {
-    // The value of each version: what a put was told it had written, or else what a get saw.
-    // A store that has lost its state counts its versions anew, so what Porcupine could put in order goes first.
-    let mut values = BTreeMap::new();
-    let mut done: Vec<_> = items
+/// The first answer that Porcupine's longest order lacks, and what that order says of the state before it.
+fn stuck(partition: &Partition) -> Option<Finding> {
+    const BYTES_MAX: usize = 90;
+    let (history, order) = (partition.history(), partition.longest());
+    let ordered: BTreeSet<usize> = order.iter().map(|it| it.index).collect();
+    let left_out = history
         .iter()
-        .zip(calls)
-        .filter(|it| it.1.status == "OK")
-        .collect();
-    done.sort_by_key(|((_, is_left_out), call)| (*is_left_out, call.name != "put"));
-    for (_, call) in done {
-        let ahead = u64::from(call.name == "put");
-        if let Some(version @ 1..) = call.version.map(|it| it.saturating_add(ahead)) {
-            values.entry((call.key, version)).or_insert(call.value);
+        .enumerate()
+        .filter(|it| !ordered.contains(&it.0));
+    let (place, item) = left_out.min_by_key(|it| it.1.end)?;
+    let told = |it: &Item| format!("{}'s {}", it.client(), cut(&it.description, BYTES_MAX));
+    let mut finding = Finding {
+        title: format!("An answer to {} does not fit", item.client()),
+        what: format!(
+            "Porcupine found no order of the operations that gets past {}",
+            told(item)
+        ),
+        places: vec![place],
+        at: item.end,
+        check: None,
+    };
+    // The order may go on with operations that overlap it. Only those that ended before its call bind it.
+    let last = order
+        .iter()
+        .rposition(|it| history.get(it.index).is_some_and(|it| it.end < item.start));
+    let mut states = order[..last.map_or(0, |it| it + 1)]
+        .chunk_by(|a, b| a.state_description == b.state_description);
+    if let Some([since, ..]) = states.next_back()
+        && let Some(source) = history.get(since.index)
+        && !since.state_description.is_empty()
+    {
+        let (state, answer) = (&since.state_description, item.asked_and_answer().1);
+        finding.what = format!(
+            "{}. In its longest order, the state before that call is {}, since {}",
+            finding.what,
+            cut(state, BYTES_MAX),
+            told(source)
+        );
+        // If the source was still under way, an answer in between has shown that it had taken effect.
+        let witness = last
+            .filter(|_| source.end >= item.start)
+            .map(|it| order[it].index);
+        finding.places = [since.index]
+            .into_iter()
+            .chain(witness)
+            .chain([place])
+            .collect();
+        let name = item.description.to_lowercase();
+        if (name.starts_with("get") || name.starts_with("read"))
+            && state != answer
+            && states.any(|it| it[0].state_description == answer)
+        {
+            (finding.title, finding.check) = (
+                format!("{} got an old answer", item.client()),
+                Some(CHECK_OLD),
+            );
         }
     }
-    let has_versions = calls.iter().any(|it| it.version.is_some());
-    let history = History::new(if has_versions { Value::Null } else { "".into() });
+    Some(finding)
+}
+
+/// The operations as the course's, if all are of one of its two models.
+fn calls<'a>(
+    items: impl IntoIterator<Item = &'a Item>,
+    has_versions: bool,
+) -> Option<Vec<Call<'a>>> {
+    let call =
+        |it: &'a Item| Call::of(&it.description).filter(|it| it.version.is_some() == has_versions);
+    items.into_iter().map(call).collect()
+}
+
+/// The history, if it is of the course's model without versions.
+fn answers(items: &[&Item], listed: &[run::Operation]) -> Option<Answers> {
+    let calls = calls(items.iter().copied(), false)?;
     let mut answers = Answers {
-        history,
+        history: History::new("".into()),
         ..Answers::default()
     };
     // For Porcupine, operations that touch overlap: at one time, calls come first.
-    let ends = items.iter().enumerate().flat_map(|(place, (it, _))| {
+    let ends = items.iter().enumerate().flat_map(|(place, it)| {
         [
             (it.start, false, place),
             (it.end.max(it.start), true, place),
@@ -257,26 +225,16 @@ fn answers(
     for (_, is_end, place) in ends.collect::<BTreeSet<_>>() {
         // Some tests give several clients one number, so each operation is a process.
         let (process, call, listed) = (place as u64, &calls[place], &listed[place]);
-        let (operation, completion) = match (call.meaning(&values), first.map(|it| &calls[it])) {
-            ((Operation::Cas { new, .. }, _), _) if first == Some(place) => {
-                (Operation::Write(new), Completion::Ok(Answer::Done))
-            }
-            (_, Some(first)) if call.key != first.key || call.version <= first.version => {
-                (Operation::Read, Completion::Fail)
-            }
-            _ if items[place].0.start > until => (Operation::Read, Completion::Fail),
-            ((operation, _), _) if items[place].0.end > until => (operation, Completion::Info),
-            (meaning, _) => meaning,
-        };
+        let (operation, answer) = call.meaning();
         if is_end {
-            answers.history.end(process, completion).ok()?;
-            answers.happened(listed.ended_us?, None);
+            answers.history.end(process, Completion::Ok(answer)).ok()?;
+            answers.happened(listed.ended_us?, listed.answered_by);
         } else {
             answers
                 .history
                 .invoke(process, call.key.into(), operation)
                 .ok()?;
-            answers.happened(listed.called_us, None);
+            answers.happened(listed.called_us, listed.node);
             answers.clients.insert(process, listed.client);
         }
     }

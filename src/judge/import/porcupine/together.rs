@@ -3,10 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use super::{Content, annotations};
+use super::{Content, annotations, operations};
 use crate::judge::import::draft::Draft;
 use crate::judge::import::finish::elections;
 use crate::judge::import::prose::{self, Output, Said};
+use crate::judge::import::text::short;
 use crate::judge::import::time::{DAY_US, SECOND_US, ZONE_US};
 use crate::judge::run::{Clock, FaultKind};
 
@@ -50,6 +51,9 @@ pub(super) fn read(draft: &mut Draft, page: &mut Content, mut output: Output) {
         .as_ref()
         .is_none_or(|it| it.contradicting.is_empty())
     {
+        if let (Some(failure), Some(own)) = (&mut failure, &draft.reported) {
+            failure.check = own.check.or(failure.check);
+        }
         draft.reported = failure.or(draft.reported.take());
     }
 }
@@ -96,8 +100,8 @@ fn fit((from_us, until_us): (u64, u64), output: &Output) -> Option<Fit> {
 
 fn merge<'a>(draft: &mut Draft, page: &'a Content, mut output: Output<'a>, doubt_us: u64) {
     let logged = std::mem::take(&mut draft.run.faults);
-    page.read_operations(draft);
     output.add(annotations::read(draft, &page.annotations, &page.times));
+    operations::read(draft, page);
     let mut shown = draft.run.faults.clone();
     // A fault proves a loss only for the time in which it surely held.
     draft.run.faults.retain_mut(|it| {
@@ -137,7 +141,17 @@ fn keep_apart(draft: &mut Draft, page: &mut Content, output: Output) {
         if let Some(failure) = &mut draft.reported {
             failure.at_us = last_us;
         }
-        return draft.note("The page shares no clock with the lines, so its faults and checks are shown as text, in their order, at the last election known to come before them. To see faults in time, log “disconnect(1)” and “connect(1)” in the tester.");
+        if let Some(check) = annotations::failed_check(&page.annotations)
+            && let Some(state) = page.annotations.iter().rfind(|it| {
+                it.tag() == annotations::FAULTS && (it.start..=it.end).contains(&check.end)
+            })
+        {
+            draft.note(format!(
+                "When the check failed, the page had: {}.",
+                short(&state.description)
+            ));
+        }
+        return draft.note("The page shares no clock with the lines, so its faults and checks are shown as text, in their order, at the last election known to come before them. To see the faults drawn, open the page alone, or log “disconnect(1)” and “connect(1)” in the tester.");
     }
     let gap_us = if output.clock == Clock::Real {
         SECOND_US
@@ -158,7 +172,7 @@ fn keep_apart(draft: &mut Draft, page: &mut Content, output: Output) {
         last_us,
         "The lines end here. What follows is the page, from its start.",
     );
-    page.read_operations(draft);
     annotations::read_as_text(draft, &page.annotations, |at, _| page.times.at_us(at));
+    operations::read(draft, page);
     draft.note("The clocks of the page and the lines can't be matched, so the page's operations are shown after the last line, and its faults as text. If both are of one run, log.SetFlags(log.Ltime | log.Lmicroseconds) helps.");
 }

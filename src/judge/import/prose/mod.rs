@@ -76,6 +76,10 @@ impl<'a> Said<'a> {
         Self::found(node, at_us, Role::Follower, None)
     }
 
+    pub(super) fn steps_down(&self) -> bool {
+        self.meaning.becomes == Some(Role::Follower)
+    }
+
     fn found(node: usize, at_us: u64, role: Role, term: Option<u64>) -> Self {
         let meaning = Meaning {
             term,

@@ -1,0 +1,257 @@
+//! The wrong answer of the course's store since 2025, in the course's words. A put names the version that it replaces,
+//! so answers contradict each other in twos or threes, and no search is needed.
+//!
+//! The operation at which Porcupine is stuck is often an innocent one: it only saw what a wrongly answered put did.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Item;
+use super::call::Call;
+use super::operations::{CHECK_OLD, Finding};
+
+const CHECK_RESENT: &str = "A clerk that has sent a put more than once, to any server or group, must return ErrMaybe in place of ErrVersion: an earlier copy may have been carried out";
+const CHECK_LOG: &str = "Compare the version when the entry is applied, and answer only then. Is the entry at that index still the one that was submitted? Do snapshots and moved shards keep all values and versions? Raft paper, §5.3 and §8";
+const CHECK_GAVE_UP: &str = "A clerk must keep trying until a server has carried out its request. It may return ErrMaybe only after a put that it sent again was answered with ErrVersion";
+const CHECK_NO_KEY: &str = "The tester only names versions that it has seen, so the key existed. Was it lost in a restart, in a snapshot, or while its shard moved?";
+
+/// The contradiction that shows first among the operations of one key.
+pub(super) fn contradiction(items: &[Item], calls: &[Call]) -> Option<Finding> {
+    let key = Key::of(items, calls);
+    let findings = (0..items.len()).filter_map(|at| {
+        key.odd_status(at)
+            .or_else(|| key.unwritten(at))
+            .or_else(|| key.second_value(at))
+            .or_else(|| key.old(at))
+            .or_else(|| key.not_carried_out(at))
+    });
+    findings.min_by_key(|it| it.at)
+}
+
+/// The operations of one key. All else holds places among them.
+#[derive(Default)]
+struct Key<'a> {
+    items: &'a [Item],
+    calls: &'a [Call<'a>],
+    /// The answers that told of a higher version than all before them.
+    rising: Vec<usize>,
+    /// The first answer that told of a version, among gets and among puts.
+    first_told: BTreeMap<(u64, bool), usize>,
+    /// The operations that found a version, in the order of their calls.
+    finders: BTreeMap<u64, Vec<usize>>,
+    /// The first put with a version and a value, among the refused and among the others.
+    puts: BTreeMap<(u64, &'a str, bool), usize>,
+    /// The first put that may have replaced a version.
+    replacers: BTreeMap<u64, usize>,
+}
+
+impl<'a> Key<'a> {
+    fn of(items: &'a [Item], calls: &'a [Call<'a>]) -> Self {
+        let mut key = Self {
+            items,
+            calls,
+            ..Self::default()
+        };
+        let mut places: Vec<usize> = (0..items.len()).collect();
+        let mut seen = BTreeSet::new();
+        places.sort_by_key(|&it| items[it].end);
+        for &at in &places {
+            let Some(version) = calls[at].left() else {
+                continue;
+            };
+            seen.insert((version, calls[at].value));
+            key.first_told
+                .entry((version, calls[at].is_put()))
+                .or_insert(at);
+            if key
+                .rising
+                .last()
+                .is_none_or(|&it| calls[it].left() < Some(version))
+            {
+                key.rising.push(at);
+            }
+        }
+        places.sort_by_key(|&it| items[it].start);
+        for at in places {
+            let call = &calls[at];
+            if let Some(version) = call.found() {
+                key.finders.entry(version).or_default().push(at);
+            }
+            if let Some(version) = call.version.filter(|_| call.is_put()) {
+                let is_refused = !matches!(call.status, "OK" | "ErrMaybe");
+                key.puts
+                    .entry((version, call.value, is_refused))
+                    .or_insert(at);
+                if !is_refused || seen.contains(&(version.saturating_add(1), call.value)) {
+                    key.replacers.entry(version).or_insert(at);
+                }
+            }
+        }
+        key
+    }
+
+    /// Who told of the highest version before an operation was called.
+    fn highest_before(&self, at: usize) -> Option<usize> {
+        let before = self
+            .rising
+            .partition_point(|&it| self.items[it].end < self.items[at].start);
+        self.rising[..before].last().copied()
+    }
+
+    fn told(&self, at: usize) -> String {
+        let (client, call) = (self.items[at].client(), &self.calls[at]);
+        let (key, version, (_, answer)) = (call.key, call.version.unwrap_or(0), call.labels());
+        if call.is_put() {
+            format!("{client}'s put on key {key} at version {version} returned {answer}")
+        } else {
+            format!("{client}'s get of key {key} returned {answer}")
+        }
+    }
+
+    /// `C1 had read version 4`.
+    fn had(&self, at: usize) -> String {
+        let call = &self.calls[at];
+        let verb = if call.is_put() { "written" } else { "read" };
+        format!(
+            "{} had {verb} version {}",
+            self.items[at].client(),
+            call.left().unwrap_or(0)
+        )
+    }
+
+    fn finding(&self, title: &str, places: Vec<usize>, why: &str, check: &'static str) -> Finding {
+        let what = format!("{}, {why}", self.told(places[places.len() - 1]));
+        Finding {
+            title: title.into(),
+            what,
+            at: places
+                .iter()
+                .map(|&it| self.items[it].end)
+                .max()
+                .unwrap_or(0),
+            places,
+            check: Some(check),
+        }
+    }
+
+    fn odd_status(&self, at: usize) -> Option<Finding> {
+        const WHY: &str = "which the tester never accepts";
+        match (self.calls[at].is_put(), self.calls[at].status) {
+            (_, "OK") | (false, "ErrNoKey") | (true, "ErrVersion" | "ErrMaybe") => None,
+            (true, "ErrNoKey") => {
+                let witness = self
+                    .highest_before(at)
+                    .filter(|&it| self.calls[it].left() > Some(0));
+                let why =
+                    witness.map_or(WHY.into(), |it| format!("though {} before", self.had(it)));
+                let places = witness.into_iter().chain([at]).collect();
+                Some(self.finding("A put found no key", places, &why, CHECK_NO_KEY))
+            }
+            _ => Some(self.finding("A clerk gave up", vec![at], WHY, CHECK_GAVE_UP)),
+        }
+    }
+
+    /// A get saw what no put can have written.
+    fn unwritten(&self, at: usize) -> Option<Finding> {
+        let call = &self.calls[at];
+        let version = call
+            .found()
+            .filter(|&it| !call.is_put() && (it, call.value) != (0, ""))?;
+        let source = |is_refused| {
+            let put = *self
+                .puts
+                .get(&(version.checked_sub(1)?, call.value, is_refused))?;
+            (self.items[put].start <= self.items[at].end).then_some(put)
+        };
+        match (source(false), source(true)) {
+            (Some(_), _) => None,
+            (None, Some(put)) => {
+                let why = format!(
+                    "though it took effect: {} read its value as version {version}",
+                    self.items[at].client()
+                );
+                Some(self.finding(
+                    "A refused put took effect",
+                    vec![at, put],
+                    &why,
+                    CHECK_RESENT,
+                ))
+            }
+            (None, None) => {
+                let why = "though no put on the page had written that value as that version";
+                Some(self.finding(
+                    "The store gave an impossible answer",
+                    vec![at],
+                    why,
+                    CHECK_LOG,
+                ))
+            }
+        }
+    }
+
+    fn second_value(&self, at: usize) -> Option<Finding> {
+        let call = &self.calls[at];
+        let version = call.left()?;
+        let rival = [true, false].into_iter().find_map(|is_put| {
+            let it = *self.first_told.get(&(version, is_put))?;
+            let differs = is_put && call.is_put() || self.calls[it].value != call.value;
+            (it != at && differs && self.items[it].end <= self.items[at].end).then_some(it)
+        })?;
+        let why = format!(
+            "though {} as {}",
+            self.had(rival),
+            self.calls[rival].quoted()
+        );
+        Some(self.finding(
+            "One version was written twice",
+            vec![rival, at],
+            &why,
+            CHECK_LOG,
+        ))
+    }
+
+    fn old(&self, at: usize) -> Option<Finding> {
+        let newer = self.highest_before(at)?;
+        (self.calls[at].found()? < self.calls[newer].left()?).then(|| {
+            let why = format!("though {} before it began", self.had(newer));
+            self.finding(
+                "The store gave an old answer",
+                vec![newer, at],
+                &why,
+                CHECK_OLD,
+            )
+        })
+    }
+
+    /// A put had the right version from its call to its answer. Then the tester wants it done, even after `ErrMaybe`.
+    fn not_carried_out(&self, at: usize) -> Option<Finding> {
+        let (call, before) = (&self.calls[at], self.highest_before(at));
+        let version = before.and_then(|it| self.calls[it].left()).unwrap_or(0);
+        if call.found().is_some() || call.version != Some(version) {
+            return None;
+        }
+        let is_later = |it: &usize| self.items[*it].start > self.items[at].end;
+        let after = if self.replacers.get(&version).is_none_or(is_later) {
+            None
+        } else {
+            let finders = self.finders.get(&version)?;
+            Some(*finders.get(finders.partition_point(|it| !is_later(it)))?)
+        };
+        // An answer that is wrong itself proves nothing of this one.
+        if after.is_some_and(|it| self.old(it).or_else(|| self.second_value(it)).is_some()) {
+            return None;
+        }
+        let places = before.into_iter().chain(after).chain([at]).collect();
+        Some(if call.status == "ErrMaybe" {
+            let why = "but the key had that version both before and after it, so the put should have taken effect";
+            self.finding("A put was given up or lost", places, why, CHECK_GAVE_UP)
+        } else {
+            let why = "though the key had that version all the while";
+            self.finding(
+                "A put with the right version was refused",
+                places,
+                why,
+                CHECK_LOG,
+            )
+        })
+    }
+}
