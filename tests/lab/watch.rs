@@ -294,3 +294,17 @@ fn each_interval_of_the_plots_is_what_a_world_shows_then_also_after_merging() {
     }
     assert_eq!(world.now_us(), 20_130_000);
 }
+
+#[test]
+fn a_replica_that_is_no_member_does_not_hold_the_lowest_lines_down() {
+    let json = r#"{"replicas": 3, "spares": 1, "actions": [
+        {"at_us": 10, "do": {"crash": {"replica": 4}}},
+        {"at_us": 10, "do": {"time_out": {"replica": 1}}},
+        {"at_us": 200000, "do": {"crash": {"replica": 3}}},
+        {"at_us": 200000, "do": {"request": {"operation": {"get": {"key": "x"}}}}},
+        {"at_us": 1500000, "do": {"change_membership": {"voters": [1, 2]}}}]}"#;
+    let samples = report::<Sampler>(&played(Scenario::from_json(json).unwrap(), 2_000_000)).samples;
+    let (crashed, removed) = (samples[28].levels, samples[39].levels);
+    assert_eq!((crashed.last_index, crashed.term), ([1, 2], [1, 1]));
+    assert_eq!(removed.last_index[0], removed.last_index[1]);
+}

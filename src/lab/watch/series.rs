@@ -11,7 +11,7 @@ use super::backdrop::Backdrop;
 use crate::judge::Run;
 use crate::lab::follow::Observer;
 use crate::sim::notice::{Notice, TraceEvent};
-use crate::sim::view::{Counters, MemberKind, ReplicaView, Status};
+use crate::sim::view::{Counters, ReplicaView};
 use crate::sim::{Moment, World};
 
 /// A run has at most this many intervals.
@@ -164,11 +164,12 @@ impl Interval {
 impl Levels {
     fn of(world: &World) -> Self {
         let view = world.view();
-        // A spare replica would hold the lowest lines at zero. One that has crashed has no standing, but its disk counts.
-        let members = view
-            .replicas
-            .iter()
-            .filter(|it| it.standing != MemberKind::Outsider || it.status == Status::Crashed);
+        // A spare or a removed replica would hold the lowest lines down. It may not know that it is one.
+        let committed = world.newest_committed();
+        let members = view.replicas.iter().filter(|it| match committed {
+            Some((_, membership)) => membership.contains(it.id),
+            None => it.id.0 <= world.scenario().replicas,
+        });
         let range = |of: fn(&ReplicaView) -> u64| {
             let all = members.clone().map(of);
             [all.clone().min(), all.max()].map(Option::unwrap_or_default)
