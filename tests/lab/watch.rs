@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use raftarium::history::{History, Verdict};
 use raftarium::judge::run::{FaultKind, Outcome, Role, Run};
 use raftarium::lab::follow::{FollowOrder, Followed, Follower, Observer};
+use raftarium::lab::properties::{Margin, Trials};
 use raftarium::lab::watch::answers::Listener;
 use raftarium::lab::watch::series::{INTERVALS_MAX, Sampler};
 use raftarium::raft::ReplicaId;
@@ -307,4 +308,19 @@ fn a_replica_that_is_no_member_does_not_hold_the_lowest_lines_down() {
     let (crashed, removed) = (samples[28].levels, samples[39].levels);
     assert_eq!((crashed.last_index, crashed.term), ([1, 2], [1, 1]));
     assert_eq!(removed.last_index[0], removed.last_index[1]);
+}
+
+#[test]
+fn a_sole_voter_has_its_own_vote_before_that_is_saved() {
+    let json = r#"{"replicas": 1, "actions": [{"at_us": 10, "do": {"time_out": {"replica": 1}}}]}"#;
+    let all = report::<Trials>(&played(Scenario::from_json(json).unwrap(), 10));
+    let Some(Margin::Votes {
+        votes,
+        double_votes,
+        ..
+    }) = &all[0].margin
+    else {
+        panic!("R1 has won");
+    };
+    assert_eq!((votes[0].some, *double_votes), (1, 1));
 }

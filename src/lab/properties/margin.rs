@@ -29,7 +29,7 @@ pub enum Margin {
         leader: ReplicaId,
         /// Which term.
         term: Term,
-        /// The saved votes for the winner, late ones included.
+        /// The winner's own vote and the saved ones of others, late ones included.
         votes: Vec<Headcount>,
         /// At least this many of those voters would have to vote again for a rival to win too.
         double_votes: usize,

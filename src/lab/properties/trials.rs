@@ -282,11 +282,14 @@ impl Trials {
         {
             self.note(Occasion::Inherited, leader, entry.index.0);
         }
+        // A sole voter wins before its own vote is on its disk.
+        let mut votes = self.candidacies.remove(&(term, leader)).unwrap_or_default();
+        votes.insert(leader);
         self.election = world.memory_of(leader).map(|(replica, _)| Election {
             term,
             leader,
             membership: Arc::clone(replica.membership()),
-            votes: self.candidacies.remove(&(term, leader)).unwrap_or_default(),
+            votes,
         });
     }
 
