@@ -2,9 +2,10 @@
 
 use raftarium::lab::read;
 use raftarium::lab::search::{FaultKind, Find, SearchOrder, SearchReport, search};
+use raftarium::sim::action::Action;
 use raftarium::sim::scenario::{Scenario, demonstrations};
 use raftarium::sim::view::RoleKind;
-use raftarium::sim::{Goal, Moment, Recording, World};
+use raftarium::sim::{Goal, Moment, Recording, Timeline, World};
 use serde_json::{Value, json};
 
 fn order(recording: &Value) -> SearchOrder {
@@ -180,4 +181,19 @@ fn a_faulty_order_names_its_field() {
         ..asking("{}")
     };
     assert_eq!(told(order), "for_us: must be 1 to 3600000000, not 0");
+}
+
+#[test]
+fn a_find_leaves_a_branch_that_begins_as_the_find_would() {
+    let mut timeline = Timeline::new(Scenario::default(), 1);
+    timeline.apply(Action::Reseed { seed: 1 }).unwrap();
+    timeline.apply(Action::HealAll {}).unwrap();
+    let order = SearchOrder {
+        recording: timeline.recording(),
+        ..asking(r#"{"leaders":1}"#)
+    };
+    let first = within(&order, 1).find.unwrap().interventions.remove(0);
+    timeline.rewind(0).unwrap();
+    timeline.apply(first.action.clone()).unwrap();
+    assert_eq!(timeline.recording().interventions, [first]);
 }

@@ -23,8 +23,8 @@ pub(super) struct Present<'a> {
     pub(super) settle_us: u64,
     pub(super) election_us: u64,
     cuts: Vec<LinkView>,
-    /// The recording has later actions. Only an action of its own, at once, takes a future to a branch without them.
-    must_branch: bool,
+    /// The recording's next action. Only another action, at once, takes a future to a branch without it.
+    recorded_next: Option<Action>,
 }
 
 impl<'a> Present<'a> {
@@ -37,7 +37,7 @@ impl<'a> Present<'a> {
             settle_us: heartbeat_us + 8 * hop_us,
             election_us: election_us(&world),
             cuts: view.cuts,
-            must_branch: !to_come.is_empty(),
+            recorded_next: to_come.into_iter().next().map(|it| it.action),
             order,
             world,
         }
@@ -116,6 +116,9 @@ impl<'a> Future<'a> {
 
     /// Returns whether the order and the world allow it.
     pub(super) fn act(&mut self, action: Action) -> bool {
+        if self.moves.is_empty() && self.present.recorded_next.as_ref() == Some(&action) {
+            return false;
+        }
         // A refusal is asked for first: goals would count the attempt, which no recording holds.
         let is_done = !self.is_over()
             && FaultKind::of(&action).is_none_or(|kind| self.may(kind))
@@ -135,8 +138,11 @@ impl<'a> Future<'a> {
 
     /// Returns whether the event came.
     pub(super) fn wait_for(&mut self, until: Option<StoryEvent>, us: u64) -> bool {
-        if self.present.must_branch && self.moves.is_empty() {
-            self.act(Action::Reseed { seed: 1 });
+        if self.present.recorded_next.is_some()
+            && self.moves.is_empty()
+            && !self.act(Action::Reseed { seed: 1 })
+        {
+            self.act(Action::Reseed { seed: 2 });
         }
         if self.is_over() {
             return false;

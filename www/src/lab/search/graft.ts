@@ -43,6 +43,12 @@ export function graft(run: RunningWorld, { origin, question, order }: Search, fi
 
 function replay(run: RunningWorld, { interventions, at }: Find): void {
   const [first] = interventions;
+  // Acting at the end of a branch lengthens it, so the search may not have known all of this one.
+  const [{ events }, leaves] = [run.now, first ?? { after_events: at.events, at_us: at.at_us }];
+  const next = run.call("recording").interventions?.find((it) => it.after_events >= events);
+  if (next && (next.after_events < leaves.after_events || next.at_us < leaves.at_us)) {
+    throw new Error(words.run_changed);
+  }
   if (first) {
     // An action at the very end of a branch would lengthen that branch, and begin no new one.
     reach(run, { to: { events: first.after_events + 1 } });

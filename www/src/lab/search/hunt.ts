@@ -141,13 +141,12 @@ export class Hunt extends EventTarget {
   }
 
   /** Searches for a question's goal, or without one for any broken property. */
-  async ask(question: Question | undefined, from?: Origin): Promise<void> {
+  async ask(question: Question | undefined): Promise<void> {
     this.controller.pause();
-    const here = this.#here();
-    if (!here) {
+    const origin = this.#here();
+    if (!origin) {
       return;
     }
-    const origin = from ?? here;
     const search = this.#plan(origin, question, this.choices.searchS);
     const searches = [search];
     this.turnTo(question ? "goal" : "break");
@@ -157,7 +156,7 @@ export class Hunt extends EventTarget {
       return;
     }
     // Whoever has gone on meanwhile is not pulled away: a button leads to the find.
-    if (this.isAt(here.branch, here.from)) {
+    if (this.isAt(origin.branch, origin.from)) {
       this.show(search);
     }
     if (question?.sequel && search.state === "done") {
@@ -170,7 +169,10 @@ export class Hunt extends EventTarget {
   /** From the shown moment. But a find has led away from where its search began, unless a rule was switched since. */
   again({ question, origin, grafted }: Search): void {
     const hasSameRules = this.controller.frame?.view.flaws.join() === origin.view.flaws.join();
-    void this.ask(question, grafted && hasSameRules ? origin : undefined);
+    if (grafted && hasSameRules) {
+      this.goTo(origin.branch, origin.from, { atOnce: true });
+    }
+    void this.ask(question);
   }
 
   /** Opens a find at its end, or at one of its steps. Its branch is made if it is not there. */
@@ -201,7 +203,7 @@ export class Hunt extends EventTarget {
 
   /** Finds out since when a failure was certain. It is on that branch, or else on the shown one. */
   async weigh(failure: Failure, branch?: number): Promise<void> {
-    this.goTo(branch, failure.at);
+    this.goTo(branch, failure.at, { atOnce: true });
     const here = this.#here();
     if (!here || here.branch !== (branch ?? here.branch)) {
       return;
@@ -215,9 +217,9 @@ export class Hunt extends EventTarget {
     await this.#work(this.certainty, (tell) => this.#worker.run("certainty", order, tell));
   }
 
-  goTo(branch: number | undefined, moment: Moment): void {
+  goTo(branch: number | undefined, moment: Moment, how?: { atOnce: boolean }): void {
     this.controller.closeFailure();
-    this.controller.time.seek({ branch, to: { moment } });
+    this.controller.time.seek({ branch, to: { moment } }, how);
   }
 
   isAt(branch: number, { events }: Moment): boolean {
