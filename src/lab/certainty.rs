@@ -29,6 +29,9 @@ pub struct CertaintyOrder {
     pub at: Moment,
     /// What a future must come to, at most an election timeout later than that.
     pub outcome: CertaintyOutcome,
+    /// From when a goal counts, if a search has found it: before that it may have held for other reasons.
+    #[serde(default)]
+    pub from_us: Option<u64>,
     /// How many futures each moment gets.
     pub futures: u64,
     /// Whether later actions, the scenario's too, are still done at their times. Otherwise futures are left alone.
@@ -154,7 +157,8 @@ impl<'a> Trial<'a> {
         let plain = begin(Vec::new(), 0)?;
         match &order.outcome {
             CertaintyOutcome::Goal(goal) => {
-                begin(vec![(**goal).clone()], plain.past.world.now_us())
+                let from_us = order.from_us.unwrap_or(plain.past.world.now_us());
+                begin(vec![(**goal).clone()], from_us)
             }
             CertaintyOutcome::LostElection { .. } => Ok(plain),
         }
@@ -202,6 +206,7 @@ impl<'a> Trial<'a> {
         // An earlier event of the same kind is not the one in question.
         if let CertaintyOutcome::Goal(goal) = &self.order.outcome
             && goal.event.is_some()
+            && self.order.from_us.is_none()
             && world.events() < self.order.at.events
         {
             world.pursue(vec![(**goal).clone()], world.now_us()).ok();

@@ -11,9 +11,7 @@ import { brokenGoal } from "./questions.js";
 
 export const NOTICES_MAX = 1000;
 
-export interface Failure {
-  readonly at: Moment;
-  readonly outcome: CertaintyOrder["outcome"];
+export interface Failure extends Pick<CertaintyOrder, "at" | "outcome" | "from_us"> {
   readonly text: string;
 }
 

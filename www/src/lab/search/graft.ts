@@ -1,7 +1,7 @@
 /** Brings a worker's find into the page's own timeline, as a branch. */
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import type { Goal, Moment, SeekRequest, View } from "../../../pkg/raftarium.js";
-import type { Find } from "../../../pkg/workers.js";
+import type { Moment, SeekRequest, View } from "../../../pkg/raftarium.js";
+import type { Find, SearchOrder } from "../../../pkg/workers.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import { diskFaultText } from "../../text/events/violations.js";
 import { listed, replicaName, seconds, sentence } from "../../text/names.js";
@@ -38,7 +38,7 @@ export function graft(run: RunningWorld, { origin, question, order }: Search, fi
     );
     run.call("renameBranch", branch, [...name].slice(0, NAME_CHARS_MAX).join(""));
   }
-  return { branch, ...describe(run, find.at, order.goal, what) };
+  return { branch, ...describe(run, find.at, order, what) };
 }
 
 function replay(run: RunningWorld, { interventions, at }: Find): void {
@@ -71,7 +71,7 @@ function reach(run: RunningWorld, request: SeekRequest): Moment {
   return progress.now;
 }
 
-function describe(run: RunningWorld, at: Moment, goal: Goal | undefined, what: string) {
+function describe(run: RunningWorld, at: Moment, { goal, from }: SearchOrder, what: string) {
   const world = run.simulation;
   const alarm = failuresIn(world).find(
     (it) => "goal" in it.outcome && (!goal || it.at.events === at.events),
@@ -85,7 +85,12 @@ function describe(run: RunningWorld, at: Moment, goal: Goal | undefined, what: s
   return {
     text: alarm ? `${text} ${diskFaultText(world.view())}` : text,
     isAlarm: alarm !== undefined,
-    failure: alarm ?? { at, outcome: { goal: goal ?? { broken: "any" } }, text: sentence(what) },
+    failure: alarm ?? {
+      at,
+      outcome: { goal: goal ?? { broken: "any" } },
+      from_us: from.at_us,
+      text: sentence(what),
+    },
     fragment: link.whole || link.left_out === "other_branches" ? link.fragment : undefined,
   };
 }

@@ -209,8 +209,8 @@ export class Hunt extends EventTarget {
       return;
     }
     const { futures, keepActions } = this.choices;
-    const { at, outcome } = failure;
-    const order = { recording: here.recording, at, outcome, futures, keep_actions: keepActions };
+    const { text: _, ...what } = failure;
+    const order = { recording: here.recording, ...what, futures, keep_actions: keepActions };
     const notices = this.controller.run?.look((world) => world.journal(NOTICES_MAX)) ?? [];
     this.certainty = { state: "running", branch: here.branch, failure, keepActions, notices };
     this.turnTo("certainty");
