@@ -19,7 +19,7 @@ export class LabWorker {
   ): Promise<Result<Name>> {
     const { signal } = this.#life;
     const done = this.#last.then(async () => {
-      const module = this.#worker ? undefined : await moduleOf("workers");
+      const module = this.#worker ? undefined : await moduleUnless(signal);
       signal.throwIfAborted();
       this.#worker ??= start(JobsWorker);
       const call = { name, order, module };
@@ -41,4 +41,13 @@ export class LabWorker {
     this.#worker?.terminate();
     this.#worker = undefined;
   }
+}
+
+/** On a slow line the module takes long, and Stop must not wait for it. */
+function moduleUnless(signal: AbortSignal): Promise<ArrayBuffer> {
+  return new Promise((resolve, reject) => {
+    signal.throwIfAborted();
+    signal.addEventListener("abort", () => reject(signal.reason));
+    moduleOf("workers").then(resolve, reject);
+  });
 }

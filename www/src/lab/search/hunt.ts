@@ -274,6 +274,8 @@ export class Hunt extends EventTarget {
         this.#changed();
       });
       job.state = "done";
+      // A worker gives its memory back only when it ends.
+      this.#worker.stop();
     } catch (error) {
       job.state = "stopped";
       if (!(error instanceof Error && error.name === "AbortError")) {
