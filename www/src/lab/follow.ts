@@ -45,6 +45,8 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
   #run: RunningWorld | undefined;
   /** The branch and the moments that the worker knows, as texts to compare. */
   #known: { branch?: string; moments?: string } = {};
+  /** The branch and the moment of the report. */
+  #reported: { id: number; events: number } | undefined;
   #isBusy = false;
   #hasFailed = false;
 
@@ -90,9 +92,15 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
       this.#forget();
       this.#show(undefined, "");
     }
-    const order = this.#leave && !this.#isBusy && !this.#hasFailed && this.#nextOrder();
-    if (!order) {
+    const next = this.#leave && !this.#isBusy && !this.#hasFailed && this.#nextOrder();
+    if (!next) {
       return;
+    }
+    const { id, isFirst, order } = next;
+    const isOfBranch = this.#reported?.id === id;
+    // A new worker takes a while, and much may have happened while the part was hidden.
+    if (isFirst && !(isOfBranch && this.#reported?.events === order.shown.events)) {
+      this.#show(undefined, "");
     }
     this.#isBusy = true;
     try {
@@ -103,13 +111,14 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
       });
       const { done, at, report }: Followed<Reports[Name]> = JSON.parse(json);
       if (done) {
+        this.#reported = { id, events: order.shown.events };
         this.#show(report ?? this.report, "");
         const restMs = Math.min(REST_MS_MAX, performance.now() - beganMs);
         await new Promise((resolve) => setTimeout(resolve, restMs));
       } else {
         this.#known.moments = "";
         const percent = Math.floor((100 * at.events) / Math.max(at.events, order.end.events));
-        this.#show(this.report, say(words.catching_up, { percent }));
+        this.#show(isOfBranch ? this.report : undefined, say(words.catching_up, { percent }));
       }
     } catch (error) {
       const { name, message } = error as Error;
@@ -133,7 +142,8 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
       const before = this.#known;
       this.#known = { branch: `${id} ${interventions}`, moments: JSON.stringify([shown, end]) };
       const recording = before.branch === this.#known.branch ? null : world.recording();
-      return (recording || before.moments !== this.#known.moments) && { recording, shown, end };
+      const isNew = recording || before.moments !== this.#known.moments;
+      return isNew && { id, isFirst: !before.branch, order: { recording, shown, end } };
     });
   }
 

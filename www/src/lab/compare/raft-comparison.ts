@@ -4,6 +4,7 @@ import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/experiment.json" with { type: "json" };
 import type { Recording } from "../../../pkg/raftarium.js";
 import type { CompareOrder, CompareReport } from "../../../pkg/workers.js";
+import type { State } from "../../core/state.js";
 import { download } from "../../core/time/save.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import type { RaftCluster } from "../../element/raft-cluster.js";
@@ -79,6 +80,13 @@ export class RaftComparison extends Part {
     this.#stop();
   }
 
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    if (branchOf(before) !== branchOf(after)) {
+      this.requestUpdate();
+    }
+  }
+
   protected override willUpdate(): void {
     if (this.#home?.guest !== this.controller.run) {
       this.#home = undefined;
@@ -114,7 +122,7 @@ export class RaftComparison extends Part {
         </button>
         ${results && html`<button @click=${() => this.#save(results)}>${words.csv}</button>`}
         ${this.#home && html`<button @click=${this.#goHome}>${words.back}</button>`}
-        <span role="status">${results && results.plan !== plan ? words.outdated : this.status}</span>
+        <span role="status">${results && isOutdated(results, plan, ground) ? words.outdated : this.status}</span>
         ${results && html`<span class="counter muted small">${counterText(results)}</span>`}
       </div>
       ${results ? this.#subject(results, results.report) : ground && this.#subject({ plan, ground })}
@@ -315,6 +323,20 @@ export class RaftComparison extends Part {
     const text = csvOf(report, plan, ground);
     this.controller.say(download("raftarium-comparison.csv", "text/csv", text));
   }
+}
+
+/** Changes when another branch is shown or something is done to it, but not as time passes. */
+function branchOf({ branches }: State): string {
+  const shown = branches?.branches.find(({ id }) => id === branches.shown);
+  return `${shown?.id} ${shown?.interventions}`;
+}
+
+/** One's own cluster may change while the plan stays the same. */
+function isOutdated(results: Results, plan: Plan, ground: Ground | undefined): boolean {
+  return (
+    results.plan !== plan ||
+    JSON.stringify(results.ground.situation) !== JSON.stringify(ground?.situation)
+  );
 }
 
 function verdict({ report, plan, ground }: Results) {
