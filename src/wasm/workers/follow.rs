@@ -8,7 +8,10 @@ use raftarium::lab::watch::series::Sampler;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-/// A follower for each observer. Each method takes a `FollowOrder` and returns a `Followed`, both as JSON.
+use crate::json::give;
+
+/// A follower for each observer. Each method takes a `FollowOrder` as JSON, and returns a `Followed`: as JSON too,
+/// if it holds a judged run.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct Followers {
@@ -35,8 +38,8 @@ impl Followers {
     }
 
     /// For the list of properties.
-    pub fn standings(&mut self, order: &str) -> Result<String, JsError> {
-        follow(&mut self.standings, order)
+    pub fn standings(&mut self, order: &str) -> Result<JsValue, JsError> {
+        Ok(give(&self.standings.follow(read(order)?)?))
     }
 
     /// For the plots.

@@ -22,7 +22,7 @@ export interface Reports {
 interface Followed<Report> {
   readonly done: boolean;
   readonly at: Moment;
-  readonly report: Report | null;
+  readonly report?: Report | null;
 }
 
 /** After a report the worker rests as long as it has worked, up to this, to leave the page its processor. */
@@ -105,11 +105,12 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
     this.#isBusy = true;
     try {
       const beganMs = performance.now();
-      const json = await this.#worker.run("follow", {
+      const answer = await this.#worker.run("follow", {
         name: this.#name,
         json: JSON.stringify(order),
       });
-      const { done, at, report }: Followed<Reports[Name]> = JSON.parse(json);
+      const { done, at, report }: Followed<Reports[Name]> =
+        typeof answer === "string" ? JSON.parse(answer) : answer;
       if (done) {
         this.#reported = { id, events: order.shown.events };
         this.#show(report ?? this.report, "");

@@ -11,11 +11,6 @@ import type { Reports } from "./follow.js";
 
 let followers: Followers | undefined;
 
-/** The actions of a find come with `null` where their types, and the page's texts, expect `undefined`. */
-function withoutNulls(report: SearchReport): SearchReport {
-  return JSON.parse(JSON.stringify(report, (_, value) => value ?? undefined));
-}
-
 export const JOBS = {
   compare,
   comparedRuns,
@@ -27,6 +22,6 @@ export const JOBS = {
   search: (
     { ms_max, ...order }: SearchOrder & { ms_max: number },
     tell: (report: SearchReport) => void,
-  ) => withoutNulls(search(order, ms_max, (report: SearchReport) => tell(withoutNulls(report)))),
+  ) => search(order, ms_max, tell),
   certainty,
 };

@@ -45,7 +45,7 @@ export function marginText(margin: Margin): string {
 }
 
 /** How many replicas must crash or vote wrongly to use a margin up, if it can be counted so. */
-export function sizeOf(margin: Margin | null | undefined): number | undefined {
+export function sizeOf(margin: Margin | undefined): number | undefined {
   if (!margin) {
     return undefined;
   }

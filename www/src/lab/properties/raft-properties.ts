@@ -1,7 +1,7 @@
 /** Every property at the shown moment: whether it holds, by what margin, and when it was last at stake. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/standings.json" with { type: "json" };
-import type { Moment, Notice } from "../../../pkg/raftarium.js";
+import type { Moment } from "../../../pkg/raftarium.js";
 import type { PropertyReport } from "../../../pkg/workers.js";
 import { noticeText } from "../../text/events/notices.js";
 import { diskFaultText } from "../../text/events/violations.js";
@@ -70,7 +70,7 @@ export class RaftProperties extends Part {
     const { breach, trial } = standing;
     if (breach) {
       const time = this.#wayTo({ events: breach.event, at_us: breach.at_us }, standing);
-      return shown(words.breached, { time, what: noticeText(withoutNulls(breach)) });
+      return shown(words.breached, { time, what: noticeText(breach) });
     }
     if (!trial) {
       return words.never_tested;
@@ -105,9 +105,4 @@ function smallestMargin(report: readonly PropertyReport[]) {
 
 function titleOf({ name }: PropertyReport): string {
   return TITLES[name] ?? name;
-}
-
-/** A worker's JSON has `null` where the core's notices have `undefined`. */
-function withoutNulls(notice: PropertyReport["breach"]): Notice {
-  return JSON.parse(JSON.stringify(notice), (_, value) => value ?? undefined);
 }
