@@ -125,12 +125,4 @@ export const style = css`
   .base {
     stroke: var(--_line);
   }
-  button.link {
-    min-height: calc(var(--_target) - 0.5rem);
-    padding: 0 0.125rem;
-    border: 0;
-    background: none;
-    color: var(--_accent);
-    text-decoration: underline;
-  }
 `;

@@ -16,6 +16,7 @@ import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
 import { LabWorker } from "../lab-worker.js";
+import { linkButton } from "../link-button.css.js";
 import { card } from "./card.js";
 import { planForm } from "./form.js";
 import type { Progress } from "./jobs.js";
@@ -51,7 +52,7 @@ export class RaftComparison extends Part {
     status: { state: true },
   };
   static override readonly draws = ["run", "undoable"] as const;
-  static override styles = [shared, panel, style];
+  static override styles = [shared, panel, linkButton, style];
 
   declare private plan: Plan;
   declare private results: Results | undefined;

@@ -58,12 +58,4 @@ export const style = css`
     color: var(--_muted);
     font-style: normal;
   }
-  button.link {
-    min-height: calc(var(--_target) - 0.5rem);
-    padding: 0 0.125rem;
-    border: 0;
-    background: none;
-    color: var(--_accent);
-    text-decoration: underline;
-  }
 `;

@@ -11,6 +11,7 @@ import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import { Follow } from "../follow.js";
+import { linkButton } from "../link-button.css.js";
 import { toStage } from "../to-stage.js";
 import { marginText, sizeOf } from "./margins.js";
 import { style } from "./raft-properties.css.js";
@@ -20,7 +21,7 @@ const IN_THE_PAPER = 5;
 const TITLES: Record<string, string> = words.titles;
 
 export class RaftProperties extends Part {
-  static override styles = [shared, panel, style];
+  static override styles = [shared, panel, linkButton, style];
 
   readonly #follow = new Follow(this, "standings");
 
