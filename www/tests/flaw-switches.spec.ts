@@ -20,8 +20,10 @@ test("switches mark the world, follow time, and are kept by a link", async ({ pa
   const cluster = await openSwitches(page);
   const mark = cluster.locator("raft-flaw").getByRole("note");
   const on = cluster.getByRole("switch", { checked: true });
+  await expect(cluster.getByRole("switch").nth(8)).toBeInViewport();
   await cluster.getByRole("switch", { name: "every candidate that asks" }).press("Space");
   await expect(mark).toHaveText("Bug on purpose: a replica votes for every candidate that asks");
+  await expect(cluster.getByRole("button", { name: "Mend all" })).toBeInViewport();
   const half = cluster.getByRole("switch", { name: "Half of the voters" });
   await half.click();
   await expect(mark).toHaveText("2 bugs on purpose");

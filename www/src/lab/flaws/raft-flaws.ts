@@ -23,14 +23,21 @@ export class RaftFlaws extends Part {
       :host {
         padding-block-start: 0;
       }
+      .about {
+        font-size: 0.8125rem;
+      }
+      /* At the foot, so that no switch moves when they appear. */
       .buttons {
+        position: sticky;
+        inset-block-end: 0;
         display: flex;
         flex-wrap: wrap;
         gap: 0.375rem;
-        margin-block-start: 0.5rem;
+        padding-block: 0.375rem;
+        background: var(--_surface);
       }
       fieldset {
-        margin: 0.875rem 0 0;
+        margin: 0.5rem 0 0;
         padding: 0;
         border: 0;
       }
@@ -50,7 +57,7 @@ export class RaftFlaws extends Part {
       label {
         display: flex;
         gap: 0.5rem;
-        padding-block: 0.3125rem;
+        padding-block: calc(var(--_target) / 2 - 0.8125rem);
         cursor: pointer;
       }
       label:has(:checked) {
@@ -58,6 +65,7 @@ export class RaftFlaws extends Part {
       }
       input[type="checkbox"] {
         flex: none;
+        scroll-margin-block: 4rem;
         accent-color: var(--_danger);
       }
       .flaw p {
@@ -74,17 +82,17 @@ export class RaftFlaws extends Part {
     const stopped = view.violation !== undefined;
     const idle = stopped || view.flaws.length === 0;
     return html`
-      <p class="muted">${stopped ? words.stopped : words.about}</p>
-      <p class="buttons">
-        <button ?disabled=${idle} @click=${() => this.controller.showTab("search")}>${words.search}</button>
-        <button ?disabled=${idle} @click=${() => this.#mendAll(view)}>${words.mend_all}</button>
-      </p>
+      <p class="about muted">${stopped ? words.stopped : words.about}</p>
       ${Object.entries(words.groups).map(
         ([group, title]) => html`<fieldset ?disabled=${stopped}>
           <legend>${title}</legend>
           ${FLAWS.filter((flaw) => GROUP_OF[flaw] === group).map((flaw) => this.#switch(flaw, view))}
         </fieldset>`,
       )}
+      <p class="buttons" ?hidden=${idle}>
+        <button @click=${() => this.controller.showTab("search")}>${words.search}</button>
+        <button @click=${() => this.#mendAll(view)}>${words.mend_all}</button>
+      </p>
     `;
   }
 
@@ -119,7 +127,7 @@ export class RaftFlaws extends Part {
   }
 
   #mendAll({ flaws }: View): void {
-    // The button is about to be disabled, and would lose the focus.
+    // The button is about to be hidden, and would lose the focus.
     this.renderRoot.querySelector("input")?.focus();
     for (const flaw of flaws) {
       this.#set(flaw, false);
