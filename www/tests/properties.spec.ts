@@ -51,3 +51,10 @@ test("a broken property is named first, and holds again before it broke", async 
   await goTo(cluster, 1000);
   await expect(part.getByRole("heading", { level: 2 })).toHaveText("All 20 properties hold.");
 });
+
+test("a stale read that is excused is named above the list", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=stale-lease");
+  await goTo(cluster, 3_000_000);
+  await cluster.getByRole("tab", { name: "Rules" }).click();
+  await expect(cluster.locator("raft-properties h2")).toContainText("A read was stale");
+});

@@ -32,13 +32,14 @@ export class RaftProperties extends Part {
       return html`<p class="muted">${status || words.waiting}</p>`;
     }
     const broken = report.filter(({ state }) => state === "broken").map(titleOf);
+    const isExcused = report.some(({ state }) => state === "excused");
     const view = this.controller.frame?.view;
     return html`
       <h2 class=${broken.length > 0 ? "broken" : ""} aria-live="polite">
         ${
           broken.length > 0
             ? say(words.some_broken, { count: broken.length, names: listed(broken) })
-            : say(words.all_hold, { all: report.length })
+            : say(isExcused ? words.one_excused : words.all_hold, { all: report.length })
         }
       </h2>
       ${broken.length > 0 ? nothing : smallestMargin(report)}
