@@ -172,7 +172,7 @@ function leaders(lanes: Lanes, lookAt: LookAt) {
     words.who_led,
     reigns,
     lookAt,
-    !run.failure?.check && reigns.length <= 10,
+    (!run.failure?.check || run.failure.kind === "test") && reigns.length <= 10,
     ({ node, term, from_us, to_us }) => [
       term > 0 ? `${lanes.name(node)}, ${say(words.term, { term })}` : lanes.name(node),
       say(words.from_until, { from: lanes.time(from_us), until: lanes.time(to_us) }),
