@@ -10,6 +10,7 @@ mod rows;
 mod stores;
 mod together;
 mod traces;
+mod wordings;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::draft::Draft;
 use super::finish::NODES_MAX;
 use super::prose::{self, Said};
-use super::text::{Text, number, short, start};
+use super::text::{Text, between, number, short, start};
 use super::time::{self, LAST_US};
 use super::{Form, Reading};
 use crate::judge::run::{Clock, Message};
@@ -96,9 +96,13 @@ fn lane(draft: &mut Draft, host: &str) -> usize {
     }
 }
 
-/// The word behind “send”.
+/// The word behind “send”, or behind “send to n2:”.
 fn kind(text: &str) -> String {
-    let words = start(text, 200).split(|it: char| !it.is_alphanumeric() && it != '_');
+    let labelled = between(start(text, 200), " to ", ": ").filter(|it| !it.contains(' '));
+    let text = labelled.map_or(text.into(), |it| {
+        text.replacen(&format!(" to {it}:"), "", 1)
+    });
+    let words = start(&text, 200).split(|it: char| !it.is_alphanumeric() && it != '_');
     let mut words = words
         .skip_while(|it| !matches!(&*it.to_lowercase(), "send" | "sends" | "sending" | "sent"))
         .skip(1);
@@ -259,9 +263,14 @@ fn variable<'a>(lines: &[&'a str], at: usize, name: &str) -> Option<&'a str> {
     Some(value.trim_matches('"'))
 }
 
-/// The host of the clock that a text names last.
+/// The host of the clock that a text ends with, or else begins with, or else names last.
 fn host_in<'a>(text: &str, clock: &Vector<'a>) -> Option<&'a str> {
     let text = start(text, 1000);
+    let mut words = text.split_whitespace();
+    let ends = [words.next_back(), words.next()];
+    if let Some((host, _)) = ends.into_iter().find_map(|it| clock.get_key_value(it?)) {
+        return Some(host);
+    }
     let named = clock.keys().filter_map(|&host| {
         let (before, after) = text.rsplit_once(host)?;
         let is_whole =

@@ -31,6 +31,9 @@ impl<'a> Text<'a> {
         if body.contains("<div class=\"log-entry\">") {
             body = without_columns(&body).into();
         }
+        if is_in_columns(&body) {
+            body = unwrapped(&body).into();
+        }
         Self {
             name: file.name.replace('\\', "/"),
             bytes: &file.bytes,
@@ -82,6 +85,37 @@ fn without_columns(page: &str) -> String {
         match (name, piece.split_once('>')) {
             (Some("div" | "span" | "body" | "html"), Some((_, rest))) => text.push_str(rest),
             _ => text.extend(["<", piece]),
+        }
+    }
+    text
+}
+
+/// `S1`, if a cell of a column begins with it.
+fn cells_server(cell: &str) -> Option<&str> {
+    matches!(cell.as_bytes(), [b'S', b'0'..=b'9', ..]).then(|| &cell[..2])
+}
+
+/// The course's `dslogs` gives each server a column of text, and breaks its lines to fit.
+fn is_in_columns(text: &str) -> bool {
+    let sample = || start(text, 50_000).lines();
+    let is_cell =
+        |line: &&str| line.starts_with("        ") && cells_server(line.trim_start()).is_some();
+    sample().filter(is_cell).count() * 20 > sample().count()
+}
+
+/// Makes each cell of such columns one line again.
+fn unwrapped(columns: &str) -> String {
+    let (mut text, mut open) = (String::new(), None);
+    for line in columns.lines() {
+        let (cell, indent) = (line.trim(), line.len() - line.trim_start().len());
+        let server = cells_server(cell);
+        // The tester's lines are not padded.
+        let is_padded = indent > 8 || line.ends_with("  ");
+        if is_padded && open.is_some_and(|(at, own)| at == indent && server != Some(own)) {
+            text.extend([" ", cell]);
+        } else {
+            open = server.map(|it| (indent, it));
+            text.extend(["\n", line.trim_end()]);
         }
     }
     text

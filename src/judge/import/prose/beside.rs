@@ -2,6 +2,7 @@
 
 use super::go_test::{self, Test};
 use super::head::Stamp;
+use super::talk::Talk;
 use super::{Log, Said};
 use crate::judge::import::draft::Draft;
 use crate::judge::import::text::Text;
@@ -85,7 +86,7 @@ impl<'a> Output<'a> {
         let all = || self.said.iter().map(|it| &it.meaning);
         (
             all().any(|it| it.becomes.or(it.is) == Some(Role::Leader)),
-            all().any(|it| it.talk.is_some_and(|it| it.kind.is_some())),
+            all().any(|it| it.talk.is_some_and(Talk::is_plain)),
         )
     }
 

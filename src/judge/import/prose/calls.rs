@@ -4,49 +4,55 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Said;
-use super::meaning::{Kind, Part, Talk, Way};
 use super::roles::Roles;
-use crate::judge::import::draft::{Draft, OPEN};
-use crate::judge::import::post::Troubles;
-use crate::judge::import::text::short;
-use crate::judge::run::{FaultKind, Lost, Message, Role};
+use super::talk::{Kind, Part, Talk, Way};
+use crate::judge::import::draft::Draft;
+use crate::judge::run::Role;
 
 /// Lines that are so close are about one message.
-const AT_ONCE_US: u64 = 3000;
+pub(super) const AT_ONCE_US: u64 = 3000;
 /// A request that arrives at all has arrived by then…
-const DELIVERY_US: u64 = 40_000;
+pub(super) const DELIVERY_US: u64 = 40_000;
 /// …but its receiver may wait for a lock before it says so.
-const PATIENCE_US: u64 = 500_000;
+pub(super) const PATIENCE_US: u64 = 500_000;
 /// So many of the latest calls on a link are looked at.
 const RECENT: usize = 16;
 
 /// A request, with its answer.
-struct Call<'a> {
-    from: usize,
-    to: usize,
-    kind: Option<Kind>,
-    sent_us: u64,
-    arrived_us: Option<u64>,
-    text: &'a str,
+pub(super) struct Call<'a> {
+    pub(super) from: usize,
+    pub(super) to: usize,
+    pub(super) kind: Option<Kind>,
+    pub(super) sent_us: u64,
+    pub(super) arrived_us: Option<u64>,
+    pub(super) text: &'a str,
     /// That of the line that sent it, if there is one.
-    shape: Option<u64>,
+    pub(super) shape: Option<u64>,
+    /// The statement with which the receiver first told of it.
+    first_heard: Option<u64>,
     /// Whether the receiver said that it came, and not only what it made of it.
-    is_announced: bool,
+    pub(super) is_announced: bool,
+    /// Whether the sender said that an answer came, and not only what it made of it.
+    pub(super) is_answered: bool,
     /// Whether the sender said that no answer came.
-    has_failed: bool,
+    pub(super) has_failed: bool,
     /// When the answer left, when it arrived, and its line.
-    reply: Option<(u64, Option<u64>, &'a str)>,
+    pub(super) reply: Option<(u64, Option<u64>, &'a str)>,
 }
 
 #[derive(Default)]
 pub(super) struct Calls<'a> {
-    all: Vec<Call<'a>>,
+    pub(super) all: Vec<Call<'a>>,
     /// The places of the calls, by receiver and sender.
-    links: BTreeMap<(usize, usize), Vec<usize>>,
+    pub(super) links: BTreeMap<(usize, usize), Vec<usize>>,
     /// The kinds of which receivers say that they came.
     announced: BTreeSet<Option<Kind>>,
     /// Whether one has said so of a heartbeat.
-    hears_heartbeats: bool,
+    pub(super) hears_heartbeats: bool,
+    /// By statement: how often the one who answers has written it, and how often the one who calls.
+    sides: BTreeMap<u64, [usize; 2]>,
+    /// The statements that have been the first to tell of a request or an answer. The others go on about it.
+    openers: BTreeSet<u64>,
 }
 
 impl<'a> Calls<'a> {
@@ -60,28 +66,25 @@ impl<'a> Calls<'a> {
         let peer = match talk.peer {
             Some(peer) => *roles.lanes.get(&peer)?,
             None if talk.part == Some(Part::Reply) => return None,
-            None => self.caller(said, talk)?,
+            None => self.caller(said)?,
         };
         let own = self.recent(node, peer, said, PATIENCE_US).next();
         let others = self.recent(peer, node, said, DELIVERY_US).next();
-        // Leaders and candidates call, and followers answer. Where both call, the later call is meant.
-        let calls = match (draft.state(node).role, talk.kind) {
-            (Role::Follower, _) | (Role::Candidate, Some(Kind::Append | Kind::Snapshot)) => false,
-            // Across a partition two leaders call each other, and neither answers.
-            (Role::Leader, Some(Kind::Append | Kind::Snapshot))
-                if talk.part.is_none()
-                    && others.is_some_and(|it| self.all[it].arrived_us.is_none()) =>
-            {
-                talk.way == Way::Out
-            }
-            _ => others <= own,
-        };
+        let [role, peers_role] = [node, peer].map(|it| roles.role(draft, it, said.at_us));
+        let calls = self.is_caller(said, peer, role, peers_role)?;
         match (talk.way, talk.part) {
             (Way::Failed, _) => self.fail(peer, said),
-            (Way::Unsaid, _) => _ = self.all[others?].arrived_us.get_or_insert(said.at_us),
+            (Way::Unsaid, _)
+                if calls && talk.peer.is_some() || talk.kind.is_none() && own > others => {}
+            (Way::Unsaid, _) => {
+                others?;
+                self.arrive(peer, node, said);
+            }
             (Way::In, Some(Part::Reply)) => self.answered(peer, said),
             (Way::In, None | Some(Part::Outcome))
-                if calls && (own.is_some() || draft.state(peer).role == Role::Follower) =>
+                if calls
+                    && talk.peer.is_some()
+                    && (own.is_some() || peers_role == Role::Follower) =>
             {
                 self.answered(peer, said);
             }
@@ -107,11 +110,15 @@ impl<'a> Calls<'a> {
                     roles.follow(draft, said, peer);
                 }
             }
-            (Way::Out, Some(Part::Request)) => self.send(peer, said, talk),
-            (Way::Out, None)
-                if calls || others.is_none() && draft.state(peer).role == Role::Follower =>
-            {
+            (Way::Out, Some(Part::Request)) => {
+                let kind = talk.kind.or((role == Role::Leader).then_some(Kind::Append));
+                self.send(peer, said, Talk { kind, ..talk });
+            }
+            (Way::Out, None) if calls || others.is_none() && peers_role == Role::Follower => {
                 self.send(peer, said, talk);
+                if talk.kind == Some(Kind::Append) && talk.is_named {
+                    roles.act(draft, said);
+                }
             }
             (Way::Out, _) => {
                 _ = self
@@ -120,7 +127,52 @@ impl<'a> Calls<'a> {
                     .get_or_insert((said.at_us, None, said.text));
             }
         }
+        let has_arrived = |it: usize| self.all[it].arrived_us == Some(said.at_us);
+        let is_answered = |it: usize| {
+            self.all[it]
+                .reply
+                .is_some_and(|it| it.1 == Some(said.at_us))
+        };
+        if self.recent(peer, node, said, DELIVERY_US).any(has_arrived) {
+            roles.meet(draft, node, peer, said.at_us);
+            // Its answer carries its term back.
+            roles.meet(draft, peer, node, said.at_us);
+        } else if self.recent(node, peer, said, DELIVERY_US).any(is_answered) {
+            roles.meet(draft, node, peer, said.at_us);
+        }
         Some(())
+    }
+
+    /// Whether a line is about its writer's own call. Leaders and candidates call, and followers answer. Around an
+    /// election that is not enough, but each statement stays on its side of the call.
+    fn is_caller(
+        &mut self,
+        said: &Said,
+        peer: usize,
+        role: Role,
+        peers_role: Role,
+    ) -> Option<bool> {
+        let talk = said.meaning.talk?;
+        let [own, others] = [(said.node, peer), (peer, said.node)]
+            .map(|(from, to)| self.recent(from, to, said, DELIVERY_US).next());
+        let is_sending = (talk.way, talk.part) == (Way::Out, None);
+        let by_time = (own != others).then_some(own > others);
+        let by_role = role != Role::Follower;
+        let sides = self.sides.entry(said.meaning.statement).or_default();
+        let [answers, calls] = *sides;
+        if by_role == (peers_role == Role::Follower) && by_time != Some(!by_role) {
+            sides[usize::from(by_role)] += 1;
+        }
+        Some(match (role, talk.kind, by_time) {
+            _ if answers.max(calls) > 4 * answers.min(calls) => calls > answers,
+            (_, _, Some(calls)) if !is_sending => calls,
+            (Role::Follower, ..) | (Role::Candidate, Some(Kind::Append | Kind::Snapshot), _) => {
+                false
+            }
+            // Across a partition two leaders call each other, and neither answers.
+            (Role::Leader, Some(Kind::Append | Kind::Snapshot), _) => true,
+            _ => by_time.unwrap_or(true),
+        })
     }
 
     /// The calls on a link that a line may be about, the latest first.
@@ -141,22 +193,43 @@ impl<'a> Calls<'a> {
             .copied()
             .take_while(move |&it| self.all[it].sent_us + within_us >= at_us);
         places.filter(move |&it| {
-            kind.zip(self.all[it].kind)
-                .is_none_or(|(one, other)| one == other)
+            (self.all[it].shape.is_some() || !self.all[it].has_failed)
+                && kind
+                    .zip(self.all[it].kind)
+                    .is_none_or(|(one, other)| one == other)
         })
     }
 
     /// Who has just called, if the receiver does not say it.
-    fn caller(&self, said: &Said, talk: Talk) -> Option<usize> {
-        talk.kind?;
+    fn caller(&self, said: &Said) -> Option<usize> {
         let senders = self
             .links
             .range((said.node, 0)..(said.node + 1, 0))
             .map(|(link, _)| link.1);
-        let latest = senders
+        let mut calls: Vec<usize> = senders
             .flat_map(|from| self.recent(from, said.node, said, DELIVERY_US))
-            .max_by_key(|&it| (self.all[it].arrived_us.is_none(), it))?;
-        Some(self.all[latest].from)
+            .collect();
+        calls.sort_unstable_by(|one, other| other.cmp(one));
+        Some(self.all[self.arriving(&calls, said).or(calls.first().copied())?].from)
+    }
+
+    /// Which of some calls, the latest first, a line shows to arrive. None, if it goes on about one that has.
+    fn arriving(&self, calls: &[usize], said: &Said) -> Option<usize> {
+        let waiting = *calls
+            .iter()
+            .find(|&&it| self.all[it].arrived_us.is_none())?;
+        let last = calls
+            .iter()
+            .map(|&it| &self.all[it])
+            .max_by_key(|it| it.arrived_us)?;
+        let (sent_us, statement) = (self.all[waiting].sent_us, said.meaning.statement);
+        let is_another = last.arrived_us.is_none_or(|us| {
+            us < sent_us
+                || last.first_heard == Some(statement)
+                || (self.openers.contains(&statement) || last.sent_us <= sent_us)
+                    && (us + AT_ONCE_US < said.at_us || last.sent_us <= sent_us + AT_ONCE_US)
+        });
+        is_another.then_some(waiting)
     }
 
     fn add(&mut self, from: usize, to: usize, said: &Said<'a>) -> usize {
@@ -172,8 +245,10 @@ impl<'a> Calls<'a> {
             arrived_us: None,
             text: said.text,
             shape: None,
+            first_heard: None,
             is_announced: false,
             has_failed: false,
+            is_answered: false,
             reply: None,
         });
         self.all.len() - 1
@@ -194,37 +269,36 @@ impl<'a> Calls<'a> {
         } else {
             let place = self.add(said.node, to, said);
             self.all[place].shape = Some(talk.shape);
+            self.all[place].kind = talk.kind;
         }
     }
 
     /// The call that a line shows to have arrived: a new one, if no line has sent it.
     fn arrive(&mut self, from: usize, to: usize, said: &Said<'a>) -> Option<&mut Call<'a>> {
         let talk = said.meaning.talk?;
-        let waiting = self
-            .recent(from, to, said, DELIVERY_US)
-            .filter(|&it| self.all[it].arrived_us.is_none())
-            .last();
-        let is_fresh = |it: &usize| {
-            self.all[*it]
-                .arrived_us
-                .is_none_or(|us| us + AT_ONCE_US >= said.at_us)
+        let statement = said.meaning.statement;
+        let calls: Vec<usize> = self.recent(from, to, said, DELIVERY_US).collect();
+        let going_on = calls.iter().copied().find(|&it| {
+            let call = &self.all[it];
+            call.first_heard != Some(statement)
+                && call.arrived_us.is_some_and(|us| {
+                    us + AT_ONCE_US >= said.at_us || !self.openers.contains(&statement)
+                })
+        });
+        let slow = || {
+            self.recent(from, to, said, PATIENCE_US)
+                .next()
+                .filter(|&it| self.all[it].arrived_us.is_none())
         };
-        let latest = self
-            .recent(from, to, said, PATIENCE_US)
-            .next()
-            .filter(is_fresh);
-        // A line that names no kind goes on about the request that has just come.
-        let place = match waiting
-            .filter(|_| talk.kind.is_some())
-            .or(latest)
-            .or(waiting)
-        {
+        let place = match self.arriving(&calls, said).or(going_on).or_else(slow) {
             Some(place) => place,
-            None if talk.peer.is_some() => self.add(from, to, said),
+            None if talk.peer.is_some() && talk.way != Way::Unsaid => self.add(from, to, said),
             None => return None,
         };
         let call = &mut self.all[place];
         call.kind = call.kind.or(talk.kind);
+        self.openers
+            .insert(*call.first_heard.get_or_insert(statement));
         call.arrived_us.get_or_insert(said.at_us);
         Some(call)
     }
@@ -234,7 +308,7 @@ impl<'a> Calls<'a> {
         let open = self
             .recent(said.node, by, said, DELIVERY_US)
             .filter(is_open)
-            .last();
+            .min_by_key(|&it| self.all[it].arrived_us.unwrap_or(u64::MAX));
         // The network may hold an answer back for seconds.
         let late = || {
             self.recent(said.node, by, said, 5 * PATIENCE_US)
@@ -247,10 +321,19 @@ impl<'a> Calls<'a> {
                 .next()
                 .filter(is_open)
         };
-        let place = open.or_else(again).or_else(late).or_else(slow);
+        let going_on =
+            again().filter(|it| !is_open(it) && !self.openers.contains(&said.meaning.statement));
+        let place = going_on.or(open).or_else(again).or_else(late).or_else(slow);
         let place = place.unwrap_or_else(|| self.add(said.node, by, said));
         let call = &mut self.all[place];
         call.kind = call.kind.or(said.meaning.talk.and_then(|it| it.kind));
+        if call.reply.is_none_or(|it| it.1.is_none()) {
+            self.openers.insert(said.meaning.statement);
+        }
+        call.is_answered |= said
+            .meaning
+            .talk
+            .is_some_and(|it| it.part == Some(Part::Reply));
         let arrived_us = *call
             .arrived_us
             .get_or_insert(call.sent_us.midpoint(said.at_us));
@@ -278,119 +361,5 @@ impl<'a> Calls<'a> {
             _ => return,
         };
         self.all[place].has_failed = true;
-    }
-
-    pub(super) fn finish(self, draft: &mut Draft, end_us: u64) {
-        self.end_disproved_cuts(draft);
-        let missed = self.missed(draft);
-        let troubles = Troubles::of(&draft.run.faults);
-        for (call, is_missed) in self.all.iter().zip(missed) {
-            let (from, to, sent_us) = (call.from, call.to, call.sent_us);
-            let is_lost = call.has_failed || is_missed && sent_us + DELIVERY_US < end_us;
-            let lost = troubles
-                .loss(from, to, sent_us)
-                .or(is_lost.then_some(Lost::Unknown));
-            let lost = lost.filter(|_| call.arrived_us.is_none());
-            let kind = match call.kind {
-                Some(Kind::Vote) => "RequestVote",
-                Some(Kind::Append) => "AppendEntries",
-                Some(Kind::Snapshot) => "InstallSnapshot",
-                None => "Call",
-            };
-            let messages = &mut draft.run.messages;
-            let request = Message::new(from, to, sent_us, kind, &short(call.text));
-            messages.push(Message { lost, ..request }.arriving(call.arrived_us));
-            if let Some((sent_us, arrived_us, text)) = call.reply {
-                let reply = Message::new(to, from, sent_us, &format!("{kind}Reply"), &short(text));
-                messages.push(reply.arriving(arrived_us));
-            }
-        }
-        if self
-            .all
-            .iter()
-            .any(|it| it.shape.is_some() || it.has_failed)
-        {
-            draft.note("A request counts as lost if its receiver is silent about it though it tells of others like it, if a fault was in its way, or if its sender says that the call failed. An answer never counts as lost.");
-        } else if !self.all.is_empty() {
-            draft.note("No line tells of sending a request, so nothing tells which were lost. A line such as “S0 -> S1 AppendEntries” would.");
-        }
-    }
-
-    /// A log may tell of a disconnection and not of its end. It is over when a later request gets through.
-    fn end_disproved_cuts(&self, draft: &mut Draft) {
-        let faults = draft.run.faults.iter_mut();
-        for cut in faults.filter(|it| (it.kind, it.until_us) == (FaultKind::Cut, OPEN)) {
-            let crosses = |it: &&Call| {
-                it.shape.is_some()
-                    && it.is_announced
-                    && it.sent_us > cut.from_us + AT_ONCE_US
-                    && cut.nodes.contains(&it.from) != cut.nodes.contains(&it.to)
-            };
-            let arrivals = self
-                .all
-                .iter()
-                .filter(crosses)
-                .filter_map(|it| it.arrived_us);
-            cut.until_us = arrivals.min().unwrap_or(OPEN);
-        }
-    }
-
-    /// Whether some follower has told of each request for a whole second. Heartbeats were among them.
-    fn are_heartbeats_logged(&self) -> bool {
-        const REQUESTS_MIN: usize = 6;
-        let mut streaks = self.links.values().flat_map(|it| {
-            it.split(|&it| self.all[it].arrived_us.is_none() || self.all[it].shape.is_none())
-        });
-        streaks.any(|it| {
-            it.len() >= REQUESTS_MIN
-                && self.all[it[0]].sent_us + 2 * PATIENCE_US <= self.all[it[it.len() - 1]].sent_us
-        })
-    }
-
-    /// For each call: if it had arrived, would the log show it?
-    fn missed(&self, draft: &Draft) -> Vec<bool> {
-        // By the sender's wording: how many were sent, and how many are seen to arrive. A vote that is refused
-        // often leaves no line, so votes that are given prove nothing.
-        let mut counts: BTreeMap<Option<u64>, (usize, usize)> = BTreeMap::new();
-        let mut heard: BTreeMap<(usize, Option<Kind>), Vec<u64>> = BTreeMap::new();
-        for call in &self.all {
-            let count = counts.entry(call.shape).or_default();
-            count.0 += 1;
-            if call.arrived_us.is_some() {
-                count.1 += usize::from(call.is_announced || call.kind != Some(Kind::Vote));
-                heard
-                    .entry((call.from, call.kind))
-                    .or_default()
-                    .push(call.sent_us);
-            }
-        }
-        let elections = draft
-            .run
-            .states
-            .iter()
-            .filter(|it| it.role != Role::Follower);
-        let mut elections: Vec<u64> = elections.map(|it| it.at_us).collect();
-        elections.sort_unstable();
-        let are_heartbeats_logged = self.hears_heartbeats || self.are_heartbeats_logged();
-        let is_missed = |call: &Call| {
-            let (sent, seen) = counts[&call.shape];
-            let heard = heard.get(&(call.from, call.kind)).map_or(&[][..], |it| it);
-            let next = heard.partition_point(|&us| us < call.sent_us);
-            let since_us = next.checked_sub(1).map_or(call.sent_us, |it| heard[it]);
-            let until_us = heard.get(next).copied().unwrap_or(u64::MAX);
-            // Followers may keep quiet about heartbeats. Had none come, they would have begun an election.
-            let others_heard = next > 0 && call.sent_us - since_us <= AT_ONCE_US
-                || until_us - call.sent_us <= AT_ONCE_US;
-            let election =
-                elections.get(elections.partition_point(|&us| us <= since_us + AT_ONCE_US));
-            let was_missed =
-                election.is_some_and(|&us| us < until_us && us < since_us + 3 * PATIENCE_US);
-            seen * 10 >= sent
-                && (call.kind == Some(Kind::Vote)
-                    || are_heartbeats_logged
-                    || others_heard
-                    || was_missed)
-        };
-        self.all.iter().map(is_missed).collect()
     }
 }

@@ -108,12 +108,28 @@ pub(super) fn is_testers(line: &str) -> bool {
         "FAIL  ",
         "ok ",
         "goroutine ",
+        "Goroutine ",
+        "created by ",
         "/",
     ]
     .iter()
     .any(|it| plain.starts_with(it))
         || title(plain).or(fatal(plain)).or(complaint(line)).is_some()
+        || is_of_stack(plain)
         || start(plain, 40).contains(": log map[")
+}
+
+/// A function or a place in a stack trace. Its numbers are no servers: `raft1/test.go:15`.
+fn is_of_stack(line: &str) -> bool {
+    let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
+    first.contains(".go:") && (rest.is_empty() || rest.starts_with("+0x"))
+        || line.ends_with(')')
+            && first.split_once('(').is_some_and(|it| {
+                it.0.contains('.')
+                    && it.0.contains(char::is_alphabetic)
+                    && !it.0.contains(['[', ':'])
+            })
+        || start(line, 60).contains(" by goroutine ")
 }
 
 fn title(line: &str) -> Option<&str> {

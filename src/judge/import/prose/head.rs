@@ -38,7 +38,7 @@ pub(super) fn split(line: &str) -> (Option<Stamp>, &str) {
 }
 
 fn elapsed(line: &str) -> Option<(Stamp, &str)> {
-    let text = line.trim_start_matches(['[', '(', ' ', '\t']);
+    let text = line.trim_start_matches(['[', '(', '>', ' ', '\t']);
     let (count, after) = number(text)?;
     let (decimals, rest) = time::fraction(after);
     let digits = text.len() - after.len();

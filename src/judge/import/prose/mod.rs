@@ -4,9 +4,12 @@
 mod beside;
 mod calls;
 mod go_test;
+mod habits;
 mod head;
+mod losses;
 mod meaning;
 mod roles;
+mod talk;
 mod words;
 
 use std::collections::BTreeMap;
@@ -21,8 +24,8 @@ use calls::Calls;
 use go_test::Test;
 pub(super) use go_test::page_named;
 use meaning::Meaning;
-pub(super) use meaning::{Kind, request_kind};
 use roles::Roles;
+pub(super) use talk::{Kind, request_kind};
 use words::{Word, Words};
 
 /// A higher number is no server's.
@@ -43,6 +46,8 @@ enum Source {
     Tester,
     /// A follower that has heard from the server.
     Peer,
+    /// A thread that has noticed that it was killed. Its successor may already run.
+    Late,
 }
 
 impl<'a> Said<'a> {
@@ -50,7 +55,14 @@ impl<'a> Said<'a> {
     pub(super) fn by(node: usize, name: &str, at_us: u64, text: &'a str) -> Self {
         let (words, own) = (Words::of(head::split(text).1), trailing_number(name));
         let from = meaning::speaker(&words)
-            .filter(|it| Some(it.0) == own && it.1 <= 3)
+            .filter(|it| {
+                Some(it.0) == own
+                    && words.all[..it.1]
+                        .iter()
+                        .filter(|it| !matches!(it, Word::Number(_) | Word::Term))
+                        .count()
+                        <= 2
+            })
             .map_or(0, |it| it.1);
         Self {
             at_us,
@@ -124,7 +136,19 @@ pub(super) fn roles(draft: &mut Draft, said: &[Said]) {
 /// Gives the servers the roles and the messages that they tell of.
 pub(super) fn roles_and_messages(draft: &mut Draft, mut said: Vec<Said>, is_later_test: bool) {
     said.sort_by_key(|it| it.at_us);
+    habits::raise_old_terms(&mut said);
+    habits::find_requests(&mut said);
+    // A server that is down or cut off may have no line of its own.
+    for talk in said.iter().filter_map(|it| it.meaning.talk) {
+        if let Some(peer) = talk
+            .peer
+            .filter(|_| talk.is_named && talk.kind.is_some() && talk.way != talk::Way::Unsaid)
+        {
+            lane(draft, peer);
+        }
+    }
     let (mut roles, mut calls) = (Roles::new(draft, &said, is_later_test), Calls::default());
+    habits::drop_untimely_arrivals(&mut said, &roles.lanes, draft.run.clock);
     for it in &said {
         roles.take(draft, it);
         calls.take(draft, &mut roles, it);
@@ -215,11 +239,23 @@ impl<'a> Log<'a> {
             let (stamp, rest) = head::split(line);
             let words = Words::of(if go_test::is_testers(line) { "" } else { rest });
             let speaker = meaning::bare_speaker(&words)
-                .filter(|_| is_bare || stamp.is_some() && words.at(1) == Word::Become)
+                .filter(|_| {
+                    is_bare
+                        || stamp.is_some()
+                            && matches!(
+                                words.at(1),
+                                Word::Become
+                                    | Word::Win
+                                    | Word::To
+                                    | Word::Right
+                                    | Word::Send
+                                    | Word::Receive
+                            )
+                })
                 .or_else(|| meaning::speaker(&words));
             let speaker = owner
                 .map(|it| (it, 0))
-                .or(speaker.filter(|_| !is_clients(rest, &words)));
+                .or(speaker.filter(|_| !is_clients(&words)));
             log.heads.push((stamp, speaker.map(|it| it.0)));
             log.meanings.push(
                 speaker
@@ -241,7 +277,7 @@ impl<'a> Log<'a> {
         let tells = self
             .meanings
             .iter()
-            .any(|it| it.becomes.is_some() || it.talk.is_some_and(|it| it.kind.is_some()));
+            .any(|it| it.becomes.is_some() || it.talk.is_some_and(talk::Talk::is_plain));
         let stamped = spoken().filter(|it| it.0.is_some()).count();
         is_test
             || stamped * if tells { 20 } else { 2 } > self.heads.len()
@@ -340,8 +376,11 @@ impl<'a> Log<'a> {
             match word {
                 Word::Disconnect if connects => draft.begin(node, at_us, FaultKind::Cut),
                 Word::Disconnect => {}
-                // The threads of a killed server notice it late, when its successor may already run.
-                Word::Crash if self.test.lines[place].to_lowercase().contains("killed") => {}
+                Word::Crash if self.test.lines[place].to_lowercase().contains("killed") => said
+                    .push(Said {
+                        source: Source::Late,
+                        ..Said::stops(node, at_us)
+                    }),
                 Word::Crash => {
                     said.push(Said::stops(node, at_us));
                     if connects || restarts {
@@ -367,9 +406,9 @@ impl<'a> Log<'a> {
 }
 
 /// `C1` is a candidate in one log, and a client in the next.
-fn is_clients(line: &str, words: &Words) -> bool {
-    let is_c =
-        words.at(0) == Word::Initial && line.trim_start_matches([' ', '[']).starts_with(['C', 'c']);
+fn is_clients(words: &Words) -> bool {
+    let is_c = words.at(0) == Word::Initial(Role::Candidate)
+        && !(2..words.all.len()).any(|at| matches!(words.at(at), Word::Term | Word::Initial(_)));
     words.at(0) == Word::Client
         || is_c
             && ![Word::Vote, Word::Election, Word::Become, Word::Turn]

@@ -2,8 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::meaning::{Kind, Part, Way};
+use super::calls::AT_ONCE_US;
+use super::habits::Pulse;
+use super::talk::{Kind, Part, Way};
 use super::{Said, Source, trailing_number};
+use crate::judge::import::Form;
 use crate::judge::import::draft::Draft;
 use crate::judge::run::Role;
 
@@ -26,6 +29,15 @@ pub(super) struct Roles {
     last_candidate: Option<usize>,
     /// When each was last seen to act as a leader.
     called_us: BTreeMap<usize, u64>,
+    pulse: Pulse,
+    /// In other protocols, everybody sends heartbeats.
+    is_raft: bool,
+    /// When each last named a term.
+    named_us: BTreeMap<usize, u64>,
+    /// Whether the log may begin in the middle of a reign: no election has been seen.
+    is_midway: bool,
+    /// The least that each one's term can be, from its elections and from those it has heard from.
+    floors: BTreeMap<usize, u64>,
 }
 
 impl Roles {
@@ -49,12 +61,24 @@ impl Roles {
             term_led: 0,
             last_candidate: None,
             called_us: BTreeMap::new(),
+            pulse: Pulse::of(said, draft.run.clock),
+            named_us: BTreeMap::new(),
+            is_midway: !is_later_test,
+            is_raft: matches!(draft.form, Form::Lines | Form::Porcupine)
+                || said.iter().map(|it| &it.meaning).any(|it| {
+                    it.term.is_some() || it.talk.is_some_and(|it| it.kind == Some(Kind::Vote))
+                }),
+            floors: BTreeMap::new(),
         }
     }
 
     pub(super) fn take(&mut self, draft: &mut Draft, said: &Said) {
         let (node, at_us, meaning) = (said.node, said.at_us, &said.meaning);
         let now = draft.state(node);
+        if said.source == Source::Late {
+            return self.give_way(draft, node, at_us);
+        }
+        self.is_midway &= meaning.becomes != Some(Role::Leader);
         // The last requests for votes may leave when the election is already won.
         let is_late = |it: Role| {
             (now.role, it) == (Role::Leader, Role::Candidate)
@@ -67,7 +91,8 @@ impl Roles {
             && self.last_candidate == Some(node)
             && meaning.term.is_none()
             && meaning.is == Some(Role::Follower);
-        match meaning.becomes.or_else(|| {
+        let is_echo = |it: Role| is_late(it) && at_us < now.at_us + self.pulse.gap_us / 6;
+        match meaning.becomes.filter(|&it| !is_echo(it)).or_else(|| {
             self.implied(said)
                 .filter(|&it| it != now.role && !is_late(it) && !is_unchallenged)
         }) {
@@ -82,6 +107,13 @@ impl Roles {
                 self.term_max = meaning
                     .term
                     .map_or(self.term_max + 1, |it| self.term_max.max(it + 1));
+                // One election may take several lines.
+                if meaning.term.is_none()
+                    && now.role != Role::Candidate
+                    && now.at_us + AT_ONCE_US < at_us
+                {
+                    self.floors.insert(node, self.floor(draft, node) + 1);
+                }
                 self.termless.insert(node);
                 self.last_candidate = Some(node);
                 draft.becomes(node, at_us, role, meaning.term.unwrap_or(now.term));
@@ -90,18 +122,93 @@ impl Roles {
         }
         if (now.role, said.source) == (Role::Leader, Source::Server)
             && (meaning.becomes.or(meaning.is) == Some(Role::Leader)
+                || meaning.beats
                 || meaning.talk.is_some_and(|it| it.way == Way::Out))
         {
             self.called_us.insert(node, at_us);
         }
         if meaning.term.is_some() {
             self.termless.remove(&node);
+            self.named_us.insert(node, at_us);
         }
+        self.end_quietly(draft, said);
         if let Some(&vote) = meaning.vote.and_then(|it| self.lanes.get(&it)) {
             draft.change(node, at_us, |it| {
                 (it.role, it.vote) = (Role::Follower, Some(vote));
             });
         }
+    }
+
+    /// Ends a reign whose end no line announces.
+    fn end_quietly(&self, draft: &mut Draft, said: &Said) {
+        let (node, at_us, now) = (said.node, said.at_us, draft.state(said.node));
+        if now.role != Role::Leader {
+            return;
+        }
+        // A thread of an earlier reign may say that too.
+        if said.meaning.disclaims
+            && self.last_candidate != Some(node)
+            && now.at_us + self.pulse.gap_us < at_us
+        {
+            self.give_way(draft, node, at_us);
+        } else if self.pulse.ceases(node, now.at_us, at_us) {
+            draft.steps_down(node, at_us + AT_ONCE_US);
+            draft.note("A leader that falls silent without stepping down is shown until its last heartbeat.");
+        }
+    }
+
+    /// Its role. One that is about to win is a candidate, whether or not it has said so.
+    pub(super) fn role(&self, draft: &Draft, node: usize, at_us: u64) -> Role {
+        match draft.state(node).role {
+            Role::Follower if self.pulse.wins_soon(node, at_us) => Role::Candidate,
+            role => role,
+        }
+    }
+
+    fn floor(&self, draft: &Draft, node: usize) -> u64 {
+        draft
+            .state(node)
+            .term
+            .max(self.floors.get(&node).copied().unwrap_or(0))
+    }
+
+    /// A server hears from another. A higher term ends its reign (§5.1), which few logs say in every place.
+    pub(super) fn meet(&mut self, draft: &mut Draft, node: usize, peer: usize, at_us: u64) {
+        let (own, other) = (self.floor(draft, node), self.floor(draft, peer));
+        if other > own {
+            let now = draft.state(node);
+            if own > 0 && draft.state(peer).at_us > now.at_us + self.pulse.gap_us {
+                self.give_way(draft, node, at_us);
+            }
+            if draft.state(node).role != Role::Leader {
+                self.floors.insert(node, other);
+            }
+        }
+    }
+
+    /// Ends a reign that should be over, unless the leader goes on.
+    fn give_way(&self, draft: &mut Draft, node: usize, at_us: u64) {
+        let now = draft.state(node);
+        if now.role == Role::Leader && !self.pulse.goes_on(node, at_us, now.term) {
+            draft.steps_down(node, at_us);
+        }
+    }
+
+    /// A server has sent what only leaders send.
+    pub(super) fn act(&mut self, draft: &mut Draft, said: &Said) {
+        if self.is_concluded(said, Role::Leader) {
+            self.elect(draft, said);
+            self.called_us.insert(said.node, said.at_us);
+        }
+    }
+
+    /// Whether deeds have to show this role, because no line announces it.
+    fn is_concluded(&self, said: &Said, role: Role) -> bool {
+        !self.announced.contains(&role)
+            || role == Role::Leader
+                && self.is_midway
+                && self.last_candidate.is_none()
+                && !self.pulse.has_changed(said.node, said.at_us)
     }
 
     /// A server has heard from a leader. If that was elected after it took its own role, it follows (§5.2).
@@ -122,6 +229,14 @@ impl Roles {
         }
         self.called_us.insert(leader, at_us);
         let (own, other) = (draft.state(node), draft.state(leader));
+        // Those who hear a new leader name its term.
+        if let Some(term) = said.meaning.term.filter(|&it| it > self.term_led)
+            && (other.role, other.term) == (Role::Leader, 0)
+            && at_us < other.at_us + SOON_US
+            && self.pulse.wins_soon(leader, other.at_us)
+        {
+            self.name_term(draft, leader, term);
+        }
         let is_newer = other.at_us >= own.at_us && (other.term == 0 || other.term >= own.term);
         if other.role == Role::Leader && is_newer && self.leaders.contains_key(&leader) {
             draft.steps_down(node, at_us);
@@ -142,8 +257,12 @@ impl Roles {
         });
         said.meaning
             .is
-            .or(by_deed)
-            .filter(|it| !self.announced.contains(it))
+            .or(by_deed
+                .or(said.meaning.beats.then_some(Role::Leader))
+                .filter(|_| self.is_raft))
+            .filter(|&it| {
+                !self.announced.contains(&it) || said.meaning.beats && self.is_concluded(said, it)
+            })
     }
 
     fn elect(&mut self, draft: &mut Draft, said: &Said) {
@@ -174,15 +293,25 @@ impl Roles {
                 }
             }
         }
-        // The term in which the tester found it earlier may be long past.
-        let is_stale = (said.source, now.role) == (Source::Tester, Role::Follower);
+        // A term that was named before the election is not the one that was won.
+        let is_recent = |node| {
+            self.named_us
+                .get(&node)
+                .is_some_and(|us| us + self.pulse.gap_us >= at_us)
+        };
+        let is_stale = now.role == Role::Follower
+            && match said.source {
+                Source::Server => said.meaning.becomes.is_some() && !is_recent(node),
+                source => source == Source::Tester,
+            };
         let own = (!self.termless.contains(&node) && !is_stale).then_some(now.term);
         // Its voters may have named the term.
-        let voters = self
-            .lanes
-            .values()
-            .map(|&it| draft.state(it))
-            .filter(|it| it.node != node && it.vote == Some(node) && it.term > self.term_led);
+        let voters = self.lanes.values().map(|&it| draft.state(it)).filter(|it| {
+            it.node != node
+                && it.vote == Some(node)
+                && it.term > self.term_led
+                && is_recent(it.node)
+        });
         let term = said
             .meaning
             .term
@@ -192,6 +321,9 @@ impl Roles {
             .max(own.filter(|_| now.role == Role::Candidate && said.source == Source::Server))
             .unwrap_or(0);
         self.term_led = self.term_led.max(term);
+        if term > 0 {
+            self.floors.insert(node, term);
+        }
         self.term_max = self.term_max.max(term);
         self.leaders
             .insert(node, (draft.run.states.len(), said.meaning.term.is_some()));
@@ -223,12 +355,19 @@ impl Roles {
             .meaning
             .talk
             .is_none_or(|it| it.way == Way::Out && it.kind != Some(Kind::Vote));
+        let is_unchallenged =
+            now.term == 0 && term > self.term_led && self.last_candidate == Some(said.node);
         let is_unnamed = self.leaders.get(&said.node).is_some_and(|it| !it.1);
         match now.role {
-            Role::Leader if is_unnamed && is_own && said.at_us < now.at_us + SOON_US => {
+            Role::Leader
+                if is_unnamed
+                    && is_own
+                    && (said.at_us < now.at_us + SOON_US || is_unchallenged) =>
+            {
                 self.name_term(draft, said.node, term);
             }
-            Role::Leader if now.term == 0 => {}
+            Role::Leader
+                if now.term == 0 || self.pulse.goes_on(said.node, said.at_us, now.term) => {}
             Role::Leader => draft.becomes(said.node, said.at_us, Role::Follower, term),
             role => draft.becomes(said.node, said.at_us, role, term),
         }

@@ -2,6 +2,7 @@
 
 use super::SERVERS_MAX;
 use crate::judge::import::text::start;
+use crate::judge::run::Role;
 
 /// What a word means, of the few hundred that matter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,7 +11,15 @@ pub(super) enum Word {
     /// Stands before the number of a server.
     Server,
     /// `C`, `F` or `L`: a role's letter may take the place of the `S`.
-    Initial,
+    Initial(Role),
+    /// Several servers: “all”, “peers”.
+    All,
+    Broadcast,
+    Update,
+    Reset,
+    /// The end of “2nd”.
+    Ordinal,
+    Timeout,
     Client,
     Myself,
     Term,
@@ -29,6 +38,9 @@ pub(super) enum Word {
     Win,
     Step,
     Down,
+    Demote,
+    /// “true” or “false”.
+    Truth,
     Start,
     Election,
     Timer,
@@ -75,7 +87,18 @@ fn english(word: &str) -> Word {
         "id" | "instance" | "kvserver" | "machine" | "me" | "n" | "node" | "p" | "peer" | "r"
         | "raft" | "replica" | "rf" | "s" | "serv" | "serve" | "server" | "sever" | "srv"
         | "svr" => Word::Server,
-        "c" | "f" | "l" => Word::Initial,
+        "c" => Word::Initial(Role::Candidate),
+        "f" => Word::Initial(Role::Follower),
+        "l" => Word::Initial(Role::Leader),
+        "all" | "followers" | "nodes" | "others" | "peers" | "servers" => Word::All,
+        "bcast" | "broadcast" | "broadcasting" | "broadcasts" => Word::Broadcast,
+        "update" | "updated" | "updates" | "updating" => Word::Update,
+        "reset" | "reseting" | "resets" | "resetting" => Word::Reset,
+        "nd" | "rd" | "st" | "th" => Word::Ordinal,
+        "enter" | "entered" | "entering" | "enters" => Word::Become,
+        "timed" | "timeout" => Word::Timeout,
+        "getting" | "recevied" | "recieves" | "recvd" | "rcvd" => Word::Receive,
+        "yes" | "accept" | "accepted" | "accepting" | "accepts" => Word::Grant,
         "clerk" | "client" | "clnt" | "cmd" | "command" => Word::Client,
         "itself" | "myself" | "own" | "self" => Word::Myself,
         "currentterm" | "t" | "term" => Word::Term,
@@ -91,8 +114,9 @@ fn english(word: &str) -> Word {
         "move" | "moved" | "moves" | "moving" | "upgrade" | "upgraded" | "upgrades" => Word::Turn,
         "back" | "change" | "changed" | "changes" | "changing" | "convert" | "converted"
         | "converting" | "converts" => Word::Turn,
-        "degrade" | "degraded" | "demote" | "demoted" | "promote" | "promoted" | "revert"
-        | "reverting" | "reverts" => Word::Turn,
+        "degrade" | "degraded" | "demote" | "demoted" | "demotes" | "stepdown" => Word::Demote,
+        "false" | "true" => Word::Truth,
+        "up" | "promote" | "promoted" | "revert" | "reverting" | "reverts" => Word::Turn,
         "switch" | "switched" | "switches" | "switching" | "transfer" | "transit"
         | "transition" | "transitioned" => Word::Turn,
         "transitioning" | "transitions" | "turn" | "turned" | "turning" | "turns" => Word::Turn,
@@ -102,11 +126,11 @@ fn english(word: &str) -> Word {
         "attempting" | "begin" | "begins" | "kick" | "kicks" | "start" | "started" | "starting"
         | "starts" => Word::Start,
         "elect" | "election" => Word::Election,
-        "loop" | "ticker" | "time" | "timeout" | "timer" => Word::Timer,
+        "loop" | "ticker" | "time" | "timer" => Word::Timer,
         "pre" | "prevote" => Word::Pre,
         "requestvote" | "rv" | "vote" | "voted" | "votes" | "voting" => Word::Vote,
-        "ae" | "app" | "append" | "appendentries" | "appendentry" | "appends" | "pli"
-        | "replicate" | "replicating" => Word::Append,
+        "ae" | "app" | "append" | "appendentries" | "appendentry" | "appends" | "pli" | "apent"
+        | "appent" | "replicate" | "replicating" => Word::Append,
         "hb" | "heart" | "heartbeat" | "heartbeated" | "heartbeats" => Word::Heartbeat,
         "entries" | "entry" | "log" | "logs" => Word::Entries,
         "installsnapshot" | "snapshot" => Word::Snapshot,
@@ -193,6 +217,10 @@ pub(super) struct Words {
     pub(super) all: Vec<Word>,
     /// A bit for each word: whether it is in one name with the word before, as `Term` is in `args.lastTerm`.
     glued: u64,
+    /// A bit for each word: whether a comma or the like stands before it.
+    parted: u64,
+    /// The same for all lines that one statement prints: it is made of their first words, without numbers and roles.
+    pub(super) statement: u64,
     /// The same for all lines that one statement prints, as long as the same numbers are 0.
     pub(super) shape: u64,
 }
@@ -206,6 +234,8 @@ impl Words {
         let mut words = Self {
             all: Vec::with_capacity(WORDS_MAX),
             glued: 0,
+            parted: 0,
+            statement: 0,
             shape: 0,
         };
         let (mut at, mut is_glued) = (0, false);
@@ -224,26 +254,42 @@ impl Words {
                 )
             } else if rest[0].is_ascii_alphabetic() {
                 let length = word_length(rest);
-                (english(&lower[at..at + length]), length)
+                match rest {
+                    // “At term”, run together.
+                    [b'A', b'T', b'0'..=b'9', ..] => (Word::Term, length),
+                    _ => (english(&lower[at..at + length]), length),
+                }
             } else if let Some(sign) = sign(rest) {
                 sign
             } else {
                 is_glued &= matches!(rest[0], b'_' | b'.');
-                at += 1;
+                let parts = matches!(rest, [b',' | b';' | b'!', ..] | [b'.', b' ', ..])
+                    || rest.starts_with("，".as_bytes());
+                words.parted |= u64::from(parts) << words.all.len();
+                at += if rest.starts_with(b"'s ") { 2 } else { 1 };
                 continue;
             };
             let is_name = rest[0].is_ascii_alphanumeric();
             words.glued |= u64::from(is_glued && is_name) << words.all.len();
-            words.push(word, length);
+            words.push(word, rest[0], length);
             (at, is_glued) = (at + length, is_name);
         }
         words
     }
 
-    fn push(&mut self, word: Word, length: usize) {
+    fn push(&mut self, word: Word, first: u8, length: usize) {
+        if self.all.len() < 12
+            && !matches!(
+                word,
+                Word::Truth | Word::Number(_) | Word::Leader | Word::Candidate | Word::Follower
+            )
+        {
+            self.statement =
+                (self.statement ^ (length as u64) << 8 ^ u64::from(first)).wrapping_mul(65_599);
+        }
         let mark = match (self.all.last(), word) {
             (
-                None | Some(Word::Server | Word::Initial | Word::To | Word::Right),
+                None | Some(Word::Server | Word::Initial(_) | Word::To | Word::Right),
                 Word::Number(_),
             ) => 0,
             (_, Word::Number(number)) => number.min(1),
@@ -267,6 +313,10 @@ impl Words {
         self.glued >> place & 1 == 1
     }
 
+    pub(super) fn is_parted(&self, place: usize) -> bool {
+        self.parted >> place & 1 == 1
+    }
+
     pub(super) fn has(&self, word: Word) -> bool {
         self.all.contains(&word)
     }
@@ -278,7 +328,7 @@ impl Words {
         };
         let names = match self.at(place) {
             Word::Server | Word::Leader | Word::Candidate | Word::Follower => true,
-            Word::Initial => self.is_glued(place + 1),
+            Word::Initial(_) => self.is_glued(place + 1),
             _ => false,
         };
         // `rf.me=2` and `G100S2` name it, `leaderId=2` names another.

@@ -1,0 +1,222 @@
+//! From calls to messages, lost ones too. Silence shows a loss only where an arrival would have left a line.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::calls::{AT_ONCE_US, Call, Calls, DELIVERY_US, PATIENCE_US};
+use super::talk::Kind;
+use crate::judge::import::draft::{Draft, OPEN};
+use crate::judge::import::post::Troubles;
+use crate::judge::import::text::short;
+use crate::judge::run::{Clock, FaultKind, Lost, Message, Role};
+
+impl Calls<'_> {
+    /// An arrival is given to the latest request, as earlier ones may be lost. Those that all arrived kept their order.
+    fn uncross(&mut self) {
+        for link in self.links.values() {
+            for kind in [
+                None,
+                Some(Kind::Vote),
+                Some(Kind::Append),
+                Some(Kind::Snapshot),
+            ] {
+                let places: Vec<usize> = link
+                    .iter()
+                    .copied()
+                    .filter(|&it| self.all[it].kind == kind && self.all[it].arrived_us.is_some())
+                    .collect();
+                let mut ends: Vec<_> = places
+                    .iter()
+                    .map(|&it| (self.all[it].arrived_us, self.all[it].reply))
+                    .collect();
+                ends.sort_by_key(|it| it.0);
+                for (place, end) in places.into_iter().zip(ends) {
+                    (self.all[place].arrived_us, self.all[place].reply) = end;
+                }
+            }
+        }
+    }
+
+    pub(super) fn finish(mut self, draft: &mut Draft, end_us: u64) {
+        self.uncross();
+        self.end_disproved_cuts(draft);
+        let lost = self.lost(draft, end_us);
+        let troubles = Troubles::of(&draft.run.faults);
+        for (call, is_lost) in self.all.iter().zip(lost) {
+            let (from, to, sent_us) = (call.from, call.to, call.sent_us);
+
+            let lost = troubles
+                .loss(from, to, sent_us)
+                .or(is_lost.then_some(Lost::Unknown));
+            let lost = lost.filter(|_| call.arrived_us.is_none());
+            let kind = match call.kind {
+                Some(Kind::Vote) => "RequestVote",
+                Some(Kind::Append) => "AppendEntries",
+                Some(Kind::Snapshot) => "InstallSnapshot",
+                None => "Call",
+            };
+            let messages = &mut draft.run.messages;
+            let request = Message::new(from, to, sent_us, kind, &short(call.text));
+            messages.push(Message { lost, ..request }.arriving(call.arrived_us));
+            if let Some((sent_us, arrived_us, text)) = call.reply {
+                let reply = Message::new(to, from, sent_us, &format!("{kind}Reply"), &short(text));
+                messages.push(reply.arriving(arrived_us));
+            }
+        }
+        if self
+            .all
+            .iter()
+            .any(|it| it.shape.is_some() || it.has_failed)
+        {
+            draft.note("A request counts as lost if its receiver is silent about it though it tells of others like it, if a fault was in its way, or if its sender says that the call failed. An answer never counts as lost.");
+        } else if !self.all.is_empty() {
+            draft.note("No line tells of sending a request, so nothing tells which were lost. A line such as “S0 -> S1 AppendEntries” would.");
+        }
+    }
+
+    /// For each call: whether the log shows that it never arrived.
+    fn lost(&self, draft: &Draft, end_us: u64) -> Vec<bool> {
+        /// So many losses in a row are a link that is down, and no chance.
+        const STREAK_MIN: usize = 3;
+        let speakers: BTreeSet<usize> = draft.run.lines.iter().filter_map(|it| it.lane).collect();
+        let mut lost = self.missed(draft);
+        let mut roles = BTreeMap::new();
+        let changes: BTreeSet<(usize, u64)> = draft
+            .run
+            .states
+            .iter()
+            .filter(|it| {
+                roles
+                    .insert(it.node, it.role)
+                    .is_some_and(|old| old != it.role && old != Role::Follower)
+            })
+            .map(|it| (it.node, it.at_us))
+            .collect();
+        let hears_votes = self
+            .all
+            .iter()
+            .any(|it| it.is_announced && it.kind == Some(Kind::Vote));
+
+        let mut pairs: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+        for (place, call) in self.all.iter().enumerate() {
+            let (from, to) = (call.from, call.to);
+            // Where lines have no times, the next round shows that time has passed.
+            let link = &self.links[&(to, from)];
+            let next_us = link
+                .get(link.partition_point(|&it| it <= place))
+                .map(|&it| self.all[it].sent_us);
+            let is_overdue = call.sent_us + DELIVERY_US < end_us
+                || draft.run.clock == Clock::Order && next_us.is_some();
+            // Many handlers refuse an old term without a word, and a caller whose role is over ignores answers.
+            let may_be_refused = !(hears_votes && call.kind == Some(Kind::Vote))
+                && changes
+                    .range((from, call.sent_us + 1)..=(from, call.sent_us + DELIVERY_US))
+                    .next()
+                    .is_some_and(|it| {
+                        draft.run.clock != Clock::Order || next_us.is_none_or(|us| us > it.1)
+                    });
+            lost[place] = call.has_failed
+                || !may_be_refused && lost[place] && is_overdue && speakers.contains(&to);
+            pairs
+                .entry((from.min(to), from.max(to)))
+                .or_default()
+                .push(place);
+        }
+        for silence in pairs
+            .values()
+            .flat_map(|it| it.split(|&it| self.all[it].arrived_us.is_some()))
+        {
+            let times: Vec<u64> = silence
+                .iter()
+                .filter(|&&it| lost[it])
+                .map(|&it| self.all[it].sent_us)
+                .collect();
+            if times.len() >= STREAK_MIN && times.len() * 2 > silence.len() {
+                let down = times[0].saturating_sub(AT_ONCE_US)..=times[times.len() - 1];
+                for &place in silence {
+                    lost[place] |= down.contains(&self.all[place].sent_us);
+                }
+            }
+        }
+        lost
+    }
+
+    /// A log may tell of a disconnection and not of its end. It is over when a later request gets through.
+    fn end_disproved_cuts(&self, draft: &mut Draft) {
+        let faults = draft.run.faults.iter_mut();
+        for cut in faults.filter(|it| (it.kind, it.until_us) == (FaultKind::Cut, OPEN)) {
+            let crosses = |it: &&Call| {
+                it.shape.is_some()
+                    && it.is_announced
+                    && it.sent_us > cut.from_us + AT_ONCE_US
+                    && cut.nodes.contains(&it.from) != cut.nodes.contains(&it.to)
+            };
+            let arrivals = self
+                .all
+                .iter()
+                .filter(crosses)
+                .filter_map(|it| it.arrived_us);
+            cut.until_us = arrivals.min().unwrap_or(OPEN);
+        }
+    }
+
+    /// Whether some follower has told of each request for a whole second. Heartbeats were among them.
+    fn are_heartbeats_logged(&self) -> bool {
+        const REQUESTS_MIN: usize = 6;
+        let mut streaks = self.links.values().flat_map(|it| {
+            it.split(|&it| self.all[it].arrived_us.is_none() || self.all[it].shape.is_none())
+        });
+        streaks.any(|it| {
+            it.len() >= REQUESTS_MIN
+                && self.all[it[0]].sent_us + 2 * PATIENCE_US <= self.all[it[it.len() - 1]].sent_us
+        })
+    }
+
+    /// For each call: if it had arrived, would the log show it?
+    fn missed(&self, draft: &Draft) -> Vec<bool> {
+        // By the sender's wording: how many were sent, and how many are seen to arrive. A vote that is refused
+        // often leaves no line, so votes that are given prove nothing.
+        let mut counts: BTreeMap<Option<u64>, (usize, usize)> = BTreeMap::new();
+        let mut heard: BTreeMap<(usize, Option<Kind>), Vec<u64>> = BTreeMap::new();
+        for call in &self.all {
+            let count = counts.entry(call.shape).or_default();
+            count.0 += 1;
+            if call.arrived_us.is_some() {
+                count.1 += usize::from(
+                    call.is_announced || call.is_answered || call.kind != Some(Kind::Vote),
+                );
+                heard
+                    .entry((call.from, call.kind))
+                    .or_default()
+                    .push(call.sent_us);
+            }
+        }
+        let elections = draft
+            .run
+            .states
+            .iter()
+            .filter(|it| it.role != Role::Follower);
+        let mut elections: Vec<u64> = elections.map(|it| it.at_us).collect();
+        elections.sort_unstable();
+        let are_heartbeats_logged = self.hears_heartbeats || self.are_heartbeats_logged();
+        let is_missed = |call: &Call| {
+            let (sent, seen) = counts[&call.shape];
+            let heard = heard.get(&(call.from, call.kind)).map_or(&[][..], |it| it);
+            let next = heard.partition_point(|&us| us < call.sent_us);
+            let since_us = next.checked_sub(1).map_or(call.sent_us, |it| heard[it]);
+            let until_us = heard.get(next).copied().unwrap_or(u64::MAX);
+            // Followers may keep quiet about heartbeats. Had none come, they would have begun an election.
+            let others_heard = next > 0 && call.sent_us - since_us <= AT_ONCE_US
+                || until_us - call.sent_us <= AT_ONCE_US;
+            let election =
+                elections.get(elections.partition_point(|&us| us <= since_us + AT_ONCE_US));
+            let was_missed =
+                election.is_some_and(|&us| us < until_us && us < since_us + 3 * PATIENCE_US);
+            seen * 10 >= sent
+                && (call.kind == Some(Kind::Vote)
+                    || are_heartbeats_logged
+                    || others_heard
+                    || was_missed)
+        };
+        self.all.iter().map(is_missed).collect()
+    }
+}

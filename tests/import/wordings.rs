@@ -1,0 +1,166 @@
+//! What only several log lines together can tell.
+
+use std::fmt::Write as _;
+
+use raftarium::judge::Run;
+use raftarium::judge::import::Form;
+use raftarium::judge::run::Role;
+
+use super::{leaders, lost, read};
+
+/// S0 leads. S2 hears nothing from 0.6 s on. S0 stops without a word after 1.0 s, and S1 takes over.
+fn story(sending: &str, arrival: &str, timer: &str) -> String {
+    let mut log =
+        "000010 TERM S2 becomes follower\n000900 LEAD S0 becomes leader at T1\n".to_owned();
+    for beat in 1..=10 {
+        let mut say = |at: u32, node: u32, text: &str| {
+            for text in text.lines() {
+                writeln!(
+                    log,
+                    "{beat:03}{at:03} INFO {}",
+                    text.replace('#', &node.to_string())
+                )
+                .expect("it is a string");
+            }
+        };
+        say(0, 1, sending);
+        say(0, 2, sending);
+        say(5, 1, arrival);
+        say(5, 2, if beat < 6 { arrival } else { "" });
+        say(100 + beat * 370 % 800, 2, timer);
+    }
+    log + "014000 LEAD S1 becomes leader at T2\n"
+}
+
+/// The millisecond in which the first reign of S0 ends.
+fn end_ms(run: &Run) -> Option<u64> {
+    let mut states = run
+        .states
+        .iter()
+        .filter(|it| it.node == 0)
+        .skip_while(|it| it.role != Role::Leader);
+    states
+        .find(|it| it.role != Role::Leader)
+        .map(|it| it.at_us / 1000)
+}
+
+#[test]
+fn one_story_reads_the_same_in_many_wordings() {
+    for (sending, arrival, timer) in [
+        ("S0 AppendEntries -> S#", "S# <- S0 AppendEntries", ""),
+        (
+            "sendAppend: S0 -> S#",
+            "[AppendEntries] S# begins\n[AppendEntries] S# ends",
+            "",
+        ),
+        ("L0 -(2,3)-> S#", "S# <-(2,3)- L0", ""),
+        ("S0 sends a heartbeat to S#", "S# resets its timer", ""),
+        (
+            "S0 sends a heartbeat to S#",
+            "S# got a heartbeat from S0",
+            "S# wakes, has got a heartbeat lately",
+        ),
+    ] {
+        let run = read(Form::Lines, &story(sending, arrival, timer));
+        let losses: Vec<_> = run
+            .messages
+            .iter()
+            .filter(|it| it.lost.is_some())
+            .map(|it| (it.to, it.sent_us / 1000))
+            .collect();
+        // The last one may have been refused in silence, which would be why S0 stopped.
+        assert_eq!(
+            losses,
+            [(2, 600), (2, 700), (2, 800), (2, 900)],
+            "{arrival}"
+        );
+        assert_eq!(
+            (run.messages.len(), end_ms(&run)),
+            (20, Some(1003)),
+            "{arrival}"
+        );
+    }
+}
+
+#[test]
+fn a_server_that_is_only_sent_to_has_a_lane_and_the_sender_leads() {
+    let run = read(
+        Form::Lines,
+        "S0 AppendEntries -> S1 T4\nS0 AppendEntries -> S2 T4\nS2 got AppendEntries from S0\nS0 sends RequestVote to 7 peers",
+    );
+    assert_eq!((run.nodes.len(), run.messages.len()), (3, 2));
+    assert_eq!((leaders(&run), lost(&run)), (vec![("S0", 4, 1)], vec![]));
+}
+
+#[test]
+fn a_reign_ends_in_many_words() {
+    let end = |lines: &str| {
+        end_ms(&read(
+            Form::Lines,
+            &format!(
+                "000001 TERM S2 becomes follower\n001000 LEAD S0 becomes leader T1\n009000 LEAD S1 becomes leader T2\n010000 INFO {lines}"
+            ),
+        ))
+    };
+    for said in [
+        "S0 is no longer the leader",
+        "L0 -> F0",
+        "S0 Leader(1) => Follower(2)",
+        "S0 term updated (1, 2)",
+        "S0 was killed",
+        "S1 rejects a heartbeat from S0",
+    ] {
+        assert_eq!(end(said), Some(1000), "{said}");
+    }
+    for said in [
+        "S0 is ahead, S2 should become follower",
+        // A Raft that ignores the answer has a fault, and the report must show it.
+        "S1 rejects a heartbeat from S0\n011000 INFO S0 sends a heartbeat to S2",
+    ] {
+        assert_eq!(end(said), None, "{said}");
+    }
+}
+
+#[test]
+fn an_election_may_be_logged_before_the_term_is_raised() {
+    let log = "001000 VOTE S0 T0 starts an election\n001010 LEAD S0 wins\n009000 VOTE S1 T1 starts an election\n009010 LEAD S1 wins";
+    assert_eq!(
+        leaders(&read(Form::Lines, log)),
+        [("S0", 1, 101), ("S1", 2, 901)]
+    );
+}
+
+#[test]
+fn lines_that_were_broken_to_fit_columns_are_joined() {
+    let cells = [
+        ("S0 votes for", ""),
+        ("S1", ""),
+        ("", "S1 has won T3, so"),
+        ("", "it is in charge"),
+        ("S0 in T4 becomes", ""),
+        ("leader", ""),
+    ];
+    let log = cells
+        .map(|(left, right)| format!("{left:20}{right:20}"))
+        .join("\n");
+    assert_eq!(
+        leaders(&read(Form::Lines, &log)),
+        [("S1", 3, 2), ("S0", 4, 3)]
+    );
+}
+
+#[test]
+fn a_stack_trace_names_no_servers() {
+    let log = "Test (3A): some ...\npanic: oh\n6.5840/raft1.(*Raft).tick(0x1)\n\tC:/raft1/raft.go:9 +0x1\ncreated by 6.5840/raft1.Make\nRead at 0x0c1 by goroutine 7:";
+    assert_eq!(read(Form::Lines, log).nodes, [""; 0]);
+}
+
+#[test]
+fn an_event_belongs_to_its_host_whoever_it_names_and_heartbeats_alone_make_no_leader() {
+    let log = "n1 'sends to n2: Ping, a heartbeat' {\"n1\":1}\nn2 'hears n1' {\"n1\":1,\"n2\":1}";
+    let run = read(Form::ShiViz, log);
+    assert_eq!(
+        (&*run.messages[0].kind, run.messages[0].to, leaders(&run)),
+        ("Ping", 1, vec![])
+    );
+}
