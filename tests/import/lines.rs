@@ -100,6 +100,7 @@ fn only_a_server_that_says_so_of_itself_leads() {
         "changes commit to leaderCommit",
         "switches to leader S0",
         "wins a vote",
+        "catches up to the leader",
         "Leader -> Follower",
         "starts leader election",
         "didn't win",

@@ -164,3 +164,46 @@ fn an_event_belongs_to_its_host_whoever_it_names_and_heartbeats_alone_make_no_le
         ("Ping", 1, vec![])
     );
 }
+
+#[test]
+fn a_missing_answer_is_no_answer() {
+    let after = |said: &str| {
+        read(
+            Form::Lines,
+            &format!("001000 VOTE S0 sends RequestVote to S1\n001100 VOTE S0 {said}"),
+        )
+    };
+    for said in [
+        "got no reply from S1",
+        "-> S1 vote ran out of time",
+        "asked for a vote from S1: no reply",
+    ] {
+        assert_eq!(lost(&after(said)).len(), 1, "{said}");
+    }
+    assert_eq!(
+        after("failed to get a vote from S1").messages[0].arrived_us,
+        None
+    );
+}
+
+#[test]
+fn a_quiet_leader_that_sends_again_has_led_all_along() {
+    let log = "001000 LEAD S0 wins T1\n001010 LOG1 S0 sends entries to S1\n009000 LEAD S1 wins T2\n020000 LOG1 S0 sends entries to S1";
+    assert_eq!(end_ms(&read(Form::Lines, log)), None);
+}
+
+#[test]
+fn what_followers_keep_saying_is_no_victory() {
+    let log = "001000 VOTE S0 starts an election T1\n001010 LEAD S0 wins\n002000 LOG2 S1 turns to the leader\n002000 LOG2 S2 turns to the leader";
+    assert_eq!(leaders(&read(Form::Lines, log)), [("S0", 1, 101)]);
+}
+
+#[test]
+fn a_leader_that_never_announces_itself_has_the_term_that_its_followers_name() {
+    let log = "001000 LOG1 S0 sends a heartbeat to S1\n001005 LOG2 S1 got a heartbeat from S0 T1
+009000 LOG1 S1 sends a heartbeat to S0\n009005 LOG2 S0 got a heartbeat from S1 T2";
+    assert_eq!(
+        leaders(&read(Form::Lines, log)),
+        [("S0", 1, 100), ("S1", 2, 900)]
+    );
+}

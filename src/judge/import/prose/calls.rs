@@ -111,7 +111,11 @@ impl<'a> Calls<'a> {
                 }
             }
             (Way::Out, Some(Part::Request)) => {
-                let kind = talk.kind.or((role == Role::Leader).then_some(Kind::Append));
+                let kind = talk.kind.or(match role {
+                    Role::Leader => Some(Kind::Append),
+                    Role::Candidate => Some(Kind::Vote),
+                    _ => None,
+                });
                 self.send(peer, said, Talk { kind, ..talk });
             }
             (Way::Out, None) if calls || others.is_none() && peers_role == Role::Follower => {

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Said;
 use super::calls::{AT_ONCE_US, DELIVERY_US};
 use super::talk::{Kind, Part, Talk, Way};
+use super::{Said, Source};
 use crate::judge::run::{Clock, Role};
 
 /// Nobody runs for term 0. A statement that says so stands before `currentTerm++`, each time.
@@ -20,6 +20,31 @@ pub(super) fn raise_old_terms(said: &mut [Said]) {
         .filter(|it| runs(it) && early.contains(&it.meaning.statement))
     {
         it.meaning.term = it.meaning.term.map(|term| term + 1);
+    }
+}
+
+/// Only candidates win. Beside a statement that they write, one that others keep writing was misread.
+pub(super) fn drop_false_wins(said: &mut [Said]) {
+    const ELECTION_US: u64 = 500_000;
+    let wins = |it: &Said| it.source == Source::Server && it.meaning.becomes == Some(Role::Leader);
+    let mut ran_us = BTreeMap::new();
+    // By statement: the lines of others, and those of candidates.
+    let mut counts: BTreeMap<u64, [usize; 2]> = BTreeMap::new();
+    for it in &*said {
+        if it.meaning.becomes == Some(Role::Candidate) {
+            ran_us.insert(it.node, it.at_us);
+        } else if wins(it) {
+            let has_run = ran_us
+                .get(&it.node)
+                .is_some_and(|us| us + ELECTION_US >= it.at_us);
+            counts.entry(it.meaning.statement).or_default()[usize::from(has_run)] += 1;
+        }
+    }
+    if counts.values().any(|it| it[1] > it[0]) {
+        for it in said.iter_mut().filter(|it| wins(it)) {
+            let [others, candidates] = counts[&it.meaning.statement];
+            it.meaning.becomes.take_if(|_| others > 2 * candidates + 1);
+        }
     }
 }
 
@@ -90,6 +115,7 @@ pub(super) fn drop_untimely_arrivals(
 pub(super) struct Pulse {
     /// Heartbeats are closer together than this. Where lines have no times, each counts a millisecond.
     pub(super) gap_us: u64,
+    end_us: u64,
     /// By server and time, with the term if it is named.
     beats: BTreeMap<(usize, u64), Option<u64>>,
     changes: BTreeSet<(usize, u64)>,
@@ -110,6 +136,7 @@ impl Pulse {
             } else {
                 250_000
             },
+            end_us: said.last().map_or(0, |it| it.at_us),
             beats: said
                 .iter()
                 .filter(|it| it.meaning.beats || it.meaning.talk.is_some_and(is_request))
@@ -143,6 +170,18 @@ impl Pulse {
             named.is_none_or(|it| it == term)
                 && self.changes.range((node, at_us)..=beat).next().is_none()
         })
+    }
+
+    /// Whether it sends as a leader again before it names another role. `None` if the log can't tell.
+    pub(super) fn beats_again(&self, node: usize, at_us: u64) -> Option<bool> {
+        self.beats.range((node, 0)..(node, at_us)).next()?;
+        match self.beats.range((node, at_us)..(node + 1, 0)).next() {
+            Some((&beat, _)) if self.changes.range((node, at_us)..=beat).next().is_some() => {
+                Some(false)
+            }
+            Some(_) => (!self.wins.is_empty()).then_some(true),
+            None => (at_us + self.gap_us < self.end_us).then_some(false),
+        }
     }
 
     /// Whether it has named a new role before.

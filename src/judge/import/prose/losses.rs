@@ -109,10 +109,11 @@ impl Calls<'_> {
             // Many handlers refuse an old term without a word, and a caller whose role is over ignores answers.
             let may_be_refused = !(hears_votes && call.kind == Some(Kind::Vote))
                 && changes
-                    .range((from, call.sent_us + 1)..=(from, call.sent_us + DELIVERY_US))
+                    .range((from, call.sent_us + 1)..=(from, call.sent_us + 3 * DELIVERY_US))
                     .next()
                     .is_some_and(|it| {
-                        draft.run.clock != Clock::Order || next_us.is_none_or(|us| us > it.1)
+                        draft.run.clock != Clock::Order && it.1 <= call.sent_us + DELIVERY_US
+                            || next_us.is_none_or(|us| us > it.1)
                     });
             lost[place] = call.has_failed
                 || !may_be_refused && lost[place] && is_overdue && speakers.contains(&to);

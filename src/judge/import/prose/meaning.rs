@@ -215,6 +215,9 @@ impl Line<'_> {
                     {
                         *role
                     }
+                    [W::Start, W::To, W::Request, W::Vote, ..] | [W::Election, W::Start, ..] => {
+                        Role::Candidate
+                    }
                     [W::Start | W::Restart, rest @ ..] => {
                         let place = rest.iter().take(4).position(|it| *it == W::Election)?;
                         // `startElection` is the name of a function, and stands before all that it prints.
@@ -222,7 +225,7 @@ impl Line<'_> {
                         (!matches!(rest.get(place + 1), Some(W::Timer | W::Timeout)) && !is_name)
                             .then_some(Role::Candidate)?
                     }
-                    [W::Election, W::Start, ..] => Role::Candidate,
+
                     [W::Vote, rest @ ..]
                         if rest
                             .windows(2)

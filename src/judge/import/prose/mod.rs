@@ -12,7 +12,7 @@ mod roles;
 mod talk;
 mod words;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::draft::Draft;
 use super::text::Text;
@@ -138,14 +138,15 @@ pub(super) fn roles_and_messages(draft: &mut Draft, mut said: Vec<Said>, is_late
     said.sort_by_key(|it| it.at_us);
     habits::raise_old_terms(&mut said);
     habits::find_requests(&mut said);
+    habits::drop_false_wins(&mut said);
     // A server that is down or cut off may have no line of its own.
-    for talk in said.iter().filter_map(|it| it.meaning.talk) {
-        if let Some(peer) = talk
-            .peer
-            .filter(|_| talk.is_named && talk.kind.is_some() && talk.way != talk::Way::Unsaid)
-        {
-            lane(draft, peer);
-        }
+    let talks = said.iter().filter_map(|it| it.meaning.talk);
+    let peers: BTreeSet<u64> = talks
+        .filter(|it| it.is_named && it.kind.is_some() && it.way != talk::Way::Unsaid)
+        .filter_map(|it| it.peer)
+        .collect();
+    for peer in peers {
+        lane(draft, peer);
     }
     let (mut roles, mut calls) = (Roles::new(draft, &said, is_later_test), Calls::default());
     habits::drop_untimely_arrivals(&mut said, &roles.lanes, draft.run.clock);

@@ -214,7 +214,13 @@ impl Roles {
     /// A server has heard from a leader. If that was elected after it took its own role, it follows (§5.2).
     pub(super) fn follow(&mut self, draft: &mut Draft, said: &Said, leader: usize) {
         let (node, at_us) = (said.node, said.at_us);
-        if !self.announced.contains(&Role::Leader)
+        // Its last requests may arrive when it has already stepped down.
+        let now = draft.state(leader);
+        let is_deposed = now.role == Role::Follower
+            && self.leaders.contains_key(&leader)
+            && at_us < now.at_us + self.pulse.gap_us / 6;
+        if !is_deposed
+            && !self.announced.contains(&Role::Leader)
             && (draft.state(leader).role == Role::Candidate
                 || !self.announced.contains(&Role::Candidate))
         {
@@ -233,7 +239,8 @@ impl Roles {
         if let Some(term) = said.meaning.term.filter(|&it| it > self.term_led)
             && (other.role, other.term) == (Role::Leader, 0)
             && at_us < other.at_us + SOON_US
-            && self.pulse.wins_soon(leader, other.at_us)
+            && (self.pulse.has_changed(leader, other.at_us + 1)
+                || !self.announced.contains(&Role::Leader))
         {
             self.name_term(draft, leader, term);
         }
@@ -282,11 +289,15 @@ impl Roles {
                     None => said.source == Source::Tester,
                 };
                 // One that is cut off goes on calling.
+                let has_just_called = self
+                    .called_us
+                    .get(&old)
+                    .is_some_and(|us| us + SOON_US >= at_us);
                 if !is_rival
-                    && self
-                        .called_us
-                        .get(&old)
-                        .is_none_or(|us| us + SOON_US < at_us)
+                    && !self
+                        .pulse
+                        .beats_again(old, at_us)
+                        .unwrap_or(has_just_called)
                 {
                     draft.steps_down(old, at_us);
                     draft.note("Nobody tells of stepping down, so a leader that has fallen silent is shown until the next is known.");
@@ -301,7 +312,8 @@ impl Roles {
         };
         let is_stale = now.role == Role::Follower
             && match said.source {
-                Source::Server => said.meaning.becomes.is_some() && !is_recent(node),
+                Source::Server if said.meaning.becomes.is_none() => now.term <= self.term_led,
+                Source::Server => !is_recent(node),
                 source => source == Source::Tester,
             };
         let own = (!self.termless.contains(&node) && !is_stale).then_some(now.term);
@@ -334,6 +346,7 @@ impl Roles {
     fn name_term(&mut self, draft: &mut Draft, node: usize, term: u64) {
         if let Some((place, is_named)) = self.leaders.get_mut(&node) {
             *is_named = true;
+            self.term_led = self.term_led.max(term);
             draft.run.states[*place].term = term;
             draft.change(node, 0, |it| it.term = term);
         }

@@ -132,7 +132,11 @@ impl Line<'_> {
             (None, Some((at, _))) if kind.is_some() && !words.has(W::Client) => {
                 (Way::In, named(), at)
             }
-            (None, None) if kind.is_some() && !words.has(W::Timeout) || words.has(W::Reset) => {
+            (None, None)
+                if kind.is_some() && !words.has(W::Timeout)
+                    || words.has(W::Reset)
+                    || words.has(W::Timer) && !words.has(W::Timeout) =>
+            {
                 (Way::Unsaid, named(), self.from)
             }
             _ => (Way::Unsaid, Some(named()?), self.from),
@@ -147,10 +151,19 @@ impl Line<'_> {
                 && self.vote().is_none()
             || has(W::Fail) && (has(W::Send) || has(W::Rpc))
             || is_denied && has(W::Not);
+        let is_unanswered = self.tails().any(|(at, tail)| {
+            !words.is_parted(at + 1)
+                && match tail {
+                    [W::Not, W::Reply] | [W::Not, W::Reply, W::From, ..] => true,
+                    [W::Timer, W::Out] | [W::Out, _, W::Timer] | [W::Crash] => way == Way::Out,
+                    _ => false,
+                }
+        });
         let way = match way {
+            _ if is_unanswered => Way::Failed,
             Way::Out if is_failure && !has(W::Reply) && !has(W::Leader) => Way::Failed,
             Way::Out if is_failure || has(W::Fail) => return None,
-            Way::In | Way::Unsaid if is_failure => return None,
+            Way::In | Way::Unsaid if is_failure || is_denied && has(W::Fail) => return None,
             way => way,
         };
         let part = if has(W::Reply) {
@@ -158,7 +171,12 @@ impl Line<'_> {
         } else if way == Way::In && verb.is_none() && words.at(self.from) == W::Reject {
             // Only a handler “refuses a vote from S1”.
             Some(Part::Request)
-        } else if has(W::Grant) || has(W::Reject) || has(W::Success) || self.vote().is_some() {
+        } else if has(W::Grant)
+            || has(W::Reject)
+            || has(W::Success)
+            || way == Way::In && words.has(W::Reply)
+            || self.vote().is_some()
+        {
             Some(Part::Outcome)
         } else {
             (has(W::Request)
@@ -194,6 +212,10 @@ impl Line<'_> {
             {
                 Way::Out
             }
+            // “replying to the heartbeat from S2”
+            (W::From, None) if before.first() == Some(&W::Reply) && before.contains(&W::To) => {
+                Way::Out
+            }
             (W::From, None) if kind.is_some() => Way::In,
             (W::Right, _) | (W::To | W::For, Some((_, W::Send))) => Way::Out,
             (W::To, None)
@@ -224,7 +246,9 @@ impl Line<'_> {
                 _,
             ) => true,
             (Some(W::Entries | W::Snapshot), W::Number(_)) => {
-                verb.is_some() || self.words.is_glued(at - 1)
+                verb.is_some()
+                    || (self.words.before(at, 2)[0] == W::Append || before.len() < 6)
+                        && self.words.is_glued(at - 1)
             }
             (Some(W::Number(_) | W::Term), W::Number(_)) => false,
             (_, W::Number(_)) => verb.is_some_and(|it| it.0 + 4 >= at) && kind.is_some(),

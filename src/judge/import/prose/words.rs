@@ -39,6 +39,7 @@ pub(super) enum Word {
     Step,
     Down,
     Demote,
+    Out,
     /// “true” or “false”.
     Truth,
     Start,
@@ -97,7 +98,9 @@ fn english(word: &str) -> Word {
         "nd" | "rd" | "st" | "th" => Word::Ordinal,
         "enter" | "entered" | "entering" | "enters" => Word::Become,
         "timed" | "timeout" => Word::Timeout,
-        "getting" | "recevied" | "recieves" | "recvd" | "rcvd" => Word::Receive,
+        "getting" | "recive" | "recived" | "recevied" | "recieves" | "recvd" | "rcvd" => {
+            Word::Receive
+        }
         "yes" | "accept" | "accepted" | "accepting" | "accepts" => Word::Grant,
         "clerk" | "client" | "clnt" | "cmd" | "command" => Word::Client,
         "itself" | "myself" | "own" | "self" => Word::Myself,
@@ -116,7 +119,8 @@ fn english(word: &str) -> Word {
         | "converting" | "converts" => Word::Turn,
         "degrade" | "degraded" | "demote" | "demoted" | "demotes" | "stepdown" => Word::Demote,
         "false" | "true" => Word::Truth,
-        "up" | "promote" | "promoted" | "revert" | "reverting" | "reverts" => Word::Turn,
+        "out" => Word::Out,
+        "promote" | "promoted" | "revert" | "reverting" | "reverts" => Word::Turn,
         "switch" | "switched" | "switches" | "switching" | "transfer" | "transit"
         | "transition" | "transitioned" => Word::Turn,
         "transitioning" | "transitions" | "turn" | "turned" | "turning" | "turns" => Word::Turn,
