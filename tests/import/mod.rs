@@ -10,6 +10,7 @@ mod rows;
 mod stores;
 mod together;
 mod traces;
+mod whole_logs;
 mod wordings;
 
 use std::path::{Path, PathBuf};

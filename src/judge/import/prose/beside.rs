@@ -66,7 +66,7 @@ impl<'a> Output<'a> {
         }
         let mut stamps = log.heads.iter().filter_map(|it| it.1.and(it.0));
         let is_coarse = stamps.all(|it| matches!(it, Stamp::Wall(us) if us % SECOND_US == 0));
-        let (took_us, is_later_test) = (log.test.took_us, log.tests > 1);
+        let (took_us, is_later_test) = (log.test.took_us, log.test.is_later);
         let mut said = Vec::new();
         let span = log.tell(draft, &mut said);
         Some(Self {

@@ -15,6 +15,8 @@ pub(super) const AT_ONCE_US: u64 = 3000;
 pub(super) const DELIVERY_US: u64 = 40_000;
 /// …but its receiver may wait for a lock before it says so.
 pub(super) const PATIENCE_US: u64 = 500_000;
+/// The course's network takes up to 7 s to give up a call.
+pub(super) const GIVING_UP_US: u64 = 7_500_000;
 /// So many of the latest calls on a link are looked at.
 const RECENT: usize = 16;
 
@@ -24,6 +26,8 @@ pub(super) struct Call<'a> {
     pub(super) to: usize,
     pub(super) kind: Option<Kind>,
     pub(super) sent_us: u64,
+    /// The term that its sender gave itself then.
+    pub(super) term: Option<u64>,
     pub(super) arrived_us: Option<u64>,
     pub(super) text: &'a str,
     /// That of the line that sent it, if there is one.
@@ -53,6 +57,8 @@ pub(super) struct Calls<'a> {
     sides: BTreeMap<u64, [usize; 2]>,
     /// The statements that have been the first to tell of a request or an answer. The others go on about it.
     openers: BTreeSet<u64>,
+    /// By server: each time that it gave itself its highest term so far, with that term.
+    pub(super) terms: BTreeMap<usize, Vec<(u64, u64)>>,
 }
 
 impl<'a> Calls<'a> {
@@ -62,6 +68,7 @@ impl<'a> Calls<'a> {
         roles: &mut Roles,
         said: &Said<'a>,
     ) -> Option<()> {
+        self.note_term(draft, said);
         let (node, talk) = (said.node, said.meaning.talk?);
         let peer = match talk.peer {
             Some(peer) => *roles.lanes.get(&peer)?,
@@ -77,7 +84,15 @@ impl<'a> Calls<'a> {
             (Way::Unsaid, _)
                 if calls && talk.peer.is_some() || talk.kind.is_none() && own > others => {}
             (Way::Unsaid, _) => {
-                others?;
+                // One that has just run or won resets timers and appends entries without being called.
+                let (now, call) = (draft.state(node), &self.all[others?]);
+                if talk.peer.is_none()
+                    && call.kind != Some(Kind::Vote)
+                    && now.role != Role::Follower
+                    && call.sent_us + AT_ONCE_US < now.at_us
+                {
+                    return None;
+                }
                 self.arrive(peer, node, said);
             }
             (Way::In, Some(Part::Reply)) => self.answered(peer, said),
@@ -145,6 +160,18 @@ impl<'a> Calls<'a> {
             roles.meet(draft, node, peer, said.at_us);
         }
         Some(())
+    }
+
+    fn note_term(&mut self, draft: &Draft, said: &Said) {
+        if let Some(term) = said.meaning.head_term
+            && term >= draft.state(said.node).term
+            && !said.meaning.has_failed()
+        {
+            self.terms
+                .entry(said.node)
+                .or_default()
+                .push((said.at_us, term));
+        }
     }
 
     /// Whether a line is about its writer's own call. Leaders and candidates call, and followers answer. Around an
@@ -249,6 +276,7 @@ impl<'a> Calls<'a> {
             arrived_us: None,
             text: said.text,
             shape: None,
+            term: None,
             first_heard: None,
             is_announced: false,
             has_failed: false,
@@ -274,6 +302,7 @@ impl<'a> Calls<'a> {
             let place = self.add(said.node, to, said);
             self.all[place].shape = Some(talk.shape);
             self.all[place].kind = talk.kind;
+            self.all[place].term = said.meaning.head_term;
         }
     }
 
@@ -348,8 +377,6 @@ impl<'a> Calls<'a> {
     }
 
     fn fail(&mut self, to: usize, said: &Said<'a>) {
-        /// The course's network takes up to 7 s to give up a call.
-        const GIVING_UP_US: u64 = 7_500_000;
         let is_open = |it: &usize| !self.all[*it].has_failed && self.all[*it].arrived_us.is_none();
         let open: Vec<usize> = self
             .recent(said.node, to, said, GIVING_UP_US)

@@ -12,6 +12,8 @@ pub(super) struct Test<'a> {
     /// The name of the page that it wrote.
     pub(super) page: Option<&'a str>,
     pub(super) has_passed: bool,
+    /// Whether another test ran before it, whose servers may still write.
+    pub(super) is_later: bool,
     /// The place of the first line that says that it failed.
     pub(super) failed_at: Option<usize>,
     /// Why, with the place of that line.
@@ -25,7 +27,7 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
     let mut is_fatal = false;
     let mut goes_on_at = None;
     for line in log.lines().filter(|it| !it.trim().is_empty()) {
-        let plain = line.trim();
+        let plain = past_unended(line.trim());
         let title = title(plain);
         if let Some(end) = end.take_if(|_| title.is_some()) {
             let lines = test.lines.split_off(end);
@@ -33,6 +35,7 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
                 &mut test,
                 Test {
                     lines,
+                    is_later: true,
                     ..Test::default()
                 },
             ));
@@ -41,6 +44,7 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
         let place = test.lines.len();
         test.lines.push(line);
         test.name = test.name.or(title);
+
         if let Some(took) = plain.strip_prefix("... Passed --") {
             test.has_passed = true;
             test.took_us = time::epoch(took.trim_start().trim_start_matches("time").trim_start())
@@ -86,6 +90,19 @@ pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
     }
     tests.push(test);
     tests
+}
+
+/// The tester's words, if they follow a student's that lack the end of their line.
+fn past_unended(line: &str) -> &str {
+    let place = match line.as_bytes() {
+        [.., b'.', b'.', b'.'] => line.find("Test (").or_else(|| line.find("Test: ")),
+        [.., b's', b')'] => line.find("--- FAIL: "),
+        [.., b'0'..=b'9'] if start(line, 200).contains('.') => {
+            start(line, 200).find("... Passed --")
+        }
+        _ => None,
+    };
+    &line[place.unwrap_or(0)..]
 }
 
 /// The file's name in `info: wrote history visualization to /tmp/porcupine-1.html`.

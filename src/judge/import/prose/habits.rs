@@ -2,10 +2,54 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::calls::{AT_ONCE_US, DELIVERY_US};
+use super::calls::{AT_ONCE_US, DELIVERY_US, GIVING_UP_US};
+use super::meaning::Meaning;
+use super::pulse::BEAT_US;
 use super::talk::{Kind, Part, Talk, Way};
 use super::{Said, Source};
 use crate::judge::run::{Clock, Role};
+
+/// The servers of the test before write under the same names: their timers fire once more, and their calls fail for
+/// seconds. Their terms give them away, since a test counts its own from 0. Returns whether there were any.
+pub(super) fn drop_leftovers(said: &mut [Said]) -> bool {
+    const TIMEOUT_US: u64 = 1_000_000;
+    let start_us = said.first().map_or(0, |it| it.at_us);
+    let (mut highest, mut has_dropped) = (1, false);
+    let mut left_us = BTreeMap::new();
+    // Who has run or led in this test, with the term.
+    let mut callers = BTreeSet::new();
+    for it in said
+        .iter_mut()
+        .take_while(|it| it.at_us < start_us + GIVING_UP_US)
+    {
+        let meaning = &mut it.meaning;
+        let is_left = match meaning.term {
+            term if meaning.has_failed() => term.is_none() || !callers.contains(&(it.node, term)),
+            _ if it.at_us > start_us + TIMEOUT_US || meaning.becomes == Some(Role::Leader) => false,
+            Some(term) => term > highest + 1,
+            None => left_us
+                .get(&it.node)
+                .is_some_and(|us| us + AT_ONCE_US >= it.at_us),
+        };
+        if is_left {
+            if meaning.becomes == Some(Role::Candidate) {
+                left_us.insert(it.node, it.at_us);
+            }
+            *meaning = Meaning::default();
+            has_dropped = true;
+        } else if matches!(
+            meaning.becomes.or(meaning.is),
+            Some(Role::Candidate | Role::Leader)
+        ) {
+            callers.insert((it.node, meaning.term));
+        }
+        highest = meaning.term.map_or(
+            highest + u64::from(meaning.becomes == Some(Role::Candidate)),
+            |it| it.max(highest),
+        );
+    }
+    has_dropped
+}
 
 /// Nobody runs for term 0. A statement that says so stands before `currentTerm++`, each time.
 pub(super) fn raise_old_terms(said: &mut [Said]) {
@@ -48,6 +92,45 @@ pub(super) fn drop_false_wins(said: &mut [Said]) {
     }
 }
 
+/// A statement that begins with each reign, keeps the pace of heartbeats, and is written by nobody else, tells of
+/// heartbeats in whatever words.
+pub(super) fn find_beats(said: &mut [Said]) {
+    #[derive(Default)]
+    struct Counts {
+        lines: usize,
+        steady: usize,
+        reigns: usize,
+        is_others: bool,
+    }
+    let (mut won_us, mut latest_us, mut reigns) = (BTreeMap::new(), BTreeMap::new(), 0);
+    let mut all: BTreeMap<u64, Counts> = BTreeMap::new();
+    for it in &*said {
+        match (it.meaning.becomes, won_us.get(&it.node)) {
+            (Some(Role::Leader), old) => {
+                reigns += usize::from(old.is_none_or(|us| us + AT_ONCE_US < it.at_us));
+                won_us.insert(it.node, it.at_us);
+            }
+            (Some(_), _) => _ = won_us.remove(&it.node),
+            (None, _) if it.meaning.talk.is_some_and(|it| it.peer.is_some()) => {}
+            (None, None) => all.entry(it.meaning.statement).or_default().is_others = true,
+            (None, Some(&won_us)) => {
+                let counts = all.entry(it.meaning.statement).or_default();
+                let before = latest_us.insert((it.node, it.meaning.statement), it.at_us);
+                if let Some(us) = before.filter(|&us| us >= won_us) {
+                    counts.lines += 1;
+                    counts.steady += usize::from((DELIVERY_US..BEAT_US).contains(&(it.at_us - us)));
+                } else {
+                    counts.reigns += usize::from(it.at_us <= won_us + AT_ONCE_US);
+                }
+            }
+        }
+    }
+    all.retain(|_, it| !it.is_others && it.reigns >= reigns && it.steady * 10 > it.lines * 9);
+    for it in said {
+        it.meaning.beats |= all.contains_key(&it.meaning.statement);
+    }
+}
+
 /// A statement that addresses one peer after the other sends requests: an answer goes to one.
 pub(super) fn find_requests(said: &mut [Said]) {
     let is_open = |it: &Talk| (it.way, it.part) == (Way::Out, None) && it.kind != Some(Kind::Vote);
@@ -81,9 +164,9 @@ pub(super) fn drop_untimely_arrivals(
     lanes: &BTreeMap<u64, usize>,
     clock: Clock,
 ) {
-    let mut called_us = BTreeMap::new();
-    // By statement: all its lines, those soon after a sending, and those at once.
-    let mut counts: BTreeMap<u64, [usize; 3]> = BTreeMap::new();
+    let (mut called_us, mut heard_us) = (BTreeMap::new(), BTreeMap::new());
+    // By statement: all its lines, those soon after a sending, those at once, and those that go on about an arrival.
+    let mut counts: BTreeMap<u64, [usize; 4]> = BTreeMap::new();
     for it in &*said {
         let Some(talk) = it.meaning.talk else {
             continue;
@@ -91,11 +174,18 @@ pub(super) fn drop_untimely_arrivals(
         if let Some(peer) = talk.peer {
             if talk.way == Way::Out && matches!(talk.part, None | Some(Part::Request)) {
                 called_us.extend(lanes.get(&peer).map(|&lane| (lane, it.at_us)));
+            } else if talk.way == Way::In {
+                heard_us.insert(it.node, it.at_us);
             }
             continue;
         }
         let since_us = called_us.get(&it.node).map_or(u64::MAX, |us| it.at_us - us);
         let counts = counts.entry(it.meaning.statement).or_default();
+        counts[3] += usize::from(
+            heard_us
+                .get(&it.node)
+                .is_some_and(|us| us + AT_ONCE_US >= it.at_us),
+        );
         for (count, within_us) in counts.iter_mut().zip([u64::MAX, DELIVERY_US, AT_ONCE_US]) {
             *count += usize::from(since_us <= within_us);
         }
@@ -103,133 +193,11 @@ pub(super) fn drop_untimely_arrivals(
     for meaning in said.iter_mut().map(|it| &mut it.meaning) {
         meaning.talk.take_if(|talk| {
             talk.peer.is_none() && {
-                let [all, soon, at_once] = counts[&meaning.statement];
-                clock == Clock::Order && talk.kind.is_none()
+                let [all, soon, at_once, going_on] = counts[&meaning.statement];
+                going_on == all
+                    || clock == Clock::Order && talk.kind.is_none()
                     || soon * 10 < all * 9 && (at_once * 2 < soon || talk.way == Way::Unsaid)
             }
         });
-    }
-}
-
-/// When servers sent what only leaders send, and when they named a new role.
-pub(super) struct Pulse {
-    /// Heartbeats are closer together than this. Where lines have no times, each counts a millisecond.
-    pub(super) gap_us: u64,
-    end_us: u64,
-    /// By server and time, with the term if it is named.
-    beats: BTreeMap<(usize, u64), Option<u64>>,
-    changes: BTreeSet<(usize, u64)>,
-    /// When they called themselves leaders.
-    claims: BTreeSet<(usize, u64)>,
-    /// By time and server.
-    wins: BTreeSet<(u64, usize)>,
-}
-
-impl Pulse {
-    pub(super) fn of(said: &[Said], clock: Clock) -> Self {
-        let is_request =
-            |it: Talk| (it.way, it.part, it.kind) == (Way::Out, Some(Part::Request), None);
-        let key = |it: &Said| (it.node, it.at_us);
-        Self {
-            gap_us: if clock == Clock::Order {
-                30_000
-            } else {
-                250_000
-            },
-            end_us: said.last().map_or(0, |it| it.at_us),
-            beats: said
-                .iter()
-                .filter(|it| it.meaning.beats || it.meaning.talk.is_some_and(is_request))
-                .map(|it| (key(it), it.meaning.term))
-                .collect(),
-            claims: said
-                .iter()
-                .filter(|it| it.meaning.is == Some(Role::Leader) && it.meaning.becomes.is_none())
-                .map(key)
-                .collect(),
-            wins: said
-                .iter()
-                .filter(|it| it.meaning.becomes == Some(Role::Leader))
-                .map(|it| (it.at_us, it.node))
-                .collect(),
-            changes: said
-                .iter()
-                .filter(|it| it.meaning.becomes.is_some())
-                .map(key)
-                .collect(),
-        }
-    }
-
-    /// Whether it goes on as the leader of a term. A faulty Raft may, whatever it has heard.
-    pub(super) fn goes_on(&self, node: usize, at_us: u64, term: u64) -> bool {
-        let next = self
-            .beats
-            .range((node, at_us + self.gap_us / 6)..(node, at_us + self.gap_us))
-            .next();
-        next.is_some_and(|(&beat, named)| {
-            named.is_none_or(|it| it == term)
-                && self.changes.range((node, at_us)..=beat).next().is_none()
-        })
-    }
-
-    /// Whether it sends as a leader again before it names another role. `None` if the log can't tell.
-    pub(super) fn beats_again(&self, node: usize, at_us: u64) -> Option<bool> {
-        self.beats.range((node, 0)..(node, at_us)).next()?;
-        match self.beats.range((node, at_us)..(node + 1, 0)).next() {
-            Some((&beat, _)) if self.changes.range((node, at_us)..=beat).next().is_some() => {
-                Some(false)
-            }
-            Some(_) => (!self.wins.is_empty()).then_some(true),
-            None => (at_us + self.gap_us < self.end_us).then_some(false),
-        }
-    }
-
-    /// Whether it has named a new role before.
-    pub(super) fn has_changed(&self, node: usize, at_us: u64) -> bool {
-        self.changes
-            .range((node, 0)..(node, at_us))
-            .next()
-            .is_some()
-    }
-
-    /// Whether it is the next to win an election, and in a moment.
-    pub(super) fn wins_soon(&self, node: usize, at_us: u64) -> bool {
-        self.wins
-            .range((at_us, 0)..(at_us + DELIVERY_US, 0))
-            .next()
-            .is_some_and(|it| it.1 == node)
-    }
-
-    /// Whether this is the last of a steady row of heartbeats, with no word of why, and another leader takes over.
-    pub(super) fn ceases(&self, node: usize, elected_us: u64, at_us: u64) -> bool {
-        let beats = |from_us: u64, until_us: u64| {
-            self.beats
-                .range((node, from_us)..(node, until_us))
-                .next()
-                .is_some()
-        };
-        if !beats(at_us, at_us + 1) {
-            return false;
-        }
-        let change = self.changes.range((node, at_us)..(node + 1, 0)).next();
-        let change_us = change.map_or(u64::MAX, |it| it.1);
-        change_us > at_us + self.gap_us
-            && !beats(at_us + 1, change_us)
-            && self
-                .claims
-                .range((node, at_us + self.gap_us)..(node, change_us))
-                .next()
-                .is_none()
-            && (0..3).all(|it| {
-                beats(
-                    elected_us + it * self.gap_us,
-                    elected_us + (it + 1) * self.gap_us,
-                )
-            })
-            && self
-                .wins
-                .range((elected_us + self.gap_us, 0)..)
-                .next()
-                .is_some_and(|it| it.0 < at_us + 8 * self.gap_us)
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::judge::import::draft::Draft;
-use crate::judge::import::text::number;
+use crate::judge::import::text::{number, start};
 use crate::judge::import::time::{self, LAST_US};
 use crate::judge::run::Clock;
 
@@ -19,8 +19,11 @@ pub(super) enum Stamp {
 
 /// The time of a line, and what follows time and topic.
 pub(super) fn split(line: &str) -> (Option<Stamp>, &str) {
+    if let Some((stamp, rest)) = elapsed(line).or_else(|| elapsed(past_unended(line)?)) {
+        return (Some(stamp), past_topic(rest));
+    }
     // A logger's own time may stand before the student's, which is finer.
-    let wall = time::wall(line).filter(|_| elapsed(line).is_none());
+    let wall = time::wall(line);
     let rest = match wall {
         Some((_, rest))
             if line.len() - rest.len() < 45
@@ -35,6 +38,17 @@ pub(super) fn split(line: &str) -> (Option<Stamp>, &str) {
         Some((stamp, rest)) => (Some(stamp), past_topic(rest)),
         None => (wall.map(|it| Stamp::Wall(it.0)), past_topic(rest)),
     }
+}
+
+/// A line in the course's form, behind words that lack the end of their line.
+fn past_unended(line: &str) -> Option<&str> {
+    let (before, _) = start(line, 100).split_once(" S")?;
+    let at = before.len().checked_sub("001234 VOTE".len())?;
+    let (before, head) = before.split_at_checked(at)?;
+    let is_head = number(head)?.1.len() == " VOTE".len();
+    // Six digits are also the end of a time of day.
+    let before = before.trim_end_matches(|it: char| it.is_ascii_digit());
+    (is_head && !before.ends_with(['.', ',', ':'])).then(|| &line[before.len()..])
 }
 
 fn elapsed(line: &str) -> Option<(Stamp, &str)> {
@@ -54,7 +68,7 @@ fn elapsed(line: &str) -> Option<(Stamp, &str)> {
         Some((name, unit_us)) => (in_unit(unit_us), &rest[name.len()..]),
         None if digits >= 10 && !text.starts_with('0') => (Stamp::Wall(time::epoch(text)?.0), rest),
         None if rest.len() < after.len() => (in_unit(time::SECOND_US), rest),
-        None if digits >= 3 || past_topic(rest).len() < rest.len() => {
+        None if digits >= 3 || rest.starts_with(' ') && past_topic(rest).len() < rest.len() => {
             (Stamp::Count(count, digits), rest)
         }
         None => return None,

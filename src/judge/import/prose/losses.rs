@@ -67,7 +67,7 @@ impl Calls<'_> {
             .iter()
             .any(|it| it.shape.is_some() || it.has_failed)
         {
-            draft.note("A request counts as lost if its receiver is silent about it though it tells of others like it, if a fault was in its way, or if its sender says that the call failed. An answer never counts as lost.");
+            draft.note("A request counts as lost if its receiver is silent about it though it tells of others like it, if its receiver stays in a lower term, if a fault was in its way, or if its sender says that the call failed. An answer never counts as lost.");
         } else if !self.all.is_empty() {
             draft.note("No line tells of sending a request, so nothing tells which were lost. A line such as “S0 -> S1 AppendEntries” would.");
         }
@@ -116,6 +116,7 @@ impl Calls<'_> {
                             || next_us.is_none_or(|us| us > it.1)
                     });
             lost[place] = call.has_failed
+                || self.left_term_behind(call)
                 || !may_be_refused && lost[place] && is_overdue && speakers.contains(&to);
             pairs
                 .entry((from.min(to), from.max(to)))
@@ -139,6 +140,13 @@ impl Calls<'_> {
             }
         }
         lost
+    }
+
+    /// Whether its receiver stays in a lower term, though a request raises that (§5.1).
+    fn left_term_behind(&self, call: &Call) -> bool {
+        let terms = self.terms.get(&call.to).map_or(&[][..], |it| it);
+        let next = terms.get(terms.partition_point(|it| it.0 <= call.sent_us + DELIVERY_US));
+        call.kind.is_some() && next.is_some_and(|it| it.1 > 0 && Some(it.1) < call.term)
     }
 
     /// A log may tell of a disconnection and not of its end. It is over when a later request gets through.

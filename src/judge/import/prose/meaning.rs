@@ -1,7 +1,7 @@
 //! What one line says of the server that wrote it. In doubt it says nothing.
 
 use super::SERVERS_MAX;
-use super::talk::Talk;
+use super::talk::{Talk, Way};
 use super::words::{Word as W, Words};
 use crate::judge::run::Role;
 
@@ -11,6 +11,8 @@ const TERMS_MAX: u64 = 1_000_000;
 #[derive(Default)]
 pub(super) struct Meaning {
     pub(super) term: Option<u64>,
+    /// The term beside its name, as in `S1 T4 …`. That is its own, while later ones may be an entry's.
+    pub(super) head_term: Option<u64>,
     /// The role that it takes.
     pub(super) becomes: Option<Role>,
     /// The role that it gives itself in passing. A thread that is late may give an old one.
@@ -46,6 +48,11 @@ pub(super) fn bare_speaker(words: &Words) -> Option<(u64, usize)> {
 }
 
 impl Meaning {
+    /// Whether it tells of a call that came back without an answer, maybe seconds after its server was killed.
+    pub(super) fn has_failed(&self) -> bool {
+        self.talk.is_some_and(|it| it.way == Way::Failed)
+    }
+
     /// `from` is the place of the first word behind the speaker's name.
     pub(super) fn of(words: &Words, own: Option<u64>, from: usize) -> Self {
         let line = Line { words, own, from };
@@ -71,9 +78,11 @@ impl Meaning {
         }
         let (becomes, talk) = (line.becomes(), line.talk());
         // Winning does not change the term, so the term in the line's head is the one that was won.
-        let won = (becomes == Some(Role::Leader)).then(|| line.term(from + 1));
+        let head_term = line.term(from + 1);
+        let won = head_term.filter(|_| becomes == Some(Role::Leader));
         Self {
-            term: won.flatten().or_else(|| line.term(words.all.len())),
+            head_term,
+            term: won.or_else(|| line.term(words.all.len())),
             becomes,
             is: line.is(),
             disclaims: line.disclaims(),
@@ -190,7 +199,10 @@ impl Line<'_> {
             )
             || matches!(next, W::Server | W::Is | W::To) && self.object(at + 2).is_some();
         let is_name = self.words.is_glued(at + 1) && !matches!(next, W::State | W::Number(_));
-        (!is_name && !is_title).then_some(role)
+        // “is leader: false”
+        let is_false = self.words.before(at, 1) == [W::Is]
+            && (at + 1..at + 4).any(|it| self.words.at(it) == W::False);
+        (!is_name && !is_title && !is_false).then_some(role)
     }
 
     fn becomes(&self) -> Option<Role> {
@@ -208,6 +220,10 @@ impl Line<'_> {
                     {
                         Role::Leader
                     }
+                    [W::Win, W::Vote, W::Term, _] if at == self.from => Role::Leader,
+                    [W::Return, W::To, W::Follower, ..] if self.object(at + 2).is_none() => {
+                        Role::Follower
+                    }
                     [W::Step, W::Down, ..] | [W::Demote, ..] => Role::Follower,
                     // `C1 -> L1`
                     [W::Right, W::Initial(role), W::Number(server), ..]
@@ -215,9 +231,9 @@ impl Line<'_> {
                     {
                         *role
                     }
-                    [W::Start, W::To, W::Request, W::Vote, ..] | [W::Election, W::Start, ..] => {
-                        Role::Candidate
-                    }
+                    [W::Start, W::Vote, W::Term, ..]
+                    | [W::Start, W::To, W::Request, W::Vote, ..]
+                    | [W::Election, W::Start, ..] => Role::Candidate,
                     [W::Start | W::Restart, rest @ ..] => {
                         let place = rest.iter().take(4).position(|it| *it == W::Election)?;
                         // `startElection` is the name of a function, and stands before all that it prints.

@@ -3,11 +3,13 @@
 
 mod beside;
 mod calls;
+mod faults;
 mod go_test;
 mod habits;
 mod head;
 mod losses;
 mod meaning;
+mod pulse;
 mod roles;
 mod talk;
 mod words;
@@ -18,7 +20,7 @@ use super::draft::Draft;
 use super::text::Text;
 use super::time::{LAST_US, SECOND_US, past_wall};
 use super::{Form, Reading};
-use crate::judge::run::{Clock, FaultKind, Role};
+use crate::judge::run::{Clock, Role};
 pub(super) use beside::Output;
 use calls::Calls;
 use go_test::Test;
@@ -46,7 +48,7 @@ enum Source {
     Tester,
     /// A follower that has heard from the server.
     Peer,
-    /// A thread that has noticed that it was killed. Its successor may already run.
+    /// It was killed some time ago: a thread has noticed that, or its successor starts.
     Late,
 }
 
@@ -136,9 +138,13 @@ pub(super) fn roles(draft: &mut Draft, said: &[Said]) {
 /// Gives the servers the roles and the messages that they tell of.
 pub(super) fn roles_and_messages(draft: &mut Draft, mut said: Vec<Said>, is_later_test: bool) {
     said.sort_by_key(|it| it.at_us);
+    if is_later_test && habits::drop_leftovers(&mut said) {
+        draft.note("Some early lines may come from the servers of the test before, and are kept as text only. Run the test alone to be sure.");
+    }
     habits::raise_old_terms(&mut said);
     habits::find_requests(&mut said);
     habits::drop_false_wins(&mut said);
+    habits::find_beats(&mut said);
     // A server that is down or cut off may have no line of its own.
     let talks = said.iter().filter_map(|it| it.meaning.talk);
     let peers: BTreeSet<u64> = talks
@@ -173,7 +179,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     }
     let mut draft = Draft::new(Form::Lines, logs.iter().map(|it| it.file));
     draft.note("Roles and messages are read from the wording of the lines, which may mislead. Log lines have no answers to judge.");
-    let is_later_test = logs[0].tests > 1;
+    let is_later_test = logs[0].test.is_later;
     let mut said = Vec::new();
     for log in logs {
         log.tell_which(&mut draft);
@@ -209,7 +215,19 @@ impl<'a> Log<'a> {
                 .or_else(|| all.iter().rposition(|it| it.lines.len() > 5))
                 .unwrap_or(tests - 1),
         );
-        Self::of_test(file, test, tests, is_one_of_many)
+        let mut log = Self::of_test(file, test, tests, is_one_of_many)?;
+        if log.test.name.is_none()
+            && log.test.failed_at.is_none()
+            && let starts @ [.., last] = &log.fresh_starts()[..]
+        {
+            let test = Test {
+                lines: log.test.lines.split_off(*last),
+                is_later: true,
+                ..Test::default()
+            };
+            return Self::of_test(file, test, starts.len() + 1, is_one_of_many);
+        }
+        Some(log)
     }
 
     fn of_test(
@@ -222,10 +240,9 @@ impl<'a> Log<'a> {
         let sample = test.lines.iter().step_by(test.lines.len() / 500 + 1);
         let sample: Vec<Words> = sample.map(|it| Words::of(head::split(it).1)).collect();
         let bare = sample.iter().filter_map(meaning::bare_speaker).count();
-        let is_bare = bare * 5 > sample.len()
-            && bare * 2 > sample.iter().filter_map(meaning::speaker).count();
-        let has_names =
-            is_bare || sample.iter().filter_map(meaning::speaker).count() * 2 > sample.len();
+        let named = sample.iter().filter_map(meaning::speaker).count();
+        let is_bare = bare * 5 > sample.len() && bare * 2 > named;
+        let has_names = is_bare || named * 2 > sample.len();
         let owner =
             server_in(file.stem()).filter(|_| is_one_of_many && !has_names && test.name.is_none());
         let mut log = Self {
@@ -238,7 +255,9 @@ impl<'a> Log<'a> {
         };
         for (place, line) in log.test.lines.iter().enumerate() {
             let (stamp, rest) = head::split(line);
-            let words = Words::of(if go_test::is_testers(line) { "" } else { rest });
+            let is_testers =
+                !matches!(stamp, Some(head::Stamp::Count(..))) && go_test::is_testers(line);
+            let words = Words::of(if is_testers { "" } else { rest });
             let speaker = meaning::bare_speaker(&words)
                 .filter(|_| {
                     is_bare
@@ -264,7 +283,8 @@ impl<'a> Log<'a> {
                     .unwrap_or_default(),
             );
             log.faults.extend(
-                fault(&words, speaker.map(|it| it.0)).map(|(server, word)| (place, server, word)),
+                faults::fault(&words, speaker.map(|it| it.0))
+                    .map(|(server, word)| (place, server, word)),
             );
         }
         log.is_log().then_some(log)
@@ -322,7 +342,10 @@ impl<'a> Log<'a> {
     }
 
     fn tell_which(&self, draft: &mut Draft) {
-        let name = self.test.name.unwrap_or("The test");
+        let name = self
+            .test
+            .name
+            .unwrap_or("it begins where all servers start from nothing");
         if self.tests > 1 {
             let which = if self.test.failed_at.is_some() {
                 "first that failed"
@@ -365,45 +388,6 @@ impl<'a> Log<'a> {
             &what,
         );
     }
-
-    fn tell_faults(&self, draft: &mut Draft, times: &[u64], said: &mut Vec<Said<'a>>) {
-        /// The tester disconnects each server for a moment while it starts it.
-        const MOMENT_US: u64 = 10_000;
-        // A log that never tells of an end would have each fault last for ever.
-        let has = |word: Word| self.faults.iter().any(|it| it.2 == word);
-        let (connects, restarts) = (has(Word::Connect), has(Word::Restart));
-        for &(place, server, word) in &self.faults {
-            let (node, at_us) = (lane(draft, server), times[place]);
-            match word {
-                Word::Disconnect if connects => draft.begin(node, at_us, FaultKind::Cut),
-                Word::Disconnect => {}
-                Word::Crash if self.test.lines[place].to_lowercase().contains("killed") => said
-                    .push(Said {
-                        source: Source::Late,
-                        ..Said::stops(node, at_us)
-                    }),
-                Word::Crash => {
-                    said.push(Said::stops(node, at_us));
-                    if connects || restarts {
-                        draft.begin(node, at_us, FaultKind::Kill);
-                    }
-                }
-                Word::Connect => {
-                    draft.end(node, at_us, FaultKind::Cut);
-                    draft.end(node, at_us, FaultKind::Kill);
-                }
-                _ => draft.end(node, at_us, FaultKind::Kill),
-            }
-        }
-        for fault in draft
-            .run
-            .faults
-            .iter_mut()
-            .filter(|it| it.until_us < it.from_us + MOMENT_US)
-        {
-            fault.until_us = fault.from_us;
-        }
-    }
 }
 
 /// `C1` is a candidate in one log, and a client in the next.
@@ -415,38 +399,4 @@ fn is_clients(words: &Words) -> bool {
             && ![Word::Vote, Word::Election, Word::Become, Word::Turn]
                 .iter()
                 .any(|&it| words.has(it))
-}
-
-/// `S1 disconnected`, `connect(1)`: a short line with one number.
-fn fault(words: &Words, speaker: Option<u64>) -> Option<(u64, Word)> {
-    let is_deed = |it: &&Word| {
-        matches!(
-            it,
-            Word::Disconnect | Word::Connect | Word::Crash | Word::Restart
-        )
-    };
-    if let (Some(server), [_, _, Word::Start | Word::Restart, Word::In, ..]) =
-        (speaker, &words.all[..])
-    {
-        return Some((server, Word::Restart));
-    }
-    let deed = *words
-        .all
-        .iter()
-        .rfind(is_deed)
-        .filter(|_| words.all.len() <= 8 && !words.has(Word::Not))?;
-    let numbers = (0..words.all.len())
-        .filter(|&at| words.before(at, 1) != [Word::Term])
-        .map(|at| words.at(at));
-    match numbers
-        .filter(|it| matches!(it, Word::Number(_)))
-        .collect::<Vec<_>>()[..]
-    {
-        [Word::Number(server @ ..SERVERS_MAX)]
-            if speaker.is_some() || deed != Word::Restart || words.all.len() <= 3 =>
-        {
-            Some((server, deed))
-        }
-        _ => None,
-    }
 }

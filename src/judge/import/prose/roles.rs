@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::calls::AT_ONCE_US;
-use super::habits::Pulse;
+use super::pulse::Pulse;
 use super::talk::{Kind, Part, Way};
 use super::{Said, Source, trailing_number};
 use crate::judge::import::Form;
@@ -293,10 +293,12 @@ impl Roles {
                     .called_us
                     .get(&old)
                     .is_some_and(|us| us + SOON_US >= at_us);
+                // One that has won in the same moment needs time for its first heartbeat.
+                let after_us = at_us.max(draft.state(old).at_us + AT_ONCE_US);
                 if !is_rival
                     && !self
                         .pulse
-                        .beats_again(old, at_us)
+                        .beats_again(old, after_us)
                         .unwrap_or(has_just_called)
                 {
                     draft.steps_down(old, at_us);

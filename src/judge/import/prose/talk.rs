@@ -130,7 +130,7 @@ impl Line<'_> {
                 (Way::Failed, Some(named()?), self.from)
             }
             (None, Some((at, _))) if kind.is_some() && !words.has(W::Client) => {
-                (Way::In, named(), at)
+                (Way::In, named().or_else(|| self.sender_in_arguments()), at)
             }
             (None, None)
                 if kind.is_some() && !words.has(W::Timeout)
@@ -154,6 +154,7 @@ impl Line<'_> {
         let is_unanswered = self.tails().any(|(at, tail)| {
             !words.is_parted(at + 1)
                 && match tail {
+                    [W::Rpc, W::Fail, W::For, W::Server, _] => kind.is_none(),
                     [W::Not, W::Reply] | [W::Not, W::Reply, W::From, ..] => true,
                     [W::Timer, W::Out] | [W::Out, _, W::Timer] | [W::Crash] => way == Way::Out,
                     _ => false,
@@ -174,6 +175,7 @@ impl Line<'_> {
         } else if has(W::Grant)
             || has(W::Reject)
             || has(W::Success)
+            || verb.is_none() && matches!(said, [.., W::Is, W::True | W::False])
             || way == Way::In && words.has(W::Reply)
             || self.vote().is_some()
         {
@@ -192,6 +194,14 @@ impl Line<'_> {
             is_heartbeat: has(W::Heartbeat),
             shape: words.shape,
             is_named: peer.is_some() && peer == named(),
+        })
+    }
+
+    /// `{Term:2 CandidateId:1 …}`.
+    fn sender_in_arguments(&self) -> Option<u64> {
+        self.tails().find_map(|(at, tail)| match tail {
+            [W::Candidate | W::Leader, W::Server, ..] => self.object(at + 2),
+            _ => None,
         })
     }
 
@@ -226,6 +236,8 @@ impl Line<'_> {
             {
                 Way::Out
             }
+            // “replicate S2”
+            (W::Append, None) if before.is_empty() && self.other(at + 1).is_some() => Way::Out,
             (W::For, None) if self.vote().is_some() => Way::Out,
             _ => return None,
         };
@@ -245,6 +257,8 @@ impl Line<'_> {
                 ),
                 _,
             ) => true,
+            // In Chinese the peer comes first.
+            (Some(W::Start), _) if self.words.at(at + 2) == W::Vote => true,
             (Some(W::Entries | W::Snapshot), W::Number(_)) => {
                 verb.is_some()
                     || (self.words.before(at, 2)[0] == W::Append || before.len() < 6)

@@ -35,13 +35,14 @@ pub(super) enum Word {
     /// “I”, or “I'm”.
     Me,
     Turn,
+    Return,
     Win,
     Step,
     Down,
     Demote,
     Out,
-    /// “true” or “false”.
-    Truth,
+    True,
+    False,
     Start,
     Election,
     Timer,
@@ -96,7 +97,7 @@ fn english(word: &str) -> Word {
         "update" | "updated" | "updates" | "updating" => Word::Update,
         "reset" | "reseting" | "resets" | "resetting" => Word::Reset,
         "nd" | "rd" | "st" | "th" => Word::Ordinal,
-        "enter" | "entered" | "entering" | "enters" => Word::Become,
+        "being" | "enter" | "entered" | "entering" | "enters" => Word::Become,
         "timed" | "timeout" => Word::Timeout,
         "getting" | "recive" | "recived" | "recevied" | "recieves" | "recvd" | "rcvd" => {
             Word::Receive
@@ -118,7 +119,9 @@ fn english(word: &str) -> Word {
         "back" | "change" | "changed" | "changes" | "changing" | "convert" | "converted"
         | "converting" | "converts" => Word::Turn,
         "degrade" | "degraded" | "demote" | "demoted" | "demotes" | "stepdown" => Word::Demote,
-        "false" | "true" => Word::Truth,
+        "true" => Word::True,
+        "false" => Word::False,
+        "return" | "returning" | "returns" => Word::Return,
         "out" => Word::Out,
         "promote" | "promoted" | "revert" | "reverting" | "reverts" => Word::Turn,
         "switch" | "switched" | "switches" | "switching" | "transfer" | "transit"
@@ -135,7 +138,7 @@ fn english(word: &str) -> Word {
         "requestvote" | "rv" | "vote" | "voted" | "votes" | "voting" => Word::Vote,
         "ae" | "app" | "append" | "appendentries" | "appendentry" | "appends" | "pli" | "apent"
         | "appent" | "replicate" | "replicating" => Word::Append,
-        "hb" | "heart" | "heartbeat" | "heartbeated" | "heartbeats" => Word::Heartbeat,
+        "hb" | "hbt" | "heart" | "heartbeat" | "heartbeated" | "heartbeats" => Word::Heartbeat,
         "entries" | "entry" | "log" | "logs" => Word::Entries,
         "installsnapshot" | "snapshot" => Word::Snapshot,
         "ask" | "asked" | "asking" | "asks" | "req" | "request" | "requesting" | "requests" => {
@@ -170,6 +173,7 @@ fn english(word: &str) -> Word {
         "crash" | "crashed" | "crashes" | "crashing" | "kill" | "killed" | "shutdown" => {
             Word::Crash
         }
+        "initialize" | "initializing" | "initialised" => Word::Restart,
         "init" | "initialized" | "made" | "make" | "reboot" | "restart" | "restarted"
         | "restarting" | "restarts" => Word::Restart,
         "a" | "an" | "as" | "has" | "new" | "the" => Word::Filler,
@@ -201,6 +205,14 @@ const SIGNS: &[(&str, Word)] = &[
     ("发起", Word::Start),
     ("选举", Word::Election),
     ("投票", Word::Vote),
+    ("要票", Word::Vote),
+    ("拉票", Word::Vote),
+    ("日志", Word::Entries),
+    ("快照", Word::Snapshot),
+    ("结果", Word::Reply),
+    ("响应", Word::Reply),
+    ("超时", Word::Timeout),
+    ("为", Word::Is),
     ("心跳", Word::Heartbeat),
     ("发送", Word::Send),
     ("收到", Word::Receive),
@@ -233,8 +245,7 @@ impl Words {
     pub(super) fn of(line: &str) -> Self {
         /// What a line means is said by then; the rest is its data.
         const WORDS_MAX: usize = 40;
-        let line = start(line.trim_start(), 300);
-        let (bytes, lower) = (line.as_bytes(), line.to_ascii_lowercase());
+        let line = line.trim_start();
         let mut words = Self {
             all: Vec::with_capacity(WORDS_MAX),
             glued: 0,
@@ -242,8 +253,25 @@ impl Words {
             statement: 0,
             shape: 0,
         };
+        let read = words.read(start(line, 300), WORDS_MAX);
+        // The peer may stand behind the data: `sends {…} to S2`.
+        let mut last = (read..line.len()).rev().take(30);
+        if let Some(at) = last
+            .find(|&it| matches!(line.as_bytes()[it], b'}' | b']'))
+            .map(|it| it + 1)
+            .or(Some(read).filter(|it| it + 30 > line.len()))
+            && let Some(tail) = line.get(at..)
+        {
+            words.read(tail, WORDS_MAX + 6);
+        }
+        words
+    }
+
+    /// Adds words until there are so many. Returns how many bytes that took.
+    fn read(&mut self, line: &str, words_max: usize) -> usize {
+        let (bytes, lower) = (line.as_bytes(), line.to_ascii_lowercase());
         let (mut at, mut is_glued) = (0, false);
-        while at < bytes.len() && words.all.len() < WORDS_MAX {
+        while at < bytes.len() && self.all.len() < words_max {
             let rest = &bytes[at..];
             let (word, length) = if rest[0].is_ascii_digit() {
                 let length = rest.iter().take_while(|it| it.is_ascii_digit()).count();
@@ -258,6 +286,13 @@ impl Words {
                 )
             } else if rest[0].is_ascii_alphabetic() {
                 let length = word_length(rest);
+                // A place in the source says nothing: `raft.go:120`.
+                if let [b'.', b'g', b'o', b':', number @ ..] = &rest[length..] {
+                    at += length
+                        + ".go:".len()
+                        + number.iter().take_while(|it| it.is_ascii_digit()).count();
+                    continue;
+                }
                 match rest {
                     // “At term”, run together.
                     [b'A', b'T', b'0'..=b'9', ..] => (Word::Term, length),
@@ -269,23 +304,28 @@ impl Words {
                 is_glued &= matches!(rest[0], b'_' | b'.');
                 let parts = matches!(rest, [b',' | b';' | b'!', ..] | [b'.', b' ', ..])
                     || rest.starts_with("，".as_bytes());
-                words.parted |= u64::from(parts) << words.all.len();
+                self.parted |= u64::from(parts) << self.all.len();
                 at += if rest.starts_with(b"'s ") { 2 } else { 1 };
                 continue;
             };
             let is_name = rest[0].is_ascii_alphanumeric();
-            words.glued |= u64::from(is_glued && is_name) << words.all.len();
-            words.push(word, rest[0], length);
+            self.glued |= u64::from(is_glued && is_name) << self.all.len();
+            self.push(word, rest[0], length);
             (at, is_glued) = (at + length, is_name);
         }
-        words
+        at
     }
 
     fn push(&mut self, word: Word, first: u8, length: usize) {
         if self.all.len() < 12
             && !matches!(
                 word,
-                Word::Truth | Word::Number(_) | Word::Leader | Word::Candidate | Word::Follower
+                Word::True
+                    | Word::False
+                    | Word::Number(_)
+                    | Word::Leader
+                    | Word::Candidate
+                    | Word::Follower
             )
         {
             self.statement =
@@ -299,7 +339,13 @@ impl Words {
             (_, Word::Number(number)) => number.min(1),
             _ => length as u64 + 1,
         };
-        self.shape = self.shape.wrapping_mul(31).wrapping_add(mark);
+        // A list of entries has one shape, however long it is.
+        if !matches!(
+            (&self.all[..], word),
+            ([.., Word::Number(_), Word::Number(_)], Word::Number(_))
+        ) {
+            self.shape = self.shape.wrapping_mul(31).wrapping_add(mark);
+        }
         self.all.push(word);
     }
 

@@ -1,0 +1,134 @@
+//! What whole logs have and single lines lack: several tests, restarts, leftovers, habits.
+
+use std::fmt::Write as _;
+
+use raftarium::judge::Run;
+use raftarium::judge::import::Form;
+use raftarium::judge::run::{Lost, Role};
+
+use super::{leaders, lost, read};
+
+/// The millisecond in which the first reign of a server ended.
+fn end_ms(run: &Run, node: usize) -> Option<u64> {
+    let states = run.states.iter().filter(|it| it.node == node);
+    let end = states
+        .skip_while(|it| it.role != Role::Leader)
+        .find(|it| it.role != Role::Leader)?;
+    Some(end.at_us / 1000)
+}
+
+#[test]
+fn a_line_is_found_behind_one_that_was_not_ended() {
+    let log = "hereTest (3A): one ...
+003000 LEAD S0 becomes leader at T1
+here  ... Passed --   1.0  3   20    500    0
+hereTest (3A): two ...
+011000 INFO S1 is idle
+011000 INFO S2 is idle
+====013000 LEAD S1 becomes leader at T1
+here--- FAIL: TestTwo (9.00s)";
+    let run = read(Form::Lines, log);
+    assert_eq!(leaders(&run), [("S1", 1, 1300)]);
+    assert!(run.failure.is_some());
+}
+
+#[test]
+fn the_servers_of_the_test_before_lose_nothing_in_this_one() {
+    let log = "  ... Passed --   1.0  3   20    500    0
+Test (3A): two ...
+010000 TERM S2 T9 becomes candidate
+010001 VOTE S2 sends RequestVote to S1
+013000 TERM S0 T1 becomes candidate
+013010 LEAD S0 T1 becomes leader
+014000 DROP S0 T2 -> S1 RPC failed
+015000 DROP S0 T1 call failed for S2";
+    let run = read(Form::Lines, log);
+    assert_eq!(lost(&run), [("S0", "S2", Lost::Unknown)]);
+    assert_eq!((run.messages.len(), end_ms(&run, 0)), (1, None));
+}
+
+#[test]
+fn tests_without_titles_are_told_from_restarts_by_their_terms() {
+    let start = "[0] a.go:7: init\n[1] a.go:7: init\n[2] a.go:7: init";
+    for (term, count) in [(1, 1), (2, 2)] {
+        let log = format!("{start}\n[0] becomes leader T1\n{start}\n[1] becomes leader T{term}");
+        assert_eq!(leaders(&read(Form::Lines, &log)).len(), count);
+    }
+}
+
+#[test]
+fn a_leader_that_starts_anew_no_longer_leads() {
+    let log = "000001 INFO S0 initialized
+000002 INFO S1 initialized
+003000 LEAD S0 wins vote T1
+003001 LEAD S0 init nextIndex
+009000 INFO S0 initialized";
+    assert_eq!(end_ms(&read(Form::Lines, log), 0), Some(900));
+}
+
+#[test]
+fn a_request_is_lost_if_its_receiver_stays_in_a_lower_term() {
+    let data = "Index:7 ".repeat(60);
+    let log = format!(
+        "003000 VOTE S0 T2 sends RequestVote {{{data}}} to S1
+003000 VOTE S0 T2 sends RequestVote {{{data}}} to S2
+005000 INFO S1 T1 is idle
+005000 INFO S2 applies an entry of term 1"
+    );
+    assert_eq!(
+        lost(&read(Form::Lines, &log)),
+        [("S0", "S1", Lost::Unknown)]
+    );
+}
+
+#[test]
+fn two_leaders_that_keep_their_pace_both_lead() {
+    let mut log = "001000 LEAD S0 becomes leader\n001000 LEAD S1 becomes leader\n".to_owned();
+    for round in 1..6 {
+        _ = writeln!(
+            log,
+            "00{round}001 TIMR S0 pings\n00{round}001 TIMR S1 pings"
+        );
+    }
+    let run = read(Form::Lines, &log);
+    assert_eq!((leaders(&run).len(), end_ms(&run, 0)), (2, None));
+    log += "006000 TIMR S2 pings";
+    assert_eq!(end_ms(&read(Form::Lines, &log), 0), Some(100));
+}
+
+#[test]
+fn the_end_of_the_log_ends_no_reign() {
+    let mut log = "001000 LEAD S0 becomes leader T1\n".to_owned();
+    for round in 1..10 {
+        _ = writeln!(log, "00{round}001 LOG1 S0 sends heartbeats");
+    }
+    log += "009500 LEAD S1 becomes leader T2";
+    assert_eq!(end_ms(&read(Form::Lines, &log), 0), None);
+}
+
+#[test]
+fn an_old_leader_leads_while_it_says_so() {
+    for (answer, end) in [(true, 900), (false, 500)] {
+        let log = format!(
+            "001000 LEAD S0 becomes leader T1
+005000 LEAD S1 becomes leader T2
+006000 INFO S0 is leader: {answer}
+009000 INFO S0 is at T2"
+        );
+        assert_eq!(end_ms(&read(Form::Lines, &log), 0), Some(end));
+    }
+}
+
+#[test]
+fn a_peer_is_found_without_to_and_from() {
+    let log = "001000 LEAD S0 becomes leader T1
+001001 LOG1 S0 replicating S1
+001001 LOG1 S0 replicating S2
+001005 LOG2 S1 got AppendEntries from S0
+005000 VOTE S1 got RequestVote {Term:2 CandidateId:2}
+005000 INFO S2 is idle
+006000 TERM S0 returns to follower";
+    let run = read(Form::Lines, log);
+    assert_eq!(lost(&run), [("S0", "S2", Lost::Unknown)]);
+    assert_eq!((run.messages.len(), end_ms(&run, 0)), (3, Some(600)));
+}
