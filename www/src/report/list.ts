@@ -55,6 +55,7 @@ export class ReportList extends ReportPart {
       li button {
         display: flex;
         flex-wrap: wrap;
+        justify-content: start;
         gap: 0 0.75rem;
         align-items: baseline;
         width: 100%;

@@ -172,7 +172,7 @@ function leaders(lanes: Lanes, lookAt: LookAt) {
     words.who_led,
     reigns,
     lookAt,
-    (!run.failure?.check || run.failure.kind === "test") && reigns.length <= 10,
+    isUnfolded(run, reigns),
     ({ node, term, from_us, to_us }) => [
       term > 0 ? `${lanes.name(node)}, ${say(words.term, { term })}` : lanes.name(node),
       say(words.from_until, { from: lanes.time(from_us), until: lanes.time(to_us) }),
@@ -203,7 +203,7 @@ function losses(lanes: Lanes, lookAt: LookAt) {
         all.length > 0 ? title : counted(words.none_lost, messages.length),
         all,
         lookAt,
-        false,
+        isUnfolded(lanes.run, all),
         ({ text, at, many }) => [text, count(many), pick(lanes, { kind: "message", at })],
       )
     : nothing;
@@ -240,6 +240,11 @@ function answers(lanes: Lanes, lookAt: LookAt) {
     ${list(counted(words.without_effect, refused.length), refused)}
     ${list(counted(words.outcome_unknown, open.length), open)}
     ${stall && list(words.last_done, [stall.last], true)}`;
+}
+
+/** The judge names a cause. Of a run from elsewhere, which has no seed, leaders and losses are the first clues. */
+function isUnfolded({ seed, failure }: Run, rows: readonly unknown[]): boolean {
+  return (seed === undefined || !failure?.check) && rows.length <= 10;
 }
 
 function fold<T>(

@@ -66,10 +66,8 @@ export function drawOperations(pen: Pen, row: Row): void {
 /** One notation, cut down for less and less room: `x: write 1` to `w 1`, and `x: read → 1` to `r→1`. */
 function textsOf({ look, lanes }: Pen, it: Operation): [string, string, string, string] {
   const whole = it.answer === "done" ? it.asked : `${it.asked} → ${it.answer}`;
-  const terse = (it.asked === "read" && it.outcome === "ok" ? `r→${it.answer}` : it.asked).replace(
-    /^write /,
-    "w ",
-  );
+  const hasRead = ["read", "get"].includes(it.asked) && it.outcome === "ok";
+  const terse = (hasRead ? `r→${it.answer}` : it.asked).replace(/^write /, "w ");
   const bare = (text: string) => text.replaceAll(/"(\w+)"/g, "$1");
   const owner = look.byKey ? lanes.name(it.client) : bare(keyName(it.key));
   const owned = (text: string) => (owner ? `${owner}: ${text}` : text);
