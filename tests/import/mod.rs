@@ -207,3 +207,21 @@ fn damaged_files_give_a_sound_run_or_an_error() {
         }
     }
 }
+
+#[test]
+fn a_testers_complaint_gets_the_advice_that_fits_it() {
+    const COMPLAINT: &str = "one(104) failed to reach agreement";
+    for (complaint, advice) in [
+        (COMPLAINT, "Too few servers"),
+        ("expected one leader, got none", "election timeouts"),
+        (
+            "expected no leader, but 1 claims to be leader",
+            "votes from a majority",
+        ),
+        ("my own check", "nothing"),
+    ] {
+        let run = read(Form::Lines, &LOG.replace(COMPLAINT, complaint));
+        let check = run.failure.expect("the test failed").check;
+        assert!(check.unwrap_or("nothing").contains(advice), "{check:?}");
+    }
+}

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::draft::{Draft, OPEN};
 use super::text::natural;
 use super::time::SECOND_US;
-use super::{Form, ImportError};
+use super::{Form, ImportError, advice};
 use crate::judge::answers;
 use crate::judge::run::{Clock, Failure, Run, State, Step};
 
@@ -157,6 +157,9 @@ impl Draft {
             return;
         };
         if self.run.failure.is_none() {
+            if matches!(self.form, Form::Porcupine | Form::Lines) {
+                reported.check = reported.check.or_else(|| advice::on(&reported.what));
+            }
             reported.steps = steps_to(&self.run, &reported);
             if self.form == Form::Porcupine {
                 answers::surround(&self.run, &mut reported);

@@ -3,6 +3,7 @@
 //! Each [`Form`] has a reader, which recognises its files by their content. A reader claims no loss and no
 //! failure that the files don't show, and says in [`Run::notes`] what they can't tell.
 
+mod advice;
 mod draft;
 mod etcd;
 mod fields;

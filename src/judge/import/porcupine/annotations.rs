@@ -11,34 +11,6 @@ pub(super) const FAULTS: &str = "$ Failure";
 /// The tester marks a check that failed by this colour alone.
 const FAILED: &str = "#FFCDD2";
 
-/// What to look at, by words of the check that failed.
-const CHECKS: [(&str, &str); 6] = [
-    (
-        "multiple leaders",
-        "A server votes once in a term, and a candidate counts only votes of its current term. Raft paper, §5.2",
-    ),
-    (
-        "unexpected leader",
-        "A candidate needs votes from a majority of all servers, not of those that answer. Raft paper, §5.2",
-    ),
-    (
-        "no leader",
-        "Are election timeouts random, and drawn anew each time? Does a candidate ask all servers at once, without waiting for one that is cut off or holding its lock? Raft paper, §5.2",
-    ),
-    (
-        "out of order",
-        "Apply entries and snapshots from one thread, in the order of their indexes. After a snapshot or a restart, go on behind the snapshot's last index. Raft paper, Figure 2 and §7",
-    ),
-    (
-        "commit index=",
-        "Two different commands were applied at one index. Vote only for a log that is at least as up to date, commit by counting only entries of the current term, and save term, vote and log before answering. Raft paper, §5.4 and Figure 2",
-    ),
-    (
-        "agreement of ",
-        "Too few servers applied the command in time. Did a leader stay in office? Does a follower that was away catch up, by whole terms or by a snapshot? Is a lock held during a call, or while sending on applyCh? Raft paper, §5.3 and §7",
-    ),
-];
-
 /// Adds lines, faults and the tester's verdict. Returns what is said of the servers.
 pub(super) fn read<'a>(draft: &mut Draft, annotations: &'a [Item], times: &Times) -> Vec<Said<'a>> {
     if times.is_estimated {
@@ -144,14 +116,11 @@ fn report(draft: &mut Draft, annotations: &[Item], mut time: impl FnMut(i64) -> 
     let testers = || annotations.iter().filter(|it| it.is_testers());
     let title = format!("{test} failed");
     if let Some(check) = failed_check(annotations) {
-        let advice = CHECKS.iter().find(|it| check.text.contains(it.0));
-        draft
-            .report(
-                time(check.end.max(check.start)),
-                &title,
-                &format!("The tester says: {}", check.text),
-            )
-            .check = advice.map(|it| it.1);
+        draft.report(
+            time(check.end.max(check.start)),
+            &title,
+            &format!("The tester says: {}", check.text),
+        );
     } else if let Some(end) = testers().find(|it| it.description == "test failed") {
         draft.report(
             time(end.start),

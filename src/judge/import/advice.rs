@@ -1,0 +1,46 @@
+//! What to look at when a check of MIT 6.5840's tester has failed.
+
+/// The page and the output of a test have different words for one check. The first row that fits counts.
+const CHECKS: [(&[&str], &str); 9] = [
+    (
+        &["multiple leaders", "(>1) leaders"],
+        "A server votes once in a term, and a candidate counts only votes of its current term. Raft paper, §5.2",
+    ),
+    (
+        &["unexpected leader", "expected no leader"],
+        "A candidate needs votes from a majority of all servers, not of those that answer. Raft paper, §5.2",
+    ),
+    (
+        &["no leader", "expected one leader"],
+        "Are election timeouts random, and drawn anew each time? Does a candidate ask all servers at once, without waiting for one that is cut off or holding its lock? Raft paper, §5.2",
+    ),
+    (
+        &["out of order"],
+        "Apply entries and snapshots from one thread, in the order of their indexes. After a snapshot or a restart, go on behind the snapshot's last index. Raft paper, Figure 2 and §7",
+    ),
+    (
+        &["commit index=", "committed values do not match"],
+        "Two different commands were applied at one index. Vote only for a log that is at least as up to date, commit by counting only entries of the current term, and save term, vote and log before answering. Raft paper, §5.4 and Figure 2",
+    ),
+    (
+        &["agreement of ", "failed to reach agreement"],
+        "Too few servers applied the command in time. Did a leader stay in office? Does a follower that was away catch up, by whole terms or by a snapshot? Is a lock held during a call, or while sending on applyCh? Raft paper, §5.3 and §7",
+    ),
+    (
+        &["duplicate element"],
+        "A request was carried out twice. Keep the last request of each client, check it when an entry is applied, and put that table into snapshots. Raft paper, §8",
+    ),
+    (
+        &["logs were not trimmed", "Log size too large"],
+        "Followers take snapshots too. Drop the entries that a snapshot covers, and save the shorter log together with it. Raft paper, §7",
+    ),
+    (
+        &["completed too slowly"],
+        "Send a new entry at once, not with the next heartbeat, and wake whoever applies entries when the commit index rises",
+    ),
+];
+
+pub(super) fn on(complaint: &str) -> Option<&'static str> {
+    let fits = |words: &[&str]| words.iter().any(|it| complaint.contains(it));
+    CHECKS.iter().find(|it| fits(it.0)).map(|it| it.1)
+}
