@@ -198,6 +198,13 @@ fn compile(module: &Module, build: &Build) -> Result<PathBuf, Failure> {
     }
     if build.is_shipped {
         cargo.args(["--config", &same_paths()?]);
+        // No first picture waits for this module, but somebody waits for their long log to be read.
+        if *module == WORKERS {
+            for package in [CORE.package, WORKERS.package] {
+                let setting = format!("profile.web.package.{package}.opt-level='s'");
+                cargo.args(["--config", &setting]);
+            }
+        }
     } else {
         // Optimised, the core would take twice as long to build. The replicas are, and what workers run.
         cargo
