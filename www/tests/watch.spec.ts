@@ -152,7 +152,7 @@ test("a history opens on the wrong read, whose words hide no neighbour", async (
   );
   await openPage(page);
   await drop(page, JSON.stringify(events.sort((a, b) => a.time - b.time)));
-  await expectDrawn(page, '"x": write 2');
+  await expectDrawn(page, "x: write 2");
   expect(Object.keys((await picture(page)).texts).join()).not.toMatch(/wrong|later/);
   await expect(page.locator('raft-report-list [aria-current="true"]')).toContainText(
     "read → 1 (wrong)",
