@@ -364,7 +364,7 @@ function frameOf(page) {
 }
 
 /** Opens a page that must not complain. */
-async function open(browser, address, { offline = false } = {}) {
+async function open(browser, address, { offline = false, before } = {}) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const complaints = [];
   page.on("pageerror", (error) => complaints.push(`threw ${error.stack ?? error}`));
@@ -374,6 +374,7 @@ async function open(browser, address, { offline = false } = {}) {
   });
   // Whatever a system's own theme wants from elsewhere, the cluster has all it needs.
   await page.route(/^https?:\/\/(?!127\.0\.0\.1)/, (route) => route.abort());
+  if (before) await page.addInitScript(before);
   await page.goto(address);
   if (offline) complaints.length = 0;
   return { page, complaints };
@@ -393,14 +394,24 @@ async function answersMessages(browser, address) {
 }
 
 async function tellsWhatItTold(browser, address) {
-  const { page, complaints } = await open(browser, `${address}index.html`);
+  // The program restarts whoever has crashed. The pace of the frames decides whether the scenario's crash has come.
+  const before = () => {
+    const look = ({ detail, target }) => {
+      if (!detail.did.acted) return;
+      globalThis.hadCrashed ??= target.simulation.view().replicas.some((it) => it.status === "crashed");
+    };
+    document.addEventListener("raft-activity", look, true);
+  };
+  const { page, complaints } = await open(browser, `${address}index.html`, { before });
   await page.waitForFunction(() => globalThis.told?.includes("done"));
+  const hadCrashed = await page.evaluate(() => globalThis.hadCrashed);
   assert.deepEqual(await page.evaluate(() => globalThis.told.filter((each) => each.includes(" "))), [
     "ready 5",
     'put "written"',
     'get {"value":{"value":"1"}}',
     "link true",
-    "attempted true",
+    ...(hadCrashed ? [] : ['refused: no replica fits "crashed"']),
+    `attempted ${hadCrashed}`,
     "inspected replica 2",
     "ready 3",
     "opened true",
