@@ -46,6 +46,8 @@ test("the level of the controls has a name that no tool knows, and its old one",
      <raft-cluster controls="steps" paused></raft-cluster>`,
   );
   for (const cluster of await page.locator("raft-cluster").all()) {
+    // A cluster begins only when it is in sight.
+    await cluster.scrollIntoViewIfNeeded();
     await ready(cluster);
     await expect(cluster.locator("raft-timeline")).toBeVisible();
     await expect(cluster.locator("raft-scenario-bar")).toHaveCount(0);
