@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { defineConfig, type Plugin } from "vite";
-import { shortStyles } from "./packaging/plugins.mjs";
 import { words } from "./packaging/words.mjs";
 
 const { version } = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
@@ -28,7 +27,7 @@ const preloadCore: Plugin = {
 };
 
 export default defineConfig({
-  plugins: [words(), shortStyles, preloadCore],
+  plugins: [words(), preloadCore],
   worker: { plugins: () => [words()] },
   // Relative, so that any static server can serve the site from any sub-path.
   base: "./",

@@ -1,14 +1,14 @@
-// What the page loads before its first election, compressed: fails if it is more than
-// `packaging/limits.json` allows.
+// Adds up the compressed files that the page loads before its first election, and fails if the
+// sum is over the limit in `packaging/limits.json`.
 //
 //     cargo xtask test size
 
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
+import { LIMITS, overLimit } from "../packaging/limits.mjs";
 
 const DIST = new URL("../dist/", import.meta.url);
-const limits = readFileSync(new URL("../packaging/limits.json", import.meta.url), "utf8");
-const limit = JSON.parse(limits.replace(/^\s*\/\/.*$/gm, ""))["first load"];
+const limit = LIMITS["first load"] ?? 0;
 
 /** The files that the page needs at once: those that it names, and what their scripts import. */
 function firstFiles() {
@@ -33,8 +33,6 @@ console.log(
   `first load: ${total.toLocaleString("en")} bytes as gzip (at most ${limit.toLocaleString("en")})`,
 );
 if (total > limit) {
-  console.error(
-    "error: the page loads more before its first election than packaging/limits.json allows",
-  );
+  console.error(overLimit("first load"));
   process.exitCode = 1;
 }
