@@ -31,20 +31,6 @@ const address = cluster && new AddressBar(cluster);
 const show = (face: Face) => (address ? address.turnTo(face) : showFace(face, null));
 if (cluster) {
   listenEverywhere(cluster);
-  const { controller } = cluster;
-  controller.instruments = {
-    define: () => import("./lab/raft-instrument.js"),
-    search(mode) {
-      // “From here” is the moment of the click, however long the code takes to come.
-      controller.pause();
-      controller.showTab("search");
-      import("./lab/search/raft-search.js").then(
-        ({ huntOf }) => huntOf(controller).open(mode),
-        // The tab says why it could not be loaded.
-        () => undefined,
-      );
-    },
-  };
 }
 // Files, and the table for the course's, come after all that is seen first.
 const seen = ["raft-help", "raft-own"].map((name) => customElements.whenDefined(name));

@@ -42,3 +42,25 @@ test("a part that can't be loaded is told of, and the world goes on", async ({
   await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(events);
   complaints.splice(0);
 });
+
+test("the attribute `instruments` can be removed and added again", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.getByRole("tab", { name: "Search" });
+  const plots = cluster.getByRole("button", { name: "Plots" });
+  await search.click();
+  await plots.click();
+  await expect(cluster.locator("raft-instrument")).toHaveCount(2);
+
+  await call(cluster, (element) => element.removeAttribute("instruments"));
+  await expect(search.or(plots)).toHaveCount(0);
+  await expect(cluster.locator("raft-instrument, raft-chance")).toHaveCount(0);
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(cluster.locator("raft-stage")).toBeVisible();
+  expect(await call(cluster, (element) => element.instruments)).toBe(false);
+
+  await call(cluster, (element) => element.setAttribute("instruments", ""));
+  await plots.click();
+  await expect(cluster.locator("raft-plots")).toBeVisible();
+  await expect(search).toBeVisible();
+  expect(await call(cluster, (element) => element.instruments)).toBe(true);
+});

@@ -38,7 +38,7 @@ const TICKS_MAX = 100_000;
 /** So many changes of settings can be undone. */
 const UNDOABLE_MAX = 50;
 
-/** What the page adds to the element. Both fetch their code first. */
+/** The ways into the laboratory's instruments. Both methods fetch their code first. */
 export interface Instruments {
   /** Defines `<raft-instrument>`. */
   define(): Promise<unknown>;
@@ -57,8 +57,6 @@ export class Controller extends Store {
   /** Leads through the story. */
   readonly guide = new Guide(this);
   readonly logs = new LogScroller(this);
-  /** Set by the page before the first world begins. An embedded element has none. */
-  instruments: Instruments | undefined;
   /** The world and its frame loop. Only the session replaces them. */
   run: RunningWorld | undefined;
   loop: FrameLoop | undefined;
@@ -401,6 +399,22 @@ export class Controller extends Store {
 
   closeMenu(): void {
     this.set({ opened: undefined });
+  }
+
+  /** The laboratory's instruments, if the element has the attribute `instruments`. */
+  get instruments(): Instruments | undefined {
+    return this.state.instruments;
+  }
+
+  /** Removing the instruments also closes the tab and the sight that show one. */
+  set instruments(instruments: Instruments | undefined) {
+    const { tab, sight } = this.state;
+    this.set({
+      instruments,
+      tab: !instruments && isInstrument(tab) ? "story" : tab,
+      sight: !instruments && isInstrument(sight) ? "ring" : sight,
+    });
+    this.redraw();
   }
 
   /** Whether this element has that tab or sight. */

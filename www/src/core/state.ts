@@ -3,6 +3,7 @@ import type { Action, Recording, ShippedTitle } from "../../pkg/raftarium.js";
 import type { GuideState } from "../guide/state.js";
 import type { JournalLine } from "../text/events/journal.js";
 import type { Sort } from "../text/events/sorts.js";
+import type { Instruments } from "./controller.js";
 import { FOLLOWING, type LogWindow } from "./log-window.js";
 import type { Frame } from "./session.js";
 import type { Subject } from "./subject.js";
@@ -12,7 +13,7 @@ import type { RunningWorld, WorldSource } from "./world/running-world.js";
 /** Runs if nothing else is asked for. */
 export const FIRST_SCENARIO = "first-election";
 
-/** The tabs and sights that only the page has: see `lab/parts.ts`. `flaws` is the second half of `rules`. */
+/** The tabs and sights of the instruments: see `lab/parts.ts`. `flaws` is the second half of `rules`. */
 const LAB_TABS = ["search", "rules", "flaws"] as const;
 const LAB_SIGHTS = ["clients", "plots", "comparison"] as const;
 export type Instrument = (typeof LAB_TABS | typeof LAB_SIGHTS)[number];
@@ -79,6 +80,8 @@ export interface State extends TimeState {
   readonly guide: GuideState | undefined;
   /** Whose action menu is open. */
   readonly opened: Subject | undefined;
+  /** The laboratory's instruments, if the element has them. */
+  readonly instruments?: Instruments | undefined;
   readonly tab: Tab;
   readonly sight: StageMode;
   readonly helpShown: boolean;

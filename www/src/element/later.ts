@@ -1,46 +1,72 @@
-/** The parts of the element that nobody sees in the first moment. */
+/** The parts of the element that the guide's first step does not need. */
+import { RaftClientForm } from "../controls/client-form.js";
 import { RaftEmbedDialog } from "../controls/embed-dialog.js";
 import { RaftExportDialog } from "../controls/export-dialog.js";
+import { RaftFlaw } from "../controls/flaw.js";
 import { RaftHelp } from "../controls/help.js";
 import { RaftHow } from "../controls/how.js";
+import { RaftNarration } from "../controls/narration.js";
+import { RaftScenarioBar } from "../controls/scenario-bar.js";
+import { RaftShare } from "../controls/share.js";
+import { RaftSituation } from "../controls/situation.js";
 import { RaftSnippet } from "../controls/snippet.js";
+import { RaftTransport } from "../controls/transport.js";
 import { RaftExerciseDialog } from "../exercise/raft-exercise-dialog.js";
 import { RaftClass } from "../guide/raft-class.js";
 import { RaftLessons } from "../guide/raft-lessons.js";
 import { RaftInspector } from "../panels/inspector/inspector.js";
 import { RaftWhy } from "../panels/inspector/raft-why.js";
 import { RaftLegend } from "../panels/legend.js";
+import { RaftNow } from "../panels/now.js";
+import { RaftSidePanel } from "../panels/raft-side-panel.js";
 import { RaftMembershipPanel } from "../panels/settings/membership-panel.js";
 import { RaftNetworkPanel } from "../panels/settings/network-panel.js";
 import { RaftProtocolPanel } from "../panels/settings/protocol-panel.js";
 import { RaftStartPanel } from "../panels/settings/start-panel.js";
 import { RaftWorkloadPanel } from "../panels/settings/workload-panel.js";
+import { RaftStory } from "../panels/story.js";
 import { RaftTable } from "../panels/table.js";
 import { RaftSpacetime } from "../spacetime/raft-spacetime.js";
 import { RaftActionMenu } from "../stage/raft-action-menu.js";
+import { RaftPartition } from "../stage/raft-partition.js";
 import { RaftBranches } from "../timeline/raft-branches.js";
 import { RaftCompare } from "../timeline/raft-compare.js";
+import { RaftScrubber } from "../timeline/raft-scrubber.js";
+import { RaftTimeline } from "../timeline/raft-timeline.js";
 
 export const LATER = {
   "raft-action-menu": RaftActionMenu,
   "raft-branches": RaftBranches,
   "raft-class": RaftClass,
+  "raft-client-form": RaftClientForm,
   "raft-compare": RaftCompare,
   "raft-embed-dialog": RaftEmbedDialog,
   "raft-exercise-dialog": RaftExerciseDialog,
   "raft-export-dialog": RaftExportDialog,
+  "raft-flaw": RaftFlaw,
   "raft-help": RaftHelp,
   "raft-how": RaftHow,
   "raft-inspector": RaftInspector,
   "raft-legend": RaftLegend,
   "raft-lessons": RaftLessons,
   "raft-membership-panel": RaftMembershipPanel,
+  "raft-narration": RaftNarration,
   "raft-network-panel": RaftNetworkPanel,
+  "raft-now": RaftNow,
+  "raft-partition": RaftPartition,
   "raft-protocol-panel": RaftProtocolPanel,
+  "raft-scenario-bar": RaftScenarioBar,
+  "raft-scrubber": RaftScrubber,
+  "raft-share": RaftShare,
+  "raft-side-panel": RaftSidePanel,
+  "raft-situation": RaftSituation,
   "raft-snippet": RaftSnippet,
   "raft-spacetime": RaftSpacetime,
   "raft-start-panel": RaftStartPanel,
+  "raft-story": RaftStory,
   "raft-table": RaftTable,
+  "raft-timeline": RaftTimeline,
+  "raft-transport": RaftTransport,
   "raft-why": RaftWhy,
   "raft-workload-panel": RaftWorkloadPanel,
 };

@@ -15,7 +15,6 @@ import { RaftStageA11y } from "../stage/raft-stage-a11y.js";
 import { say } from "../text/say.js";
 import { anyDocument } from "../ui/any-document.js";
 import { errorText } from "../wasm/errors.js";
-import type { LABORATORY } from "./laboratory.js";
 import type { LATER } from "./later.js";
 
 /** What every cluster needs. */
@@ -29,26 +28,35 @@ export const FIRST_PARTS = {
 /** Fetches the other parts when one element needs them. */
 export class LazyParts {
   readonly #controller: Controller;
-  #laboratory: Promise<unknown> | undefined;
+  #requested = false;
 
   constructor(controller: Controller) {
     this.#controller = controller;
-    const leave = controller.observe({
+    controller.observe({
       drawFrame: (frame) => {
         if (isTimeForAll(controller, frame)) {
-          leave();
-          this.loadLaboratory();
-          void this.#load(async () => define((await import("./later.js")).LATER));
-          void this.#load(async () => controller.instruments?.define());
+          this.load();
+        }
+      },
+      stateChanged: (before, after) => {
+        if (this.#requested && before.instruments !== after.instruments) {
+          this.#loadInstruments();
         }
       },
     });
   }
 
-  loadLaboratory(): void {
-    this.#laboratory ??= this.#load(async () =>
-      define((await import("./laboratory.js")).LABORATORY),
-    );
+  /** Fetches the parts. Only the first call has an effect. */
+  load(): void {
+    if (!this.#requested) {
+      this.#requested = true;
+      void this.#load(async () => define((await import("./later.js")).LATER));
+      this.#loadInstruments();
+    }
+  }
+
+  #loadInstruments(): void {
+    void this.#load(async () => this.#controller.instruments?.define());
   }
 
   /** Never rejects: the person is told if the code can't be fetched. */
@@ -77,7 +85,7 @@ export function define(parts: Record<string, new () => LitElement>): void {
   }
 }
 
-type Parts = typeof FIRST_PARTS & typeof LABORATORY & typeof LATER;
+type Parts = typeof FIRST_PARTS & typeof LATER;
 type Elements = { [Name in keyof Parts]: InstanceType<Parts[Name]> };
 
 declare global {

@@ -8,7 +8,8 @@
  * Attributes and properties: `scenario` (the name of a shipped one, or JSON text of a
  * scenario, a recording or a test file of the course; as a property also an object), `link` (the
  * fragment of a link: a moment of a run), `seed`, `speed` (virtual time per wall time), `paused`,
- * `level` and `parts` (see `options.ts`), `theme` (`light`, `dark`; otherwise as the page around it
+ * `level` and `parts` (see `options.ts`), `instruments` (adds the laboratory's instruments, which run
+ * in workers), `theme` (`light`, `dark`; otherwise as the page around it
  * is). The events are in `core/events.ts`, the colours at the top of `stage/paint/palette.ts`. Its
  * children are shown where there is no cluster: without JavaScript, without WebAssembly, on paper.
  *
@@ -32,6 +33,7 @@ import { PageScheme } from "../ui/page-scheme.js";
 import { ownSize, palette, reset, shared } from "../ui/shared.css.js";
 import { loadCore } from "../wasm/load.js";
 import { guided, laboratory } from "./arrangements.js";
+import { instrumentsFor } from "./instruments.js";
 import { define, FIRST_PARTS, LazyParts } from "./lazy-parts.js";
 import { controlsIn, partsIn } from "./options.js";
 import { layout } from "./raft-cluster.css.js";
@@ -47,6 +49,7 @@ const DRAWS: readonly (keyof State)[] = [
   "givenUp",
   "unavailable",
   "sight",
+  "instruments",
 ];
 
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: only overloads of its methods are added.
@@ -57,6 +60,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     seed: { type: Number, noAccessor: true },
     speed: { type: Number, noAccessor: true },
     paused: { type: Boolean, noAccessor: true },
+    instruments: { type: Boolean, noAccessor: true },
     playing: { attribute: false, noAccessor: true },
     level: {},
     controls: {},
@@ -197,6 +201,21 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   set paused(paused: boolean) {
     this.playing = !paused;
+  }
+
+  /**
+   * True if the element has the laboratory's instruments: the search, the rules, the clients' view, the
+   * plots and the comparison. They are shown at the level `all`. Without them the element starts no worker.
+   */
+  get instruments(): boolean {
+    return this.controller.instruments !== undefined;
+  }
+
+  set instruments(wanted: boolean) {
+    const { controller } = this;
+    controller.instruments = wanted
+      ? (controller.instruments ?? instrumentsFor(controller))
+      : undefined;
   }
 
   // --- what a host asks; see `Controller` ---
@@ -414,7 +433,7 @@ export class RaftCluster extends anyDocument(LitElement) {
       };
       return guided(controller, this.logsAlone, showLogsAlone, () => this.#explore());
     }
-    this.#lazy.loadLaboratory();
+    this.#lazy.load();
     return laboratory(controller, { controls, parts, replaced: this.replaced });
   }
 

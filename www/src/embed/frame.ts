@@ -9,7 +9,19 @@ import type { RaftCluster } from "../element/raft-cluster.js";
 const PROTOCOL = 1;
 /** Two keystrokes within this time are one wish. */
 const TWICE_MS = 600;
-const ATTRIBUTES = ["scenario", "seed", "speed", "paused", "level", "controls", "parts", "theme"];
+const ATTRIBUTES = [
+  "scenario",
+  "seed",
+  "speed",
+  "paused",
+  "level",
+  "controls",
+  "parts",
+  "instruments",
+  "theme",
+];
+/** These attributes count by their presence, so `false` and `0` in the query leave them out. */
+const BOOLEANS = ["paused", "instruments"];
 const CALLS = [
   "play",
   "pause",
@@ -35,6 +47,7 @@ const SET = [
   "level",
   "controls",
   "parts",
+  "instruments",
   "theme",
   "link",
 ] as const;
@@ -71,7 +84,7 @@ document.adoptedStyleSheets = [sheet];
 const cluster = document.createElement("raft-cluster");
 for (const name of ATTRIBUTES) {
   const value = wanted.get(name);
-  if (value !== null && !(name === "paused" && ["false", "0"].includes(value))) {
+  if (value !== null && !(BOOLEANS.includes(name) && ["false", "0"].includes(value))) {
     cluster.setAttribute(name, value);
   }
 }

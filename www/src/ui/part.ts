@@ -44,7 +44,11 @@ export abstract class Part extends LitElement implements Observer {
 
   stateChanged(before: State, after: State): void {
     const { draws } = this.constructor as typeof Part;
-    if (draws.some((name) => before[name] !== after[name])) {
+    // The instruments add buttons and tabs to many parts, and they rarely change.
+    if (
+      before.instruments !== after.instruments ||
+      draws.some((name) => before[name] !== after[name])
+    ) {
       this.requestUpdate();
     }
   }
