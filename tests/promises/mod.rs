@@ -2,6 +2,8 @@
 //! every later one. What is in this folder is never changed, only added to. `cargo xtask test embeds` compiles and
 //! runs those in TypeScript.
 
+#[path = "rust/interface/mod.rs"]
+mod interface;
 #[path = "rust/notices.rs"]
 mod notices;
 #[path = "rust/replicas.rs"]

@@ -9,6 +9,8 @@
 
 mod course;
 mod hostile;
+#[path = "../promises/rust/interface/wasm.rs"]
+mod interface;
 mod lesson;
 mod links;
 mod memory;
