@@ -57,6 +57,6 @@ export function codeField(code: string | undefined) {
     ? html`<p>${words.no_code}</p>`
     : html`<div class="code">
         <label>${words.code} <input readonly .value=${code} /></label>
-        <button @click=${copy}>${words.copy}</button>
+        <button .textContent=${words.copy} @click=${copy}></button>
       </div>`;
 }

@@ -1,6 +1,6 @@
 /**
- * The sentences of the catalogue, `src/text/en/*.json`, with their placeholders filled. What is built has
- * them in place already: see `packaging/words.mjs`.
+ * Fills the placeholders in the sentences of the catalogue, `src/text/en/*.json`.
+ * `tests/placeholders.spec.ts` checks that each call gives exactly the values that its sentence takes.
  */
 import language from "../../../src/text/en/language.json" with { type: "json" };
 
