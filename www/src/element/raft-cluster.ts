@@ -10,7 +10,7 @@
  * fragment of a link: a moment of a run), `seed`, `speed` (virtual time per wall time), `paused`,
  * `level` and `parts` (see `options.ts`), `instruments` (adds the laboratory's instruments, which run
  * in workers), `theme` (`light`, `dark`; otherwise as the page around it
- * is). The events are in `core/events.ts`, the colours at the top of `stage/paint/palette.ts`. Its
+ * is). The events are in `core/events.ts`, the colours at the top of `canvas/palette.ts`. Its
  * children are shown where there is no cluster: without JavaScript, without WebAssembly, on paper.
  *
  * This is the outside of the element: what a host sets and asks, and the life of a custom

@@ -1,8 +1,8 @@
 /** What the parts of a report share. */
 import { css, LitElement, type PropertyDeclarations } from "lit";
+import { Brush } from "../canvas/brush.js";
+import { readTheme, type Theme } from "../canvas/palette.js";
 import type { Span } from "../core/time/scale.js";
-import { Brush } from "../stage/paint/brush.js";
-import { readTheme, type Theme } from "../stage/paint/palette.js";
 import type { Causes } from "./model/causes.js";
 import type { Lanes } from "./model/lanes.js";
 import type { Picked } from "./model/things.js";

@@ -1,9 +1,9 @@
 /** The marks on the lanes: what happened at a replica or client, each kind with a shape of its own. */
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
+import type { Brush } from "../canvas/brush.js";
+import { termPaint } from "../canvas/palette.js";
 import { OUTSIDE } from "../core/time/trace.js";
-import type { Brush } from "../stage/paint/brush.js";
 import { CROSS, STAR } from "../stage/paint/marks/shapes.js";
-import { termPaint } from "../stage/paint/palette.js";
 import { FOOT, HEAD, laneY, xOf } from "./layout.js";
 import { FADED, type Picture } from "./paint.js";
 

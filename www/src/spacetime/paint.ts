@@ -9,11 +9,11 @@
 import words from "../../../src/text/en/spacetime.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
+import type { Brush } from "../canvas/brush.js";
+import { termPaint } from "../canvas/palette.js";
 import { type Span, ticks } from "../core/time/scale.js";
 import type { Stretch, Trace } from "../core/time/trace.js";
-import type { Brush } from "../stage/paint/brush.js";
 import { CROSS } from "../stage/paint/marks/shapes.js";
-import { termPaint } from "../stage/paint/palette.js";
 import { cutsIn, groupsOf } from "../stage/paint/world/partitions.js";
 import { clientName, replicaName, sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";

@@ -6,6 +6,7 @@
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/spacetime.json" with { type: "json" };
 import { HappeningField } from "../../pkg/raftarium.js";
+import { pixelRatio } from "../canvas/pixels.js";
 import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
@@ -14,7 +15,6 @@ import { Trace } from "../core/time/trace.js";
 import { count, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { TimeCanvas } from "../timeline/time-canvas.js";
-import { pixelRatio } from "../ui/canvas.js";
 import { checkBox } from "../ui/fields.js";
 import { hasModifier } from "../ui/keys.js";
 import { momentStyle } from "../ui/moments.css.js";

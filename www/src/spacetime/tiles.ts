@@ -1,6 +1,6 @@
-import { Brush } from "../stage/paint/brush.js";
-import type { Theme } from "../stage/paint/palette.js";
-import { sizeCanvas } from "../ui/canvas.js";
+import { Brush } from "../canvas/brush.js";
+import type { Theme } from "../canvas/palette.js";
+import { sizeCanvas } from "../canvas/pixels.js";
 import { LABELS, xOf } from "./layout.js";
 import { drawStretch, type Picture } from "./paint.js";
 

@@ -2,12 +2,12 @@
 import { html, nothing, type PropertyValues } from "lit";
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Notice } from "../../pkg/raftarium.js";
+import { pointOn } from "../canvas/pixels.js";
 import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { type Subject, sameSubject, watchedIn } from "../core/subject.js";
 import type { Details } from "../core/world/details.js";
-import { pointOn } from "../ui/canvas.js";
 import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";

@@ -4,11 +4,11 @@
  */
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
 import type { Bucket, Notice, Overview, TraceEvent } from "../../pkg/raftarium.js";
+import type { Brush } from "../canvas/brush.js";
+import { fit } from "../canvas/canvas-text.js";
+import { termPaint } from "../canvas/palette.js";
 import { type Span, shareOf, ticks } from "../core/time/scale.js";
-import type { Brush } from "../stage/paint/brush.js";
-import { fit } from "../stage/paint/canvas-text.js";
 import { CROSS, STAR } from "../stage/paint/marks/shapes.js";
-import { termPaint } from "../stage/paint/palette.js";
 import { isAlarming } from "../text/events/notices.js";
 import { say } from "../text/say.js";
 

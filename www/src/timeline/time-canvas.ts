@@ -1,10 +1,10 @@
 /** A canvas with time from left to right, as the timeline and the diagram have: size, colours, wheel. */
 import type { ReactiveController } from "lit";
+import { Brush } from "../canvas/brush.js";
+import { readTheme, type Theme } from "../canvas/palette.js";
+import { pixelRatio, pointOn, sizeCanvas } from "../canvas/pixels.js";
 import type { State } from "../core/state.js";
 import { ZOOM_STEP } from "../core/time/scale.js";
-import { Brush } from "../stage/paint/brush.js";
-import { readTheme, type Theme } from "../stage/paint/palette.js";
-import { pixelRatio, pointOn, sizeCanvas } from "../ui/canvas.js";
 import { fontScale } from "../ui/own-rem.js";
 import type { Part } from "../ui/part.js";
 

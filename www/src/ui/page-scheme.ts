@@ -2,7 +2,7 @@
  * Whether a page is light or dark where an element stands, whatever the system has: many pages are
  * always white, and others have a switch of their own.
  */
-import { luminance } from "../stage/paint/colour.js";
+import { luminance } from "../canvas/colour.js";
 
 /** Above this the colour behind the element counts as light; it is that of middle grey. */
 const LIGHT_FROM = 0.18;

@@ -1,6 +1,6 @@
 /**
  * The style that all parts of the element share. A host sets the public colours, named
- * at the top of `stage/paint/palette.ts`; each has a default for light and for dark. Names that
+ * at the top of `canvas/palette.ts`; each has a default for light and for dark. Names that
  * begin with `--_` are the element's own.
  */
 import { css } from "lit";

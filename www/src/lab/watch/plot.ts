@@ -1,8 +1,8 @@
 /** One chart, drawn by uPlot. The cursor and the legend are the page's own, since keys and fingers must reach them. */
 import uPlot from "uplot";
+import { readTheme, type Theme } from "../../canvas/palette.js";
 import type { Span } from "../../core/time/scale.js";
 import type { Fault } from "../../report/run.js";
-import { readTheme, type Theme } from "../../stage/paint/palette.js";
 import { count } from "../../text/say.js";
 import type { Chart, Interval } from "./charts.js";
 

@@ -1,7 +1,7 @@
 /** Draws leaders and faults behind the clients, and as strips above them where the replicas have no lanes. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import { fit } from "../../stage/paint/canvas-text.js";
-import { termPaint } from "../../stage/paint/palette.js";
+import { fit } from "../../canvas/canvas-text.js";
+import { termPaint } from "../../canvas/palette.js";
 import { say } from "../../text/say.js";
 import { faultText } from "../model/told.js";
 import type { Pen } from "./pen.js";

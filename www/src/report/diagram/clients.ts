@@ -1,6 +1,6 @@
 /** Draws what clients asked and were told. What contradicts each other is filled, the rest is pale. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import { fit } from "../../stage/paint/canvas-text.js";
+import { fit } from "../../canvas/canvas-text.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";

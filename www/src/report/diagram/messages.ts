@@ -1,7 +1,7 @@
 /** Draws messages, in the colour of their sender's term. Of too many, a sample that stays while one pans. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { termPaint } from "../../canvas/palette.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
-import { termPaint } from "../../stage/paint/palette.js";
 import type { Message } from "../run.js";
 import type { Pen } from "./pen.js";
 import { BAND } from "./rows.js";

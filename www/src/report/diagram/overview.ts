@@ -1,8 +1,8 @@
 /** The whole run on one strip: who led, the faults, how much was said and lost, and what is in sight. */
 import { css, html } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { termPaint } from "../../canvas/palette.js";
 import { momentAt, moved, shareOf } from "../../core/time/scale.js";
-import { termPaint } from "../../stage/paint/palette.js";
 import { shared } from "../../ui/shared.css.js";
 import { canvasStyle, Drawn, type Sheet } from "../drawn.js";
 import { wholeSpan } from "../model/spans.js";

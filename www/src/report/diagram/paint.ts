@@ -1,7 +1,7 @@
 /** Draws the diagram, from the ground up. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { fit, fitEnds } from "../../canvas/canvas-text.js";
 import { ticks } from "../../core/time/scale.js";
-import { fit, fitEnds } from "../../stage/paint/canvas-text.js";
 import { count, say } from "../../text/say.js";
 import { faultWords } from "../model/told.js";
 import { drawGround, drawStrip } from "./backdrop.js";

@@ -1,9 +1,10 @@
 /** One picture of the diagram: where moments and lanes are in it, simple shapes, and what was drawn where. */
+
+import type { Brush } from "../../canvas/brush.js";
+import { setFont } from "../../canvas/canvas-text.js";
+import type { Theme } from "../../canvas/palette.js";
 import { momentAt, shareOf } from "../../core/time/scale.js";
-import type { Brush } from "../../stage/paint/brush.js";
-import { setFont } from "../../stage/paint/canvas-text.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
-import type { Theme } from "../../stage/paint/palette.js";
 import type { Look, Sheet } from "../drawn.js";
 import type { Lanes } from "../model/lanes.js";
 import type { Thing } from "../model/things.js";

@@ -1,6 +1,6 @@
 /** Draws a replica's lane: a band for each role and term, and below it what the replica wrote. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import { termPaint } from "../../stage/paint/palette.js";
+import { termPaint } from "../../canvas/palette.js";
 import { say } from "../../text/say.js";
 import type { Band, Lanes } from "../model/lanes.js";
 import { countUntil } from "../model/sorted.js";

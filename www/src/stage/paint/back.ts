@@ -4,14 +4,14 @@
  * it has changed; what moves is on a canvas in front.
  */
 import type { FollowerView, PairView, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { Brush } from "../../canvas/brush.js";
+import type { Theme } from "../../canvas/palette.js";
 import type { Subject } from "../../core/subject.js";
 import { configurationOf, standingIn } from "../../wasm/membership.js";
-import type { Brush } from "./brush.js";
 import type { Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
 import { LogPainter, type LogSource } from "./logs/logs.js";
 import { StorePainter } from "./logs/stores.js";
-import type { Theme } from "./palette.js";
 import { drawNetwork } from "./world/links.js";
 
 type Still = Pick<View, "now_us" | "leader" | "replicas" | "cuts" | "clogs">;

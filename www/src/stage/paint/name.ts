@@ -1,7 +1,7 @@
 /** What a replica is called on the stage. */
 import type { ReplicaView } from "../../../pkg/raftarium.js";
-import type { Brush } from "./brush.js";
-import { fitEnds } from "./canvas-text.js";
+import type { Brush } from "../../canvas/brush.js";
+import { fitEnds } from "../../canvas/canvas-text.js";
 
 /** Somebody else's replica has a name of its own. */
 export interface Named extends ReplicaView {

@@ -4,14 +4,15 @@
  * knows where everything is, has no loop and no clock of its own, and keeps only the last frame.
  */
 import type { Notice, View } from "../../../pkg/raftarium.js";
+import { Brush } from "../../canvas/brush.js";
+import { forgetTexts } from "../../canvas/canvas-text.js";
+import { readTheme, type Theme } from "../../canvas/palette.js";
+import { pixelRatio, sizeCanvas } from "../../canvas/pixels.js";
 import { isFollowable } from "../../core/speed.js";
 import type { Subject } from "../../core/subject.js";
-import { pixelRatio, sizeCanvas } from "../../ui/canvas.js";
 import { fontScale } from "../../ui/own-rem.js";
 import { configurationOf } from "../../wasm/membership.js";
 import { BackPainter, type BackPicture } from "./back.js";
-import { Brush } from "./brush.js";
-import { forgetTexts } from "./canvas-text.js";
 import { hit } from "./hit.js";
 import {
   ALL_SHOWN,
@@ -22,7 +23,6 @@ import {
   type StageParts,
 } from "./layout.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
-import { readTheme, type Theme } from "./palette.js";
 import { drawClient, drawClientTies } from "./world/clients.js";
 import { Flashes } from "./world/flashes.js";
 import { type Flight, placeMessages } from "./world/flight.js";

@@ -1,10 +1,10 @@
 /** Draws what the rows of the log table are made of: entries, and marks on them. */
 
-import type { Brush } from "../brush.js";
-import { fit, TEXT_MIN } from "../canvas-text.js";
+import type { Brush } from "../../../canvas/brush.js";
+import { fit, TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { termPaint } from "../../../canvas/palette.js";
 import type { Rect } from "../layout-tables.js";
 import { SHEET } from "../marks/shapes.js";
-import { termPaint } from "../palette.js";
 
 /** In a narrower cell there is no number: the first of a run of a term has it over all of them. */
 export const NUMBERED = 16;

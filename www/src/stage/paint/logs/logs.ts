@@ -14,8 +14,8 @@
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { FollowerView, LogsView, MemberKind } from "../../../../pkg/raftarium.js";
+import type { Brush } from "../../../canvas/brush.js";
 import type { LogWindow } from "../../../core/log-window.js";
-import type { Brush } from "../brush.js";
 import { HEADER, type LogsPlan, type Rect } from "../layout-tables.js";
 import type { Named } from "../name.js";
 import { columnsOf, LogGrid, logRow } from "./grid.js";

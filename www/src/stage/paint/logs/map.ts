@@ -3,9 +3,9 @@
  * shown of it, where logs differ, and the commit index.
  */
 import type { LogsView } from "../../../../pkg/raftarium.js";
-import type { Brush } from "../brush.js";
+import type { Brush } from "../../../canvas/brush.js";
+import { termPaint } from "../../../canvas/palette.js";
 import type { Rect } from "../layout-tables.js";
-import { termPaint } from "../palette.js";
 import type { Pane } from "./window.js";
 
 export function drawLogMap(

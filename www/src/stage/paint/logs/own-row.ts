@@ -1,9 +1,9 @@
 /** The row of one replica in the table of logs: its name, its entries, and the marks on them. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import type { Brush } from "../../../canvas/brush.js";
+import { termPaint } from "../../../canvas/palette.js";
 import { say } from "../../../text/say.js";
-import type { Brush } from "../brush.js";
 import type { Rect } from "../layout-tables.js";
-import { termPaint } from "../palette.js";
 import {
   type Cell,
   drawAppliedMark,

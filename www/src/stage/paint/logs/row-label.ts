@@ -1,11 +1,11 @@
 /** The name of a replica at the head of its row in a table, with a sign of its role. */
 import type { MemberKind, ReplicaView } from "../../../../pkg/raftarium.js";
-import { type Brush, DOT } from "../brush.js";
+import { type Brush, DOT } from "../../../canvas/brush.js";
+import { termPaint } from "../../../canvas/palette.js";
 import type { Disc } from "../layout.js";
 import type { Rect } from "../layout-tables.js";
 import { CROSS, PAUSE, SHEET, STAR } from "../marks/shapes.js";
 import { type Named, nameOf } from "../name.js";
-import { termPaint } from "../palette.js";
 
 /** A label this wide is written large. */
 const WIDE = 60;

@@ -3,11 +3,11 @@
  * solid as far as they know it to be committed, empty above.
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import type { Brush } from "../../../canvas/brush.js";
+import { termPaint } from "../../../canvas/palette.js";
 import { sharingText } from "../../../text/entries.js";
 import { replicaSpans } from "../../../text/names.js";
-import type { Brush } from "../brush.js";
 import type { Rect } from "../layout-tables.js";
-import { termPaint } from "../palette.js";
 import { drawFolded, NUMBERED, writeTerm } from "./cells.js";
 import type { LogGrid } from "./grid.js";
 import type { LogRow } from "./logs.js";

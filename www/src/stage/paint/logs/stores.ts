@@ -6,8 +6,8 @@
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { MemberKind, PairView, ReplicaView } from "../../../../pkg/raftarium.js";
-import type { Brush } from "../brush.js";
-import { fitEnds, TEXT_MIN } from "../canvas-text.js";
+import type { Brush } from "../../../canvas/brush.js";
+import { fitEnds, TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { HEADER, type Rect, type StoresPlan } from "../layout-tables.js";
 import { drawRowLabel } from "./row-label.js";
 import { CALM_MS } from "./window.js";

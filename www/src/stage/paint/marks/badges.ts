@@ -1,5 +1,5 @@
-import type { Brush } from "../brush.js";
-import type { Paint } from "../palette.js";
+import type { Brush } from "../../../canvas/brush.js";
+import type { Paint } from "../../../canvas/palette.js";
 import { CROSS, PAUSE, STAR } from "./shapes.js";
 
 const HANDS = "M0,-.62 V0 H-.5";

@@ -3,9 +3,10 @@
  * so the legend can't differ from the stage.
  */
 import type { MemberKind, MessageKind, RoleKind } from "../../../../pkg/raftarium.js";
+import { Brush } from "../../../canvas/brush.js";
+import { readTheme, termPaint } from "../../../canvas/palette.js";
+import { pixelRatio, sizeCanvas } from "../../../canvas/pixels.js";
 import { MESSAGES } from "../../../text/messages.js";
-import { pixelRatio, sizeCanvas } from "../../../ui/canvas.js";
-import { Brush } from "../brush.js";
 import type { Disc } from "../layout.js";
 import {
   type Cell,
@@ -18,7 +19,6 @@ import {
   drawNextMark,
 } from "../logs/cells.js";
 import { drawRoleSign } from "../logs/row-label.js";
-import { readTheme, termPaint } from "../palette.js";
 import { drawLost } from "../world/flashes.js";
 import { drawClog, drawCutBothWays, drawCutOneWay } from "../world/links.js";
 import { drawEntryCount, drawMessageShape, drawShare } from "../world/messages.js";

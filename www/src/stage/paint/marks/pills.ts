@@ -1,7 +1,7 @@
 /** Small plates with a few characters at the rim of a replica, for what badges can't tell. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import type { Brush } from "../../../canvas/brush.js";
 import type { Half } from "../../../wasm/membership.js";
-import type { Brush } from "../brush.js";
 import { SHEET } from "./shapes.js";
 
 const HEIGHT = 17;

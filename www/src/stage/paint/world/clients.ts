@@ -3,11 +3,11 @@ import labels from "../../../../../src/text/en/labels.json" with { type: "json" 
 import requests from "../../../../../src/text/en/requests.json" with { type: "json" };
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Answer, ClientView, Operation } from "../../../../pkg/raftarium.js";
+import type { Brush } from "../../../canvas/brush.js";
+import { fit } from "../../../canvas/canvas-text.js";
 import { clientName, replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import { type Cases, match } from "../../../wasm/match.js";
-import type { Brush } from "../brush.js";
-import { fit } from "../canvas-text.js";
 import type { ClientSeat, Layout, Seat } from "../layout.js";
 
 /** Squares smaller than this have no name in them. */

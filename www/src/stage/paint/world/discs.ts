@@ -1,8 +1,8 @@
 /** A replica's disc, and the election timer around it. */
 import type { MemberKind, ReplicaView } from "../../../../pkg/raftarium.js";
-import { type Brush, DOT } from "../brush.js";
+import { type Brush, DOT } from "../../../canvas/brush.js";
+import type { Paint } from "../../../canvas/palette.js";
 import { type Disc, NAMED_INSIDE } from "../layout.js";
-import type { Paint } from "../palette.js";
 
 /** With less of a timer left than this, it is about to run out. */
 const SOON = 0.25;

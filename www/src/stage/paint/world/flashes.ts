@@ -6,8 +6,8 @@
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Endpoint, Notice, ReplicaView, TraceEvent } from "../../../../pkg/raftarium.js";
+import type { Brush } from "../../../canvas/brush.js";
 import { flashKind, lifeUs } from "../../../core/time/flash-kinds.js";
-import type { Brush } from "../brush.js";
 import type { Disc, Layout } from "../layout.js";
 import type { Rect } from "../layout-tables.js";
 import type { LogGrid } from "../logs/grid.js";

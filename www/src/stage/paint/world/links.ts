@@ -1,6 +1,6 @@
 /** Draws the links between the replicas, cut and clogged ones too, and the islands of a partition. */
 import type { LinkView, View } from "../../../../pkg/raftarium.js";
-import { type Brush, DOT } from "../brush.js";
+import { type Brush, DOT } from "../../../canvas/brush.js";
 import type { Disc, Layout } from "../layout.js";
 import { convexHull, cutsIn, groupsOf } from "./partitions.js";
 import { spotOnTrack, trackOf } from "./tracks.js";

@@ -4,11 +4,11 @@
  * A mere trial, such as a pre-vote, has a dotted outline.
  */
 
+import { type Brush, DOT } from "../../../canvas/brush.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { type Paint, termPaint } from "../../../canvas/palette.js";
 import { MESSAGES, type Outline, type Sign } from "../../../text/messages.js";
-import { type Brush, DOT } from "../brush.js";
-import { TEXT_MIN } from "../canvas-text.js";
 import { drawPauseBadge } from "../marks/badges.js";
-import { type Paint, termPaint } from "../palette.js";
 import type { Flight, PlacedMessage } from "./flight.js";
 
 /** From this size on there is room for the number of entries in a message. */

@@ -10,11 +10,12 @@ import type {
   ReplicaView,
   RoleKind,
 } from "../../../../pkg/raftarium.js";
+import type { Brush } from "../../../canvas/brush.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { type Paint, termPaint } from "../../../canvas/palette.js";
 import type { Held } from "../../../core/world/details.js";
 import { say } from "../../../text/say.js";
 import { halvesOf, isJoint, standingIn } from "../../../wasm/membership.js";
-import type { Brush } from "../brush.js";
-import { TEXT_MIN } from "../canvas-text.js";
 import { type Disc, type Layout, NAMED_INSIDE, type Seat, TEXT_INSIDE } from "../layout.js";
 import {
   drawCorruptBadge,
@@ -35,7 +36,6 @@ import {
 } from "../marks/pills.js";
 import { CROSS } from "../marks/shapes.js";
 import { nameOf } from "../name.js";
-import { type Paint, termPaint } from "../palette.js";
 import { drawDisc, drawTimer } from "./discs.js";
 
 /** Nodes smaller than this have two lines of text instead of three. */

@@ -1,9 +1,9 @@
 /** Where there is room for words, a message says what it is: `x=7`, `vote?`, `yes`. A heartbeat is a heart. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { MessageKind } from "../../../../pkg/raftarium.js";
-import type { Brush } from "../brush.js";
-import { fit, TEXT_MIN } from "../canvas-text.js";
-import { type Paint, termPaint } from "../palette.js";
+import type { Brush } from "../../../canvas/brush.js";
+import { fit, TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { type Paint, termPaint } from "../../../canvas/palette.js";
 import type { Flight, PlacedMessage } from "./flight.js";
 import type { MessageStyle } from "./messages.js";
 import type { Spot } from "./tracks.js";

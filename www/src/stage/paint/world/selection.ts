@@ -1,6 +1,7 @@
 /** Marks the selected replicas, and the subject that the pointer or the keyboard is on. */
+
+import type { Brush } from "../../../canvas/brush.js";
 import type { Subject } from "../../../core/subject.js";
-import type { Brush } from "../brush.js";
 import { type Disc, type Layout, NAMED_INSIDE } from "../layout.js";
 import type { LogGrid } from "../logs/grid.js";
 import type { Flight } from "./flight.js";

@@ -5,10 +5,10 @@
  * ring: copied into another one, it would cost more than all that is drawn there.
  */
 
-import { sizeCanvas } from "../../../ui/canvas.js";
-import { Brush } from "../brush.js";
+import { Brush } from "../../../canvas/brush.js";
+import type { Theme } from "../../../canvas/palette.js";
+import { sizeCanvas } from "../../../canvas/pixels.js";
 import { type Layout, ringBox } from "../layout.js";
-import type { Theme } from "../palette.js";
 import type { Flight } from "./flight.js";
 import { drawDot } from "./messages.js";
 
