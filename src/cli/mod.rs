@@ -19,6 +19,8 @@ mod import;
 mod judge;
 mod linearizable;
 mod link;
+#[cfg(test)]
+mod promises;
 mod replay;
 mod run;
 mod scenarios;
