@@ -15,6 +15,7 @@ import { argv, env, exit, getuid } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { useEverything } from "./everything.mjs";
+import { checkPromisedExports } from "./promised-exports.mjs";
 import { serve } from "./serve.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -209,7 +210,9 @@ const SYSTEMS = {
     from: "../promises/typescript",
     build(site) {
       installPackage(site);
-      run(site, join(here, "../../www/node_modules/.bin/tsc"), "--project", ".");
+      const tsc = join(here, "../../www/node_modules/.bin/tsc");
+      checkPromisedExports(site, tsc, run);
+      run(site, tsc, "--project", ".");
       run(site, "node", "out/core.js");
       run(site, node("vite"), "build", "--logLevel", "warn");
     },
