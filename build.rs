@@ -14,46 +14,14 @@ use serde_json::{Map, Value};
 
 fn main() {
     println!("cargo:rerun-if-changed=build.rs");
-    let is_page = env::var("CARGO_CFG_TARGET_FAMILY").is_ok_and(|it| it == "wasm");
-    let as_it_is = |_: &mut Value| false;
-    list("src/sim/scenario/shipped", "scenarios.rs", title, as_it_is);
-    list(
-        "src/sim/scenario/shipped/flaws",
-        "demonstrations.rs",
-        title,
-        as_it_is,
-    );
-    list(
-        "src/sim/scenario/shipped/editions",
-        "editions.rs",
-        title,
-        as_it_is,
-    );
-    list(
-        "src/course/shipped",
-        "test_files.rs",
-        |_| String::new(),
-        as_it_is,
-    );
-    list(
-        "src/lesson/stories",
-        "stories.rs",
-        |_| String::new(),
-        |steps| is_page && without_conditions(steps),
-    );
+    list("src/sim/scenario/shipped", "scenarios.rs", title);
+    list("src/sim/scenario/shipped/flaws", "demonstrations.rs", title);
+    list("src/sim/scenario/shipped/editions", "editions.rs", title);
+    list("src/course/shipped", "test_files.rs", |_| String::new());
+    list("src/lesson/stories", "stories.rs", |_| String::new());
     for subject in ["decisions", "notices", "requests"] {
         sentences(subject);
     }
-}
-
-/// The page does not judge what stories say: it goes without the conditions, which are half of these files.
-fn without_conditions(steps: &mut Value) -> bool {
-    for step in steps.as_array_mut().into_iter().flatten() {
-        step.as_object_mut()
-            .expect("a step is an object")
-            .remove("so");
-    }
-    true
 }
 
 /// Writes a macro: `text!(key)` is a sentence of this subject, as a literal. A translation that lacks it has it in
@@ -108,12 +76,7 @@ fn title(scenario: &Value) -> String {
 
 /// Writes an expression with `file(name, …, text)` of each JSON file in a folder, in their order. What
 /// comes between is what `more` says of it; `change` may change it, and says whether it did.
-fn list(
-    folder: &str,
-    list: &str,
-    more: impl Fn(&Value) -> String,
-    change: impl Fn(&mut Value) -> bool,
-) {
+fn list(folder: &str, list: &str, more: impl Fn(&Value) -> String) {
     // Covers new files, too.
     println!("cargo:rerun-if-changed={folder}");
     let entries = fs::read_dir(root().join(folder)).expect("the folder is part of the package");
@@ -137,7 +100,7 @@ fn list(
         if let Some(Value::Object(words)) = &words {
             translate(&mut json, words);
         }
-        let is_changed = change(&mut json) || words.is_some();
+        let is_changed = words.is_some();
         let more = more(&json);
         if is_changed {
             let json = json.to_string();

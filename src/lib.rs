@@ -58,7 +58,6 @@ pub mod judge;
 pub mod lab;
 pub mod lesson;
 pub mod link;
-mod order;
 pub mod sim;
 pub mod text;
 #[cfg(all(target_family = "wasm", not(feature = "workers")))]

@@ -6,7 +6,6 @@ use serde::Serialize;
 
 use super::decimal::Decimal;
 use super::file::TestFile;
-use crate::order;
 use crate::sim::violation::Violation;
 
 /// The outcome of a run.
@@ -266,8 +265,8 @@ impl Tally {
 pub fn median_of<'a>(file: &TestFile, runs: impl Iterator<Item = &'a Tally>) -> Vec<Grade> {
     let runs: Vec<&Tally> = runs.collect();
     let grade = |figure, tiers| {
-        let mut values = runs.iter().filter_map(|it| it.millionths(figure)).collect();
-        order::sort(&mut values);
+        let mut values: Vec<u64> = runs.iter().filter_map(|it| it.millionths(figure)).collect();
+        values.sort_unstable();
         Grade::new(figure, median(&values).map(Decimal::of_millionths), tiers)
     };
     let tiers = &file.tests.benchmarks;

@@ -4,7 +4,6 @@ use std::collections::VecDeque;
 
 use super::clients::{Clients, choose};
 use super::file::{EventKind, TestFile};
-use crate::order;
 use crate::rng::Pcg32;
 
 #[derive(Clone, Copy, Debug)]
@@ -24,7 +23,7 @@ pub(crate) fn plan(file: &TestFile, clients: &mut Clients) -> (VecDeque<(u64, Pl
         gets += u32::from(is_get);
         planned.push((file.request_us(number), Planned::Request { is_get }));
     }
-    order::sort_by_key(&mut planned, |&(at_us, _)| at_us);
+    planned.sort_by_key(|&(at_us, _)| at_us);
     (planned.into(), gets)
 }
 

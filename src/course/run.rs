@@ -9,7 +9,6 @@ use super::plan::{Planned, majority, plan};
 use super::settings::{CLIENTS, Settings};
 use crate::history::{Completion, History, Value, Verdict, answered, asked};
 use crate::kv::{Answer, ClientId, Operation};
-use crate::order;
 use crate::raft::ReplicaId;
 use crate::rng::Pcg32;
 use crate::sim::action::{Action, Target};
@@ -142,7 +141,7 @@ impl Run {
         tally.gets_before_any_put = early.before_any_put;
         tally.gets_while_puts_waited = early.while_puts_waited;
         let mut latencies_us = self.latencies_us.clone();
-        order::sort(&mut latencies_us);
+        latencies_us.sort_unstable();
         // Of two in the middle the upper one, as in the course's simulator.
         tally.median_latency_us = latencies_us.get(latencies_us.len() / 2).copied();
         tally.latency_us_max = latencies_us.last().copied().unwrap_or(0);
@@ -376,7 +375,7 @@ impl Run {
     fn part(&mut self, with: Option<ReplicaId>) {
         let all = self.world.scenario().all_replicas().map(Target::Replica);
         let mut majority = majority(all.collect(), with.map(Target::Replica), &mut self.faults);
-        order::sort(&mut majority);
+        majority.sort_unstable();
         let groups = vec![majority];
         self.act(Action::Partition { groups });
     }

@@ -1,14 +1,13 @@
 //! Chrome's trace event format, which Perfetto opens: a thread for what happens at each replica and
 //! client, one for the role of each replica, and flow arrows for messages.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{Display, Write as _};
 
 use serde_json::{Value, json};
 
 use super::words::name;
 use super::{Stretch, words};
-use crate::order;
 use crate::sim::causality::{HappeningId, MessageSummary, Place, What};
 
 /// One process is the whole cluster.
@@ -43,7 +42,8 @@ pub fn chrome(stretch: &Stretch<'_>) -> String {
 
     // Places get the even numbers, so that the thread of a replica's role can follow the replica's own.
     let mut threads: BTreeMap<Place, u32> = BTreeMap::new();
-    for (number, place) in (1..).zip(order::set(graph.iter().map(|(_, it)| it.place))) {
+    let places: BTreeSet<Place> = graph.iter().map(|(_, it)| it.place).collect();
+    for (number, place) in (1..).zip(places) {
         threads.insert(place, 2 * number);
         events.thread(2 * number, &words::place(place));
     }

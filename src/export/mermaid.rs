@@ -1,10 +1,10 @@
 //! Mermaid's sequence diagram. Its arrows take no time, so a message is where it is received, or
 //! lost; and of a long stretch only the first part is in it, since Mermaid draws no more.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use super::{Stretch, words};
-use crate::order;
 use crate::sim::causality::{Happening, Place, What};
 use crate::sim::view::RoleKind;
 
@@ -23,7 +23,7 @@ pub(super) fn drawn(stretch: &Stretch<'_>) -> (String, Option<u64>) {
     let mut said = String::from("sequenceDiagram\n");
     let all = stretch.graph.iter().map(|(_, it)| it.place);
     let all = all.filter(|it| matches!(it, Place::Replica(_) | Place::Client(_)));
-    let places = order::set(all);
+    let places: BTreeSet<Place> = all.collect();
     for &place in &places {
         say(&mut said, &format!("participant {}", words::place(place)));
     }

@@ -1,10 +1,10 @@
 //! A picture of the space-time diagram that needs nothing else: lanes, terms as colour, crashes as
 //! gaps, messages as lines, crosses where one is lost.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use super::{Stretch, words};
-use crate::order;
 use crate::sim::causality::{Happening, Place, What};
 use crate::sim::view::{MessageKind, RoleKind, Status};
 
@@ -98,7 +98,7 @@ fn places(stretch: &Stretch<'_>) -> Vec<Place> {
     let replicas = stretch.graph.beginning().replicas.iter();
     let replicas = replicas.map(|it| Place::Replica(it.id));
     let acting = stretch.graph.iter().map(|(_, it)| it.place);
-    let clients = order::set(acting.filter(|it| matches!(it, Place::Client(_))));
+    let clients: BTreeSet<Place> = acting.filter(|it| matches!(it, Place::Client(_))).collect();
     replicas.chain(clients).collect()
 }
 

@@ -6,11 +6,11 @@
 //! is told by the `kind` of a message that it does not have (a pre-vote, a snapshot, a read index),
 //! so that it can be filtered out. A crash is no step: `Restart` is, where the replica runs again.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use super::words::name;
 use super::{Stretch, words};
-use crate::order;
 use crate::sim::causality::{Happening, MessageSummary, Place, What};
 use crate::sim::view::{Endpoint, MessageKind, RoleKind};
 
@@ -28,7 +28,7 @@ pub fn tla(stretch: &Stretch<'_>) -> String {
         names.join(", ")
     );
     let leaders = servers.iter().filter(|it| it.role == RoleKind::Leader);
-    let mut leaders = order::set(leaders.map(|it| Place::Replica(it.id)));
+    let mut leaders: BTreeSet<Place> = leaders.map(|it| Place::Replica(it.id)).collect();
     let mut steps = Vec::new();
     for (_, happening) in stretch.graph.iter() {
         match happening.what {

@@ -2,7 +2,6 @@
 //!
 //! Such an answer needs no search, and no other operation to show what is wrong with it.
 
-use crate::order;
 use std::collections::BTreeMap;
 
 use super::Value;
@@ -37,9 +36,9 @@ pub(super) fn first_impossible<'a>(part: &[Op<'a>], initial: &Value) -> Option<O
             answered.push((at, op));
         }
     }
-    order::sort(&mut sources.lengths);
+    sources.lengths.sort_unstable();
     sources.lengths.dedup();
-    order::sort_by_key(&mut answered, |&(at, _)| at);
+    answered.sort_by_key(|&(at, _)| at);
     let mut impossible = answered.into_iter().filter(|&(by, op)| match op.seen() {
         Seen::Nothing => false,
         Seen::Never => true,

@@ -6,7 +6,6 @@
 //! Where there are appends, each beginning of a text that was seen is a state too, as a
 //! node of a tree, and a text that has left the tree never comes back to it by appending.
 
-use crate::order;
 use std::collections::BTreeMap;
 
 use super::Value;
@@ -82,7 +81,7 @@ impl<'a> Model<'a> {
                 Seen::Nothing | Seen::Never => None,
             })
             .collect();
-        order::sort(&mut seen);
+        seen.sort_unstable();
         seen.dedup();
         let (texts, others): (Vec<&Value>, Vec<&Value>) = seen
             .into_iter()
@@ -155,7 +154,7 @@ impl<'a> Model<'a> {
             .map(|(&(parent, _), &child)| (child, parent))
             .collect();
         // A text is younger than its beginnings.
-        order::sort(&mut edges);
+        edges.sort_unstable();
         for (child, parent) in edges {
             let of_parent = self.groups[parent.0 as usize];
             if all_one || of_parent != NULL || !written[child.0 as usize] {

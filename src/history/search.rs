@@ -35,7 +35,6 @@
 //! Rule 5 needs that there are no appends, and that no compare-and-set that has still to
 //! find *something else* could find what is not yet written: the write may be what saves it.
 
-use crate::order;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -165,7 +164,7 @@ impl<'a> Search<'a> {
                 answered += 1;
             }
         }
-        order::sort(&mut events);
+        events.sort_unstable();
         let mut next = vec![0; 2 * part.len() + 1];
         let mut previous = next.clone();
         let mut called_before = vec![0; part.len()];
@@ -292,7 +291,7 @@ impl<'a> Search<'a> {
             return Vec::new();
         }
         let needs = self.step(self.window.due[0]).need;
-        order::sort_by_key(&mut ops, |&op| {
+        ops.sort_by_key(|&op| {
             let step = self.step(op);
             // The operation that is answered first has the least time left, and may need another
             // first. Then, who can come at few states comes when it can.

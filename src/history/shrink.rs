@@ -18,7 +18,6 @@ use super::model::Model;
 use super::part::{Op, Part, until};
 use super::search::{Found, Watch, search};
 use super::{Answer, Value};
-use crate::order;
 
 /// A part that has no order, made small.
 #[derive(Debug)]
@@ -76,7 +75,7 @@ fn breaks_at(part: &[Op], checker: &mut Checker) -> usize {
         .iter()
         .filter_map(|op| op.answer.map(|(at, _)| at))
         .collect();
-    order::sort(&mut answers);
+    answers.sort_unstable();
     // A part without an order at one event has none later, so halving finds the first event.
     let mut last = answers.len() - 1;
     let mut first = 0;

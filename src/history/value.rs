@@ -8,7 +8,6 @@ use serde::ser::Error as _;
 use serde::{Serialize, Serializer};
 use serde_json::value::RawValue;
 
-use crate::order;
 use crate::sim::scenario::plain;
 
 /// The value of a register, or the name of one: a scalar of JSON or EDN.
@@ -58,7 +57,7 @@ impl Value {
 
     /// A map as one value, in whatever order its names come.
     pub(super) fn map(mut entries: Vec<(Self, Self)>) -> Self {
-        order::sort(&mut entries);
+        entries.sort();
         let entries = entries.iter().map(|(name, value)| match name {
             Self::Text(_) | Self::Word(_) if !name.is_whole() => format!("{name}: {value}"),
             // In JSON each name is a text.

@@ -4,9 +4,6 @@
 //! checkers know of every client. Of one copy of the world to the next little of them changes. So
 //! the pairs stand in order in small chunks: a clone copies a pointer to each, and who changes a
 //! pair copies its chunk, if a clone has it too.
-//!
-//! The crates for this (`imbl`, `rpds`) do more, with a dozen times the
-//! code, and make the wasm larger.
 
 use std::borrow::Borrow;
 use std::sync::Arc;

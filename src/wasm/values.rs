@@ -89,8 +89,7 @@ pub(super) fn whole(number: f64, name: &str) -> Result<u64, JsValue> {
     Ok(whole)
 }
 
-/// A number as JavaScript writes it: 1e+300 has no 301 digits. It is also the shorter way, since Rust's
-/// needs 20 kB of code and tables.
+/// A number as JavaScript writes it: 1e+300 has no 301 digits.
 fn written(number: f64) -> JsString {
     Object::to_string(&Number::from(number))
 }

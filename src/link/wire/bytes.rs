@@ -86,7 +86,6 @@ impl Writer {
         self.0.push(byte);
     }
 
-    #[inline(never)]
     pub(super) fn number(&mut self, mut number: u64) {
         while number >= 0x80 {
             self.0.push(number.to_le_bytes()[0] | 0x80);
@@ -138,12 +137,10 @@ impl<'a> Reader<'a> {
         Err(Stopped)
     }
 
-    #[inline(never)]
     pub(super) fn nonsense<T>(&self) -> Result<T, Stopped> {
         self.stop(WireFault::Nonsense)
     }
 
-    #[inline(never)]
     pub(super) fn unknown(&self, what: &'static str, number: u64) -> Result<(), Stopped> {
         self.stop(WireFault::Unknown { what, number })
     }
@@ -170,7 +167,6 @@ impl<'a> Reader<'a> {
         self.bytes.is_empty()
     }
 
-    #[inline(never)]
     pub(super) fn number(&mut self) -> Result<u64, Stopped> {
         let mut number = 0;
         for shift in (0..64).step_by(7) {
@@ -196,7 +192,6 @@ impl<'a> Reader<'a> {
         T::try_from(number).or_else(|_| self.nonsense())
     }
 
-    #[inline(never)]
     pub(super) fn bytes(&mut self) -> Result<Reader<'a>, Stopped> {
         let length = self.number_of()?;
         let Some((inner, rest)) = self.bytes.split_at_checked(length) else {
@@ -211,8 +206,7 @@ impl<'a> Reader<'a> {
         self.value_of(T::FORM, &mut |from| value.read(from))
     }
 
-    /// It is not in the wasm for each type.
-    #[inline(never)]
+    /// Reads a value of this form with the given function.
     pub(super) fn value_of(
         &mut self,
         form: Form,
@@ -233,7 +227,6 @@ impl<'a> Reader<'a> {
     }
 
     /// The key of the next field; `None` after the last.
-    #[inline(never)]
     pub(in crate::link) fn key(&mut self) -> Result<Option<Key>, Stopped> {
         if self.is_over() {
             return Ok(None);
@@ -280,14 +273,11 @@ macro_rules! record {
         impl Wire for $type {
             const FORM: Form = Form::Bytes;
 
-            // Else each of them is in the wasm wherever there is one.
-            #[inline(never)]
             fn write(&self, usual: &Self, out: &mut Writer) {
                 let Self { $($field),* } = self;
                 $(out.field($number, $field, &usual.$field);)*
             }
 
-            #[inline(never)]
             fn read(&mut self, from: &mut Reader<'_>) -> Result<(), Stopped> {
                 while let Some(key) = from.key()? {
                     match key.number {
@@ -311,7 +301,6 @@ macro_rules! choice {
         impl Wire for $type {
             const FORM: Form = Form::Bytes;
 
-            #[inline(never)]
             fn write(&self, _: &Self, out: &mut Writer) {
                 match self {
                     $(Self::$variant { $($field),* } => {
@@ -321,7 +310,6 @@ macro_rules! choice {
                 }
             }
 
-            #[inline(never)]
             #[allow(unused_mut, clippy::never_loop, reason = "some variants have no fields")]
             fn read(&mut self, from: &mut Reader<'_>) -> Result<(), Stopped> {
                 *self = match from.number()? {

@@ -1,9 +1,10 @@
 //! Vector clocks (Fidge and Mattern, 1988): of two happenings the one with the smaller vector
 //! happened before the other.
 
+use std::collections::BTreeSet;
+
 use super::graph::CausalGraph;
 use super::happening::{HappeningId, Place};
-use crate::order;
 
 /// The vector clock of each happening, in order: how many happenings of each place it knows of,
 /// its own included.
@@ -31,7 +32,8 @@ impl VectorClocks {
         mut tell: impl FnMut(HappeningId, &[Place], &[u32]),
     ) -> Vec<Place> {
         let places = graph.iter().map(|(_, it)| it.place);
-        let places = Vec::from_iter(order::set(places.filter(|&it| is_process(it))));
+        let places: BTreeSet<Place> = places.filter(|&it| is_process(it)).collect();
+        let places = Vec::from_iter(places);
         let mut needed_until: Vec<u32> = vec![0; graph.len()];
         for (id, _) in graph.iter() {
             for cause in graph.direct_causes(id) {

@@ -7,7 +7,6 @@ use super::graph::{Beginning, BeginningReplica, CausalGraph};
 use super::happening::{Happening, HappeningId, MessageSummary, Outcome, Place, What};
 use super::letter::{is_worth_telling, listens, says_something};
 use crate::kv::ClientId;
-use crate::order;
 use crate::raft::{CommitDecision, Decision, LogIndex, ReplicaId};
 use crate::sim::client::ClientFact;
 use crate::sim::network::packet::Packet;
@@ -81,9 +80,7 @@ impl Tracer {
             ..Self::default()
         };
         // What is under way was sent before, nobody knows why.
-        order::sort_by_key(&mut under_way, |&(sent_us, letter)| {
-            (sent_us, letter.message)
-        });
+        under_way.sort_by_key(|&(sent_us, letter)| (sent_us, letter.message));
         for (sent_us, letter) in under_way {
             tracer.now_us = sent_us;
             let id = tracer.push(letter.from.into(), What::Sent(letter), []);

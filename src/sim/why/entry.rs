@@ -1,11 +1,12 @@
 //! Why an entry is committed, or not (§5.3, §5.4.2).
 
+use std::collections::BTreeSet;
+
 use super::words::{
     capital, entry, grouped, hindrance, hindrances, if_they, lacking, leader_of, names, seconds,
     sentences,
 };
 use super::{Why, latest_broken};
-use crate::order;
 use crate::raft::{
     Body as RaftBody, CommitDecision, CorrectDecision, Decision, Leader, LogIndex, ProgressState,
     Replica, ReplicaId, Replication, Role, Term,
@@ -196,7 +197,7 @@ fn confirmations(
 ) -> Vec<String> {
     let id = leader.id();
     let others = lacking.iter().flat_map(|(_, others)| others);
-    let others = Vec::from_iter(order::set(others.copied()));
+    let others = Vec::from_iter(others.copied().collect::<BTreeSet<_>>());
     let (gone, hopeful): (Vec<_>, Vec<_>) = others
         .iter()
         .partition(|&&it| has_moved_on(world, leader, it, index));

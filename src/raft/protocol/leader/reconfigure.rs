@@ -206,9 +206,7 @@ impl Leader {
     /// The newcomers that the change under way waits for; `None` if it waits for nobody.
     pub(in crate::protocol) fn newcomers(&self, core: &Core) -> Option<BTreeSet<ReplicaId>> {
         let wish = self.change.as_ref()?;
-        let mut newcomers = BTreeSet::new();
-        newcomers.extend(self.lacking(core, wish));
-        Some(newcomers)
+        Some(self.lacking(core, wish).collect())
     }
 
     /// The replicas that shall vote, don't yet, and lack more of what is committed than came

@@ -27,10 +27,10 @@ pub struct Membership {
 impl Membership {
     /// A configuration in which all of these vote.
     pub fn of_voters(voters: impl IntoIterator<Item = ReplicaId>) -> Self {
-        // Collecting would sort them first, with as much code as all that is done with them.
-        let mut all = Self::default();
-        all.voters.extend(voters);
-        all
+        Self {
+            voters: voters.into_iter().collect(),
+            ..Self::default()
+        }
     }
 
     /// Whether decisions need a majority of two halves.
@@ -108,7 +108,7 @@ impl Membership {
             for (value, &id) in values.iter_mut().zip(half) {
                 *value = reached(id);
             }
-            sort_few(values);
+            values.sort_unstable();
             // The majority-th highest.
             values[values.len() - majority(values.len(), flaws)]
         };
@@ -177,17 +177,6 @@ fn majority(members: usize, flaws: Flaws) -> usize {
         return members.div_ceil(2); // flaw
     }
     members / 2 + 1
-}
-
-/// The library's own sorts are made for many values, and bring some kilobytes for each kind of them.
-fn sort_few<T: Copy + Ord>(values: &mut [T]) {
-    for end in 1..values.len() {
-        let mut at = end;
-        while at > 0 && values[at - 1] > values[at] {
-            values.swap(at - 1, at);
-            at -= 1;
-        }
-    }
 }
 
 #[cfg(test)]

@@ -13,7 +13,6 @@ use serde::Serialize;
 use super::comparison::{ComparedAnswer, ComparedRequest, Comparison, Side, compared};
 use super::present::Timeline;
 use crate::kv::{ClientId, Operation};
-use crate::order;
 use crate::sim::replay::fault::TimelineError;
 use crate::sim::replay::follower::Follower;
 use crate::sim::replay::moment::Moment;
@@ -352,9 +351,8 @@ impl AnswerDiff {
         }
         let when =
             |told: &Option<ComparedAnswer>| told.as_ref().map_or(u64::MAX, |told| told.at_us);
-        order::sort_by_key(&mut all.apart, |it| {
-            (when(&it.a).min(when(&it.b)), it.client, it.sequence)
-        });
+        all.apart
+            .sort_by_key(|it| (when(&it.a).min(when(&it.b)), it.client, it.sequence));
         (all.apart, all.more)
     }
 }
