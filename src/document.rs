@@ -14,8 +14,6 @@
 //! The kind of an object is told by the names of the outermost fields, before any of them is understood. So
 //! a faulty test file is refused as a test file, and not as a scenario with unknown fields.
 
-mod utf_16;
-
 use std::fmt;
 
 use serde::de::{Deserialize, Deserializer, IgnoredAny, MapAccess, Visitor};
@@ -28,7 +26,8 @@ use crate::link::{self, Shared};
 use crate::sim::Recording;
 use crate::sim::scenario::{Scenario, ScenarioError, from_json_of_size};
 
-pub use self::utf_16::utf_8;
+#[doc(inline)]
+pub use raftarium_input::utf_8;
 
 /// A file of any kind that can become a world.
 #[derive(Clone, Debug)]

@@ -49,16 +49,11 @@ pub mod adversary;
 pub mod course;
 pub mod document;
 pub mod export;
-pub mod history;
-#[cfg(any(not(target_family = "wasm"), feature = "workers"))]
-#[doc(hidden)]
-pub mod judge;
 #[cfg(any(not(target_family = "wasm"), feature = "workers"))]
 #[doc(hidden)]
 pub mod lab;
 pub mod lesson;
 pub mod link;
-pub mod sim;
 pub mod text;
 #[cfg(all(target_family = "wasm", not(feature = "workers")))]
 pub mod wasm;
@@ -77,4 +72,15 @@ pub mod wasm;
 #[doc(inline)]
 pub use raftarium_raft::flaw;
 pub use raftarium_raft::{self as raft, kv, rng};
-use raftarium_raft::{list, map};
+pub use {raftarium_history as history, raftarium_sim as sim};
+
+/// The judge with the importers. Its Rust interface serves Raftarium's own programs, and is not promised.
+#[doc(hidden)]
+pub mod judge {
+    #[cfg(not(target_family = "wasm"))]
+    pub use raftarium_import as import;
+    pub use raftarium_judge::*;
+
+    #[cfg(not(target_family = "wasm"))]
+    pub use crate::course::processes as course;
+}

@@ -75,6 +75,9 @@ pub(crate) mod file;
 pub mod formats;
 pub(crate) mod outcome;
 pub(crate) mod plan;
+#[cfg(not(target_family = "wasm"))]
+#[doc(hidden)]
+pub mod processes;
 mod row;
 mod run;
 pub(crate) mod settings;

@@ -176,7 +176,8 @@ impl History {
 
     /// Says that the operation at this place did not fail, but had this answer. Null is then a value like any other.
     #[allow(dead_code, reason = "the page's core has no readers of logs")]
-    pub(crate) fn take_as_answer(&mut self, place: usize, answer: Answer) {
+    #[doc(hidden)]
+    pub fn take_as_answer(&mut self, place: usize, answer: Answer) {
         let record = &mut self.records[place];
         if let Some((_, completion)) = &mut record.ended
             && record.operation.admits(&answer)

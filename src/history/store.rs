@@ -1,7 +1,8 @@
 //! The operations and answers of the key-value store as those of a history.
 
+use raftarium_raft::kv;
+
 use super::{Answer, Completion, Operation, Value};
-use crate::kv;
 
 /// The key and the operation that a client asks the store for. Null is an absent key.
 pub fn asked(operation: &kv::Operation) -> (Value, Operation) {
@@ -39,9 +40,10 @@ pub fn answered(answer: &kv::Answer) -> Completion {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::kv::{Store, StoreBounds};
+
     use super::super::{History, Verdict};
     use super::*;
-    use crate::kv::{Store, StoreBounds};
 
     fn swap(expected: Option<&str>, value: &str) -> kv::Operation {
         kv::Operation::CompareAndSet {

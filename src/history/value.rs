@@ -4,11 +4,10 @@ use std::borrow::Cow;
 use std::fmt::{self, Write as _};
 use std::sync::Arc;
 
+use raftarium_input::plain;
 use serde::ser::Error as _;
 use serde::{Serialize, Serializer};
 use serde_json::value::RawValue;
-
-use crate::sim::scenario::plain;
 
 /// The value of a register, or the name of one: a scalar of JSON or EDN.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,7 +75,8 @@ impl Value {
     ///
     /// # Errors
     /// The form of the text, in words.
-    pub(crate) fn from_json(text: &str) -> Result<Self, String> {
+    #[doc(hidden)]
+    pub fn from_json(text: &str) -> Result<Self, String> {
         match text.as_bytes().first() {
             Some(b'n') => Ok(Self::Null),
             Some(b't') => Ok(Self::Boolean(true)),

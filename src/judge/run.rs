@@ -92,7 +92,8 @@ impl Run {
         reigns
     }
 
-    pub(super) fn fault(
+    /// Records a fault of these replicas, from one time until another.
+    pub fn fault(
         &mut self,
         kind: FaultKind,
         nodes: Vec<usize>,
@@ -161,7 +162,8 @@ pub struct Message {
 }
 
 impl Message {
-    pub(super) fn new(from: usize, to: usize, sent_us: u64, kind: &str, text: &str) -> Self {
+    /// Returns a message that was sent, and whose fate is still unknown.
+    pub fn new(from: usize, to: usize, sent_us: u64, kind: &str, text: &str) -> Self {
         Self {
             from,
             to,
@@ -172,7 +174,9 @@ impl Message {
         }
     }
 
-    pub(super) fn arriving(self, arrived_us: Option<u64>) -> Self {
+    /// Returns the message with this time of arrival.
+    #[must_use]
+    pub fn arriving(self, arrived_us: Option<u64>) -> Self {
         Self { arrived_us, ..self }
     }
 }
@@ -363,7 +367,8 @@ pub struct Failure {
 }
 
 impl Failure {
-    pub(super) fn new(kind: &'static str, title: String, what: String) -> Self {
+    /// Returns a failure without a time, a replica or steps.
+    pub fn new(kind: &'static str, title: String, what: String) -> Self {
         Self {
             kind,
             title,
@@ -386,7 +391,8 @@ pub struct Step {
 }
 
 impl Step {
-    pub(super) fn new(at_us: u64, lane: Option<usize>, text: String) -> Self {
+    /// Returns a step at this time, in this lane.
+    pub fn new(at_us: u64, lane: Option<usize>, text: String) -> Self {
         Self { at_us, lane, text }
     }
 }

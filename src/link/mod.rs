@@ -68,8 +68,9 @@ use self::wire::bytes::{ITEMS_MAX, Reader, Reading};
 use self::wire::origin::{Origin, Shipped};
 use self::wire::shared::Said;
 use crate::raft::NUMBER_MAX;
-use crate::sim::scenario::{Scenario, ScenarioError, echo, from_json_of_size, validate_action};
+use crate::sim::scenario::{Scenario, ScenarioError, from_json_of_size, validate_action};
 use crate::sim::{Intervention, Recording, ReplayError};
+use raftarium_input::plain::echo;
 
 /// What a link says.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

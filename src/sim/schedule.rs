@@ -6,9 +6,10 @@
 use std::cmp::Ordering;
 use std::collections::{BinaryHeap, VecDeque};
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
+
 use super::scenario::action::{Action, MessageId};
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
 
 /// What falls due by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

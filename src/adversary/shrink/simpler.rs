@@ -7,7 +7,7 @@ use crate::sim::action::{Action, Target, UnfinishedWrite};
 use crate::sim::ratio::Ratio;
 use crate::sim::scenario::concern::Named;
 use crate::sim::scenario::{
-    Batch, ClientLink, ClientSettings, Clock, DiskSettings, Link, LinkQuality, Protocol, Scenario,
+    Batch, ClientSettings, Clock, DiskSettings, Link, LinkQuality, Protocol, Scenario,
     SnapshotSettings, StoreSettings, Timing, Workload,
 };
 use crate::sim::view::Endpoint;
@@ -147,8 +147,9 @@ fn world_without(
     });
     fewer.links = links.collect();
     let client_links = scenario.client_links.iter().filter_map(|link| {
-        let replica = new(link.replica)?;
-        Some(ClientLink { replica, ..*link })
+        let mut link = *link;
+        link.replica = new(link.replica)?;
+        Some(link)
     });
     fewer.client_links = client_links.collect();
     Some(fewer)

@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use super::Fault;
 use super::json::present;
-use crate::history::{Operation, Value};
+use crate::{Operation, Value};
 
 /// The fields of an event that matter. JSON that was made of EDN may have kept the colons in their names.
 #[derive(Debug, Default, Deserialize)]

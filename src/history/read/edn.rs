@@ -11,7 +11,7 @@ use clojure_reader::error::Code;
 
 use super::scan::{Found, Syntax, Token};
 use super::{DEPTH_MAX, Datum, Fault, Fields, Value};
-use crate::history::value::Number;
+use crate::value::Number;
 
 /// The longest number that is read, in characters.
 const NUMBER_LENGTH_MAX: usize = 4096;

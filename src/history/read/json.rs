@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_input::plain;
 use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
 use super::{DEPTH_MAX, Datum, Fault, Fields, Value};
-use crate::sim::scenario::plain;
 
 /// A field that is there, be it null.
 pub(super) fn present<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Datum>, D::Error> {

@@ -17,12 +17,13 @@ mod scan;
 
 use std::io::{self, Read};
 
-use super::{History, Value};
-use crate::document;
-use crate::sim::scenario::by_hand;
 use datum::{Datum, Fields};
 use event::Reader;
+use raftarium_input::by_hand;
+use raftarium_input::utf_8;
 use scan::{Found, Syntax, Token};
+
+use super::{History, Value};
 
 /// Why a text is not a history.
 #[derive(Debug, thiserror::Error)]
@@ -131,7 +132,7 @@ impl History {
     /// # Errors
     /// The first event that is malformed, or that can't be read.
     pub fn from_text(text: impl Read) -> Result<Self, HistoryError> {
-        Text::new(document::utf_8(text)?).read()
+        Text::new(utf_8(text)?).read()
     }
 }
 

@@ -3,8 +3,9 @@
 //!
 //! Nothing here goes down into what is nested by calling itself, so no nesting is too deep.
 
+use raftarium_input::comment;
+
 use super::Fault;
-use crate::sim::scenario::comment;
 
 /// Which of the two languages a text is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,10 +3,11 @@
 mod reason;
 mod wording;
 
+use raftarium_history::{Completion, FailingPart, History, Record, Verdict};
+pub use wording::surround;
+
 use super::run::{self, Outcome, Run};
 use super::short;
-use crate::history::{Completion, FailingPart, History, Record, Verdict};
-pub(super) use wording::surround;
 
 /// The search for an order of the operations of one key takes so many steps at most.
 const STEPS_MAX: u64 = 5_000_000;

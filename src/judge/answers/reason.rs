@@ -1,7 +1,8 @@
 //! Why an answer is wrong. The checker only finds that there is no order; these are the common causes.
 
+use raftarium_history::{Answer, Completion, Operation, Record, Value};
+
 use super::Case;
-use crate::history::{Answer, Completion, Operation, Record, Value};
 
 /// Why an answer is wrong.
 pub(super) struct Reason<'a> {

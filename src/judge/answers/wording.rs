@@ -1,10 +1,11 @@
 //! A contradiction as people are told of it: a sentence, the steps that lead to it, and what to check.
 
+use raftarium_history::{Answer, Operation, Record, Value};
+
 use super::Case;
 use super::reason::{IMPOSSIBLE, OLD, REFUSED, Reason, answer};
-use crate::history::{Answer, Operation, Record, Value};
-use crate::judge::run::{self, Failure, Fault, FaultKind, Role, Run, Step};
-use crate::judge::{listed, short};
+use crate::run::{self, Failure, Fault, FaultKind, Role, Run, Step};
+use crate::{listed, short};
 
 /// A fault that ended so long before an answer may still be its cause.
 const AFTERMATH_US: u64 = 200_000;
@@ -239,7 +240,7 @@ impl Case<'_> {
 }
 
 /// Adds to a failure that another checker has found what is told of our own: its operations, and the faults near it.
-pub(in crate::judge) fn surround(run: &Run, failure: &mut Failure) {
+pub fn surround(run: &Run, failure: &mut Failure) {
     const FAULTS_MAX: usize = 4;
     let (last, at_us) = (failure.steps.pop(), failure.at_us);
     let mut operations: Vec<_> = failure

@@ -12,7 +12,7 @@
 
 use super::Judge;
 use super::faults::BRIDGE;
-use crate::judge::run::FaultKind;
+use crate::run::FaultKind;
 
 /// All is whole for so long before it begins, so that terms and logs are alike.
 const CALM_US: u64 = 200_000;

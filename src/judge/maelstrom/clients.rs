@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_history::{Answer, Completion, Operation, Value};
+use raftarium_raft::rng::Pcg32;
 use serde_json::Value as Json;
 
 use super::faults::index;
 use super::{Judge, Message, Moment, Phase, Settings, Status};
-use crate::history::{Answer, Completion, Operation, Value};
-use crate::judge::{short, whole};
-use crate::rng::Pcg32;
+use crate::{short, whole};
 
 /// A client waits so long for an answer, as Maelstrom's do.
 const ANSWER_US_MAX: u64 = 1_000_000;

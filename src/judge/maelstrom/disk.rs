@@ -1,9 +1,9 @@
 //! The disk of a node in lock-step: a list of records. Unlike a file, it loses at a kill what was not synced.
 
+use raftarium_raft::rng::Pcg32;
 use serde_json::Value as Json;
 
-use crate::judge::short;
-use crate::rng::Pcg32;
+use crate::short;
 
 const BYTES_MAX: usize = 32 << 20;
 

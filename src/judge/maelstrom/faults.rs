@@ -2,19 +2,20 @@
 
 use std::collections::VecDeque;
 
+use raftarium_raft::rng::Pcg32;
+
 use super::{Judge, Order, Phase, Settings, Status};
-use crate::judge::listed;
-use crate::judge::run::{FaultKind, Lost};
-use crate::rng::Pcg32;
+use crate::listed;
+use crate::run::{FaultKind, Lost};
 
 /// No message passes between the first of its nodes and the others, while the remaining nodes reach both sides.
 pub(super) const BRIDGE: FaultKind = FaultKind::Other;
 
 /// A fault that will come.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::judge) struct Planned {
+pub(crate) struct Planned {
     /// Among those that the seed draws, from 1.
-    pub(in crate::judge) number: usize,
+    pub(crate) number: usize,
     /// Since the cluster first answered.
     at_us: u64,
     for_us: u64,
@@ -37,7 +38,7 @@ pub(super) struct Active {
 }
 
 /// Draws the faults of a run.
-pub(in crate::judge) fn plan(settings: &Settings) -> VecDeque<Planned> {
+pub(crate) fn plan(settings: &Settings) -> VecDeque<Planned> {
     use FaultKind::{Cut, Deaf, Kill, Loss, Mute, Pause};
     let Settings {
         nodes,

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Deserializer, Value as Json};
 
-use crate::judge::{LINE_BYTES_MAX, short};
+use crate::{LINE_BYTES_MAX, short};
 
 /// One JSON object of a node.
 #[derive(Debug)]

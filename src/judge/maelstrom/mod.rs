@@ -20,14 +20,6 @@ mod tests;
 
 use std::collections::VecDeque;
 
-use serde_json::json;
-
-use super::answers::{self, Moment};
-use super::recorder::GRACE_US;
-use super::run::{Clock, Failure};
-use super::{Recorder, Run, Said, Settings, short};
-use crate::history::{History, Value};
-use crate::rng::Pcg32;
 use ambush::Ambush;
 use clients::Client;
 use disk::Disk;
@@ -36,7 +28,15 @@ use faults::{Active, Planned};
 use message::{Lines, Message, Written};
 use network::Network;
 use phases::{Phase, Progress};
+use raftarium_history::{History, Value};
+use raftarium_raft::rng::Pcg32;
+use serde_json::json;
 use services::Services;
+
+use super::answers::{self, Moment};
+use super::recorder::GRACE_US;
+use super::run::{Clock, Failure};
+use super::{Recorder, Run, Said, Settings, short};
 
 /// The name under which the judge itself speaks.
 const JUDGE: &str = "c0";

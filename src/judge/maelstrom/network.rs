@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_raft::rng::Pcg32;
+
 use super::{Judge, Message, Order, Status, services};
-use crate::judge::run::{self, Lost};
-use crate::judge::short;
-use crate::rng::Pcg32;
+use crate::run::{self, Lost};
+use crate::short;
 
 /// The messages under way, at most.
 const MESSAGES_MAX: usize = 20_000;

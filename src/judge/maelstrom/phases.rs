@@ -1,8 +1,8 @@
 //! The phases of a run, and the verdict on nodes that never let one end.
 
 use super::{Failure, Judge, Settings, Status};
-use crate::judge::run::{FaultKind, Outcome, Role, Run, Step};
-use crate::judge::seconds;
+use crate::run::{FaultKind, Outcome, Role, Run, Step};
+use crate::seconds;
 
 /// How long the end of a run takes at least, so that all keys are asked for once more.
 const END_US: u64 = 1_000_000;

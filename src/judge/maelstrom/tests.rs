@@ -5,11 +5,11 @@ use std::collections::VecDeque;
 use serde_json::{Value as Json, json};
 
 use super::services::Services;
-use crate::judge::compare::first_difference;
-use crate::judge::lock_step::{self, Nodes};
-use crate::judge::run::{Failure, FaultKind, Lost};
-use crate::judge::shrink::shrink;
-use crate::judge::{Allowed, Run, Said, Settings};
+use crate::compare::first_difference;
+use crate::lock_step::{self, Nodes};
+use crate::run::{Failure, FaultKind, Lost};
+use crate::shrink::shrink;
+use crate::{Allowed, Run, Said, Settings};
 
 /// Nodes that answer `init`, and write what a function makes of each message.
 struct Scripted<F>(F, VecDeque<Json>);

@@ -6,12 +6,14 @@ use super::{Change, Claim, Role, Rule, Verdict, Watch, When};
 pub(super) const PERSIST: &str = "A replica must have its term, its vote and its log on the disk before it answers, and read all three back when it starts. Raft paper, Figure 2";
 
 const FORGETS_TERM: Rule = Rule("forgot its term", PERSIST);
-pub(in crate::judge) const FORGETS_VOTE: Rule = Rule("forgot its vote", PERSIST);
+/// A replica must remember its vote across a restart.
+pub const FORGETS_VOTE: Rule = Rule("forgot its vote", PERSIST);
 const TERM_FALLS: Rule = Rule(
     "went back to an older term",
     "A replica takes a term from a message only if that term is higher than its own. Raft paper, §5.1",
 );
-pub(in crate::judge) const VOTES_TWICE: Rule = Rule(
+/// A replica votes for at most one candidate in a term.
+pub const VOTES_TWICE: Rule = Rule(
     "voted twice in one term",
     "A replica has one vote in each term. Clear the vote only when the term rises, not whenever the replica becomes a follower. Raft paper, §5.2",
 );

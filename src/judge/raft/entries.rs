@@ -5,14 +5,16 @@ use std::collections::BTreeSet;
 use super::elections::PERSIST;
 use super::log::is_same;
 use super::{Change, Claim, Committed, Entry, Role, Rule, Stored, Verdict, Watch, When};
-use crate::judge::short;
+use crate::short;
 
-pub(in crate::judge) const FORGETS_ENTRY: Rule = Rule("forgot a part of its log", PERSIST);
+/// A replica must remember its log across a restart.
+pub const FORGETS_ENTRY: Rule = Rule("forgot a part of its log", PERSIST);
 const APPEND_ONLY: Rule = Rule(
     "changed its log while it led",
     "Leader Append-Only: a leader never overwrites or deletes an entry of its own log. Raft paper, §5.3",
 );
-pub(in crate::judge) const DROPS_ENTRY: Rule = Rule(
+/// A replica removes an entry only if it conflicts with one of the leader.
+pub const DROPS_ENTRY: Rule = Rule(
     "dropped an entry that it must keep",
     "A follower cuts its log only where an entry has another term than the leader's. An AppendEntries may come late, and be shorter than the log. Raft paper, Figure 2",
 );
@@ -44,7 +46,8 @@ const STATE_MACHINE_SAFETY: Rule = Rule(
     "committed another entry at the same index",
     "State Machine Safety: all replicas apply the same entry at an index. A follower commits only as far as its log is known to match the leader's. Raft paper, §5.4.3",
 );
-pub(in crate::judge) const LEADER_COMPLETENESS: Rule = Rule(
+/// A leader has every entry that was committed in an earlier term (§5.4).
+pub const LEADER_COMPLETENESS: Rule = Rule(
     "leads without a committed entry",
     "Leader Completeness: a leader has all entries that were committed in earlier terms. Check how voters compare logs, and when a leader commits. Raft paper, §5.4",
 );

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::judge::run::{Entry, LogChange};
+use crate::run::{Entry, LogChange};
 
 #[derive(Debug, Default)]
 pub(super) struct Log {

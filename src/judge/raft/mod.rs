@@ -14,13 +14,14 @@ mod told;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use super::run::{Entry, Failure, Role, State, Step};
-use super::seconds;
-pub(super) use elections::{FORGETS_VOTE, VOTES_TWICE};
-pub(super) use entries::{DROPS_ENTRY, FORGETS_ENTRY, LEADER_COMPLETENESS};
+pub use elections::{FORGETS_VOTE, VOTES_TWICE};
+pub use entries::{DROPS_ENTRY, FORGETS_ENTRY, LEADER_COMPLETENESS};
 use log::Log;
 use told::StateUpdate;
 pub(super) use told::read;
+
+use super::run::{Entry, Failure, Role, State, Step};
+use super::seconds;
 
 /// So many states and entries are kept.
 const FACTS_MAX: usize = 500_000;
@@ -102,11 +103,11 @@ struct Change {
 }
 
 /// A rule: the title of its failure behind the replica's name, and what to check.
-pub(super) struct Rule(&'static str, &'static str);
+pub struct Rule(&'static str, &'static str);
 
 impl Rule {
     /// The failure of the replica that broke it.
-    pub(super) fn broken_by(&self, name: &str, node: usize, at_us: u64, what: String) -> Failure {
+    pub fn broken_by(&self, name: &str, node: usize, at_us: u64, what: String) -> Failure {
         Failure {
             kind: "raft",
             title: format!("{name} {}", self.0),

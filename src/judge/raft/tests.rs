@@ -1,6 +1,6 @@
 //! Steps that Raft forbids, each with its sentence, and odd ones that it allows.
 
-use crate::judge::{Recorder, Run, Settings};
+use crate::{Recorder, Run, Settings};
 
 /// Step k is at k seconds. It has the number of a replica, then `!` for a restart or the fields that it tells, with
 /// `'` for quotes. Before that all three tell of an empty beginning.

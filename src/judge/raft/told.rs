@@ -1,16 +1,16 @@
 //! Reads the line in which a replica tells of its Raft.
 
+use raftarium_raft::NUMBER_MAX;
 use serde_json::{Deserializer, Map, Value as Json};
 
-use crate::judge::run::{Entry, LogChange, Role};
-use crate::judge::{LINE_BYTES_MAX, cut, whole};
-use crate::raft::NUMBER_MAX;
+use crate::run::{Entry, LogChange, Role};
+use crate::{LINE_BYTES_MAX, cut, whole};
 
 const COMMAND_BYTES_MAX: usize = 120;
 
 /// What a line tells. What it leaves out is as it was.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(in crate::judge) struct StateUpdate {
+pub(crate) struct StateUpdate {
     pub(super) term: Option<u64>,
     pub(super) role: Option<Role>,
     #[expect(
@@ -26,7 +26,7 @@ pub(in crate::judge) struct StateUpdate {
 ///
 /// # Errors
 /// Which field is wrong.
-pub(in crate::judge) fn read(line: &str, names: &[String]) -> Result<Option<StateUpdate>, String> {
+pub(crate) fn read(line: &str, names: &[String]) -> Result<Option<StateUpdate>, String> {
     let is_ours = |&at: &usize| line[at + 1..].trim_start().starts_with("\"raft\"");
     let Some(at) = line.find('{').filter(is_ours) else {
         return Ok(None);

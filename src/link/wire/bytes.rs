@@ -267,14 +267,15 @@ impl<'a> Reader<'a> {
 }
 
 /// A struct whose fields have numbers: `record!(Type, "what it is" { 1: field, 2: field })`.
-/// A field without a number is an error of the compiler, and so is a number that is there twice.
+/// A field without a number is an error of the compiler, and so is a number that is there twice. The fields of a
+/// `#[non_exhaustive]` struct end with `; ..`, and a test must check that none is missing.
 macro_rules! record {
-    ($type:ident, $what:literal { $($number:literal: $field:ident),* $(,)? }) => {
+    ($type:ident, $what:literal { $($number:literal: $field:ident),* $(,)? $(; $rest:tt)? }) => {
         impl Wire for $type {
             const FORM: Form = Form::Bytes;
 
             fn write(&self, usual: &Self, out: &mut Writer) {
-                let Self { $($field),* } = self;
+                let Self { $($field,)* $($rest)? } = self;
                 $(out.field($number, $field, &usual.$field);)*
             }
 

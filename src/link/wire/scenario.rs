@@ -122,7 +122,7 @@ choice!(Latency, "a kind of latency" {
 
 record!(Link, "a setting of a link" { 1: from, 2: to, 3: cut, 4: quality });
 
-record!(ClientLink, "a setting of a client's link" { 1: client, 2: replica, 3: quality });
+record!(ClientLink, "a setting of a client's link" { 1: client, 2: replica, 3: quality; .. });
 
 record!(DiskSettings, "a setting of the disks" { 1: write_latency });
 
@@ -215,3 +215,16 @@ names!(Flaw, "a flaw" {
     32: AppliesUnmatched,
     33: OlderSnapshot,
 });
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::link::wire::usual::Usual;
+
+    #[test]
+    fn every_field_of_a_client_link_has_a_number() {
+        let link = serde_json::to_value(ClientLink::usual()).expect("it is plain data");
+        let fields = link.as_object().expect("it is a struct").keys();
+        assert!(fields.eq(["client", "quality", "replica"]));
+    }
+}

@@ -1,10 +1,10 @@
 //! The event graph of a stretch of a run.
 
+use raftarium_raft::{ReplicaId, Term};
 use serde::Serialize;
 
 use super::happening::{Happening, HappeningId, What};
-use crate::raft::{ReplicaId, Term};
-use crate::sim::view::{LinkView, RoleKind, Status};
+use crate::view::{LinkView, RoleKind, Status};
 
 /// A graph holds at most this many happenings, unless another number was asked for; what comes after
 /// them is not in it.

@@ -1,12 +1,12 @@
 //! One thing that happened.
 
+use raftarium_raft::kv::{Answer, ClientId, Operation};
+use raftarium_raft::{Decision, LogIndex, Refusal, ReplicaId, Term};
 use serde::Serialize;
 
-use crate::kv::{Answer, ClientId, Operation};
-use crate::raft::{Decision, LogIndex, Refusal, ReplicaId, Term};
-use crate::sim::scenario::action::{Action, MessageId};
-use crate::sim::view::trace::{LossCause, TraceEvent};
-use crate::sim::view::{Endpoint, MessageKind, RoleKind};
+use crate::scenario::action::{Action, MessageId};
+use crate::view::trace::{LossCause, TraceEvent};
+use crate::view::{Endpoint, MessageKind, RoleKind};
 
 /// The number of a happening in its [graph](super::CausalGraph): later ones have higher ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]

@@ -1,28 +1,24 @@
 //! What a message is, and who has a use for it.
 
-use super::happening::MessageSummary;
-use crate::raft::{
-    self, CommitDecision, Decision, ElectionDecision, LogIndex, Message, QuorumDecision,
+use raftarium_raft::{
+    self as raft, CommitDecision, Decision, ElectionDecision, LogIndex, Message, QuorumDecision,
 };
-use crate::sim::network::packet::{Body, Packet};
-use crate::sim::scenario::action::MessageId;
-use crate::sim::view::{Endpoint, MessageKind, RoleKind};
+
+use super::happening::MessageSummary;
+use crate::network::packet::{Body, Packet};
+use crate::scenario::action::MessageId;
+use crate::view::{Endpoint, MessageKind, RoleKind};
 
 impl MessageSummary {
     /// What a packet is.
-    pub(in crate::sim) fn of(packet: &Packet) -> Self {
+    pub(crate) fn of(packet: &Packet) -> Self {
         Self {
             duplicate: packet.duplicate,
             ..Self::new(packet.id, packet.from, packet.to, &packet.body)
         }
     }
 
-    pub(in crate::sim) fn new(
-        message: MessageId,
-        from: Endpoint,
-        to: Endpoint,
-        body: &Body,
-    ) -> Self {
+    pub(crate) fn new(message: MessageId, from: Endpoint, to: Endpoint, body: &Body) -> Self {
         let entries = body.entries().map_or(0, raft::Entries::len);
         Self {
             message,

@@ -3,22 +3,23 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{CommitDecision, Decision, LogIndex, ReplicaId};
+
 use super::graph::{Beginning, BeginningReplica, CausalGraph};
 use super::happening::{Happening, HappeningId, MessageSummary, Outcome, Place, What};
 use super::letter::{is_worth_telling, listens, says_something};
-use crate::kv::ClientId;
-use crate::raft::{CommitDecision, Decision, LogIndex, ReplicaId};
-use crate::sim::client::ClientFact;
-use crate::sim::network::packet::Packet;
-use crate::sim::scenario::action::{Action, MessageId, Target};
-use crate::sim::server::Server;
-use crate::sim::server::output::{Fact, Pending, Stepped};
-use crate::sim::view::trace::{LossCause, TraceEvent};
-use crate::sim::view::{Endpoint, LinkView, MessageKind, RoleKind};
+use crate::client::ClientFact;
+use crate::network::packet::Packet;
+use crate::scenario::action::{Action, MessageId, Target};
+use crate::server::Server;
+use crate::server::output::{Fact, Pending, Stepped};
+use crate::view::trace::{LossCause, TraceEvent};
+use crate::view::{Endpoint, LinkView, MessageKind, RoleKind};
 
 /// Looks on while a world runs, and writes its event graph.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Tracer {
+pub(crate) struct Tracer {
     graph: CausalGraph,
     event: u64,
     now_us: u64,
@@ -56,7 +57,7 @@ struct Traced {
 
 impl Tracer {
     /// Begins to look on, with room for so many happenings.
-    pub(in crate::sim) fn new(
+    pub(crate) fn new(
         (event, now_us): (u64, u64),
         servers: &[Server],
         cuts: impl Iterator<Item = (ReplicaId, ReplicaId)>,
@@ -290,21 +291,21 @@ impl Tracer {
         }
     }
 
-    pub(in crate::sim) fn graph(&self) -> &CausalGraph {
+    pub(crate) fn graph(&self) -> &CausalGraph {
         &self.graph
     }
 
     // --- actions ---
 
     /// An event begins.
-    pub(in crate::sim) fn begin(&mut self, event: u64, now_us: u64, action: &Action) {
+    pub(crate) fn begin(&mut self, event: u64, now_us: u64, action: &Action) {
         (self.event, self.now_us) = (event, now_us);
         self.ticks = matches!(action, Action::Tick { .. });
         self.trigger = None;
     }
 
     /// Something is about to be done from outside.
-    pub(in crate::sim) fn on_action(&mut self, action: &Action) {
+    pub(crate) fn on_action(&mut self, action: &Action) {
         let about = match action {
             Action::Deliver { message }
             | Action::Drop { message }
@@ -325,10 +326,7 @@ impl Tracer {
     }
 
     /// An action from outside is done, and may have cut or healed links.
-    pub(in crate::sim) fn after_action(
-        &mut self,
-        cuts: impl Iterator<Item = (ReplicaId, ReplicaId)>,
-    ) {
+    pub(crate) fn after_action(&mut self, cuts: impl Iterator<Item = (ReplicaId, ReplicaId)>) {
         let cuts: Vec<LinkView> = cuts.map(|(from, to)| LinkView { from, to }).collect();
         let before = &self.graph.cuts().last().expect("the first is there").1;
         if *before == cuts {
@@ -343,7 +341,7 @@ impl Tracer {
     }
 
     /// A checker or the watchdog reports something.
-    pub(in crate::sim) fn on_notice(&mut self, what: &TraceEvent) {
+    pub(crate) fn on_notice(&mut self, what: &TraceEvent) {
         let place = match what {
             TraceEvent::StaleRead { replica, .. } => Place::Replica(*replica),
             TraceEvent::Violated { .. } | TraceEvent::Stuck { .. } => Place::Outside,
@@ -358,11 +356,7 @@ impl Tracer {
     // --- messages ---
 
     /// A message, and the copies that the network makes of it, sets out.
-    pub(in crate::sim) fn on_sent(
-        &mut self,
-        letter: MessageSummary,
-        messages: RangeInclusive<u64>,
-    ) {
+    pub(crate) fn on_sent(&mut self, letter: MessageSummary, messages: RangeInclusive<u64>) {
         let reasons = match letter.from {
             Endpoint::Replica(id) => self.replica(id).leaving.clone(),
             Endpoint::Client(id) => {
@@ -378,13 +372,13 @@ impl Tracer {
     }
 
     /// A second copy of a message sets out by hand.
-    pub(in crate::sim) fn on_copied(&mut self, message: MessageId, copy: MessageId) {
+    pub(crate) fn on_copied(&mut self, message: MessageId, copy: MessageId) {
         let sent = self.sent.get(&message).copied();
         self.sent.extend(sent.map(|sent| (copy, sent)));
     }
 
     /// A message is received.
-    pub(in crate::sim) fn on_received(&mut self, packet: &Packet) {
+    pub(crate) fn on_received(&mut self, packet: &Packet) {
         let sent = self.sent.remove(&packet.id);
         let what = What::Received {
             letter: MessageSummary::of(packet),
@@ -394,7 +388,7 @@ impl Tracer {
     }
 
     /// A message is lost.
-    pub(in crate::sim) fn on_lost(&mut self, packet: &Packet, cause: LossCause, way_ppm: u32) {
+    pub(crate) fn on_lost(&mut self, packet: &Packet, cause: LossCause, way_ppm: u32) {
         let sent = self.sent.remove(&packet.id);
         let because = match (cause, packet.from, packet.to) {
             (LossCause::Cut, Endpoint::Replica(from), Endpoint::Replica(to)) => {
@@ -416,7 +410,7 @@ impl Tracer {
     // --- servers ---
 
     /// Something has happened at a server.
-    pub(in crate::sim) fn on_fact(&mut self, server: &Server, fact: &Fact<'_>) {
+    pub(crate) fn on_fact(&mut self, server: &Server, fact: &Fact<'_>) {
         let id = server.id();
         let place = Place::Replica(id);
         match fact {
@@ -469,7 +463,7 @@ impl Tracer {
     // --- clients ---
 
     /// Something has happened at a client.
-    pub(in crate::sim) fn on_client_fact(&mut self, fact: &ClientFact<'_>) {
+    pub(crate) fn on_client_fact(&mut self, fact: &ClientFact<'_>) {
         match fact {
             ClientFact::Joined(_) => {}
             ClientFact::Asked {

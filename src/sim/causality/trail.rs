@@ -1,12 +1,12 @@
 //! Where in the graph an answer to a question leads.
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{Decision, LogIndex, ReplicaId};
 use serde::{Deserialize, Serialize};
 
 use super::graph::CausalGraph;
 use super::happening::{HappeningId, Place, What};
-use crate::kv::ClientId;
-use crate::raft::{Decision, LogIndex, ReplicaId};
-use crate::sim::scenario::action::MessageId;
+use crate::scenario::action::MessageId;
 
 /// The happening that made something what it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

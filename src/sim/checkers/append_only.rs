@@ -2,9 +2,9 @@
 //! log; it only appends new ones.
 
 use litemap::LiteMap;
+use raftarium_raft::{Log, LogIndex, Position, ReplicaId, Term};
 
-use crate::raft::{Log, LogIndex, Position, ReplicaId, Term};
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 /// Where the log of each leader ended when it was last seen. That the entries before
 /// that place are the same too is for Log Matching to say.

@@ -1,6 +1,6 @@
 //! Something about each replica, for checkers that look at every event.
 
-use crate::raft::ReplicaId;
+use raftarium_raft::ReplicaId;
 
 /// Something about each replica, by its number; the default where nothing is known.
 #[derive(Clone, Debug, Default)]

@@ -13,10 +13,10 @@
 use std::sync::Arc;
 
 use litemap::LiteMap;
+use raftarium_raft::{Durable, Entries, LogIndex, Membership, Position, ReplicaId, Term, Write};
 
 use super::forget_first;
-use crate::raft::{Durable, Entries, LogIndex, Membership, Position, ReplicaId, Term, Write};
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 /// How many runs of one term are remembered.
 const RUNS_MAX: usize = 16_384;
@@ -171,9 +171,10 @@ fn covers(disk: &Durable, entry: Position) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::Log;
+
     use super::super::evidence::{R1, R2, R3, log, snapshot};
     use super::*;
-    use crate::raft::Log;
 
     fn voters(ids: &[ReplicaId]) -> Arc<Membership> {
         Arc::new(Membership::of_voters(ids.iter().copied()))

@@ -10,10 +10,10 @@
 use std::sync::Arc;
 
 use litemap::LiteMap;
+use raftarium_raft::{Entries, Log, Membership, Payload, Position, Replica, ReplicaId, Write};
 
 use super::committed::Committed;
-use crate::raft::{Entries, Log, Membership, Payload, Position, Replica, ReplicaId, Write};
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Configurations {
@@ -109,9 +109,10 @@ impl Configurations {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::{Durable, Entry, LogIndex};
+
     use super::super::evidence::{R1, R2, R3, entry, log, replica, snapshot};
     use super::*;
-    use crate::raft::{Durable, Entry, LogIndex};
 
     fn configuration(index: u64, term: u64, voters: &[ReplicaId]) -> Entry {
         let membership = Membership::of_voters(voters.iter().copied());

@@ -4,10 +4,10 @@
 //! before: each voter would have to go back to it, which is convicted by itself.
 
 use litemap::LiteMap;
+use raftarium_raft::{ReplicaId, Term};
 
 use super::forget_first;
-use crate::raft::{ReplicaId, Term};
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 /// For how many terms the leader is remembered.
 const TERMS_MAX: usize = 16_384;

@@ -7,9 +7,10 @@
 //! the fingerprints are forgotten: a replica that is so far behind is compared again as soon
 //! as it comes to what is remembered, and its fingerprint tells of all that went before.
 
-use crate::list::SharedList;
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::property::violation::Violation;
+use raftarium_raft::list::SharedList;
+use raftarium_raft::{LogIndex, ReplicaId};
+
+use crate::property::violation::Violation;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct EqualState {

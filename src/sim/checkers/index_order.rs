@@ -5,8 +5,9 @@
 //! snapshot: when it comes from the leader, until it is durable and the store starts
 //! anew from it. So the snapshot is held against the store when it is taken.
 
-use crate::raft::{LogIndex, Replica, Write};
-use crate::sim::property::violation::Violation;
+use raftarium_raft::{LogIndex, Replica, Write};
+
+use crate::property::violation::Violation;
 
 /// A replica has taken a step that asks for this `write`. Its store has applied the
 /// log up to `applied`, and `restores` if it will start anew from the snapshot.
@@ -39,9 +40,10 @@ pub(super) fn on_step(
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::{Durable, Term};
+
     use super::super::evidence::{R1, log, replica, snapshot};
     use super::*;
-    use crate::raft::{Durable, Term};
 
     /// R1 with a snapshot up to 2, which is all that it knows to be committed, and a log
     /// up to `last`.

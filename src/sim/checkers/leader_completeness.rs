@@ -9,10 +9,10 @@
 //! that holds what was committed last holds what was committed long before.
 
 use litemap::LiteMap;
+use raftarium_raft::{Log, Position, ReplicaId, Term};
 
 use super::forget_first;
-use crate::raft::{Log, Position, ReplicaId, Term};
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 /// For how many terms it is remembered what was committed.
 const TERMS_MAX: usize = 1_024;
@@ -94,9 +94,10 @@ fn holds(
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::LogIndex;
+
     use super::super::evidence::{R1, R2, log};
     use super::*;
-    use crate::raft::LogIndex;
 
     fn at(index: u64, term: u64) -> Position {
         Position {

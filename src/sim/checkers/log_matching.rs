@@ -7,11 +7,11 @@
 //! it does no harm before it is applied, and is then convicted by State Machine Safety.
 
 use litemap::LiteMap;
+use raftarium_raft::list::SharedList;
+use raftarium_raft::{Entries, Entry, Log, LogIndex, Payload, ReplicaId, Term};
 use xxhash_rust::xxh64::xxh64;
 
-use crate::list::SharedList;
-use crate::raft::{Entries, Entry, Log, LogIndex, Payload, ReplicaId, Term};
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogMatching {

@@ -5,8 +5,9 @@
 //! raises it. A follower that is in a later term by then may have dropped what it once
 //! had: the leader is deposed and only does not know, and what it believes does no harm.
 
-use crate::raft::{Durable, LogIndex, Progress, Replica, ReplicaId};
-use crate::sim::property::violation::Violation;
+use raftarium_raft::{Durable, LogIndex, Progress, Replica, ReplicaId};
+
+use crate::property::violation::Violation;
 
 /// A replica has heard from another, whose disk is `disk`.
 pub(super) fn on_heard(
@@ -50,10 +51,11 @@ fn holds(leader: &Replica, disk: &Durable, index: LogIndex) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::Role;
+    use raftarium_raft::{Body, Effects, Input, Log, Message, Position, Term};
+
     use super::super::evidence::{R1, R2, R3, log, replica};
     use super::*;
-    use crate::raft::Role;
-    use crate::raft::{Body, Effects, Input, Log, Message, Position, Term};
 
     fn receive(replica: &mut Replica, from: ReplicaId, body: Body) -> Effects {
         let term = replica.term();

@@ -57,17 +57,21 @@ mod state_machine_safety;
 mod tests;
 mod write_before_send;
 
-use litemap::LiteMap;
-
 use append_only::AppendOnly;
 use committed::Committed;
 use configurations::Configurations;
 use election_safety::ElectionSafety;
 use equal_state::EqualState;
 use leader_completeness::LeaderCompleteness;
+use litemap::LiteMap;
 use log_matching::LogMatching;
 use never_back::NeverBack;
 use no_stale_read::NoStaleRead;
+use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Operation};
+use raftarium_raft::{
+    Durable, Effects, Entry, Log, LogIndex, Membership, Message, Payload, Position, Replica,
+    ReplicaId,
+};
 use requests::Requests;
 use spared::Spared;
 use state_machine_safety::StateMachineSafety;
@@ -77,11 +81,6 @@ use super::property::violation::Violation;
 use super::scenario::action::MessageId;
 use super::server::output::{Applied, Pending};
 use super::view::lease::BrokenLease;
-use crate::kv::{Answer, ClientId, Command, Logged, Operation};
-use crate::raft::{
-    Durable, Effects, Entry, Log, LogIndex, Membership, Message, Payload, Position, Replica,
-    ReplicaId,
-};
 
 /// How many of the applied entries the checkers remember; of earlier ones they keep a checksum.
 const REMEMBERED_MAX: u64 = 32_768;
@@ -491,13 +490,14 @@ fn forget_first<K: Ord + Copy, V>(map: &mut LiteMap<K, V>) {
 mod evidence {
     use std::sync::Arc;
 
-    use crate::raft::{
+    use raftarium_raft::rng::Pcg32;
+    use raftarium_raft::{
         Config, Durable, Entry, Log, LogIndex, Membership, Payload, Position, Replica, ReplicaId,
         Snapshot, Term,
     };
-    use crate::rng::Pcg32;
-    use crate::sim::scenario::Scenario;
-    use crate::sim::server::Server;
+
+    use crate::scenario::Scenario;
+    use crate::server::Server;
 
     pub(super) const R1: ReplicaId = ReplicaId(1);
     pub(super) const R2: ReplicaId = ReplicaId(2);

@@ -6,10 +6,10 @@
 //! snapshot covers.
 
 use litemap::LiteMap;
+use raftarium_raft::{Durable, LogIndex, Replica, ReplicaId, Term};
 
 use super::by_replica::ByReplica;
-use crate::raft::{Durable, LogIndex, Replica, ReplicaId, Term};
-use crate::sim::property::violation::{Ratchet, Violation};
+use crate::property::violation::{Ratchet, Violation};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct NeverBack {

@@ -5,12 +5,12 @@
 //! a lease whose assumptions did not hold.
 
 use litemap::LiteMap;
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::list::SharedList;
+use raftarium_raft::{LogIndex, ReplicaId};
 
-use crate::kv::ClientId;
-use crate::list::SharedList;
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::scenario::action::MessageId;
-use crate::sim::view::lease::BrokenLease;
+use crate::scenario::action::MessageId;
+use crate::view::lease::BrokenLease;
 
 /// A request may still come to a server when its client has been told of this many later ones.
 const LATE: u64 = 256;

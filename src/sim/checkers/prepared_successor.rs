@@ -5,8 +5,9 @@
 //! A leader that hands over takes no more commands, so when the message leaves, its disk
 //! holds its whole log. A successor that is in a later term by then follows somebody else.
 
-use crate::raft::{Body, Durable, Message};
-use crate::sim::property::violation::Violation;
+use raftarium_raft::{Body, Durable, Message};
+
+use crate::property::violation::Violation;
 
 /// A message leaves its sender, whose disk is `from`, for one whose disk is `to`.
 pub(super) fn on_send(message: &Message, from: &Durable, to: &Durable) -> Result<(), Violation> {
@@ -25,9 +26,10 @@ pub(super) fn on_send(message: &Message, from: &Durable, to: &Durable) -> Result
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::{LogIndex, Term};
+
     use super::super::evidence::{R1, R2, log};
     use super::*;
-    use crate::raft::{LogIndex, Term};
 
     fn verdict(body: Body, from: &[u64], (term, to): (u64, &[u64])) -> Result<(), Violation> {
         let disk = |term, terms| Durable {

@@ -9,11 +9,11 @@
 use std::cmp::Ordering;
 
 use litemap::LiteMap;
+use raftarium_raft::LogIndex;
+use raftarium_raft::kv::{Answer, ClientId, Command, Operation};
+use raftarium_raft::map::SharedMap;
 
-use crate::kv::{Answer, ClientId, Command, Operation};
-use crate::map::SharedMap;
-use crate::raft::LogIndex;
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 /// At most this many changes that were asked for are remembered until they are done.
 const ASKED_MAX: usize = 16_384;

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use crate::sim::property::violation::{Ratchet, Violation};
+use crate::property::violation::{Ratchet, Violation};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spared {

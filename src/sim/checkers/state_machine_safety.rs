@@ -8,11 +8,11 @@
 //! comes to where the memory begins, its sum must be the same. So whatever it applied that
 //! differs is convicted then, if not at once.
 
+use raftarium_raft::{Entry, Log, LogIndex, Payload, Position, ReplicaId};
 use xxhash_rust::xxh64::xxh64;
 
 use super::by_replica::ByReplica;
-use crate::raft::{Entry, Log, LogIndex, Payload, Position, ReplicaId};
-use crate::sim::property::violation::Violation;
+use crate::property::violation::Violation;
 
 /// The one true history: for each index, from 1, what was applied there first.
 #[derive(Clone, Debug, Default)]

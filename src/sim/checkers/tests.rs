@@ -3,16 +3,17 @@
 
 use std::sync::Arc;
 
-use crate::kv::{Answer, ClientId, Command, Logged, Operation, Store};
-use crate::raft::{
+use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Operation, Store};
+use raftarium_raft::{
     Body, Compact, Effects, Entry, Input, Log, LogIndex, Membership, Message, Payload, ReplicaId,
     Term, VoteWrite, Write,
 };
-use crate::sim::World;
-use crate::sim::property::{self, Property};
-use crate::sim::scenario::Scenario;
-use crate::sim::scenario::action::{Action, Target, UnfinishedWrite};
-use crate::sim::server::output::{Fact, Output, Pending};
+
+use crate::World;
+use crate::property::{self, Property};
+use crate::scenario::Scenario;
+use crate::scenario::action::{Action, Target, UnfinishedWrite};
+use crate::server::output::{Fact, Output, Pending};
 
 const LEADER: ReplicaId = ReplicaId(1);
 const FOLLOWER: ReplicaId = ReplicaId(2);

@@ -8,8 +8,9 @@
 
 use std::cmp::Ordering;
 
-use crate::raft::{Body, Durable, Message, VotePurpose};
-use crate::sim::property::violation::{Lacking, Violation};
+use raftarium_raft::{Body, Durable, Message, VotePurpose};
+
+use crate::property::violation::{Lacking, Violation};
 
 /// A message leaves its sender, whose disk is `disk`.
 pub(super) fn on_send(message: &Message, disk: &Durable) -> Result<(), Violation> {
@@ -59,9 +60,10 @@ fn lacking(message: &Message, disk: &Durable) -> Option<Lacking> {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::{LogIndex, Position, Term};
+
     use super::super::evidence::{R1, R2, R3, entry, log, snapshot};
     use super::*;
-    use crate::raft::{LogIndex, Position, Term};
 
     /// In term 2, with a vote for R3, a snapshot up to 1 and a log up to 2.
     fn disk() -> Durable {

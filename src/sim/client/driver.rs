@@ -3,20 +3,21 @@
 //! One way in and one way out, as for a server: [`Clients::step`] is told of one thing that
 //! happens, and hands what comes of it to its [`ClientOutput`].
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{Answer, ClientId, Operation};
+
 use super::workload::Load;
 use super::{Asked, Client, Next, Request};
-use crate::kv::{Answer, ClientId, Operation};
-use crate::raft::ReplicaId;
-use crate::sim::network::packet::Body;
-use crate::sim::scenario::action::{Action, MessageId};
-use crate::sim::scenario::{ClientSettings, ReadMode, Scenario, Workload};
-use crate::sim::schedule::Alarm;
+use crate::network::packet::Body;
+use crate::scenario::action::{Action, MessageId};
+use crate::scenario::{ClientSettings, ReadMode, Scenario, Workload};
+use crate::schedule::Alarm;
 
 /// The first client that works; client 1 is the person at the page.
 const FIRST_WORKING: u16 = 2;
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Clients {
+pub(crate) struct Clients {
     all: Vec<Client>,
     load: Load,
     settings: ClientSettings,
@@ -28,7 +29,7 @@ pub(in crate::sim) struct Clients {
 
 /// What happens to clients.
 #[derive(Debug)]
-pub(in crate::sim) enum ClientInput<'a> {
+pub(crate) enum ClientInput<'a> {
     // --- by itself ---
     /// The world begins.
     Begin,
@@ -49,7 +50,7 @@ pub(in crate::sim) enum ClientInput<'a> {
 }
 
 /// Receives what comes out of clients.
-pub(in crate::sim) trait ClientOutput {
+pub(crate) trait ClientOutput {
     /// A client sends a message.
     fn packet(&mut self, from: ClientId, to: ReplicaId, body: Body);
 
@@ -62,7 +63,7 @@ pub(in crate::sim) trait ClientOutput {
 
 /// What has happened at a client.
 #[derive(Debug)]
-pub(in crate::sim) enum ClientFact<'a> {
+pub(crate) enum ClientFact<'a> {
     /// It is new to the world.
     Joined(ClientId),
     /// It was asked for an operation.
@@ -87,7 +88,7 @@ pub(in crate::sim) enum ClientFact<'a> {
 }
 
 impl Clients {
-    pub(in crate::sim) fn new(scenario: &Scenario, seed: u64) -> Self {
+    pub(crate) fn new(scenario: &Scenario, seed: u64) -> Self {
         Self {
             all: Vec::new(),
             load: Load::new(scenario.workload, 0, seed),
@@ -99,7 +100,7 @@ impl Clients {
     }
 
     /// Something happens to them, at a moment of virtual time in microseconds.
-    pub(in crate::sim) fn step(
+    pub(crate) fn step(
         &mut self,
         input: ClientInput<'_>,
         now_us: u64,
@@ -329,16 +330,16 @@ impl Clients {
 
     // --- what others see of them ---
 
-    pub(in crate::sim) fn iter(&self) -> impl Iterator<Item = &Client> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Client> {
         self.all.iter()
     }
 
     /// The client of a number, if there is one.
-    pub(in crate::sim) fn get(&self, ClientId(id): ClientId) -> Option<&Client> {
+    pub(crate) fn get(&self, ClientId(id): ClientId) -> Option<&Client> {
         self.all.get(usize::from(id).checked_sub(1)?)
     }
 
-    pub(in crate::sim) fn workload(&self) -> Workload {
+    pub(crate) fn workload(&self) -> Workload {
         self.load.settings()
     }
 

@@ -16,11 +16,12 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{ClientId, Command, Operation};
+use raftarium_raft::rng::Pcg32;
+
 pub(super) use self::driver::{ClientFact, ClientInput, ClientOutput, Clients};
 use super::scenario::ReadMode;
-use crate::kv::{ClientId, Command, Operation};
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
 
 /// At most this many operations wait behind the one that a client has under way.
 pub(super) const QUEUE_MAX: usize = 10_000;

@@ -1,14 +1,15 @@
 //! The workload: operations issued at a steady rate, whether or not the cluster
 //! keeps up (an open loop).
 
-use crate::kv::Operation;
-use crate::rng::Pcg32;
-use crate::sim::scenario::Workload;
+use raftarium_raft::kv::Operation;
+use raftarium_raft::rng::Pcg32;
+
+use crate::scenario::Workload;
 
 const SECOND_US: u64 = 1_000_000;
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Load {
+pub(crate) struct Load {
     settings: Workload,
     /// Where the count of the second under way began.
     second_us: u64,
@@ -25,7 +26,7 @@ pub(in crate::sim) struct Load {
 }
 
 impl Load {
-    pub(in crate::sim) fn new(settings: Workload, now_us: u64, seed: u64) -> Self {
+    pub(crate) fn new(settings: Workload, now_us: u64, seed: u64) -> Self {
         Self {
             settings,
             second_us: now_us,
@@ -41,12 +42,12 @@ impl Load {
         self.dice = Self::new(self.settings, 0, seed).dice;
     }
 
-    pub(in crate::sim) fn settings(&self) -> Workload {
+    pub(crate) fn settings(&self) -> Workload {
         self.settings
     }
 
     /// Starts anew with other settings. What waits is forgotten.
-    pub(in crate::sim) fn change(&mut self, settings: Workload, now_us: u64) {
+    pub(crate) fn change(&mut self, settings: Workload, now_us: u64) {
         self.settings = settings;
         self.second_us = now_us;
         self.issued = 0;
@@ -55,7 +56,7 @@ impl Load {
     }
 
     /// When the next operation is issued; `None` if no more will come.
-    pub(in crate::sim) fn next_us(&self) -> Option<u64> {
+    pub(crate) fn next_us(&self) -> Option<u64> {
         let rate = u64::from(self.settings.operations_per_second);
         if rate == 0 || self.settings.clients == 0 {
             return None;
@@ -65,7 +66,7 @@ impl Load {
     }
 
     /// The next operation is issued.
-    pub(in crate::sim) fn issue(&mut self) {
+    pub(crate) fn issue(&mut self) {
         self.waiting += 1;
         self.issued += 1;
         if self.issued == u64::from(self.settings.operations_per_second) {
@@ -75,13 +76,13 @@ impl Load {
     }
 
     /// Whether an operation waits for a client.
-    pub(in crate::sim) fn is_waiting(&self) -> bool {
+    pub(crate) fn is_waiting(&self) -> bool {
         self.waiting > 0
     }
 
     /// Whose turn it is among the clients that are free, in the numbering of the
     /// working clients from zero.
-    pub(in crate::sim) fn choose(&mut self, is_free: impl Fn(u16) -> bool) -> Option<u16> {
+    pub(crate) fn choose(&mut self, is_free: impl Fn(u16) -> bool) -> Option<u16> {
         let clients = self.settings.clients;
         let chosen = (0..clients)
             .map(|step| (self.turn + step) % clients)
@@ -91,7 +92,7 @@ impl Load {
     }
 
     /// Draws an operation that waits.
-    pub(in crate::sim) fn draw(&mut self) -> Operation {
+    pub(crate) fn draw(&mut self) -> Operation {
         self.waiting -= 1;
         self.drawn += 1;
         let key = format!("k{}", self.dice.below(self.settings.keys) + 1);
@@ -107,7 +108,7 @@ impl Load {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::scenario::ratio::Ratio;
+    use crate::scenario::ratio::Ratio;
 
     fn load(operations_per_second: u32) -> Load {
         let settings = Workload {

@@ -1,7 +1,9 @@
 //! The names of actions, by which `did` and a lesson's `may` know them.
 
-use crate::sim::scenario::action::Action;
-use crate::sim::scenario::{ScenarioError, echo};
+use raftarium_input::plain::echo;
+
+use crate::scenario::ScenarioError;
+use crate::scenario::action::Action;
 
 /// The actions that belong to a group, each with its group.
 const GROUPS: &[(&str, &str)] = &[
@@ -21,7 +23,7 @@ const GROUPS: &[(&str, &str)] = &[
 ];
 
 /// Whether an action has this name, or belongs to the group of this name.
-pub(crate) fn is_called(action: &Action, name: &str) -> bool {
+pub fn is_called(action: &Action, name: &str) -> bool {
     action.name() == name || GROUPS.contains(&(action.name(), name))
 }
 
@@ -29,7 +31,7 @@ pub(crate) fn is_called(action: &Action, name: &str) -> bool {
 ///
 /// # Errors
 /// If no action has this name. The error lists all names.
-pub(crate) fn check_name(path: &str, name: &str) -> Result<(), ScenarioError> {
+pub fn check_name(path: &str, name: &str) -> Result<(), ScenarioError> {
     if Action::NAMES.contains(&name) || GROUPS.iter().any(|&(_, group)| group == name) {
         return Ok(());
     }

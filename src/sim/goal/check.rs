@@ -1,11 +1,13 @@
 //! Whether conditions have a meaning, before a world sees them.
 
+use raftarium_input::plain::echo;
+use raftarium_raft::ReplicaId;
+
 use super::actions::check_name;
 use super::{Goal, InSync};
-use crate::raft::ReplicaId;
-use crate::sim::property;
-use crate::sim::scenario::action::Target;
-use crate::sim::scenario::{ScenarioError, echo};
+use crate::property;
+use crate::scenario::ScenarioError;
+use crate::scenario::action::Target;
 
 /// All goals that are set together have at most this many conditions.
 const CONDITIONS_MAX: usize = 256;
@@ -15,7 +17,7 @@ const DEPTH_MAX: usize = 16;
 type Valid = Result<(), ScenarioError>;
 
 /// Looks through the goals that are set together.
-pub(crate) struct Check {
+pub struct Check {
     /// How many replicas their world has.
     replicas: u16,
     /// So many more conditions are allowed.
@@ -28,7 +30,7 @@ fn fault(path: &str, fault: impl Into<String>) -> Valid {
 
 impl Check {
     /// Nothing was looked at yet.
-    pub(crate) fn new(replicas: u16) -> Self {
+    pub fn new(replicas: u16) -> Self {
         Self {
             replicas,
             left: CONDITIONS_MAX,
@@ -40,7 +42,7 @@ impl Check {
     /// # Errors
     /// The first fault found: a condition that says nothing, or two things; a field that says more about something that
     /// is not there; a name or replica that is unknown; too many conditions.
-    pub(crate) fn goal(&mut self, goal: &Goal) -> Valid {
+    pub fn goal(&mut self, goal: &Goal) -> Valid {
         self.condition(goal, DEPTH_MAX)
     }
 

@@ -1,14 +1,15 @@
 //! Whether a condition holds: the one place that knows what each of them means.
 
+use raftarium_raft::{Log, LogIndex, ReplicaId};
+
 use super::actions::is_called;
 use super::writes::{Write, find};
 use super::{Goal, InSync, ReplicaIs};
-use crate::raft::{Log, LogIndex, ReplicaId};
-use crate::sim::scenario::action::{Action, Target};
-use crate::sim::server::Server;
-use crate::sim::view::trace::TraceEvent;
-use crate::sim::view::{RoleKind, Status};
-use crate::sim::world::{World, is_about, story_event};
+use crate::scenario::action::{Action, Target};
+use crate::server::Server;
+use crate::view::trace::TraceEvent;
+use crate::view::{RoleKind, Status};
+use crate::world::{World, is_about, story_event};
 
 /// What is remembered for a condition, and for those within it.
 #[derive(Clone, Debug, Default)]

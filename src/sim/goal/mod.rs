@@ -7,7 +7,7 @@
 //! { "then": [{ "running": 3 }, { "event": "answered", "client": 1 }] }
 //! ```
 //!
-//! Goals are [set](crate::sim::World::pursue) on a world, which looks at them after each event. What they
+//! Goals are [set](crate::World::pursue) on a world, which looks at them after each event. What they
 //! remember belongs to the world, and so to its copies: who goes back in time finds what was remembered then.
 //! Looking changes nothing, and a world without goals does not look.
 
@@ -19,18 +19,20 @@ mod writes;
 
 use std::fmt;
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
 use serde::de::{Deserializer, SeqAccess, Visitor};
 use serde::{Deserialize, Serialize, de};
 
-pub(crate) use self::actions::{check_name, is_called};
-pub(crate) use self::check::Check;
-pub(in crate::sim) use self::pursuit::Pursuit;
+#[doc(hidden)]
+pub use self::actions::{check_name, is_called};
+#[doc(hidden)]
+pub use self::check::Check;
+pub(crate) use self::pursuit::Pursuit;
 use super::replay::Moment;
 use super::scenario::StoryEvent;
 use super::scenario::action::Target;
 use super::scenario::{ScenarioError, from_json};
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
 
 /// A condition on a run. Of the fields `leaders`, `leader`, `running`, `replica`, `in_sync`, `write`, `event`, `did`,
 /// `broken`, `all`, `any`, `not`, `then` and `hold` it has one; the others say more about that one.
@@ -195,10 +197,10 @@ pub struct GoalView {
 }
 
 impl Goal {
-    /// Reads a goal. Whether it suits a world is found out when it is [set](crate::sim::World::pursue).
+    /// Reads a goal. Whether it suits a world is found out when it is [set](crate::World::pursue).
     ///
     /// # Errors
-    /// The first fault found, as in a [scenario](crate::sim::scenario::Scenario::from_json).
+    /// The first fault found, as in a [scenario](crate::scenario::Scenario::from_json).
     pub fn from_json(text: &str) -> Result<Self, ScenarioError> {
         from_json(text)
     }

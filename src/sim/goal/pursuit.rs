@@ -2,20 +2,21 @@
 
 use std::sync::Arc;
 
+use raftarium_raft::Entries;
+use raftarium_raft::kv::Answer;
+
 use super::holds::{AfterEvent, Memory};
 use super::writes::{Write, gather};
 use super::{Check, Goal, GoalView};
-use crate::kv::Answer;
-use crate::raft::Entries;
-use crate::sim::replay::Moment;
-use crate::sim::scenario::ScenarioError;
-use crate::sim::scenario::action::Action;
-use crate::sim::view::trace::TraceEvent;
-use crate::sim::world::World;
+use crate::replay::Moment;
+use crate::scenario::ScenarioError;
+use crate::scenario::action::Action;
+use crate::view::trace::TraceEvent;
+use crate::world::World;
 
 /// Goals, and what is remembered for them.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Pursuit {
+pub(crate) struct Pursuit {
     goals: Arc<[Goal]>,
     from_us: u64,
     /// Whether they are looked at already.
@@ -32,7 +33,7 @@ impl World {
     /// what happens after that time, and what is done from outside at that very time.
     ///
     /// Set them at the beginning of the world, though they begin later: what has become of a write is known only if
-    /// it was followed. [`Timeline::pursue`](crate::sim::Timeline::pursue) does so.
+    /// it was followed. [`Timeline::pursue`](crate::Timeline::pursue) does so.
     ///
     /// # Errors
     /// The first fault found in a goal, by its path, such as `[0].then[1].replica`. Then nothing was changed.
@@ -72,7 +73,7 @@ impl World {
     }
 
     /// Something is about to happen. `outside`: somebody does it.
-    pub(in crate::sim) fn begin_goals(&mut self, at_us: u64, outside: bool) {
+    pub(crate) fn begin_goals(&mut self, at_us: u64, outside: bool) {
         let Some(pursuit) = &self.observers.pursuit else {
             return;
         };
@@ -87,7 +88,7 @@ impl World {
     }
 
     /// Something has happened, or was refused. `did`: what somebody has done.
-    pub(in crate::sim) fn look_at_goals(&mut self, did: Option<&Action>) {
+    pub(crate) fn look_at_goals(&mut self, did: Option<&Action>) {
         self.with_goals(|pursuit, world| {
             pursuit.follow_writes(world);
             if pursuit.begun {
@@ -107,7 +108,7 @@ impl World {
 
 impl Pursuit {
     /// A leader has appended entries.
-    pub(in crate::sim) fn on_appended(&mut self, entries: &Entries) {
+    pub(crate) fn on_appended(&mut self, entries: &Entries) {
         if self.writes.is_empty() {
             return;
         }

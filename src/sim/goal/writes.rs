@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use raftarium_raft::kv::{Logged, Operation};
+use raftarium_raft::{Entry, Log, Payload, Position};
+
 use super::Goal;
-use crate::kv::{Logged, Operation};
-use crate::raft::{Entry, Log, Payload, Position};
-use crate::sim::server::Server;
+use crate::server::Server;
 
 /// A write, and what has become of it.
 #[derive(Clone, Debug)]

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::packet::Packet;
-use crate::sim::scenario::action::MessageId;
+use crate::scenario::action::MessageId;
 
 /// With fewer gaps than this they are not worth closing.
 const GAPS_MIN: usize = 64;
@@ -72,11 +72,12 @@ impl Flight {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::ReplicaId;
+    use raftarium_raft::kv::{Answer, ClientId};
+
     use super::*;
-    use crate::kv::{Answer, ClientId};
-    use crate::raft::ReplicaId;
-    use crate::sim::network::packet::{Body, Fate, Whereabouts};
-    use crate::sim::view::Endpoint;
+    use crate::network::packet::{Body, Fate, Whereabouts};
+    use crate::view::Endpoint;
 
     fn packet(id: u64) -> Packet {
         Packet {

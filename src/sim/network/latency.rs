@@ -1,11 +1,12 @@
 //! How long something takes: a draw from a [`Latency`].
 
-use crate::rng::Pcg32;
-use crate::sim::scenario::Latency;
+use raftarium_raft::rng::Pcg32;
+
+use crate::scenario::Latency;
 
 impl Latency {
     /// A delay in microseconds. A fixed one takes no draw.
-    pub(in crate::sim) fn draw_us(self, dice: &mut Pcg32) -> u64 {
+    pub(crate) fn draw_us(self, dice: &mut Pcg32) -> u64 {
         match self {
             Self::Fixed { us } => us,
             Self::Uniform { min_us, max_us } => dice.between(min_us, max_us),
@@ -24,7 +25,7 @@ impl Latency {
     }
 
     /// The longest delay that may be drawn, in microseconds.
-    pub(in crate::sim) fn us_max(self) -> u64 {
+    pub(crate) fn us_max(self) -> u64 {
         match self {
             Self::Fixed { us } => us,
             Self::Uniform { max_us, .. } | Self::LongTail { max_us, .. } => max_us,

@@ -3,17 +3,17 @@
 use std::sync::Arc;
 
 use litemap::LiteMap;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::rng::Pcg32;
 
 use super::STANDING_MAX;
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::scenario::action::MessageId;
-use crate::sim::scenario::{ClientLink, LinkQuality};
-use crate::sim::view::Endpoint;
+use crate::scenario::action::MessageId;
+use crate::scenario::{ClientLink, LinkQuality};
+use crate::view::Endpoint;
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Links {
+pub(crate) struct Links {
     seed: u64,
     replicas: u16,
     quality: LinkQuality,
@@ -34,12 +34,12 @@ pub(in crate::sim) struct Links {
 
 /// Plain numbers alone: a large cluster has thousands of links, copied with each copy of the world.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Link {
+pub(crate) struct Link {
     /// Decides about the messages on this link, and about nothing else.
-    pub(in crate::sim) dice: Pcg32,
-    pub(in crate::sim) cut: bool,
+    pub(crate) dice: Pcg32,
+    pub(crate) cut: bool,
     /// When the last message so far arrives that others may not overtake.
-    pub(in crate::sim) last_arrival_us: u64,
+    pub(crate) last_arrival_us: u64,
 }
 
 impl Link {
@@ -59,7 +59,7 @@ impl Link {
 }
 
 impl Links {
-    pub(in crate::sim) fn new(
+    pub(crate) fn new(
         seed: u64,
         replicas: u16,
         quality: LinkQuality,
@@ -84,7 +84,7 @@ impl Links {
     }
 
     /// Connects the next client with all replicas.
-    pub(in crate::sim) fn add_client(&mut self, ClientId(client): ClientId) {
+    pub(crate) fn add_client(&mut self, ClientId(client): ClientId) {
         let (seed, replicas) = (self.seed, 1..=self.replicas);
         let to = replicas.clone();
         let links = to
@@ -94,7 +94,7 @@ impl Links {
     }
 
     /// Each link gets the dice that it would have in a new world of this seed.
-    pub(in crate::sim) fn reseed(&mut self, seed: u64) {
+    pub(crate) fn reseed(&mut self, seed: u64) {
         let mut fresh = Self::new(seed, self.replicas, self.quality, self.client_quality, &[]);
         for client in (1..).take(self.of_clients.len()) {
             fresh.add_client(ClientId(client));
@@ -110,12 +110,12 @@ impl Links {
         self.between_replicas.iter_mut().chain(of_clients)
     }
 
-    pub(in crate::sim) fn is_cut(&self, from: ReplicaId, to: ReplicaId) -> bool {
+    pub(crate) fn is_cut(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.between_replicas[self.place(from, to)].cut
     }
 
     /// Cuts or heals a link. What is under way on it is judged when it arrives.
-    pub(in crate::sim) fn set_cut(&mut self, from: ReplicaId, to: ReplicaId, cut: bool) {
+    pub(crate) fn set_cut(&mut self, from: ReplicaId, to: ReplicaId, cut: bool) {
         let place = self.place(from, to);
         let link = &mut self.between_replicas[place];
         if link.cut != cut {
@@ -124,18 +124,18 @@ impl Links {
         }
     }
 
-    pub(in crate::sim) fn is_clogged(&self, from: ReplicaId, to: ReplicaId) -> bool {
+    pub(crate) fn is_clogged(&self, from: ReplicaId, to: ReplicaId) -> bool {
         self.clogs.contains_key(&(from, to))
     }
 
     /// The qualities of the links between clients and replicas.
-    pub(in crate::sim) fn client_qualities(&self) -> impl Iterator<Item = LinkQuality> {
+    pub(crate) fn client_qualities(&self) -> impl Iterator<Item = LinkQuality> {
         let own = self.own_client_qualities.iter().map(|link| link.quality);
         own.chain([self.client_quality])
     }
 
     /// All links that are cut.
-    pub(in crate::sim) fn cuts(&self) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
+    pub(crate) fn cuts(&self) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
         let ids = move || (1..=self.replicas).map(ReplicaId);
         ids()
             .flat_map(move |from| ids().map(move |to| (from, to)))
@@ -144,17 +144,17 @@ impl Links {
     }
 
     /// All links that are clogged.
-    pub(in crate::sim) fn clogs(&self) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
+    pub(crate) fn clogs(&self) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
         self.clogs.keys().copied()
     }
 
     /// The next message on a link is held for so long, in microseconds.
-    pub(in crate::sim) fn hold_next(&mut self, from: ReplicaId, to: ReplicaId, for_us: u64) {
+    pub(crate) fn hold_next(&mut self, from: ReplicaId, to: ReplicaId, for_us: u64) {
         self.holds.insert((from, to), for_us);
     }
 
     /// For how long a message is held that sets out now.
-    pub(in crate::sim) fn take_hold(&mut self, from: Endpoint, to: Endpoint) -> Option<u64> {
+    pub(crate) fn take_hold(&mut self, from: Endpoint, to: Endpoint) -> Option<u64> {
         match (from, to) {
             (Endpoint::Replica(from), Endpoint::Replica(to)) => self.holds.remove(&(from, to)),
             _ => None,
@@ -162,23 +162,23 @@ impl Links {
     }
 
     /// From now on messages that come to the end of a link stay there.
-    pub(in crate::sim) fn clog(&mut self, from: ReplicaId, to: ReplicaId) {
+    pub(crate) fn clog(&mut self, from: ReplicaId, to: ReplicaId) {
         self.clogs.entry((from, to)).or_default();
     }
 
     /// Unclogs the link, and hands out the messages that wait there.
-    pub(in crate::sim) fn unclog(&mut self, from: ReplicaId, to: ReplicaId) -> Vec<MessageId> {
+    pub(crate) fn unclog(&mut self, from: ReplicaId, to: ReplicaId) -> Vec<MessageId> {
         self.clogs.remove(&(from, to)).unwrap_or_default()
     }
 
     /// Whether a link is clogged, and no more messages can wait at its end.
-    pub(in crate::sim) fn is_clogged_full(&self, from: ReplicaId, to: ReplicaId) -> bool {
+    pub(crate) fn is_clogged_full(&self, from: ReplicaId, to: ReplicaId) -> bool {
         let waiting = self.clogs.get(&(from, to));
         waiting.is_some_and(|waiting| waiting.len() >= STANDING_MAX)
     }
 
     /// The messages that wait at the end of a link, if it is clogged.
-    pub(in crate::sim) fn clog_mut(
+    pub(crate) fn clog_mut(
         &mut self,
         from: ReplicaId,
         to: ReplicaId,
@@ -186,19 +186,19 @@ impl Links {
         self.clogs.get_mut(&(from, to))
     }
 
-    pub(in crate::sim) fn set_quality(&mut self, quality: LinkQuality) {
+    pub(crate) fn set_quality(&mut self, quality: LinkQuality) {
         self.quality = quality;
         self.between_replicas.iter_mut().for_each(Link::reconnect);
     }
 
-    pub(in crate::sim) fn set_client_quality(&mut self, quality: LinkQuality) {
+    pub(crate) fn set_client_quality(&mut self, quality: LinkQuality) {
         self.client_quality = quality;
         let links = self.of_clients.iter_mut().flatten();
         links.for_each(Link::reconnect);
     }
 
     /// Gives one link a quality of its own, or that of the network.
-    pub(in crate::sim) fn set_own_quality(
+    pub(crate) fn set_own_quality(
         &mut self,
         from: ReplicaId,
         to: ReplicaId,
@@ -212,7 +212,7 @@ impl Links {
         self.between_replicas[place].reconnect();
     }
 
-    pub(in crate::sim) fn quality_of(&self, from: Endpoint, to: Endpoint) -> LinkQuality {
+    pub(crate) fn quality_of(&self, from: Endpoint, to: Endpoint) -> LinkQuality {
         match (from, to) {
             (Endpoint::Replica(from), Endpoint::Replica(to)) => self
                 .own_qualities
@@ -229,7 +229,7 @@ impl Links {
         }
     }
 
-    pub(in crate::sim) fn get_mut(&mut self, from: Endpoint, to: Endpoint) -> &mut Link {
+    pub(crate) fn get_mut(&mut self, from: Endpoint, to: Endpoint) -> &mut Link {
         let of_client = |ClientId(client): ClientId| usize::from(client) - 1;
         let of_replica = |ReplicaId(replica): ReplicaId| usize::from(replica) - 1;
         match (from, to) {

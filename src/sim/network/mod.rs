@@ -17,6 +17,9 @@ pub(super) mod packet;
 
 use std::ops::RangeInclusive;
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
+
 use self::flight::Flight;
 use self::links::Links;
 use self::packet::{Body, Fate, Packet, Whereabouts};
@@ -25,8 +28,6 @@ use super::scenario::action::MessageId;
 use super::schedule::{Event, Schedule};
 use super::view::Endpoint;
 use super::view::trace::LossCause;
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
 
 /// The network holds this many messages; what is sent beyond that is lost at once.
 /// Only a cluster that is asked for far more than it can do ever comes near it.

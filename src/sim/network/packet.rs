@@ -2,41 +2,42 @@
 
 use std::sync::Arc;
 
-use crate::kv::{Answer, Command};
-use crate::raft::{self, Entries, ReplicaId, Term, VotePurpose};
-use crate::sim::scenario::ReadMode;
-use crate::sim::scenario::action::MessageId;
-use crate::sim::schedule::Appointment;
-use crate::sim::view::trace::LossCause;
-use crate::sim::view::{Endpoint, MessageKind};
+use raftarium_raft::kv::{Answer, Command};
+use raftarium_raft::{self as raft, Entries, ReplicaId, Term, VotePurpose};
+
+use crate::scenario::ReadMode;
+use crate::scenario::action::MessageId;
+use crate::schedule::Appointment;
+use crate::view::trace::LossCause;
+use crate::view::{Endpoint, MessageKind};
 
 /// A message in the network.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Packet {
-    pub(in crate::sim) id: MessageId,
-    pub(in crate::sim) from: Endpoint,
-    pub(in crate::sim) to: Endpoint,
-    pub(in crate::sim) body: Body,
+pub(crate) struct Packet {
+    pub(crate) id: MessageId,
+    pub(crate) from: Endpoint,
+    pub(crate) to: Endpoint,
+    pub(crate) body: Body,
     /// When it set out. A packet that was held set out later by as long as it was
     /// held, so that it goes on from where it stood.
-    pub(in crate::sim) sent_us: u64,
+    pub(crate) sent_us: u64,
     /// When it arrives, or would if it were not lost.
-    pub(in crate::sim) arrive_us: u64,
-    pub(in crate::sim) fate: Fate,
-    pub(in crate::sim) whereabouts: Whereabouts,
+    pub(crate) arrive_us: u64,
+    pub(crate) fate: Fate,
+    pub(crate) whereabouts: Whereabouts,
     /// Whether it is the second copy of another.
-    pub(in crate::sim) duplicate: bool,
+    pub(crate) duplicate: bool,
 }
 
 /// What will become of a packet if nobody interferes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::sim) enum Fate {
+pub(crate) enum Fate {
     Arrives,
     Lost { at_us: u64, cause: LossCause },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::sim) enum Whereabouts {
+pub(crate) enum Whereabouts {
     /// On its way; the calendar knows until when.
     Travelling(Appointment),
     /// Held by hand.
@@ -52,7 +53,7 @@ const PACKET_BYTES: usize = 256;
 
 /// What a packet carries.
 #[derive(Clone, Debug)]
-pub(in crate::sim) enum Body {
+pub(crate) enum Body {
     Raft(raft::Message),
     /// A client asks for a command to be carried out.
     Request {
@@ -76,7 +77,7 @@ pub(in crate::sim) enum Body {
 }
 
 impl Body {
-    pub(in crate::sim) fn kind(&self) -> MessageKind {
+    pub(crate) fn kind(&self) -> MessageKind {
         match self {
             Self::Raft(message) => match &message.body {
                 raft::Body::RequestVote {
@@ -116,7 +117,7 @@ impl Body {
     }
 
     /// The term of a replica's message; zero for a client's.
-    pub(in crate::sim) fn term(&self) -> Term {
+    pub(crate) fn term(&self) -> Term {
         match self {
             Self::Raft(message) => message.term,
             _ => Term(0),
@@ -125,7 +126,7 @@ impl Body {
 
     /// About how many bytes of memory it takes. What never changes, so that what is counted
     /// when it comes can be taken off when it goes.
-    pub(in crate::sim) fn weight(&self) -> usize {
+    pub(crate) fn weight(&self) -> usize {
         let carried = match self {
             Self::Raft(message) => {
                 let bytes = message.body.entries().weight();
@@ -139,7 +140,7 @@ impl Body {
     }
 
     /// The entries that it carries; none if it is no message between replicas.
-    pub(in crate::sim) fn entries(&self) -> Option<&Entries> {
+    pub(crate) fn entries(&self) -> Option<&Entries> {
         match self {
             Self::Raft(message) => Some(message.body.entries()),
             _ => None,
@@ -147,7 +148,7 @@ impl Body {
     }
 
     /// The bytes of a snapshot that it carries.
-    pub(in crate::sim) fn chunk(&self) -> &[u8] {
+    pub(crate) fn chunk(&self) -> &[u8] {
         match self {
             Self::Raft(message) => message.body.chunk(),
             _ => &[],
@@ -157,7 +158,7 @@ impl Body {
 
 impl Packet {
     /// When it leaves the network by itself.
-    pub(in crate::sim) fn due_us(&self) -> u64 {
+    pub(crate) fn due_us(&self) -> u64 {
         match self.fate {
             Fate::Arrives => self.arrive_us,
             Fate::Lost { at_us, .. } => at_us,
@@ -165,7 +166,7 @@ impl Packet {
     }
 
     /// Since when it stands still, if it does.
-    pub(in crate::sim) fn held_us(&self) -> Option<u64> {
+    pub(crate) fn held_us(&self) -> Option<u64> {
         match self.whereabouts {
             Whereabouts::Travelling(_) => None,
             Whereabouts::Held { since_us }
@@ -175,7 +176,7 @@ impl Packet {
     }
 
     /// How much of its way it has behind it, in millionths. One that is held stays where it is.
-    pub(in crate::sim) fn way_ppm(&self, now_us: u64) -> u32 {
+    pub(crate) fn way_ppm(&self, now_us: u64) -> u32 {
         const WHOLE: u64 = 1_000_000;
         let then_us = self.held_us().unwrap_or(now_us);
         let travelled_us = then_us.saturating_sub(self.sent_us);

@@ -1,7 +1,8 @@
+use raftarium_raft::{self as raft, Term};
+
 use super::*;
-use crate::raft::{self, Term};
-use crate::sim::scenario::ratio::Ratio;
-use crate::sim::scenario::{Latency, LinkQuality};
+use crate::scenario::ratio::Ratio;
+use crate::scenario::{Latency, LinkQuality};
 
 struct Bench {
     network: Network,

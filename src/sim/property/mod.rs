@@ -6,9 +6,10 @@
 
 pub mod violation;
 
+use raftarium_input::plain::echo;
 use serde::Serialize;
 
-use super::scenario::{ScenarioError, echo};
+use super::scenario::ScenarioError;
 
 /// A property of worlds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -234,7 +235,7 @@ watched! {
 ///
 /// # Errors
 /// If they don't: that names all that there are, after those `before`.
-pub(in crate::sim) fn check_name(name: &str, before: &str) -> Result<(), ScenarioError> {
+pub(crate) fn check_name(name: &str, before: &str) -> Result<(), ScenarioError> {
     if WATCHED.iter().any(|it| it.name == name) {
         return Ok(());
     }

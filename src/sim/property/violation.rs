@@ -2,11 +2,11 @@
 
 use std::fmt;
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{LogIndex, ReplicaId, Term};
 use serde::{Deserialize, Serialize};
 
-use crate::kv::ClientId;
-use crate::raft::{LogIndex, ReplicaId, Term};
-use crate::sim::property::{self, Property};
+use crate::property::{self, Property};
 
 /// A property that the world saw broken, with who and where. The checkers that find it
 /// are in `checkers`; what each property says is in [`property`].
@@ -297,7 +297,7 @@ pub enum Ratchet {
     Match,
 }
 
-/// A sentence, after a space, that says whose disks [have lost](crate::sim::World::forgetful) what was on them; empty
+/// A sentence, after a space, that says whose disks [have lost](crate::World::forgetful) what was on them; empty
 /// if none have.
 pub fn disks_fault(forgetful: &[ReplicaId]) -> String {
     let names: Vec<String> = forgetful.iter().map(ToString::to_string).collect();

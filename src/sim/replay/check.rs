@@ -1,11 +1,12 @@
 //! Whether a recording can be one, before any of it is done.
 
+use raftarium_raft::NUMBER_MAX;
+
 use super::fault::{BranchFault, ReplayError, ReplayFault};
 use super::intervention::Intervention;
 use super::limits::{BRANCHES_MAX, FORMAT, NAME_CHARS_MAX};
 use super::moment::Moment;
 use super::recording::Recording;
-use crate::raft::NUMBER_MAX;
 
 impl Recording {
     /// Checks its form, the order of everything, and that each branch leaves one that is there.

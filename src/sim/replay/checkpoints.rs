@@ -12,8 +12,8 @@ use litemap::LiteMap;
 
 use super::moment::Moment;
 use super::tree::{BranchId, Lineage, ROOT, Tree};
-use crate::sim::footprint::Footprint;
-use crate::sim::world::World;
+use crate::footprint::Footprint;
+use crate::world::World;
 
 /// At most this many copies of the world are kept.
 pub(super) const COPIES_MAX: usize = 640;

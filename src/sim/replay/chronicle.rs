@@ -12,16 +12,16 @@
 
 use std::mem::{Discriminant, discriminant};
 
+use raftarium_raft::kv::ClientId;
 use serde::Serialize;
 
 use super::intervention::said;
 use super::moment::{MarkKind, is_fault, is_well_before, moment_of};
-use crate::kv::ClientId;
-use crate::sim::scenario::action::Action;
-use crate::sim::server::Server;
-use crate::sim::view::Status;
-use crate::sim::view::trace::{LossCause, Notice, TraceEvent};
-use crate::sim::world::World;
+use crate::scenario::action::Action;
+use crate::server::Server;
+use crate::view::Status;
+use crate::view::trace::{LossCause, Notice, TraceEvent};
+use crate::world::World;
 
 /// A slot is at first 2^14 microseconds wide, about as long as a frame.
 const SHIFT_FIRST: u32 = 14;

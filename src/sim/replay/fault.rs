@@ -1,9 +1,10 @@
 //! What may be wrong with a recording, and why a timeline refuses something.
 
+use raftarium_raft::{NUMBER_MAX, ReplicaId};
+
 use super::limits::{BEHAVIOUR, BRANCHES_MAX, FORMAT, NAME_CHARS_MAX};
-use crate::raft::{NUMBER_MAX, ReplicaId};
-use crate::sim::scenario::ScenarioError;
-use crate::sim::world::Refused;
+use crate::scenario::ScenarioError;
+use crate::world::Refused;
 
 /// A recording that tells of something that can't have been.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -3,7 +3,7 @@
 use super::fault::TimelineError;
 use super::intervention::Intervention;
 use super::tree::{Lineage, Tree};
-use crate::sim::world::{Due, World};
+use crate::world::{Due, World};
 
 #[derive(Clone, Debug)]
 pub(super) struct Follower {

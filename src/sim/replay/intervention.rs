@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::fault::{ReplayError, ReplayFault};
-use crate::sim::scenario::action::Action;
-use crate::sim::world::World;
+use crate::scenario::action::Action;
+use crate::world::World;
 
 /// An intervention takes about this many bytes beside what its action says.
 pub(super) const INTERVENTION_BYTES: usize = 192;
@@ -53,7 +53,8 @@ impl Intervention {
     }
 
     /// Does the same again.
-    pub(crate) fn repeat(&self, world: &mut World) -> Result<(), ReplayFault> {
+    #[doc(hidden)]
+    pub fn repeat(&self, world: &mut World) -> Result<(), ReplayFault> {
         let (after_events, at_us) = (self.after_events, self.at_us);
         if after_events != world.events() {
             return Err(ReplayFault::OutOfOrder);

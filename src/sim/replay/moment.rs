@@ -1,11 +1,11 @@
 //! A moment of a world, and the kinds of events that one looks for.
 
+use raftarium_raft::ReplicaId;
 use serde::{Deserialize, Serialize};
 
-use crate::raft::ReplicaId;
-use crate::sim::scenario::action::Action;
-use crate::sim::view::trace::{Notice, TraceEvent};
-use crate::sim::world::World;
+use crate::scenario::action::Action;
+use crate::view::trace::{Notice, TraceEvent};
+use crate::world::World;
 
 /// What is shown at a moment depends on what happened this long before it.
 pub(super) const LOOK_BACK_US: u64 = 1_000_000;

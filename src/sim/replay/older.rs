@@ -6,7 +6,7 @@ use super::intervention::Intervention;
 use super::limits::BEHAVIOUR;
 use super::moment::Moment;
 use super::recording::{Recording, ShownMoment, is_same_digest, short};
-use crate::sim::world::World;
+use crate::world::World;
 
 /// So many events are played to find out how a recording goes here: hours of a usual world.
 const EVENTS_MAX: u64 = 20_000_000;
@@ -233,8 +233,8 @@ impl CarriedOver {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::scenario::Scenario;
-    use crate::sim::scenario::action::Action;
+    use crate::scenario::Scenario;
+    use crate::scenario::action::Action;
 
     /// Files from before the behaviour was counted go on to their end: what can be done is done at its time.
     #[test]

@@ -4,9 +4,9 @@ use std::ops::Deref;
 
 use super::intervention::Intervention;
 use super::recording::Recording;
-use crate::sim::scenario::action::Action;
-use crate::sim::view::trace::Notice;
-use crate::sim::world::{Due, Refused, World};
+use crate::scenario::action::Action;
+use crate::view::trace::Notice;
+use crate::world::{Due, Refused, World};
 
 /// A world that remembers what was done to it, so that it can be [seen again](Recording).
 ///
@@ -56,7 +56,8 @@ impl Recorder {
 
     /// [`World::apply`], written down even if it is refused: a refusal that changes the world
     /// must be seen again, too. If it changes nothing, it is to be [taken back](Self::take_back).
-    pub(crate) fn attempt(&mut self, action: Action) -> Result<(), Refused> {
+    #[doc(hidden)]
+    pub fn attempt(&mut self, action: Action) -> Result<(), Refused> {
         // Before it is done: should the core panic over it, that must be seen again.
         let intervention = Intervention::now(&self.world, action.clone());
         self.interventions.push(intervention);
@@ -64,7 +65,8 @@ impl Recorder {
     }
 
     /// Forgets the last [attempt](Self::attempt).
-    pub(crate) fn take_back(&mut self) {
+    #[doc(hidden)]
+    pub fn take_back(&mut self) {
         self.interventions.pop();
     }
 

@@ -1,16 +1,16 @@
 //! All that is needed to see a world again: what it began with, and what was done to it.
 
+use raftarium_raft::NUMBER_MAX;
+use raftarium_raft::flaw::Flaw;
 use serde::{Deserialize, Serialize};
 
 use super::fault::ReplayError;
 use super::intervention::{Intervention, repeat};
 use super::limits::BEHAVIOUR;
 use super::moment::Moment;
-use crate::flaw::Flaw;
-use crate::raft::NUMBER_MAX;
-use crate::sim::scenario::action::Action;
-use crate::sim::scenario::{Scenario, ScenarioError, from_json_of_size, read_field};
-use crate::sim::world::World;
+use crate::scenario::action::Action;
+use crate::scenario::{Scenario, ScenarioError, from_json_of_size, read_field};
+use crate::world::World;
 
 /// The behaviour, and the form, of the versions that did not count it yet.
 fn uncounted() -> u32 {
@@ -159,7 +159,8 @@ impl Recording {
     }
 
     /// Whether it says no more than what was done on a single branch.
-    pub(crate) fn is_plain(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_plain(&self) -> bool {
         let unshown = self.end.is_none() && self.shown.is_none();
         let unnamed = self.name.is_empty() && self.digests.is_empty();
         unshown && unnamed && self.branches.is_empty()
@@ -253,7 +254,7 @@ impl Recording {
     /// The longest text that is read, in bytes.
     pub const JSON_BYTES_MAX: usize = 64 * 1024 * 1024;
 
-    /// Reads a recording. [`Document`](crate::document::Document) reads files of any kind.
+    /// Reads a recording. `raftarium::document::Document` reads files of any kind.
     ///
     /// # Errors
     /// The first fault found, with its place.
@@ -290,8 +291,9 @@ impl Recording {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::ReplicaId;
+
     use super::*;
-    use crate::raft::ReplicaId;
 
     fn scenario() -> Scenario {
         Scenario {

@@ -15,8 +15,8 @@ use super::fault::TimelineError;
 use super::intervention::{Intervention, weight};
 use super::limits::{BRANCHES_MAX, INTERVENTIONS_BYTES_MAX};
 use super::moment::Moment;
-use crate::sim::property::violation::Violation;
-use crate::sim::world::World;
+use crate::property::violation::Violation;
+use crate::world::World;
 
 /// This many of the newest deletions can be undone.
 const DELETIONS_MAX: usize = 16;

@@ -1,19 +1,19 @@
 //! Everything that can happen to a world, as one enum.
 //!
 //! The page, a scenario's timed actions, a golden script, an adversary and a
-//! replay all come through [`World::apply`](crate::sim::World::apply) with one of these.
+//! replay all come through [`World::apply`](crate::World::apply) with one of these.
 
 use std::fmt;
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::kv::{ClientId, Operation};
 use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::settings::{
     DiskSettings, LinkQuality, Protocol, ReadMode, SnapshotSettings, Timers, Workload,
 };
-use crate::flaw::Flaw;
-use crate::kv::{ClientId, Operation};
-use crate::raft::ReplicaId;
 
 /// A message in flight, numbered in the order of sending. A number is never used again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -377,7 +377,7 @@ pub enum UnfinishedWrite {
     /// Nothing of the write is on the disk.
     #[default]
     Lost,
-    /// Only the first [records](crate::raft::Write::records) of the write are on the disk, never all; chance
+    /// Only the first [records](raftarium_raft::Write::records) of the write are on the disk, never all; chance
     /// decides how many. The next one fails its checksum, so the replica finds nothing after it when it
     /// restarts.
     Torn,
@@ -431,7 +431,7 @@ impl Target {
     ];
 
     /// The replica that a target means after a world has resolved it.
-    pub(in crate::sim) fn id(self) -> ReplicaId {
+    pub(crate) fn id(self) -> ReplicaId {
         match self {
             Self::Replica(id) => id,
             role => unreachable!("\"{role}\" was resolved before"),

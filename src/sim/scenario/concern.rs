@@ -3,12 +3,13 @@
 //! Limits, the choice of “the leader” and the way through a world all ask here, so that none of them lists every
 //! action again.
 
+use raftarium_raft::ReplicaId;
+
 use super::action::{Action, Target};
-use crate::raft::ReplicaId;
 
 /// The part of a world that carries an action out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::sim) enum Concern {
+pub(crate) enum Concern {
     /// The calendar: the action falls due by itself.
     Time,
     /// One message in flight.
@@ -27,14 +28,15 @@ macro_rules! kinds {
     ($($tag:literal: $variant:ident, $name:literal, $concern:ident;)*) => {
         impl Action {
             /// The names in files, in the order of the tags.
-            pub(in crate::sim) const NAMES: &[&str] = &[$($name),*];
+            pub(crate) const NAMES: &[&str] = &[$($name),*];
 
             /// The number by which the digest and links know the action.
-            pub(crate) fn tag(&self) -> u8 {
+            #[doc(hidden)]
+            pub fn tag(&self) -> u8 {
                 match self { $(Self::$variant { .. } => $tag,)* }
             }
 
-            pub(in crate::sim) fn concern(&self) -> Concern {
+            pub(crate) fn concern(&self) -> Concern {
                 match self { $(Self::$variant { .. } => Concern::$concern,)* }
             }
         }
@@ -94,7 +96,7 @@ kinds! {
 }
 
 /// A replica that an action names.
-pub(crate) enum Named<'a> {
+pub enum Named<'a> {
     /// By its number, or by what it is then.
     Target(&'a mut Target),
     /// By its number.
@@ -102,17 +104,17 @@ pub(crate) enum Named<'a> {
 }
 
 impl Action {
-    pub(in crate::sim) fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         Self::NAMES[usize::from(self.tag())]
     }
 
     /// Whether the action names this replica.
-    pub(in crate::sim) fn names(&self, id: ReplicaId) -> bool {
+    pub(crate) fn names(&self, id: ReplicaId) -> bool {
         self.targets().contains(&id.into())
     }
 
     /// The [named replicas](Self::named_replicas), only to be read.
-    pub(in crate::sim) fn targets(&self) -> Vec<Target> {
+    pub(crate) fn targets(&self) -> Vec<Target> {
         let mut action = self.clone();
         let targets = action
             .named_replicas()
@@ -125,7 +127,8 @@ impl Action {
     }
 
     /// The replicas that it names in fields of their own, and not in a list: one, or the two ends of a link.
-    pub(crate) fn named_replicas(&mut self) -> Vec<Named<'_>> {
+    #[doc(hidden)]
+    pub fn named_replicas(&mut self) -> Vec<Named<'_>> {
         match self {
             Self::Crash { replica, .. }
             | Self::Restart { replica }

@@ -34,7 +34,8 @@ impl Place {
 }
 
 impl ScenarioError {
-    pub(crate) fn new(path: impl Into<String>, fault: impl Into<String>) -> Self {
+    #[doc(hidden)]
+    pub fn new(path: impl Into<String>, fault: impl Into<String>) -> Self {
         Self {
             path: path.into(),
             fault: fault.into(),
@@ -44,7 +45,8 @@ impl ScenarioError {
 
     /// The same fault seen from outside, where its field is part of `outer`.
     #[must_use]
-    pub(crate) fn within(mut self, outer: impl fmt::Display) -> Self {
+    #[doc(hidden)]
+    pub fn within(mut self, outer: impl fmt::Display) -> Self {
         self.path = if self.path.is_empty() {
             outer.to_string()
         } else if self.path.starts_with('[') {

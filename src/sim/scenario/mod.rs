@@ -22,38 +22,37 @@
 //! has 1 to 256 bytes, a value 4,096 at most.
 
 pub mod action;
-pub(crate) mod concern;
+#[doc(hidden)]
+pub mod concern;
 mod defaults;
 mod error;
 mod limits;
 mod parse;
-pub(crate) mod plain;
 pub mod ratio;
 mod reader;
 mod settings;
 mod shipped;
 mod story;
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::kv::StoreBounds;
 use serde::{Deserialize, Serialize};
 
 use self::action::Action;
 pub use self::error::{Place, ScenarioError};
-pub(in crate::sim) use self::limits::clocks_together;
+pub(crate) use self::limits::clocks_together;
 pub use self::limits::{validate_action, validate_operation};
-pub(in crate::sim) use self::parse::read_field;
+pub(crate) use self::parse::read_field;
 pub use self::parse::{from_json, read as from_json_of_size};
-pub(crate) use self::plain::echo;
-pub(crate) use self::reader::{by_hand, comment};
-pub(crate) use self::settings::true_rate;
+#[doc(hidden)]
+pub use self::settings::true_rate;
 pub use self::settings::{
     Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Protocol,
     ReadMode, ReplicationMode, SnapshotSettings, StoreSettings, Timers, Timing, Workload,
 };
 pub use self::shipped::{Shipped, demonstrations, shipped};
 pub use self::story::{Story, StoryEvent, StoryStep};
-use crate::flaw::Flaw;
-use crate::kv::StoreBounds;
-use crate::raft::ReplicaId;
 
 /// A world as a file: who lives in it, how its network and disks behave, what is
 /// asked of it, and what befalls it when.

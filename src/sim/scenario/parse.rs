@@ -60,7 +60,7 @@ pub fn read<T: DeserializeOwned>(text: &str, bytes_max: usize) -> Result<T, Scen
 ///
 /// # Errors
 /// As [`Action::from_json`].
-pub(in crate::sim) fn read_field<T: DeserializeOwned>(
+pub(crate) fn read_field<T: DeserializeOwned>(
     text: &str,
     name: &'static [&'static str; 1],
     bytes_max: usize,
@@ -74,7 +74,8 @@ fn as_written<T>(
     text: &str,
     read: impl Fn(&str) -> Result<T, ScenarioError>,
 ) -> Result<T, ScenarioError> {
-    read(text).or_else(|fault| reader::by_hand(text).map_or(Err(fault), |strict| read(&strict)))
+    read(text)
+        .or_else(|fault| raftarium_input::by_hand(text).map_or(Err(fault), |strict| read(&strict)))
 }
 
 /// The text without a byte order mark.
@@ -103,9 +104,10 @@ fn looks_like_json(text: &str, bytes_max: usize) -> Result<&str, ScenarioError> 
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::ReplicaId;
+
     use super::*;
-    use crate::raft::ReplicaId;
-    use crate::sim::scenario::action::Target;
+    use crate::scenario::action::Target;
 
     /// The fault of a text that must have one.
     fn fault(text: &str) -> ScenarioError {

@@ -3,10 +3,9 @@
 use std::fmt;
 use std::str::FromStr;
 
+use raftarium_raft::rng::Pcg32;
 use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
-use crate::rng::Pcg32;
 
 /// A chance between 0 and 1: `numerator` times out of `denominator`.
 ///
@@ -53,12 +52,14 @@ impl Ratio {
     }
 
     /// The numerator and the denominator.
-    pub(crate) const fn parts(self) -> (u32, u32) {
+    #[doc(hidden)]
+    pub const fn parts(self) -> (u32, u32) {
         (self.numerator, self.denominator)
     }
 
     /// What has these [parts](Self::parts).
-    pub(crate) const fn of_parts(numerator: u32, denominator: u32) -> Result<Self, NotARatio> {
+    #[doc(hidden)]
+    pub const fn of_parts(numerator: u32, denominator: u32) -> Result<Self, NotARatio> {
         if denominator == 0 || numerator > denominator {
             return Err(NotARatio);
         }
@@ -69,14 +70,14 @@ impl Ratio {
     }
 
     /// Whether it is no greater than another.
-    pub(in crate::sim) fn at_most(self, other: Self) -> bool {
+    pub(crate) fn at_most(self, other: Self) -> bool {
         u64::from(self.numerator) * u64::from(other.denominator)
             <= u64::from(other.numerator) * u64::from(self.denominator)
     }
 
     /// If this is the chance that a message is lost: how many tries it takes on average to
     /// get one there and an answer back, rounded up. Very many if nothing ever arrives.
-    pub(in crate::sim) fn tries_there_and_back(self) -> u64 {
+    pub(crate) fn tries_there_and_back(self) -> u64 {
         let (all, arrive) = (
             u64::from(self.denominator),
             u64::from(self.denominator - self.numerator),

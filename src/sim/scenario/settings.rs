@@ -1,10 +1,10 @@
 //! The parts of a scenario: how clocks, links, disks, protocol, stores and clients are set.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::ClientId;
 use serde::{Deserialize, Serialize};
 
 use super::ratio::Ratio;
-use crate::kv::ClientId;
-use crate::raft::ReplicaId;
 
 /// Ticks and timeouts. The paper's own timing (§9.3) is the default: elections
 /// after 150 to 300 ms, heartbeats every 50 ms.
@@ -58,7 +58,8 @@ pub struct Clock {
 }
 
 /// A true clock: a million ticks in a million.
-pub(crate) fn true_rate() -> u32 {
+#[doc(hidden)]
+pub fn true_rate() -> u32 {
     1_000_000
 }
 
@@ -177,7 +178,7 @@ pub struct Batch {
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Protocol {
     /// Whether a replica asks if it could win before it starts an election (thesis §9.6). Use it together with
-    /// `check_quorum`. Alone it can [block elections for ever](crate::raft#pre-vote-alone): a leader that
+    /// `check_quorum`. Alone it can [block elections for ever](raftarium_raft#pre-vote-alone): a leader that
     /// reaches only one replica does not step down, and that replica, without which the others cannot win,
     /// stays loyal to it.
     pub pre_vote: bool,
@@ -258,7 +259,7 @@ pub struct SnapshotSettings {
     /// 0: their number does not matter.
     pub every_entries: u32,
     /// It also takes one when these entries use this many bytes of memory: their commands, and
-    /// [64](crate::raft::ENTRY_BYTES) for each entry. So no log grows without end. 4,096 to 67,108,864.
+    /// [64](raftarium_raft::ENTRY_BYTES) for each entry. So no log grows without end. 4,096 to 67,108,864.
     pub every_bytes: u32,
     /// How many entries before the snapshot stay in the log, for followers that are a little behind; at most
     /// 1,000,000. The default is as many as fit into one message by default, so that a lost message is sent
@@ -266,7 +267,7 @@ pub struct SnapshotSettings {
     pub retain_entries: u32,
     /// While a follower receives a snapshot, and until it has caught up from there, its leader keeps the log
     /// after that snapshot, even if it takes newer ones. It keeps at most this many bytes, counted as in
-    /// `every_bytes`, and only while the follower has answered within [ten](crate::raft::SILENCE_TIMEOUTS_MAX)
+    /// `every_bytes`, and only while the follower has answered within [ten](raftarium_raft::SILENCE_TIMEOUTS_MAX)
     /// of the longest election timeouts. At most 67,108,864. 0: it keeps nothing.
     pub catch_up_bytes: u32,
     /// A snapshot is sent in parts of at most this many bytes; 1 to 1,048,576.

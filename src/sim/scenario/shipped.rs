@@ -1,7 +1,7 @@
 //! The scenarios that ship. Each shows one thing, and says what to watch for;
 //! `tests/scenarios` makes sure that it really happens with the seed in the file.
 //!
-//! Those of `shipped/flaws` are the shortest known demonstrations of the [flaws](crate::flaw),
+//! Those of `shipped/flaws` are the shortest known demonstrations of the [flaws](raftarium_raft::flaw),
 //! one for each, and `tests/flaws` makes sure that they show nothing without the flaw.
 //!
 //! A link names a scenario, and goes for ever as it went. So when the world of one changes, the older
@@ -9,8 +9,9 @@
 
 use std::sync::LazyLock;
 
+use raftarium_raft::flaw::Flaw;
+
 use super::Scenario;
-use crate::flaw::Flaw;
 
 /// A scenario that ships.
 #[derive(Clone, Copy, Debug)]
@@ -64,7 +65,8 @@ impl Shipped {
     }
 
     /// What shipped under this name before, each with the digest by which links know it.
-    pub(crate) fn editions(name: &str) -> impl Iterator<Item = (u32, Self)> {
+    #[doc(hidden)]
+    pub fn editions(name: &str) -> impl Iterator<Item = (u32, Self)> {
         EDITIONS.iter().filter_map(move |file| {
             let (of, digest) = file.name.split_once('.')?;
             let digest = u32::from_str_radix(digest, 16).ok()?;

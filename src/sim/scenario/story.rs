@@ -2,11 +2,11 @@
 
 use std::fmt;
 
+use raftarium_raft::ReplicaId;
 use serde::de::{self, Deserialize, Deserializer, SeqAccess, Visitor};
 use serde::{Deserialize as Read, Serialize};
 
 use super::limits::{NUMBER_MAX, STORY_BYTES_MAX, Valid, replica, size, within};
-use crate::raft::ReplicaId;
 
 /// What there is to see, for the person who watches. In a file it is a text, or a list of
 /// [steps](StoryStep).
@@ -41,7 +41,7 @@ pub struct StoryStep {
 }
 
 /// Something that a step of a story can come with; each is a kind of
-/// [trace event](crate::sim::view::trace::TraceEvent).
+/// [trace event](crate::view::trace::TraceEvent).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Read)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
@@ -199,7 +199,7 @@ impl<'de> Deserialize<'de> for Story {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::scenario::Scenario;
+    use crate::scenario::Scenario;
 
     fn story(json: &str) -> Result<Story, String> {
         let scenario = Scenario::from_json(&format!(r#"{{"story": {json}}}"#));

@@ -2,9 +2,10 @@
 
 use std::collections::VecDeque;
 
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::scenario::{Clock as ClockSettings, Scenario};
+use raftarium_raft::ReplicaId;
+use raftarium_raft::rng::Pcg32;
+
+use crate::scenario::{Clock as ClockSettings, Scenario};
 
 /// A clock that runs at this rate is true.
 const TRUE_PPM: u64 = 1_000_000;
@@ -13,7 +14,7 @@ const PAST_MAX: usize = 64;
 
 /// The clock of a server.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Clock {
+pub(crate) struct Clock {
     /// The length of a tick by a true clock.
     tick_us: u64,
     rate_ppm: u32,
@@ -21,13 +22,13 @@ pub(in crate::sim) struct Clock {
     /// was over. The oldest are taken together: the shortest and the longest.
     past: VecDeque<Past>,
     /// When it last jumped ahead, or was made to tick by hand.
-    pub(in crate::sim) jumped_us: Option<u64>,
+    pub(crate) jumped_us: Option<u64>,
     /// When the replica's election timer was last run out by hand.
-    pub(in crate::sim) timed_out_us: Option<u64>,
+    pub(crate) timed_out_us: Option<u64>,
     /// Until when it stands still, or has stood.
-    pub(in crate::sim) stalled_until_us: u64,
+    pub(crate) stalled_until_us: u64,
     /// When it ticks next, in microseconds; none while the replica does not run.
-    pub(in crate::sim) next_us: Option<u64>,
+    pub(crate) next_us: Option<u64>,
 }
 
 /// How long ticks were up to some moment.
@@ -65,12 +66,12 @@ impl Clock {
     }
 
     /// How fast it runs, in parts per million.
-    pub(in crate::sim) fn rate_ppm(&self) -> u32 {
+    pub(crate) fn rate_ppm(&self) -> u32 {
         self.rate_ppm
     }
 
     /// From one tick to the next in true time, rounded to whole microseconds.
-    pub(in crate::sim) fn period_us(&self) -> u64 {
+    pub(crate) fn period_us(&self) -> u64 {
         let rate = u64::from(self.rate_ppm);
         ((self.tick_us * TRUE_PPM + rate / 2) / rate).max(1)
     }
@@ -94,7 +95,7 @@ impl Clock {
     }
 
     /// The shortest and the longest tick since some moment.
-    pub(in crate::sim) fn periods_since_us(&self, since_us: u64) -> (u64, u64) {
+    pub(crate) fn periods_since_us(&self, since_us: u64) -> (u64, u64) {
         let now_us = self.period_us();
         let past = self.past.iter().filter(|past| past.until_us > since_us);
         past.fold((now_us, now_us), |(shortest_us, longest_us), past| {

@@ -6,17 +6,18 @@
 //! A crash before a write is done loses it; or, if the crash says so, leaves the first
 //! of its records, or all of them.
 
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{Durable, Entries, LogIndex, ReplicaId, Write};
+
 use super::output::Pending;
-use crate::raft::{Durable, Entries, LogIndex, ReplicaId, Write};
-use crate::rng::Pcg32;
-use crate::sim::scenario::DiskSettings;
-use crate::sim::scenario::action::UnfinishedWrite;
+use crate::scenario::DiskSettings;
+use crate::scenario::action::UnfinishedWrite;
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Disk {
-    pub(in crate::sim) durable: Durable,
+pub(crate) struct Disk {
+    pub(crate) durable: Durable,
     /// Whether its checksums do not match: nobody starts with it.
-    pub(in crate::sim) corrupt: bool,
+    pub(crate) corrupt: bool,
     settings: DiskSettings,
     dice: Pcg32,
     /// Decides how much of a torn write is whole, and nothing else.
@@ -31,7 +32,7 @@ pub(in crate::sim) struct Disk {
 
 /// What a disk loses that was on it.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) enum DiskLoss {
+pub(crate) enum DiskLoss {
     Vote,
     /// So many from the end of the log.
     Entries(u32),
@@ -82,7 +83,7 @@ impl Disk {
     }
 
     /// The longest that a write takes, in microseconds.
-    pub(in crate::sim) fn latency_us_max(&self) -> u64 {
+    pub(crate) fn latency_us_max(&self) -> u64 {
         self.settings.write_latency.us_max()
     }
 
@@ -92,12 +93,12 @@ impl Disk {
     }
 
     /// How many steps wait here, those whose write is under way included.
-    pub(in crate::sim) fn steps(&self) -> usize {
+    pub(crate) fn steps(&self) -> usize {
         self.writing.len() + self.waiting.len()
     }
 
     /// Whether a write is under way.
-    pub(in crate::sim) fn is_writing(&self) -> bool {
+    pub(crate) fn is_writing(&self) -> bool {
         self.busy
     }
 
@@ -167,7 +168,7 @@ impl Disk {
 
     /// Up to this index the replica's log is on the disk. The disk may hold more, that
     /// a write under way takes away.
-    pub(in crate::sim) fn durable_index(&self) -> LogIndex {
+    pub(crate) fn durable_index(&self) -> LogIndex {
         self.writing
             .iter()
             .chain(&self.waiting)
@@ -178,9 +179,10 @@ impl Disk {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::{Effects, Entry, Payload, Term, VoteWrite};
+
     use super::*;
-    use crate::raft::{Effects, Entry, Payload, Term, VoteWrite};
-    use crate::sim::scenario::Latency;
+    use crate::scenario::Latency;
 
     fn disk() -> Disk {
         let settings = DiskSettings {

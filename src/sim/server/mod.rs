@@ -16,6 +16,13 @@ mod volatile;
 
 use std::sync::Arc;
 
+use raftarium_raft::flaw::Flaws;
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{
+    Body, Config, Durable, Input, Lease, Log, Membership, Message, Replica, ReplicaId, Replication,
+    Role, Settings, Term,
+};
+
 use self::clock::Clock;
 pub(super) use self::disk::Disk;
 use self::disk::DiskLoss;
@@ -27,12 +34,6 @@ use super::scenario::action::{Action, MessageId, Target, UnfinishedWrite};
 use super::scenario::{Protocol, ReadMode, ReplicationMode, Scenario, SnapshotSettings, Timers};
 use super::schedule::Alarm;
 use super::view::{RoleKind, Status};
-use crate::flaw::Flaws;
-use crate::raft::{
-    Body, Config, Durable, Input, Lease, Log, Membership, Message, Replica, ReplicaId, Replication,
-    Role, Settings, Term,
-};
-use crate::rng::Pcg32;
 
 #[derive(Clone, Debug)]
 pub(super) struct Server {
@@ -342,7 +343,7 @@ impl Server {
     // --- its settings ---
 
     /// What the core is told of the settings as they are now.
-    pub(in crate::sim) fn settings(&self) -> Settings {
+    pub(crate) fn settings(&self) -> Settings {
         let count = |number: u32| usize::try_from(number).unwrap_or(usize::MAX);
         let Protocol {
             pre_vote,

@@ -5,19 +5,19 @@
 //! all three decides what falls due first and what the digest hashes. So [`Output`] is the one
 //! way out of a server, and it can drop nothing.
 
-use crate::kv::{Answer, ClientId, Command, Logged};
-use crate::raft::{
-    self, Effects, Entries, Entry, Input, LogIndex, Message, Position, ReplicaId, Term,
+use raftarium_raft::kv::{Answer, ClientId, Command, Logged};
+use raftarium_raft::{
+    self as raft, Effects, Entries, Entry, Input, LogIndex, Message, Position, ReplicaId, Term,
 };
-use crate::sim::network::packet::Body;
-use crate::sim::scenario::action::MessageId;
-use crate::sim::schedule::Alarm;
-use crate::sim::view::{Endpoint, RoleKind};
 
 use super::Server;
+use crate::network::packet::Body;
+use crate::scenario::action::MessageId;
+use crate::schedule::Alarm;
+use crate::view::{Endpoint, RoleKind};
 
 /// Receives what comes out of a server.
-pub(in crate::sim) trait Output {
+pub(crate) trait Output {
     /// A message leaves the server.
     fn packet(&mut self, from: &Server, to: Endpoint, body: Body);
 
@@ -30,7 +30,7 @@ pub(in crate::sim) trait Output {
 
 /// What has happened at a server.
 #[derive(Debug)]
-pub(in crate::sim) enum Fact<'a> {
+pub(crate) enum Fact<'a> {
     /// It runs, with what its disk held.
     Started,
     /// Its replica has taken a step. Nobody else has heard of it yet.
@@ -84,21 +84,21 @@ pub(in crate::sim) enum Fact<'a> {
 
 /// What a step has made of a replica.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) struct Stepped<'a> {
-    pub(in crate::sim) pending: &'a Pending,
-    pub(in crate::sim) before: RoleSummary,
-    pub(in crate::sim) after: RoleSummary,
+pub(crate) struct Stepped<'a> {
+    pub(crate) pending: &'a Pending,
+    pub(crate) before: RoleSummary,
+    pub(crate) after: RoleSummary,
     /// The sender, if it was a message.
-    pub(in crate::sim) heard: Option<ReplicaId>,
+    pub(crate) heard: Option<ReplicaId>,
     /// The read that it was asked to serve.
-    pub(in crate::sim) served: Option<Served>,
+    pub(crate) served: Option<Served>,
     /// The number of the message, if it came through the network.
-    pub(in crate::sim) message: Option<MessageId>,
+    pub(crate) message: Option<MessageId>,
 }
 
 /// A read that a leader serves.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) enum Served {
+pub(crate) enum Served {
     /// A client's of its own, by the name that it knows it by.
     Own(u64),
     /// That of a follower, by the follower's name for it.
@@ -122,47 +122,47 @@ impl Served {
 
 /// What of a replica's state is told to everybody when it changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::sim) struct RoleSummary {
-    pub(in crate::sim) role: RoleKind,
-    pub(in crate::sim) term: Term,
-    pub(in crate::sim) commit_index: LogIndex,
+pub(crate) struct RoleSummary {
+    pub(crate) role: RoleKind,
+    pub(crate) term: Term,
+    pub(crate) commit_index: LogIndex,
 }
 
 /// What an entry did to a store.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) struct Applied<'a> {
+pub(crate) struct Applied<'a> {
     /// The command that it held.
-    pub(in crate::sim) logged: &'a Logged,
+    pub(crate) logged: &'a Logged,
     /// What the store answered.
-    pub(in crate::sim) answer: &'a Answer,
+    pub(crate) answer: &'a Answer,
     /// Whether its pairs are others than before.
-    pub(in crate::sim) changed: bool,
+    pub(crate) changed: bool,
 }
 
 /// What a step of a replica asks for. It is held back until what the step writes is
 /// durable: nothing that a replica says leaves it before.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Pending {
-    pub(in crate::sim) effects: Effects,
+pub(crate) struct Pending {
+    pub(crate) effects: Effects,
     /// Which of the replica's steps it is, counted from 1 in each of its lives; zero: none.
-    pub(in crate::sim) step: u64,
+    pub(crate) step: u64,
     /// The entries that the step appends, and those that it commits: the replica's log may lose
     /// them before all that is done.
-    pub(in crate::sim) appended: Entries,
-    pub(in crate::sim) committed: Entries,
+    pub(crate) appended: Entries,
+    pub(crate) committed: Entries,
     /// Clients that are sent away, or are told something that the log need not know.
-    pub(in crate::sim) replies: Vec<Reply>,
+    pub(crate) replies: Vec<Reply>,
     /// The replica's term after the step.
-    pub(in crate::sim) term: Term,
+    pub(crate) term: Term,
     /// Whether it leads that term after the step.
-    pub(in crate::sim) leads: bool,
+    pub(crate) leads: bool,
     /// The term that it led before the step, if it led.
-    pub(in crate::sim) led_before: Option<Term>,
+    pub(crate) led_before: Option<Term>,
 }
 
 /// What a client is told without an entry of the log.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Reply {
+pub(crate) struct Reply {
     pub(super) client: ClientId,
     pub(super) sequence: u64,
     pub(super) what: ReplyKind,
@@ -180,24 +180,24 @@ pub(super) enum ReplyKind {
 
 impl Pending {
     /// Whether this step made it the leader.
-    pub(in crate::sim) fn elected(&self) -> bool {
+    pub(crate) fn elected(&self) -> bool {
         self.leads && self.led_before != Some(self.term)
     }
 
     /// Whether it led before the step, and does not lead that term any more.
-    pub(in crate::sim) fn deposed(&self) -> bool {
+    pub(crate) fn deposed(&self) -> bool {
         self.led_before
             .is_some_and(|led| !self.leads || led != self.term)
     }
 
     /// Whether it took the step as the leader of its term. One whose own removal is
     /// committed by it leads no more after it.
-    pub(in crate::sim) fn led(&self) -> bool {
+    pub(crate) fn led(&self) -> bool {
         self.leads || self.led_before == Some(self.term)
     }
 
     /// Whether it asks for nothing at all, as most ticks do.
-    pub(in crate::sim) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         let Effects {
             messages,
             committed,
@@ -214,7 +214,7 @@ impl Pending {
     }
 
     /// Whether the checkers learn anything from it once it is durable.
-    pub(in crate::sim) fn changes_facts(&self) -> bool {
+    pub(crate) fn changes_facts(&self) -> bool {
         !self.effects.write.is_empty()
             || self.elected()
             || self.deposed()

@@ -4,17 +4,18 @@
 //! The order is Figure 2's: stable storage is updated before a replica responds. A vote or a confirmation is a
 //! promise that others count on. If it left before its write, a crash could make the replica break it.
 
-use super::Server;
-use super::output::{Applied, Fact, Output, Pending, Served, Stepped};
-use crate::flaw::Flaw;
-use crate::kv::Logged;
-use crate::raft::{
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::kv::Logged;
+use raftarium_raft::{
     CorrectDecision, Decision, Durable, Effects, Entries, Entry, Input, Payload, Write,
 };
-use crate::sim::network::packet::Body;
-use crate::sim::scenario::action::{MessageId, UnfinishedWrite};
-use crate::sim::schedule::Alarm;
-use crate::sim::view::Endpoint;
+
+use super::Server;
+use super::output::{Applied, Fact, Output, Pending, Served, Stepped};
+use crate::network::packet::Body;
+use crate::scenario::action::{MessageId, UnfinishedWrite};
+use crate::schedule::Alarm;
+use crate::view::Endpoint;
 
 impl Server {
     /// A running replica takes a step, and what it asks for goes its way.
@@ -72,12 +73,7 @@ impl Server {
     // --- the disk ---
 
     /// A step goes to the disk, or past it if there is nothing to wait for.
-    pub(in crate::sim) fn submit(
-        &mut self,
-        mut pending: Box<Pending>,
-        now_us: u64,
-        out: &mut impl Output,
-    ) {
+    pub(crate) fn submit(&mut self, mut pending: Box<Pending>, now_us: u64, out: &mut impl Output) {
         if pending.is_empty() {
             return self.spare.put(pending);
         }
@@ -173,7 +169,7 @@ impl Server {
 
     /// Asserts that the disk holds what the replica believes it holds, as it must with
     /// nothing left to write.
-    pub(in crate::sim) fn assert_disk_is_as_believed(&self) {
+    pub(crate) fn assert_disk_is_as_believed(&self) {
         let Some(volatile) = &self.volatile else {
             return;
         };

@@ -2,21 +2,22 @@
 
 use std::sync::Arc;
 
+use raftarium_raft::kv::{ClientId, Command};
+use raftarium_raft::{Input, ReadDecision, ReadReady};
+
 use super::Server;
 use super::output::{Fact, Output};
 use super::requests::Request;
-use crate::kv::{ClientId, Command};
-use crate::raft::{Input, ReadDecision, ReadReady};
 
 /// A read that waits to be served.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Read {
+pub(crate) struct Read {
     pub(super) command: Arc<Command>,
 }
 
 impl Read {
     /// Whose read it is.
-    pub(in crate::sim) fn client(&self) -> ClientId {
+    pub(crate) fn client(&self) -> ClientId {
         self.command.client
     }
 }

@@ -4,25 +4,26 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use raftarium_raft::kv::{ClientId, Command, Logged, Operation};
+use raftarium_raft::{Input, Position, ProposalDecision, ReplicaId, Role, Term};
+
 use super::Server;
 use super::output::{Fact, Output, Reply, ReplyKind};
-use crate::kv::{ClientId, Command, Logged, Operation};
-use crate::raft::{Input, Position, ProposalDecision, ReplicaId, Role, Term};
-use crate::sim::network::packet::Body;
-use crate::sim::scenario::ReadMode;
-use crate::sim::view::Endpoint;
+use crate::network::packet::Body;
+use crate::scenario::ReadMode;
+use crate::view::Endpoint;
 
 /// A request as it reaches a server.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Request {
-    pub(in crate::sim) command: Arc<Command>,
+pub(crate) struct Request {
+    pub(crate) command: Arc<Command>,
     /// For a read: how it is to be served, if the client has a wish.
-    pub(in crate::sim) reads: Option<ReadMode>,
+    pub(crate) reads: Option<ReadMode>,
 }
 
 /// A request that waits for a leader.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Waiting {
+pub(crate) struct Waiting {
     request: Request,
     /// Until when it waits.
     until_us: u64,
@@ -30,16 +31,16 @@ pub(in crate::sim) struct Waiting {
 
 impl Waiting {
     /// Whose request it is.
-    pub(in crate::sim) fn client(&self) -> ClientId {
+    pub(crate) fn client(&self) -> ClientId {
         self.request.command.client
     }
 }
 
 /// An answer that is owed once the entry at a position is applied.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) struct Owed {
+pub(crate) struct Owed {
     pub(super) sequence: u64,
-    pub(in crate::sim) position: Position,
+    pub(crate) position: Position,
 }
 
 impl Server {
@@ -209,7 +210,7 @@ impl Server {
             ReplyKind::Redirect { leader } => Body::Redirect { sequence, leader },
             ReplyKind::Busy => Body::Busy { sequence },
             ReplyKind::Answer(answer) => {
-                let index = crate::raft::LogIndex(0);
+                let index = raftarium_raft::LogIndex(0);
                 let answered = Fact::Answered {
                     client,
                     sequence,

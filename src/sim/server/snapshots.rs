@@ -1,9 +1,10 @@
 //! Snapshots of a server's store: taken by itself, or sent by its leader.
 
+use raftarium_raft::kv::Store;
+use raftarium_raft::{Compact, CompactDecision, Input, LogIndex, Snapshot};
+
 use super::Server;
 use super::output::{Fact, Output};
-use crate::kv::Store;
-use crate::raft::{Compact, CompactDecision, Input, LogIndex, Snapshot};
 
 impl Server {
     /// The store that a snapshot holds, or an empty one.

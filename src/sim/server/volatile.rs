@@ -3,67 +3,67 @@
 use std::collections::VecDeque;
 
 use litemap::LiteMap;
+use raftarium_raft::kv::{ClientId, Store};
+use raftarium_raft::{
+    Decision, Effects, ElectionDecision, Input, LogIndex, Replica, Role, VoteDecision,
+};
 
 use super::output::{Pending, Reply, ReplyKind, RoleSummary};
 use super::reads::Read;
 use super::requests::{Owed, Waiting};
-use crate::kv::{ClientId, Store};
-use crate::raft::{
-    Decision, Effects, ElectionDecision, Input, LogIndex, Replica, Role, VoteDecision,
-};
-use crate::sim::scenario::action::MessageId;
-use crate::sim::view::{DecisionView, RoleKind};
+use crate::scenario::action::MessageId;
+use crate::view::{DecisionView, RoleKind};
 
 /// How many decisions are kept for whoever asks why.
 const DECISIONS_MAX: usize = 32;
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Volatile {
-    pub(in crate::sim) replica: Replica,
-    pub(in crate::sim) store: Store,
-    pub(in crate::sim) last_applied: LogIndex,
-    /// What the entries [weigh](crate::raft::Entry::weight) that it has applied since its last
+pub(crate) struct Volatile {
+    pub(crate) replica: Replica,
+    pub(crate) store: Store,
+    pub(crate) last_applied: LogIndex,
+    /// What the entries [weigh](raftarium_raft::Entry::weight) that it has applied since its last
     /// snapshot.
     pub(super) applied_bytes: u64,
     /// The answers that it owes as a leader, at most one to each client.
-    pub(in crate::sim) owed: LiteMap<ClientId, Owed>,
+    pub(crate) owed: LiteMap<ClientId, Owed>,
     /// Reads that wait for the core's word, by the name that it knows them by.
-    pub(in crate::sim) reads: LiteMap<u64, Read>,
+    pub(crate) reads: LiteMap<u64, Read>,
     /// Reads that wait for the store to be far enough: by the index, and by name.
-    pub(in crate::sim) ready: LiteMap<(LogIndex, u64), Read>,
+    pub(crate) ready: LiteMap<(LogIndex, u64), Read>,
     /// How many reads it has named in this life.
     reads_named: u64,
     /// Requests that wait for a leader, oldest first.
-    pub(in crate::sim) waiting: VecDeque<Waiting>,
-    pub(in crate::sim) paused: bool,
+    pub(crate) waiting: VecDeque<Waiting>,
+    pub(crate) paused: bool,
     /// Since when it has been paused, if it is.
     pub(super) paused_since_us: u64,
     /// While it is paused: the messages that have come, in order.
-    pub(in crate::sim) door: Vec<MessageId>,
+    pub(crate) door: Vec<MessageId>,
     /// While it is paused: the steps whose write was done, but which could not leave.
     pub(super) finished: Vec<Box<Pending>>,
-    pub(in crate::sim) decisions: VecDeque<DecisionView>,
+    pub(crate) decisions: VecDeque<DecisionView>,
     /// The latest decisions of some kinds, which `decisions` may have lost already.
-    pub(in crate::sim) latest: Latest,
+    pub(crate) latest: Latest,
     /// How many steps its replica has taken.
     steps: u64,
     /// How often it has stood for election, or asked whether it could.
-    pub(in crate::sim) stood: u64,
+    pub(crate) stood: u64,
     /// How often it has got something of a newer log as a candidate.
-    pub(in crate::sim) fetched: u64,
+    pub(crate) fetched: u64,
 }
 
 /// The latest decisions of some kinds.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Latest {
+pub(crate) struct Latest {
     /// About anybody's vote.
-    pub(in crate::sim) vote: Option<DecisionView>,
+    pub(crate) vote: Option<DecisionView>,
     /// About a vote that was denied.
-    pub(in crate::sim) denial: Option<DecisionView>,
+    pub(crate) denial: Option<DecisionView>,
     /// About the commit index.
-    pub(in crate::sim) commit: Option<DecisionView>,
+    pub(crate) commit: Option<DecisionView>,
     /// About a read.
-    pub(in crate::sim) read: Option<DecisionView>,
+    pub(crate) read: Option<DecisionView>,
 }
 
 impl Volatile {
@@ -150,22 +150,22 @@ impl Volatile {
     }
 
     /// Whether a read still waits to be answered.
-    pub(in crate::sim) fn awaits(&self, name: u64) -> bool {
+    pub(crate) fn awaits(&self, name: u64) -> bool {
         self.reads.contains_key(&name) || self.ready.keys().any(|&(_, ready)| ready == name)
     }
 
     /// Whether a request of a client waits here for a leader.
-    pub(in crate::sim) fn waits_here(&self, client: ClientId) -> bool {
+    pub(crate) fn waits_here(&self, client: ClientId) -> bool {
         self.waiting.iter().any(|it| it.client() == client)
     }
 
     /// Whether a read of a client waits here for the core's word.
-    pub(in crate::sim) fn reads_for(&self, client: ClientId) -> bool {
+    pub(crate) fn reads_for(&self, client: ClientId) -> bool {
         self.reads.values().any(|it| it.client() == client)
     }
 
     /// Up to which entry the store must be for a read of a client that waits for that.
-    pub(in crate::sim) fn ready_read_of(&self, client: ClientId) -> Option<LogIndex> {
+    pub(crate) fn ready_read_of(&self, client: ClientId) -> Option<LogIndex> {
         let mut ready = self.ready.iter();
         let (&(index, _), _) = ready.find(|(_, it)| it.client() == client)?;
         Some(index)
@@ -216,7 +216,7 @@ impl Latest {
     }
 }
 
-pub(in crate::sim) fn role_kind(replica: &Replica) -> RoleKind {
+pub(crate) fn role_kind(replica: &Replica) -> RoleKind {
     match replica.role() {
         Role::Follower(_) => RoleKind::Follower,
         Role::PreCandidate(_) => RoleKind::PreCandidate,

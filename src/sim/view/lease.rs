@@ -1,8 +1,7 @@
 //! What the lease of a leader rested on when it served a read, as an observer is told.
 
+use raftarium_raft::ReplicaId;
 use serde::Serialize;
-
-use crate::raft::ReplicaId;
 
 /// The assumption behind a lease that did not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -1,8 +1,7 @@
 //! All logs side by side, for whoever chooses which part of them to show.
 
+use raftarium_raft::{LogIndex, ReplicaId, Term};
 use serde::Serialize;
-
-use crate::raft::{LogIndex, ReplicaId, Term};
 
 /// All logs at one moment. Those of crashed replicas are compared only if nobody runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -1,12 +1,12 @@
 //! Messages, as an observer sees them: in flight, as much as a frame needs, and what one of
 //! them carries.
 
+use raftarium_raft::kv::Answer;
+use raftarium_raft::{self as raft, ReplicaId, Term};
 use serde::Serialize;
 
 use super::{CommandView, Endpoint, EntryView};
-use crate::kv::Answer;
-use crate::raft::{self, ReplicaId, Term};
-use crate::sim::scenario::action::MessageId;
+use crate::scenario::action::MessageId;
 
 /// Makes the enum of all kinds, and the list of them in the order of their numbers.
 macro_rules! message_kinds {
@@ -113,7 +113,7 @@ pub struct MessageDetail {
     pub entries: Vec<EntryView>,
     /// How many bytes of a snapshot it carries.
     pub chunk_bytes: u64,
-    /// What it carries in a few letters, as [`World::log_commands`](crate::sim::World::log_commands) has it: `x=1`, or
+    /// What it carries in a few letters, as [`World::log_commands`](crate::World::log_commands) has it: `x=1`, or
     /// `3 entries`. Empty if it has neither a command nor entries.
     pub short: String,
 }

@@ -10,16 +10,15 @@ pub mod trace;
 
 use std::fmt;
 
-use serde::Serialize;
-
 pub use logs::{LogRange, LogsView, StoryMoment, TermRun};
 pub use messages::{BodyView, ClientBodyView, MessageDetail, MessageKind, MessageView};
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Operation};
+use raftarium_raft::{Decision, Entry, LogIndex, Membership, Payload, ReplicaId, Term};
+use serde::Serialize;
 
 use super::property::violation::Violation;
 use super::scenario::{Protocol, SnapshotSettings, Timers, Workload};
-use crate::flaw::Flaw;
-use crate::kv::{Answer, ClientId, Command, Logged, Operation};
-use crate::raft::{Decision, Entry, LogIndex, Membership, Payload, ReplicaId, Term};
 
 /// The world at one moment, without the messages (see [`MessageView`]) and without
 /// what only a closer look shows (see [`ReplicaDetail`]).

@@ -2,15 +2,15 @@
 
 use std::fmt::Write as _;
 
-use crate::kv::{Logged, Operation};
-use crate::raft::{Entry, Payload, ReplicaId};
+use raftarium_raft::kv::{Logged, Operation};
+use raftarium_raft::{Entry, Payload, ReplicaId};
 
 /// Of a key, a value or a list of replicas no more bytes are told: nobody draws them.
 const BYTES_MAX: usize = 48;
 
 /// `x=1` sets a key, `x=–` removes it, `x=1→2` sets it if it holds 1, and `x?` reads it; `R1–R3` are the
 /// voters of a configuration, with `→` between the two halves of a joint one; and `no-op`.
-pub(in crate::sim) fn short(entry: &Entry) -> String {
+pub(crate) fn short(entry: &Entry) -> String {
     match &entry.payload {
         Payload::Noop => "no-op".to_owned(),
         Payload::Membership(it) => {
@@ -28,7 +28,7 @@ pub(in crate::sim) fn short(entry: &Entry) -> String {
 }
 
 /// What a client asks for, in the same way.
-pub(in crate::sim) fn operation(operation: &Operation) -> String {
+pub(crate) fn operation(operation: &Operation) -> String {
     let key = cut(operation.key());
     match operation {
         Operation::Put { value, .. } => key + "=" + &held(Some(value)),

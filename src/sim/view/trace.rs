@@ -1,16 +1,16 @@
 //! What a narrator would mention: the changes that matter, as data. The page
 //! turns them into words; the core knows none.
 
-use serde::Serialize;
-
-use crate::kv::{Answer, ClientId, Operation};
-use crate::raft::{
+use raftarium_raft::kv::{Answer, ClientId, Operation};
+use raftarium_raft::{
     ChangeDecision, KeepDecision, LogIndex, Refusal, ReplicaId, Term, TransferDecision,
 };
-use crate::sim::property::violation::Violation;
-use crate::sim::scenario::action::{Action, MessageId};
-use crate::sim::view::lease::BrokenLease;
-use crate::sim::view::{Endpoint, MembershipView, MessageKind};
+use serde::Serialize;
+
+use crate::property::violation::Violation;
+use crate::scenario::action::{Action, MessageId};
+use crate::view::lease::BrokenLease;
+use crate::view::{Endpoint, MembershipView, MessageKind};
 
 /// Something worth mentioning, with its moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -240,7 +240,7 @@ pub enum TraceEvent {
         why: String,
     },
     /// A property is broken. The world stops, unless its scenario lets it go on: then
-    /// [`World::broken`](crate::sim::World::broken) has it, and the property is told of once.
+    /// [`World::broken`](crate::World::broken) has it, and the property is told of once.
     Violated {
         /// The property and the evidence.
         violation: Violation,

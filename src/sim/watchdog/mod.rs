@@ -24,7 +24,7 @@
 //! them is cut, clogged, or loses more than half. A quorum is one of each half of every
 //! configuration that may be in force among those who can talk.
 //!
-//! The reasons in what it says are those that the [rules](crate::raft::rules) answered with.
+//! The reasons in what it says are those that the [rules](raftarium_raft::rules) answered with.
 //! It looks at the world every quarter of an election timeout, by virtual time, and touches
 //! nothing: a world in which it barks has the same digest as one without it.
 
@@ -36,15 +36,15 @@ mod words;
 use std::sync::Arc;
 
 use litemap::LiteMap;
+use patience::Patience;
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{Leader, LogIndex, Membership, ProgressState, Replica, ReplicaId, Term};
+use reach::Reach;
+pub(super) use sight::WorldSight;
 
 use super::scenario::action::Action;
 use super::server::Server;
 use super::view::trace::{Stuck, TraceEvent};
-use crate::kv::ClientId;
-use crate::raft::{Leader, LogIndex, Membership, ProgressState, Replica, ReplicaId, Term};
-use patience::Patience;
-use reach::Reach;
-pub(super) use sight::WorldSight;
 
 /// What is still stuck is reported again after this many times as long.
 const AGAIN: u64 = 10;

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use raftarium_raft::{LogIndex, Membership, Replica, ReplicaId, Role};
+
 use super::sight::WorldSight;
-use crate::raft::{LogIndex, Membership, Replica, ReplicaId, Role};
-use crate::sim::scenario::ratio::Ratio;
-use crate::sim::view::Endpoint;
+use crate::scenario::ratio::Ratio;
+use crate::view::Endpoint;
 
 /// A link that loses more than this does not count.
 pub(super) const LOSS_MAX: Ratio = Ratio::new(1, 2);

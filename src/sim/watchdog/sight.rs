@@ -1,22 +1,23 @@
 //! What the watchdog sees of a world.
 
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::client::Clients;
-use crate::sim::network::Network;
-use crate::sim::scenario::Scenario;
-use crate::sim::server::Server;
+use raftarium_raft::{LogIndex, ReplicaId};
+
+use crate::client::Clients;
+use crate::network::Network;
+use crate::scenario::Scenario;
+use crate::server::Server;
 
 /// A world, for whoever only looks.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::sim) struct WorldSight<'a> {
-    pub(in crate::sim) now_us: u64,
-    pub(in crate::sim) scenario: &'a Scenario,
-    pub(in crate::sim) servers: &'a [Server],
-    pub(in crate::sim) clients: &'a Clients,
-    pub(in crate::sim) network: &'a Network,
+pub(crate) struct WorldSight<'a> {
+    pub(crate) now_us: u64,
+    pub(crate) scenario: &'a Scenario,
+    pub(crate) servers: &'a [Server],
+    pub(crate) clients: &'a Clients,
+    pub(crate) network: &'a Network,
     /// The last index that any replica has applied.
-    pub(in crate::sim) last_applied: LogIndex,
-    pub(in crate::sim) elections_won: u64,
+    pub(crate) last_applied: LogIndex,
+    pub(crate) elections_won: u64,
 }
 
 impl<'a> WorldSight<'a> {

@@ -1,14 +1,15 @@
 //! What the watchdog says: in plain words, with the numbers and the rule.
 
-use super::Past;
-use super::reach::Reach;
-use super::sight::WorldSight;
-use crate::kv::{ClientId, Operation};
-use crate::raft::{
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_raft::{
     CommitDecision, Decision, ElectionDecision, Leader, LogIndex, ProgressState, ReadDecision,
     Replica, ReplicaId, Role, VoteDecision, VotePurpose,
 };
-use crate::sim::server::Volatile;
+
+use super::Past;
+use super::reach::Reach;
+use super::sight::WorldSight;
+use crate::server::Volatile;
 
 /// At most this many replicas are named with their reasons.
 const REASONS_MAX: usize = 6;

@@ -1,10 +1,11 @@
 //! What a change of the membership waits for (§6).
 
+use raftarium_raft::{ChangeDecision, ChangeStage, Decision, ReplicaId};
+
 use super::words::{grouped, hindrances, names, sentences};
 use super::{Why, entry};
-use crate::raft::{ChangeDecision, ChangeStage, Decision, ReplicaId};
-use crate::sim::causality::Trail;
-use crate::sim::world::World;
+use crate::causality::Trail;
+use crate::world::World;
 
 pub(super) fn why(world: &World) -> Why {
     let server = world.leader().map(|id| world.server(id));
@@ -63,7 +64,7 @@ pub(super) fn why(world: &World) -> Why {
         }
     };
     let broken = super::latest_broken(volatile, |it| {
-        matches!(it, crate::raft::CorrectDecision::Change(_))
+        matches!(it, raftarium_raft::CorrectDecision::Change(_))
     });
     why.broken = why.broken.or(broken);
     why.from(Trail::Role(leader))

@@ -1,15 +1,16 @@
 //! What a client waits for.
 
+use raftarium_raft::kv::{ClientId, Operation};
+use raftarium_raft::{LogIndex, ReplicaId};
+
 use super::words::seconds;
 use super::{Why, entry, read, replica};
-use crate::kv::{ClientId, Operation};
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::causality::Trail;
-use crate::sim::client::Client;
-use crate::sim::network::packet::Body;
-use crate::sim::server::{Server, Volatile};
-use crate::sim::view::{CommandView, Endpoint, Status};
-use crate::sim::world::World;
+use crate::causality::Trail;
+use crate::client::Client;
+use crate::network::packet::Body;
+use crate::server::{Server, Volatile};
+use crate::view::{CommandView, Endpoint, Status};
+use crate::world::World;
 
 pub(super) fn why(world: &World, id: ClientId) -> Option<Why> {
     let mut why = of_client(world, world.clients.get(id)?);

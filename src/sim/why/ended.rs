@@ -1,13 +1,14 @@
 //! What became of a message that is no longer on its way, by the event graph.
 
+use raftarium_raft::{Decision, MatchDecision, ReplicaId, VoteDecision};
+
 use super::message::{committing, mismatch};
 use super::words::seconds;
 use super::{Why, vote};
-use crate::raft::{Decision, MatchDecision, ReplicaId, VoteDecision};
-use crate::sim::causality::{CausalGraph, Happening, HappeningId, Outcome, Trail, What};
-use crate::sim::scenario::action::MessageId;
-use crate::sim::view::Endpoint;
-use crate::sim::view::trace::LossCause;
+use crate::causality::{CausalGraph, Happening, HappeningId, Outcome, Trail, What};
+use crate::scenario::action::MessageId;
+use crate::view::Endpoint;
+use crate::view::trace::LossCause;
 
 /// What became of a message up to an event; `None` if the graph does not know.
 pub(super) fn why(graph: &CausalGraph, message: MessageId, upto_event: u64) -> Option<Why> {

@@ -2,20 +2,21 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_raft::{
+    Body as RaftBody, CommitDecision, CorrectDecision, Decision, Leader, LogIndex, ProgressState,
+    Replica, ReplicaId, Replication, Role, Term,
+};
+
 use super::words::{
     capital, entry, grouped, hindrance, hindrances, if_they, lacking, leader_of, names, seconds,
     sentences,
 };
 use super::{Why, latest_broken};
-use crate::raft::{
-    Body as RaftBody, CommitDecision, CorrectDecision, Decision, Leader, LogIndex, ProgressState,
-    Replica, ReplicaId, Replication, Role, Term,
-};
-use crate::sim::causality::Trail;
-use crate::sim::network::packet::{Body, Packet};
-use crate::sim::server::{Server, Volatile};
-use crate::sim::view::Status;
-use crate::sim::world::World;
+use crate::causality::Trail;
+use crate::network::packet::{Body, Packet};
+use crate::server::{Server, Volatile};
+use crate::view::Status;
+use crate::world::World;
 
 pub(super) fn why(world: &World, server: &Server, index: LogIndex) -> Why {
     let id = server.id();

@@ -1,19 +1,20 @@
 //! What becomes of a message, and why.
 
-use super::words::{entry, hindrance, seconds};
-use super::{Why, vote};
-use crate::raft::{
+use raftarium_raft::{
     Body as RaftBody, CommitDecision, Decision, Effects, Input, MatchDecision, Message, Replica,
     ReplicaId, Role, VoteDecision, VotePurpose, rules,
 };
-use crate::sim::causality::Trail;
-use crate::sim::client::Client;
-use crate::sim::network::packet::{Body, Fate, Packet};
-use crate::sim::scenario::action::MessageId;
-use crate::sim::server::{Server, Volatile};
-use crate::sim::view::trace::LossCause;
-use crate::sim::view::{Endpoint, Status};
-use crate::sim::world::World;
+
+use super::words::{entry, hindrance, seconds};
+use super::{Why, vote};
+use crate::causality::Trail;
+use crate::client::Client;
+use crate::network::packet::{Body, Fate, Packet};
+use crate::scenario::action::MessageId;
+use crate::server::{Server, Volatile};
+use crate::view::trace::LossCause;
+use crate::view::{Endpoint, Status};
+use crate::world::World;
 
 pub(super) fn why(world: &World, id: MessageId) -> Why {
     let trail = Trail::Message(id);

@@ -22,6 +22,8 @@ mod replica;
 mod vote;
 mod words;
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{CorrectDecision, Decision, LogIndex, ReplicaId};
 use serde::{Deserialize, Serialize};
 
 use super::causality::{CausalGraph, Trail};
@@ -29,8 +31,6 @@ use super::replay::Timeline;
 use super::scenario::action::MessageId;
 use super::server::{Server, Volatile};
 use super::world::World;
-use crate::kv::ClientId;
-use crate::raft::{CorrectDecision, Decision, LogIndex, ReplicaId};
 
 /// What somebody asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,7 +74,7 @@ pub enum Question {
     /// Why does somebody lead, or nobody?
     Cluster {},
     /// Why did the last thing happen that matters: an election, a broken property, what the timeline
-    /// has a pin for? Only a [timeline](crate::sim::Timeline::why) knows what that was.
+    /// has a pin for? Only a [timeline](crate::Timeline::why) knows what that was.
     Moment {},
 }
 

@@ -1,15 +1,16 @@
 //! Why the last thing happened that matters: what a pin on the timeline stands for, and why the world
 //! has stopped, if it has.
 
+use raftarium_raft::{CorrectDecision, Decision, QuorumDecision, ReplicaId, Term};
+
 use super::words::{broken, seconds};
 use super::{Why, ended, read, replica};
-use crate::raft::{CorrectDecision, Decision, QuorumDecision, ReplicaId, Term};
-use crate::sim::causality::Trail;
-use crate::sim::property::violation::disks_fault;
-use crate::sim::server::Server;
-use crate::sim::view::trace::{Notice, TraceEvent};
-use crate::sim::view::{Endpoint, MessageKind, RoleKind};
-use crate::sim::world::World;
+use crate::causality::Trail;
+use crate::property::violation::disks_fault;
+use crate::server::Server;
+use crate::view::trace::{Notice, TraceEvent};
+use crate::view::{Endpoint, MessageKind, RoleKind};
+use crate::world::World;
 
 /// The last of these notices, newest first, that tells of something whose reason one may want to know.
 /// Of a broken property first of all: the world has stopped there.

@@ -1,13 +1,14 @@
 //! What a read waits for that does not go through the log, and how the last one was served (thesis
 //! §6.4).
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{CorrectDecision, Decision, ReadDecision, ReplicaId, Role};
+
 use super::words::{hindrance, hindrances, leads_too, names, rate, sentences, ticks};
 use super::{Why, entry, latest_broken};
-use crate::kv::ClientId;
-use crate::raft::{CorrectDecision, Decision, ReadDecision, ReplicaId, Role};
-use crate::sim::causality::Trail;
-use crate::sim::server::{Server, Volatile};
-use crate::sim::world::World;
+use crate::causality::Trail;
+use crate::server::{Server, Volatile};
+use crate::world::World;
 
 /// How a replica served the last read that it was asked for, or why it did not.
 pub(super) fn served(world: &World, server: &Server) -> Why {

@@ -1,18 +1,19 @@
 //! Why a replica leads, stands, or does neither (§5.2), and why nobody leads.
 
+use raftarium_raft::{
+    Candidate, CorrectDecision, Decision, ElectionDecision, Leader, Replica, ReplicaId, Role, Term,
+    Transfer,
+};
+
 use super::words::{
     grouped, hindrance, hindrances, if_they, lacking, names, rate, seconds, sentences, silence,
     ticks,
 };
 use super::{Why, vote};
-use crate::raft::{
-    Candidate, CorrectDecision, Decision, ElectionDecision, Leader, Replica, ReplicaId, Role, Term,
-    Transfer,
-};
-use crate::sim::causality::Trail;
-use crate::sim::server::{Server, Volatile};
-use crate::sim::view::{RoleKind, Status};
-use crate::sim::world::World;
+use crate::causality::Trail;
+use crate::server::{Server, Volatile};
+use crate::view::{RoleKind, Status};
+use crate::world::World;
 
 pub(super) fn why(world: &World, server: &Server) -> Why {
     let id = server.id();

@@ -1,12 +1,13 @@
 //! Why a replica voted as it did, and how it would vote (§5.2, §5.4.1).
 
-use super::words::{older_log, seconds, ticks};
-use super::{Why, latest_broken};
-use crate::raft::{
+use raftarium_raft::{
     Body, CorrectDecision, Decision, Input, Message, Replica, ReplicaId, VoteDecision, VotePurpose,
 };
-use crate::sim::causality::Trail;
-use crate::sim::server::Server;
+
+use super::words::{older_log, seconds, ticks};
+use super::{Why, latest_broken};
+use crate::causality::Trail;
+use crate::server::Server;
 
 /// Why a replica voted as it last did.
 pub(super) fn last(server: &Server) -> Why {

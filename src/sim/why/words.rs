@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::flaw::Flaw;
-use crate::raft::{
+use raftarium_raft::flaw::Flaw;
+use raftarium_raft::{
     CommitDecision, CorrectDecision, LogIndex, Membership, Position, ReplicaId, VoteDecision,
 };
-use crate::sim::server::Server;
-use crate::sim::view::{RoleKind, Status};
-use crate::sim::world::World;
+
+use crate::server::Server;
+use crate::view::{RoleKind, Status};
+use crate::world::World;
 
 /// “R1”, “R1 and R2”, “R1, R2 and R3”.
 pub(super) fn names(ids: &[ReplicaId]) -> String {
@@ -278,6 +279,6 @@ pub(super) fn leader_of<'w>(world: &'w World, server: &Server) -> Option<&'w Ser
 }
 
 /// “entry 3 from term 2”.
-pub(super) fn entry(index: LogIndex, term: crate::raft::Term) -> String {
+pub(super) fn entry(index: LogIndex, term: raftarium_raft::Term) -> String {
     format!("entry {index} from term {term}")
 }

@@ -1,16 +1,17 @@
-//! Taking a look: from the world to the plain data of [`view`](crate::sim::view).
+//! Taking a look: from the world to the plain data of [`view`](crate::view).
+
+use raftarium_raft::kv::{ClientId, OpenSession, Store};
+use raftarium_raft::{
+    Entries, Leader, Log, LogIndex, Membership, ProgressState, Replica, ReplicaId, Role,
+};
 
 use super::World;
 use super::refused::Refused;
-use crate::kv::{ClientId, OpenSession, Store};
-use crate::raft::{
-    Entries, Leader, Log, LogIndex, Membership, ProgressState, Replica, ReplicaId, Role,
-};
-use crate::sim::client::Client;
-use crate::sim::network::packet::{self, Fate, Packet};
-use crate::sim::scenario::action::MessageId;
-use crate::sim::server::{Disk, Server, role_kind};
-use crate::sim::view::{
+use crate::client::Client;
+use crate::network::packet::{self, Fate, Packet};
+use crate::scenario::action::MessageId;
+use crate::server::{Disk, Server, role_kind};
+use crate::view::{
     BodyView, ClientBodyView, ClientView, CommandView, Counters, DiskView, EntryView,
     FollowerState, FollowerView, LinkView, LogView, MemberKind, MembershipView, MessageDetail,
     MessageView, PairView, ReceivingView, ReplicaDetail, ReplicaView, RequestView, RoleKind,

@@ -1,9 +1,10 @@
 //! Whether a rule that is broken on purpose can make a difference as things are set.
 
+use raftarium_raft::flaw::{Flaw, Flaws};
+
 use super::World;
-use crate::flaw::{Flaw, Flaws};
-use crate::sim::scenario::action::Action;
-use crate::sim::scenario::{ReadMode, TimedAction};
+use crate::scenario::action::Action;
+use crate::scenario::{ReadMode, TimedAction};
 
 impl World {
     /// The rules that are broken on purpose, by the scenario or by an action, and those that were.

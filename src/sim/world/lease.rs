@@ -7,13 +7,14 @@
 //! leader, or to one of those who had promised, since the question set out that they had
 //! answered; and without them the promises must be too few. Everything else, a change of
 //! settings above all, is the protocol's own business, and then a stale read is a
-//! [violation](crate::sim::property::violation::Violation::NoStaleRead).
+//! [violation](crate::property::violation::Violation::NoStaleRead).
 
 use std::collections::VecDeque;
 
+use raftarium_raft::{Replica, ReplicaId, Role};
+
 use super::servers::{Servers, place_of};
-use crate::raft::{Replica, ReplicaId, Role};
-use crate::sim::view::lease::BrokenLease;
+use crate::view::lease::BrokenLease;
 
 /// At most this many rounds are remembered; as many as the core counts on.
 const ROUNDS_MAX: usize = 256;
@@ -110,12 +111,13 @@ fn voided_promise(
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::kv::{ClientId, Operation};
+
     use super::*;
-    use crate::kv::{ClientId, Operation};
-    use crate::sim::World;
-    use crate::sim::property::violation::Violation;
-    use crate::sim::scenario::action::Action;
-    use crate::sim::scenario::{Protocol, ReadMode, Scenario, Timers};
+    use crate::World;
+    use crate::property::violation::Violation;
+    use crate::scenario::action::Action;
+    use crate::scenario::{Protocol, ReadMode, Scenario, Timers};
 
     const R1: ReplicaId = ReplicaId(1);
 

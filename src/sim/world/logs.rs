@@ -1,12 +1,13 @@
 //! All logs side by side: where they differ, and what a window of them holds.
 
+use raftarium_raft::{Log, LogIndex, Payload, ReplicaId};
+
 use super::World;
 use super::capture::known;
 use super::refused::Refused;
-use crate::raft::{Log, LogIndex, Payload, ReplicaId};
-use crate::sim::server::Server;
-use crate::sim::view::short::short;
-use crate::sim::view::{EntryView, LogRange, LogsView, TermRun, View};
+use crate::server::Server;
+use crate::view::short::short;
+use crate::view::{EntryView, LogRange, LogsView, TermRun, View};
 
 /// Of more terms than this only the newest are told.
 const RUNS_MAX: usize = 256;
@@ -49,7 +50,7 @@ impl World {
         }
     }
 
-    /// The same, with what the entries of the logs hold ([`LogView::commands`](crate::sim::view::LogView)).
+    /// The same, with what the entries of the logs hold ([`LogView::commands`](crate::view::LogView)).
     pub fn view_with_commands(&self) -> View {
         let mut view = self.view();
         for replica in &mut view.replicas {

@@ -20,6 +20,10 @@ mod wipe;
 
 use std::sync::Arc;
 
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{ENTRY_BYTES, Log, NUMBER_MAX, ReplicaId};
+
 use self::observers::Observers;
 pub use self::refused::Refused;
 use self::servers::place_of;
@@ -37,9 +41,6 @@ use super::schedule::{Event, Schedule};
 use super::server::{Server, ServerInput};
 use super::view::trace::Notice;
 use super::watchdog::WorldSight;
-use crate::kv::ClientId;
-use crate::raft::{ENTRY_BYTES, Log, NUMBER_MAX, ReplicaId};
-use crate::rng::Pcg32;
 
 /// A cluster with the world around it, at one moment of virtual time. See the
 /// [module](super)'s essay.
@@ -447,12 +448,13 @@ impl World {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::kv::Operation;
+    use raftarium_raft::{LogIndex, Term};
+
     use super::*;
-    use crate::kv::Operation;
-    use crate::raft::{LogIndex, Term};
-    use crate::sim::scenario::Workload;
-    use crate::sim::scenario::action::Target;
-    use crate::sim::view::trace::TraceEvent;
+    use crate::scenario::Workload;
+    use crate::scenario::action::Target;
+    use crate::view::trace::TraceEvent;
 
     const R1: ReplicaId = ReplicaId(1);
 

@@ -5,43 +5,44 @@
 
 use std::collections::VecDeque;
 
-use super::lease::Leases;
-use super::servers::Servers;
-use super::story::StoryProgress;
-use crate::flaw::Flaws;
-use crate::kv::{Answer, ClientId, Command};
-use crate::raft::{
+use raftarium_raft::flaw::Flaws;
+use raftarium_raft::kv::{Answer, ClientId, Command};
+use raftarium_raft::{
     Decision, Effects, LogIndex, Message, Payload, QuorumDecision, ReadDecision, ReplicaId,
     TransferDecision,
 };
-use crate::sim::causality::Tracer;
-use crate::sim::checkers::{Checkers, StaleRead};
-use crate::sim::client::{ClientFact, Request};
-use crate::sim::digest::Digest;
-use crate::sim::goal::Pursuit;
-use crate::sim::network::packet::{Body, Packet};
-use crate::sim::property::violation::Violation;
-use crate::sim::scenario::Scenario;
-use crate::sim::scenario::action::{Action, MessageId};
-use crate::sim::server::Server;
-use crate::sim::server::output::{Applied, Fact, Pending, RoleSummary, Served, Stepped};
-use crate::sim::view::trace::{LossCause, Notice, TraceEvent};
-use crate::sim::view::{Counters, MembershipView, RoleKind};
-use crate::sim::watchdog::Watchdog;
+
+use super::lease::Leases;
+use super::servers::Servers;
+use super::story::StoryProgress;
+use crate::causality::Tracer;
+use crate::checkers::{Checkers, StaleRead};
+use crate::client::{ClientFact, Request};
+use crate::digest::Digest;
+use crate::goal::Pursuit;
+use crate::network::packet::{Body, Packet};
+use crate::property::violation::Violation;
+use crate::scenario::Scenario;
+use crate::scenario::action::{Action, MessageId};
+use crate::server::Server;
+use crate::server::output::{Applied, Fact, Pending, RoleSummary, Served, Stepped};
+use crate::view::trace::{LossCause, Notice, TraceEvent};
+use crate::view::{Counters, MembershipView, RoleKind};
+use crate::watchdog::Watchdog;
 
 /// Until somebody takes them, the notices of this many of the newest events are kept.
 const NOTICES_EVENTS: u64 = 1_000;
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Observers {
-    pub(in crate::sim) checkers: Checkers,
-    pub(in crate::sim) digest: Digest,
-    pub(in crate::sim) counters: Counters,
+pub(crate) struct Observers {
+    pub(crate) checkers: Checkers,
+    pub(crate) digest: Digest,
+    pub(crate) counters: Counters,
     /// No part of the world's state: it only looks.
     pub(super) watchdog: Watchdog,
     pub(super) leases: Leases,
     /// Writes the event graph, if somebody wants it. No part of the world's state.
-    pub(in crate::sim) tracer: Option<Box<Tracer>>,
+    pub(crate) tracer: Option<Box<Tracer>>,
     pub(super) violation: Option<Violation>,
     /// How many of the broken properties at which the world went on were told.
     broken_told: usize,
@@ -49,7 +50,7 @@ pub(in crate::sim) struct Observers {
     pub(super) forgetful: Vec<ReplicaId>,
     pub(super) story: StoryProgress,
     /// The goals, if somebody pursues any. No part of the world's state.
-    pub(in crate::sim) pursuit: Option<Box<Pursuit>>,
+    pub(crate) pursuit: Option<Box<Pursuit>>,
     /// The rules that are broken on purpose in this world, or were.
     pub(super) flaws: Flaws,
     /// The event that happens now, and when.
@@ -105,7 +106,7 @@ impl Observers {
     }
 
     /// What has happened after this event, newest first.
-    pub(in crate::sim) fn notices_after(&self, event: u64) -> impl Iterator<Item = &TraceEvent> {
+    pub(crate) fn notices_after(&self, event: u64) -> impl Iterator<Item = &TraceEvent> {
         let notices = self.notices.iter().rev();
         notices
             .take_while(move |notice| notice.event > event)

@@ -1,14 +1,15 @@
 //! What is done to a world from outside: by hand on the page, by a scenario's timed
 //! action, by an adversary. By the time it comes here it is known that it can be done.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::rng::Pcg32;
+
 use super::{World, wipe};
-use crate::raft::ReplicaId;
-use crate::rng::Pcg32;
-use crate::sim::client::ClientInput;
-use crate::sim::scenario::action::{Action, Target};
-use crate::sim::scenario::concern::Concern;
-use crate::sim::server::ServerInput;
-use crate::sim::view::trace::LossCause;
+use crate::client::ClientInput;
+use crate::scenario::action::{Action, Target};
+use crate::scenario::concern::Concern;
+use crate::server::ServerInput;
+use crate::view::trace::LossCause;
 
 impl World {
     /// Hands an action that was [resolved](super::resolve) to whom it concerns.

@@ -1,28 +1,33 @@
 //! What the laboratory needs of a world beyond its view, which also costs too much to take after every event.
 
+use raftarium_raft::{Durable, LogIndex, Membership, Position, Replica, ReplicaId};
+
 use super::World;
-use crate::raft::{Durable, LogIndex, Membership, Position, Replica, ReplicaId};
-use crate::sim::view::Endpoint;
+use crate::view::Endpoint;
 
 impl World {
     /// What a replica would come back with after a crash.
-    pub(crate) fn disk_of(&self, id: ReplicaId) -> &Durable {
+    #[doc(hidden)]
+    pub fn disk_of(&self, id: ReplicaId) -> &Durable {
         &self.server(id).disk().durable
     }
 
     /// A replica and the last index that it has applied, unless it has crashed.
-    pub(crate) fn memory_of(&self, id: ReplicaId) -> Option<(&Replica, LogIndex)> {
+    #[doc(hidden)]
+    pub fn memory_of(&self, id: ReplicaId) -> Option<(&Replica, LogIndex)> {
         let volatile = self.server(id).volatile()?;
         Some((&volatile.replica, volatile.last_applied))
     }
 
     /// A replica, unless it has crashed or is paused.
-    pub(crate) fn running_replica(&self, id: ReplicaId) -> Option<&Replica> {
+    #[doc(hidden)]
+    pub fn running_replica(&self, id: ReplicaId) -> Option<&Replica> {
         Some(&self.server(id).running()?.replica)
     }
 
     /// Whether both replicas run, and neither direction between them is cut or clogged.
-    pub(crate) fn can_talk(&self, one: ReplicaId, other: ReplicaId) -> bool {
+    #[doc(hidden)]
+    pub fn can_talk(&self, one: ReplicaId, other: ReplicaId) -> bool {
         let links = &self.network.links;
         let reaches = |from, to| {
             self.server(from).is_running()
@@ -32,17 +37,20 @@ impl World {
     }
 
     /// The newest committed entry, and the configuration by which its copies were counted.
-    pub(crate) fn newest_committed(&self) -> Option<(Position, &Membership)> {
+    #[doc(hidden)]
+    pub fn newest_committed(&self) -> Option<(Position, &Membership)> {
         self.observers.checkers.newest_committed()
     }
 
     /// The newest applied entry that repeats an earlier command, or zero.
-    pub(crate) fn newest_repeat(&self) -> LogIndex {
+    #[doc(hidden)]
+    pub fn newest_repeat(&self) -> LogIndex {
         self.observers.checkers.newest_repeat()
     }
 
     /// About the longest that a message between replicas takes now, with the write that it causes.
-    pub(crate) fn hop_us(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn hop_us(&self) -> u64 {
         // No replica has a link to itself, so this is the network's own quality.
         let someone = Endpoint::Replica(ReplicaId(1));
         let quality = self.network.links.quality_of(someone, someone);
@@ -51,7 +59,8 @@ impl World {
     }
 
     /// The scenario does nothing more. No recording can say this, so such a world can't be replayed.
-    pub(crate) fn cancel_timed_actions(&mut self) {
+    #[doc(hidden)]
+    pub fn cancel_timed_actions(&mut self) {
         self.schedule.cancel_timed();
     }
 }

@@ -1,12 +1,13 @@
 //! Why an action can't be done. It then changed nothing.
 
-use crate::kv::ClientId;
-use crate::raft::{ChangeDecision, CompactDecision, ReplicaId, TransferDecision};
-use crate::sim::client::QUEUE_MAX;
-use crate::sim::property::violation::Violation;
-use crate::sim::scenario::ScenarioError;
-use crate::sim::scenario::action::{MessageId, Target};
-use crate::sim::view::Status;
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::{ChangeDecision, CompactDecision, ReplicaId, TransferDecision};
+
+use crate::client::QUEUE_MAX;
+use crate::property::violation::Violation;
+use crate::scenario::ScenarioError;
+use crate::scenario::action::{MessageId, Target};
+use crate::view::Status;
 
 /// Why an action can't be done. It then changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -114,8 +115,9 @@ fn state(status: Status) -> &'static str {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::{LogIndex, Position, Term};
+
     use super::*;
-    use crate::raft::{LogIndex, Position, Term};
 
     #[test]
     fn a_reason_is_a_sentence() {

@@ -2,20 +2,21 @@
 //! whether it can be done at all. Nothing is changed here, so that an action that is
 //! refused leaves no trace.
 
-use super::refused::Refused;
-use super::{World, wipe};
-use crate::kv::ClientId;
-use crate::raft::{
+use raftarium_raft::kv::ClientId;
+use raftarium_raft::rng::Pcg32;
+use raftarium_raft::{
     ChangeDecision, CompactDecision, Membership, Replica, ReplicaId, Term, TransferDecision,
 };
-use crate::rng::Pcg32;
-use crate::sim::client::{Client, QUEUE_MAX};
-use crate::sim::network::packet::Whereabouts;
-use crate::sim::scenario::action::{Action, MessageId, Target};
-use crate::sim::scenario::clocks_together;
-use crate::sim::scenario::concern::Named;
-use crate::sim::server::{Server, wish};
-use crate::sim::view::{Endpoint, RoleKind, Status};
+
+use super::refused::Refused;
+use super::{World, wipe};
+use crate::client::{Client, QUEUE_MAX};
+use crate::network::packet::Whereabouts;
+use crate::scenario::action::{Action, MessageId, Target};
+use crate::scenario::clocks_together;
+use crate::scenario::concern::Named;
+use crate::server::{Server, wish};
+use crate::view::{Endpoint, RoleKind, Status};
 
 /// The same action with every [`Target`] a number, if it can be done now. Its limits were checked before, so
 /// every replica that it names exists.
@@ -118,14 +119,14 @@ fn must_tick(world: &World, replica: ReplicaId, rate_ppm: u32) -> Result<(), Ref
 
 impl World {
     /// The running leader of the highest term.
-    pub(in crate::sim) fn leader(&self) -> Option<ReplicaId> {
+    pub(crate) fn leader(&self) -> Option<ReplicaId> {
         self.leaders()
             .max_by_key(|&(term, _)| term)
             .map(|(_, id)| id)
     }
 
     /// All that run and take themselves for the leader, and of which term.
-    pub(in crate::sim) fn leaders(&self) -> impl Iterator<Item = (Term, ReplicaId)> {
+    pub(crate) fn leaders(&self) -> impl Iterator<Item = (Term, ReplicaId)> {
         self.servers
             .iter()
             .filter(|server| server.role() == RoleKind::Leader)

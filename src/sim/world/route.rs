@@ -4,21 +4,22 @@
 
 use std::ops::RangeInclusive;
 
+use raftarium_raft::kv::{Answer, ClientId};
+use raftarium_raft::{LogIndex, ReplicaId};
+
 use super::World;
 use super::observers::Observers;
 use super::servers::{Servers, place_of};
-use crate::kv::{Answer, ClientId};
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::causality::MessageSummary;
-use crate::sim::client::{Client, ClientFact, ClientInput, ClientOutput};
-use crate::sim::network::packet::{Body, Fate, Packet, Whereabouts};
-use crate::sim::network::{Moment, Network, STANDING_MAX};
-use crate::sim::scenario::action::MessageId;
-use crate::sim::schedule::{Alarm, Event, Schedule};
-use crate::sim::server::output::{Fact, Output};
-use crate::sim::server::{Request, Server, ServerInput};
-use crate::sim::view::trace::LossCause;
-use crate::sim::view::{Endpoint, Status};
+use crate::causality::MessageSummary;
+use crate::client::{Client, ClientFact, ClientInput, ClientOutput};
+use crate::network::packet::{Body, Fate, Packet, Whereabouts};
+use crate::network::{Moment, Network, STANDING_MAX};
+use crate::scenario::action::MessageId;
+use crate::schedule::{Alarm, Event, Schedule};
+use crate::server::output::{Fact, Output};
+use crate::server::{Request, Server, ServerInput};
+use crate::view::trace::LossCause;
+use crate::view::{Endpoint, Status};
 
 impl World {
     // --- what falls due ---
@@ -176,13 +177,13 @@ impl World {
     // --- servers and clients ---
 
     /// Something happens to a server, and what comes of it goes its way.
-    pub(in crate::sim) fn step_server(&mut self, id: ReplicaId, input: ServerInput<'_>) {
+    pub(crate) fn step_server(&mut self, id: ReplicaId, input: ServerInput<'_>) {
         self.with_server(id, |server, now_us, route| {
             server.step(input, now_us, route);
         });
     }
 
-    pub(in crate::sim) fn with_server(
+    pub(crate) fn with_server(
         &mut self,
         id: ReplicaId,
         step: impl FnOnce(&mut Server, u64, &mut Route<'_>),
@@ -217,7 +218,7 @@ impl World {
 }
 
 /// Where everything goes that comes out of one server, or of the clients.
-pub(in crate::sim) struct Route<'a> {
+pub(crate) struct Route<'a> {
     now_us: u64,
     /// The servers that take no step.
     before: &'a [Server],

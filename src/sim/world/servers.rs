@@ -1,7 +1,8 @@
 //! The servers of a world by their numbers, also while one of them is at work.
 
-use crate::raft::ReplicaId;
-use crate::sim::server::Server;
+use raftarium_raft::ReplicaId;
+
+use crate::server::Server;
 
 /// All servers, while one of them takes a step.
 #[derive(Clone, Copy, Debug)]

@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
-use crate::raft::ReplicaId;
-use crate::sim::scenario::{Story, StoryEvent, StoryStep};
-use crate::sim::view::trace::{Notice, TraceEvent};
-use crate::sim::view::{Endpoint, StoryMoment};
+use raftarium_raft::ReplicaId;
+
+use crate::scenario::{Story, StoryEvent, StoryStep};
+use crate::view::trace::{Notice, TraceEvent};
+use crate::view::{Endpoint, StoryMoment};
 
 /// The steps of a story, and when they came, in their order.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct StoryProgress {
+pub(crate) struct StoryProgress {
     steps: Arc<[StoryStep]>,
     came: Vec<StoryMoment>,
 }
@@ -99,7 +100,7 @@ pub fn story_event(what: &TraceEvent) -> Option<StoryEvent> {
 }
 
 /// Whether an event is of this replica's.
-pub(in crate::sim) fn is_about(what: &TraceEvent, id: ReplicaId) -> bool {
+pub(crate) fn is_about(what: &TraceEvent, id: ReplicaId) -> bool {
     match what {
         TraceEvent::ElectionStarted { replica, .. }
         | TraceEvent::LeaderElected { replica, .. }

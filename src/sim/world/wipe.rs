@@ -35,13 +35,13 @@
 use std::collections::BTreeSet;
 
 use litemap::LiteMap;
+use raftarium_raft::{Log, LogIndex, Membership, Payload, ReplicaId, Term};
 
 use super::World;
 use super::refused::Refused;
-use crate::raft::{Log, LogIndex, Membership, Payload, ReplicaId, Term};
-use crate::sim::network::packet::Body;
-use crate::sim::scenario::action::MessageId;
-use crate::sim::view::Endpoint;
+use crate::network::packet::Body;
+use crate::scenario::action::MessageId;
+use crate::view::Endpoint;
 
 /// What the committed history says of a replica's membership.
 struct Removal {
@@ -149,9 +149,9 @@ fn names(log: &Log, id: ReplicaId, known: &LiteMap<LogIndex, Term>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::property::violation::Violation;
-    use crate::sim::scenario::Scenario;
-    use crate::sim::scenario::action::{Action, Target};
+    use crate::property::violation::Violation;
+    use crate::scenario::Scenario;
+    use crate::scenario::action::{Action, Target};
 
     const R2: ReplicaId = ReplicaId(2);
     const R3: ReplicaId = ReplicaId(3);

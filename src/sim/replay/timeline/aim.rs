@@ -1,12 +1,12 @@
 //! Where a seek is asked to go, and what it remembers between two slices of its way.
 
+use raftarium_raft::ReplicaId;
 use serde::{Deserialize, Serialize};
 
-use crate::raft::ReplicaId;
-use crate::sim::replay::follower::Follower;
-use crate::sim::replay::moment::{MarkKind, Moment};
-use crate::sim::replay::tree::BranchId;
-use crate::sim::view::trace::Notice;
+use crate::replay::follower::Follower;
+use crate::replay::moment::{MarkKind, Moment};
+use crate::replay::tree::BranchId;
+use crate::view::trace::Notice;
 
 /// Where to go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,11 +4,11 @@ use serde::Serialize;
 
 use super::aim::{SeekRequest, SeekTo};
 use super::present::Timeline;
-use crate::sim::property::violation::Violation;
-use crate::sim::replay::fault::TimelineError;
-use crate::sim::replay::moment::Moment;
-use crate::sim::replay::tree::{Branch, BranchId};
-use crate::sim::scenario::action::Action;
+use crate::property::violation::Violation;
+use crate::replay::fault::TimelineError;
+use crate::replay::moment::Moment;
+use crate::replay::tree::{Branch, BranchId};
+use crate::scenario::action::Action;
 
 /// All branches, and the moment that is shown.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

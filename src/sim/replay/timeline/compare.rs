@@ -8,17 +8,17 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_raft::kv::{ClientId, Operation};
 use serde::Serialize;
 
 use super::comparison::{ComparedAnswer, ComparedRequest, Comparison, Side, compared};
 use super::present::Timeline;
-use crate::kv::{ClientId, Operation};
-use crate::sim::replay::fault::TimelineError;
-use crate::sim::replay::follower::Follower;
-use crate::sim::replay::moment::Moment;
-use crate::sim::replay::tree::BranchId;
-use crate::sim::scenario::action::Action;
-use crate::sim::view::trace::{Notice, TraceEvent};
+use crate::replay::fault::TimelineError;
+use crate::replay::follower::Follower;
+use crate::replay::moment::Moment;
+use crate::replay::tree::BranchId;
+use crate::scenario::action::Action;
+use crate::view::trace::{Notice, TraceEvent};
 
 /// At most this many answers that differ are told.
 const TOLD_MAX: usize = 256;

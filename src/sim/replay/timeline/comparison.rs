@@ -1,15 +1,15 @@
 //! What a comparison of two branches has come to.
 
+use raftarium_raft::kv::{Answer, ClientId, Operation};
+use raftarium_raft::{LogIndex, ReplicaId};
 use serde::Serialize;
 
-use crate::kv::{Answer, ClientId, Operation};
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::property::violation::Violation;
-use crate::sim::replay::moment::Moment;
-use crate::sim::replay::tree::BranchId;
-use crate::sim::scenario::action::Action;
-use crate::sim::view::{Counters, EntryView, ReplicaView};
-use crate::sim::world::World;
+use crate::property::violation::Violation;
+use crate::replay::moment::Moment;
+use crate::replay::tree::BranchId;
+use crate::scenario::action::Action;
+use crate::view::{Counters, EntryView, ReplicaView};
+use crate::world::World;
 
 /// At most this many entries of a log are told.
 const ENTRIES_MAX: usize = 48;

@@ -1,14 +1,12 @@
 //! A timeline from a recording, and as one.
 
 use super::present::Timeline;
-use crate::sim::replay::fault::ReplayError;
-use crate::sim::replay::intervention::Intervention;
-use crate::sim::replay::limits::FORMAT;
-use crate::sim::replay::moment::Moment;
-use crate::sim::replay::recording::{
-    RecordedBranch, Recording, ShownMoment, is_same_digest, short,
-};
-use crate::sim::replay::tree::{Branch, BranchId, ROOT, Tree};
+use crate::replay::fault::ReplayError;
+use crate::replay::intervention::Intervention;
+use crate::replay::limits::FORMAT;
+use crate::replay::moment::Moment;
+use crate::replay::recording::{RecordedBranch, Recording, ShownMoment, is_same_digest, short};
+use crate::replay::tree::{Branch, BranchId, ROOT, Tree};
 
 impl Timeline {
     /// The world of a recording at its beginning. What was done to it then will be done

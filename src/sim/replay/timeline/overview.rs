@@ -3,11 +3,11 @@
 use serde::Serialize;
 
 use super::present::Timeline;
-use crate::sim::replay::chronicle::{Bucket, includes};
-use crate::sim::replay::fault::TimelineError;
-use crate::sim::replay::moment::MarkKind;
-use crate::sim::replay::tree::BranchId;
-use crate::sim::view::trace::{Notice, TraceEvent};
+use crate::replay::chronicle::{Bucket, includes};
+use crate::replay::fault::TimelineError;
+use crate::replay::moment::MarkKind;
+use crate::replay::tree::BranchId;
+use crate::view::trace::{Notice, TraceEvent};
 
 /// An overview has at most this many buckets.
 pub(super) const BUCKETS_MAX: usize = 2_048;
@@ -126,7 +126,7 @@ impl Timeline {
 
     /// What happened up to the moment that is shown, in order: all that matters, as far back as it is
     /// kept.
-    pub(in crate::sim) fn told(&self) -> impl DoubleEndedIterator<Item = &Notice> + Clone {
+    pub(crate) fn told(&self) -> impl DoubleEndedIterator<Item = &Notice> + Clone {
         self.journal_of(self.shown(), self.world().events())
     }
 

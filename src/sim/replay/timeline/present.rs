@@ -5,20 +5,20 @@ use std::collections::VecDeque;
 use serde::Serialize;
 
 use super::aim::{SeekRequest, SeekState, SeekTo};
-use crate::sim::goal::Goal;
-use crate::sim::replay::checkpoints::{
+use crate::goal::Goal;
+use crate::replay::checkpoints::{
     Checkpoint, Checkpoints, DropQueue, SPACING_EACH, SPACING_MIN, SPACING_SHARE,
 };
-use crate::sim::replay::fault::TimelineError;
-use crate::sim::replay::follower::Follower;
-use crate::sim::replay::intervention::{Intervention, weight};
-use crate::sim::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before, moment_of};
-use crate::sim::replay::recording::ShownMoment;
-use crate::sim::replay::tree::{Branch, BranchId, ROOT, Tree};
-use crate::sim::scenario::action::Action;
-use crate::sim::scenario::{Scenario, ScenarioError};
-use crate::sim::view::trace::Notice;
-use crate::sim::world::{Due, World};
+use crate::replay::fault::TimelineError;
+use crate::replay::follower::Follower;
+use crate::replay::intervention::{Intervention, weight};
+use crate::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before, moment_of};
+use crate::replay::recording::ShownMoment;
+use crate::replay::tree::{Branch, BranchId, ROOT, Tree};
+use crate::scenario::action::Action;
+use crate::scenario::{Scenario, ScenarioError};
+use crate::view::trace::Notice;
+use crate::world::{Due, World};
 
 /// Until somebody takes them, the notices of this many of the newest events are kept.
 const NOTICES_EVENTS: u64 = 1_000;

@@ -6,14 +6,14 @@
 
 use super::aim::{Backward, Forward, Found, Sought, Target};
 use super::present::Timeline;
-use crate::sim::replay::fault::TimelineError;
-use crate::sim::replay::follower::Follower;
-use crate::sim::replay::moment::{LOOK_BACK_EVENTS, MarkKind, is_about};
-use crate::sim::replay::tree::Tree;
-use crate::sim::scenario::action::Action;
-use crate::sim::view::Endpoint;
-use crate::sim::view::trace::Notice;
-use crate::sim::world::World;
+use crate::replay::fault::TimelineError;
+use crate::replay::follower::Follower;
+use crate::replay::moment::{LOOK_BACK_EVENTS, MarkKind, is_about};
+use crate::replay::tree::Tree;
+use crate::scenario::action::Action;
+use crate::view::Endpoint;
+use crate::view::trace::Notice;
+use crate::world::World;
 
 impl Timeline {
     pub(super) fn search_forward(&mut self, search: &mut Forward, budget: &mut u64) -> Found {

@@ -6,17 +6,17 @@
 //! is where it has come to. Only a search backwards looks at worlds of its own, and shows nothing
 //! before it has found something.
 
+use raftarium_raft::NUMBER_MAX;
 use serde::Serialize;
 
 use super::aim::{
     Aim, Backward, Forward, Found, Recall, SeekRequest, SeekState, SeekTo, Sought, Target,
 };
 use super::present::Timeline;
-use crate::raft::NUMBER_MAX;
-use crate::sim::replay::fault::TimelineError;
-use crate::sim::replay::follower::Follower;
-use crate::sim::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before};
-use crate::sim::replay::tree::{Branch, BranchId};
+use crate::replay::fault::TimelineError;
+use crate::replay::follower::Follower;
+use crate::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before};
+use crate::replay::tree::{Branch, BranchId};
 
 /// A search for what nobody has seen yet goes this far beyond the end of what was seen.
 const SEARCH_BEYOND_US: u64 = 600_000_000;
@@ -211,7 +211,8 @@ impl Timeline {
     }
 
     /// Goes on with a seek, by at most this many events.
-    pub(crate) fn seek_on(&mut self, events: u64) -> SeekProgress {
+    #[doc(hidden)]
+    pub fn seek_on(&mut self, events: u64) -> SeekProgress {
         let mut budget = events;
         // A search that has found something becomes a way to there.
         while let Some(mut seek) = self.seek.take() {

@@ -1,14 +1,15 @@
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::Operation;
+
 use super::*;
-use crate::kv::Operation;
-use crate::raft::ReplicaId;
-use crate::sim::TimelineError;
-use crate::sim::replay::checkpoints::{COPIES_BYTES_MAX, COPIES_MAX, Checkpoint};
-use crate::sim::replay::intervention::{self, INTERVENTION_BYTES, Intervention};
-use crate::sim::replay::limits::INTERVENTIONS_BYTES_MAX;
-use crate::sim::replay::recording::Recording;
-use crate::sim::replay::tree::ROOT;
-use crate::sim::scenario::action::{Action, Target};
-use crate::sim::scenario::{Scenario, Workload};
+use crate::TimelineError;
+use crate::replay::checkpoints::{COPIES_BYTES_MAX, COPIES_MAX, Checkpoint};
+use crate::replay::intervention::{self, INTERVENTION_BYTES, Intervention};
+use crate::replay::limits::INTERVENTIONS_BYTES_MAX;
+use crate::replay::recording::Recording;
+use crate::replay::tree::ROOT;
+use crate::scenario::action::{Action, Target};
+use crate::scenario::{Scenario, Workload};
 
 fn scenario() -> Scenario {
     Scenario {

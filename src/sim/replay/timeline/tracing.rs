@@ -6,10 +6,10 @@
 use serde::Serialize;
 
 use super::present::Timeline;
-use crate::sim::causality::{CausalGraph, HAPPENINGS_MAX};
-use crate::sim::replay::fault::TimelineError;
-use crate::sim::replay::follower::Follower;
-use crate::sim::replay::tree::BranchId;
+use crate::causality::{CausalGraph, HAPPENINGS_MAX};
+use crate::replay::fault::TimelineError;
+use crate::replay::follower::Follower;
+use crate::replay::tree::BranchId;
 
 /// How far a [`Tracing`] is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -3,14 +3,15 @@
 //! Conditions of the moment (is there a leader to crash?) are not checked
 //! here: the world refuses it when it comes to that.
 
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::{ClientId, Operation};
+
 use super::{
     DELAY_US_MAX, KEY_BYTES_MAX, NUMBER_MAX, Seen, VALUE_BYTES_MAX, Valid, WORKING_CLIENTS_MAX,
     apart, inside, rate, replica, size, within,
 };
-use crate::kv::{ClientId, Operation};
-use crate::raft::ReplicaId;
-use crate::sim::scenario::action::{Action, Target};
-use crate::sim::scenario::{ReadMode, ScenarioError};
+use crate::scenario::action::{Action, Target};
+use crate::scenario::{ReadMode, ScenarioError};
 
 /// Checks the limits of an action in a world of this many replicas, spares included.
 ///

@@ -9,12 +9,12 @@ use std::fmt::Display;
 use std::ops::RangeInclusive;
 
 use litemap::LiteMap;
+pub(super) use raftarium_raft::NUMBER_MAX;
+use raftarium_raft::ReplicaId;
 
 pub use self::action::{validate_action, validate_operation};
 use super::ScenarioError;
 use super::action::Target;
-pub(super) use crate::raft::NUMBER_MAX;
-use crate::raft::ReplicaId;
 
 /// The longest delay, and the latest first tick: one minute.
 pub(super) const DELAY_US_MAX: u64 = 60_000_000;
@@ -69,7 +69,7 @@ pub(super) fn apart(path: &str, from: impl Into<Target>, to: impl Into<Target>) 
 const TICKS_PER_SECOND_MAX: u64 = 10_000_000;
 
 /// Clocks of these rates, by which ticks have this length.
-pub(in crate::sim) fn clocks_together(
+pub(crate) fn clocks_together(
     path: &str,
     tick_us: u64,
     rates_ppm: impl Iterator<Item = u32>,

@@ -2,7 +2,7 @@
 //! and how much the store holds.
 
 use super::{DELAY_US_MAX, KEY_BYTES_MAX, MEBIBYTE, NUMBER_MAX, VALUE_BYTES_MAX, Valid, within};
-use crate::sim::scenario::{Protocol, ReadMode, ScenarioError, SnapshotSettings, StoreSettings};
+use crate::scenario::{Protocol, ReadMode, ScenarioError, SnapshotSettings, StoreSettings};
 
 impl Protocol {
     pub(super) fn validate(&self) -> Valid {
@@ -60,7 +60,7 @@ impl StoreSettings {
 
 #[cfg(test)]
 mod tests {
-    use crate::sim::scenario::Scenario;
+    use crate::scenario::Scenario;
 
     /// What validation says of a scenario that can be read.
     fn said(json: &str) -> String {

@@ -5,10 +5,10 @@ use super::{
     WORKING_CLIENTS_MAX, apart, clocks_together, inside, rate, replica, size, validate_action,
     within,
 };
-use crate::sim::property::check_name;
-use crate::sim::scenario::action::Action;
-use crate::sim::scenario::concern::Concern;
-use crate::sim::scenario::{
+use crate::property::check_name;
+use crate::scenario::action::Action;
+use crate::scenario::concern::Concern;
+use crate::scenario::{
     Batch, ClientLink, ClientSettings, Clock, DiskSettings, Latency, Link, LinkQuality, Scenario,
     ScenarioError, TimedAction, Timers, Timing, Workload, true_rate,
 };
@@ -166,7 +166,8 @@ impl Workload {
 
 impl TimedAction {
     /// Whether a scenario can say it.
-    pub(crate) fn validate(&self, replicas: u16) -> Valid {
+    #[doc(hidden)]
+    pub fn validate(&self, replicas: u16) -> Valid {
         within("at_us", self.at_us, 0..=NUMBER_MAX)?;
         let fault = match self.action.concern() {
             Concern::Time => "this happens by itself; a scenario does not time it",

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use raftarium_input::plain::echo;
 use serde::de::value::U32Deserializer;
 use serde::de::{
     DeserializeSeed, Deserializer as _, EnumAccess, Error as _, IntoDeserializer as _,
@@ -11,7 +12,6 @@ use serde::de::{
 use super::fault::Fault;
 use super::object::Fields;
 use super::text::{Next, Text, Token};
-use crate::sim::scenario::plain::echo;
 
 /// Reads one of these names.
 pub(super) fn choose<'a, V: Visitor<'a>>(
@@ -149,7 +149,7 @@ impl<'a> VariantAccess<'a> for One<'_, 'a> {
 
 #[cfg(test)]
 mod tests {
-    use crate::sim::scenario::Scenario;
+    use crate::scenario::Scenario;
 
     fn said(text: &str) -> String {
         Scenario::from_json(text).expect_err(text).to_string()

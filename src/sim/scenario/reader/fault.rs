@@ -3,10 +3,10 @@
 
 use std::fmt;
 
+use raftarium_input::plain;
 use serde::de::{self, Expected, Unexpected};
 
 use super::super::error::{Place, ScenarioError};
-use super::super::plain;
 
 /// What is wrong, and where. In a box, since every function of a reader may return it.
 #[derive(Debug)]

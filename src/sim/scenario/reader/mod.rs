@@ -8,7 +8,6 @@
 //! It is strict where `serde` is not: a list in the place of an object, whose fields would be taken in
 //! the order in which the program has them, is a fault, and a [choice] has exactly one name.
 
-mod by_hand;
 mod choice;
 mod fault;
 mod object;
@@ -20,7 +19,6 @@ use serde::de::value::CowStrDeserializer;
 use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde::forward_to_deserialize_any;
 
-pub(crate) use self::by_hand::{by_hand, comment};
 use self::choice::choose;
 use self::fault::Fault;
 use self::text::{Next, Text, Token};
@@ -227,11 +225,11 @@ impl<'a> MapAccess<'a> for Fields<'_, 'a> {
 
 #[cfg(test)]
 mod tests {
+    use raftarium_raft::rng::Pcg32;
     use serde_json::Value;
 
     use super::read;
-    use crate::rng::Pcg32;
-    use crate::sim::scenario::{Scenario, demonstrations, shipped};
+    use crate::scenario::{Scenario, demonstrations, shipped};
 
     /// Whether there is a number in it that no field takes.
     fn has_fraction(value: &Value) -> bool {

@@ -1,0 +1,338 @@
+//! The course's simulator without its sockets: a [`TestFile`] befalls somebody's replicas.
+//!
+//! [`course`](crate::course) says what a file means, and grades it. Where that is kinder than the
+//! course's simulator, this is not, since a student wants to know what the course will say:
+//!
+//! - The leader is whom the last message names, from the majority if there is a partition.
+//! - A get must be answered with the value of the last put that was acknowledged before that answer.
+//!   This is stricter than linearizability, so there is no order to search for.
+//! - Gets that can't be made count against the replicas, unless luck alone makes them too many.
+
+mod clients;
+mod datagram;
+#[cfg(test)]
+mod tests;
+mod verdict;
+
+use std::collections::VecDeque;
+use std::mem;
+
+use crate::course::clients::{Clients, choose};
+use crate::course::plan::{Planned, majority, plan};
+use crate::course::{CLIENTS, EventKind, Tally, TestFile};
+use crate::judge::run::{Failure, FaultKind, Lost, Message};
+use crate::judge::{Recorder, Said, seconds, short};
+use crate::rng::Pcg32;
+use clients::Requests;
+use datagram::{Datagram, NOBODY};
+pub use verdict::Verdict;
+
+/// What happens to a simulator. Replicas count from 0.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub enum Input<'a> {
+    /// Time has passed. Only this makes requests and events come.
+    Clock,
+    /// A datagram has come to the port of this replica.
+    Datagram(usize, &'a [u8]),
+    /// The process of this replica has printed something, or ended.
+    Said(usize, &'a Said),
+}
+
+/// What a simulator wants done.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// This replica listens where the datagram of this step came from.
+    Connect(usize),
+    /// Send it a datagram.
+    Send(usize, String),
+    /// End its process for good.
+    Kill(usize),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Life {
+    /// It has not said `hello` yet.
+    Starting,
+    Running,
+    Killed,
+}
+
+/// A run of a test file. Times are in microseconds since the processes were started.
+pub struct Simulator {
+    file: TestFile,
+    seed: u64,
+    wait_us: u64,
+    now_us: u64,
+    /// When the last `hello` came. The file's times count from there.
+    began_us: Option<u64>,
+    /// The ids of the replicas, and then those of the clients: one for each lane.
+    ids: Vec<String>,
+    lives: Vec<Life>,
+    leader: Option<usize>,
+    /// The place of the partition that lasts, among the run's faults.
+    partition: Option<usize>,
+    planned: VecDeque<(u64, Planned)>,
+    gets_drawn: u32,
+    clients: Clients,
+    requests: Requests,
+    /// Chooses whom events befall.
+    faults: Pcg32,
+    /// Chooses the messages that are lost.
+    drops: Pcg32,
+    tally: Tally,
+    recorder: Recorder,
+    orders: Vec<Order>,
+}
+
+impl Simulator {
+    /// A run at its beginning. Each replica has `wait_us` to say `hello`.
+    pub fn new(file: TestFile, seed: u64, wait_us: u64) -> Self {
+        // As in the course: some replicas count on being numbered from 0.
+        let ids = |from, count| (from..from + count).map(|it: u16| format!("{it:04X}"));
+        let replicas: Vec<String> = ids(0, file.replicas).collect();
+        let askers: Vec<String> = ids(file.replicas + 16, CLIENTS).collect();
+        let mut clients = Clients::new(seed);
+        let (planned, gets_drawn) = plan(&file, &mut clients);
+        Self {
+            file,
+            seed,
+            wait_us,
+            now_us: 0,
+            began_us: None,
+            ids: [&replicas[..], &askers].concat(),
+            lives: vec![Life::Starting; replicas.len()],
+            leader: None,
+            partition: None,
+            planned,
+            gets_drawn,
+            clients,
+            requests: Requests::default(),
+            faults: Pcg32::fork(seed, "course faults", 0),
+            drops: Pcg32::fork(seed, "course drops", 0),
+            tally: Tally::default(),
+            recorder: Recorder::new(replicas, askers),
+            orders: Vec::new(),
+        }
+    }
+
+    /// The ids of the replicas.
+    pub fn replicas(&self) -> &[String] {
+        &self.ids[..self.lives.len()]
+    }
+
+    /// When it next needs [`Input::Clock`].
+    pub fn wakes_at_us(&self) -> u64 {
+        let next_us = self
+            .planned
+            .front()
+            .map_or(self.file.length_us(), |it| it.0);
+        self.began_us
+            .map_or(self.wait_us, |began_us| began_us + next_us)
+    }
+
+    /// Whether there is a verdict.
+    pub fn is_over(&self) -> bool {
+        let is_late = |began_us| self.now_us >= began_us + self.file.length_us();
+        self.recorder.run.failure.is_some()
+            || self.began_us.is_some_and(is_late)
+            || self.file.is_storm(self.tally.total_msgs)
+            || self.lives.iter().all(|&it| it == Life::Killed)
+    }
+
+    /// Takes what has happened, and returns what is to be done, in order.
+    pub fn step(&mut self, now_us: u64, input: Input) -> Vec<Order> {
+        let is_over = self.is_over();
+        if !is_over {
+            self.now_us = self.now_us.max(now_us);
+        }
+        match input {
+            // The course's starter code logs on standard output. Last words come after the end.
+            Input::Said(node, Said::Out(line) | Said::Log(line)) => {
+                self.recorder.line(node, self.now_us, line);
+            }
+            _ if is_over => {}
+            Input::Datagram(node, _) | Input::Said(node, _) if self.lives[node] == Life::Killed => {
+            }
+            Input::Said(node, Said::Ended(how)) => self.blame(node, "ended", "ended", how),
+            Input::Datagram(node, bytes) => {
+                let text = String::from_utf8_lossy(bytes);
+                let routed = Datagram::read(bytes).and_then(|it| self.route(node, &it, &text));
+                if let Err(fault) = routed {
+                    let what = match bytes {
+                        [] => "sent an empty datagram".to_owned(),
+                        _ => format!("sent {fault}: {}", short(&text)),
+                    };
+                    self.blame(node, "form", "broke the protocol", &what);
+                }
+            }
+            Input::Clock => self.tick(),
+        }
+        mem::take(&mut self.orders)
+    }
+
+    fn tick(&mut self) {
+        if let Some(node) = self.lives.iter().position(|&it| it == Life::Starting) {
+            if self.now_us >= self.wait_us {
+                let waited = seconds(self.wait_us);
+                let what = format!("has sent no `hello` to its UDP port on 127.0.0.1 for {waited}");
+                self.blame(node, "silent", "never said hello", &what);
+            }
+            return;
+        }
+        while self.wakes_at_us() <= self.now_us
+            && let Some((_, planned)) = self.planned.pop_front()
+        {
+            match planned {
+                Planned::Request { is_get } => self.request(is_get),
+                Planned::Event(kind) => self.befall(kind),
+            }
+        }
+    }
+
+    /// Ends the run. Both texts go on from the replica's id.
+    fn blame(&mut self, node: usize, kind: &'static str, title: &str, what: &str) {
+        let id = &self.ids[node];
+        let mut failure = Failure::new(kind, format!("{id} {title}"), format!("{id} {what}"));
+        failure.is_at_start = self.began_us.is_none();
+        self.recorder.fail(Some(node), self.now_us, failure);
+    }
+
+    // --- the network ---
+
+    fn lane(&self, id: &str) -> Option<usize> {
+        self.ids.iter().position(|it| it == id)
+    }
+
+    fn replica(&self, id: &str) -> Option<usize> {
+        self.lane(id).filter(|&lane| lane < self.lives.len())
+    }
+
+    fn living(&self) -> impl Iterator<Item = usize> {
+        (0..self.lives.len()).filter(|&node| self.lives[node] != Life::Killed)
+    }
+
+    /// Whether somebody is in the majority of the partition; without one, everybody is.
+    fn is_inside(&self, replica: Option<usize>) -> bool {
+        self.partition.is_none_or(|place| {
+            replica.is_some_and(|it| !self.recorder.run.faults[place].nodes.contains(&it))
+        })
+    }
+
+    fn route(&mut self, from: usize, datagram: &Datagram, text: &str) -> Result<(), String> {
+        if datagram.kind == "hello" {
+            self.lives[from] = Life::Running;
+            self.orders.push(Order::Connect(from));
+            if !self.lives.contains(&Life::Starting) {
+                self.began_us.get_or_insert(self.now_us);
+            }
+            return Ok(());
+        }
+        // The course believes `src`, also where a replica passes a request on in its client's name.
+        let src = self.replica(&datagram.src);
+        if self.is_inside(src) {
+            self.leader = self.replica(&datagram.leader);
+        }
+        let replicas = self.lives.len();
+        let receivers = match self.lane(&datagram.dst) {
+            Some(client) if client >= replicas => return self.answer(from, client, datagram, text),
+            Some(to) => vec![to],
+            None if datagram.dst == NOBODY => (0..replicas).filter(|&to| Some(to) != src).collect(),
+            None => return Err("a message whose `dst` is no replica and no client".into()),
+        };
+        for to in receivers {
+            self.tally.total_msgs += 1;
+            let lost = if self.is_inside(src) != self.is_inside(Some(to)) {
+                Some(Lost::Cut)
+            } else if self.file.drops.ratio().draw(&mut self.drops) {
+                Some(Lost::Dropped)
+            } else {
+                (self.lives[to] != Life::Running).then_some(Lost::Down)
+            };
+            self.record(from, to, &datagram.kind, text, lost);
+            if lost.is_none() {
+                self.orders.push(Order::Send(to, text.to_owned()));
+            }
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, from: usize, to: usize, kind: &str, text: &str, lost: Option<Lost>) {
+        let sent = Message::new(from, to, self.now_us, &short(kind), text);
+        let message = sent.arriving(lost.is_none().then_some(self.now_us));
+        self.recorder.message(Message { lost, ..message });
+    }
+
+    // --- events ---
+
+    fn befall(&mut self, kind: EventKind) {
+        match kind {
+            EventKind::KillLeader => {
+                let victim = self.leader.filter(|&it| self.lives[it] != Life::Killed);
+                self.kill(
+                    victim,
+                    "the last message before it names no living `leader`",
+                );
+                if self.leader.is_some() {
+                    self.forget_leader();
+                }
+            }
+            EventKind::KillNonLeader => {
+                let others: Vec<usize> = self
+                    .living()
+                    .filter(|&it| Some(it) != self.leader)
+                    .collect();
+                let victim = (self.living().count() > 1)
+                    .then(|| others[choose(&mut self.faults, others.len())]);
+                self.kill(victim, "the last replica is spared");
+            }
+            EventKind::PartEasy => self.part(self.leader),
+            EventKind::PartHard => self.part(None),
+            EventKind::PartEnd => self.heal(),
+        }
+    }
+
+    fn forget_leader(&mut self) {
+        self.leader = None;
+        self.clients.forget();
+    }
+
+    fn kill(&mut self, victim: Option<usize>, why_not: &str) {
+        let Some(victim) = victim else {
+            self.tally.events_skipped += 1;
+            let note = format!(
+                "The kill at {} hit nobody: {why_not}.",
+                seconds(self.now_us)
+            );
+            return self.recorder.run.notes.push(note);
+        };
+        self.lives[victim] = Life::Killed;
+        self.orders.push(Order::Kill(victim));
+        self.begin(FaultKind::Kill, vec![victim]);
+    }
+
+    fn part(&mut self, with: Option<usize>) {
+        self.heal();
+        if with.is_none() {
+            self.forget_leader();
+        }
+        let all = 0..self.lives.len();
+        let inside = majority(all.clone().collect(), with, &mut self.faults);
+        self.partition = Some(self.recorder.run.faults.len());
+        self.begin(
+            FaultKind::Cut,
+            all.filter(|it| !inside.contains(it)).collect(),
+        );
+    }
+
+    fn heal(&mut self) {
+        if let Some(place) = self.partition.take() {
+            self.recorder.run.faults[place].until_us = self.now_us;
+        }
+    }
+
+    fn begin(&mut self, kind: FaultKind, nodes: Vec<usize>) {
+        let span = (self.now_us, u64::MAX);
+        self.recorder.run.fault(kind, nodes, span, None);
+    }
+}

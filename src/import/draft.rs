@@ -1,0 +1,206 @@
+//! A run while it is being read: lanes are numbered as they turn up, and times are those of the files.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium_history::History;
+use raftarium_judge::answers::Moment;
+use raftarium_judge::run::{Failure, FaultKind, Line, Role, Run, State};
+
+use super::Form;
+use super::text::{self, Text, short};
+
+/// The end of a fault that has not ended.
+pub(super) const OPEN: u64 = u64::MAX;
+
+pub(super) struct Draft {
+    pub(super) form: Form,
+    pub(super) run: Run,
+    /// By whether it is a client, and by name.
+    pub(super) lanes: BTreeMap<(bool, String), usize>,
+    pub(super) answers: Option<Answers>,
+    /// The failure that the files themselves report. One that is found here says more, and goes first.
+    pub(super) reported: Option<Failure>,
+    /// Whether roles and terms are data, and not read from somebody's words.
+    pub(super) is_exact: bool,
+    /// The paths of the files that were read.
+    pub(super) files: BTreeSet<String>,
+    states: BTreeMap<usize, State>,
+    /// By replica, the places of its faults that have not ended.
+    open: BTreeMap<usize, Vec<usize>>,
+}
+
+/// A history to judge.
+#[derive(Default)]
+pub(super) struct Answers {
+    pub(super) history: History,
+    /// By the place of an event.
+    pub(super) moments: BTreeMap<usize, Moment>,
+    /// The lane of each process.
+    pub(super) clients: BTreeMap<u64, usize>,
+}
+
+impl Answers {
+    /// Says when the event happened that was last added to the history.
+    pub(super) fn happened(&mut self, at_us: u64, node: Option<usize>) {
+        self.moments
+            .insert(self.moments.len() + 1, Moment { at_us, node });
+    }
+}
+
+impl Draft {
+    pub(super) fn new<'a>(form: Form, files: impl IntoIterator<Item = &'a Text<'a>>) -> Self {
+        let names: Vec<&str> = files.into_iter().map(|it| &*it.name).collect();
+        Self {
+            form,
+            run: Run {
+                source: text::title(&names),
+                ..Run::default()
+            },
+            lanes: BTreeMap::new(),
+            answers: None,
+            reported: None,
+            is_exact: false,
+            files: names.into_iter().map(String::from).collect(),
+            states: BTreeMap::new(),
+            open: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn also_read(&mut self, file: &Text) {
+        self.name_source([file.name.clone()]);
+    }
+
+    pub(super) fn has_read(&self, file: &Text) -> bool {
+        self.files.contains(&file.name)
+    }
+
+    /// Takes over a history that is on the same clock.
+    pub(super) fn take_clients(&mut self, mut history: Self) {
+        let mut places = vec![0; history.lanes.len()];
+        for ((_, name), &lane) in &history.lanes {
+            places[lane] = self.client(name);
+        }
+        history.renumber(&places);
+        self.name_source(history.files);
+        let mut run = history.run;
+        (self.run.operations, self.run.undecided) = (run.operations, run.undecided);
+        self.run.lines.append(&mut run.lines);
+        self.run.faults.append(&mut run.faults);
+        self.run.notes.append(&mut run.notes);
+        self.answers = history.answers;
+        self.reported = self.reported.take().or(history.reported);
+    }
+
+    fn name_source(&mut self, files: impl IntoIterator<Item = String>) {
+        self.files.extend(files);
+        let names: Vec<&str> = self.files.iter().map(String::as_str).collect();
+        self.run.source = text::title(&names);
+    }
+
+    pub(super) fn node(&mut self, name: &str) -> usize {
+        self.lane(false, name)
+    }
+
+    pub(super) fn client(&mut self, name: &str) -> usize {
+        self.lane(true, name)
+    }
+
+    fn lane(&mut self, is_client: bool, name: &str) -> usize {
+        let next = self.lanes.len();
+        *self.lanes.entry((is_client, short(name))).or_insert(next)
+    }
+
+    pub(super) fn line(&mut self, lane: Option<usize>, at_us: u64, text: &str) {
+        let text = short(text);
+        if !text.is_empty() {
+            self.run.lines.push(Line { lane, at_us, text });
+        }
+    }
+
+    /// Adds a note, once.
+    pub(super) fn note(&mut self, note: impl Into<String>) {
+        const NOTES_MAX: usize = 30;
+        let note = note.into();
+        if self.run.notes.len() < NOTES_MAX && !self.run.notes.contains(&note) {
+            self.run.notes.push(note);
+        }
+    }
+
+    pub(super) fn name_unread(&mut self, texts: &[Text]) {
+        let unread = texts
+            .iter()
+            .filter(|it| !it.body.is_empty() && !self.has_read(it));
+        let unread: Vec<&str> = unread.map(|it| &*it.name).collect();
+        if !unread.is_empty() {
+            self.note(format!(
+                "Left out, as another run or another form: {}.",
+                text::listed(&unread)
+            ));
+        }
+    }
+
+    /// What somebody's test found.
+    pub(super) fn report(&mut self, at_us: u64, title: &str, what: &str) -> &mut Failure {
+        let what = short(what.trim_end().trim_end_matches('.'));
+        let failure = Failure::new("test", short(title), what);
+        self.reported.insert(Failure { at_us, ..failure })
+    }
+
+    /// The latest state of a replica.
+    pub(super) fn state(&self, node: usize) -> State {
+        self.states.get(&node).cloned().unwrap_or(State {
+            node,
+            ..State::default()
+        })
+    }
+
+    /// Changes the state of a replica. Only a state that differs is kept.
+    pub(super) fn change(&mut self, node: usize, at_us: u64, change: impl FnOnce(&mut State)) {
+        let mut state = self.state(node);
+        change(&mut state);
+        if self.states.get(&node) != Some(&state) {
+            state.at_us = state.at_us.max(at_us);
+            self.states.insert(node, State { log: None, ..state });
+            self.run.states.push(state);
+        }
+    }
+
+    pub(super) fn becomes(&mut self, node: usize, at_us: u64, role: Role, term: u64) {
+        self.change(node, at_us, |state| {
+            state.vote = match role {
+                Role::Candidate | Role::Leader => Some(node),
+                _ => state.vote.filter(|_| state.term == term),
+            };
+            (state.role, state.term) = (role, term);
+        });
+    }
+
+    pub(super) fn steps_down(&mut self, node: usize, at_us: u64) {
+        if self.state(node).role != Role::Follower {
+            self.change(node, at_us, |state| state.role = Role::Follower);
+        }
+    }
+
+    /// Since when a replica has a fault that has not ended.
+    pub(super) fn suffers(&self, node: usize, kind: FaultKind) -> Option<u64> {
+        let mut faults = self.open.get(&node)?.iter().map(|&it| &self.run.faults[it]);
+        faults.find(|it| it.kind == kind).map(|it| it.from_us)
+    }
+
+    pub(super) fn begin(&mut self, node: usize, at_us: u64, kind: FaultKind) {
+        if self.suffers(node, kind).is_none() {
+            self.open
+                .entry(node)
+                .or_default()
+                .push(self.run.faults.len());
+            self.run.fault(kind, vec![node], (at_us, OPEN), None);
+        }
+    }
+
+    pub(super) fn end(&mut self, node: usize, at_us: u64, kind: FaultKind) {
+        let (faults, open) = (&mut self.run.faults, self.open.entry(node).or_default());
+        if let Some(place) = open.iter().position(|&it| faults[it].kind == kind) {
+            faults[open.remove(place)].until_us = at_us;
+        }
+    }
+}

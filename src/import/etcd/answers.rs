@@ -1,0 +1,152 @@
+//! What the members of a trace answered each other wrongly: votes and acknowledgements that they did not keep.
+//!
+//! A trace shows a member's memory, of which a crash may rightly take the newest part. An answer leaves only when
+//! the disk has it, so a member is held to the answers that arrived. Logs are compared by their lengths alone, since
+//! the terms of their entries are inferred.
+
+use std::collections::BTreeMap;
+
+use raftarium_judge::raft::{
+    DROPS_ENTRY, FORGETS_ENTRY, FORGETS_VOTE, LEADER_COMPLETENESS, Rule, VOTES_TWICE,
+};
+use raftarium_judge::run::{Failure, FaultKind, Message, Role, Run, State, Step};
+
+use crate::fields::Fields;
+
+/// The earliest answer that was not kept, or the leader that only wrong votes can have made.
+pub(crate) fn first_wrong(run: &Run) -> Option<Failure> {
+    let mut lasts = vec![None; run.nodes.len()];
+    let ends = run.states.iter().filter_map(|it| {
+        let last = it
+            .log
+            .as_ref()
+            .map(|it| it.from - 1 + it.entries.len() as u64);
+        lasts[it.node] = last.or(lasts[it.node]);
+        Some((it, lasts[it.node]?))
+    });
+    let mut ends: Vec<(&State, u64)> = ends.collect();
+    // Other Rafts write this form too, and some count only the entries behind their snapshot.
+    if ends.iter().any(|(it, last)| it.commit > Some(*last)) {
+        ends.clear();
+    }
+    let found = [
+        second_vote(run),
+        dropped_entry(run, &ends),
+        leader_that_lacks(run, &ends),
+    ];
+    found.into_iter().flatten().min_by_key(|it| it.at_us)
+}
+
+/// The answers of these kinds that say yes and have arrived, each with its term and index.
+fn agreements<'a>(
+    run: &'a Run,
+    kinds: [&'a str; 2],
+) -> impl Iterator<Item = (&'a Message, u64, u64)> {
+    let answers = run
+        .messages
+        .iter()
+        .filter(move |it| kinds.contains(&&*it.kind));
+    // Of equal answers, an early one may never have left, and have been given the arrival of a later one.
+    let mut last_us = BTreeMap::new();
+    last_us.extend(answers.clone().map(|it| (&it.text, it.sent_us)));
+    let arrived =
+        answers.filter(move |it| it.arrived_us.is_some() && last_us[&it.text] == it.sent_us);
+    arrived.filter_map(|it| {
+        let fields = Fields::of(&it.text);
+        let (term, index) = (fields.number("term")?, fields.number("index"));
+        (fields.word("reject")? == "false").then_some((it, term, index.unwrap_or(0)))
+    })
+}
+
+fn second_vote(run: &Run) -> Option<Failure> {
+    let mut firsts = BTreeMap::new();
+    agreements(run, ["MsgVoteResp", "MsgRequestVoteResponse"]).find_map(|(vote, term, _)| {
+        let first = *firsts.entry((vote.from, term)).or_insert(vote);
+        let voted = |it: &Message| {
+            let text = format!("voted for {} in term {term}", run.name(it.to));
+            Step::new(it.sent_us, Some(it.from), text)
+        };
+        (first.to != vote.to).then(|| {
+            contradiction(
+                run,
+                [&VOTES_TWICE, &FORGETS_VOTE],
+                voted(first),
+                &voted(vote),
+            )
+        })
+    })
+}
+
+/// Only the leader of a later term may take away an entry that was acknowledged.
+fn dropped_entry(run: &Run, ends: &[(&State, u64)]) -> Option<Failure> {
+    let mut answers = agreements(run, ["MsgAppResp", "MsgAppendResponse"]).peekable();
+    let (mut promises, mut lasts) = (BTreeMap::new(), vec![0; run.nodes.len()]);
+    ends.iter().find_map(|&(state, last)| {
+        while let Some((answer, term, index)) = answers.next_if(|it| it.0.sent_us < state.at_us) {
+            let new = ((term, index.min(lasts[answer.from])), answer.sent_us);
+            let promise = promises.entry(answer.from).or_insert(new);
+            if new.0 > promise.0 {
+                *promise = new;
+            }
+        }
+        lasts[state.node] = last;
+        let &((term, index), sent_us) = promises.get(&state.node)?;
+        (state.term <= term && last < index).then(|| {
+            let step = |at_us, text| Step::new(at_us, Some(state.node), text);
+            let done = step(
+                sent_us,
+                format!("acknowledged entry {index} in term {term}"),
+            );
+            let did = step(state.at_us, format!("had entries only up to index {last}"));
+            contradiction(run, [&DROPS_ENTRY, &FORGETS_ENTRY], done, &did)
+        })
+    })
+}
+
+/// Leader Completeness holds between terms, whatever the clocks of the files say.
+fn leader_that_lacks(run: &Run, ends: &[(&State, u64)]) -> Option<Failure> {
+    let leaders = || ends.iter().filter(|it| it.0.role == Role::Leader);
+    // A newcomer may begin with a copied snapshot and no term, so only a leader's word dates a commit.
+    let mut by_term: Vec<&State> = leaders().map(|it| it.0).collect();
+    by_term.sort_by_key(|it| it.term);
+    let mut highest: Vec<&State> = Vec::new();
+    for state in by_term {
+        if state.commit > highest.last().and_then(|it| it.commit) {
+            highest.push(state);
+        }
+    }
+    leaders().find_map(|&(leader, last)| {
+        let earlier = highest[..highest.partition_point(|it| it.term < leader.term)].last()?;
+        let commit = earlier.commit.filter(|&it| it > last)?;
+        let step = |it: &State, text| Step::new(it.at_us, Some(it.node), text);
+        let done = format!("committed entry {commit} in term {}", earlier.term);
+        let did = format!(
+            "led term {} with entries only up to index {last}",
+            leader.term
+        );
+        let (done, did) = (step(earlier, done), step(leader, did));
+        Some(contradiction(run, [&LEADER_COMPLETENESS; 2], done, &did))
+    })
+}
+
+/// “2 `did` at 1.000 s, though it had `done` at 0.500 s”. The second rule counts if the member was down between them.
+fn contradiction(run: &Run, rules: [&Rule; 2], mut done: Step, did: &Step) -> Failure {
+    let [other, node] = [&done, did].map(|it| it.lane.unwrap_or_default());
+    let down = run.faults.iter().rfind(|it| {
+        (it.kind, &it.nodes[..]) == (FaultKind::Kill, &[node])
+            && (done.at_us..=did.at_us).contains(&it.until_us)
+    });
+    let (name, rule) = (run.name(node), rules[usize::from(down.is_some())]);
+    let who = if other == node { "it" } else { run.name(other) };
+    let (at, then) = (run.time(did.at_us), run.time(done.at_us));
+    let what = format!(
+        "{name} {} at {at}, though {who} had {} at {then}",
+        did.text, done.text
+    );
+    done.text = format!("{} {}", run.name(other), done.text);
+    let back = down.map(|it| Step::new(it.until_us, Some(node), format!("{name} started again")));
+    let mut failure = rule.broken_by(name, node, did.at_us, what);
+    let before = [done].into_iter().filter(|it| it.at_us <= did.at_us);
+    failure.steps.splice(..0, before.chain(back));
+    failure
+}

@@ -1,0 +1,42 @@
+//! What etcd's Raft library writes, in etcd or in whatever embeds it.
+
+pub(super) mod answers;
+pub(super) mod log;
+mod members;
+pub(super) mod trace;
+
+use raftarium_judge::run::Clock;
+
+use super::draft::Draft;
+use super::fields::Fields;
+use super::time;
+
+/// The time of a line, in a field or at its start.
+fn stamp(line: &str) -> Option<u64> {
+    if !line.trim_start().starts_with('{') {
+        return time::wall(line)
+            .or_else(|| time::epoch(line))
+            .map(|it| it.0);
+    }
+    let fields = Fields::of(line);
+    let written = ["ts", "time", "timestamp"]
+        .iter()
+        .find_map(|it| fields.word(it))?;
+    time::wall(written)
+        .or_else(|| time::epoch(written))
+        .map(|it| it.0)
+}
+
+/// The times of the lines of a file.
+fn times(draft: &mut Draft, stamps: &[Option<u64>]) -> Vec<u64> {
+    // Tests write a counter in the place of the time.
+    let counts = |times: &Vec<u64>| {
+        times.len() > 3 && times.windows(2).all(|it| it[0] + time::SECOND_US == it[1])
+    };
+    time::filled(stamps)
+        .filter(|it| !counts(it))
+        .unwrap_or_else(|| {
+            draft.run.clock = Clock::Order;
+            time::in_order(stamps.len())
+        })
+}

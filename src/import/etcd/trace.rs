@@ -1,0 +1,351 @@
+//! The state trace that etcd's Raft writes when it is built `with_tla`: an event a line, in JSON, bare or
+//! wrapped by a logger.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium_judge::run::{Clock, Entry, LogChange, Lost, Message, Role};
+
+use super::members::Members;
+use crate::draft::Draft;
+use crate::fields::{self, Fields};
+use crate::post::{Address, End, Post, Troubles};
+use crate::text::{Text, between};
+use crate::time::LAST_US;
+use crate::trace::{ENTRIES_MAX, role};
+use crate::{Form, Reading};
+
+#[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
+pub(crate) fn read(texts: &[Text]) -> Reading {
+    let mut files: Vec<(&Text, Vec<&str>)> = texts
+        .iter()
+        .filter_map(|it| Some((it, records(&it.body)?)))
+        .collect();
+    if files.is_empty() {
+        return Ok(None);
+    }
+    // A folder may hold the traces of many tests.
+    if files.len() > 1
+        && let Some(first) = files.iter().position(|it| founds_cluster(&it.1))
+        && files[first + 1..].iter().any(|it| founds_cluster(&it.1))
+    {
+        files = vec![files.swap_remove(first)];
+    }
+    let mut trace = Trace {
+        draft: Draft::new(Form::EtcdTrace, files.iter().map(|it| it.0)),
+        post: Post::default(),
+        logs: BTreeMap::new(),
+        members: Members::default(),
+    };
+    trace.draft.is_exact = true;
+    let (mut all, mut latest_us) = (Vec::new(), BTreeMap::new());
+    for (_, records) in &files {
+        let stamps: Vec<_> = records.iter().map(|it| super::stamp(it)).collect();
+        let mut times = super::times(&mut trace.draft, &stamps);
+        // A member's events stay in their order if its clock steps back, or if it has several files without times.
+        if trace.draft.run.clock == Clock::Real {
+            latest_us.clear();
+        }
+        for (at_us, record) in times.iter_mut().zip(records) {
+            let id = between(record, "\"nid\"", ",").map(|it| it.trim_end_matches('}'));
+            let latest_us = latest_us.entry(id).or_insert(0);
+            *latest_us = (*at_us).max(*latest_us);
+            *at_us = *latest_us;
+        }
+        let span = times
+            .iter()
+            .fold((LAST_US, 0), |span, &us| (us.min(span.0), us.max(span.1)));
+        all.extend(
+            times
+                .into_iter()
+                .zip(records)
+                .map(|(at_us, record)| (at_us, span, record)),
+        );
+    }
+    all.sort_by_key(|it| it.0);
+    let has_one_clock = files.len() == 1 || trace.draft.run.clock == Clock::Real;
+    for (at_us, span, record) in all {
+        match Event::of(record) {
+            Some(event) => trace.event(&event, at_us, has_one_clock.then_some(span)),
+            None => trace.draft.line(None, at_us, record),
+        }
+    }
+    Ok(Some(trace.finish(has_one_clock)))
+}
+
+/// Whether a file has several members before their first election.
+fn founds_cluster(records: &[&str]) -> bool {
+    let events = records.iter().filter_map(|it| Event::of(it));
+    let early = events.take_while(|it| it.term <= 1 && it.role == Role::Follower);
+    early.map(|it| it.id).collect::<BTreeSet<_>>().len() > 1
+}
+
+/// Whether no message arrives before one that was sent earlier on its link.
+fn keeps_order(messages: &[Message]) -> bool {
+    let mut latest = BTreeMap::new();
+    let mut arrived = messages.iter().filter(|it| it.arrived_us.is_some());
+    arrived.all(|it| {
+        let before = latest.insert((it.from, it.to), it);
+        before
+            .is_none_or(|before| before.sent_us == it.sent_us || before.arrived_us <= it.arrived_us)
+    })
+}
+
+/// A missing message is lost if a later one of its kind came, even if the trace ends soon after: that of a
+/// test lasts only milliseconds. Without one clock, nothing tells which of two equal messages came.
+fn lose_overtaken(messages: &mut [Message], has_one_clock: bool) {
+    let (mut firsts, mut spans) = (BTreeMap::new(), BTreeMap::new());
+    let link = |it: &Message| (it.from, it.to, it.kind.clone());
+    for (place, it) in messages.iter().enumerate() {
+        if it.arrived_us.is_some() {
+            // The receiver's file may begin late.
+            let first = *firsts.entry((it.from, it.to)).or_insert(place);
+            spans.insert(link(it), first..place);
+        }
+    }
+    for place in 0..messages.len() {
+        let it = &messages[place];
+        if it.arrived_us.is_none()
+            && let Some(span) = spans.get(&link(it))
+            && span.contains(&place)
+            && (has_one_clock || messages[span.end].text != it.text)
+        {
+            messages[place].lost = Some(Lost::Unknown);
+        }
+    }
+}
+
+/// The lines of a trace, or its objects if they are laid out otherwise.
+fn records(text: &str) -> Option<Vec<&str>> {
+    let is_trace = |records: &Vec<&str>| records.iter().any(|it| Event::of(it).is_some());
+    if !text.contains("\"nid\"") {
+        return None;
+    }
+    let is_array = text
+        .trim_start()
+        .strip_prefix('[')
+        .is_some_and(|it| it.trim_start().starts_with('{'));
+    let lines = (!is_array).then(|| text.lines().collect()).filter(is_trace);
+    lines.or_else(|| Some(fields::maps(text).collect()).filter(is_trace))
+}
+
+/// Forks, and other Rafts that trace in etcd's form, have their own names for an arrival.
+fn end_of(event: &str) -> Option<End> {
+    match event.get(..4)? {
+        "Send" => Some(End::Sent),
+        "Rece" | "Recv" | "Hand" => Some(End::Arrived),
+        _ => None,
+    }
+}
+
+struct Event<'a> {
+    name: &'a str,
+    id: &'a str,
+    role: Role,
+    term: u64,
+    fields: Fields<'a>,
+    state: Fields<'a>,
+}
+
+impl<'a> Event<'a> {
+    fn of(record: &'a str) -> Option<Self> {
+        // A line that is cut off may have half a number.
+        if !record.trim_end().trim_end_matches(',').ends_with('}') {
+            return None;
+        }
+        let outer = Fields::of(&record[record.find('{')?..]);
+        let fields = outer
+            .raw("event")
+            .filter(|it| it.starts_with('{'))
+            .map_or(outer, Fields::of);
+        let state = Fields::of(fields.raw("state")?);
+        Some(Self {
+            name: fields.word("name").or_else(|| fields.word("event"))?,
+            id: fields.word("nid")?,
+            role: role(fields.word("role")?)?,
+            term: state.number("term")?,
+            fields,
+            state,
+        })
+    }
+}
+
+struct Trace<'a> {
+    draft: Draft,
+    post: Post,
+    logs: BTreeMap<usize, Log>,
+    members: Members<'a>,
+}
+
+/// The trace has only the length of a log. The terms of its entries follow from who appended them.
+#[derive(Default)]
+struct Log {
+    last: u64,
+    terms: BTreeMap<u64, u64>,
+    /// The index behind which the latest `MsgApp` began.
+    offered: u64,
+    /// Whether the latest arrival was a snapshot.
+    is_restoring: bool,
+}
+
+impl<'a> Trace<'a> {
+    /// `span` is the time that the event's file covers, if all files have one clock.
+    fn event(&mut self, event: &Event<'a>, at_us: u64, span: Option<(u64, u64)>) {
+        let node = self.draft.node(event.id);
+        if let Some(span) = span {
+            self.post.watch(node, span);
+        }
+        self.members
+            .acts(&mut self.draft, node, at_us, event.name == "InitState");
+        if event.role == Role::Leader
+            && let Some(conf) = event.fields.raw("conf")
+        {
+            self.members
+                .configure(&mut self.draft, at_us, event.term, conf);
+        }
+        // These events come before the replica has read its term from the disk.
+        let is_starting = event.term == 0 && matches!(event.name, "InitState" | "ApplyConfChange");
+        // A crash may take the newest terms, but hardly all.
+        if !is_starting && event.term <= 1 && event.term < self.draft.state(node).term {
+            self.draft.is_exact = false;
+            self.draft.note("A member begins again from its first term: it has lost its disk, or these are several runs. So Raft's rules are not held against the trace.");
+        }
+        let message = event.fields.raw("msg").filter(|it| it.starts_with('{'));
+        let message = message.zip(end_of(event.name));
+        let accepted = message.and_then(|(text, end)| self.message(node, at_us, end, text));
+        if message.is_none() && !matches!(event.name, "Ready" | "Advance" | "Commit" | "Replicate")
+        {
+            let more = event.fields.raw("prop").unwrap_or_default();
+            self.draft
+                .line(Some(node), at_us, &format!("{} {more}", event.name));
+        }
+        if is_starting {
+            return self.draft.steps_down(node, at_us);
+        }
+        let log = self.log(node, event, accepted);
+        let vote = event
+            .state
+            .any_of(&["vote", "votedfor"])
+            .filter(|it| !matches!(*it, "0" | "" | "null"));
+        let vote = vote.map(|it| self.draft.node(it));
+        self.draft.change(node, at_us, |state| {
+            (state.role, state.term, state.vote) = (event.role, event.term, vote);
+            (state.commit, state.log) = (event.state.number("commit"), log);
+        });
+    }
+
+    fn finish(self, has_one_clock: bool) -> Draft {
+        let mut draft = self.draft;
+        draft.run.messages = self.post.settle(true).into_iter().map(|it| it.0).collect();
+        if !has_one_clock || keeps_order(&draft.run.messages) {
+            lose_overtaken(&mut draft.run.messages, has_one_clock);
+        }
+        if has_one_clock {
+            self.members.end_silent(&mut draft);
+            let troubles = Troubles::of(&draft.run.faults);
+            for it in draft
+                .run
+                .messages
+                .iter_mut()
+                .filter(|it| it.arrived_us.is_none())
+            {
+                it.lost = troubles.loss(it.from, it.to, it.sent_us).or(it.lost);
+            }
+        } else {
+            draft.note("The files have no times, so only the order within each is right, and not the order between members. A loss shows only if a later message arrived.");
+        }
+        draft.note("A message counts as lost if it was sent, and its receiver's file goes on without its arrival. The trace does not tell of partitions.");
+        draft
+    }
+
+    /// Notes a message. If it accepts entries, returns their leader and the last index.
+    fn message(&mut self, node: usize, at_us: u64, end: End, text: &str) -> Option<(usize, u64)> {
+        let fields = Fields::of(text);
+        let other = fields.word(if end == End::Sent { "to" } else { "from" })?;
+        // etcd has no member 0. A message with that id at both ends comes from the member's own program.
+        if other == "0" && fields.word("from") == fields.word("to") {
+            self.draft.line(Some(node), at_us, text);
+            return None;
+        }
+        let other = self.draft.node(other);
+        // A replica tells itself what its disk has done.
+        if other == node {
+            return None;
+        }
+        let (kind, index) = (fields.word("type")?, fields.number("index"));
+        let rejects = fields.word("reject") == Some("true");
+        let mut marks = ["term", "index", "logTerm", "entries", "commit"]
+            .map(|it| fields.number(it))
+            .to_vec();
+        marks.push(Some(rejects.into()));
+        let address = Address::seen_by(node, end, other, kind, &marks);
+        self.post.add(address, end, at_us, text);
+        if end == End::Arrived
+            && let Some(log) = self.logs.get_mut(&node)
+        {
+            log.is_restoring = matches!(kind, "MsgSnap" | "MsgSnapshot");
+        }
+        if end == End::Arrived && matches!(kind, "MsgApp" | "MsgAppend") {
+            self.logs.entry(node).or_default().offered = index?;
+        }
+        let accepts = !rejects && matches!(kind, "MsgAppResp" | "MsgAppendResponse");
+        (end == End::Sent && accepts).then_some((other, index?))
+    }
+
+    fn log(
+        &mut self,
+        node: usize,
+        event: &Event,
+        accepted: Option<(usize, u64)>,
+    ) -> Option<LogChange> {
+        let last = event.fields.number("log")?.min(LAST_US);
+        let is_new = !self.logs.contains_key(&node);
+        let mut log = self.logs.remove(&node).unwrap_or_default();
+        if log.is_restoring && last != log.last && event.state.number("commit") == Some(last) {
+            self.logs.insert(
+                node,
+                Log {
+                    last,
+                    ..Log::default()
+                },
+            );
+            return Some(LogChange {
+                from: last + 1,
+                entries: Vec::new(),
+                snapshot: true,
+            });
+        }
+        // A leader's log is what it sent only for as long as its term lasts.
+        let leader = accepted.filter(|it| self.draft.state(it.0).term == event.term);
+        let leader = leader.and_then(|it| self.logs.get(&it.0));
+        let agreed = accepted.map_or(0, |it| it.1);
+        let term = |index: u64| match leader.and_then(|it| it.terms.get(&index)) {
+            Some(&term) if index <= agreed => term,
+            _ if event.role == Role::Leader && !is_new => event.term,
+            _ => 0,
+        };
+        let (kept, shown) = (log.last.min(last), last.saturating_sub(ENTRIES_MAX));
+        let is_replaced = |index: &u64| {
+            term(*index) > 0 && log.terms.get(index).is_some_and(|&it| it != term(*index))
+        };
+        let replaced = (log.offered.max(shown)..agreed.min(kept))
+            .map(|it| it + 1)
+            .find(is_replaced);
+        let change = (replaced.is_some() || last != log.last).then(|| {
+            let from = replaced.unwrap_or(kept.max(shown) + 1);
+            log.terms.split_off(&from);
+            log.terms
+                .extend((from..=last).map(|index| (index, term(index))));
+            let entries = (from..=last).map(|index| Entry {
+                term: term(index),
+                command: None,
+            });
+            LogChange {
+                from,
+                entries: entries.collect(),
+                snapshot: shown > kept,
+            }
+        });
+        self.logs.insert(node, Log { last, ..log });
+        change
+    }
+}

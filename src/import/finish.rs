@@ -1,0 +1,299 @@
+//! From a draft to a run: in order, judged, and no larger than a page can show.
+
+use std::collections::BTreeMap;
+
+use raftarium_judge::answers;
+use raftarium_judge::run::{Clock, Failure, Run, State, Step};
+
+use super::draft::{Draft, OPEN};
+use super::text::natural;
+use super::time::SECOND_US;
+use super::{Form, ImportError, advice, etcd};
+
+pub(super) const NODES_MAX: usize = 256;
+/// So many lost messages are kept, so many others, and so many lines.
+const KEPT_MAX: usize = 50_000;
+/// A run that begins by then keeps the times that its file has.
+const EARLY_US: u64 = 5 * SECOND_US;
+
+impl Draft {
+    pub(super) fn finish(mut self) -> Result<Run, ImportError> {
+        self.number_lanes();
+        if self.run.nodes.len() > NODES_MAX {
+            return Err(ImportError::Unreadable {
+                fault: format!(
+                    "it names {} replicas; at most {NODES_MAX} can be shown",
+                    self.run.nodes.len()
+                ),
+                file: self.run.source,
+            });
+        }
+        self.set_times();
+        self.judge();
+        self.tell_what_lacks();
+        self.thin_out();
+        Ok(self.run)
+    }
+
+    fn tell_what_lacks(&mut self) {
+        // The other workloads of Maelstrom have no keys, and need no leader.
+        let needs_none = self.form == Form::Maelstrom
+            && (self.run.operations.first()).is_some_and(|it| it.key.is_empty());
+        if !needs_none && elections(&self.run).next().is_none() {
+            self.note(match self.form {
+                Form::History => "A history has no messages and no leaders. The logs of its replicas tell more, and so does the whole folder of a run of Maelstrom.",
+                Form::Porcupine => "The page does not tell who led. It would after tester.Annotate(\"Server 1\", \"became leader in term 2\", \"\").",
+                Form::Trace | Form::EtcdTrace | Form::EtcdLog => "Nobody leads in what was read.",
+                _ => "Nothing tells who led. A line such as “became leader in term 2” from each new leader would.",
+            });
+        }
+        if self.run.operations.is_empty() {
+            match self.form {
+                Form::EtcdTrace => self.note("A trace has no clients, so only the members' answers to each other are judged. Give the clients' history with it to have theirs judged too."),
+                Form::EtcdLog | Form::Lines => self.note("Log lines have no answers to judge. Give the clients' history with them to have those judged."),
+                _ => {}
+            }
+        }
+    }
+
+    /// Replicas first, and by name.
+    fn number_lanes(&mut self) {
+        let mut lanes: Vec<_> = self.lanes.iter().collect();
+        lanes.sort_by_key(|((is_client, name), _)| (*is_client, natural(name)));
+        let run = &mut self.run;
+        let mut places = vec![0; lanes.len()];
+        for (place, ((is_client, name), &lane)) in lanes.into_iter().enumerate() {
+            places[lane] = place;
+            let names = if *is_client {
+                &mut run.clients
+            } else {
+                &mut run.nodes
+            };
+            names.push(name.clone());
+        }
+        self.renumber(&places);
+    }
+
+    /// Gives each lane the number at its place.
+    pub(super) fn renumber(&mut self, places: &[usize]) {
+        let run = &mut self.run;
+        let renumber = |lane: &mut usize| *lane = places[*lane];
+        for it in &mut run.messages {
+            renumber(&mut it.from);
+            renumber(&mut it.to);
+        }
+        for it in &mut run.operations {
+            renumber(&mut it.client);
+            it.node
+                .iter_mut()
+                .chain(&mut it.answered_by)
+                .for_each(renumber);
+        }
+        for it in &mut run.states {
+            it.vote.iter_mut().chain([&mut it.node]).for_each(renumber);
+        }
+        for it in &mut run.faults {
+            it.nodes.iter_mut().for_each(renumber);
+            it.nodes.sort_unstable();
+        }
+        run.lines
+            .iter_mut()
+            .flat_map(|it| &mut it.lane)
+            .for_each(renumber);
+        if let Some(answers) = &mut self.answers {
+            answers.clients.values_mut().for_each(renumber);
+            answers
+                .moments
+                .values_mut()
+                .flat_map(|it| &mut it.node)
+                .for_each(renumber);
+        }
+    }
+
+    /// All times, but for the open ends of faults.
+    pub(super) fn times(&mut self) -> Vec<&mut u64> {
+        let (run, mut times) = (&mut self.run, Vec::new());
+        for it in &mut run.messages {
+            times.extend(it.arrived_us.iter_mut().chain([&mut it.sent_us]));
+        }
+        for it in &mut run.operations {
+            times.extend(it.ended_us.iter_mut().chain([&mut it.called_us]));
+        }
+        for it in &mut run.faults {
+            times.extend([&mut it.from_us, &mut it.until_us]);
+        }
+        if let Some(answers) = &mut self.answers {
+            times.extend(answers.moments.values_mut().map(|it| &mut it.at_us));
+        }
+        times.extend(run.lines.iter_mut().map(|it| &mut it.at_us));
+        times.extend(run.states.iter_mut().map(|it| &mut it.at_us));
+        times.extend(self.reported.iter_mut().map(|it| &mut it.at_us));
+        times.retain(|us| **us != OPEN);
+        times
+    }
+
+    /// The earliest time and the latest.
+    pub(super) fn span(&mut self) -> Option<(u64, u64)> {
+        let times = self.times();
+        Some((**times.iter().min()?, **times.iter().max()?))
+    }
+
+    /// Files have times of day, or times since 1970. A run begins near 0, and its open faults end with it.
+    fn set_times(&mut self) {
+        let (first, last) = self.span().unwrap_or((OPEN, 0));
+        let last = last.max(self.run.end_us);
+        let is_late = first > EARLY_US && self.run.clock == Clock::Real;
+        let origin = if is_late { first.min(last) } else { 0 };
+        for us in self.times() {
+            *us -= origin;
+        }
+        let run = &mut self.run;
+        run.end_us = last - origin;
+        for it in &mut run.faults {
+            it.until_us = it.until_us.min(run.end_us);
+        }
+        run.faults.retain(|it| it.from_us < it.until_us);
+        run.faults.sort_by_key(|it| it.from_us);
+        run.messages.sort_by_key(|it| it.sent_us);
+        run.lines.sort_by_key(|it| it.at_us);
+        run.states.sort_by_key(|it| it.at_us);
+    }
+
+    fn judge(&mut self) {
+        if let Some(it) = self.answers.take() {
+            // A reader that has listed the operations has the file's own words for them.
+            let listed = std::mem::take(&mut self.run.operations);
+            answers::judge(
+                &mut self.run,
+                &it.history,
+                |place| it.moments[&place],
+                |process| it.clients[&process],
+                || true,
+            );
+            if listed.len() == self.run.operations.len() {
+                self.run.operations = listed;
+            }
+        }
+        // A wrong answer of a member comes before the second leader that it makes.
+        if self.form == Form::EtcdTrace
+            && self.is_exact
+            && let Some(failure) = etcd::answers::first_wrong(&self.run)
+        {
+            match self.run.failure {
+                Some(_) => self.note(format!("{}: {}.", failure.title, failure.what)),
+                None => self.run.failure = Some(failure),
+            }
+        }
+        if let Some(failure) = two_leaders(&self.run) {
+            if self.is_exact && self.run.failure.is_none() {
+                self.run.failure = Some(failure);
+            } else {
+                self.note(format!(
+                    "It reads as if {}. Within one cluster, that breaks Election Safety.",
+                    failure.what
+                ));
+            }
+        }
+        let Some(mut reported) = self.reported.take() else {
+            return;
+        };
+        if self.run.failure.is_none() {
+            if matches!(self.form, Form::Porcupine | Form::Lines) {
+                reported.check = reported.check.or_else(|| advice::on(&reported.what));
+            }
+            reported.steps = steps_to(&self.run, &reported);
+            if self.form == Form::Porcupine {
+                answers::surround(&self.run, &mut reported);
+            }
+            (self.run.failure, self.run.undecided) = (Some(reported), false);
+        }
+    }
+
+    /// Keeps what leads to the failure, or to the end.
+    fn thin_out(&mut self) {
+        let run = &mut self.run;
+        let (focus, until) = match &run.failure {
+            Some(failure) => (failure.at_us, "failure"),
+            None => (run.end_us, "end"),
+        };
+        let (messages, lines) = (run.messages.len(), run.lines.len());
+        if messages > KEPT_MAX {
+            // The lost ones are few, and are what people ask for: they don't make room for the others.
+            let (mut lost, mut others): (Vec<_>, Vec<_>) =
+                run.messages.drain(..).partition(|it| it.lost.is_some());
+            for (some, name) in [
+                (&mut others, "that were not lost"),
+                (&mut lost, "that were lost"),
+            ] {
+                if some.len() > KEPT_MAX {
+                    let count = some.len();
+                    keep(some, |it| it.sent_us <= focus);
+                    let [from, to] = [0, KEPT_MAX - 1].map(|it| run.time(some[it].sent_us));
+                    run.notes.push(format!("Of {count} messages {name}, only the {KEPT_MAX} nearest to the {until} are kept: from {from} to {to}."));
+                }
+                run.messages.append(some);
+            }
+            run.messages.sort_by_key(|it| it.sent_us);
+        }
+        if lines > KEPT_MAX {
+            keep(&mut run.lines, |it| it.at_us <= focus);
+            run.notes.push(format!(
+                "Of {lines} lines, only the {KEPT_MAX} nearest to the {until} are kept."
+            ));
+        }
+    }
+}
+
+fn keep<T>(all: &mut Vec<T>, is_before: impl Fn(&T) -> bool) {
+    all.truncate((all.partition_point(is_before) + KEPT_MAX / 10).max(KEPT_MAX));
+    all.drain(..all.len() - KEPT_MAX);
+}
+
+/// The states with which replicas begin to lead.
+pub(super) fn elections(run: &Run) -> impl Iterator<Item = &State> {
+    run.reigns().into_iter().map(|(state, _)| state)
+}
+
+fn elected(run: &Run, state: &State) -> Step {
+    let name = &run.nodes[state.node];
+    let text = match state.term {
+        0 => format!("{name} leads"),
+        term => format!("{name} leads in term {term}"),
+    };
+    Step::new(state.at_us, Some(state.node), text)
+}
+
+fn two_leaders(run: &Run) -> Option<Failure> {
+    let mut leaders = BTreeMap::new();
+    let (first, second) = elections(run).filter(|it| it.term > 0).find_map(|it| {
+        let first = *leaders.entry(it.term).or_insert(it);
+        (first.node != it.node).then_some((first, it))
+    })?;
+    let (one, other, term) = (&run.nodes[first.node], &run.nodes[second.node], first.term);
+    Some(Failure {
+        kind: "raft",
+        title: format!("Two leaders in term {term}"),
+        what: format!("{one} and {other} both led in term {term}"),
+        at_us: second.at_us,
+        node: Some(other.clone()),
+        steps: vec![elected(run, first), elected(run, second)],
+        check: Some(
+            "A replica votes once in a term and saves its vote before it answers, and a leader needs a majority (§5.2).",
+        ),
+        ..Failure::default()
+    })
+}
+
+/// A test does not say why it failed. The last elections are where to begin.
+fn steps_to(run: &Run, failure: &Failure) -> Vec<Step> {
+    let before: Vec<&State> = elections(run)
+        .take_while(|it| it.at_us <= failure.at_us)
+        .collect();
+    let last = before[before.len().saturating_sub(3)..].iter();
+    let lane = failure
+        .contradicting
+        .last()
+        .map(|&it| run.operations[it].client);
+    let end = Step::new(failure.at_us, lane, failure.what.clone());
+    last.map(|it| elected(run, it)).chain([end]).collect()
+}

@@ -1,0 +1,183 @@
+//! Runs that happened elsewhere: from the files that they left to a [`Run`].
+//!
+//! Each [`Form`] has a reader, which recognises its files by their content. A reader claims no loss and no
+//! failure that the files don't show, and says in [`Run::notes`] what they can't tell.
+
+mod advice;
+mod beside;
+mod draft;
+mod etcd;
+mod fields;
+mod finish;
+mod history;
+mod maelstrom;
+mod porcupine;
+mod post;
+mod prose;
+mod rows;
+mod shiviz;
+mod text;
+mod time;
+mod trace;
+
+use std::fmt;
+
+use draft::Draft;
+use raftarium_judge::run::Run;
+use text::Text;
+
+/// The most that is read at once, in bytes.
+pub const BYTES_MAX: usize = 256 << 20;
+
+/// A file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct File {
+    /// Its name, or its path in a folder.
+    pub name: String,
+    /// Its content.
+    pub bytes: Vec<u8>,
+}
+
+/// What files were recognised as.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Form {
+    /// What `raftarium export jsonl` writes.
+    Trace,
+    /// Porcupine's page, which the tester of MIT 6.5840 writes.
+    Porcupine,
+    /// The state trace of etcd's Raft.
+    EtcdTrace,
+    /// A store folder of Maelstrom, or a part of it.
+    Maelstrom,
+    /// What clients asked and were told.
+    History,
+    /// A log with vector clocks.
+    ShiViz,
+    /// The log lines of etcd's Raft.
+    EtcdLog,
+    /// Log lines in their author's own words, as in MIT 6.824.
+    Lines,
+}
+
+/// Why files give no run.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum ImportError {
+    /// There is no file, or nothing in any.
+    #[error("there is nothing to read: the file or folder is empty")]
+    Empty,
+    /// There are more than [`BYTES_MAX`] bytes.
+    #[error("this is more than {} MB; take one run, or the end of the log", BYTES_MAX >> 20)]
+    TooLong,
+    /// No reader recognises the files with this name.
+    #[error(
+        "{0}: no run was recognised. Raftarium reads log lines that name their server \
+         (“001234 VOTE S1 …”), Porcupine's pages, Maelstrom's store folders, etcd's traces and logs, \
+         ShiViz logs, its own JSON Lines, and histories with lines such as {sample}",
+        sample = rows::SAMPLE
+    )]
+    Unknown(String),
+    /// A file has a known form, but can't be read.
+    #[error("{file}: {fault}")]
+    Unreadable {
+        /// Its name.
+        file: String,
+        /// What is wrong with it.
+        fault: String,
+    },
+}
+
+/// Reads the files of one run.
+///
+/// # Errors
+/// [`ImportError`].
+pub fn read(files: &[File]) -> Result<Run, ImportError> {
+    recognise(files).map(|(_, run)| run)
+}
+
+/// As [`read`], and tells the form.
+///
+/// # Errors
+/// [`ImportError`].
+pub fn recognise(files: &[File]) -> Result<(Form, Run), ImportError> {
+    /// The strictest come first: nearly anything passes for log lines.
+    const READERS: [Reader; 8] = [
+        trace::read,
+        porcupine::read,
+        etcd::trace::read,
+        maelstrom::read,
+        rows::read,
+        shiviz::read,
+        etcd::log::read,
+        prose::read,
+    ];
+    let names: Vec<&str> = files.iter().map(|file| &*file.name).collect();
+    let chosen = files.iter().zip(wanted(&names));
+    let chosen: Vec<&File> = chosen.filter_map(|(it, is)| is.then_some(it)).collect();
+    if chosen.iter().map(|it| it.bytes.len()).sum::<usize>() > BYTES_MAX {
+        return Err(ImportError::TooLong);
+    }
+    if files.iter().all(|it| it.bytes.trim_ascii().is_empty()) {
+        return Err(match files {
+            [page] if page.name.contains("porcupine-") => ImportError::Unreadable {
+                file: page.name.clone(),
+                fault: "it is empty: the tester ended before it had written the page; give the output of `go test` instead".into(),
+            },
+            _ => ImportError::Empty,
+        });
+    }
+    let mut texts: Vec<Text> = chosen.into_iter().map(Text::of).collect();
+    texts.sort_by(|one, other| one.name.cmp(&other.name));
+    // A folder with a log in it may hold other JSON too, so a fault here counts only if nothing can be read.
+    let wrapped = texts.iter_mut().map(rows::wrapper::take_out);
+    let unwrapped = wrapped.reduce(Result::and);
+    if let Some(draft) = first_reading(&READERS, &texts)? {
+        texts.retain(|it| !draft.has_read(it));
+        let mut draft = beside::complete(draft, &mut texts);
+        draft.name_unread(&texts);
+        return Ok((draft.form, draft.finish()?));
+    }
+    unwrapped.transpose()?;
+    Err(
+        match texts
+            .iter()
+            .find_map(|it| it.refusal().or_else(|| rows::refusal(it)))
+        {
+            Some(refusal) => refusal,
+            None => ImportError::Unknown(text::title(&names)),
+        },
+    )
+}
+
+/// For each path, whether [`read`] looks at the file. Of a store with many runs it takes the latest.
+pub fn wanted(names: &[&str]) -> Vec<bool> {
+    let names: Vec<String> = names.iter().map(|it| it.replace('\\', "/")).collect();
+    let latest = maelstrom::latest(&names);
+    let is_wanted = |name: &String| latest.is_none_or(|folder| maelstrom::belongs(name, folder));
+    names.iter().map(is_wanted).collect()
+}
+
+/// What a reader makes of files: `None` if they are not of its form.
+type Reading = Result<Option<Draft>, ImportError>;
+type Reader = fn(&[Text]) -> Reading;
+
+fn first_reading(readers: &[Reader], texts: &[Text]) -> Reading {
+    let found = readers.iter().find_map(|read| read(texts).transpose());
+    found.transpose()
+}
+
+impl fmt::Display for Form {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Trace => "a trace of Raftarium",
+            Self::Porcupine => "a page of Porcupine",
+            Self::EtcdTrace => "a state trace of etcd's Raft",
+            Self::Maelstrom => "a run of Maelstrom",
+            Self::History => "a history",
+            Self::ShiViz => "a ShiViz log",
+            Self::EtcdLog => "log lines of etcd's Raft",
+            Self::Lines => "log lines",
+        })
+    }
+}

@@ -1,0 +1,232 @@
+//! A store folder of Maelstrom or Jepsen, or any part of one, down to a history alone.
+//!
+//! | file | what it tells |
+//! |---|---|
+//! | `history.edn` | operations and faults, with times |
+//! | `net-journal/` | every sending and arrival, on a clock of its own |
+//! | `messages.svg` | the order of the first messages that arrived |
+//! | `node-logs/` | the nodes' lines, and often their messages; mostly without times |
+//! | `jepsen.log` | the history again, the nodes, and why a test crashed |
+//! | `results.edn` | Maelstrom's own verdict |
+
+mod clients;
+mod fressian;
+mod nemesis;
+mod network;
+mod sightings;
+mod verdict;
+
+use std::collections::BTreeSet;
+
+use clients::Clients;
+use network::{Account, Network, NodeLog};
+use raftarium_judge::run::Clock;
+
+use super::draft::Draft;
+use super::fields::{self, Fields, bare};
+use super::history::{BEGINNING, Calls};
+use super::post::End;
+use super::text::{Text, start};
+use super::{Form, Reading, time};
+
+/// The folder of the latest run among these paths, with its last `/`. Runs are named by their time.
+pub(super) fn latest(names: &[String]) -> Option<&str> {
+    let marks = names.iter().filter_map(|it| {
+        it.strip_suffix("jepsen.log")
+            .or(it.strip_suffix("history.edn"))
+    });
+    let folders = marks.filter(|it| it.is_empty() || it.ends_with('/'));
+    let latest = folders.max_by_key(|it| {
+        // In a store that was zipped or copied, each workload's link `latest` has become a folder.
+        let name = it.rsplit('/').nth(1);
+        let is_link = matches!(name, Some("latest" | "current"));
+        (!it.contains("independent/"), !is_link, name)
+    });
+    // A run that crashed has no history, and Git is often told to leave out logs.
+    latest.or_else(|| {
+        let folders = names
+            .iter()
+            .filter_map(|it| Some(&it[..=it.find("/net-journal/")?]));
+        let folders: BTreeSet<_> = folders.map(|it| (it.rsplit('/').nth(1), it)).collect();
+        folders.last().filter(|_| folders.len() > 1).map(|it| it.1)
+    })
+}
+
+/// Whether a file of a store tells of the run in this folder.
+pub(super) fn belongs(name: &str, folder: &str) -> bool {
+    let is_spare = |it: &str| {
+        it.starts_with("independent/")
+            || it.starts_with("test.")
+            || [".png", "timeline.html"]
+                .iter()
+                .any(|end| it.ends_with(end))
+    };
+    name.strip_prefix(folder).is_some_and(|it| !is_spare(it))
+}
+
+pub(super) fn read(texts: &[Text]) -> Reading {
+    let log = texts
+        .iter()
+        .find(|it| start(&it.body, 2000).contains("jepsen.core"));
+    let results = texts.iter().find(|it| {
+        it.body.trim_start().starts_with("{:") && start(&it.body, 200).contains(":valid?")
+    });
+    let mut histories: Vec<&Text> = texts
+        .iter()
+        .filter(|it| results.is_none_or(|other| other.name != it.name) && !is_node_log(it))
+        .collect();
+    // The one with the best times first.
+    histories.sort_by_key(|it| {
+        (
+            !it.name.ends_with("history.edn"),
+            !it.name.ends_with("jepsen.log"),
+        )
+    });
+    let mut calls = histories.into_iter().find_map(Calls::of);
+    let logs: Vec<NodeLog> = texts
+        .iter()
+        .filter(|it| is_node_log(it))
+        .map(NodeLog::of)
+        .collect();
+    let has_messages = texts
+        .iter()
+        .any(|it| sightings::is_journal(it) || sightings::is_picture(it))
+        || logs.iter().any(|it| !it.sightings.is_empty());
+    let is_store = has_messages
+        || log.is_some_and(|it| it.body.contains("maelstrom"))
+        || texts.iter().any(|it| it.name.contains("node-logs/"));
+    let mut draft = match &calls {
+        Some(calls) if !is_store && logs.is_empty() => {
+            Draft::new(Form::History, [calls.file].into_iter().chain(results))
+        }
+        None if !is_store && results.is_none() => return refuse_link(texts),
+        _ => Draft::new(Form::Maelstrom, texts),
+    };
+    let log = log.map_or("", |it| &it.body);
+    let account = account(&mut draft, texts, log);
+    let mut network = Network {
+        zero_us: log
+            .lines()
+            .find(|it| it.contains(BEGINNING))
+            .and_then(time::wall)
+            .map(|it| it.0),
+        ..Network::default()
+    };
+    let mut cuts = nemesis::Cuts::default();
+    if let Some(calls) = &mut calls {
+        let sightings = account
+            .sightings
+            .iter()
+            .chain(logs.iter().flat_map(|it| &it.sightings));
+        let init = sightings
+            .clone()
+            .find(|it| it.kind == "init")
+            .and_then(|it| Fields::of(&it.text).raw("node_ids"));
+        let nodes = log
+            .split_once("\n :nodes")
+            .map(|it| it.1.trim_start())
+            .or(init);
+        let nodes: Vec<&str> = fields::items(nodes.unwrap_or_default()).map(bare).collect();
+        // Jepsen's log cuts a long list short.
+        let nodes = if nodes.contains(&"...") {
+            &[][..]
+        } else {
+            &nodes
+        };
+        for name in nodes {
+            draft.node(name);
+        }
+        network.clients = Clients::new(&mut draft, &mut calls.all, nodes, sightings);
+        network.length_us = calls
+            .all
+            .iter()
+            .map(|it| it.ended.unwrap_or(it.called).at_us)
+            .max();
+        cuts = nemesis::read(&mut draft, &calls.nemesis);
+        calls.tell(&mut draft)?;
+    } else {
+        draft.note("There is no history, so no answers are judged.");
+    }
+    let is_stamped = || account.sightings.is_empty() && logs.iter().any(|it| it.stamps().is_some());
+    if !calls.map_or_else(|| account.has_times || is_stamped(), |it| it.has_times) {
+        draft.run.clock = Clock::Order;
+    }
+    network.take_account(&mut draft, &account, &logs);
+    for log in &logs {
+        network.take_log(&mut draft, log);
+    }
+    let end_us = network
+        .length_us
+        .or(draft.run.lines.iter().map(|it| it.at_us).max());
+    network.finish(&mut draft, &cuts, verdict::crashed_node(log));
+    verdict::report(
+        &mut draft,
+        end_us.unwrap_or(0),
+        results.map_or("", |it| &it.body),
+        log,
+    );
+    Ok(Some(draft))
+}
+
+/// Git on Windows, and some archives, make a link into a file that holds its target.
+fn refuse_link(texts: &[Text]) -> Reading {
+    match texts {
+        [file]
+            if matches!(file.file_name(), "latest" | "current")
+                && file.body.split_whitespace().count() == 1 =>
+        {
+            Err(file.fault("this link has become a text file; give the folder that holds it"))
+        }
+        _ => Ok(None),
+    }
+}
+
+fn is_node_log(file: &Text) -> bool {
+    file.stem()
+        .strip_prefix('n')
+        .is_some_and(|it| it.parse::<u16>().is_ok())
+}
+
+/// The best that Maelstrom itself has left of the messages.
+fn account(draft: &mut Draft, texts: &[Text], log: &str) -> Account {
+    let mut account = Account {
+        has_times: true,
+        is_complete: true,
+        ..Account::default()
+    };
+    let mut journal = sightings::Journal::default();
+    for file in texts.iter().filter(|it| sightings::is_journal(it)) {
+        journal.read(file.bytes);
+    }
+    if !journal.is_whole() {
+        account.is_complete = false;
+        draft.note("A part of net-journal is missing or damaged, as after a run that was interrupted. More messages may have been lost than it shows.");
+        account.heard = journal.heard;
+    }
+    account.sightings = journal.sightings;
+    if account.sightings.is_empty() {
+        account.sightings = sightings::in_log(log);
+        account.is_complete = [End::Sent, End::Arrived]
+            .iter()
+            .all(|end| account.sightings.iter().any(|it| it.end == *end));
+    }
+    let picture = texts.iter().find(|it| sightings::is_picture(it));
+    if let Some(picture) = picture.filter(|_| account.sightings.is_empty()) {
+        account = Account {
+            sightings: sightings::in_picture(&picture.body),
+            ends_early: picture.body.contains("not shown"),
+            ..Account::default()
+        };
+        draft.note("Without net-journal, the times of messages are estimates, and a lost one shows only if its sender logged it: messages.svg has the order of those that arrived.");
+        if account.ends_early {
+            draft.note("messages.svg ends before the run does.");
+        }
+    } else if account.sightings.is_empty() {
+        account.has_times = false;
+        if draft.form == Form::Maelstrom {
+            draft.note("Without net-journal and messages.svg, only the messages that the nodes logged are known.");
+        }
+    }
+    account.sightings.sort_by_key(|it| it.at);
+    account
+}

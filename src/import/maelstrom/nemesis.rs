@@ -1,0 +1,118 @@
+//! The faults that Jepsen's nemesis tells of. It writes each deed twice: what it sets out to do, and what came of it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium_judge::run::FaultKind;
+
+use crate::draft::{Draft, OPEN};
+use crate::fields::{self, bare, items};
+use crate::finish::NODES_MAX;
+use crate::history::Event;
+use crate::text::short;
+use crate::time::SECOND_US;
+
+/// For each node, those that it does not hear.
+type Grudge<'a> = BTreeMap<&'a str, BTreeSet<&'a str>>;
+
+/// From each time on, the links that are cut: sender and receiver.
+#[derive(Default)]
+pub(super) struct Cuts(BTreeMap<u64, BTreeSet<(usize, usize)>>);
+
+impl Cuts {
+    /// Whether a link is cut from this time to the end.
+    pub(super) fn stays(&self, from: usize, to: usize, at_us: u64) -> bool {
+        let last = self.0.last_key_value();
+        last.is_some_and(|it| *it.0 <= at_us && it.1.contains(&(from, to)))
+    }
+
+    /// Whether a cut explains the loss of what was sent at this time. Maelstrom drops a message when its receiver
+    /// fetches it, and tells of a cut only when that is done, so the cut may begin a little later.
+    pub(super) fn explains(&self, from: usize, to: usize, at_us: u64) -> bool {
+        let now = self.0.range(..=at_us).next_back();
+        let next = self.0.range(at_us..at_us + SECOND_US).next();
+        now.into_iter()
+            .chain(next)
+            .any(|it| it.1.contains(&(from, to)))
+    }
+}
+
+pub(super) fn read(draft: &mut Draft, events: &[Event]) -> Cuts {
+    let mut cuts = Cuts::default();
+    let mut open = 0..0;
+    for event in events {
+        let Event {
+            at_us, f, value, ..
+        } = *event;
+        draft.line(None, at_us, &format!("nemesis: {f} {value}"));
+        let parts = value.starts_with("[:isolated");
+        if parts || value.contains("healed") || value.contains("fully connected") {
+            for fault in &mut draft.run.faults[open] {
+                fault.until_us = at_us;
+            }
+            let grudge = pairs(items(value).nth(1).unwrap_or_default());
+            let grudge: Grudge = grudge
+                .map(|(node, unheard)| (node, items(unheard).map(bare).collect()))
+                .collect();
+            let links = grudge
+                .iter()
+                .flat_map(|(to, unheard)| unheard.iter().map(move |from| (from, to)));
+            cuts.0.insert(
+                at_us,
+                links
+                    .map(|(from, to)| (draft.node(from), draft.node(to)))
+                    .collect(),
+            );
+            let first = draft.run.faults.len();
+            partition(draft, at_us, &grudge);
+            open = first..draft.run.faults.len();
+        } else if value.starts_with('{') && matches!(f, "kill" | "start" | "pause" | "resume") {
+            for (name, _) in pairs(value).filter(|it| f != "pause" || it.1 != ":not-running") {
+                let node = draft.node(name);
+                match f {
+                    "kill" => draft.begin(node, at_us, FaultKind::Kill),
+                    "start" => draft.end(node, at_us, FaultKind::Kill),
+                    "pause" => draft.begin(node, at_us, FaultKind::Pause),
+                    _ => draft.end(node, at_us, FaultKind::Pause),
+                }
+            }
+        }
+    }
+    cuts
+}
+
+fn pairs(map: &str) -> impl Iterator<Item = (&str, &str)> {
+    fields::pairs(map).take(NODES_MAX)
+}
+
+fn partition(draft: &mut Draft, at_us: u64, grudge: &Grudge) {
+    let mut sides: BTreeMap<&BTreeSet<&str>, Vec<usize>> = BTreeMap::new();
+    for (node, unheard) in grudge {
+        sides.entry(unheard).or_default().push(draft.node(node));
+    }
+    // In a ring, each node hears other nodes.
+    if sides
+        .iter()
+        .any(|(unheard, side)| unheard.len() + side.len() != grudge.len())
+    {
+        let deaf = grudge.iter().map(|(node, unheard)| {
+            format!(
+                "{node} does not hear {}",
+                Vec::from_iter(unheard.clone()).join(", ")
+            )
+        });
+        let text = deaf.collect::<Vec<_>>().join("; ");
+        return draft.run.fault(
+            FaultKind::Other,
+            sides.into_values().flatten().collect(),
+            (at_us, OPEN),
+            Some(short(&text)),
+        );
+    }
+    // The largest side is “the others”.
+    let mut sides: Vec<Vec<usize>> = sides.into_values().collect();
+    sides.sort_by_key(Vec::len);
+    sides.pop();
+    for side in sides {
+        draft.run.fault(FaultKind::Cut, side, (at_us, OPEN), None);
+    }
+}

@@ -1,0 +1,414 @@
+//! Messages, lines and leaders of a run of Maelstrom, on the clock of its history.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium_judge::run::{Clock, FaultKind, Lost, Message, Role};
+
+use super::clients::{Clients, client_number, is_client};
+use super::nemesis::Cuts;
+use super::sightings::{self, Sighting};
+use crate::draft::Draft;
+use crate::fields::Fields;
+use crate::post::{Address, End, Post, Troubles};
+use crate::prose::{self, Kind, Said};
+use crate::text::Text;
+use crate::time::{self, LAST_US, SECOND_US, Scale, ZONE_US};
+
+/// What Maelstrom itself wrote down of the messages.
+#[derive(Default)]
+pub(super) struct Account {
+    pub(super) sightings: Vec<Sighting>,
+    /// Whether it has times, or only an order.
+    pub(super) has_times: bool,
+    /// Whether it has every sending and every arrival.
+    pub(super) is_complete: bool,
+    /// If not: by node, from when to when it has every arrival.
+    pub(super) heard: BTreeMap<String, (u64, u64)>,
+    /// Whether it has only the first part of the run.
+    pub(super) ends_early: bool,
+}
+
+/// The standard error of a node.
+pub(super) struct NodeLog<'a> {
+    name: &'a str,
+    lines: Vec<&'a str>,
+    /// Each at the place of its line.
+    pub(super) sightings: Vec<Sighting>,
+}
+
+impl<'a> NodeLog<'a> {
+    pub(super) fn of(file: &'a Text) -> Self {
+        let (name, lines) = (file.stem(), records(&file.body));
+        let sightings = (0..)
+            .zip(&lines)
+            .filter_map(|(at, line)| sightings::in_line(name, at, line))
+            .collect();
+        Self {
+            name,
+            lines,
+            sightings,
+        }
+    }
+
+    /// The time of day of each line, if the lines have stamps.
+    pub(super) fn stamps(&self) -> Option<Vec<u64>> {
+        let stamps: Vec<_> = self
+            .lines
+            .iter()
+            .map(|it| time::wall(it).map(|it| it.0))
+            .collect();
+        time::filled(&stamps).filter(|_| stamps.iter().flatten().count() * 4 > stamps.len())
+    }
+}
+
+/// The lines of a log. A map that is printed over several is one, with the word that announces it.
+fn records(text: &str) -> Vec<&str> {
+    let (mut records, mut from) = (Vec::new(), 0);
+    for (at, _) in text.match_indices('\n') {
+        let (record, rest) = (text[from..at].trim_end_matches('\r'), &text[at + 1..]);
+        let goes_on = rest.starts_with(' ') && record.ends_with([',', '{', '['])
+            || rest.trim_start_matches(' ').starts_with('}')
+            || rest.starts_with('{') && (record.ends_with("Sent") || record.ends_with("Received"));
+        if !goes_on {
+            records.push(record);
+            from = at + 1;
+        }
+    }
+    records.extend(Some(&text[from..]).filter(|it| !it.is_empty()));
+    records
+}
+
+#[derive(Default)]
+pub(super) struct Network<'a> {
+    pub(super) clients: Clients,
+    /// The time of day at which the history begins, and how long it lasts, in microseconds.
+    pub(super) zero_us: Option<u64>,
+    pub(super) length_us: Option<u64>,
+    pub(super) is_complete: bool,
+    /// Whether only the messages of the first part of the run are known.
+    pub(super) ends_early: bool,
+    pub(super) post: Post,
+    /// What the nodes say of their messages.
+    pub(super) logged: Post,
+    pub(super) said: Vec<Said<'a>>,
+    /// When which node said that it steps down.
+    pub(super) resignations: Vec<(u64, usize)>,
+}
+
+/// `None` for what sets a test up: each of these messages has a client of its own.
+fn address(draft: &mut Draft, clients: &Clients, it: &Sighting) -> Option<Address> {
+    if matches!(it.kind.trim_end_matches("_ok"), "init" | "topology") {
+        return None;
+    }
+    let [from, to] = [&it.from, &it.to].map(|it| clients.lane(draft, it));
+    // Clients that share a lane each number their requests from 1.
+    let client = client_number(&it.from).or_else(|| client_number(&it.to));
+    let marks = [it.term, it.in_reply_to, it.id, client];
+    Some(Address::seen_by(from, End::Sent, to, &it.kind, &marks))
+}
+
+impl<'a> Network<'a> {
+    pub(super) fn take_account(&mut self, draft: &mut Draft, account: &Account, logs: &[NodeLog]) {
+        let (Some(first), Some(last)) = (account.sightings.first(), account.sightings.last())
+        else {
+            return;
+        };
+        let at_client = account.sightings.iter().filter(|it| {
+            is_client(if it.end == End::Sent {
+                &it.from
+            } else {
+                &it.to
+            })
+        });
+        let known = |it: &Sighting| Some((it.at, self.clients.time(it)?));
+        let scale = if account.has_times {
+            // No request left before it was called, and the quickest left at once.
+            let delays = account
+                .sightings
+                .iter()
+                .filter(|it| is_client(&it.from))
+                .filter_map(known);
+            let mut zeros: Vec<u64> = delays.map(|(at, us)| at.saturating_sub(us)).collect();
+            zeros.sort_unstable();
+            let zero = zeros.get(zeros.len() / 20).copied().unwrap_or(first.at);
+            Scale::new(vec![(zero, 0), (zero + 1, 1)])
+        } else {
+            Scale::new(at_client.filter_map(known).collect())
+        };
+        self.is_complete = account.is_complete;
+        // After the history the nodes are stopped one by one. What they miss then is no loss.
+        let until_us = scale.at_us(last.at).min(self.length_us.unwrap_or(LAST_US));
+        for (name, &(first, last)) in &account.heard {
+            let span = (scale.at_us(first), scale.at_us(last).min(until_us));
+            self.post.watch(self.clients.lane(draft, name), span);
+        }
+        let stands_alone = account.is_complete || logs.iter().all(|it| it.sightings.is_empty());
+        self.ends_early = account.ends_early && stands_alone;
+        for it in &account.sightings {
+            if let Some(mut address) = address(draft, &self.clients, it) {
+                // Heartbeats without a `msg_id` look alike, and with latency several are under way at once.
+                if stands_alone && it.id.or(it.in_reply_to).is_none() {
+                    address.marks.push(it.serial);
+                }
+                if account.is_complete || !account.has_times {
+                    self.post.watch(address.to, (0, until_us));
+                }
+                self.post.add(address, it.end, scale.at_us(it.at), &it.text);
+            }
+        }
+    }
+
+    pub(super) fn take_log(&mut self, draft: &mut Draft, log: &NodeLog<'a>) {
+        let node = draft.node(log.name);
+        // A node may write of one message again: when it handles it, or answers it.
+        let mut seen = BTreeSet::new();
+        let ends = log
+            .sightings
+            .iter()
+            .filter_map(|it| Some((address(draft, &self.clients, it)?, it)));
+        let ends: Vec<_> = ends
+            .filter(|(address, it)| {
+                it.id.or(it.in_reply_to).is_none() || seen.insert((address.clone(), it.end))
+            })
+            .collect();
+        let known = ends.iter().filter_map(|(address, it)| {
+            let on_wire = self
+                .post
+                .time(address, it.end)
+                .filter(|_| it.id.or(it.in_reply_to).is_some());
+            let on_wire = on_wire.or_else(|| self.clients.time(it));
+            Some((it.at, on_wire?))
+        });
+        let times = self.times(draft, log, known.collect());
+        let time = |it: &Sighting| usize::try_from(it.at).map_or(0, |at| times[at]);
+        if let Some((_, last)) = ends.iter().rfind(|(_, it)| it.end == End::Arrived) {
+            self.logged.watch(node, (0, time(last)));
+        }
+        let messages: BTreeSet<u64> = ends.iter().map(|it| it.1.at).collect();
+        for (address, it) in ends.into_iter().filter(|_| !self.is_complete) {
+            self.logged.add(address, it.end, time(it), &it.text);
+        }
+        for ((place, line), &at_us) in (0..).zip(&log.lines).zip(&times) {
+            if !messages.contains(&place) {
+                draft.line(Some(node), at_us, time::past_wall(line));
+                let said = Said::by(node, log.name, at_us, line);
+                self.resignations
+                    .extend(said.steps_down().then_some((at_us, node)));
+                self.said.push(said);
+            }
+        }
+    }
+
+    /// The time of each line, from the places whose time is `known`, or else from the lines' own stamps.
+    fn times(&self, draft: &mut Draft, log: &NodeLog, mut known: Vec<(u64, u64)>) -> Vec<u64> {
+        let count = log.lines.len() as u64;
+        if let Some(mut times) = log.stamps() {
+            let is_coarse = time::spread(&mut times);
+            let by_message = known
+                .get(known.len() / 2)
+                .and_then(|&(at, us)| times[usize::try_from(at).ok()?].checked_sub(us));
+            let by_log = self.zero_us.and_then(|zero| {
+                (times[0] + (zero + ZONE_US / 2 + ZONE_US - times[0] % ZONE_US) % ZONE_US)
+                    .checked_sub(ZONE_US / 2)
+            });
+            if known.len() < 2 || !is_coarse {
+                let zero = by_message.or(by_log).unwrap_or(times[0]);
+                return times
+                    .into_iter()
+                    .map(|us| us.saturating_sub(zero))
+                    .collect();
+            }
+        }
+        if !known.is_empty() {
+            // A node is set up before the history begins.
+            known.extend(
+                log.sightings
+                    .first()
+                    .filter(|it| it.kind == "init")
+                    .map(|it| (it.at, 0)),
+            );
+            draft.note("The nodes' lines have no exact times. They are placed between the messages and requests whose times are known.");
+        } else if let Some(length_us) = self.length_us.filter(|_| count > 0) {
+            draft.note("Nothing tells when a node wrote its lines, so they are spread over the run: only their order is right.");
+            known = vec![(0, 0), (count, length_us)];
+        }
+        let (scale, last_us) = (
+            Scale::new(known),
+            self.length_us.map_or(LAST_US, |it| it + SECOND_US),
+        );
+        (0..count)
+            .map(|place| scale.at_us(place).min(last_us))
+            .collect()
+    }
+
+    pub(super) fn finish(mut self, draft: &mut Draft, cuts: &Cuts, crashed: Option<&str>) {
+        if !self.is_complete {
+            self.post.merge(self.logged);
+        }
+        let messages = self.post.settle(self.is_complete);
+        if let Some(node) = crashed
+            .filter(|_| self.is_complete)
+            .map(|it| draft.node(it))
+        {
+            let last = messages.iter().rfind(|it| it.0.from == node);
+            draft.begin(node, last.map_or(0, |it| it.0.sent_us + 1), FaultKind::Kill);
+            draft.note("The node that crashed is shown as down since its last message.");
+        }
+        let troubles = Troubles::of(&draft.run.faults);
+        let is_paused = |node, at_us| troubles.at(node, FaultKind::Pause, at_us).is_some();
+        let clients: BTreeSet<usize> = draft
+            .lanes
+            .iter()
+            .filter(|it| it.0.0)
+            .map(|it| *it.1)
+            .collect();
+        let kills = draft
+            .run
+            .faults
+            .iter()
+            .filter(|it| it.kind == FaultKind::Kill);
+        let mut deeds: Vec<_> = kills
+            .map(|it| (it.from_us, it.nodes[0], Deed::Dies))
+            .collect();
+        // What a leader wrote before it stepped down may reach the network a little later.
+        let lag_us = if draft.run.clock == Clock::Real {
+            20_000
+        } else {
+            0
+        };
+        for (mut message, marks) in messages {
+            let (from, to, at_us) = (message.from, message.to, message.sent_us);
+            if clients.contains(&to) {
+                // Maelstrom loses nothing on the way to a client. One that has given up just does not look.
+                (message.lost, message.arrived_us) = (
+                    None,
+                    message.arrived_us.or((!self.is_complete).then_some(at_us)),
+                );
+            } else if self.is_complete
+                && message.arrived_us.is_none()
+                && cuts.stays(from, to, at_us)
+            {
+                // However late it was sent, it is not under way.
+                message.lost = Some(Lost::Cut);
+            } else if message.lost.is_some() {
+                let down = troubles
+                    .loss(from, to, at_us)
+                    .filter(|it| *it == Lost::Down);
+                // Maelstrom keeps only ten messages for a node that is paused.
+                message.lost = down
+                    .or(cuts.explains(from, to, at_us).then_some(Lost::Cut))
+                    .or(is_paused(to, at_us).then_some(Lost::Down))
+                    .or(message.lost);
+            }
+            if let Some(term) = marks[0]
+                && !clients.contains(&from)
+                && !is_pre_vote(&message)
+            {
+                let asks = marks[1].is_none().then(|| request_kind(&message));
+                deeds.push((at_us, from, Deed::Sends(term, asks.flatten())));
+                deeds.extend(
+                    message
+                        .arrived_us
+                        .map(|us| (us + lag_us, to, Deed::Hears(term))),
+                );
+            }
+            draft.run.messages.push(message);
+        }
+        deeds.extend(
+            self.resignations
+                .iter()
+                .map(|it| (it.0 + lag_us, it.1, Deed::Resigns)),
+        );
+        deeds.retain(|it| matches!(it.2, Deed::Sends(..) | Deed::Dies) || !is_paused(it.1, it.0));
+        give_roles(draft, deeds, self.said, self.ends_early);
+    }
+}
+
+/// From the messages as far as they go, and after that from the nodes' words.
+fn give_roles(
+    draft: &mut Draft,
+    mut deeds: Vec<(u64, usize, Deed)>,
+    mut said: Vec<Said>,
+    ends_early: bool,
+) {
+    deeds.sort_by_key(|it| it.0);
+    if deeds
+        .iter()
+        .any(|it| matches!(it.2, Deed::Sends(_, Some(Kind::Append))))
+    {
+        draft.note("Roles are read from the messages: who sends entries in a term leads, and who asks for votes is a candidate.");
+        take_deeds(draft, &deeds);
+        let last_us = draft.run.messages.last().map_or(0, |it| it.sent_us);
+        said.retain(|it| it.at_us > last_us);
+        if ends_early && said.is_empty() {
+            draft.note("Leaders are shown only up to the last message that is known.");
+            for node in deeds.iter().map(|it| it.1) {
+                draft.steps_down(node, last_us);
+            }
+        }
+    }
+    said.sort_by_key(|it| it.at_us);
+    prose::roles(draft, &said);
+}
+
+/// A pre-vote and its answer name a term that nobody is in yet (§9.6 of the thesis).
+fn is_pre_vote(message: &Message) -> bool {
+    let kind = message.kind.to_lowercase();
+    kind.contains("pre") && kind.contains("vote")
+}
+
+/// Types are their authors' own (`ARPC`, `raft`), but most take the names of the fields from the paper's Figure 2.
+fn request_kind(message: &Message) -> Option<Kind> {
+    let fields = Fields::of(&message.text);
+    let has = |names| fields.any_of(names).is_some();
+    let is_answer = has(&["success", "votegranted"]);
+    if let Some(kind) = prose::request_kind(&message.kind) {
+        // Some answer under the type of the request. Others give all their messages all fields.
+        return (!is_answer || has(&["entries", "prevlogterm", "lastlogterm"])).then_some(kind);
+    }
+    if is_answer || has(&["prevote"]) || message.kind.to_lowercase().contains("pre") {
+        return None;
+    }
+    let appends = has(&["entries"]) && has(&["leadercommit", "prevlogindex", "prevlogterm"]);
+    let campaigns = has(&["candidateid"]) && has(&["lastlogindex", "lastlogterm"]);
+    (appends != campaigns).then_some(if appends { Kind::Append } else { Kind::Vote })
+}
+
+/// What tells of the role of a node.
+#[derive(Clone, Copy)]
+enum Deed {
+    /// A message with a term, and what it asks for.
+    Sends(u64, Option<Kind>),
+    /// A message with a term arrives.
+    Hears(u64),
+    Resigns,
+    Dies,
+}
+
+/// Each with its time and its node, in order.
+fn take_deeds(draft: &mut Draft, deeds: &[(u64, usize, Deed)]) {
+    let beats = deeds.iter().filter_map(|&(at_us, node, deed)| match deed {
+        Deed::Sends(term, Some(Kind::Append | Kind::Snapshot)) => Some(((node, term), at_us)),
+        _ => None,
+    });
+    let mut last_beats = BTreeMap::new();
+    last_beats.extend(beats);
+    for &(at_us, node, deed) in deeds {
+        let now = draft.state(node);
+        let is_done = now.role == Role::Leader && last_beats[&(node, now.term)] <= at_us;
+        let (role, term) = match deed {
+            Deed::Sends(term, Some(Kind::Vote)) if term > now.term => (Role::Candidate, term),
+            Deed::Sends(term, Some(Kind::Append | Kind::Snapshot)) if term >= now.term => {
+                (Role::Leader, term)
+            }
+            Deed::Sends(term, None) if term > now.term => (Role::Follower, term),
+            // Words may mislead, and a faulty node may pass over a higher term. One that goes on sending still leads.
+            Deed::Resigns if is_done => (Role::Follower, now.term),
+            Deed::Hears(term) if is_done && term > now.term => (Role::Follower, now.term),
+            // Maelstrom keeps nothing of a node that it kills.
+            Deed::Dies => (Role::Follower, 0),
+            _ => continue,
+        };
+        draft.becomes(node, at_us, role, term);
+    }
+}

@@ -1,0 +1,253 @@
+//! The places in a store folder that tell of messages.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+
+use super::fressian;
+use crate::fields::{self, Fields};
+use crate::post::End;
+use crate::text::{Text, between, short, start};
+use crate::time::{self, LAST_US};
+
+/// One end of a message.
+#[derive(Clone)]
+pub(super) struct Sighting {
+    /// In microseconds, or the place in an order.
+    pub(super) at: u64,
+    pub(super) end: End,
+    pub(super) from: String,
+    pub(super) to: String,
+    pub(super) kind: String,
+    pub(super) id: Option<u64>,
+    pub(super) in_reply_to: Option<u64>,
+    pub(super) term: Option<u64>,
+    /// The number that Maelstrom gave the message. Only the journal has it.
+    pub(super) serial: Option<u64>,
+    pub(super) text: String,
+}
+
+impl Sighting {
+    fn new(at: u64, end: End, (from, to): (&str, &str), body: &str) -> Self {
+        let fields = Fields::of(body);
+        Self {
+            at: at.min(LAST_US),
+            end,
+            from: from.into(),
+            to: to.into(),
+            kind: fields.word("type").unwrap_or("message").into(),
+            // Go writes 0 for a field that was not set.
+            id: fields.number("msg_id").filter(|&it| it > 0),
+            in_reply_to: fields.number("in_reply_to").filter(|&it| it > 0),
+            term: fields
+                .any_of(&[
+                    "term",
+                    "currentterm",
+                    "currterm",
+                    "curterm",
+                    "leaderterm",
+                    "candidateterm",
+                ])
+                .and_then(|it| it.parse().ok()),
+            serial: None,
+            text: short(body),
+        }
+    }
+}
+
+pub(super) fn is_journal(file: &Text) -> bool {
+    file.bytes.starts_with(b"\xef\xdcev")
+}
+
+/// The files of `net-journal`: one for each thread, with events that are numbered through all of them.
+#[derive(Default)]
+pub(super) struct Journal {
+    pub(super) sightings: Vec<Sighting>,
+    /// By node, from when to when no arrival is missing. One thread writes those of a process, so even a torn file
+    /// has all up to its end.
+    pub(super) heard: BTreeMap<String, (u64, u64)>,
+    last: Option<u64>,
+    is_damaged: bool,
+}
+
+impl Journal {
+    pub(super) fn read(&mut self, bytes: &[u8]) {
+        let mut reader = fressian::Reader::new(bytes);
+        let first = self.sightings.len();
+        while !reader.rest.is_empty() {
+            if reader.value(0).and_then(|it| self.take(&it)).is_none() {
+                self.is_damaged = true;
+                break;
+            }
+        }
+        let own = &self.sightings[first..];
+        if let [first, .., last] = own
+            && own
+                .iter()
+                .all(|it| it.end == End::Arrived && it.to == first.to)
+        {
+            self.heard.insert(first.to.clone(), (first.at, last.at));
+        }
+    }
+
+    pub(super) fn is_whole(&self) -> bool {
+        !self.is_damaged
+            && self
+                .last
+                .is_none_or(|last| last < self.sightings.len() as u64)
+    }
+
+    fn take(&mut self, event: &Value) -> Option<()> {
+        // The first versions gave an event no number.
+        let ([_, ns, kind, message] | [kind, ns, message]) = &event.as_array()?[..] else {
+            return None;
+        };
+        self.last = self.last.max(event[0].as_u64());
+        let end = if kind == "send" {
+            End::Sent
+        } else {
+            End::Arrived
+        };
+        let ends = (message[1].as_str()?, message[2].as_str()?);
+        // Java's clock may begin anywhere, also below 0.
+        let at = (LAST_US / 4).saturating_add_signed(ns.as_i64()? / 1000);
+        self.sightings.push(Sighting {
+            serial: message[0].as_u64(),
+            ..Sighting::new(
+                at,
+                end,
+                ends,
+                &serde_json::to_string(&ShortFirst(&message[3])).ok()?,
+            )
+        });
+        Some(())
+    }
+}
+
+/// A run keeps only the start of a message, so lists and maps come after the other fields.
+struct ShortFirst<'a>(&'a Value);
+
+impl Serialize for ShortFirst<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Value::Object(map) = self.0 else {
+            return self.0.serialize(serializer);
+        };
+        let mut fields: Vec<_> = map.iter().map(|(name, it)| (name, Self(it))).collect();
+        fields.sort_by_key(|(_, it)| (it.0.is_array(), it.0.is_object()));
+        serializer.collect_map(fields)
+    }
+}
+
+/// `jepsen.log` has messages after `--log-net-send` and `--log-net-recv`.
+pub(super) fn in_log(text: &str) -> Vec<Sighting> {
+    let sighting = |line: &str| {
+        let (_, said) = line.split_once("maelstrom.net")?;
+        let end = match said.trim_start_matches([':', ' ']).get(..5)? {
+            "send " => End::Sent,
+            "recv " => End::Arrived,
+            _ => return None,
+        };
+        let fields = Fields::of(said);
+        Some(Sighting::new(
+            time::wall(line)?.0,
+            end,
+            (fields.word("src")?, fields.word("dest")?),
+            &with_colons(fields.raw("body")?),
+        ))
+    };
+    text.lines().filter_map(sighting).collect()
+}
+
+pub(super) fn is_picture(file: &Text) -> bool {
+    start(&file.body, 1000).contains("<svg") && file.body.contains("\"#ahead\"")
+}
+
+/// `messages.svg` has an arrow for each message that arrived. Each event is a step further down.
+pub(super) fn in_picture(text: &str) -> Vec<Sighting> {
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "the cast saturates"
+    )]
+    let step = |y: f64| (y / 20.0) as u64;
+    let arrow = |group: &str| {
+        let number = |open: &str, close: &str| between(group, open, close)?.parse::<f64>().ok();
+        let (y, degrees) = (number(" ", ")")?, number("rotate(", ")")?);
+        let length = number(" width=\"", "\"")? + 4.0;
+        let title = unescaped(between(group, "<title", "</title")?.split_once('>')?.1);
+        let mut words = title.splitn(4, ' ');
+        let ends = (words.next()?, words.nth(1)?);
+        let sent = Sighting::new(step(y), End::Sent, ends, &with_colons(words.next()?));
+        let at = step(y + length * degrees.to_radians().sin()).min(LAST_US);
+        Some([
+            Sighting {
+                at,
+                end: End::Arrived,
+                ..sent.clone()
+            },
+            sent,
+        ])
+    };
+    text.split("translate(")
+        .skip(1)
+        .filter_map(arrow)
+        .flatten()
+        .collect()
+}
+
+/// Maelstrom makes keywords only of a body's own names. Deeper ones stay texts, `{"term" 3}`, which only a colon
+/// would tell from values. Clojure prints commas in maps alone.
+fn with_colons(mut body: &str) -> String {
+    let mut text = String::new();
+    while let Some(at) = body.find('"') {
+        let quoted = fields::forms(&body[at..]).next().unwrap_or_default();
+        let is_name = body[..at].trim_end().ends_with(['{', ',']);
+        text.extend([&body[..at], quoted, if is_name { ":" } else { "" }]);
+        body = &body[at + quoted.len()..];
+    }
+    text + body
+}
+
+fn unescaped(text: &str) -> String {
+    let entities = [
+        ("&quot;", "\""),
+        ("&lt;", "<"),
+        ("&gt;", ">"),
+        ("&amp;", "&"),
+    ];
+    entities.iter().fold(text.into(), |text, (entity, sign)| {
+        text.replace(entity, sign)
+    })
+}
+
+/// The message in a line of a node's log. Most libraries write down each one.
+pub(super) fn in_line(node: &str, at: u64, line: &str) -> Option<Sighting> {
+    let (before, map) = line.split_at(line.find('{')?);
+    let map: Cow<str> = if map.starts_with("{\\\"") {
+        map.replace("\\\"", "\"").into()
+    } else {
+        map.into()
+    };
+    let fields = Fields::of(&map);
+    fields.word("type")?;
+    let (ends, body) = if let Some(ends) = fields.word("src").zip(fields.word("dest")) {
+        (ends, fields.raw("body")?)
+    } else {
+        // Go prints a struct without its names: {c1 n0 {…}}.
+        let mut parts = map[1..].trim_end().strip_suffix('}')?.splitn(3, ' ');
+        (
+            (parts.next()?, parts.next().filter(|it| *it == node)?),
+            parts.next()?,
+        )
+    };
+    let says_sent = before.to_lowercase().contains("sen");
+    let end = if ends.1 != node || ends.0 == node && says_sent {
+        End::Sent
+    } else {
+        End::Arrived
+    };
+    let is_name = |it: &str| it.starts_with(char::is_alphabetic) && it != "null" && it != "None";
+    (is_name(ends.0) && is_name(ends.1)).then(|| Sighting::new(at, end, ends, body))
+}

@@ -1,0 +1,115 @@
+//! What Maelstrom itself says of a run, in `results.edn` and at the end of `jepsen.log`.
+
+use crate::draft::Draft;
+use crate::fields::{self, Fields};
+use crate::text::{between, start};
+
+const CRASHED: &str = "Test crashed!";
+
+/// What Maelstrom found.
+pub(super) fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
+    const INVALID: &str = "Jepsen's checks failed";
+    let is_invalid = |map: &str| Fields::of(map).word("valid?") == Some("false");
+    if is_invalid(results) {
+        let failed = fields::pairs(results.trim_start()).filter(|it| is_invalid(it.1));
+        let mut what = "results.edn calls the run invalid".to_owned();
+        for (place, (check, _)) in failed.enumerate() {
+            what.extend([if place == 0 { ", under :" } else { " and :" }, check]);
+        }
+        what.extend(finding(results).or_else(|| never_succeeded(results)));
+        draft.report(at_us, INVALID, &what);
+    } else if let Some((_, after)) = log.split_once(CRASHED) {
+        draft.report(at_us, "The test crashed", &crash(after));
+    } else if log.contains("Analysis invalid!") {
+        draft.report(at_us, INVALID, "jepsen.log calls the run invalid");
+    } else if Fields::of(results).word("valid?") == Some("true")
+        || log.contains("Everything looks good!")
+    {
+        draft.run.undecided = false;
+        draft.note("Jepsen's own checks call the run valid.");
+    } else if !results.is_empty() || !log.is_empty() {
+        draft.note("Jepsen gives no verdict here: its checks could not decide, or the run or its files end early.");
+    }
+}
+
+/// The node whose process ended by itself. Maelstrom finds out only after the test, and names only one.
+pub(super) fn crashed_node(log: &str) -> Option<&str> {
+    let (before, _) = log
+        .split_once(CRASHED)?
+        .1
+        .split_once(" crashed with exit status")?;
+    Some(before.rsplit_once("Node ")?.1)
+}
+
+/// Why a test crashed, from what follows in its log.
+fn crash(after: &str) -> String {
+    let lines: Vec<&str> = if let Some((head, rest)) = after.split_once("Before crashing")
+        && let Some(written) = between(rest, "And to STDERR:", "Full STDERR logs")
+        && !written.trim().is_empty()
+    {
+        // Most of a node's last lines are messages, or its stack.
+        let lines: Vec<&str> = written.trim().lines().collect();
+        let is_error = |line: &&str| {
+            let line = line.to_lowercase();
+            ["error", "panic:", "panicked", "exception"]
+                .iter()
+                .any(|it| line.contains(it))
+                && !line.starts_with([' ', '\t'])
+                && !line.contains("in_reply_to")
+        };
+        let from = lines.iter().rposition(is_error).unwrap_or(lines.len() - 1);
+        [&[head, "It wrote:"], &lines[from..]].concat()
+    } else {
+        // The reason goes on up to Java's stack.
+        let lines = start(after, 2000).lines();
+        lines
+            .take_while(|it| !it.trim_start().starts_with("at "))
+            .collect()
+    };
+    let words = lines.into_iter().flat_map(str::split_whitespace);
+    let words: Vec<&str> = words
+        .skip_while(|it| *it == "clojure.lang.ExceptionInfo:")
+        .collect();
+    format!("Its log says: {}", words.join(" "))
+}
+
+/// What `:stats` objects to: the kinds of operations of which none succeeded.
+fn never_succeeded(results: &str) -> Option<String> {
+    let kinds = fields::pairs(Fields::of(results).raw("by-f")?);
+    let failed = kinds.filter(|it| Fields::of(it.1).number("ok-count") == Some(0));
+    let names: Vec<&str> = failed.map(|it| it.0).collect();
+    (!names.is_empty()).then(|| format!(". No {} ever succeeded", names.join(" or ")))
+}
+
+/// What the workload's checker objects to, in its own words.
+fn finding(results: &str) -> Option<String> {
+    let workload = Fields::of(Fields::of(results).raw("workload")?);
+    workload.word("valid?").filter(|it| *it == "false")?;
+    let plain = |found| {
+        start(found, 5000)
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    // The errors of a counter are whole operations, and don't say what was expected.
+    if let Some((reads, ranges)) = workload.raw("final-reads").zip(workload.raw("acceptable")) {
+        return Some(format!(
+            ". The last reads saw {}, but the additions allow only the ranges {}",
+            plain(reads),
+            plain(ranges)
+        ));
+    }
+    let names = [
+        "anomaly-types",
+        "bad-error-types",
+        "lost",
+        "duplicated",
+        "errors",
+    ];
+    names.iter().find_map(|name| {
+        let found = workload
+            .raw(name)
+            .filter(|it| fields::items(it).next().is_some())?;
+        Some(format!(". It has :{name} {}", plain(found)))
+    })
+}

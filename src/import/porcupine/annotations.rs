@@ -1,0 +1,193 @@
+//! The annotations of a page: what the tester did and found, and what the servers said.
+
+use raftarium_judge::run::Fault;
+
+use super::faults::Faults;
+use super::leaders::{self, Leaders};
+use super::{Item, Times};
+use crate::draft::Draft;
+use crate::prose::{self, Said};
+
+/// The row of partitions and crashes.
+pub(super) const FAULTS: &str = "$ Failure";
+/// The tester marks a check that failed by this colour alone.
+const FAILED: &str = "#FFCDD2";
+
+/// Adds lines, faults and the tester's verdict. Returns what is said of the servers.
+pub(super) fn read<'a>(draft: &mut Draft, annotations: &'a [Item], times: &Times) -> Vec<Said<'a>> {
+    if times.is_estimated {
+        draft.note("The page has the times of operations, but only the order of annotations. Their times are estimates.");
+    }
+    let (mut said, mut stopped) = (Vec::new(), Vec::new());
+    let (mut faults, mut leaders) = (Faults::default(), Leaders::default());
+    // The course's tester tells of all faults itself. A student's “killed” comes late, and has no end.
+    let is_courses = annotations.iter().any(Item::is_testers);
+    let is_check = |it: &Item| it.is_testers() && it.tag() != FAULTS;
+    let mut in_order: Vec<&Item> = annotations.iter().collect();
+    in_order.sort_by_key(|it| {
+        if is_check(it) {
+            it.end.max(it.start)
+        } else {
+            it.start
+        }
+    });
+    for item in in_order {
+        let (tag, text, span) = (item.tag(), &item.text, times.span(item));
+        let stops = |node| Said::stops(node, span.0);
+        if tag.is_empty() {
+            let client = draft.client(&item.client());
+            draft.line(Some(client), span.0, text);
+        } else if tag == FAULTS {
+            stopped.extend(
+                faults
+                    .add(draft, &item.description, span)
+                    .into_iter()
+                    .map(stops),
+            );
+        } else if is_check(item) {
+            draft.line(None, span.1, text);
+            leaders.take(draft, text, span, &faults);
+        } else if !is_courses && let Some(down) = faults.add_marked(draft, item, span) {
+            draft.line(None, span.0, &format!("{tag}: {text}"));
+            stopped.extend(down.into_iter().map(stops));
+        } else if let Some(mut it) = own(draft, item, span.0) {
+            it.is_stamped = !times.is_estimated;
+            said.push(it);
+        }
+    }
+    if !said.iter().any(Said::steps_down) {
+        stopped.append(&mut leaders.concluded);
+    }
+    said.extend(leaders.said.into_iter().chain(stopped));
+    report(draft, annotations, |at| times.at_us(at));
+    said
+}
+
+/// Only the tester's faults, which are not added to the run.
+pub(super) fn faults(draft: &mut Draft, annotations: &[Item], times: &Times) -> Vec<Fault> {
+    let (logged, mut faults) = (std::mem::take(&mut draft.run.faults), Faults::default());
+    for item in annotations.iter().filter(|it| it.tag() == FAULTS) {
+        faults.add(draft, &item.description, times.span(item));
+    }
+    std::mem::replace(&mut draft.run.faults, logged)
+}
+
+/// An annotation in its author's own words.
+fn own<'a>(draft: &mut Draft, item: &'a Item, at_us: u64) -> Option<Said<'a>> {
+    let (tag, text) = (item.tag(), &item.text);
+    let owner = prose::server_in(tag);
+    let leader = leaders::marked(tag, text).filter(|_| owner.is_none());
+    let server = owner
+        .or(leader.map(|it| it.0))
+        .or_else(|| prose::server_in(text));
+    let node = server.map(|it| prose::lane(draft, it));
+    match owner {
+        Some(_) => draft.line(node, at_us, text),
+        None => draft.line(node, at_us, &format!("{tag}: {text}")),
+    }
+    Some(match leader {
+        Some((_, term @ Some(_))) => Said::leads(node?, at_us, term),
+        Some(_) => Said::by(node?, "", at_us, "becomes leader"),
+        None => Said::by(node?, &format!("S{}", server?), at_us, text),
+    })
+}
+
+/// Adds only lines and the tester's verdict. `time` is asked in the page's order, with the page's own time, and with
+/// the leader and term that the tester found then.
+pub(super) fn read_as_text(
+    draft: &mut Draft,
+    annotations: &[Item],
+    mut time: impl FnMut(i64, Option<(usize, u64)>) -> u64,
+) {
+    let mut events = Vec::new();
+    for item in annotations {
+        let end = item.end.max(item.start);
+        match item.tag() {
+            FAULTS => events.extend([(item.start, "begins: ", item), (end, "ends: ", item)]),
+            tag if tag.starts_with('$') => events.push((end, "", item)),
+            _ => events.push((item.start, "", item)),
+        }
+    }
+    events.sort_by_key(|it| it.0);
+    for (at, verb, item) in events {
+        let leader = leaders::named(draft, &item.text)
+            .and_then(|(term, nodes)| Some((*nodes.first()?, term?)));
+        let lane = prose::server_in(item.tag()).map(|it| prose::lane(draft, it));
+        let tag = item.tag().trim_start_matches("$ ");
+        draft.line(
+            lane,
+            time(at, leader),
+            &format!("(page, {tag}) {verb}{}", item.text),
+        );
+    }
+    report(draft, annotations, |at| time(at, None));
+}
+
+fn report(draft: &mut Draft, annotations: &[Item], mut time: impl FnMut(i64) -> u64) {
+    let test = title(annotations).map_or("The test", |it| it.0);
+    let testers = || annotations.iter().filter(|it| it.is_testers());
+    let title = format!("{test} failed");
+    if let Some(check) = failed_check(annotations) {
+        draft.report(
+            time(check.end.max(check.start)),
+            &title,
+            &format!("The tester says: {}", check.text),
+        );
+    } else if let Some(end) = testers().find(|it| it.description == "test failed") {
+        draft.report(
+            time(end.start),
+            &title,
+            "The page does not say why the test failed; the output of `go test` does",
+        );
+    } else if testers().any(|it| it.description == "interrupted") {
+        draft.note("The test was interrupted before its end.");
+    } else if testers().any(|it| it.description == "test passed") {
+        draft.note("The tester says that the test passed.");
+    }
+}
+
+pub(super) fn failed_check(annotations: &[Item]) -> Option<&Item> {
+    let testers = annotations.iter().filter(|it| it.is_testers());
+    let failed = testers.filter(|it| it.background_color.eq_ignore_ascii_case(FAILED));
+    failed.min_by_key(|it| it.end)
+}
+
+pub(super) fn text(item: &Item) -> String {
+    let Item {
+        description,
+        details,
+        ..
+    } = item;
+    let mut details = details.as_str();
+    if item.tag() == "$ Checker" {
+        // The tester puts the last check that it began before the details, even if that is long over.
+        details = match details.split_once(": ") {
+            _ if details.ends_with(description) => "",
+            Some((_, error)) if description == "apply error" => error,
+            // It writes “OK” behind some checks that failed, too.
+            _ => details.trim_end_matches(": OK"),
+        };
+    }
+    if details.contains(description) {
+        details.into()
+    } else if details.is_empty() {
+        description.clone()
+    } else {
+        format!("{description} ({details})")
+    }
+}
+
+/// `TestBackup3B (5 servers)`.
+pub(super) fn title(annotations: &[Item]) -> Option<(&str, u64)> {
+    annotations
+        .iter()
+        .rev()
+        .filter(|it| it.is_testers())
+        .find_map(|it| {
+            let (name, servers) = it
+                .description
+                .strip_suffix(" servers)")?
+                .rsplit_once(" (")?;
+            Some((name.trim_end_matches(['.', ' ']), servers.parse().ok()?))
+        })
+}

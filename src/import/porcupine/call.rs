@@ -1,0 +1,107 @@
+//! The descriptions that the course's models give to operations.
+
+use raftarium_history::{Answer, Operation};
+use raftarium_judge::cut;
+
+/// An operation of the course's key-value store.
+pub(super) struct Call<'a> {
+    name: &'a str,
+    pub(super) key: &'a str,
+    /// What is written, or was read.
+    pub(super) value: &'a str,
+    /// Since 2025: the version that a put expects, or that a get saw.
+    pub(super) version: Option<u64>,
+    pub(super) status: &'a str,
+}
+
+impl<'a> Call<'a> {
+    pub(super) fn of(description: &'a str) -> Option<Self> {
+        const COMMA: &str = "', '";
+        let (name, rest) = description.split_once("('")?;
+        let (key, value, version, status) = match (name, rest.split_once("') -> ('")) {
+            ("get", Some((key, answer))) => {
+                let (answer, status) = answer.strip_suffix("')")?.rsplit_once(COMMA)?;
+                let (value, version) = answer.rsplit_once(COMMA)?;
+                (key, value, Some(version.parse().ok()?), status)
+            }
+            ("put", Some((asked, status))) => {
+                let (key, rest) = asked.split_once(COMMA)?;
+                let (value, version) = rest.rsplit_once(COMMA)?;
+                (
+                    key,
+                    value,
+                    Some(version.parse().ok()?),
+                    status.strip_suffix("')")?,
+                )
+            }
+            ("get", None) => {
+                let (key, value) = rest.strip_suffix('\'')?.split_once("') -> '")?;
+                (key, value, None, "OK")
+            }
+            ("put" | "append", None) => {
+                let (key, value) = rest.strip_suffix("')")?.split_once(COMMA)?;
+                (key, value, None, "OK")
+            }
+            _ => return None,
+        };
+        Some(Self {
+            name,
+            key,
+            value,
+            version,
+            status,
+        })
+    }
+
+    pub(super) fn is_put(&self) -> bool {
+        self.name == "put"
+    }
+
+    /// The version that the key had just before, if the answer tells.
+    pub(super) fn found(&self) -> Option<u64> {
+        self.version
+            .filter(|_| matches!((self.name, self.status), (_, "OK") | ("get", "ErrNoKey")))
+    }
+
+    /// The version that the key had just after, if the answer tells.
+    pub(super) fn left(&self) -> Option<u64> {
+        Some(self.found()?.saturating_add(self.is_put().into()))
+    }
+
+    pub(super) fn quoted(&self) -> String {
+        format!("'{}'", cut(self.value, 60))
+    }
+
+    /// An operation without a version, in a history's words.
+    pub(super) fn meaning(&self) -> (Operation, Answer) {
+        match self.name {
+            "get" => (Operation::Read, Answer::Value(self.value.into())),
+            "put" => (Operation::Write(self.value.into()), Answer::Done),
+            _ => (Operation::Append(self.value.into()), Answer::Done),
+        }
+    }
+
+    /// What was asked and answered, in the words in which a failure would be told.
+    pub(super) fn labels(&self) -> (String, String) {
+        let Some(version) = self.version else {
+            let (operation, answer) = self.meaning();
+            return (format!("{operation:#}"), answer.to_string());
+        };
+        let status = if self.status.is_empty() {
+            "an empty Err"
+        } else {
+            self.status
+        };
+        match (self.name, status) {
+            ("get", "OK") => (
+                "get".into(),
+                format!("{} (version {version})", self.quoted()),
+            ),
+            ("get", _) => ("get".into(), status.into()),
+            _ => (
+                format!("put {} at version {version}", self.quoted()),
+                status.into(),
+            ),
+        }
+    }
+}

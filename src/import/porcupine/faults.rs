@@ -1,0 +1,146 @@
+//! The faults that annotations tell of.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium_judge::run::FaultKind;
+
+use super::Item;
+use crate::draft::{Draft, OPEN};
+use crate::prose;
+use crate::text::{short, start};
+
+/// The tester leaves a gap between two states.
+const GAP_US: u64 = 1000;
+
+/// The tester tells the whole state of the network at each change. A fault that goes on stays one.
+#[derive(Default)]
+pub(super) struct Faults {
+    /// The places of the faults, by kind and servers.
+    latest: BTreeMap<(FaultKind, Vec<usize>), usize>,
+    /// The places of the faults of the latest state.
+    state: Vec<usize>,
+    /// Who has restarted since the tester last looked at the connections.
+    restarted: BTreeSet<usize>,
+}
+
+impl Faults {
+    /// Takes `partition = [0] [1 2] / crash = [3]`, and returns who is down.
+    pub(super) fn add(&mut self, draft: &mut Draft, text: &str, span: (u64, u64)) -> Vec<usize> {
+        let text = start(text, 1000);
+        let (parted, crashed) = text.split_once("crash").unwrap_or((text, ""));
+        let (mut sides, crashed) = (groups(draft, parted), groups(draft, crashed).concat());
+        if sides.is_empty() && crashed.is_empty() {
+            draft
+                .run
+                .fault(FaultKind::Other, Vec::new(), span, Some(short(text)));
+        }
+        // A restart connects a server, but the tester keeps it noted as disconnected until it next looks at the
+        // connections. That is a state with the same crashes as the one before.
+        let before = self.state.iter().map(|&it| &draft.run.faults[it]);
+        let down: Vec<usize> = before
+            .filter(|it| it.kind == FaultKind::Kill && span.0 <= it.until_us.saturating_add(GAP_US))
+            .map(|it| it.nodes[0])
+            .collect();
+        if down == crashed {
+            self.restarted.clear();
+        }
+        self.restarted.extend(down);
+        // The largest side is “the others”.
+        sides.sort_by_key(Vec::len);
+        sides.pop();
+        sides.retain(|it| !matches!(it[..], [node] if self.restarted.contains(&node)));
+        self.state.clear();
+        let sides = sides.into_iter().map(|it| (FaultKind::Cut, it));
+        for key in sides.chain(crashed.iter().map(|&it| (FaultKind::Kill, vec![it]))) {
+            match self.latest.get(&key).map(|&it| &mut draft.run.faults[it]) {
+                Some(fault) if span.0.saturating_sub(GAP_US) <= fault.until_us => {
+                    fault.until_us = span.1;
+                }
+                _ => {
+                    draft.run.fault(key.0, key.1.clone(), span, None);
+                    self.latest.insert(key.clone(), draft.run.faults.len() - 1);
+                }
+            }
+            self.state.push(self.latest[&key]);
+        }
+        crashed
+    }
+
+    /// Whether the latest state kept a server from the others for all of a time.
+    pub(super) fn is_apart(&self, draft: &Draft, node: usize, span: (u64, u64)) -> bool {
+        let mut faults = self.state.iter().map(|&it| &draft.run.faults[it]);
+        faults.any(|it| it.nodes.contains(&node) && it.from_us <= span.0 && span.1 <= it.until_us)
+    }
+
+    /// Takes what another tester wrote: `crash 2`, `partition [1] [2 3]`, `heal`. A fault that is marked at a moment
+    /// lasts until its end is marked. Returns who is down, or `None` if this tells of no fault.
+    pub(super) fn add_marked(
+        &mut self,
+        draft: &mut Draft,
+        item: &Item,
+        span: (u64, u64),
+    ) -> Option<Vec<usize>> {
+        let text = start(&item.description, 1000).to_lowercase();
+        let text = text.trim_start_matches(|it: char| !it.is_alphabetic());
+        let (verb, rest) = text.split_once([' ', ':', '(']).unwrap_or((text, ""));
+        let server = match rest {
+            "" => prose::server_in(item.tag()),
+            _ => prose::server_in(rest.trim_matches([' ', ')'])),
+        };
+        let (at_us, lasts) = (span.0, span.0 < span.1);
+        let (kind, begins) = match (verb, server) {
+            ("heal" | "healed", _) => {
+                self.heal(draft, at_us);
+                return Some(Vec::new());
+            }
+            ("partition", _) if lasts => return Some(self.add(draft, text, span)),
+            ("partition", _) if groups(draft, rest).len() > 1 => {
+                self.heal(draft, at_us);
+                return Some(self.add(draft, text, (at_us, OPEN)));
+            }
+            ("crash" | "crashed" | "kill" | "killed", Some(_)) => (FaultKind::Kill, true),
+            ("restart" | "restarted" | "recover" | "recovered", Some(_)) => {
+                (FaultKind::Kill, false)
+            }
+            ("pause" | "paused", Some(_)) => (FaultKind::Pause, true),
+            ("resume" | "resumed", Some(_)) => (FaultKind::Pause, false),
+            _ if lasts && matches!(&*item.tag().to_lowercase(), "fault" | "faults" | "nemesis") => {
+                draft
+                    .run
+                    .fault(FaultKind::Other, Vec::new(), span, Some(short(&item.text)));
+                return Some(Vec::new());
+            }
+            _ => return None,
+        };
+        let node = prose::lane(draft, server?);
+        if begins {
+            draft.begin(node, at_us, kind);
+        }
+        if lasts || !begins {
+            draft.end(node, span.1, kind);
+        }
+        Some(Vec::from_iter(
+            (begins && kind == FaultKind::Kill).then_some(node),
+        ))
+    }
+
+    fn heal(&mut self, draft: &mut Draft, at_us: u64) {
+        for place in self.state.drain(..) {
+            let fault = &mut draft.run.faults[place];
+            fault.until_us = fault.until_us.min(at_us);
+        }
+    }
+}
+
+/// The servers in `[0] [1 2]`, or in `[n0] [n1, n2]`.
+pub(super) fn groups(draft: &mut Draft, text: &str) -> Vec<Vec<usize>> {
+    let lists = text
+        .split('[')
+        .skip(1)
+        .filter_map(|it| Some(it.split_once(']')?.0));
+    let group = |list: &str| {
+        let servers = list.split([' ', ',']).filter_map(prose::server_in);
+        servers.map(|it| prose::lane(draft, it)).collect::<Vec<_>>()
+    };
+    lists.map(group).filter(|it| !it.is_empty()).collect()
+}

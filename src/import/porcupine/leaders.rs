@@ -1,0 +1,116 @@
+//! What the tester's checks tell of who leads, and of who no longer does.
+
+use std::collections::BTreeMap;
+
+use super::faults::{Faults, groups};
+use crate::draft::Draft;
+use crate::prose::{self, Said};
+use crate::text::{between, number, start};
+
+#[derive(Default)]
+pub(super) struct Leaders {
+    /// Who was found to lead, and in which term.
+    found: BTreeMap<usize, Option<u64>>,
+    /// Who takes the commands that the tester offers to all, the latest last.
+    takers: Vec<usize>,
+    pub(super) said: Vec<Said<'static>>,
+    /// The ends of leaders that may not have noticed yet. What the servers say themselves is better.
+    pub(super) concluded: Vec<Said<'static>>,
+}
+
+impl Leaders {
+    /// Takes the tester's annotations in the order of their ends: a check has its result then.
+    pub(super) fn take(
+        &mut self,
+        draft: &mut Draft,
+        text: &str,
+        span: (u64, u64),
+        faults: &Faults,
+    ) {
+        let at_us = span.1;
+        if let Some(node) = taker(text).map(|it| prose::lane(draft, it)) {
+            // Who has taken none since this one's last no longer leads.
+            let passed = self
+                .takers
+                .iter()
+                .position(|&it| it == node)
+                .map_or(0, |it| it + 1);
+            let deposed = self.takers.drain(..passed).filter(|&it| it != node);
+            self.said.extend(deposed.map(|it| Said::stops(it, at_us)));
+            self.said.push(Said::leads(node, at_us, None));
+            self.takers.push(node);
+            return draft.note("A server is shown to lead while it takes the tester's commands. The tester does not tell in which term.");
+        }
+        if let Some((term, nodes)) = named(draft, text) {
+            for node in nodes {
+                self.said.push(Said::leads(node, at_us, term));
+                self.found.insert(node, term);
+            }
+            return draft.note("The tester looks for a leader only now and then: one that it found was elected earlier, and others may be missing.");
+        }
+        let is_agreement = text.starts_with("agreement of ");
+        if is_agreement {
+            self.concluded
+                .extend(self.takers.drain(..).map(|it| Said::stops(it, span.0)));
+        }
+        let has_none = text.starts_with("no leader") || text.starts_with("no unexpected leader");
+        let agreed_term =
+            between(text, "term agreement: term = ", ")").and_then(|it| it.parse::<u64>().ok());
+        let has_ended =
+            text.contains(" is no longer a leader") || text.contains("term of the leader (");
+        self.found.retain(|&node, term| {
+            // The tester asks only servers that are connected. If they agree on a command, one of them leads.
+            let (ends, list) = if faults.is_apart(draft, node, span) {
+                (
+                    is_agreement && text.contains(" reached"),
+                    &mut self.concluded,
+                )
+            } else {
+                let is_past = term.is_some() && *term < agreed_term;
+                (has_none || has_ended || is_past, &mut self.said)
+            };
+            list.extend(ends.then(|| Said::stops(node, at_us)));
+            !ends
+        });
+    }
+}
+
+/// `submitted command 77 to server 2`. The tests of Figure 8 tell of leaders in no other way.
+fn taker(text: &str) -> Option<u64> {
+    prose::server_in(
+        text.strip_prefix("submitted command ")?
+            .split_once(" to server ")?
+            .1,
+    )
+}
+
+/// `leader in term 3 = 1`, `multiple leaders in term 3 = [0 1]`, or without a term `leader found = 1`.
+pub(super) fn named(draft: &mut Draft, text: &str) -> Option<(Option<u64>, Vec<usize>)> {
+    let behind = |marks: &[&str]| marks.iter().find_map(|it| Some(text.split_once(it)?.1));
+    // The test of a partitioned leader in lab 4A names it only as the one that gets the decrements.
+    let (term, servers) =
+        if let Some(server) = behind(&["leader found = ", ": leader = ", " Dec to "]) {
+            (None, server)
+        } else {
+            let (term, rest) = number(behind(&["leader in term ", "leaders in term "])?)?;
+            (Some(term), start(rest.strip_prefix(" = ")?, 100))
+        };
+    let nodes = match number(servers) {
+        Some((server @ ..prose::SERVERS_MAX, _)) => vec![prose::lane(draft, server)],
+        _ => groups(draft, start(servers, 100)).concat(),
+    };
+    Some((term, nodes))
+}
+
+/// What another tester wrote: `2 leads term 3`, or only `node 2` in a row that is named for leaders.
+pub(super) fn marked(tag: &str, text: &str) -> Option<(u64, Option<u64>)> {
+    let (who, term) = text.split_once("term ").unwrap_or((text, ""));
+    let who = match who.split_once(" leads") {
+        Some((who, _)) => who,
+        None if tag.eq_ignore_ascii_case("leader") => who.trim_end_matches([' ', ',', '(']),
+        None => return None,
+    };
+    let server = prose::server_in(who)
+        .filter(|_| who.ends_with(|it: char| it.is_ascii_digit()) && who.split(' ').count() <= 2)?;
+    Some((server, number(term).map(|it| it.0)))
+}

@@ -1,0 +1,407 @@
+//! The page that Porcupine writes, with its data as JSON inside. The tester of MIT 6.5840 adds annotations:
+//! its checks, its faults, and whatever the student wrote.
+
+mod annotations;
+mod call;
+mod faults;
+mod leaders;
+mod operations;
+mod placing;
+mod together;
+mod versions;
+
+use std::collections::BTreeSet;
+
+use raftarium_judge::run::{Clock, FaultKind};
+use serde::Deserialize;
+
+use super::draft::Draft;
+use super::prose::{self, Output, SERVERS_MAX};
+use super::text::{Text, start};
+use super::time::{LAST_US, SECOND_US, STEP_US, Scale};
+use super::{Form, Reading};
+
+/// Go writes an empty list as `null`.
+type List<T> = Option<Vec<T>>;
+
+/// The aliases are the names that Porcupine's port to Rust writes.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "PascalCase")]
+struct Page {
+    #[serde(alias = "partitions")]
+    partitions: List<Partition>,
+    #[serde(alias = "annotations")]
+    annotations: List<Item>,
+}
+
+/// The operations of one key.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "PascalCase")]
+struct Partition {
+    #[serde(alias = "history")]
+    history: List<Item>,
+    #[serde(alias = "partialLinearizations")]
+    partial_linearizations: List<List<Linearized>>,
+}
+
+impl Partition {
+    fn history(&self) -> &[Item] {
+        self.history.as_deref().unwrap_or_default()
+    }
+
+    /// The longest order that Porcupine found.
+    fn longest(&self) -> &[Linearized] {
+        let orders = self.partial_linearizations.iter().flatten().flatten();
+        orders.max_by_key(|it| it.len()).map_or(&[], |it| it)
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Linearized {
+    #[serde(alias = "index")]
+    index: usize,
+    #[serde(default, alias = "stateDescription")]
+    state_description: String,
+}
+
+/// An operation or an annotation.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "PascalCase")]
+struct Item {
+    #[serde(alias = "clientId")]
+    client_id: Option<i64>,
+    #[serde(alias = "tag")]
+    tag: Option<String>,
+    #[serde(alias = "start")]
+    start: i64,
+    #[serde(alias = "end")]
+    end: i64,
+    #[serde(alias = "originalStart")]
+    original_start: String,
+    #[serde(alias = "originalEnd")]
+    original_end: String,
+    #[serde(alias = "description")]
+    description: String,
+    #[serde(alias = "details")]
+    details: String,
+    #[serde(alias = "backgroundColor")]
+    background_color: String,
+    #[serde(alias = "metadata")]
+    metadata: serde_json::Value,
+    /// Description and details of an annotation in one.
+    #[serde(skip)]
+    text: String,
+}
+
+impl Item {
+    fn client(&self) -> String {
+        match self.client_id.unwrap_or(0) {
+            // The course's number for the clerk of the test itself. “C-1” would be taken for C1.
+            -1 => "Tester".into(),
+            number => format!("C{number}"),
+        }
+    }
+
+    fn asked_and_answer(&self) -> (&str, &str) {
+        let parts = [" -> ", " → "]
+            .iter()
+            .find_map(|it| self.description.split_once(it));
+        parts.unwrap_or((&self.description, "done"))
+    }
+
+    /// Whether the course's tester wrote it.
+    fn is_testers(&self) -> bool {
+        self.tag().starts_with('$')
+    }
+
+    fn tag(&self) -> &str {
+        self.tag.as_deref().unwrap_or_default()
+    }
+}
+
+pub(super) fn read(texts: &[Text]) -> Reading {
+    let pages: Vec<_> = texts
+        .iter()
+        .filter_map(|it| Some((it, data(&it.body)?)))
+        .collect();
+    let Some(first) = pages.first() else {
+        return Ok(None);
+    };
+    let lines = texts.iter().flat_map(|it| it.body.lines());
+    // A test that goes on after an apply error writes further pages, which lack all that came before.
+    let &(text, data) = lines
+        .filter_map(prose::page_named)
+        .find_map(|name| pages.iter().find(|it| it.0.file_name() == name))
+        .unwrap_or(first);
+    let mut json = serde_json::Deserializer::from_str(data);
+    // Before there were annotations, the data was the list of partitions.
+    let page = if data.starts_with('[') {
+        List::deserialize(&mut json).map(|partitions| Page {
+            partitions,
+            annotations: None,
+        })
+    } else {
+        Page::deserialize(&mut json)
+    };
+    let page = page.map_err(|error| {
+        text.fault(if error.is_eof() {
+            "Porcupine's data in it is cut off".into()
+        } else {
+            format!("Porcupine's data in it is damaged: {error}")
+        })
+    })?;
+    let partitions = page.partitions.unwrap_or_default();
+    let mut annotations = page.annotations.unwrap_or_default();
+    // When the tester ends a fault and there is none, it leaves an empty one that began in 1970.
+    annotations.retain(|it| !it.description.is_empty() || !it.details.is_empty());
+    annotations.sort_by_key(|it| it.start);
+    for item in &mut annotations {
+        item.text = annotations::text(item);
+    }
+    let items: Vec<&Item> = partitions
+        .iter()
+        .flat_map(Partition::history)
+        .chain(&annotations)
+        .collect();
+    if items.is_empty() {
+        return Err(text.fault("this page of Porcupine has no operations and no annotations"));
+    }
+    let mut draft = Draft::new(Form::Porcupine, [text]);
+    let mut times = Times::of(&items);
+    times.add_pauses(&annotations);
+    let (title, servers) = annotations::title(&annotations).unzip();
+    // The tests of the sharded store claim one server, whatever their groups have.
+    for server in 0..servers.filter(|&it| it > 1).unwrap_or(0).min(SERVERS_MAX) {
+        prose::lane(&mut draft, server);
+    }
+    let output = Output::read(&mut draft, texts, text, title);
+    let has_output = output.is_some();
+    let mut content = Content {
+        partitions,
+        annotations,
+        times,
+    };
+    match output {
+        Some(output) => together::read(&mut draft, &mut content, output),
+        None => content.read(&mut draft),
+    }
+    content.note_gaps(&mut draft, has_output);
+    Ok(Some(draft))
+}
+
+/// A page that is ready to be read.
+struct Content {
+    partitions: Vec<Partition>,
+    annotations: Vec<Item>,
+    times: Times,
+}
+
+impl Content {
+    fn read(&self, draft: &mut Draft) {
+        draft.run.clock = self
+            .times
+            .known_span()
+            .map_or(Clock::Order, |_| Clock::Real);
+        let said = annotations::read(draft, &self.annotations, &self.times);
+        prose::roles_and_messages(draft, said, false);
+        operations::read(draft, self);
+    }
+
+    fn says(&self, text: &str) -> bool {
+        self.annotations.iter().any(|it| it.description == text)
+    }
+
+    /// Says what a reader will look for in vain.
+    fn note_gaps(&self, draft: &mut Draft, has_output: bool) {
+        let title = annotations::title(&self.annotations).map_or("", |it| it.0);
+        if draft.run.messages.is_empty() {
+            let how = if has_output {
+                ""
+            } else {
+                ", and add the test's output to the page"
+            };
+            draft.note(format!("The page does not record messages. To see which were lost, log lines such as “S0 -> S1 AppendEntries”{how}."));
+            if draft
+                .run
+                .faults
+                .iter()
+                .any(|it| matches!(it.kind, FaultKind::Cut | FaultKind::Kill))
+            {
+                draft.note("While a server was cut off or down, all messages between it and the other side were lost.");
+            }
+        }
+        if title.to_lowercase().contains("unreliable") {
+            draft.note(
+                "This test also drops and delays messages at random. The page does not say which.",
+            );
+        }
+        if title.starts_with("Test (5") {
+            draft.note("For the sharded store, the tester records neither groups nor their leaders and crashes.");
+        }
+        let mut items = self.partitions.iter().flat_map(Partition::history);
+        if self.times.is_unit_assumed && items.any(|it| call::Call::of(&it.description).is_none()) {
+            draft.note(
+                "The page does not name the unit of its times. They are read as nanoseconds.",
+            );
+        }
+    }
+}
+
+/// The text from the data on. The file may be the data alone.
+fn data(text: &str) -> Option<&str> {
+    let assigned = text
+        .match_indices("const data")
+        .map(|(at, name)| &text[at + name.len()..]);
+    let values = assigned.filter_map(|it| it.trim_start().strip_prefix('='));
+    values.chain([text]).map(str::trim_start).find(|it| {
+        let first = start(it, 100)
+            .trim_start_matches(|it: char| it.is_whitespace() || matches!(it, '[' | '{'));
+        [
+            "\"Partitions\"",
+            "\"partitions\":[",
+            "\"Annotations\"",
+            "\"History\"",
+        ]
+        .iter()
+        .any(|it| first.starts_with(it))
+    })
+}
+
+/// Older pages have nanoseconds. Newer ones have ranks, and the nanoseconds of operations beside them.
+struct Times {
+    written: Vec<i64>,
+    scale: Scale,
+    is_estimated: bool,
+    is_unit_assumed: bool,
+    /// Moves the page to the clock of its test's output.
+    shift_us: i64,
+}
+
+impl Times {
+    fn of(items: &[&Item]) -> Self {
+        let ends = || {
+            items.iter().flat_map(|it| {
+                [
+                    (it.start, &it.original_start),
+                    (it.end.max(it.start), &it.original_end),
+                ]
+            })
+        };
+        let written: Vec<i64> = ends()
+            .map(|it| it.0)
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .collect();
+        let mut known: Vec<(i64, i64)> = ends()
+            .filter_map(|(at, ns)| Some((at, ns.parse().ok()?)))
+            .collect();
+        let is_estimated = !known.is_empty() && known.len() < 2 * items.len();
+        if known.is_empty() {
+            known = written.iter().map(|&it| (it, it)).collect();
+        }
+        // An operation without an answer is often given the end of all time.
+        known.retain(|it| it.1 < i64::MAX / 2);
+        let first = known.iter().map(|it| it.1).min().unwrap_or(0);
+        // A date shows its unit by its size.
+        let is_date = first >= 10_i64.pow(15);
+        let per_us = if is_date && first < 10_i64.pow(16) {
+            1
+        } else {
+            1000
+        };
+        let span_us = known
+            .iter()
+            .map(|it| it.1.abs_diff(first) / per_us)
+            .max()
+            .unwrap_or(0);
+        // No test is that quick: these are ranks, or times in another unit.
+        let least_us = if is_date { STEP_US } else { 100 * STEP_US };
+        if span_us < least_us.max(known.len() as u64) {
+            known.clear();
+        }
+        let rank = |at: i64| written.partition_point(|&it| it < at) as u64;
+        let known = known
+            .iter()
+            .map(|&(at, ns)| (rank(at), ns.abs_diff(first.min(0)) / per_us));
+        let scale = Scale::new(known.collect());
+        Self {
+            written,
+            is_estimated: is_estimated && !scale.known().is_empty(),
+            is_unit_assumed: !is_date && !scale.known().is_empty(),
+            scale,
+            shift_us: 0,
+        }
+    }
+
+    /// Between two rounds of operations, the course's tester heals the network and sleeps for a second, and keeps
+    /// all servers down for another. No operation is near these faults, so their times follow from the next round.
+    fn add_pauses(&mut self, annotations: &[Item]) {
+        let rank = |at: i64| self.written.partition_point(|&it| it < at) as u64;
+        let known = self.scale.known();
+        let gap = |at: i64| known.partition_point(|it| it.0 < rank(at));
+        let faults = annotations
+            .iter()
+            .filter(|it| it.tag() == annotations::FAULTS);
+        let (mut all, mut next) = (known.to_vec(), None);
+        for item in faults.rev().filter(|_| self.is_estimated) {
+            let Some([before, after]) = known.get(gap(item.end).max(1) - 1..=gap(item.end)) else {
+                continue;
+            };
+            let woke_us = match next {
+                Some((place, us)) if place == gap(item.end) => us,
+                _ => after.1,
+            };
+            next = Some((gap(item.start), 0));
+            if let Some(slept_us) = woke_us.checked_sub(SECOND_US).filter(|&us| us > before.1) {
+                if !item.description.contains("crash") {
+                    all.push((rank(item.end), slept_us));
+                } else if gap(item.start) == gap(item.end) {
+                    all.extend([(rank(item.start), slept_us), (rank(item.end), woke_us)]);
+                    next = Some((gap(item.start), slept_us));
+                }
+            }
+        }
+        self.scale = Scale::new(all);
+    }
+
+    fn shifted(&self, us: u64) -> u64 {
+        us.saturating_add_signed(self.shift_us).min(LAST_US)
+    }
+
+    fn at_us(&self, written: i64) -> u64 {
+        let rank = self.written.partition_point(|&it| it < written);
+        self.shifted(self.scale.at_us(rank as u64))
+    }
+
+    /// When an item begins and ends.
+    fn span(&self, item: &Item) -> (u64, u64) {
+        (self.at_us(item.start), self.at_us(item.end.max(item.start)))
+    }
+
+    fn whole_span(&self) -> (u64, u64) {
+        (
+            self.at_us(self.written[0]),
+            self.at_us(self.written[self.written.len() - 1]),
+        )
+    }
+
+    /// The first and the last time that is no estimate. `None` if the page has only an order.
+    fn known_span(&self) -> Option<(u64, u64)> {
+        let known = self.scale.known();
+        Some((
+            self.shifted(known.first()?.1),
+            self.shifted(known.last()?.1),
+        ))
+    }
+
+    /// Narrows a span to the first and the last time in it that is no estimate.
+    fn sure_part(&self, (from_us, until_us): (u64, u64)) -> (u64, u64) {
+        let known = self.scale.known();
+        let known = &known[known.partition_point(|it| self.shifted(it.1) < from_us)..];
+        match known[..known.partition_point(|it| self.shifted(it.1) <= until_us)] {
+            [first, .., last] => (self.shifted(first.1), self.shifted(last.1)),
+            _ => (from_us, from_us),
+        }
+    }
+}

@@ -1,0 +1,243 @@
+//! The operations of a page. Porcupine keeps only their descriptions. Those of the course's models are read
+//! and judged again, to name the wrong answer; for any other model the page's own finding stands.
+
+use std::collections::BTreeSet;
+
+use raftarium_history::{Completion, History};
+use raftarium_judge::cut;
+use raftarium_judge::run::{self, Outcome};
+
+use super::call::Call;
+use super::{Content, Item, Partition, Times, versions};
+use crate::draft::{Answers, Draft};
+use crate::prose;
+use crate::text::{between, short};
+
+pub(super) const CHECK_OLD: &str = "Did a deposed leader answer, or a follower that lags? Send reads through the log, and answer a write only when it is committed. After a restart, a snapshot or the move of a shard, all that was committed must still be there. Raft paper, §8";
+
+/// What is wrong among the operations of a partition.
+pub(super) struct Finding {
+    pub(super) title: String,
+    pub(super) what: String,
+    /// Places in the partition. The wrong answer is the last.
+    pub(super) places: Vec<usize>,
+    /// When it shows, by the page's clock.
+    pub(super) at: i64,
+    pub(super) check: Option<&'static str>,
+}
+
+pub(super) fn read(draft: &mut Draft, page: &Content) {
+    let (items, places) = list(draft, page);
+    let mut findings = Vec::new();
+    for (partition, places) in page.partitions.iter().zip(&places) {
+        let order = partition
+            .longest()
+            .iter()
+            .filter_map(|it| places.get(it.index));
+        draft.run.order.extend(order);
+        if let Some(stuck) = stuck(partition) {
+            let history = partition.history();
+            let calls = calls(history, true);
+            let proven = calls.and_then(|it| versions::contradiction(history, &it));
+            // Porcupine may only have run out of time for one key, so what is proven of another goes first.
+            let (is_unproven, finding) = (proven.is_none(), proven.unwrap_or(stuck));
+            findings.push(((is_unproven, finding.at), finding, places));
+        }
+    }
+    let Some(((is_unproven, at), finding, places)) = findings.into_iter().min_by_key(|it| it.0)
+    else {
+        if !items.is_empty() {
+            draft.note("Porcupine has found an order in which all answers are right.");
+        }
+        return;
+    };
+    // The model without versions is judged here just as Porcupine judges it.
+    draft.answers = answers(&items, &draft.run.operations);
+    if draft.answers.is_some() {
+        return;
+    }
+    if items.iter().any(|it| it.description == "<invalid>") {
+        draft.note("The course's model writes “<invalid>” for an append that returns the old value. The page lacks their values, so the answers can't be judged again.");
+    }
+    if is_unproven && page.says("test passed") {
+        draft.run.undecided = true;
+        return draft
+            .note("Porcupine did not finish its search, and the tester let the test pass.");
+    }
+    if is_unproven && !page.says("test failed") {
+        draft.note("The page looks the same if Porcupine only ran out of time. The test's output tells which it was.");
+    }
+    let failure = draft.report(page.times.at_us(at), &finding.title, &finding.what);
+    (failure.kind, failure.check) = ("linearizability", finding.check);
+    failure.contradicting = finding.places.iter().map(|&it| places[it]).collect();
+}
+
+/// Puts the operations into the run. Returns them in its order, and their places there for each partition.
+fn list<'a>(draft: &mut Draft, page: &'a Content) -> (Vec<&'a Item>, Vec<Vec<usize>>) {
+    let (mut all, mut places) = (Vec::new(), Vec::new());
+    for (part, history) in page.partitions.iter().map(Partition::history).enumerate() {
+        // A model is partitioned by key, so the first argument is the key if all have the same.
+        let keys: BTreeSet<_> = history.iter().map(first_argument).collect();
+        let key = keys.first().copied().flatten().filter(|_| keys.len() == 1);
+        all.extend(
+            history
+                .iter()
+                .enumerate()
+                .map(|(index, it)| (it, key, part, index)),
+        );
+        places.push(vec![0; history.len()]);
+    }
+    all.sort_by_key(|it| it.0.start);
+    for (place, &(item, key, part, index)) in all.iter().enumerate() {
+        places[part][index] = place;
+        let operation = listed(draft, item, key.unwrap_or_default(), &page.times);
+        draft.run.operations.push(operation);
+    }
+    (all.into_iter().map(|it| it.0).collect(), places)
+}
+
+fn first_argument(item: &Item) -> Option<&str> {
+    between(&item.description, "(", ")")?.split(',').next()
+}
+
+fn listed(draft: &mut Draft, item: &Item, key: &str, times: &Times) -> run::Operation {
+    let (key, (asked, answer)) = if let Some(call) = Call::of(&item.description) {
+        (call.key, call.labels())
+    } else {
+        let (asked, answer) = item.asked_and_answer();
+        let parts = asked.strip_suffix(')').and_then(|it| it.split_once('('));
+        let asked = match parts.and_then(|(name, rest)| Some((name, rest.strip_prefix(key)?))) {
+            Some((name, rest)) => format!("{name} {}", rest.trim_start_matches([',', ' '])),
+            None => asked.into(),
+        };
+        (key.trim_matches(['"', '\'']), (asked, answer.into()))
+    };
+    let is_unknown = ["ErrMaybe", "?", "unknown", "timeout"]
+        .iter()
+        .any(|it| answer.eq_ignore_ascii_case(it));
+    let metadata = item.metadata.as_str().unwrap_or_default();
+    let server = ["node", "server", "replica"]
+        .iter()
+        .find_map(|it| prose::server_in(&metadata[metadata.find(it)?..]));
+    let node = server.map(|it| prose::lane(draft, it));
+    let (called_us, ended_us) = times.span(item);
+    run::Operation {
+        client: draft.client(&item.client()),
+        node,
+        answered_by: node.filter(|_| !is_unknown),
+        called_us,
+        ended_us: Some(ended_us),
+        key: short(key),
+        asked: short(&asked),
+        outcome: if is_unknown {
+            Outcome::Info
+        } else {
+            Outcome::Ok
+        },
+        answer: short(&answer),
+    }
+}
+
+/// The first answer that Porcupine's longest order lacks, and what that order says of the state before it.
+fn stuck(partition: &Partition) -> Option<Finding> {
+    const BYTES_MAX: usize = 90;
+    let (history, order) = (partition.history(), partition.longest());
+    let ordered: BTreeSet<usize> = order.iter().map(|it| it.index).collect();
+    let left_out = history
+        .iter()
+        .enumerate()
+        .filter(|it| !ordered.contains(&it.0));
+    let (place, item) = left_out.min_by_key(|it| it.1.end)?;
+    let told = |it: &Item| format!("{}'s {}", it.client(), cut(&it.description, BYTES_MAX));
+    let mut finding = Finding {
+        title: format!("An answer to {} does not fit", item.client()),
+        what: format!(
+            "Porcupine found no order of the operations that gets past {}",
+            told(item)
+        ),
+        places: vec![place],
+        at: item.end,
+        check: None,
+    };
+    // The order may go on with operations that overlap it. Only those that ended before its call bind it.
+    let last = order
+        .iter()
+        .rposition(|it| history.get(it.index).is_some_and(|it| it.end < item.start));
+    let mut states = order[..last.map_or(0, |it| it + 1)]
+        .chunk_by(|a, b| a.state_description == b.state_description);
+    if let Some([since, ..]) = states.next_back()
+        && let Some(source) = history.get(since.index)
+        && !since.state_description.is_empty()
+    {
+        let (state, answer) = (&since.state_description, item.asked_and_answer().1);
+        finding.what = format!(
+            "{}. In its longest order, the state before that call is {}, since {}",
+            finding.what,
+            cut(state, BYTES_MAX),
+            told(source)
+        );
+        // If the source was still under way, an answer in between has shown that it had taken effect.
+        let witness = last
+            .filter(|_| source.end >= item.start)
+            .map(|it| order[it].index);
+        finding.places = [since.index]
+            .into_iter()
+            .chain(witness)
+            .chain([place])
+            .collect();
+        let name = item.description.to_lowercase();
+        if (name.starts_with("get") || name.starts_with("read"))
+            && state != answer
+            && states.any(|it| it[0].state_description == answer)
+        {
+            (finding.title, finding.check) = (
+                format!("{} got an old answer", item.client()),
+                Some(CHECK_OLD),
+            );
+        }
+    }
+    Some(finding)
+}
+
+/// The operations as the course's, if all are of one of its two models.
+fn calls<'a>(
+    items: impl IntoIterator<Item = &'a Item>,
+    has_versions: bool,
+) -> Option<Vec<Call<'a>>> {
+    let call =
+        |it: &'a Item| Call::of(&it.description).filter(|it| it.version.is_some() == has_versions);
+    items.into_iter().map(call).collect()
+}
+
+/// The history, if it is of the course's model without versions.
+fn answers(items: &[&Item], listed: &[run::Operation]) -> Option<Answers> {
+    let calls = calls(items.iter().copied(), false)?;
+    let mut answers = Answers {
+        history: History::new("".into()),
+        ..Answers::default()
+    };
+    // For Porcupine, operations that touch overlap: at one time, calls come first.
+    let ends = items.iter().enumerate().flat_map(|(place, it)| {
+        [
+            (it.start, false, place),
+            (it.end.max(it.start), true, place),
+        ]
+    });
+    for (_, is_end, place) in ends.collect::<BTreeSet<_>>() {
+        // Some tests give several clients one number, so each operation is a process.
+        let (process, call, listed) = (place as u64, &calls[place], &listed[place]);
+        let (operation, answer) = call.meaning();
+        if is_end {
+            answers.history.end(process, Completion::Ok(answer)).ok()?;
+            answers.happened(listed.ended_us?, listed.answered_by);
+        } else {
+            answers
+                .history
+                .invoke(process, call.key.into(), operation)
+                .ok()?;
+            answers.happened(listed.called_us, listed.node);
+            answers.clients.insert(process, listed.client);
+        }
+    }
+    Some(answers)
+}

@@ -1,0 +1,233 @@
+//! Makes messages of sendings and arrivals that were written down apart, and finds those that were lost.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium_judge::run::{Fault, FaultKind, Lost, Message};
+
+use super::text::short;
+use super::time::SECOND_US;
+
+/// What the two ends of a message have in common.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Address {
+    pub(super) from: usize,
+    pub(super) to: usize,
+    pub(super) kind: String,
+    /// Its numbers. Heartbeats may all have the same.
+    pub(super) marks: Vec<Option<u64>>,
+}
+
+impl Address {
+    /// Of a message that `own` has sent to `other`, or has received from it.
+    pub(super) fn seen_by(
+        own: usize,
+        end: End,
+        other: usize,
+        kind: &str,
+        marks: &[Option<u64>],
+    ) -> Self {
+        let (from, to) = match end {
+            End::Sent => (own, other),
+            End::Arrived => (other, own),
+        };
+        Self {
+            from,
+            to,
+            kind: kind.into(),
+            marks: marks.into(),
+        }
+    }
+}
+
+/// An end of a message.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum End {
+    Sent,
+    Arrived,
+}
+
+/// When an end was seen, and the text of the message.
+type Seen = (u64, String);
+
+#[derive(Default)]
+pub(super) struct Post {
+    /// Sendings and arrivals.
+    ends: BTreeMap<Address, [Vec<Seen>; 2]>,
+    /// By lane, from when to when its arrivals were written down.
+    watched: BTreeMap<usize, (u64, u64)>,
+}
+
+impl Post {
+    pub(super) fn add(&mut self, address: Address, end: End, at_us: u64, text: &str) {
+        self.ends.entry(address).or_default()[end as usize].push((at_us, short(text)));
+    }
+
+    /// Says that an arrival at a lane would have been written down during this time.
+    pub(super) fn watch(&mut self, lane: usize, (from_us, until_us): (u64, u64)) {
+        let span = self.watched.entry(lane).or_insert((from_us, until_us));
+        *span = (span.0.min(from_us), span.1.max(until_us));
+    }
+
+    /// The time of an end, if only one message has this address.
+    pub(super) fn time(&self, address: &Address, end: End) -> Option<u64> {
+        match self.ends.get(address)?[end as usize][..] {
+            [(at_us, _)] => Some(at_us),
+            _ => None,
+        }
+    }
+
+    /// Adds a second account of the same messages, where it knows of more.
+    pub(super) fn merge(&mut self, other: Self) {
+        for (address, ends) in other.ends {
+            for (own, other) in self.ends.entry(address).or_default().iter_mut().zip(ends) {
+                if other.len() > own.len() {
+                    *own = other;
+                }
+            }
+        }
+        for (lane, span) in other.watched {
+            self.watch(lane, span);
+        }
+    }
+
+    /// All messages, each with its marks, in the order of sending. Unless the account is `complete`, a kind of
+    /// message that never arrives may just not be written down.
+    pub(super) fn settle(mut self, complete: bool) -> Vec<(Message, Vec<Option<u64>>)> {
+        let mut messages = Vec::new();
+        let mut arriving = BTreeSet::new();
+        self.ends.values_mut().flatten().for_each(|it| it.sort());
+        let (quickest, sure_us) = self.pace();
+        let mut delays = Vec::new();
+        for (address, [mut sent, arrived]) in self.ends {
+            let Address { from, to, kind, .. } = address;
+            if !sent.is_empty() && !arrived.is_empty() {
+                arriving.insert(kind.clone());
+            }
+            let until_us = self.watched.get(&to).map_or(0, |it| it.1);
+            // Of equal messages none is lost, if they can have come in turn and the rest can be under way.
+            let is_recent = sent
+                .get(arrived.len())
+                .is_some_and(|it| until_us <= it.0 + sure_us);
+            let came = if is_recent && came_in_turn(&sent, &arrived, sure_us / 2) {
+                arrived.len()
+            } else {
+                sent.len()
+            };
+            let under_way = sent.split_off(came).into_iter().map(|it| (it, None));
+            let quickest_us = quickest.get(&(from, to)).copied().unwrap_or(0);
+            let pairs = paired(sent, arrived, quickest_us, complete);
+            for ((sent_us, text), arrived_us) in pairs.into_iter().chain(under_way) {
+                // Two clocks may differ.
+                let arrived_us = arrived_us.map(|us| us.max(sent_us));
+                delays.extend(arrived_us.map(|us| us - sent_us));
+                let message =
+                    Message::new(from, to, sent_us, &short(&kind), &text).arriving(arrived_us);
+                messages.push((message, address.marks.clone()));
+            }
+        }
+        // What was sent just before the end may still have been under way.
+        let patience_us = patience_us(delays);
+        for (it, _) in &mut messages {
+            let span = self.watched.get(&it.to);
+            let is_watched =
+                span.is_some_and(|span| span.0 <= it.sent_us && it.sent_us + patience_us < span.1);
+            if it.arrived_us.is_none() && is_watched && (complete || arriving.contains(&it.kind)) {
+                it.lost = Some(Lost::Unknown);
+            }
+        }
+        messages.sort_by_key(|(it, _)| it.sent_us);
+        messages
+    }
+
+    /// The shortest delay of each link, and the patience, by those messages alone whose arrival is beyond doubt.
+    fn pace(&self) -> (BTreeMap<(usize, usize), u64>, u64) {
+        let (mut quickest, mut delays) = (BTreeMap::new(), Vec::new());
+        for (address, [sent, arrived]) in self
+            .ends
+            .iter()
+            .filter(|(_, it)| it[0].len() == it[1].len())
+        {
+            for (sending, arrival) in sent.iter().zip(arrived) {
+                let us = arrival.0.saturating_sub(sending.0);
+                let least_us = quickest.entry((address.from, address.to)).or_insert(us);
+                *least_us = us.min(*least_us);
+                delays.push(us);
+            }
+        }
+        (quickest, patience_us(delays))
+    }
+}
+
+/// For how long a message may be under way. The few that waited for a paused replica count for a second at most.
+pub(super) fn patience_us(mut delays: Vec<u64>) -> u64 {
+    delays.sort_unstable();
+    let Some(slowest_us) = delays.last() else {
+        return 0;
+    };
+    (2 * slowest_us)
+        .min(SECOND_US)
+        .max(2 * delays[delays.len() * 3 / 4])
+}
+
+/// Whether the n-th arrival can be that of the n-th sending. A queue grows by degrees, while after a loss the delay
+/// would leap by the whole time between two sendings.
+fn came_in_turn(sent: &[Seen], arrived: &[Seen], mut slowest_us: u64) -> bool {
+    sent.windows(2).zip(arrived).all(|(two, arrival)| {
+        let fits = arrival.0 <= two[0].0.midpoint(two[1].0) + slowest_us;
+        slowest_us = slowest_us.max(arrival.0.saturating_sub(two[0].0));
+        fits
+    })
+}
+
+/// Sendings with their arrivals, of messages that look the same, both in order. An arrival belongs to the sending that
+/// is nearest to `quickest_us` before it. That may be a later one only if the times are estimates.
+fn paired(
+    mut sent: Vec<Seen>,
+    mut arrived: Vec<Seen>,
+    quickest_us: u64,
+    is_exact: bool,
+) -> Vec<(Seen, Option<u64>)> {
+    let mut pairs = Vec::new();
+    while let Some(sending) = sent.pop() {
+        let is_needed = arrived.len() > sent.len();
+        let nearest_us = sent.last().map_or(0, |it| it.0.midpoint(sending.0)) + quickest_us;
+        let earliest_us = nearest_us.max(if is_exact { sending.0 } else { 0 });
+        let arrival = arrived.pop_if(|it| is_needed || it.0 >= earliest_us);
+        pairs.push((sending, arrival.map(|it| it.0)));
+    }
+    // Duplicates, or from a sender whose log is missing.
+    pairs.extend(arrived.into_iter().map(|(us, text)| ((us, text), Some(us))));
+    pairs
+}
+
+/// By replica, kind and beginning: the end of a fault, and its place.
+pub(super) struct Troubles(BTreeMap<(usize, FaultKind, u64), (u64, usize)>);
+
+impl Troubles {
+    pub(super) fn of(faults: &[Fault]) -> Self {
+        let mut troubles = BTreeMap::new();
+        for (place, it) in faults.iter().enumerate() {
+            for &node in &it.nodes {
+                troubles.insert((node, it.kind, it.from_us), (it.until_us, place));
+            }
+        }
+        Self(troubles)
+    }
+
+    /// The place of the fault of this kind that a replica had at a time.
+    pub(super) fn at(&self, node: usize, kind: FaultKind, at_us: u64) -> Option<usize> {
+        let (_, &(until_us, place)) = self
+            .0
+            .range((node, kind, 0)..=(node, kind, at_us))
+            .next_back()?;
+        (at_us < until_us).then_some(place)
+    }
+
+    /// The fault that was in the way of a message.
+    pub(super) fn loss(&self, from: usize, to: usize, at_us: u64) -> Option<Lost> {
+        let fault = |node, kind| self.at(node, kind, at_us);
+        // Replicas that one fault cuts off together still reach each other.
+        let cut = (fault(from, FaultKind::Cut) != fault(to, FaultKind::Cut)).then_some(Lost::Cut);
+        fault(to, FaultKind::Kill).map(|_| Lost::Down).or(cut)
+    }
+}

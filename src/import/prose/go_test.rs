@@ -1,0 +1,189 @@
+//! What `go test` and the course's tester write between a student's lines: where a test begins, and how it ended.
+
+use crate::text::{between, number, start};
+use crate::time;
+
+/// `TestOnePartition` prints a title and “Passed” for each of its three parts, and keeps its servers.
+const LATER_PARTS: [&str; 2] = ["no progress in minority", "completion after heal"];
+
+/// One test of a log. A log without the tester's lines is one.
+#[derive(Default)]
+pub(super) struct Test<'a> {
+    pub(super) lines: Vec<&'a str>,
+    pub(super) name: Option<&'a str>,
+    pub(super) took_us: Option<u64>,
+    /// The name of the first page that it wrote. Later ones lack all that came before.
+    pub(super) page: Option<&'a str>,
+    pub(super) has_passed: bool,
+    /// Whether another test ran before it, whose servers may still write.
+    pub(super) is_later: bool,
+    /// The place of the first line that says that it failed.
+    pub(super) failed_at: Option<usize>,
+    /// Why, with the place of that line.
+    pub(super) reason: Option<(usize, String)>,
+}
+
+pub(super) fn tests(log: &str) -> Vec<Test<'_>> {
+    let (mut tests, mut test) = (Vec::new(), Test::default());
+    // Servers start before the title of their test is printed, so a test begins where the one before ended.
+    let mut end = None;
+    let mut is_fatal = false;
+    let mut goes_on_at = None;
+    for line in log.lines().filter(|it| !it.trim().is_empty()) {
+        let plain = past_unended(line.trim());
+        let title = title(plain);
+        if title.is_some_and(|it| LATER_PARTS.iter().any(|part| it.contains(part))) {
+            (end, test.has_passed, test.took_us) = (None, false, None);
+        }
+        if let Some(end) = end.take_if(|_| title.is_some()) {
+            let lines = test.lines.split_off(end);
+            tests.push(std::mem::replace(
+                &mut test,
+                Test {
+                    lines,
+                    is_later: true,
+                    ..Test::default()
+                },
+            ));
+            (is_fatal, goes_on_at) = (false, None);
+        }
+        let place = test.lines.len();
+        test.lines.push(line);
+        test.name = test.name.or(title);
+
+        if let Some(took) = plain.strip_prefix("... Passed --") {
+            test.has_passed = true;
+            test.took_us = time::epoch(took.trim_start().trim_start_matches("time").trim_start())
+                .map(|it| it.0);
+        } else if let Some(rest) = plain.strip_prefix("--- FAIL: ") {
+            test.name = rest.split(' ').next();
+            test.took_us = between(rest, "(", "s)")
+                .and_then(time::epoch)
+                .map(|it| it.0);
+            test.failed_at.get_or_insert(place);
+        } else if let Some(page) = page_named(plain) {
+            test.page.get_or_insert(page);
+        } else if let Some(reason) = fatal(plain).filter(|_| !is_fatal) {
+            (test.reason, is_fatal) = (Some((place, reason.into())), true);
+            test.failed_at.get_or_insert(place);
+        } else if let Some(reason) = complaint(line).filter(|_| !is_fatal) {
+            // Earlier ones may be `t.Log`. These two only follow from a client's complaint, which says more.
+            let is_echo = matches!(reason, "failure" | "history is not linearizable");
+            if !is_echo || test.reason.is_none() {
+                test.reason = Some((place, reason.into()));
+                goes_on_at = Some(place + 1);
+            }
+        } else if let Some((_, reason)) = &mut test.reason
+            && goes_on_at == Some(place)
+            && line.starts_with("        ")
+        {
+            // `go test` indents the further lines of a complaint: what a client wanted, and what it got.
+            reason.extend([if plain.starts_with(',') { "" } else { " " }, plain]);
+            goes_on_at = Some(place + 1);
+        } else if (plain.starts_with("exit status ") || plain.starts_with("FAIL\t"))
+            && !test.has_passed
+        {
+            // `log.Fatal` has had the last word.
+            test.failed_at.get_or_insert(place);
+        } else if plain.starts_with("--- PASS: ") || plain == "PASS" {
+            test.has_passed = true;
+        } else {
+            continue;
+        }
+        if test.has_passed || test.failed_at.is_some() {
+            end = Some(place + 1);
+        }
+    }
+    tests.push(test);
+    tests
+}
+
+/// The tester's words, if they follow a student's that lack the end of their line.
+fn past_unended(line: &str) -> &str {
+    let place = match line.as_bytes() {
+        [.., b'.', b'.', b'.'] => line.find("Test (").or_else(|| line.find("Test: ")),
+        [.., b's', b')'] => line.find("--- FAIL: "),
+        [.., b'0'..=b'9'] if start(line, 200).contains('.') => {
+            start(line, 200).find("... Passed --")
+        }
+        _ => None,
+    };
+    &line[place.unwrap_or(0)..]
+}
+
+/// The file's name in `info: wrote history visualization to /tmp/porcupine-1.html`.
+pub(crate) fn page_named(line: &str) -> Option<&str> {
+    let (_, path) = line
+        .trim()
+        .strip_prefix("info: wrote ")?
+        .split_once("visualization to ")?;
+    path.rsplit(['/', '\\']).next()
+}
+
+/// Whether the tester wrote this line, whatever server it names.
+pub(super) fn is_testers(line: &str) -> bool {
+    let plain = line.trim();
+    [
+        "... ",
+        "--- FAIL",
+        "--- PASS",
+        "FAIL\t",
+        "FAIL  ",
+        "ok ",
+        "goroutine ",
+        "Goroutine ",
+        "created by ",
+        "/",
+    ]
+    .iter()
+    .any(|it| plain.starts_with(it))
+        || title(plain).or(fatal(plain)).or(complaint(line)).is_some()
+        || is_of_stack(plain)
+        || start(plain, 40).contains(": log map[")
+}
+
+/// A function or a place in a stack trace. Its numbers are no servers: `raft1/test.go:15`.
+fn is_of_stack(line: &str) -> bool {
+    let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
+    first.contains(".go:") && (rest.is_empty() || rest.starts_with("+0x"))
+        || line.ends_with(')')
+            && first.split_once('(').is_some_and(|it| {
+                it.0.contains('.')
+                    && it.0.contains(char::is_alphabetic)
+                    && !it.0.contains(['[', ':'])
+            })
+        || start(line, 60).contains(" by goroutine ")
+}
+
+fn title(line: &str) -> Option<&str> {
+    let is_courses = line.starts_with("Test (")
+        || line.starts_with("Test: ")
+        || line.starts_with("Test ") && line.ends_with("...");
+    let title = line
+        .strip_prefix("=== RUN")
+        .or(is_courses.then_some(line))?;
+    Some(title.trim_end_matches('.').trim())
+}
+
+fn fatal(line: &str) -> Option<&str> {
+    let is_gos = ["panic: ", "fatal error: ", "WARNING: DATA RACE"]
+        .iter()
+        .any(|it| line.starts_with(it));
+    let applied = || {
+        start(line, 50)
+            .contains("apply error: ")
+            .then(|| line.find("apply error: ").map(|at| &line[at..]))?
+    };
+    line.strip_prefix("Fatal: ")
+        .or(is_gos.then_some(line))
+        .or_else(applied)
+}
+
+/// `    config.go:460: expected one leader, got none`.
+fn complaint(line: &str) -> Option<&str> {
+    let (file, rest) = line.strip_prefix([' ', '\t'])?.trim().split_once(".go:")?;
+    number(rest)?
+        .1
+        .strip_prefix(": ")
+        .filter(|_| !file.contains(' '))
+}

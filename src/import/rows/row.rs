@@ -1,0 +1,343 @@
+//! The fields of one operation, under the names that people give them. What is in doubt is an error.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use raftarium_history::{Answer, Completion, Operation, Value};
+use serde_json::value::RawValue;
+
+use crate::time;
+
+/// What a field means, and its [`plain`] names, the likeliest first.
+type Column = (&'static str, &'static str);
+
+const CLIENT: Column = ("the client", "client clientid process worker thread");
+const OP: Column = ("the operation", "op operation f method action kind type");
+const NUMBERED_OP: Column = ("the operation (0 get, 1 put, 2 append)", "op");
+const KEY: Column = ("the key", "key k");
+const WRITTEN: Column = ("the value written", "to new value val v input");
+const EXPECTED: Column = ("the value expected", "from expected old");
+const READ: Column = (
+    "the value read",
+    "result outputvalue output response value val v",
+);
+const FOUND: Column = ("whether the key exists", "found exists");
+const SWAPPED: Column = ("whether it swapped", "swapped result output");
+const START: Column = ("the start", "start started call invoke invoked begin");
+const END: Column = (
+    "the end",
+    "end ended return complete completed finish finished",
+);
+const STATUS: Column = ("the outcome", "status outcome ok success error err");
+const UNSURE: Column = ("the outcome", "unknown timeout timedout");
+const RECEIPT: Column = ("the outcome", "result outputvalue output response");
+pub(super) const NEEDED: [Column; 5] = [CLIENT, OP, KEY, START, END];
+const UNITS_NS: [(&str, u32); 4] = [
+    ("ns", 1),
+    ("us", 1000),
+    ("ms", 1_000_000),
+    ("s", 1_000_000_000),
+];
+
+pub(super) struct Call {
+    pub(super) client: String,
+    pub(super) key: Value,
+    pub(super) operation: Operation,
+    pub(super) outcome: Completion,
+    /// A second stands for one unit of the file. A float would round nanoseconds since 1970.
+    pub(super) start: Duration,
+    pub(super) end: Option<Duration>,
+    pub(super) unit_ns: Option<u32>,
+}
+
+#[derive(Clone)]
+pub(super) struct Field<'a> {
+    name: String,
+    plain: String,
+    json: &'a str,
+    unit_ns: Option<u32>,
+    meaning: Option<&'static str>,
+}
+
+pub(super) struct Row<'a>(Vec<Field<'a>>);
+
+impl<'a> Row<'a> {
+    pub(super) fn of(json: &'a str) -> Result<Self, String> {
+        let object = |json| serde_json::from_str::<BTreeMap<String, &'a RawValue>>(json).ok();
+        let mut fields = Vec::new();
+        for (name, value) in object(json).ok_or("this is not a whole JSON object")? {
+            let outer = plain(&name);
+            let is_nest = matches!(&*outer, "input" | "output");
+            let Some(nest) = is_nest.then(|| object(value.get())).flatten() else {
+                fields.push(Field::new(name, &outer, value));
+                continue;
+            };
+            for (inner, value) in nest {
+                let known_as = match plain(&inner) {
+                    it if outer == "output" && is_among(&it, READ) => "outputvalue".into(),
+                    it => it,
+                };
+                fields.push(Field::new(format!("{name}.{inner}"), &known_as, value));
+            }
+        }
+        Ok(Self(fields))
+    }
+
+    pub(super) fn initial(&self) -> Option<&Field<'a>> {
+        self.0
+            .first()
+            .filter(|it| self.0.len() == 1 && it.plain == "initial")
+    }
+
+    pub(super) fn missing(&self) -> Vec<&'static str> {
+        let missing = NEEDED.into_iter().filter(|it| self.place(*it).is_none());
+        missing
+            .filter_map(|(_, names)| names.split(' ').next())
+            .collect()
+    }
+
+    pub(super) fn meanings(self) -> impl Iterator<Item = (Option<&'static str>, String)> {
+        let telling = self
+            .0
+            .into_iter()
+            .filter(|it| it.meaning.is_some() || !it.is_empty());
+        telling.map(|it| (it.meaning, it.name))
+    }
+
+    fn place(&self, (_, names): Column) -> Option<usize> {
+        names.split(' ').find_map(|name| {
+            self.0
+                .iter()
+                .position(|it| it.meaning.is_none() && it.plain == name)
+        })
+    }
+
+    fn take(&mut self, column: Column) -> Option<Field<'a>> {
+        let place = self.place(column)?;
+        self.0[place].meaning = Some(column.0);
+        Some(self.0[place].clone())
+    }
+
+    fn need(&mut self, column @ (meaning, names): Column) -> Result<Field<'a>, String> {
+        self.take(column).ok_or_else(|| {
+            format!(
+                "no field tells {meaning} (`{}`)",
+                names.replace(" outputvalue", "").replace(' ', "`, `")
+            )
+        })
+    }
+
+    pub(super) fn call(&mut self) -> Result<Call, String> {
+        let client = self.need(CLIENT)?.json.trim_matches('"').into();
+        let key = self.need(KEY)?.value()?;
+        let operation = self.operation()?;
+        let (start, unit_ns) = self.need(START)?.time()?;
+        let told = self.status(&operation)?;
+        let is_unsure = told == Some(Status::Unsure);
+        // Without this, an end under an unknown name would leave every operation open, and any history right.
+        let field = if is_unsure {
+            self.take(END)
+        } else {
+            Some(self.need(END)?)
+        };
+        let mut end = None;
+        if let Some(field) = field {
+            // Users of Porcupine write the largest number for “never”.
+            let is_never = field.is_empty() || matches!(field.json.parse(), Ok(-1 | i64::MAX));
+            match field.time() {
+                _ if is_never && told.is_none() => {}
+                Ok((at, unit)) if !is_never && at >= start && unit == unit_ns => end = Some(at),
+                _ if is_unsure => {}
+                _ => return Err(field.must_be("a time from the start on, in the same unit")),
+            }
+        }
+        let outcome = match end.map_or(Status::Unsure, |_| told.unwrap_or(Status::Done)) {
+            Status::Done => Completion::Ok(self.answer(&operation)?),
+            Status::Absent => Completion::Ok(Answer::Value(Value::Null)),
+            Status::Unsure => Completion::Info,
+            Status::Refused => Completion::Fail,
+        };
+        Ok(Call {
+            client,
+            key,
+            operation,
+            outcome,
+            start,
+            end,
+            unit_ns,
+        })
+    }
+
+    fn operation(&mut self) -> Result<Operation, String> {
+        // Numbers are trusted only in the very shape of Porcupine's key-value model.
+        let json = |name| {
+            self.0
+                .iter()
+                .find(|it| it.name.eq_ignore_ascii_case(name))
+                .map(|it| it.json)
+        };
+        let numbered = match ["input.op", "input.value", "output.value"].map(json) {
+            [Some("0"), Some("\"\""), Some(_)] => Some("get"),
+            [Some("1"), Some(_), Some("\"\"")] => Some("put"),
+            [Some("2"), Some(_), Some("\"\"")] => Some("append"),
+            _ => None,
+        };
+        let op = self.need(numbered.map_or(OP, |_| NUMBERED_OP))?;
+        Ok(match numbered.unwrap_or(&plain(op.json)) {
+            "get" | "read" => Operation::Read,
+            "put" | "write" | "set" => Operation::Write(self.need(WRITTEN)?.value()?),
+            "delete" | "del" | "remove" => Operation::Delete,
+            "cas" => Operation::Cas {
+                expected: self.need(EXPECTED)?.value()?,
+                new: self.need(WRITTEN)?.value()?,
+            },
+            "append" => {
+                let field = self.need(WRITTEN)?;
+                let Value::Text(text) = field.value()? else {
+                    return Err(field.must_be("a text"));
+                };
+                Operation::Append(text)
+            }
+            _ => return Err(op.must_be("get, put, append, delete or cas")),
+        })
+    }
+
+    fn status(&mut self, operation: &Operation) -> Result<Option<Status>, String> {
+        let mut told = None;
+        while let Some(field) = self.take(UNSURE) {
+            told = told.max((field.json == "true").then_some(Status::Unsure));
+        }
+        while let Some(field) = self.take(STATUS) {
+            let is_error = field.plain.starts_with("err");
+            told = told.max(match field.status(operation) {
+                _ if is_error && (field.is_empty() || field.json == "false") => None,
+                _ if is_error && field.json == "true" => Some(Status::Unsure),
+                // Beside a status that tells of trouble, an error may be any sentence.
+                Err(_) if is_error && told > Some(Status::Done) => None,
+                status => Some(status?),
+            });
+        }
+        // A field of any name may be the only one that tells of trouble: `"state": "timeout"`.
+        let is_trouble = |it: &&Field| {
+            it.meaning.is_none()
+                && !is_among(&it.plain, READ)
+                && it.json != "false"
+                && it.status(operation).is_ok_and(|it| it > Status::Done)
+        };
+        match self.0.iter().find(is_trouble) {
+            Some(it) if told.is_none() => Err(format!("{}: name this field `status`", it.name)),
+            _ if told.is_none()
+                && !matches!(operation, Operation::Read | Operation::Cas { .. }) =>
+            {
+                let receipt = self.take(RECEIPT).filter(|it| !it.is_empty());
+                receipt.map(|it| it.status(operation)).transpose()
+            }
+            _ => Ok(told),
+        }
+    }
+
+    fn answer(&mut self, operation: &Operation) -> Result<Answer, String> {
+        Ok(match operation {
+            Operation::Read if self.take(FOUND).is_some_and(|it| it.json == "false") => {
+                Answer::Value(Value::Null)
+            }
+            Operation::Read => {
+                let read = self.need(READ)?;
+                // In `"result": "ok", "value": 4`, the likelier name is the wrong one.
+                let other = self.place(READ).map(|place| &self.0[place]);
+                if let Some(other) =
+                    other.filter(|it| it.json != read.json && !it.is_empty() && it.json != "0")
+                {
+                    return Err(format!(
+                        "both `{}` and `{}` may be the value read",
+                        read.name, other.name
+                    ));
+                }
+                Answer::Value(read.value()?)
+            }
+            Operation::Cas { .. } => match self.need(SWAPPED)? {
+                it if it.json == "true" => Answer::Swapped,
+                it if it.json == "false" => Answer::NotSwapped { found: None },
+                it => return Err(it.must_be("true or false")),
+            },
+            _ => Answer::Done,
+        })
+    }
+}
+
+/// Where fields differ, the later one of these counts.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Status {
+    Done,
+    Absent,
+    Refused,
+    Unsure,
+}
+
+impl<'a> Field<'a> {
+    fn new(name: String, plain: &str, value: &'a RawValue) -> Self {
+        let with_unit = UNITS_NS
+            .iter()
+            .find_map(|&(unit, ns)| Some((time_name(plain.strip_suffix(unit)?)?, Some(ns))));
+        let (plain, unit_ns) = with_unit.unwrap_or((time_name(plain).unwrap_or(plain), None));
+        Self {
+            name,
+            plain: plain.into(),
+            json: value.get(),
+            unit_ns,
+            meaning: None,
+        }
+    }
+
+    fn is_empty(&self) -> bool {
+        matches!(self.json, "null" | "\"\"")
+    }
+
+    fn must_be(&self, what: &str) -> String {
+        format!("{}: must be {what}, not {}", self.name, self.json)
+    }
+
+    pub(super) fn value(&self) -> Result<Value, String> {
+        Value::from_json(self.json).map_err(|fault| format!("{}: {fault}", self.name))
+    }
+
+    fn status(&self, operation: &Operation) -> Result<Status, String> {
+        Ok(match &*plain(self.json) {
+            "ok" | "success" | "done" | "true" => Status::Done,
+            "notfound" | "errnokey" if *operation == Operation::Read => Status::Absent,
+            "refused" | "rejected" => Status::Refused,
+            // Many harnesses say “failed” of a write that timed out, and was carried out later.
+            "timeout" | "timedout" | "unknown" | "info" | "pending" | "error" | "fail"
+            | "failed" | "false" => Status::Unsure,
+            _ => return Err(self.must_be("ok, refused (never carried out) or unknown")),
+        })
+    }
+
+    fn time(&self) -> Result<(Duration, Option<u32>), String> {
+        let whole = self.json.parse().ok().map(Duration::from_secs);
+        let number = whole.or_else(|| Duration::try_from_secs_f64(self.json.parse().ok()?).ok());
+        let date = time::wall(self.json).filter(|(us, _)| *us >= 3 * time::DAY_US);
+        match (number, date) {
+            (Some(number), _) => Ok((number, self.unit_ns)),
+            (_, Some((us, _))) => Ok((Duration::from_secs(us), Some(1000))),
+            _ => Err(self.must_be("a number, 0 or more, or a date with a time")),
+        }
+    }
+}
+
+/// `start` for `start`, `starttime` and `startts`.
+fn time_name(name: &str) -> Option<&str> {
+    let mut stems = ["", "time", "at", "ts"]
+        .into_iter()
+        .filter_map(|it| name.strip_suffix(it));
+    stems.find(|it| is_among(it, START) || is_among(it, END))
+}
+
+fn is_among(name: &str, (_, names): Column) -> bool {
+    names.split(' ').any(|it| it == name)
+}
+
+/// `clientid` for `ClientId` and `client_id`.
+fn plain(name: &str) -> String {
+    name.replace(['_', '-', ' ', '"'], "").to_ascii_lowercase()
+}

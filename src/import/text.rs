@@ -1,0 +1,194 @@
+//! Files as people save them, made into plain text.
+
+use std::borrow::Cow;
+use std::io::Read as _;
+
+use raftarium_input::utf_8;
+use raftarium_judge::{cut, without_colours};
+
+use super::{File, ImportError};
+
+/// A file, decoded.
+pub(super) struct Text<'a> {
+    /// Its path, with `/`.
+    pub(super) name: String,
+    pub(super) bytes: &'a [u8],
+    /// Without mark and colours. Empty if the file is binary, or a report.
+    pub(super) body: Cow<'a, str>,
+    is_report: bool,
+}
+
+impl<'a> Text<'a> {
+    pub(super) fn of(file: &'a File) -> Self {
+        let mut body = decoded(&file.bytes);
+        if body.contains('\x1b') {
+            body = without_colours(&body).into();
+        }
+        if body.contains('\r') && !body.contains('\n') {
+            body = body.replace('\r', "\n").into();
+        }
+        // The report of a folder may lie in it, and quotes its lines.
+        let is_report = body.contains("\"judged_run\":");
+        if body.contains("<div class=\"log-entry\">") {
+            body = without_columns(&body).into();
+        }
+        if is_in_columns(&body) {
+            body = unwrapped(&body).into();
+        }
+        Self {
+            name: file.name.replace('\\', "/"),
+            bytes: &file.bytes,
+            body: if is_report { "".into() } else { body },
+            is_report,
+        }
+    }
+
+    /// Its name without folder.
+    pub(super) fn file_name(&self) -> &str {
+        self.name.rsplit('/').next().unwrap_or_default()
+    }
+
+    /// Its name without folder and extension.
+    pub(super) fn stem(&self) -> &str {
+        let name = self.file_name();
+        name.rsplit_once('.').map_or(name, |(stem, _)| stem)
+    }
+
+    pub(super) fn fault(&self, fault: impl Into<String>) -> ImportError {
+        ImportError::Unreadable {
+            file: self.name.clone(),
+            fault: fault.into(),
+        }
+    }
+
+    /// What to do instead, if it is a kind of file that people try.
+    pub(super) fn refusal(&self) -> Option<ImportError> {
+        if self.is_report {
+            return Some(
+                self.fault(
+                    "this is a report already; open it in a browser, or drop it on the page",
+                ),
+            );
+        }
+        is_archive(self.bytes).then(|| self.fault("this is an archive; unpack it first"))
+    }
+}
+
+/// Students of MIT 6.5840 pass around a script that sets a log in columns of HTML. It escapes nothing, so `<-` and
+/// `<nil>` are text.
+fn without_columns(page: &str) -> String {
+    let rows = page
+        .find("<div class=\"log-")
+        .map_or(page, |at| &page[at..]);
+    let mut text = String::new();
+    for piece in rows.split('<').skip(1) {
+        let name = piece.trim_start_matches('/').split([' ', '>']).next();
+        match (name, piece.split_once('>')) {
+            (Some("div" | "span" | "body" | "html"), Some((_, rest))) => text.push_str(rest),
+            _ => text.extend(["<", piece]),
+        }
+    }
+    text
+}
+
+/// `S1`, if a cell of a column begins with it.
+fn cells_server(cell: &str) -> Option<&str> {
+    matches!(cell.as_bytes(), [b'S', b'0'..=b'9', ..]).then(|| &cell[..2])
+}
+
+/// The course's `dslogs` gives each server a column of text, and breaks its lines to fit.
+fn is_in_columns(text: &str) -> bool {
+    let sample = || start(text, 50_000).lines();
+    let is_cell =
+        |line: &&str| line.starts_with("        ") && cells_server(line.trim_start()).is_some();
+    sample().filter(is_cell).count() * 20 > sample().count()
+}
+
+/// Makes each cell of such columns one line again.
+fn unwrapped(columns: &str) -> String {
+    let (mut text, mut open) = (String::new(), None);
+    for line in columns.lines() {
+        let (cell, indent) = (line.trim(), line.len() - line.trim_start().len());
+        let server = cells_server(cell);
+        // The tester's lines are not padded.
+        let is_padded = indent > 8 || line.ends_with("  ");
+        if is_padded && open.is_some_and(|(at, own)| at == indent && server != Some(own)) {
+            text.extend([" ", cell]);
+        } else {
+            open = server.map(|it| (indent, it));
+            text.extend(["\n", line.trim_end()]);
+        }
+    }
+    text
+}
+
+fn is_archive(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"PK\x03\x04")
+        || bytes.starts_with(b"\x1f\x8b")
+        || bytes.get(257..263) == Some(b"ustar\0")
+}
+
+fn decoded(bytes: &[u8]) -> Cow<'_, str> {
+    if let [0xff, 0xfe, ..] | [0xfe, 0xff, ..] = bytes {
+        let mut text = Vec::new();
+        // If it is cut off within a character, what came before still counts.
+        let _ = utf_8(bytes).and_then(|mut it| it.read_to_end(&mut text));
+        return String::from_utf8_lossy(&text).into_owned().into();
+    }
+    let start = &bytes[..bytes.len().min(1024)];
+    if is_archive(bytes) || start.iter().filter(|&&byte| byte < 7).count() * 50 > start.len() {
+        return "".into();
+    }
+    String::from_utf8_lossy(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
+}
+
+/// The first so many bytes, or a few less.
+pub(super) fn start(text: &str, bytes: usize) -> &str {
+    &text[..text.floor_char_boundary(bytes)]
+}
+
+/// A text as a run keeps it.
+pub(super) fn short(text: &str) -> String {
+    const BYTES_MAX: usize = 400;
+    cut(text.trim(), BYTES_MAX)
+}
+
+/// The number that a text begins with, and the rest.
+pub(super) fn number(text: &str) -> Option<(u64, &str)> {
+    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+    Some((text[..digits].parse().ok()?, &text[digits..]))
+}
+
+/// What stands between two marks.
+pub(super) fn between<'a>(text: &'a str, open: &str, close: &str) -> Option<&'a str> {
+    Some(text.split_once(open)?.1.split_once(close)?.0)
+}
+
+/// Sorts `n2` before `n10`.
+pub(super) fn natural(name: &str) -> (&str, usize, &str) {
+    (
+        name.trim_end_matches(|it: char| it.is_ascii_digit()),
+        name.len(),
+        name,
+    )
+}
+
+/// One name for some files: their folder, if they have one.
+pub(super) fn title(names: &[&str]) -> String {
+    let [first, _, ..] = names else {
+        return names.concat();
+    };
+    let mut ends = first.rmatch_indices('/').map(|(at, _)| at);
+    match ends.find(|&at| at > 1 && names.iter().all(|it| it.starts_with(&first[..=at]))) {
+        Some(end) => first[..end].into(),
+        None => listed(names),
+    }
+}
+
+/// The first few names.
+pub(super) fn listed(names: &[&str]) -> String {
+    match names.split_at_checked(3) {
+        Some((first, more @ [_, ..])) => format!("{} and {} more", first.join(", "), more.len()),
+        _ => names.join(", "),
+    }
+}

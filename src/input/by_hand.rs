@@ -1,0 +1,84 @@
+//! What people write into JSON that JSON does not have: comments, and a comma behind the last item.
+
+/// The text without that; `None` if there is nothing of the kind. All else stays at its place, so
+/// that a fault is told where it stands.
+pub fn by_hand(text: &str) -> Option<String> {
+    let mut strict = text.as_bytes().to_vec();
+    let mut at = 0;
+    // What came last, and the comma that nothing has followed yet.
+    let (mut last, mut comma) = (b'[', None);
+    while at < strict.len() {
+        if let Some(length) = comment(&strict[at..], true) {
+            let comment = strict[at..at + length].iter_mut();
+            comment.filter(|it| **it != b'\n').for_each(|it| *it = b' ');
+            at += length;
+            continue;
+        }
+        let byte = strict[at];
+        match byte {
+            b' ' | b'\t' | b'\r' | b'\n' => {
+                at += 1;
+                continue;
+            }
+            b'"' => at += quoted(&strict[at..]),
+            _ => at += 1,
+        }
+        if let (b']' | b'}', Some(comma)) = (byte, comma) {
+            strict[comma] = b' ';
+        }
+        let follows = byte == b',' && !matches!(last, b'[' | b'{' | b',');
+        comma = follows.then_some(at - 1);
+        last = byte;
+    }
+    String::from_utf8(strict).ok().filter(|it| it != text)
+}
+
+/// The length of a text in quotes.
+fn quoted(bytes: &[u8]) -> usize {
+    let mut at = 1;
+    while let Some(&byte) = bytes.get(at) {
+        at += if byte == b'\\' { 2 } else { 1 };
+        if byte == b'"' {
+            break;
+        }
+    }
+    at.min(bytes.len())
+}
+
+/// The length of the comment with which a text begins, if it does and the comment has come to its end.
+pub fn comment(bytes: &[u8], whole: bool) -> Option<usize> {
+    match bytes {
+        [b'/', b'/', rest @ ..] => {
+            let length = rest.iter().position(|&byte| byte == b'\n');
+            length.or(whole.then_some(rest.len())).map(|it| it + 2)
+        }
+        [b'/', b'*', rest @ ..] => {
+            let length = rest.windows(2).position(|it| it == b"*/");
+            length.map(|it| it + 4)
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_comments_and_last_commas_go_and_nothing_moves() {
+        for (text, strict) in [
+            ("{\"a\": 1, // \u{e9}\n}", "{\"a\": 1       \n}"),
+            ("[1, /* , */ 2, ]", "[1,         2  ]"),
+            ("[\"//\", \"a\\\",]\",]", "[\"//\", \"a\\\",]\" ]"),
+            ("{} // end", "{}       "),
+        ] {
+            assert_eq!(by_hand(text).as_deref(), Some(strict), "{text}");
+            assert_eq!(text.len(), strict.len());
+        }
+        for text in [
+            "", "{}", "[,]", "[1,,]", "{,}", "\"//\"", "[1 /* 2]", "1 / 2", "\"a",
+        ] {
+            assert_eq!(by_hand(text), None, "{text}");
+        }
+    }
+}

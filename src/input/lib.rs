@@ -1,0 +1,21 @@
+//! Text as people save it.
+//!
+//! Scenarios, histories and logs are written by hand, by editors and by shells. Their readers are in
+//! different packages, but they meet the same three problems, and this package solves each once:
+//!
+//! | problem | solution |
+//! |---|---|
+//! | PowerShell's `>` and Notepad's “Unicode” write UTF-16 | [`utf_8`] converts a stream while it is read |
+//! | People put comments and trailing commas into JSON | [`by_hand()`] replaces them with spaces, so an error keeps its line and column |
+//! | `serde` words its errors for programmers, and repeats any amount of input | [`plain`] rewords them, and makes quoted input short and safe for a terminal |
+//!
+//! The package knows nothing of Raft. Of its items only [`utf_8`] is promised, as `raftarium::document::utf_8`.
+
+#![forbid(unsafe_code)]
+
+mod by_hand;
+pub mod plain;
+mod utf_16;
+
+pub use by_hand::{by_hand, comment};
+pub use utf_16::utf_8;
