@@ -97,7 +97,7 @@ function overhearSearches() {
   const post = Worker.prototype.postMessage;
   Worker.prototype.postMessage = function (message) {
     if (message.name === "search" && window.benchmark) {
-      message.order.seed = window.benchmark.seed;
+      message.request.seed = window.benchmark.seed;
       this.addEventListener("message", window.benchmark.hear);
     }
     post.call(this, message);

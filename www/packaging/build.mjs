@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { argv } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
-import { oneFile, wasmGiven, wasmInside } from "./plugins.mjs";
+import { oneFile, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { words } from "./words.mjs";
 
 const www = fileURLToPath(new URL("..", import.meta.url));
@@ -29,7 +29,8 @@ async function script(entry, file, format, plugins, into = folder) {
     root: www,
     configFile: false,
     logLevel: "warn",
-    plugins: [words(), plugins],
+    plugins: [words(), workersInside(), plugins],
+    worker: { plugins: () => [words(), wasmGiven()] },
     define: { __RAFTARIUM_VERSION__: JSON.stringify(version) },
     build: {
       outDir: into,
@@ -52,9 +53,10 @@ function wasmBeside() {
     name: "raftarium-wasm-beside",
     enforce: "pre",
     transform(code, id) {
-      if (!id.endsWith("/pkg/raftarium.js")) return undefined;
-      // Vite would copy the file under another name; the bundler of whoever uses the package does that.
-      return code.replace("new URL('raftarium_bg.wasm', import.meta.url)", "__RAFTARIUM_WASM__");
+      if (!/\/(pkg\/raftarium\.js|wasm-source\.ts)$/.test(id)) return undefined;
+      // Vite would copy the file under another name. The bundler of the package's user does that.
+      const address = /new URL\((['"])[^'"]*raftarium_bg\.wasm\1, import\.meta\.url\)/;
+      return code.replace(address, "__RAFTARIUM_WASM__");
     },
     renderChunk(code) {
       return code.replaceAll(
@@ -89,7 +91,7 @@ await build({
   base: "./",
   configFile: false,
   logLevel: "warn",
-  plugins: [words(), wasmInside(), oneFile()],
+  plugins: [words(), workersInside(), wasmInside(), oneFile()],
   worker: { plugins: () => [words(), wasmGiven()] },
   define: { __RAFTARIUM_VERSION__: JSON.stringify(version) },
   build: {

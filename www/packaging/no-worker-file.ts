@@ -1,3 +1,2 @@
-/** In place of `src/course/worker-file.ts` where the page is one file. */
-
-export const FileWorker: (new () => Worker) | undefined = undefined;
+/** Replaces each import of a worker's file in the builds that ship none. They use blobs instead. */
+export default undefined;

@@ -7,8 +7,8 @@ import { gzipSync } from "node:zlib";
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 /** The module that stands for the bytes of the core. */
 const PACKED = "virtual:raftarium-core";
-/** And for those of the workers and of the interpreter, which only the whole page has. */
-const WORKERS = "virtual:raftarium-workers";
+/** The module that stands for the judge and the interpreter, which only the whole page has. */
+const JUDGE = "virtual:raftarium-judge";
 const INTERPRETER = "@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm";
 
 /**
@@ -22,18 +22,17 @@ export function wasmInside() {
     name: "raftarium-wasm-inside",
     enforce: "pre",
     resolveId(id) {
-      if (id === PACKED || id === WORKERS) return `\0${id}`;
+      if (id === PACKED || id === JUDGE) return `\0${id}`;
       if (id.endsWith("/wasm-source.js")) return here("./wasm-inside.ts");
-      if (id.endsWith("/workers-source.js")) return here("./workers-inside.ts");
-      if (id.endsWith("/worker-file.js")) return here("./no-worker-file.ts");
+      if (id.endsWith("/module-source.js")) return here("./judge-inside.ts");
       return undefined;
     },
     load(id) {
-      if (id === `\0${WORKERS}`) {
-        const [workers, interpreter] = ["pkg/workers_bg.wasm", `node_modules/${INTERPRETER}`].map(
+      if (id === `\0${JUDGE}`) {
+        const [judge, interpreter] = ["pkg/workers_bg.wasm", `node_modules/${INTERPRETER}`].map(
           (file) => gzipSync(readFileSync(here(`../${file}`)), { level: 9 }).toString("base64"),
         );
-        return `export default ${JSON.stringify({ workers, interpreter })};`;
+        return `export default ${JSON.stringify({ judge, interpreter })};`;
       }
       if (id !== `\0${PACKED}`) return undefined;
       const packed = readFileSync(here("../pkg/raftarium_bg.wasm.xz"), "base64");
@@ -43,7 +42,25 @@ export function wasmInside() {
   };
 }
 
-/** In a worker, which is given the core's bytes. @returns {import("vite").Plugin} */
+/**
+ * Leaves out the workers' files, so that each worker starts from the text inside the script. A
+ * browser would refuse a worker's file from another origin or from the disk.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function workersInside() {
+  return {
+    name: "raftarium-workers-inside",
+    enforce: "pre",
+    resolveId: (id) => (id.endsWith("?worker") ? here("./no-worker-file.ts") : undefined),
+  };
+}
+
+/**
+ * Keeps the modules out of a worker's script: the page passes them to the worker, compiled.
+ *
+ * @returns {import("vite").Plugin}
+ */
 export function wasmGiven() {
   return { name: "raftarium-wasm-given", enforce: "pre", transform: (code) => withoutFiles(code) };
 }

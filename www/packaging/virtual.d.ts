@@ -4,8 +4,8 @@ declare module "virtual:raftarium-core" {
   export default packed;
 }
 
-/** The modules of the workers, as gzip, in base64. */
-declare module "virtual:raftarium-workers" {
-  const packed: { workers: string; interpreter: string };
+/** The judge's module and the interpreter, as gzip, in base64. */
+declare module "virtual:raftarium-judge" {
+  const packed: { judge: string; interpreter: string };
   export default packed;
 }

@@ -193,15 +193,23 @@ test("a table can be stopped, and the cluster does not mind", async ({ page }) =
   await expect(cluster.getByRole("heading", { name: "simple-reads" })).toBeVisible();
 });
 
-test("a worker that can't begin says so, and the next one may", async ({ page, complaints }) => {
+test("a table uses the page's core, and runs even if no worker's script can be fetched", async ({
+  page,
+  complaints,
+}) => {
   const { course } = await openCourse(page);
   await page.route("**/*.wasm", (route) => route.abort());
-  await course.getByRole("button", { name: "Run the files that ship" }).click();
-  await expect(course.getByRole("alert")).toBeVisible();
-  complaints.splice(0);
-  await page.unroute("**/*.wasm");
   await runShipped(course);
-  await expect(course.getByRole("alert")).toHaveCount(0);
+  await expect(course.getByText(/^Run in /)).toHaveText("Run in a worker.");
+  expect(complaints).toEqual([]);
+
+  await page.route(/\/worker-[^/]*\.js$/, (route) => route.abort());
+  await course.getByRole("button", { name: "Run again" }).click();
+  await expect(course.getByText(/^Run in /)).toContainText("Run in the page itself");
+  await done(course);
+  expect(await saved(page, course, "Save as CSV")).toBe(pinned("shipped.csv"));
+  expect(page.workers()).toEqual([]);
+  complaints.splice(0);
 });
 
 test("files run in a worker, or in one from a blob, or in the page: whatever may start", async ({

@@ -99,8 +99,8 @@ test("a comparison of one's own cluster says when that has changed", async ({ pa
   await expect(status).toContainText("from before");
 });
 
-test("Stop does not wait for the workers' module to arrive", async ({ page }) => {
-  await page.route(/workers_bg.*\.wasm/, () => undefined);
+test("Stop does not wait for the worker to start", async ({ page }) => {
+  await holdWorkers(page);
   await openPage(page);
   await button(page, "Break it from here").click();
   await button(page, "Stop").click();

@@ -168,6 +168,33 @@ test("where no worker may start, the page says what it needs", async ({ page, co
   complaints.splice(0);
 });
 
+test("where only workers from blobs may start, a replica runs in one", async ({
+  page,
+  complaints,
+}) => {
+  await underPolicy(page, "worker-src blob:", "#own.write.right");
+  await choose(page, "Runs", "10");
+  expect(await run(page)).toContain("10 runs passed");
+  expect(new Set(page.workers().map((worker) => new URL(worker.url()).protocol))).toEqual(
+    new Set(["blob:"]),
+  );
+  expect(complaints.splice(0).filter((text) => !text.includes("Content Security"))).toEqual([]);
+});
+
+test("a module that cannot be fetched is reported, and the next run fetches it", async ({
+  page,
+  complaints,
+}) => {
+  await page.goto("./#own.write.right");
+  await choose(page, "Runs", "10");
+  await page.route("**/emscripten-module*.wasm", (route) => route.fulfill({ status: 503 }));
+  await button(page, "Run").click();
+  await expect(page.getByRole("alert")).toContainText(/could not be loaded: .* 503/);
+  await page.unroute("**/emscripten-module*.wasm");
+  expect(await run(page)).toContain("10 runs passed");
+  expect(complaints.splice(0).filter((text) => !/503|emscripten-module/.test(text))).toEqual([]);
+});
+
 test("histories, folders and saved runs end in the report, and the laboratory waits", async ({
   page,
 }, testInfo) => {

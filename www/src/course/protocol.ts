@@ -1,32 +1,26 @@
-/** The messages between a page and what runs its test files, mostly a worker. */
-import type { Choice, Progress, Recording, Row } from "../../pkg/raftarium.js";
+/** The requests and results of the jobs that run test files. */
+import type { Choice, Progress, Row } from "../../pkg/raftarium.js";
 
-/** A file's name and text; or why it has none. */
+/** A file's name, with its text or with the reason why it could not be read. */
 export type CourseInput = { name: string; text: string } | { name: string; fault: string };
 
-export interface Order {
+export interface TableRequest {
   files: readonly CourseInput[];
   choices: readonly Choice[];
-  /** With how many seeds each file is run; `undefined`: once, with its own. */
+  /** The number of seeds for each file. If it is `undefined`, each file runs once, with its own seed. */
   seeds: number | undefined;
 }
 
-/**
- * Where files are run, the best place first: in a worker, in one made from a blob, or in slices
- * between the frames of the page.
- */
-export type Where = "worker" | "blob" | "page";
+/** The state of a table after a slice of work. */
+export interface TableState {
+  progress: Progress;
+  /** The rows, if they have changed since the last state. */
+  rows: Row[] | undefined;
+  hasMore: boolean;
+}
 
-export type ToRun =
-  | { kind: "begin"; core: string | BufferSource; order: Order }
-  | { kind: "stop" }
-  | { kind: "watch"; row: number };
-
-export type FromRun =
-  | { kind: "progress"; progress: Progress; rows: Row[] | undefined }
-  | { kind: "end"; stopped: boolean; rows: Row[]; csv: string; markdown: string }
-  | { kind: "recording"; row: number; recording: Recording | undefined }
-  | { kind: "failed"; message: string };
-
-/** What a page hears: a worker says first that it has started. */
-export type Heard = FromRun | { kind: "started" };
+export interface TableResult {
+  rows: Row[];
+  csv: string;
+  markdown: string;
+}

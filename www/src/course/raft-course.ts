@@ -8,6 +8,8 @@ import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/course.json" with { type: "json" };
 import type { Choice, Progress, Recording, Row } from "../../pkg/raftarium.js";
 import { download } from "../core/time/save.js";
+import { isAbort } from "../jobs/job-worker.js";
+import type { Place } from "../jobs/start.js";
 import { count } from "../text/names.js";
 import { counted, say } from "../text/say.js";
 import { anyDocument } from "../ui/any-document.js";
@@ -19,16 +21,16 @@ import { errorText } from "../wasm/errors.js";
 import { courseFiles, type DeepRequired, defaultChoice, loadCore } from "../wasm/load.js";
 import { layout } from "./course.css.js";
 import { readFiles } from "./files.js";
-import { CourseJob } from "./job.js";
-import type { CourseInput, FromRun, Where } from "./protocol.js";
+import type { CourseInput, TableRequest } from "./protocol.js";
 import { rowsTable } from "./rows.js";
+import { TableRun, tableErrorText } from "./table-run.js";
 
 /** A table that runs is told of to a screen reader at most this often. */
 const ANNOUNCE_MS = 5_000;
 const RUNS_MAX = 100;
 
 const REPLICATION = { quorum_first: words.quorum_first, eager: words.eager };
-const WHERE: Record<Where, string> = {
+const WHERE: Record<Place, string> = {
   worker: words.in_a_worker,
   blob: words.in_a_blob_worker,
   page: words.in_the_page,
@@ -64,9 +66,9 @@ export class RaftCourse extends anyDocument(LitElement) {
   /** The row that was sent to the stage. */
   declare private watched: number | undefined;
   declare private running: boolean;
-  declare private where: Where | undefined;
+  declare private where: Place | undefined;
 
-  #job: CourseJob | undefined;
+  #table: TableRun | undefined;
   #exports: { csv: string; markdown: string } | undefined;
   #announcedMs = 0;
 
@@ -127,13 +129,7 @@ export class RaftCourse extends anyDocument(LitElement) {
     const choices = sameChoice(choice, ours) ? [choice] : [choice, ours];
     const seeds = this.runs > 1 ? this.runs : undefined;
     this.where = undefined;
-    this.#job = new CourseJob(
-      { files, choices, seeds },
-      (message) => this.#hear(message),
-      (where) => {
-        this.where = where;
-      },
-    );
+    void this.#runTable({ files, choices, seeds });
   }
 
   /** Reads files, and runs them. */
@@ -149,7 +145,7 @@ export class RaftCourse extends anyDocument(LitElement) {
       ${this.#settings(this.choice)} ${this.#buttons()}
       ${this.fault === undefined ? nothing : html`<p class="fault" role="alert">${this.fault}</p>`}
       ${this.#progress()}
-      ${rowsTable(this.rows, this.watched, (row) => this.#job?.tell({ kind: "watch", row }))}
+      ${rowsTable(this.rows, this.watched, (row) => this.#watch(row))}
       ${this.#exported()}
       ${this.where === undefined ? nothing : html`<p class="muted">${WHERE[this.where]}</p>`}
       <p class="unseen" role="status">${this.announced}</p>
@@ -192,7 +188,7 @@ export class RaftCourse extends anyDocument(LitElement) {
       <button class="primary" ?disabled=${files.length === 0} @click=${() => this.run(files)}>
         ${playIcon}${words.run_again}
       </button>
-      <button ?disabled=${!running} @click=${() => this.#job?.tell({ kind: "stop" })}>${closeIcon}${words.stop}</button>
+      <button ?disabled=${!running} @click=${() => this.#table?.stop()}>${closeIcon}${words.stop}</button>
       <button
         ?disabled=${ours}
         title=${words.our_settings_about}
@@ -233,35 +229,45 @@ export class RaftCourse extends anyDocument(LitElement) {
     </div>`;
   }
 
-  #hear(message: FromRun): void {
-    switch (message.kind) {
-      case "progress":
-        this.progress = message.progress;
-        this.rows = message.rows ?? this.rows;
-        this.#tellProgress(message.progress);
-        break;
-      case "end":
-        this.rows = message.rows;
-        this.#exports = message;
-        this.running = false;
-        this.#announce(summary(message.rows, message.stopped));
-        break;
-      case "recording":
-        if (message.recording) {
-          this.watched = message.row;
-          const { scenario, seed } = message.recording;
-          this.#announce(say(words.on_the_stage, { title: scenario.title ?? "", seed }));
-          const event: WatchEvent = new CustomEvent("raft-watch", {
-            detail: message.recording,
-            bubbles: true,
-            composed: true,
-          });
-          this.dispatchEvent(event);
-        }
-        break;
-      case "failed":
-        this.fault = message.message;
-        this.running = false;
+  async #runTable(request: TableRequest): Promise<void> {
+    const table = new TableRun();
+    this.#table = table;
+    try {
+      const result = await table.run(request, ({ progress, rows }) => {
+        this.where = table.place;
+        this.progress = progress;
+        this.rows = rows ?? this.rows;
+        this.#tellProgress(progress);
+      });
+      this.rows = result.rows;
+      this.#exports = result;
+      this.running = false;
+      this.#announce(summary(result.rows, result.isStopped));
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  async #watch(row: number): Promise<void> {
+    const recording = await this.#table?.recording(row).catch((error) => this.#fail(error));
+    if (recording) {
+      this.watched = row;
+      const { scenario, seed } = recording;
+      this.#announce(say(words.on_the_stage, { title: scenario.title ?? "", seed }));
+      const event: WatchEvent = new CustomEvent("raft-watch", {
+        detail: recording,
+        bubbles: true,
+        composed: true,
+      });
+      this.dispatchEvent(event);
+    }
+  }
+
+  /** Shows the error and discards the table, unless the call was only aborted. */
+  #fail(error: unknown): undefined {
+    if (!isAbort(error)) {
+      this.#close();
+      this.fault = tableErrorText(error);
     }
   }
 
@@ -293,8 +299,8 @@ export class RaftCourse extends anyDocument(LitElement) {
   }
 
   #close(): void {
-    this.#job?.close();
-    this.#job = undefined;
+    this.#table?.close();
+    this.#table = undefined;
     this.running = false;
   }
 }

@@ -1,136 +1,83 @@
 /**
- * A table of test files that is run in slices, wherever that is: in a worker, or between the frames
- * of a page in which none may start.
+ * The page's side of a table of test files. The table runs in a worker, so a failure there leaves
+ * the cluster on the stage alone. If no worker may start, it runs in the page's own core.
  */
 import words from "../../../src/text/en/course.json" with { type: "json" };
-import { CourseTable } from "../../pkg/raftarium.js";
+import type { Recording } from "../../pkg/raftarium.js";
+import { JobWorker } from "../jobs/job-worker.js";
+import type { Place, WorkerScript } from "../jobs/start.js";
 import { say } from "../text/say.js";
 import { CoreError, errorText, isTrap } from "../wasm/errors.js";
-import type { FromRun, Order, ToRun } from "./protocol.js";
+import { coreLife, coreModule, enterCore, loadCore } from "../wasm/load.js";
+import { type TableJobs, tableJobs } from "./jobs.js";
+import type { TableRequest, TableResult, TableState } from "./protocol.js";
+import TableFile from "./worker.js?worker";
 
-/** This many events are run before the clock is read again: a few milliseconds. */
-const EVENTS = 2_000;
+/** A slice in the page is shorter than a frame, so that the cluster on the stage still moves. */
+const PAGE_SLICE_MS = 8;
 
-/** What is different from place to place. */
-export interface TableHost {
-  /** How long a slice is, after which others have their turn. */
-  readonly sliceMs: number;
-  /** Makes the core ready, before the first call into it. */
-  load(core: string | BufferSource): Promise<unknown>;
-  /** Calls into the core; throws whatever the call throws, or a `CoreError`. */
-  enter<T>(call: () => T): T;
-  tell(message: FromRun): void;
+const SCRIPT: WorkerScript<TableJobs> = {
+  file: TableFile,
+  blob: () => import("./worker.js?worker&inline"),
+  modules: coreModule,
+  inPage() {
+    const life = coreLife();
+    return tableJobs({
+      sliceMs: PAGE_SLICE_MS,
+      load: loadCore,
+      enter(call) {
+        if (life !== coreLife()) {
+          throw new Error(words.core_begun_anew);
+        }
+        return enterCore(call);
+      },
+    });
+  },
+};
+
+/** One run of a table. Its worker lives until `close`, so that a row can be watched afterwards. */
+export class TableRun {
+  readonly #worker = new JobWorker(SCRIPT);
+  #isStopped = false;
+
+  get place(): Place | undefined {
+    return this.#worker.place;
+  }
+
+  /** Runs the files until all are done or `stop` is called. */
+  async run(
+    request: TableRequest,
+    onProgress: (state: TableState) => void,
+  ): Promise<TableResult & { isStopped: boolean }> {
+    let state = await this.#worker.run("begin", request);
+    while (state.hasMore && !this.#isStopped) {
+      onProgress(state);
+      state = await this.#worker.run("advance", undefined);
+    }
+    return { ...(await this.#worker.run("result", undefined)), isStopped: state.hasMore };
+  }
+
+  /** Returns the recording of a row, if that row has run. */
+  recording(row: number): Promise<Recording | undefined> {
+    return this.#worker.run("recording", row);
+  }
+
+  /** Ends the run after the current slice. The finished rows are kept. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Discards the table. Unfinished calls reject with an `AbortError`. */
+  close(): void {
+    this.#worker.stop();
+  }
 }
 
-export class TableRun {
-  readonly #place: TableHost;
-  #table: CourseTable | undefined;
-  #stopped = false;
-
-  constructor(place: TableHost) {
-    this.#place = place;
+/** Returns the message for a failed call. A failure of the core is marked as a bug of this program. */
+export function tableErrorText(error: unknown): string {
+  const message = errorText(error);
+  if (isTrap(error)) {
+    return say(words.fault_of_program, { failure: say(words.the_core_failed, { message }) });
   }
-
-  take(message: ToRun): void {
-    switch (message.kind) {
-      case "begin":
-        void this.#begin(message.core, message.order);
-        break;
-      case "stop":
-        this.#stopped = true;
-        break;
-      case "watch":
-        this.#guard(() => {
-          const recording = this.#table?.recording(message.row);
-          this.#place.tell({ kind: "recording", row: message.row, recording });
-        });
-    }
-  }
-
-  /** Gives the table's memory back. */
-  close(): void {
-    const table = this.#table;
-    this.#table = undefined;
-    try {
-      this.#place.enter(() => table?.free());
-    } catch {
-      // It went with the core that it was in.
-    }
-  }
-
-  async #begin(core: string | BufferSource, { files, choices, seeds }: Order): Promise<void> {
-    try {
-      await this.#place.load(core);
-    } catch (error) {
-      this.#failed(error);
-      return;
-    }
-    this.#guard(() => {
-      const table = new CourseTable([...choices], seeds);
-      for (const file of files) {
-        if ("text" in file) {
-          table.add(file.name, file.text);
-        } else {
-          table.refuse(file.name, file.fault);
-        }
-      }
-      this.#table = table;
-      this.#place.tell({ kind: "progress", progress: table.progress(), rows: table.rows() });
-    });
-    this.#later(-1);
-  }
-
-  #later(told: number): void {
-    setTimeout(() => {
-      // Closed, or failed, meanwhile.
-      if (this.#table) {
-        this.#guard(() => this.#slice(told));
-      }
-    });
-  }
-
-  /** Goes on for a while, and then lets the page speak. */
-  #slice(told: number): void {
-    const table = this.#table;
-    if (!table) {
-      return;
-    }
-    const endMs = performance.now() + this.#place.sliceMs;
-    let more = !this.#stopped;
-    while (more && performance.now() < endMs) {
-      more = table.advance(EVENTS);
-    }
-    if (!more) {
-      const [rows, csv, markdown] = [table.rows(), table.csv(), table.markdown()];
-      this.#place.tell({ kind: "end", stopped: this.#stopped, rows, csv, markdown });
-      return;
-    }
-    const progress = table.progress();
-    const rows = progress.runs_done === told ? undefined : table.rows();
-    this.#place.tell({ kind: "progress", progress, rows });
-    this.#later(progress.runs_done);
-  }
-
-  #guard(work: () => void): void {
-    try {
-      this.#place.enter(work);
-    } catch (error) {
-      this.#failed(error);
-    }
-  }
-
-  #failed(error: unknown): void {
-    const message = errorText(error);
-    if (!isTrap(error) && !(error instanceof CoreError)) {
-      this.#place.tell({ kind: "failed", message });
-      return;
-    }
-    // Nothing of a core that failed may be used any more.
-    this.#table = undefined;
-    const what = error instanceof CoreError ? message : say(words.the_core_failed, { message });
-    this.#place.tell({
-      kind: "failed",
-      message: say(words.fault_of_program, { failure: what }),
-    });
-  }
+  return error instanceof CoreError ? say(words.fault_of_program, { failure: message }) : message;
 }

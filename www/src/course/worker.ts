@@ -1,15 +1,11 @@
-/** Runs test files of the course beside the page, and can be stopped between two slices. */
+/** The script of the worker that runs test files. It has its own instance of the core. */
 import init from "../../pkg/raftarium.js";
-import type { Heard, ToRun } from "./protocol.js";
-import { TableRun } from "./table-run.js";
+import { serve } from "../jobs/serve.js";
+import { tableJobs } from "./jobs.js";
 
-const tell = (message: Heard): void => self.postMessage(message);
-
-const run = new TableRun({
+const { jobs } = tableJobs({
   sliceMs: 50,
   load: (core) => init({ module_or_path: core }),
   enter: (call) => call(),
-  tell,
 });
-self.onmessage = ({ data }: MessageEvent<ToRun>) => run.take(data);
-tell({ kind: "started" });
+serve(jobs);

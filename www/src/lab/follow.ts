@@ -7,9 +7,11 @@ import words from "../../../src/text/en/watch.json" with { type: "json" };
 import type { Moment } from "../../pkg/raftarium.js";
 import type { PropertyReport } from "../../pkg/workers.js";
 import type { RunningWorld } from "../core/world/running-world.js";
+import { isAbort } from "../jobs/job-worker.js";
 import { say } from "../text/say.js";
 import type { Part } from "../ui/part.js";
-import { LabWorker } from "./lab-worker.js";
+import { errorText } from "../wasm/errors.js";
+import { labWorker } from "./lab-worker.js";
 import type { Answers, Series } from "./watch/reports.js";
 
 /** What each observer reports, by the name of its method in `src/wasm/workers/follow.rs`. */
@@ -36,7 +38,7 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
 
   readonly #part: Part;
   readonly #name: Name;
-  readonly #worker = new LabWorker();
+  readonly #worker = labWorker();
   /** A part that is hidden has no box. */
   readonly #sizes = new ResizeObserver(() =>
     this.#part.getClientRects().length > 0 ? this.#start() : this.#stop(),
@@ -122,10 +124,9 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
         this.#show(isOfBranch ? this.report : undefined, say(words.catching_up, { percent }));
       }
     } catch (error) {
-      const { name, message } = error as Error;
-      if (name !== "AbortError") {
+      if (!isAbort(error)) {
         this.#hasFailed = true;
-        this.#show(undefined, say(words.failed, { error: message }));
+        this.#show(undefined, say(words.failed, { error: errorText(error) }));
       }
     }
     this.#isBusy = false;

@@ -1,5 +1,5 @@
-/** What runs inside a worker of the laboratory: `name(order, tell)` tells its progress, and returns its result. */
-import {
+/** The jobs of the instruments. They run in a worker: see `jobs/protocol.ts`. */
+import init, {
   certainty,
   Followers,
   type SearchOrder,
@@ -12,6 +12,9 @@ import type { Reports } from "./follow.js";
 let followers: Followers | undefined;
 
 export const JOBS = {
+  load: async (module: WebAssembly.Module): Promise<void> => {
+    await init({ module_or_path: module });
+  },
   compare,
   comparedRuns,
   /** Catches up with the shown branch, from where the last call left off. */

@@ -14,7 +14,7 @@ import { errorText } from "../wasm/errors.js";
 import { areOfOneTest, BYTES_MAX, FILES_MAX } from "./dropped.js";
 import type { Campaign } from "./judge/campaign.js";
 import type { NamedFile } from "./judge/protocol.js";
-import { ask } from "./judge/workers.js";
+import { readLogs } from "./judge/workers.js";
 import { common, layout } from "./own.css.js";
 import { start } from "./start.js";
 
@@ -88,9 +88,9 @@ export class RaftOwn extends LitElement {
       const saved = isShort ? runIn(await fileText(only.file)) : undefined;
       const before = this.#alone;
       const isPair = only && before && (await areOfOneTest(only.file, before.file));
-      const order = { kind: "read", files: isPair ? [before, only] : files } as const;
+      const logs = isPair ? [before, only] : files;
       this.#alone = isPair ? undefined : only;
-      const run = saved ?? JSON.parse((await ask(order, signal)).run ?? "");
+      const run = saved ?? JSON.parse(await readLogs(logs, signal));
       signal.throwIfAborted();
       this.judged = { run };
       location.hash = ROOMS.report[0];

@@ -4,8 +4,9 @@
  * a failure of the core itself may do that: it costs the worlds of all elements.
  */
 import init, * as core from "../../pkg/raftarium.js";
+import { compile } from "./compile.js";
 import { CoreError, isTrap } from "./errors.js";
-import { wasmSource } from "./wasm-source.js";
+import { fetchCore } from "./wasm-source.js";
 
 /**
  * Data from the core: a field with a default may be left out on the way in, but is always
@@ -17,10 +18,15 @@ export type DeepRequired<T> = T extends readonly (infer Item)[]
     ? { [Name in keyof T]-?: DeepRequired<T[Name]> }
     : T;
 
-let loading: Promise<void> | undefined;
+let loading: Promise<WebAssembly.Module> | undefined;
 
-/** Resolves when the core can be used. A failure may be tried again. */
-export function loadCore(): Promise<void> {
+/** Resolves when the core can be used. After a failure, the next call tries again. */
+export async function loadCore(): Promise<void> {
+  await coreModule();
+}
+
+/** Loads the core, and returns its compiled module, from which a worker makes its own instance. */
+export function coreModule(): Promise<WebAssembly.Module> {
   loading ??= start().catch((error: unknown) => {
     loading = undefined;
     throw error;
@@ -28,9 +34,10 @@ export function loadCore(): Promise<void> {
   return loading;
 }
 
-async function start(): Promise<void> {
-  const source = await wasmSource();
-  await init(source === undefined ? undefined : { module_or_path: source });
+async function start(): Promise<WebAssembly.Module> {
+  const module = await compile(await fetchCore());
+  await init({ module_or_path: module });
+  return module;
 }
 
 /** How often the core has been begun anew. */

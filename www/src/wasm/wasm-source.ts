@@ -1,7 +1,7 @@
 /**
- * Where the core's bytes come from. `undefined`: the file beside the script. A build that carries
- * them inside, so that there is one file only, has `packaging/wasm-inside.ts` in this one's place.
+ * Fetches the core from the file beside the script. The builds that carry the core inside use
+ * `packaging/wasm-inside.ts` in place of this module.
  */
-export async function wasmSource(): Promise<BufferSource | undefined> {
-  return undefined;
+export function fetchCore(): Promise<Response> {
+  return fetch(new URL("../../pkg/raftarium_bg.wasm", import.meta.url));
 }

@@ -8,6 +8,7 @@ import type { State } from "../../core/state.js";
 import { download } from "../../core/time/save.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import type { RaftCluster } from "../../element/raft-cluster.js";
+import { isAbort } from "../../jobs/job-worker.js";
 import { duration } from "../../text/names.js";
 import { count, counted, say } from "../../text/say.js";
 import { timingWarning } from "../../text/timing.js";
@@ -15,7 +16,7 @@ import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
-import { LabWorker } from "../lab-worker.js";
+import { labWorker } from "../lab-worker.js";
 import { linkButton } from "../link-button.css.js";
 import { card } from "./card.js";
 import { planForm } from "./form.js";
@@ -59,7 +60,7 @@ export class RaftComparison extends Part {
   declare private running: boolean;
   declare private status: string;
 
-  readonly #worker = new LabWorker();
+  readonly #worker = labWorker();
   /** The person's cluster with all its branches, kept while a compared run has its place on the stage. */
   #home: { own: Own; tree: Recording; guest: RunningWorld | undefined } | undefined;
 
@@ -258,7 +259,7 @@ export class RaftComparison extends Part {
   }
 
   #fail(error: unknown): void {
-    if ((error as Error).name !== "AbortError") {
+    if (!isAbort(error)) {
       this.#stop();
       this.status = say(words.failed, { reason: errorText(error) });
     }

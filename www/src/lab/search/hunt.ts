@@ -11,10 +11,11 @@ import type {
   SearchReport,
 } from "../../../pkg/workers.js";
 import type { Controller, SearchMode } from "../../core/controller.js";
+import { isAbort } from "../../jobs/job-worker.js";
 import { say } from "../../text/say.js";
 import { errorText } from "../../wasm/errors.js";
 import { freshSeed } from "../../wasm/load.js";
-import { LabWorker } from "../lab-worker.js";
+import { labWorker } from "../lab-worker.js";
 import { type Failure, failuresIn, NOTICES_MAX } from "./failures.js";
 import { type Grafted, graft } from "./graft.js";
 import { condition, goalOf, needsSameMembers, type Question } from "./questions.js";
@@ -82,7 +83,7 @@ export class Hunt extends EventTarget {
   searches: Partial<Record<SearchMode, Search[]>> = {};
   certainty: Certainty | undefined;
 
-  readonly #worker = new LabWorker();
+  readonly #worker = labWorker();
   #job: Job<unknown> | undefined;
 
   constructor(controller: Controller) {
@@ -278,7 +279,7 @@ export class Hunt extends EventTarget {
       this.#worker.stop();
     } catch (error) {
       job.state = "stopped";
-      if (!(error instanceof Error && error.name === "AbortError")) {
+      if (!isAbort(error)) {
         job.error = say(words.failed, { reason: errorText(error) });
       }
     }

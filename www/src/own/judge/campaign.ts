@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/own.json" with { type: "json" };
 import type { Run } from "../../report/run.js";
 import { inOwnWords } from "./advice.js";
 import type { Crash, Settings } from "./protocol.js";
-import { ask } from "./workers.js";
+import { runReplicas } from "./workers.js";
 
 /** More tell nothing new, and somebody waits. */
 const FAILURES_MAX = 5;
@@ -83,7 +83,7 @@ export class Campaign {
 
   async #ask(seed: number, wanted: "verdict" | "run" | "shrunk", signal: AbortSignal) {
     const { code, settings } = this;
-    const done = await ask({ kind: "run", code, seed, settings, wanted }, signal);
+    const done = await runReplicas({ code, seed, settings, wanted }, signal);
     if (done.run === undefined) {
       return undefined;
     }

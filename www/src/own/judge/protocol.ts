@@ -1,4 +1,4 @@
-/** What the page and the judge's workers say to each other. */
+/** The requests and results of the judge's jobs. */
 
 export const FAULTS = ["delay", "loss", "duplicate", "partition", "pause", "kill"] as const;
 
@@ -18,16 +18,13 @@ export interface Crash {
   readonly lines: readonly number[];
 }
 
-export type Order =
-  | { readonly kind: "read"; readonly files: readonly NamedFile[] }
-  | {
-      readonly kind: "run";
-      readonly code: string;
-      readonly seed: number;
-      readonly settings: Settings;
-      /** `verdict`: a run that passes is not handed over. */
-      readonly wanted: "verdict" | "run" | "shrunk";
-    };
+export interface RunRequest {
+  readonly code: string;
+  readonly seed: number;
+  readonly settings: Settings;
+  /** With `verdict`, a run that passes is not returned. With `shrunk`, a run that fails is shrunk. */
+  readonly wanted: "verdict" | "run" | "shrunk";
+}
 
 /** A file with its path in the folder that was given. */
 export interface NamedFile {
@@ -35,19 +32,10 @@ export interface NamedFile {
   readonly file: File;
 }
 
-/** The modules come with the first order that needs them. */
-export interface ToWorker {
-  readonly order: Order;
-  readonly judge?: ArrayBuffer | undefined;
-  readonly interpreter?: ArrayBuffer | undefined;
-}
-
-export interface Done {
-  /** As JSON. */
+export interface RunResult {
+  /** The run, as JSON. */
   readonly run: string | undefined;
-  /** Whether a replica has used its disk. */
-  readonly saves?: boolean;
-  readonly crash?: Crash | undefined;
+  /** True if a replica has used its disk. */
+  readonly saves: boolean;
+  readonly crash: Crash | undefined;
 }
-
-export type FromWorker = Done | { readonly error: string };

@@ -1,4 +1,4 @@
-/** The judge beside the page: reads logs, and runs replicas. One order at a time. */
+/** The script of the judge's workers, which read logs and run users' replicas. */
 import variant from "@jitl/quickjs-wasmfile-release-sync";
 import {
   newQuickJSWASMModuleFromVariant,
@@ -6,30 +6,38 @@ import {
   type QuickJSWASMModule,
 } from "quickjs-emscripten-core";
 import init, { Logs, judge as runJudged } from "../../../pkg/workers.js";
-import { errorText } from "../../wasm/errors.js";
-import type { Done, FromWorker, NamedFile, ToWorker } from "./protocol.js";
+import { serve } from "../../jobs/serve.js";
+import type { NamedFile, RunRequest, RunResult } from "./protocol.js";
 import { Replicas } from "./replica.js";
 
 /** Of all replicas together, in pages of 64 KiB: 16 MiB to 256 MiB. */
 const MEMORY = { initial: 256, maximum: 4096 };
 
-let wasmModule: WebAssembly.Module;
+interface Modules {
+  readonly judge: WebAssembly.Module;
+  /** Only the job `run` needs the interpreter. */
+  readonly interpreter?: WebAssembly.Module;
+}
+
+let interpreter: WebAssembly.Module | undefined;
 let quickJs: QuickJSWASMModule | undefined;
 
-async function carryOut({ order, judge, interpreter }: ToWorker): Promise<Done> {
-  if (judge) {
-    await init({ module_or_path: judge });
-  }
-  if (interpreter) {
-    wasmModule = await WebAssembly.compile(interpreter);
-  }
-  if (order.kind === "read") {
-    return { run: await read(order.files) };
+const JOBS = { load, read, run: runReplicas };
+export type JudgeJobs = typeof JOBS;
+serve(JOBS);
+
+async function load(modules: Modules): Promise<void> {
+  await init({ module_or_path: modules.judge });
+  interpreter = modules.interpreter;
+}
+
+async function runReplicas({ code, seed, settings, wanted }: RunRequest): Promise<RunResult> {
+  if (!interpreter) {
+    throw new Error("This worker was started without the interpreter.");
   }
   quickJs ??= await newQuickJSWASMModuleFromVariant(
-    newVariant(variant, { wasmModule, wasmMemory: new WebAssembly.Memory(MEMORY) }),
+    newVariant(variant, { wasmModule: interpreter, wasmMemory: new WebAssembly.Memory(MEMORY) }),
   );
-  const { code, seed, settings, wanted } = order;
   const replicas = new Replicas(quickJs, code);
   const run = runJudged(replicas, seed, settings.nodes, settings.faults.join(), wanted);
   const { crash, isTorn, saves } = replicas;
@@ -50,8 +58,3 @@ async function read(files: readonly NamedFile[]): Promise<string> {
   }
   return logs.read();
 }
-
-const tell = (message: FromWorker): void => self.postMessage(message);
-self.onmessage = ({ data }: MessageEvent<ToWorker>) => {
-  carryOut(data).then(tell, (error: unknown) => tell({ error: errorText(error) }));
-};

@@ -1,33 +1,77 @@
-/** The judge's workers, as the page sees them: an order goes to one that is idle, or to a new one. */
-import { answerOf, moduleOf, start } from "../../workers.js";
-import { JudgeWorker } from "../../workers-source.js";
-import type { Done, Order, ToWorker } from "./protocol.js";
+/** The page's side of the judge's workers, which read logs and run users' replicas. */
+import words from "../../../../src/text/en/own.json" with { type: "json" };
+import { JobWorker } from "../../jobs/job-worker.js";
+import type { WorkerScript } from "../../jobs/start.js";
+import { say } from "../../text/say.js";
+import { compile } from "../../wasm/compile.js";
+import { errorText } from "../../wasm/errors.js";
+import { fetchModule, type ModuleName } from "./module-source.js";
+import type { NamedFile, RunRequest, RunResult } from "./protocol.js";
+import type { JudgeJobs } from "./worker.js";
+import JudgeFile from "./worker.js?worker";
 
-/** They have both modules, and the browser has optimised those by now. */
-const idle: Worker[] = [];
+/** The script has no `inPage`: a user's code must never run on the page's thread. */
+const READER: WorkerScript<JudgeJobs> = {
+  file: JudgeFile,
+  blob: () => import("./worker.js?worker&inline"),
+  modules: async () => ({ judge: await moduleOf("judge") }),
+};
 
-/** Carries an order out. The signal ends it at once, with its worker. */
-export async function ask(order: Order, signal: AbortSignal): Promise<Done> {
-  const runs = order.kind === "run";
-  const [judge, interpreter] = await Promise.all([
-    moduleOf("workers"),
-    runs ? moduleOf("interpreter") : undefined,
-  ]);
-  signal.throwIfAborted();
-  const used = runs ? idle.pop() : undefined;
-  const worker = used ?? start(JudgeWorker);
+/** The same script, with the interpreter that replicas need. */
+const RUNNER: WorkerScript<JudgeJobs> = {
+  ...READER,
+  async modules() {
+    const [judge, interpreter] = await Promise.all([moduleOf("judge"), moduleOf("interpreter")]);
+    return { judge, interpreter };
+  },
+};
+
+const modules = new Map<ModuleName, Promise<WebAssembly.Module>>();
+/** The workers that have finished a run, and wait for the next one. */
+const idle: JobWorker<JudgeJobs>[] = [];
+
+/** Reads logs, and returns their run as JSON. The signal ends the worker at once. */
+export async function readLogs(files: readonly NamedFile[], signal: AbortSignal): Promise<string> {
+  const worker = new JobWorker(READER);
   try {
-    const message: ToWorker = used ? { order } : { order, judge, interpreter };
-    const done = await answerOf<Done>(worker, message, signal);
-    if (runs) {
-      idle.push(worker);
-    } else {
-      // A module never gives back the memory that a long log took.
-      worker.terminate();
-    }
-    return done;
-  } catch (error) {
-    worker.terminate();
-    throw error;
+    return await stoppedBy(signal, worker, () => worker.run("read", files));
+  } finally {
+    // A module never frees the memory that a long log took.
+    worker.stop();
   }
+}
+
+/** Runs a replica's code with one seed, in an idle worker or a new one. The signal ends that worker. */
+export async function runReplicas(request: RunRequest, signal: AbortSignal): Promise<RunResult> {
+  const worker = idle.pop() ?? new JobWorker(RUNNER);
+  try {
+    return await stoppedBy(signal, worker, () => worker.run("run", request));
+  } finally {
+    idle.push(worker);
+  }
+}
+
+async function stoppedBy<Result>(
+  signal: AbortSignal,
+  worker: JobWorker<JudgeJobs>,
+  run: () => Promise<Result>,
+): Promise<Result> {
+  signal.throwIfAborted();
+  const stop = () => worker.stop();
+  signal.addEventListener("abort", stop);
+  return run().finally(() => signal.removeEventListener("abort", stop));
+}
+
+/** Fetches and compiles a module once. After a failure, the next call tries again. */
+export function moduleOf(name: ModuleName): Promise<WebAssembly.Module> {
+  const module =
+    modules.get(name) ??
+    fetchModule(name)
+      .then(compile)
+      .catch((error: unknown) => {
+        modules.delete(name);
+        throw new Error(say(words.judge_not_loaded, { reason: errorText(error) }));
+      });
+  modules.set(name, module);
+  return module;
 }
