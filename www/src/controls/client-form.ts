@@ -8,6 +8,7 @@ import { driftOf, READ_MODES, type ReadModeName, readModeOf } from "../text/read
 import { say } from "../text/say.js";
 import { choicesOf, select } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
+import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
 import { PERSON } from "../wasm/person.js";
 
@@ -139,7 +140,7 @@ export class RaftClientForm extends Part {
           </select>
         </label>
         <button class="primary">${words.send}</button>
-        <output data-state=${this.latest?.state ?? "none"}>${this.#outcome()}</output>
+        <output data-state=${this.latest?.state ?? "none"} ${scrollable()}>${this.#outcome()}</output>
       </form>
     `;
   }

@@ -20,6 +20,7 @@ import { checkBox, choicesOf, select } from "../ui/fields.js";
 import { momentStyle } from "../ui/moments.css.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
+import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
 
 /** Between two announcements there is at least this much time to speak. */
@@ -225,7 +226,7 @@ export class RaftNarration extends Part {
             >
               ${seconds(line.atUs)}
             </button>
-            <span>${line.text}</span>
+            <span ${scrollable()}>${line.text}</span>
           </li>`,
         )}
       </ol>
@@ -308,7 +309,7 @@ export class RaftNarration extends Part {
           >
             ${at}
           </button>
-          <span>${text}</span>
+          <span ${scrollable()}>${text}</span>
         </li>`;
       },
     );

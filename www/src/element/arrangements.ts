@@ -8,6 +8,7 @@ import { banner } from "../controls/banner.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { StageParts } from "../stage/paint/layout.js";
+import { scrollable } from "../ui/scrollable.js";
 import { type Controls, hasStage, type PartName } from "./options.js";
 
 const SIGHTS: Record<StageMode, string> = {
@@ -39,7 +40,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
   const form = parts.has("form")
     ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>`
     : nothing;
-  const said = html`<p class="status" role="status" tabindex="-1">${status}</p>`;
+  const said = html`<p class="status" role="status" tabindex="-1" ${scrollable()}>${status}</p>`;
   const kinds = ["cluster", full ? "full" : "", sided ? "sided" : "", replaced ? "replaced" : ""];
   return html`<div class=${kinds.filter(Boolean).join(" ")} lang=${language.code} dir="ltr">
     ${
@@ -52,7 +53,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
     ${
       full
         ? html`<div class="line">
-            <raft-situation .controller=${controller}></raft-situation>
+            <raft-situation .controller=${controller} ${scrollable()}></raft-situation>
             ${said}
             <raft-partition .controller=${controller} .offers=${ringed}></raft-partition>
           </div>`
@@ -170,7 +171,7 @@ function tools(controller: Controller) {
 function story(controller: Controller, controls: Controls) {
   return controls === "all"
     ? html`<raft-side-panel part="story" .controller=${controller}></raft-side-panel>`
-    : html`<raft-story part="story" class="panel" .controller=${controller}></raft-story>`;
+    : html`<raft-story part="story" class="panel" .controller=${controller} ${scrollable()}></raft-story>`;
 }
 
 /** The stage lays itself out anew for each new object, so it gets one only when something has changed. */

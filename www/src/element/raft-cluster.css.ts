@@ -144,6 +144,8 @@ export const layout = css`
     .line > * {
       max-height: none;
       margin-block-start: 0.25rem;
+      /* A font may be taller than its line, which is no reason to scroll. */
+      overflow: visible;
     }
     /* The corner of the stage has room for a few words, unless something was just said there. */
     .line > raft-situation {

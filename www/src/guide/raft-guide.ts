@@ -12,6 +12,7 @@ import { counted, say } from "../text/say.js";
 import { situationOf } from "../text/situation.js";
 import { backIcon, exploreIcon, listIcon, nextIcon, playIcon, restartIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
+import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
 import { styled } from "../ui/styled.js";
 import { goToSchool } from "./course.js";
@@ -85,7 +86,7 @@ export class RaftGuide extends Part {
       ${
         this.choosing || examined
           ? this.#stories()
-          : html`<div class="words" aria-live="polite">${this.#words(guide)}</div>
+          : html`<div class="words" aria-live="polite" ${scrollable()}>${this.#words(guide)}</div>
               <div class="act">${this.#buttons(guide)}</div>
               <div class="answer" role="status">${answer(guide)}${this.#turn(guide)}</div>`
       }

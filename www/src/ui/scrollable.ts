@@ -1,0 +1,51 @@
+/** Lets the keyboard reach a box of text that is too small for its content. */
+import { type ElementPart, noChange } from "lit";
+import { Directive, directive } from "lit/directive.js";
+
+class Scrollable extends Directive {
+  #isWatching = false;
+
+  override render() {
+    return noChange;
+  }
+
+  override update({ element }: ElementPart) {
+    if (!this.#isWatching) {
+      this.#isWatching = true;
+      void watch(element as HTMLElement);
+    }
+    return noChange;
+  }
+}
+
+/** The observers are reachable only from the box, so they are collected with it. */
+async function watch(box: HTMLElement): Promise<void> {
+  // After this pause the box is rendered, and a custom element has its shadow root.
+  await (box.localName.includes("-") && customElements.whenDefined(box.localName));
+  const content = box.shadowRoot ?? box;
+  const sizes = new ResizeObserver(() => {
+    const overflows = box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth;
+    if (overflows && getComputedStyle(box).overflowY === "auto") {
+      box.tabIndex = 0;
+    } else if (box.tabIndex === 0) {
+      // Removing the attribute would take the focus away from a box that has it.
+      box.tabIndex = -1;
+    }
+  });
+  // Observing afresh measures the box after the browser's next layout, without forcing one.
+  const observe = () => {
+    sizes.disconnect();
+    for (const element of [box, ...content.children]) {
+      sizes.observe(element);
+    }
+  };
+  const changes = { subtree: true, childList: true, characterData: true };
+  new MutationObserver(observe).observe(content, changes);
+  observe();
+}
+
+/**
+ * `html\`<p ${scrollable()}>…</p>\`` makes a box a tab stop for as long as it scrolls, which depends on
+ * the font and the text. A box that always holds a control doesn't need this.
+ */
+export const scrollable = directive(Scrollable);
