@@ -1,5 +1,6 @@
 import { env, getuid } from "node:process";
 import { defineConfig } from "@playwright/test";
+import { PINNED_FONTS } from "./tests/fonts.mjs";
 
 // `cargo xtask test page` builds the site, finds the browser and picks a free port.
 const port = Number(env.RAFTARIUM_PORT ?? 4733);
@@ -37,9 +38,8 @@ export default defineConfig({
   forbidOnly: Boolean(env.CI),
   fullyParallel: true,
   workers: 2,
-  // One test fills the memory of its page; beside that another may run out of time. It is
-  // then told as flaky.
-  retries: 2,
+  // A test that fails only sometimes has found a race, in the page or in itself.
+  retries: 0,
   // Nothing here measures time: a machine with other work to do may be slow.
   timeout: 120_000,
   expect: { timeout: 20_000 },
@@ -48,7 +48,6 @@ export default defineConfig({
     baseURL: url,
     viewport: { width: 1280, height: 800 },
     screenshot: "only-on-failure",
-    trace: "on-first-retry",
   },
   projects: [
     {
@@ -56,6 +55,7 @@ export default defineConfig({
       use: {
         browserName: "chromium",
         launchOptions: {
+          env: PINNED_FONTS,
           args: [
             "--disable-background-networking",
             `--disable-features=${WITHOUT.join(",")}`,

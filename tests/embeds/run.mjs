@@ -14,6 +14,7 @@ import { dirname, join, resolve } from "node:path";
 import { argv, env, exit, getuid } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
 import { useEverything } from "./everything.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { serve } from "./serve.mjs";
@@ -537,6 +538,7 @@ async function inFirefox(address, name) {
 
 mkdirSync(work, { recursive: true });
 const browser = await chromium.launch({
+  env: PINNED_FONTS,
   args: ["--disable-background-networking", ...(getuid?.() === 0 ? ["--no-sandbox"] : [])],
   ...(env.RAFTARIUM_CHROMIUM === undefined ? {} : { executablePath: env.RAFTARIUM_CHROMIUM }),
 });

@@ -17,6 +17,9 @@ declare global {
 /** The one that fails, and the fresh one in its place. */
 const CORES = 2;
 
+/** Each test here claims 4 GiB of memory, so no other test runs beside it. */
+const ALONE = { lock: "-exclusive-" };
+
 /**
  * Keeps the memory of each core that begins. A test that needs the fault at a call of its own
  * fills it in the task of that call: anything else on the page may meet the fault first.
@@ -47,57 +50,64 @@ async function watchMemories(page: Page): Promise<void> {
   });
 }
 
-test("a core without memory left is replaced, and the world played again", async ({
-  page,
-  complaints,
-}) => {
-  await watchMemories(page);
-  const cluster = await openPage(page, "?scenario=replicated-put");
-  await speedUp(cluster);
-  expect(await call(cluster, (element) => element.put("before", "the fault"))).toBe("written");
-  const { seed } = await call(cluster, (element) => ({ seed: element.seed }));
-  await page.evaluate(() => window.fillMemory());
-  await speedUp(cluster, 100);
-  await expect(cluster.getByRole("alert")).toContainText("fault of this program");
-  await expect(cluster.getByRole("alert")).toContainText("The run was repeated up to that moment");
-  await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  expect(complaints.splice(0).join()).toContain("unreachable");
-  expect(await page.evaluate(() => window.memories.length)).toBe(CORES);
-
-  await speedUp(cluster);
-  await call(cluster, (element) => element.play());
-  expect(await call(cluster, (element) => element.get("before"))).toEqual({
-    value: { value: "the fault" },
-  });
-  expect(await call(cluster, (element) => element.seed)).toBe(seed);
-});
-
-test("a trap while another scenario is opened costs nothing", async ({ page, complaints }) => {
-  await watchMemories(page);
-  const cluster = await openPage(page);
-  await speedUp(cluster);
-  await expect.poll(async () => (await view(cluster)).leader).toBeGreaterThan(0);
-  await call(cluster, (element) => element.pause());
-  const { events } = await view(cluster);
-  const opened = await call(cluster, async (element) => {
-    const failed = new Promise<string>((resolve) =>
-      element.addEventListener("raft-error", ({ detail }) => resolve(detail.code)),
+test(
+  "a core without memory left is replaced, and the world played again",
+  ALONE,
+  async ({ page, complaints }) => {
+    await watchMemories(page);
+    const cluster = await openPage(page, "?scenario=replicated-put");
+    await speedUp(cluster);
+    expect(await call(cluster, (element) => element.put("before", "the fault"))).toBe("written");
+    const { seed } = await call(cluster, (element) => ({ seed: element.seed }));
+    await page.evaluate(() => window.fillMemory());
+    await speedUp(cluster, 100);
+    await expect(cluster.getByRole("alert")).toContainText("fault of this program");
+    await expect(cluster.getByRole("alert")).toContainText(
+      "The run was repeated up to that moment",
     );
-    const { scenario } = element;
-    window.fillMemory();
-    // More text than the core has taken so far, and given back.
-    element.open({ story: "Long. ".repeat(2_000_000) });
-    return { code: await failed, same: element.scenario === scenario };
-  });
-  expect(opened).toEqual({ code: "core", same: true });
-  expect(complaints.splice(0).join()).not.toBe("");
-  expect((await view(cluster)).events).toBe(events);
-  expect(await call(cluster, (element) => element.open("big-cluster"))).toBe(true);
-  await ready(cluster);
-  expect((await view(cluster)).replicas.length).toBeGreaterThan(5);
-});
+    await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+    expect(complaints.splice(0).join()).toContain("unreachable");
+    expect(await page.evaluate(() => window.memories.length)).toBe(CORES);
 
-test("two on a page share the fault, and both recover", async ({ page, complaints }) => {
+    await speedUp(cluster);
+    await call(cluster, (element) => element.play());
+    expect(await call(cluster, (element) => element.get("before"))).toEqual({
+      value: { value: "the fault" },
+    });
+    expect(await call(cluster, (element) => element.seed)).toBe(seed);
+  },
+);
+
+test(
+  "a trap while another scenario is opened costs nothing",
+  ALONE,
+  async ({ page, complaints }) => {
+    await watchMemories(page);
+    const cluster = await openPage(page);
+    await speedUp(cluster);
+    await expect.poll(async () => (await view(cluster)).leader).toBeGreaterThan(0);
+    await call(cluster, (element) => element.pause());
+    const { events } = await view(cluster);
+    const opened = await call(cluster, async (element) => {
+      const failed = new Promise<string>((resolve) =>
+        element.addEventListener("raft-error", ({ detail }) => resolve(detail.code)),
+      );
+      const { scenario } = element;
+      window.fillMemory();
+      // More text than the core has taken so far, and given back.
+      element.open({ story: "Long. ".repeat(2_000_000) });
+      return { code: await failed, same: element.scenario === scenario };
+    });
+    expect(opened).toEqual({ code: "core", same: true });
+    expect(complaints.splice(0).join()).not.toBe("");
+    expect((await view(cluster)).events).toBe(events);
+    expect(await call(cluster, (element) => element.open("big-cluster"))).toBe(true);
+    await ready(cluster);
+    expect((await view(cluster)).replicas.length).toBeGreaterThan(5);
+  },
+);
+
+test("two on a page share the fault, and both recover", ALONE, async ({ page, complaints }) => {
   await watchMemories(page);
   const first = (await openPage(page)).first();
   await page.evaluate(() => {
@@ -128,117 +138,119 @@ test("two on a page share the fault, and both recover", async ({ page, complaint
   expect(await page.evaluate(() => window.memories.length)).toBe(CORES);
 });
 
-test("a trap tells what was given up, and offers what was done as a file", async ({
-  page,
-  complaints,
-}) => {
-  await watchMemories(page);
-  const cluster = await openPage(page, "?scenario=first-election&seed=9");
-  await speedUp(cluster);
-  await call(cluster, (element) => element.put("kept", "yes"));
-  await call(cluster, (element) => {
-    element.pause();
-    element.apply({ crash: { replica: 2 } });
-  });
-  await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
-  const { events } = await view(cluster);
-
-  const told = await call(cluster, async (element) => {
-    window.fillMemory();
-    const failed = new Promise<boolean>((resolve) =>
-      element.addEventListener("raft-error", ({ detail }) => {
-        resolve(detail.code === "core" && detail.recording?.seed === 9);
-      }),
-    );
-    // No frame has seen these, and none will.
-    const lost = element
-      .put("lost", "1")
-      .catch(({ name, message }: Error) => `${name}: ${message}`);
-    element.apply({ crash: { replica: 3 } });
-    // Looking is no action: these do not count as lost.
-    element.simulation?.branches();
-    element.simulation?.journal(1);
-    let thrown = "";
-    let later = "";
-    const { simulation } = element;
-    try {
-      for (;;) {
-        simulation?.proceed();
-      }
-    } catch (error) {
-      thrown = (error as Error).name;
-    }
-    try {
-      simulation?.view();
-    } catch (error) {
-      later = (error as Error).name;
-    }
-    return { failed: await failed, lost: await lost, thrown, later };
-  });
-  expect(told).toEqual({
-    failed: true,
-    lost: "NoWorldError: The core failed before the cluster answered.",
-    thrown: "CoreError",
-    later: "NoWorldError",
-  });
-  expect(complaints.splice(0).join()).toContain("unreachable");
-  const alert = cluster.getByRole("alert");
-  await expect(alert).toContainText("The run was repeated up to that moment");
-  await expect(alert).toContainText("What you did after it is lost: 2 actions.");
-  await expect(alert).toContainText("1 request will not be answered.");
-  const again = await view(cluster);
-  expect(again.events).toBe(events);
-  expect(again.replicas.map(({ status }) => status).join()).toContain("running,crashed,running");
-
-  const downloading = page.waitForEvent("download");
-  await alert.getByRole("button", { name: "Save this run" }).click();
-  const download = await downloading;
-  expect(download.suggestedFilename()).toBe("raftarium-seed-9.json");
-  const text = await readFile(await download.path(), "utf8");
-  const { interventions } = JSON.parse(text);
-  expect(interventions).toHaveLength(2);
-  expect(interventions[1].action).toEqual({ crash: { replica: 2 } });
-  await cluster.evaluate((element, text) => {
-    (element as import("../src/element/raft-cluster.js").RaftCluster).open(text);
-  }, text);
-  await ready(cluster);
-  await expect(alert).toHaveCount(0);
-  await call(cluster, (element) =>
-    element.goTo(JSON.parse(String(element.scenario)).interventions[1].after_events + 1),
-  );
-  await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
-});
-
-test("what only looks, or needs no world, recovers from a trap too", async ({
-  page,
-  complaints,
-}) => {
-  await watchMemories(page);
-  const first = (await openPage(page)).first();
-  await page.evaluate(async () => {
-    const second = document.createElement("raft-cluster");
-    second.id = "second";
-    second.pause();
-    document.querySelector("main")?.append(second);
-  });
-  const second = page.locator("#second");
-  await second.scrollIntoViewIfNeeded();
-  await ready(second);
-  await call(second, (element) => element.apply({ crash: { replica: 2 } }));
-  await expect.poll(async () => (await view(second)).replicas[1]?.status).toBe("crashed");
-  await page.evaluate(() => window.fillMemory());
-  await speedUp(first, 100);
-  await first.scrollIntoViewIfNeeded();
-  await expect(first.getByRole("alert")).toContainText("The run was repeated");
-  complaints.splice(0);
-  // Paused, it draws no frames: a panel that looks into its world finds out.
-  await second.evaluate((element) => {
-    (element as import("../src/element/raft-cluster.js").RaftCluster).inspect({
-      kind: "replica",
-      id: 2,
+test(
+  "a trap tells what was given up, and offers what was done as a file",
+  ALONE,
+  async ({ page, complaints }) => {
+    await watchMemories(page);
+    const cluster = await openPage(page, "?scenario=first-election&seed=9");
+    await speedUp(cluster);
+    await call(cluster, (element) => element.put("kept", "yes"));
+    await call(cluster, (element) => {
+      element.pause();
+      element.apply({ crash: { replica: 2 } });
     });
-  });
-  await expect(second.getByRole("alert")).toContainText("in another cluster of this page");
-  await expect.poll(async () => (await view(second)).replicas[1]?.status).toBe("crashed");
-  expect(await page.evaluate(() => window.memories.length)).toBe(CORES);
-});
+    await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
+    const { events } = await view(cluster);
+
+    const told = await call(cluster, async (element) => {
+      window.fillMemory();
+      const failed = new Promise<boolean>((resolve) =>
+        element.addEventListener("raft-error", ({ detail }) => {
+          resolve(detail.code === "core" && detail.recording?.seed === 9);
+        }),
+      );
+      // No frame has seen these, and none will.
+      const lost = element
+        .put("lost", "1")
+        .catch(({ name, message }: Error) => `${name}: ${message}`);
+      element.apply({ crash: { replica: 3 } });
+      // Looking is no action: these do not count as lost.
+      element.simulation?.branches();
+      element.simulation?.journal(1);
+      let thrown = "";
+      let later = "";
+      const { simulation } = element;
+      try {
+        for (;;) {
+          simulation?.proceed();
+        }
+      } catch (error) {
+        thrown = (error as Error).name;
+      }
+      try {
+        simulation?.view();
+      } catch (error) {
+        later = (error as Error).name;
+      }
+      return { failed: await failed, lost: await lost, thrown, later };
+    });
+    expect(told).toEqual({
+      failed: true,
+      lost: "NoWorldError: The core failed before the cluster answered.",
+      thrown: "CoreError",
+      later: "NoWorldError",
+    });
+    expect(complaints.splice(0).join()).toContain("unreachable");
+    const alert = cluster.getByRole("alert");
+    await expect(alert).toContainText("The run was repeated up to that moment");
+    await expect(alert).toContainText("What you did after it is lost: 2 actions.");
+    await expect(alert).toContainText("1 request will not be answered.");
+    const again = await view(cluster);
+    expect(again.events).toBe(events);
+    expect(again.replicas.map(({ status }) => status).join()).toContain("running,crashed,running");
+
+    const downloading = page.waitForEvent("download");
+    await alert.getByRole("button", { name: "Save this run" }).click();
+    const download = await downloading;
+    expect(download.suggestedFilename()).toBe("raftarium-seed-9.json");
+    const text = await readFile(await download.path(), "utf8");
+    const { interventions } = JSON.parse(text);
+    expect(interventions).toHaveLength(2);
+    expect(interventions[1].action).toEqual({ crash: { replica: 2 } });
+    await cluster.evaluate((element, text) => {
+      (element as import("../src/element/raft-cluster.js").RaftCluster).open(text);
+    }, text);
+    await ready(cluster);
+    await expect(alert).toHaveCount(0);
+    await call(cluster, (element) =>
+      element.goTo(JSON.parse(String(element.scenario)).interventions[1].after_events + 1),
+    );
+    await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
+  },
+);
+
+test(
+  "what only looks, or needs no world, recovers from a trap too",
+  ALONE,
+  async ({ page, complaints }) => {
+    await watchMemories(page);
+    const first = (await openPage(page)).first();
+    await page.evaluate(async () => {
+      const second = document.createElement("raft-cluster");
+      second.id = "second";
+      second.pause();
+      document.querySelector("main")?.append(second);
+    });
+    const second = page.locator("#second");
+    await second.scrollIntoViewIfNeeded();
+    await ready(second);
+    await call(second, (element) => element.apply({ crash: { replica: 2 } }));
+    await expect.poll(async () => (await view(second)).replicas[1]?.status).toBe("crashed");
+    await page.evaluate(() => window.fillMemory());
+    await speedUp(first, 100);
+    await first.scrollIntoViewIfNeeded();
+    await expect(first.getByRole("alert")).toContainText("The run was repeated");
+    complaints.splice(0);
+    // Paused, it draws no frames: a panel that looks into its world finds out.
+    await second.evaluate((element) => {
+      (element as import("../src/element/raft-cluster.js").RaftCluster).inspect({
+        kind: "replica",
+        id: 2,
+      });
+    });
+    await expect(second.getByRole("alert")).toContainText("in another cluster of this page");
+    await expect.poll(async () => (await view(second)).replicas[1]?.status).toBe("crashed");
+    expect(await page.evaluate(() => window.memories.length)).toBe(CORES);
+  },
+);
