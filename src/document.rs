@@ -1,6 +1,6 @@
-//! What kind of file is this? Scenarios, recordings, runs of the adversary and test files of the
-//! course are all JSON objects, and a link is an address. Which of them a text is, is decided here
-//! and nowhere else.
+//! Reads the simulator's files. Scenarios, recordings, runs of the adversary and test files of the course are all JSON
+//! objects, and a link is an address. [`Kind::of`] distinguishes these formats. (If a file may also be a log or a
+//! report, `FileKind` in the package `raftarium-input` first decides whether it is the simulator's.)
 //!
 //! ```
 //! use raftarium::document::Document;

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::io::Read as _;
 
-use raftarium_input::utf_8;
+use raftarium_input::{FileKind, utf_8};
 use raftarium_judge::{cut, without_colours};
 
 use super::{File, ImportError};
@@ -28,7 +28,7 @@ impl<'a> Text<'a> {
             body = body.replace('\r', "\n").into();
         }
         // The report of a folder may lie in it, and quotes its lines.
-        let is_report = body.contains("\"judged_run\":");
+        let is_report = FileKind::of(&body) == FileKind::Report;
         if body.contains("<div class=\"log-entry\">") {
             body = without_columns(&body).into();
         }

@@ -1,10 +1,12 @@
 //! Text as people save it.
 //!
 //! Scenarios, histories and logs are written by hand, by editors and by shells. Their readers are in
-//! different packages, but they meet the same three problems, and this package solves each once:
+//! different packages, but they meet the same problems, and this package solves each once:
 //!
 //! | problem | solution |
 //! |---|---|
+//! | A file's name does not say whether it is a scenario, a log or a report | [`FileKind::of`] decides that from its text, for the page and for the importers |
+//! | Browsers and mail programs change the addresses of links | [`link`] finds the fragment |
 //! | PowerShell's `>` and Notepad's “Unicode” write UTF-16 | [`utf_8`] converts a stream while it is read |
 //! | People put comments and trailing commas into JSON | [`by_hand()`] replaces them with spaces, so an error keeps its line and column |
 //! | `serde` words its errors for programmers, and repeats any amount of input | [`plain`] rewords them, and makes quoted input short and safe for a terminal |
@@ -14,8 +16,11 @@
 #![forbid(unsafe_code)]
 
 mod by_hand;
+mod kind;
+pub mod link;
 pub mod plain;
 mod utf_16;
 
 pub use by_hand::{by_hand, comment};
+pub use kind::FileKind;
 pub use utf_16::utf_8;

@@ -7,15 +7,12 @@
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use raftarium_input::link::{RUN, fragment, is_link_of};
 use xxhash_rust::xxh64::xxh64;
 
 use super::error::LinkError;
 use super::limits::{BYTES_MAX, CHARACTERS_MAX, VERSION};
 
-/// What every link to a run begins with.
-const RUN: &str = "run.";
-/// And every link to an exercise.
-pub(crate) const EXERCISE: &str = "exercise.";
 /// How many digits the checksum has.
 const CHECK_DIGITS: usize = 6;
 /// As small as it gets: a link is short, so that takes no time.
@@ -36,29 +33,6 @@ pub(crate) fn pack_as(prefix: &str, bytes: &[u8]) -> String {
 /// Whether a text means to be a link, be it a whole address or its fragment alone.
 pub fn is_link(text: &str) -> bool {
     is_link_of(RUN, text)
-}
-
-pub(crate) fn is_link_of(prefix: &str, text: &str) -> bool {
-    // A file may tell of a link.
-    if text.trim_start().starts_with(['{', '"']) {
-        return false;
-    }
-    let parts = fragment(text).split_at_checked(prefix.len());
-    // In capitals it is lost, but it was one.
-    parts.is_some_and(|(begin, version)| {
-        begin.eq_ignore_ascii_case(prefix)
-            && version.starts_with(|first: char| first.is_ascii_digit())
-    })
-}
-
-/// The part of an address that is a link, if there is one.
-fn fragment(text: &str) -> &str {
-    let text = text.trim();
-    // Some programs escape the #.
-    let parts = text.rsplit_once('#').or_else(|| text.rsplit_once("%23"));
-    let fragment = parts.map_or(text, |(_, fragment)| fragment);
-    // Browsers keep here what they are to highlight in a text.
-    fragment.split(":~:").next().unwrap_or_default()
 }
 
 /// The bytes that an address was [made of](pack), whatever they say.

@@ -58,8 +58,10 @@ mod wire;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::address::{EXERCISE, is_link_of, pack_as, unpack_as};
+pub(crate) use raftarium_input::link::{EXERCISE, is_link_of};
+
 pub use self::address::{is_link, pack, unpack};
+pub(crate) use self::address::{pack_as, unpack_as};
 pub use self::error::LinkError;
 pub(crate) use self::limits::WHOLE_MAX;
 pub use self::view::{SharedHappened, SharedLogs, SharedSubject, SharedView, Span};

@@ -32,6 +32,7 @@ mod compare;
 mod course;
 mod error;
 mod export;
+mod kind;
 mod lesson;
 mod link;
 mod lists;
@@ -44,6 +45,7 @@ mod why;
 
 pub use course::{CourseFile, CourseTable, course_files, default_choice, is_test_file};
 pub use error::{SimulationError, SimulationErrorCode};
+pub use kind::is_document;
 pub use lesson::{
     exercise_link, grade_codes, is_called, is_exercise, lesson_with_seed, read_lesson,
 };

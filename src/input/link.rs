@@ -1,0 +1,30 @@
+//! Recognises links, however a browser or a mail program has changed them.
+
+/// The beginning of the fragment of a link to a run.
+pub const RUN: &str = "run.";
+/// The beginning of the fragment of a link to an exercise.
+pub const EXERCISE: &str = "exercise.";
+
+/// True if a text is meant to be a link with this prefix. The text may be a whole address, or only its fragment.
+pub fn is_link_of(prefix: &str, text: &str) -> bool {
+    // A JSON file may mention a link.
+    if text.trim_start().starts_with(['{', '"']) {
+        return false;
+    }
+    let parts = fragment(text).split_at_checked(prefix.len());
+    // A link in capitals can't be opened, but the error should say that it is a damaged link.
+    parts.is_some_and(|(begin, version)| {
+        begin.eq_ignore_ascii_case(prefix)
+            && version.starts_with(|first: char| first.is_ascii_digit())
+    })
+}
+
+/// Returns the fragment of an address, or the whole text if it has no `#`.
+pub fn fragment(text: &str) -> &str {
+    let text = text.trim();
+    // Some programs escape the #.
+    let parts = text.rsplit_once('#').or_else(|| text.rsplit_once("%23"));
+    let fragment = parts.map_or(text, |(_, fragment)| fragment);
+    // Browsers append the text that they are to highlight.
+    fragment.split(":~:").next().unwrap_or_default()
+}
