@@ -49,13 +49,12 @@ pub mod adversary;
 pub mod course;
 pub mod document;
 pub mod export;
-#[cfg(any(not(target_family = "wasm"), feature = "workers"))]
 #[doc(hidden)]
 pub mod lab;
 pub mod lesson;
 pub mod link;
 pub mod text;
-#[cfg(all(target_family = "wasm", not(feature = "workers")))]
+#[cfg(target_family = "wasm")]
 pub mod wasm;
 
 /// # How soon they are found, and how short they can be shown

@@ -1,6 +1,6 @@
 //! The laboratory's instruments: jobs that take a recording and play its world, often many times over.
 //!
-//! The page runs them in workers (`src/wasm/workers`). They know no clock and no I/O, so the same order gives
+//! The page runs them in workers (`src/wasm/core`). They know no clock and no I/O, so the same order gives
 //! the same result, natively and in every browser.
 
 pub mod certainty;

@@ -57,7 +57,7 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     }
     let packages = thread::spawn(setup::node_packages);
     let sources = Sources::now();
-    finish(&CORE, &QUICK, &compile(&CORE, &QUICK)?)?;
+    make(&QUICK)?;
     packages.join().expect("it returns its failure")?;
     thread::spawn(move || rebuild_on_change(sources));
     let mut vite = node_tool("vite");
@@ -71,19 +71,18 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     run(&mut vite)
 }
 
-/// Makes the workers' module, for which the first picture does not wait, and both modules anew whenever a file
-/// changes that they are made of. Vite sees a new module, and reloads the page.
+/// Builds both modules again whenever one of their sources changes. Vite sees a new module, and reloads the page.
 fn rebuild_on_change(mut seen: Sources) {
     loop {
-        match make(&QUICK) {
-            Ok(()) => println!("  the core and the workers' module are built"),
-            // The compiler has said what is wrong; the page keeps what it has.
-            Err(failure) => eprintln!("error: {failure}"),
-        }
         while Sources::now() == seen {
             thread::sleep(Duration::from_millis(500));
         }
         seen = Sources::now();
+        // Cargo decides whether a file matters: for a label of the page it builds nothing.
+        if let Err(failure) = make(&QUICK) {
+            // The compiler has printed what is wrong, and the page keeps its modules.
+            eprintln!("error: {failure}");
+        }
     }
 }
 
@@ -140,18 +139,18 @@ struct Module {
     mark: &'static str,
 }
 
-/// The simulator, which every visitor loads.
+/// The simulator and the laboratory. Every visitor loads it.
 const CORE: Module = Module {
-    package: "raftarium",
+    package: "raftarium-wasm-core",
     name: "raftarium",
     mark: ".made-from",
 };
 
-/// The judge, and the laboratory's instruments.
-const WORKERS: Module = Module {
-    package: "raftarium-workers",
-    name: "workers",
-    mark: ".workers-made-from",
+/// The judge and the importers.
+const JUDGE: Module = Module {
+    package: "raftarium-wasm-judge",
+    name: "judge",
+    mark: ".judge-made-from",
 };
 
 /// A way to build them.
@@ -176,52 +175,39 @@ const QUICK: Build = Build {
 };
 
 fn make(build: &Build) -> Outcome {
-    let core = compile(&CORE, build)?;
-    // `wasm-opt` has work for one processor: the other module is compiled meanwhile.
+    compile(build)?;
     thread::scope(|scope| {
-        let workers = scope.spawn(|| finish(&WORKERS, build, &compile(&WORKERS, build)?));
-        finish(&CORE, build, &core).and(workers.join().expect("it returns its failure"))
+        let judge = scope.spawn(|| finish(&JUDGE, build));
+        finish(&CORE, build).and(judge.join().expect("it returns its failure"))
     })
 }
 
-/// Returns the file that the compiler wrote.
-fn compile(module: &Module, build: &Build) -> Result<PathBuf, Failure> {
+/// Compiles both modules. One call of cargo gives their dependencies one set of features, so no crate is compiled
+/// twice.
+fn compile(build: &Build) -> Outcome {
     setup::wasm_target()?;
-    // Elsewhere the library is a Rust library only; a module for the page is a cdylib.
     let mut cargo = cargo();
     cargo
-        .args(["rustc", "--lib", "--crate-type", "cdylib"])
-        .args(["--package", module.package])
+        .args([
+            "build",
+            "--package",
+            CORE.package,
+            "--package",
+            JUDGE.package,
+        ])
         .args(["--target", setup::WASM, "--profile", build.profile.0]);
-    if *module == CORE {
-        cargo.arg("--no-default-features");
-    }
     if build.is_shipped {
         cargo.args(["--config", &same_paths()?]);
-        // No first picture waits for this module, but somebody waits for their long log to be read.
-        if *module == WORKERS {
-            for package in [CORE.package, WORKERS.package] {
-                let setting = format!("profile.web.package.{package}.opt-level='s'");
-                cargo.args(["--config", &setting]);
-            }
-        }
     } else {
-        // Optimised, the core would take twice as long to build. The replicas are, and what workers run.
-        cargo
-            .env("CARGO_PROFILE_DEV_DEBUG", "false")
-            .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
-            .args(["--config", "profile.dev.package.raftarium-raft.opt-level=1"]);
-        if *module == WORKERS {
-            cargo.args(["--config", "profile.dev.package.raftarium.opt-level=1"]);
-        }
+        cargo.env("CARGO_PROFILE_DEV_DEBUG", "false");
     }
-    run(&mut cargo)?;
-    let file = format!("{}.wasm", module.package.replace('-', "_"));
-    Ok(target().join(setup::WASM).join(build.profile.1).join(file))
+    run(&mut cargo)
 }
 
-/// From what the compiler wrote to the files in `www/pkg`.
-fn finish(module: &Module, build: &Build, raw: &PathBuf) -> Outcome {
+/// Turns the compiler's output into the files in `www/pkg`.
+fn finish(module: &Module, build: &Build) -> Outcome {
+    let file = format!("{}.wasm", module.package.replace('-', "_"));
+    let raw = &target().join(setup::WASM).join(build.profile.1).join(file);
     let locks = [
         root().join("Cargo.lock"),
         www().join("package-lock.json"),
@@ -239,12 +225,10 @@ fn finish(module: &Module, build: &Build, raw: &PathBuf) -> Outcome {
     let _ = fs::remove_file(&mark);
     bind(module, build, raw, &package)?;
     let wasm = package.join(format!("{}_bg.wasm", module.name));
-    // No first picture waits for the workers' module: its last bytes are not worth the time.
+    // No first picture waits for the judge's module, so it is not worth the time that `wasm-opt` takes.
     if build.is_shipped && *module == CORE {
         run(node_tool("wasm-opt")
-            .args(["--flatten", "--rereloop", "-Oz", "-Oz"])
-            // What is alike has like names, and gzip finds only what is near.
-            .arg("--reorder-functions-by-name")
+            .arg("-Os")
             .arg(&wasm)
             .arg("-o")
             .arg(&wasm))?;

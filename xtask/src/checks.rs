@@ -314,19 +314,12 @@ fn lint() -> Result<Vec<Command>, Failure> {
 
 fn lint_wasm() -> Result<Vec<Command>, Failure> {
     setup::wasm_target()?;
-    // Apart, since the workers' module wants the library without the core's exports.
-    let targets = [
-        "--package raftarium --package raftarium-in-browsers --lib --test wasm",
-        "--package raftarium-workers",
-    ];
-    let lint = |targets: &str| {
-        let mut cargo = cargo_with(&["clippy", "--locked", "--target", setup::WASM]);
-        cargo
-            .args(targets.split(' '))
-            .args(["--", "-D", "warnings"]);
-        cargo
-    };
-    Ok(targets.map(lint).into())
+    let mut cargo = cargo_with(&["clippy", "--locked", "--target", setup::WASM]);
+    for package in ["", "-in-browsers", "-wasm-core", "-wasm-judge"] {
+        cargo.arg("--package").arg(format!("raftarium{package}"));
+    }
+    cargo.args(["--lib", "--test", "wasm", "--", "-D", "warnings"]);
+    Ok(vec![cargo])
 }
 
 fn packages() -> Result<Vec<Command>, Failure> {

@@ -123,7 +123,9 @@ fn crates(system: &str) -> Result<BTreeMap<String, (String, PathBuf)>, Failure> 
     let mut seen = BTreeSet::new();
     let mut next: Vec<String> = packages
         .iter()
-        .filter(|(_, package)| package["name"] == "raftarium")
+        .filter(|(_, package)| {
+            package["name"] == "raftarium" || package["name"] == "raftarium-wasm-judge"
+        })
         .map(|(id, _)| id.clone())
         .collect();
     while let Some(each) = next.pop() {

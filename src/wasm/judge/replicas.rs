@@ -2,8 +2,8 @@
 
 use std::collections::VecDeque;
 
-use raftarium::judge::Said;
-use raftarium::judge::lock_step::Nodes;
+use raftarium_judge::Said;
+use raftarium_judge::lock_step::Nodes;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]

@@ -14,7 +14,7 @@ pub fn take<T: DeserializeOwned>(order: &JsValue) -> Result<T, JsError> {
     Ok(raftarium::lab::read(&text.unwrap_or_default())?)
 }
 
-/// Hands a result over. `None` becomes `undefined`, as in the core's module and in the derived types.
+/// Hands a result over. `None` becomes `undefined`, as in the simulator's exports and in the derived types.
 ///
 /// A judged run must cross as text instead: a `null` in it is a value.
 pub fn give(result: &impl Serialize) -> JsValue {

@@ -1,7 +1,7 @@
 //! The judge in the page. `www/src/own/judge/worker.ts` calls it.
 
-use raftarium::judge::{Allowed, Settings, lock_step, shrink};
 use raftarium_import as import;
+use raftarium_judge::{Allowed, Settings, lock_step, shrink};
 use wasm_bindgen::prelude::*;
 
 use crate::replicas::Replicas;

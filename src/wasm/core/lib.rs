@@ -1,0 +1,14 @@
+//! The core: the wasm module that every visitor loads. It holds the simulator and the laboratory.
+//!
+//! The simulator's exports are those of [`raftarium::wasm`]. The laboratory's exports are defined here, because they
+//! are not promised. The page calls them in a worker, which runs another instance of this module. Requests and
+//! results cross as JSON, and their TypeScript types are derived in `src/lab`.
+
+#![cfg(target_family = "wasm")]
+
+pub mod compare;
+pub mod follow;
+pub mod json;
+pub mod search;
+
+pub use raftarium::wasm::*;
