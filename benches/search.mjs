@@ -12,7 +12,7 @@ import { readFileSync } from "node:fs";
 import { DIST, launch, quantile, serve, traced } from "./browser.mjs";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
-const OLDER_FLAWS = [...read("../tests/flaws/pins.md").matchAll(/^\| `(.+?)`/gm)].slice(0, 27);
+const OLDER_FLAWS = [...read("../tests/worlds/flaws/pins.md").matchAll(/^\| `(.+?)`/gm)].slice(0, 27);
 
 const { server, url } = await serve(DIST);
 const browser = await launch();

@@ -67,7 +67,7 @@ pub mod wasm;
 /// because the adversary has a script for it (`src/adversary/nemesis/scripted.rs`). A dash: the flaw only costs time,
 /// of which the adversary gives its worlds enough.
 ///
-#[doc = include_str!("../tests/flaws/pins.md")]
+#[doc = include_str!("../tests/worlds/flaws/pins.md")]
 #[doc(inline)]
 pub use raftarium_raft::flaw;
 pub use raftarium_raft::{self as raft, kv, rng};

@@ -34,7 +34,7 @@ jobs:
       - run: cargo xtask package --only program --target ${{ matrix.target }}
         env:
           RUSTFLAGS: ${{ matrix.flags }}
-      - run: node tests/package/install.mjs target/shipped/program
+      - run: node tests/outside/package/install.mjs target/shipped/program
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.target }}

@@ -1,7 +1,7 @@
 //! What belongs to the stories of the scenarios that ship.
 //!
 //! `stories/NAME.json` says more of the steps of a story: a list with an object for each of them, which has the fields of
-//! a [step](Step) but those that the story has. `tests/lessons` makes sure that what is said is so.
+//! a [step](Step) but those that the story has. `tests/worlds/lessons` makes sure that what is said is so.
 
 use super::{Lesson, Step, is_exercise};
 use crate::link;

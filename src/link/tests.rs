@@ -18,7 +18,7 @@ use crate::sim::scenario::{self, Scenario, Story, demonstrations, shipped};
 /// The bytes of every action, and of scenarios and views in which every field is another than
 /// usual: what it is, the bytes, and what they say. A line is never changed. What is new gets new
 /// lines, with `=` for the bytes; `UPDATE_LINKS=1 cargo test --lib link` puts them in.
-const BYTES: &str = include_str!("../../tests/links/v1/bytes.txt");
+const BYTES: &str = include_str!("../../tests/outside/links/v1/bytes.txt");
 
 fn written<T: Wire>(value: &T) -> Vec<u8> {
     let mut out = Writer::default();
@@ -120,13 +120,16 @@ fn the_bytes_never_change() {
         }
     }
     if update {
-        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links/v1/bytes.txt");
+        let file = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/tests/outside/links/v1/bytes.txt"
+        );
         std::fs::write(file, lines).expect("it can be written");
     }
     let next = u8::try_from(actions.len()).expect("there are few");
     assert!(
         actions.into_iter().eq(0..next),
-        "an action has no line in tests/links/v1/bytes.txt"
+        "an action has no line in tests/outside/links/v1/bytes.txt"
     );
     let beyond = read::<Action>(&[next]);
     let what = "an action";

@@ -89,7 +89,7 @@
 //!
 //! With the default settings a world of five replicas and its past take less than 256 MiB, for
 //! ever. That also holds without a quorum, with replicas that never take in what they are sent, and
-//! with elections all the time. `tests/memory` and `tests/wasm` measure it.
+//! with elections all the time. `src/sim/tests/memory.rs` and `tests/wasm` measure it.
 //!
 //! Reaching a bound is reported: a snapshot, a message that is lost in a crowd, and a
 //! follower for which the log is kept no longer are [notices](notice::TraceEvent); what no

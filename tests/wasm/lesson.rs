@@ -9,7 +9,7 @@ use super::{assert_refused, drive, field, json, text};
 
 #[wasm_bindgen_test]
 fn a_task_is_met_by_its_solution() {
-    let majority = json(include_str!("../lessons/majority.json"));
+    let majority = json(include_str!("../worlds/lessons/majority.json"));
     let lesson = JsValue::from(read_lesson(&majority).unwrap());
     let steps = field(&lesson, "steps.length").as_f64().unwrap();
     // Its recording follows it.

@@ -8,8 +8,8 @@ use wasm_bindgen_test::wasm_bindgen_test;
 
 use super::{drive, field, json, simulation, text};
 
-/// Made natively; `tests/links` opens it there.
-const KEPT: &str = include_str!("../links/v1/own-scenario.link");
+/// Made natively; `tests/outside/links` opens it there.
+const KEPT: &str = include_str!("../outside/links/v1/own-scenario.link");
 
 #[wasm_bindgen_test]
 fn what_was_done_is_a_link_that_goes_the_same_way() {

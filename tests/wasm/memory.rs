@@ -1,5 +1,5 @@
 //! A world keeps its budget of memory here too, where a memory never shrinks and ends at
-//! 4 GiB. `tests/memory` does the same natively, and says more.
+//! 4 GiB. `src/sim/tests/memory.rs` does the same natively, and says more.
 //!
 //! By default fewer events happen than would be convincing; for all of them, a few minutes:
 //!

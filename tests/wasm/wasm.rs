@@ -277,7 +277,7 @@ fn a_fresh_seed_is_for_those_who_name_none() {
     assert_eq!(seed(r#"{ "replicas": 3, "seed": 9 }"#, None), "9");
 }
 
-/// The digests that the native `tests/digests` pins too, reached as the page gets there.
+/// The digests that the native `tests/worlds/digests` pins too, reached as the page gets there.
 #[wasm_bindgen_test]
 fn worlds_are_the_same_as_native() {
     let mut simulations = std::collections::BTreeMap::new();
@@ -287,19 +287,24 @@ fn worlds_are_the_same_as_native() {
         let simulation = Simulation::new(&field(&scenario, "scenario"), None, None).unwrap();
         simulations.insert(text(&scenario, "name"), simulation);
     }
-    let table = include_str!("../digests/table.txt").lines().map(|line| {
-        let [name, at_us, digest] = line.split(' ').collect::<Vec<_>>()[..] else {
-            panic!("{line}");
-        };
-        (name, at_us, digest)
-    });
-    let flaws = include_str!("../flaws/pins.md").lines().skip(2).map(|row| {
-        let cells: Vec<&str> = row
-            .split('|')
-            .map(|it| it.trim().trim_matches('`'))
-            .collect();
-        (cells[1], "5000000", cells[9])
-    });
+    let table = include_str!("../worlds/digests/table.txt")
+        .lines()
+        .map(|line| {
+            let [name, at_us, digest] = line.split(' ').collect::<Vec<_>>()[..] else {
+                panic!("{line}");
+            };
+            (name, at_us, digest)
+        });
+    let flaws = include_str!("../worlds/flaws/pins.md")
+        .lines()
+        .skip(2)
+        .map(|row| {
+            let cells: Vec<&str> = row
+                .split('|')
+                .map(|it| it.trim().trim_matches('`'))
+                .collect();
+            (cells[1], "5000000", cells[9])
+        });
     let mut lines = 0;
     for (name, at_us, digest) in table.chain(flaws) {
         let simulation = simulations.get_mut(name).expect("it ships");
@@ -314,7 +319,7 @@ fn worlds_are_the_same_as_native() {
 #[wasm_bindgen_test]
 fn lives_are_the_same_as_native() {
     let mut lines = 0;
-    for line in include_str!("../digests/lives.txt").lines() {
+    for line in include_str!("../worlds/digests/lives.txt").lines() {
         let [seed, events, digest] = line.split(' ').collect::<Vec<_>>()[..] else {
             panic!("{line}");
         };

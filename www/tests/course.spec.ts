@@ -6,7 +6,7 @@ import { call, expect, openPage, test, view } from "./cluster.js";
 
 /** The output of the command line, and the files that it was given. */
 const pinned = (name: string) =>
-  readFileSync(new URL(`../../tests/course/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../tests/outside/course/${name}`, import.meta.url), "utf8");
 
 async function toTable(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Your own Raft" }).click();

@@ -72,7 +72,7 @@ test("the commit that a broken rule allows is told without asking for everything
 });
 
 /** The property that each demonstration breaks, and at which event: the native tests pin it. */
-const sizes = readFileSync(new URL("../../tests/flaws/pins.md", import.meta.url), "utf8")
+const sizes = readFileSync(new URL("../../tests/worlds/flaws/pins.md", import.meta.url), "utf8")
   .trim()
   .split("\n")
   .slice(2)

@@ -13,7 +13,7 @@ interface Raised {
 }
 
 const QUESTIONS: readonly Raised[] = JSON.parse(
-  readFileSync(new URL("../../tests/why/questions.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../tests/worlds/why/questions.json", import.meta.url), "utf8"),
 );
 
 /** Each page asks so many of them. */

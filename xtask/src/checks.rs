@@ -325,7 +325,7 @@ fn lint_wasm() -> Result<Vec<Command>, Failure> {
 fn packages() -> Result<Vec<Command>, Failure> {
     let mut install = command("node");
     install
-        .arg("tests/package/install.mjs")
+        .arg("tests/outside/package/install.mjs")
         .arg(package::program::of_the_tests()?);
     Ok(vec![install])
 }

@@ -1,8 +1,8 @@
 //! The scenarios that ship. Each shows one thing, and says what to watch for;
-//! `tests/scenarios` makes sure that it really happens with the seed in the file.
+//! `src/sim/tests/simulator/scenarios` makes sure that it really happens with the seed in the file.
 //!
 //! Those of `shipped/flaws` are the shortest known demonstrations of the [flaws](raftarium_raft::flaw),
-//! one for each, and `tests/flaws` makes sure that they show nothing without the flaw.
+//! one for each, and `tests/worlds/flaws` makes sure that they show nothing without the flaw.
 //!
 //! A link names a scenario, and goes for ever as it went. So when the world of one changes, the older
 //! edition stays in `shipped/editions`, as `NAME.DIGEST.json`.

@@ -1,0 +1,12 @@
+//! The checker of linearizability: against hand-made histories, against a checker that tries
+//! every order, and on big histories.
+
+mod big;
+mod brute;
+mod formats;
+mod histories;
+mod minimal;
+mod parts;
+mod properties;
+mod random;
+mod refusals;

@@ -1,0 +1,178 @@
+//! Clients, and what they make of a request that goes astray.
+
+use raftarium_raft::kv::{Answer, ClientId, Operation};
+use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_sim::action::Action;
+use raftarium_sim::notice::TraceEvent;
+use raftarium_sim::scenario::{ClientLink, Latency, LinkQuality, ReadMode, Workload};
+use raftarium_sim::view::{Endpoint, MessageKind};
+use raftarium_sim::{Goal, World};
+
+use super::{R1, R2, R3, answers, in_flight, led_by_r1, put, seen, time_out};
+
+#[test]
+fn a_request_that_comes_twice_enters_the_log_once() {
+    let mut world = led_by_r1();
+    world.apply(put("x", "1")).unwrap();
+    // The client has not heard of a leader yet; it may have to be told.
+    while in_flight(&world, MessageKind::ClientRequest)
+        .iter()
+        .all(|message| message.to != Endpoint::Replica(R1))
+    {
+        world.step().unwrap();
+    }
+    let message = in_flight(&world, MessageKind::ClientRequest)[0].id;
+    world.apply(Action::Duplicate { message }).unwrap();
+    let copies = in_flight(&world, MessageKind::ClientRequest);
+    assert_eq!([copies[0].duplicate, copies[1].duplicate], [false, true]);
+    world.run_until(world.now_us() + 3_000);
+    // The no-op, and the put.
+    assert_eq!(seen(&world, R1).log.last_index, LogIndex(2));
+}
+
+#[test]
+fn a_deposed_leader_sends_its_clients_away() {
+    let mut world = led_by_r1();
+    world.apply(put("x", "1")).unwrap();
+    world.run_until(world.now_us() + 200_000);
+    assert_eq!(answers(&mut world), [Answer::Written]);
+    world.apply(Action::Isolate { replica: R1.into() }).unwrap();
+    world.apply(put("x", "2")).unwrap();
+    time_out(&mut world, R2);
+    world.run_until(world.now_us() + 200_000);
+    assert_eq!(world.view().leader, Some(R2));
+    // R1 believes that it leads, has the put in its log, and can't commit it.
+    assert_eq!(world.replica_detail(R1, 0).unwrap().pending_requests, 1);
+    world.apply(Action::HealAll {}).unwrap();
+    world.run_until(world.now_us() + 300_000);
+    assert_eq!(world.replica_detail(R1, 0).unwrap().pending_requests, 0);
+    assert_eq!(answers(&mut world), [Answer::Written]);
+    let logs: Vec<_> = world.view().replicas.into_iter().map(|r| r.log).collect();
+    assert!(logs.iter().all(|log| *log == logs[0]));
+}
+
+#[test]
+fn a_session_tells_what_was_done_last_in_it() {
+    let mut world = led_by_r1();
+    world.apply(put("x", "1")).unwrap();
+    world.apply(put("x", "2")).unwrap();
+    world.run_until(600_000);
+    assert_eq!(answers(&mut world), [Answer::Written, Answer::Written]);
+    for id in [R1, R2] {
+        let detail = world.replica_detail(id, 10).unwrap();
+        assert_eq!(detail.sessions_open, 1);
+        let [session] = &detail.sessions[..] else {
+            panic!("{:?}", detail.sessions);
+        };
+        assert_eq!(
+            (session.client, session.number, session.sequence),
+            (ClientId(1), 1, 2)
+        );
+        assert_eq!(session.answer, Answer::Written);
+    }
+}
+
+#[test]
+fn a_workload_that_grows_brings_clients_and_one_that_shrinks_lets_them_finish() {
+    let mut world = led_by_r1();
+    let workload = |clients, operations_per_second| Action::SetWorkload {
+        workload: Workload {
+            clients,
+            operations_per_second,
+            ..Workload::default()
+        },
+    };
+    world.apply(workload(6, 1_000)).unwrap();
+    world.run_until(world.now_us() + 500_000);
+    assert_eq!(world.view().clients.len(), 7);
+    world.apply(workload(1, 0)).unwrap();
+    let at_work = world.view().clients.len();
+    assert!(at_work > 2, "they have not finished");
+    world.run_until(world.now_us() + 2_000_000);
+    assert_eq!(world.view().clients.len(), 2);
+    let asked: u64 = (1..=7)
+        .map(|id| world.last_sequence(ClientId(id)).unwrap())
+        .sum();
+    assert_eq!(world.counters().answered_operations, asked);
+    // Their sessions go on when they are called again.
+    world.apply(workload(6, 1_000)).unwrap();
+    world.run_until(world.now_us() + 100_000);
+    assert!(
+        answers(&mut world)
+            .iter()
+            .all(|answer| *answer != Answer::Forgotten)
+    );
+}
+
+/// A read that any replica may answer.
+fn read(client: u16) -> Action {
+    Action::Request {
+        client: Some(ClientId(client)),
+        operation: Operation::Get { key: "x".into() },
+        reads: Some(ReadMode::ReadIndex { followers: true }),
+    }
+}
+
+/// Who has answered, and how long it took.
+fn answered(world: &mut World) -> Vec<(ReplicaId, u64)> {
+    let told = world.take_notices().into_iter();
+    let answered = told.filter_map(|notice| match notice.what {
+        TraceEvent::Answered {
+            replica, took_us, ..
+        } => Some((replica, took_us)),
+        _ => None,
+    });
+    answered.collect()
+}
+
+#[test]
+fn an_answer_says_who_gave_it() {
+    let mut world = led_by_r1();
+    let answered_by = |replica: ReplicaId| {
+        let goal = format!(r#"{{ "event": "answered", "replica": {} }}"#, replica.0);
+        Goal::from_json(&goal).expect("it is one")
+    };
+    let all = [R1, R2, R3];
+    let goals = all.map(answered_by).into();
+    world.pursue(goals, 0).expect("they are valid");
+    world.apply(read(1)).unwrap();
+    world.run_until(200_000);
+    let [(by, _)] = answered(&mut world)[..] else {
+        panic!("one asked, and one answered");
+    };
+    let held: Vec<bool> = world.goals().iter().map(|it| it.holds).collect();
+    assert_eq!(held, all.map(|replica| replica == by));
+}
+
+/// R2 is far from the person, and R1, which leads, is near.
+#[test]
+fn a_client_is_near_one_replica_and_far_from_another() {
+    let mut scenario = super::scenario();
+    let way = |us| LinkQuality {
+        latency: Latency::Fixed { us },
+        ..LinkQuality::default()
+    };
+    scenario.client_links = vec![
+        ClientLink::new(ClientId(1), R1, way(2_000)),
+        ClientLink::new(ClientId(1), R2, way(50_000)),
+    ];
+    assert_eq!(scenario.validate(), Ok(()));
+    let mut world = World::new(scenario, 1);
+    time_out(&mut world, R1);
+    world.run_until(60_000);
+    let mut took_us = |client| {
+        // It asks whoever its dice say.
+        let mut answers = Vec::new();
+        for _ in 0..12 {
+            world.apply(read(client)).unwrap();
+            world.run_until(world.now_us() + 200_000);
+            answers.extend(answered(&mut world));
+        }
+        answers.sort_unstable();
+        answers.dedup();
+        answers
+    };
+    // There and back, and a round between the replicas, for which a follower asks the leader.
+    assert_eq!(took_us(2), [(R1, 4_000), (R2, 6_000), (R3, 6_000)]);
+    assert_eq!(took_us(1), [(R1, 6_000), (R2, 104_000), (R3, 6_000)]);
+}

@@ -1,0 +1,78 @@
+//! What the logs hold, in a few letters.
+
+use raftarium_raft::kv::Operation;
+use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_sim::action::Action;
+
+use super::{R1, R2, R3, led_by_r1, put, seen};
+
+fn ask(operation: Operation) -> Action {
+    Action::Request {
+        client: None,
+        operation,
+        reads: None,
+    }
+}
+
+#[test]
+fn each_entry_of_a_log_says_in_a_few_letters_what_it_holds() {
+    let mut world = led_by_r1();
+    let key = || "x".to_owned();
+    let asked = [
+        put("x", "1"),
+        put("x", ""),
+        ask(Operation::Get { key: key() }),
+        ask(Operation::Delete { key: key() }),
+        ask(Operation::CompareAndSet {
+            key: key(),
+            expected: None,
+            value: "2".to_owned(),
+        }),
+        ask(Operation::CompareAndSet {
+            key: key(),
+            expected: Some("2".to_owned()),
+            value: "3".to_owned(),
+        }),
+        put("é".repeat(40).as_str(), "long"),
+    ];
+    for action in asked {
+        world.apply(action).expect("client 1 may ask");
+    }
+    world.run_until(1_000_000);
+
+    let commands = world.log_commands(R1, LogIndex(1), 9).expect("R1 is there");
+    let cut = format!("{}…=long", "é".repeat(24));
+    let wanted = [
+        "no-op",
+        "x=1",
+        "x=“”",
+        "x?",
+        "x=–",
+        "x=–→2",
+        "x=2→3",
+        &cut,
+        "",
+    ];
+    assert_eq!(commands, wanted);
+    assert!(world.log_commands(ReplicaId(4), LogIndex(1), 1).is_err());
+
+    // A view has them only if it is asked for them.
+    assert_eq!(seen(&world, R2).log.commands, None);
+    let view = world.view_with_commands();
+    let log = &view.replicas[1].log;
+    assert_eq!(log.commands.as_deref(), Some(&commands[..log.terms.len()]));
+}
+
+#[test]
+fn a_configuration_is_told_by_its_voters_and_a_joint_one_by_both_halves() {
+    let told = |voters| {
+        let mut world = led_by_r1();
+        let learners = Vec::new();
+        let change = Action::ChangeMembership { voters, learners };
+        world.apply(change).expect("R1 leads");
+        world.run_until(1_000_000);
+        world.log_commands(R1, LogIndex(1), 3).expect("R1 is there")
+    };
+    assert_eq!(told(vec![R1, R3]), ["no-op", "R1,R3", ""]);
+    assert_eq!(told(vec![R1]), ["no-op", "R1–R3→R1", "R1"]);
+}

@@ -1,0 +1,257 @@
+//! `raftarium judge`, with right and wrong replicas as processes. Nothing here hangs on how fast they are:
+//! a right one may take its time, and a wrong one is wrong at any speed.
+
+use std::fs;
+use std::process::Output;
+
+use serde_json::Value as Json;
+
+use super::{file, stderr, stdout};
+use crate::program::raftarium_in;
+
+fn judge(options: &[&str], program: &[&str]) -> Output {
+    let arguments = [&["judge"], options, &["--"], program].concat();
+    // Reports are written there.
+    raftarium_in(env!("CARGO_TARGET_TMPDIR"), &arguments)
+}
+
+/// The summary of the example in lock-step, with a fault planted, and with this behind its command.
+fn planted(flaw: &str, options: &[&str], redirection: &str) -> Json {
+    let script = format!("RAFTARIUM_FLAW={flaw} exec python3 \"$0\" {redirection}");
+    let options = [&["--lock-step", "--json", "--wait", "60"], options].concat();
+    let judged = judge(&options, &["sh", "-c", &script, REPLICA]);
+    serde_json::from_str(stdout(&judged)).expect("it is JSON")
+}
+
+/// What is said of a cluster of `sh -c script`, or of another program.
+fn wrong(options: &[&str], program: &[&str]) -> String {
+    let judged = judge(options, program);
+    assert_eq!(judged.status.code(), Some(1), "{}", stderr(&judged));
+    stdout(&judged).to_owned()
+}
+
+const REPLICA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/replica.py");
+
+#[test]
+fn a_right_replica_passes() {
+    let options = ["--seeds", "1..3", "--time", "2", "--wait", "30", "--json"];
+    let judged = judge(&options, &["python3", REPLICA]);
+    assert_eq!(judged.status.code(), Some(0), "{}", stdout(&judged));
+    let said: Json = serde_json::from_str(stdout(&judged)).expect("it is JSON");
+    assert_eq!((&said["runs"], &said["clean"]), (&2.into(), &true.into()));
+}
+
+/// It takes the first write of each key only.
+const OLD_VALUES: &str = r#"
+import json, sys
+held = {}
+for line in sys.stdin:
+    message = json.loads(line)
+    asked = message["body"]
+    body = {"type": asked["type"] + "_ok", "in_reply_to": asked["msg_id"]}
+    if asked["type"] == "write":
+        held.setdefault(asked["key"], asked["value"])
+    if asked["type"] == "cas":
+        body.update(type="error", code=11)
+    if asked["type"] == "read":
+        body["value"] = held.get(asked["key"])
+    print(json.dumps({"dest": message["src"], "body": body}), flush=True)
+"#;
+
+#[test]
+fn an_old_value_is_told_with_the_newer_one() {
+    let options = [
+        "--seed",
+        "1",
+        "--time",
+        "2",
+        "--wait",
+        "30",
+        "--nodes",
+        "1",
+        "--stretch",
+        "1",
+    ];
+    let said = wrong(&options, &["python3", "-c", OLD_VALUES]);
+    assert!(said.contains(" from n1 at "), "{said}");
+    assert!(
+        said.contains("n1 had acknowledged the newer value"),
+        "{said}"
+    );
+    let again = "raftarium judge --seed 1 --stretch 1 --nodes 1 --time 2 --wait 30 -- python3 -c '";
+    assert!(said.contains(again), "{said}");
+    assert!(said.contains("the run fails"), "{said}");
+}
+
+#[test]
+fn what_is_no_message_is_told_at_once_with_the_line() {
+    let said = wrong(&[], &["sh", "-c", "echo listening on port 80; sleep 60"]);
+    let line = "only messages belong, a line that is no JSON: listening on port 80";
+    assert!(said.contains(line), "{said}");
+}
+
+#[test]
+fn a_process_that_ends_is_told_with_its_last_words() {
+    let said = wrong(
+        &[],
+        &[
+            "sh",
+            "-c",
+            "echo panic: no more memory >&2; seq 20 >&2; exit 3",
+        ],
+    );
+    assert!(said.contains("ended with exit status: 3"), "{said}");
+    assert!(said.contains("no more memory"), "{said}");
+}
+
+#[test]
+fn one_that_hangs_is_silent() {
+    let said = wrong(&["--wait", "1"], &["sleep", "60"]);
+    assert!(
+        said.contains("has not answered `init` for 1.000 s"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_program_that_is_not_there_is_no_verdict() {
+    let judged = judge(&[], &["./no-such-program"]);
+    assert_eq!(judged.status.code(), Some(2));
+    assert!(
+        stderr(&judged).contains("./no-such-program: "),
+        "{}",
+        stderr(&judged)
+    );
+}
+
+#[test]
+fn in_lock_step_a_right_replica_passes_and_repeats_itself() {
+    let said = planted("", &["--seed", "2", "--twice", "--faults", "all"], "");
+    assert_eq!(said["clean"], true, "{said}");
+    assert_eq!(said["twice"].to_string(), r#"{"first_difference":null}"#);
+    assert!(said["kills"] != 0 && said["states"] != 0, "{said}");
+}
+
+#[test]
+fn each_planted_fault_is_found_by_its_name() {
+    for (flaw, title) in [
+        ("lonely-reads", "gave an old answer"),
+        ("forgets-vote", "forgot its vote"),
+        ("votes-blindly", "voted for an older log"),
+        ("commits-early", "committed too early"),
+    ] {
+        let said = planted(flaw, &["--seed", "2", "--time", "3"], "");
+        assert_eq!(
+            said["failures"][0]["title"].as_str().map(|it| &it[3..]),
+            Some(title),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn a_forgotten_vote_is_found_in_a_replica_that_tells_nothing() {
+    let said = planted(
+        "forgets-vote",
+        &["--seed", "2", "--time", "3"],
+        "2>/dev/null",
+    );
+    assert_eq!(said["failures"][0]["kind"], "linearizability", "{said}");
+}
+
+#[test]
+fn a_replica_that_knows_no_lock_step_is_told_so() {
+    let said = wrong(
+        &["--lock-step", "--seed", "1", "--wait", "1"],
+        &["sh", "-c", "yes busy >&2"],
+    );
+    assert!(
+        said.contains("n1 did not say `done` after this input: {"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_line_without_end_is_cut_off() {
+    let said = wrong(&["--wait", "60"], &["cat", "/dev/zero"]);
+    assert!(
+        said.contains("more than the 4 MiB that a message may have"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_node_that_counts_from_0_is_named_so() {
+    let script = OLD_VALUES.replace(
+        "    asked =",
+        "    assert message['dest'] == 'n0'\n    asked =",
+    );
+    let said = wrong(
+        &["--seed", "1", "--time", "1", "--wait", "30", "--nodes", "1"],
+        &["python3", "-c", &script],
+    );
+    assert!(
+        said.contains(" from n0 at ") && said.contains("--first-node 0"),
+        "{said}"
+    );
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn children_end_with_the_run_and_one_that_left_the_group_is_named() {
+    let ids = file("children", "");
+    let script = r#"
+import subprocess, sys, time
+children = [subprocess.Popen(["sleep", str(100 + it)], start_new_session=it == 1) for it in (0, 1)]
+with open("children", "w") as ids:
+    print(*(it.pid for it in children), file=ids)
+print("forked", flush=True)
+time.sleep(100)
+"#;
+    let said = wrong(
+        &["--nodes", "1", "--wait", "60"],
+        &["python3", "-c", script],
+    );
+    assert!(
+        said.contains("started “sleep 101” outside") && !said.contains("sleep 100"),
+        "{said}"
+    );
+    let ids = fs::read_to_string(ids).expect("it was written");
+    let commands = ids
+        .split_whitespace()
+        .map(|id| fs::read(format!("/proc/{id}/cmdline")).unwrap_or_default());
+    assert_eq!(commands.collect::<Vec<_>>(), [b""; 2]);
+}
+
+#[test]
+fn the_report_holds_the_run_and_what_a_replica_wrote_stays_text() {
+    let report = file("judged.html", "");
+    wrong(
+        &["--report", "judged.html", "--nodes", "1"],
+        &["sh", "-c", "echo '</script><b>' >&2; echo hello; sleep 60"],
+    );
+    let page = fs::read_to_string(report).expect("it was written");
+    let (_, rest) = page
+        .split_once(r#"application/json" id="raftarium-run">"#)
+        .expect("it has a run");
+    let (run, _) = rest.split_once("</script>").expect("that ends");
+    let run: Json = serde_json::from_str(run).expect("it is whole");
+    assert_eq!(run["lines"][0]["text"], "</script><b>");
+    assert_eq!(
+        run["campaign"][0]["failure"],
+        "n1 wrote something that is no message"
+    );
+}
+
+/// Node.js does that by itself.
+#[test]
+fn a_node_whose_standard_error_is_full_and_does_not_block_is_heard() {
+    let flood = "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes $(seq 300); done'], stdout=2)";
+    let script = OLD_VALUES.replace("    print(", "    os.set_blocking(2, False)\n    print(");
+    let options = ["--seed", "1", "--time", "1", "--wait", "30", "--nodes", "1"];
+    let said = wrong(&options, &["python3", "-c", &format!("{flood}{script}")]);
+    assert!(
+        said.contains("n1 had acknowledged the newer value"),
+        "{said}"
+    );
+}

@@ -1,0 +1,130 @@
+//! What is written is whole, or as it was.
+
+use std::fs::{self, Permissions};
+use std::os::unix::fs::{PermissionsExt as _, symlink};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::thread::sleep;
+use std::time::Duration;
+
+use super::{raftarium, stderr, stdout, text};
+use crate::program;
+
+/// An empty folder of this test process.
+fn folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).expect("a folder can be made");
+    folder
+}
+
+fn names(folder: &Path) -> Vec<String> {
+    let entries = fs::read_dir(folder).expect("it is there");
+    let names = entries.map(|it| it.expect("it can be listed").file_name());
+    let mut names: Vec<String> = names.map(|it| it.into_string().expect("UTF-8")).collect();
+    names.sort();
+    names
+}
+
+/// As on a full disk: more than a kilobyte or two can't be written.
+#[test]
+fn a_file_is_replaced_whole_or_stays() {
+    let folder = folder("replaced");
+    let (file, link) = (folder.join("mine.json"), folder.join("link.json"));
+    fs::write(&file, "{}").expect("it can be written");
+    fs::set_permissions(&file, Permissions::from_mode(0o640)).expect("it is ours");
+    symlink("mine.json", &link).expect("a link can be made");
+    let save = "trap '' XFSZ; ulimit -f 2; exec \"$0\" replay --seed 20 --save \"$1\"";
+    let full = Command::new("sh")
+        .args(["-c", save, program::PATH, text(&link)])
+        .output()
+        .expect("there is a shell");
+    assert_eq!(full.status.code(), Some(2), "{}", stderr(&full));
+    assert_eq!(fs::read_to_string(&file).expect("it is there"), "{}");
+    assert_eq!(names(&folder), ["link.json", "mine.json"]);
+
+    let saved = raftarium(&["replay", "--seed", "20", "--save", text(&link)]);
+    assert_eq!(saved.status.code(), Some(0), "{}", stderr(&saved));
+    assert!(link.is_symlink());
+    let mode = fs::metadata(&file)
+        .expect("it is there")
+        .permissions()
+        .mode();
+    assert_eq!(mode & 0o777, 0o640);
+    assert!(fs::metadata(&file).expect("it is there").len() > 2048);
+    assert_eq!(names(&folder), ["link.json", "mine.json"]);
+    let printed = raftarium(&["replay", "--seed", "20", "--save", "/dev/stdout"]);
+    assert!(
+        stdout(&printed).starts_with("{\"failure\":null,"),
+        "{}",
+        stderr(&printed)
+    );
+    assert!(stdout(&printed).ends_with("nothing is wrong\n"));
+}
+
+#[test]
+fn a_campaign_tells_its_result_though_a_file_can_not_be_saved() {
+    let folder = folder("unsaved");
+    fs::create_dir(folder.join("seed-1.json")).expect("a folder can be made");
+    let hunt = [
+        "swarm",
+        "--seeds",
+        "1..301",
+        "--flaw",
+        "votes-twice",
+        "--save",
+        text(&folder),
+    ];
+    let hunt = raftarium(&hunt);
+    assert_eq!(hunt.status.code(), Some(2), "{}", stdout(&hunt));
+    assert!(
+        stdout(&hunt).contains("seed 1 breaks "),
+        "{}",
+        stdout(&hunt)
+    );
+    assert!(
+        stderr(&hunt).contains("seed-1.json: this is a folder"),
+        "{}",
+        stderr(&hunt)
+    );
+}
+
+#[test]
+fn a_campaign_that_is_interrupted_tells_its_result_and_how_to_go_on() {
+    let folder = folder("interrupted").join("saved");
+    let campaign = program::command()
+        .args([
+            "swarm",
+            "--seeds",
+            "1..1000001",
+            "--threads",
+            "1",
+            "--save",
+            text(&folder),
+        ])
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("it can be started");
+    // The folder is the first thing that is made.
+    while !folder.exists() {
+        sleep(Duration::from_millis(20));
+    }
+    sleep(Duration::from_secs(1));
+    let sent = Command::new("kill")
+        .args(["-INT", &campaign.id().to_string()])
+        .status()
+        .expect("there is such a command");
+    assert!(sent.success());
+    let told = campaign.wait_with_output().expect("it ends");
+    let said = stdout(&told);
+    assert_eq!(told.status.code(), Some(1), "{said}");
+    let next = said
+        .lines()
+        .last()
+        .and_then(|line| line.split("--seeds ").nth(1));
+    let next = next.expect("it says how to go on");
+    let (next, end) = next.split_once("..").expect("a range");
+    assert_eq!(end, "1000001");
+    assert!(said.contains(&format!("(seeds 1..{next})")), "{said}");
+}

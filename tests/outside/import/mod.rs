@@ -1,0 +1,66 @@
+//! `raftarium import`.
+
+mod exports;
+#[path = "../../../src/import/tests/readers/support.rs"]
+mod support;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::program::raftarium;
+
+fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("src/import/tests/readers/files")
+        .join(name)
+}
+
+#[test]
+fn a_folder_is_told_and_gets_a_report() {
+    let report = concat!(env!("CARGO_TARGET_TMPDIR"), "/imported.html");
+    let _ = fs::remove_file(report);
+    let output = raftarium(&[
+        "import",
+        &path("store").to_string_lossy(),
+        "--report",
+        report,
+    ]);
+    let said = String::from_utf8_lossy(&output.stdout);
+    assert_eq!(output.status.code(), Some(1), "{said}");
+    for line in [
+        "store: a run of Maelstrom; 3 replicas",
+        "  n0 in term 1, from 0.202 s to 1.002 s\n  n1 in term 2, from 0.602 s to the end\n",
+        "faults:\n  n0 cut off, from 0.301 s to 0.901 s\n",
+        "  1 from n0 to n1 at 0.400 s: the link was cut\n",
+        "operations: 6 carried out (the last at 3.110 s), 0 without effect, 0 with an unknown outcome\n",
+        "FAILED at 0.710 s: n0 gave an old answer\n",
+    ] {
+        assert!(said.contains(line), "{said}");
+    }
+    assert!(
+        fs::read_to_string(report)
+            .expect("it is written")
+            .contains("n0 gave an old answer")
+    );
+}
+
+#[test]
+fn the_exit_status_tells_how_it_went() {
+    for (name, status) in [("store/net-journal", 0), ("raft.log", 1), ("missing", 2)] {
+        let output = raftarium(&["import", "--json", &path(name).to_string_lossy()]);
+        assert_eq!(output.status.code(), Some(status), "{name}");
+        assert_eq!(output.stdout.starts_with(br#"{"judged_run":1"#), status < 2);
+    }
+}
+
+#[test]
+fn the_report_does_not_replace_what_is_read() {
+    let page = concat!(env!("CARGO_TARGET_TMPDIR"), "/input.html");
+    let text = fs::read_to_string(path("raft.log")).expect("it can be read");
+    fs::write(page, &text).expect("a temporary file can be written");
+    assert_eq!(
+        raftarium(&["import", page, "--report", page]).status.code(),
+        Some(2)
+    );
+    assert_eq!(fs::read_to_string(page).ok(), Some(text));
+}

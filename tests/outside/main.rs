@@ -1,0 +1,17 @@
+//! What people and other programs give and get: files, links, exports, the command line.
+
+mod adversary;
+mod bad_input;
+mod command_line;
+mod course;
+mod course_processes;
+mod error_texts;
+mod export;
+mod import;
+mod links;
+mod manual;
+mod old_files;
+mod package;
+mod program;
+#[path = "../../src/raft/tests/support/seeds.rs"]
+mod seeds;

@@ -1,0 +1,66 @@
+// `cargo xtask test packages`, and each job of a release: every package of the native program is installed into
+// an empty folder, without a registry, and there it judges a right replica and a broken one.
+//
+//     node tests/outside/package/install.mjs PACKAGES
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { argv, platform } from "node:process";
+
+const packages = resolve(argv[2] ?? "");
+const isWindows = platform === "win32";
+const python = isWindows ? "python" : "python3";
+
+/** What a command prints. It must end with this status. */
+function run(cwd, [program, ...args], expected = 0) {
+  // On Windows, npm's commands are scripts for the shell.
+  const shell = isWindows && ["npm", "npx"].includes(program);
+  const { status, stdout, stderr, error } = spawnSync(program, args, { cwd, shell, encoding: "utf8" });
+  assert.equal(status, expected, `${program} ${args.join(" ")}\n${error ?? ""}${stdout}${stderr}`);
+  return stdout;
+}
+
+/** By the ending of a package: installs it, and returns the command. */
+const INSTALL = {
+  ".whl"(file, folder) {
+    const scripts = join(folder, "venv", isWindows ? "Scripts" : "bin");
+    run(folder, [python, "-m", "venv", "venv"]);
+    run(folder, [join(scripts, "pip"), "install", "--no-index", "--disable-pip-version-check", file]);
+    return [join(scripts, "raftarium")];
+  },
+  ".tgz"(file, folder) {
+    writeFileSync(join(folder, "package.json"), "{}");
+    run(folder, ["npm", "install", "--offline", "--ignore-scripts", "--no-audit", "--no-fund", file]);
+    return ["npx", "--offline", "raftarium"];
+  },
+  ".zip"(file, folder) {
+    // Python's unpacker forgets that a file is a program, which matters everywhere else.
+    run(folder, isWindows ? [python, "-m", "zipfile", "-e", file, "."] : ["unzip", "-q", file]);
+    return [join(folder, "raftarium")];
+  },
+};
+
+for (const [ending, install] of Object.entries(INSTALL)) {
+  const names = readdirSync(packages).filter((name) => name.endsWith(ending));
+  assert.equal(names.length, 1, `one ${ending} in ${packages}`);
+  const folder = mkdtempSync(join(tmpdir(), "raftarium-install-"));
+  try {
+    const command = install(join(packages, names[0]), folder);
+    const judge = [...command, "judge", "--seed", "1", "--time", "1", "--wait", "60", "--json", "--", python];
+    cpSync(new URL("../../examples/replica.py", import.meta.url), join(folder, "replica.py"));
+    const right = JSON.parse(run(folder, [...judge, "replica.py"]));
+    assert(right.clean && right.answered > 0, JSON.stringify(right));
+    writeFileSync(join(folder, "ends.py"), "raise SystemExit(3)\n");
+    assert.equal(JSON.parse(run(folder, [...judge, "ends.py"], 1)).failures[0].kind, "ended");
+
+    const installed = readdirSync(folder, { recursive: true });
+    const licences = installed.find((path) => path.endsWith("THIRD-PARTY-LICENCES.txt"));
+    assert.match(readFileSync(join(folder, licences), "utf8"), /^clap \d/m);
+    console.log(`  ${names[0]} ok`);
+  } finally {
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}

@@ -1,0 +1,31 @@
+//! Starts the program `raftarium`. Every test that needs the program uses this file.
+
+use std::path::Path;
+use std::process::{Command, Output};
+
+/// The path of the program, for tests that start it from a shell.
+pub(crate) const PATH: &str = env!("CARGO_BIN_EXE_raftarium");
+
+/// Returns a command for tests that choose the program's folder or its pipes.
+pub(crate) fn command() -> Command {
+    Command::new(PATH)
+}
+
+/// Runs the program to its end.
+pub(crate) fn raftarium(arguments: &[&str]) -> Output {
+    raftarium_in(env!("CARGO_MANIFEST_DIR"), arguments)
+}
+
+/// Runs the program to its end, in this folder.
+pub(crate) fn raftarium_in(folder: impl AsRef<Path>, arguments: &[&str]) -> Output {
+    let output = command().current_dir(folder).args(arguments).output();
+    output.expect("the program can be started")
+}
+
+pub(crate) fn stdout(output: &Output) -> &str {
+    std::str::from_utf8(&output.stdout).expect("it prints UTF-8")
+}
+
+pub(crate) fn stderr(output: &Output) -> &str {
+    std::str::from_utf8(&output.stderr).expect("it prints UTF-8")
+}

@@ -1,0 +1,46 @@
+//! Hundreds of random worlds, and what befalls them: see `raftarium::adversary`. A failure
+//! names its seed; `raftarium replay --seed N` shows it. To live more of them:
+//!
+//! ```text
+//! cargo run --release -- swarm --seeds 1..100001
+//! ```
+
+use raftarium::adversary::Campaign;
+use raftarium::sim::notice::TraceEvent;
+
+use crate::life;
+
+/// As many as take some seconds.
+const WORLDS: u64 = 1_000;
+
+#[test]
+fn random_worlds_keep_the_properties_and_come_to_rest() {
+    let mut campaign = Campaign::new();
+    for seed in 1..=WORLDS {
+        campaign.add(seed, &life(seed));
+    }
+    assert_eq!(campaign.failures, []);
+    let never: Vec<&str> = campaign.never().map(|it| it.statement).collect();
+    assert!(never.is_empty(), "it never happened that {never:?}");
+}
+
+#[test]
+fn in_the_calm_after_a_storm_nothing_is_stuck() {
+    for seed in 1..=24 {
+        let case = life(seed).case;
+        let Some(storm) = case.end.rest.as_ref().and_then(|rest| rest.faults) else {
+            continue;
+        };
+        let (mut done, mut told) = (0, Vec::new());
+        let replayed = case.replay(|moment| {
+            done += usize::from(moment.by_hand);
+            let notices = moment.notices.iter().filter(|_| done > storm);
+            told.extend(notices.filter_map(|notice| match &notice.what {
+                TraceEvent::Stuck { why, .. } => Some(why.clone()),
+                _ => None,
+            }));
+        });
+        assert!(replayed.is_ok());
+        assert_eq!(told, Vec::<String>::new(), "seed {seed}");
+    }
+}
