@@ -1,9 +1,9 @@
 /** What all parts of the element draw from. No element and no Lit in here. */
 import type { Action, Recording, ShippedTitle } from "../../pkg/raftarium.js";
-import type { GuideState } from "../guide/state.js";
 import type { JournalLine } from "../text/events/journal.js";
 import type { Sort } from "../text/events/sorts.js";
 import type { Instruments } from "./controller.js";
+import type { GuideState } from "./guide-state.js";
 import { FOLLOWING, type LogWindow } from "./log-window.js";
 import type { Frame } from "./session.js";
 import type { Subject } from "./subject.js";

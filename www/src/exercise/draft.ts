@@ -1,7 +1,7 @@
 /** What a teacher says of an exercise, and the lesson that is made of it and of a run. No element in here. */
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import { type Goal, isCalled, type Lesson, type Recording } from "../../pkg/raftarium.js";
-import type { Script } from "../guide/lesson.js";
+import type { Script } from "../core/guide-state.js";
 import { listed, sentence } from "../text/names.js";
 import { say } from "../text/say.js";
 import {

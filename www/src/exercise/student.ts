@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import guideWords from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Controller } from "../core/controller.js";
-import type { GuideState } from "../guide/state.js";
+import type { GuideState } from "../core/guide-state.js";
 import { restartIcon } from "../ui/icons.js";
 
 export function numberForm(controller: Controller) {

@@ -1,5 +1,6 @@
 /** The course: ten lessons, each a story and tasks, and an exam. It is loaded when somebody wants it. */
 import type { Controller } from "../core/controller.js";
+import type { Place } from "../core/guide-state.js";
 import type { School } from "./school.js";
 
 export interface Chapter {
@@ -8,14 +9,6 @@ export interface Chapter {
   readonly about: string;
   /** The names of stories that ship, and lessons with a task. */
   readonly parts: readonly (string | { readonly title: string })[];
-}
-
-/** A part of the course. Both numbers begin at 0; the exam is the last chapter. */
-export interface Place {
-  readonly chapter: number;
-  readonly part: number;
-  /** In the exam before the lessons no answer is told. */
-  readonly blind?: boolean;
 }
 
 /** The course for an element. */

@@ -1,9 +1,9 @@
 /** What an attempt at a task will come to, found out in a copy of its world. No element in here. */
 import type { Goal, GoalView, Recording, Simulation } from "../../pkg/raftarium.js";
+import type { Task } from "../core/guide-state.js";
 import { scenarioOf } from "../core/time/sharing.js";
 import { EVENTS_AT_ONCE, inCopy } from "../core/world/copies.js";
 import type { WorldSource } from "../core/world/running-world.js";
-import type { Task } from "./lesson.js";
 
 /** Nothing further ahead is looked at: the page stands still meanwhile. */
 const AHEAD_US_MAX = 10_000_000;

@@ -13,6 +13,7 @@ import {
 } from "../../pkg/raftarium.js";
 import type { Did } from "../core/activity.js";
 import type { Controller } from "../core/controller.js";
+import type { Choice, GuideState, Place, Question, Step, Task } from "../core/guide-state.js";
 import type { Frame } from "../core/session.js";
 import type { Flow } from "../core/world/frame-loop.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
@@ -21,21 +22,11 @@ import { actionText } from "../text/actions.js";
 import { operationText } from "../text/names.js";
 import { say } from "../text/say.js";
 import { enterCore, plain } from "../wasm/load.js";
-import type { Place } from "./course.js";
 import { foresee, goalsOf, goOn, needsFlaw } from "./foresight.js";
-import {
-  type Choice,
-  earlyMiss,
-  isSpent,
-  lessonOf,
-  nextMoveInUs,
-  type Question,
-  type Step,
-  type Task,
-} from "./lesson.js";
+import { earlyMiss, isSpent, lessonOf, nextMoveInUs } from "./lesson.js";
 import { freeSpeed, type Pace, SLOT_US, Traffic } from "./pace.js";
 import type { School } from "./school.js";
-import { FRESH, type GuideState, questionOf } from "./state.js";
+import { FRESH, questionOf } from "./state.js";
 
 export const HASTES = { slower: 2, normal: 1, faster: 1 / 3 } as const;
 export type Haste = keyof typeof HASTES;

@@ -1,20 +1,9 @@
 /** A story as the guide tells it. */
 import words from "../../../src/text/en/guide.json" with { type: "json" };
-import type * as core from "../../pkg/raftarium.js";
 import { readLesson } from "../../pkg/raftarium.js";
+import type { Script, Task } from "../core/guide-state.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 import { plain } from "../wasm/load.js";
-
-/** A file may leave these fields out. The core hands them over all the same, empty if need be. */
-type Filled<T, Fields extends keyof T> = T & Required<Pick<T, Fields>>;
-
-export type Task = Filled<core.Task, "offers" | "hints" | "not_yet" | "solution">;
-export type Step = Omit<Filled<core.Step, "say" | "show" | "may">, "task"> & { task?: Task };
-export type Question = core.Quiz;
-export type Choice = Question["answers"][number];
-
-/** A lesson without its run. */
-export type Script = Omit<core.Lesson, "recording" | "steps"> & { steps: readonly Step[] };
 
 /** How many actions an attempt has used up, and how many moves it has made: those and requests. */
 interface Attempt {

@@ -3,6 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
 import { isCalled, type Notice, type Operation } from "../../pkg/raftarium.js";
+import type { Step } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
 import { type MenuItem, menuFor } from "../stage/menu-items.js";
@@ -13,7 +14,6 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { payloadOf } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
-import type { Step } from "./lesson.js";
 
 /** What a beginner may want to do; the laboratory has the rest. */
 const OFFERED = ["crash", "restart", "isolate", "rejoin", "cut", "heal", "drop"];

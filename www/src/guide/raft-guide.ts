@@ -4,6 +4,7 @@ import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import assigned from "../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
+import type { GuideState, Question } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
 import { codeField, exerciseButtons, numberForm } from "../exercise/student.js";
 import { actionText } from "../text/actions.js";
@@ -16,10 +17,9 @@ import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
 import { styled } from "../ui/styled.js";
 import { goToSchool } from "./course.js";
-import type { Question } from "./lesson.js";
 import { meansText } from "./means.js";
 import { guideStyles } from "./raft-guide.css.js";
-import { type GuideState, questionOf } from "./state.js";
+import { questionOf } from "./state.js";
 import { chaptersOf, storyAfter } from "./stories.js";
 
 export class RaftGuide extends Part {

@@ -1,9 +1,10 @@
 /** The course as somebody goes through it: opens its parts, and keeps what was solved. */
 import type { Controller } from "../core/controller.js";
+import type { Place } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
 import type { WorldSource } from "../core/world/running-world.js";
 import { CHAPTERS } from "./chapters.js";
-import type { Chapter, Place } from "./course.js";
+import type { Chapter } from "./course.js";
 import { Progress } from "./progress.js";
 
 /** What questions of the exam are about. */
