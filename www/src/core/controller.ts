@@ -7,7 +7,6 @@ import failures from "../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode } from "../../pkg/raftarium.js";
 import { Due } from "../../pkg/raftarium.js";
-import { Guide } from "../guide/guide.js";
 import { nextEventText } from "../text/events/next-event.js";
 import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
 import { plain } from "../wasm/load.js";
@@ -48,14 +47,28 @@ export interface Instruments {
 
 export type SearchMode = "break" | "goal" | "certainty";
 
+/** The calls by which the controller keeps the guide informed. */
+export interface GuideListener {
+  /** Another world has begun. */
+  began(run: RunningWorld): void;
+  /** A frame has been drawn. */
+  drawn(frame: Frame): void;
+  /** The world has paused. */
+  paused(): void;
+  /** The user has acted on the world, or has sent a request. */
+  acted(did: Did): void;
+  /** The user has started or stopped inspecting something on the stage. */
+  looked(isLooking: boolean): void;
+}
+
 /** Nothing in here throws but `apply`. */
-export class Controller extends Store {
+export abstract class Controller extends Store {
   readonly session = new Session(this);
   /** Ways through time: to moments, among branches. */
   readonly time = new TimeTravel(this);
   readonly sharing = new Sharing(this);
-  /** Leads through the story. */
-  readonly guide = new Guide(this);
+  /** The guide that leads through the story. `guide/controller.ts` supplies it. */
+  abstract readonly guide: GuideListener;
   readonly logs = new LogScroller(this);
   /** The world and its frame loop. Only the session replaces them. */
   run: RunningWorld | undefined;

@@ -20,13 +20,13 @@
 import { html, LitElement, type PropertyValues } from "lit";
 import type { Action, Answer, Operation, ReadMode, Simulation } from "../../pkg/raftarium.js";
 import { acceptDrops } from "../controls/scenario-file.js";
-import { Controller } from "../core/controller.js";
 import type { RaftClusterEventMap } from "../core/events.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import type { Subject } from "../core/subject.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 import { isExercise } from "../exercise/exercise.js";
+import { GuidedController } from "../guide/controller.js";
 import { anyDocument } from "../ui/any-document.js";
 import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
 import { PageScheme } from "../ui/page-scheme.js";
@@ -81,7 +81,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare theme: "light" | "dark" | undefined;
 
   /** Shared by the parts. */
-  readonly controller = new Controller(this, !prefersStillness());
+  readonly controller = new GuidedController(this, !prefersStillness());
 
   /** Whether there are children to show in its place on paper. */
   declare private replaced: boolean;

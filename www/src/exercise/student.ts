@@ -2,11 +2,11 @@
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import guideWords from "../../../src/text/en/guide.json" with { type: "json" };
-import type { Controller } from "../core/controller.js";
 import type { GuideState } from "../core/guide-state.js";
+import type { GuidedController } from "../guide/controller.js";
 import { restartIcon } from "../ui/icons.js";
 
-export function numberForm(controller: Controller) {
+export function numberForm(controller: GuidedController) {
   const start = (event: SubmitEvent) => {
     event.preventDefault();
     const text = String(new FormData(event.target as HTMLFormElement).get("number"));
@@ -24,7 +24,7 @@ export function numberForm(controller: Controller) {
 }
 
 /** Hints, and the way back to the beginning: nobody is shown the solution, and nothing comes after it. */
-export function exerciseButtons({ guide }: Controller, state: GuideState) {
+export function exerciseButtons({ guide }: GuidedController, state: GuideState) {
   const { hints, solved, lesson, at, ended, moves } = state;
   const more = !solved && hints < (lesson.steps[at]?.task?.hints.length ?? 0);
   const again = () => guide.resume();

@@ -1,6 +1,7 @@
 /** The course: ten lessons, each a story and tasks, and an exam. It is loaded when somebody wants it. */
-import type { Controller } from "../core/controller.js";
+
 import type { Place } from "../core/guide-state.js";
+import type { GuidedController } from "./controller.js";
 import type { School } from "./school.js";
 
 export interface Chapter {
@@ -12,7 +13,7 @@ export interface Chapter {
 }
 
 /** The course for an element. */
-export async function goToSchool(controller: Controller): Promise<School> {
+export async function goToSchool(controller: GuidedController): Promise<School> {
   const { School } = await import("./school.js");
   controller.guide.school ??= new School(controller);
   return controller.guide.school;

@@ -12,7 +12,7 @@ import {
   type TimedAction,
 } from "../../pkg/raftarium.js";
 import type { Did } from "../core/activity.js";
-import type { Controller } from "../core/controller.js";
+import type { Controller, GuideListener } from "../core/controller.js";
 import type { Choice, GuideState, Place, Question, Step, Task } from "../core/guide-state.js";
 import type { Frame } from "../core/session.js";
 import type { Flow } from "../core/world/frame-loop.js";
@@ -45,7 +45,7 @@ const STEP_US_MAX = 60_000_000;
 /** So much is looked through beyond a step, so that there is something to come back to. */
 const BEYOND_US = 20_000;
 
-export class Guide {
+export class Guide implements GuideListener {
   readonly #controller: Controller;
   /** Whether somebody looks at it: otherwise time is left alone. */
   #open = false;

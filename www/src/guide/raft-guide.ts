@@ -16,6 +16,7 @@ import { Part } from "../ui/part.js";
 import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
 import { styled } from "../ui/styled.js";
+import type { GuidedController } from "./controller.js";
 import { goToSchool } from "./course.js";
 import { meansText } from "./means.js";
 import { guideStyles } from "./raft-guide.css.js";
@@ -23,6 +24,7 @@ import { questionOf } from "./state.js";
 import { chaptersOf, storyAfter } from "./stories.js";
 
 export class RaftGuide extends Part {
+  declare controller: GuidedController;
   static override properties = { choosing: { state: true } };
   static override readonly draws = ["guide", "shipped", "source", "frame"] as const;
   /** Whether the list of stories is shown. */

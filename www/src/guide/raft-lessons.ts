@@ -7,11 +7,13 @@ import { say } from "../text/say.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
+import type { GuidedController } from "./controller.js";
 import { EXAM, goToSchool } from "./course.js";
 import type { Answers } from "./progress.js";
 import type { School } from "./school.js";
 
 export class RaftLessons extends Part {
+  declare controller: GuidedController;
   static override properties = { school: { state: true }, said: { state: true } };
   static override readonly draws = ["guide"] as const;
   declare private school: School | undefined;

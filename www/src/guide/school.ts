@@ -1,9 +1,10 @@
 /** The course as somebody goes through it: opens its parts, and keeps what was solved. */
-import type { Controller } from "../core/controller.js";
+
 import type { Place } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
 import type { WorldSource } from "../core/world/running-world.js";
 import { CHAPTERS } from "./chapters.js";
+import type { GuidedController } from "./controller.js";
 import type { Chapter } from "./course.js";
 import { Progress } from "./progress.js";
 
@@ -20,9 +21,9 @@ const progress = new Progress();
 export class School {
   readonly chapters: readonly Chapter[] = CHAPTERS;
   readonly progress = progress;
-  readonly #controller: Controller;
+  readonly #controller: GuidedController;
 
-  constructor(controller: Controller) {
+  constructor(controller: GuidedController) {
     this.#controller = controller;
     controller.observe({ stateChanged: (before, after) => this.#keep(before, after) });
   }
