@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { defineConfig, type Plugin } from "vite";
+import { firstPicture } from "./packaging/first-picture.mjs";
 import { words } from "./packaging/words.mjs";
 
 const { version } = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
@@ -27,7 +28,7 @@ const preloadCore: Plugin = {
 };
 
 export default defineConfig({
-  plugins: [words(), preloadCore],
+  plugins: [words(), firstPicture(), preloadCore],
   worker: { plugins: () => [words()] },
   // Relative, so that any static server can serve the site from any sub-path.
   base: "./",

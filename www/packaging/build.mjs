@@ -7,6 +7,7 @@ import { join, resolve } from "node:path";
 import { argv } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
+import { firstPicture } from "./first-picture.mjs";
 import { oneFile, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { words } from "./words.mjs";
 
@@ -91,7 +92,7 @@ await build({
   base: "./",
   configFile: false,
   logLevel: "warn",
-  plugins: [words(), workersInside(), wasmInside(), oneFile()],
+  plugins: [words(), workersInside(), wasmInside(), firstPicture({ inline: true }), oneFile()],
   worker: { plugins: () => [words(), wasmGiven()] },
   define: { __RAFTARIUM_VERSION__: JSON.stringify(version) },
   build: {

@@ -6,7 +6,8 @@
 import words from "../../src/text/en/status.json" with { type: "json" };
 import type { State } from "./core/state.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
-import { type Face, faceOf, lessonFragment, openLesson, showFace } from "./face.js";
+import { lessonFragment, openLesson, showFace } from "./face.js";
+import { type Face, faceOf } from "./route.js";
 
 /** Browsers refuse more than a few hundred changes of the address in half a minute. */
 const DONE_MS = 400;

@@ -10,30 +10,12 @@ import type { RaftCluster } from "./element/raft-cluster.js";
 import { fragmentOf, isExercise } from "./exercise/exercise.js";
 import { goToSchool, placeIn, placeText } from "./guide/course.js";
 import type { RaftOwn } from "./own/raft-own.js";
+import { type Face, FIRST_LESSON, markFace } from "./route.js";
 import { say } from "./text/say.js";
 import { errorText } from "./wasm/errors.js";
 
-export type Face = "learn" | "laboratory" | "own";
-
-/** Which face an address asks for. */
-export function faceOf({ hash, search }: Location): Face {
-  if (/^#(?:own|course)\b/.test(hash)) {
-    return "own";
-  }
-  const wanted = new URLSearchParams(search);
-  const names = wanted.has("scenario") || wanted.has("seed");
-  return names || (hash !== "" && !/^#(?:learn|exercise\.)/.test(hash)) ? "laboratory" : "learn";
-}
-
 export function showFace(face: Face, cluster: RaftCluster | null): void {
-  document.body.dataset.face = face;
-  for (const link of document.querySelectorAll<HTMLAnchorElement>("nav a")) {
-    if (link.hash === `#${face}`) {
-      link.setAttribute("aria-current", "page");
-    } else {
-      link.removeAttribute("aria-current");
-    }
-  }
+  markFace(face);
   if (face === "own") {
     void loadOwn();
   } else if (face === "learn") {
@@ -57,9 +39,6 @@ export async function loadOwn(): Promise<RaftOwn | null> {
     return null;
   }
 }
-
-/** What a first visitor is shown. */
-const FIRST_LESSON = "agreement";
 
 /** The fragment for the step that the guide tells: `learn.figure-8.5`; `undefined` at the very start. */
 export function lessonFragment({ guide, source }: State): string | undefined {

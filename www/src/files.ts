@@ -5,9 +5,10 @@ import { RaftCourse } from "./course/raft-course.js";
 import type { Dropped } from "./drops.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { isExercise } from "./exercise/exercise.js";
-import { type Face, faceOf, loadOwn } from "./face.js";
+import { loadOwn } from "./face.js";
 import { FILES_MAX, filesIn, headOf, isDocument } from "./own/dropped.js";
 import type { NamedFile } from "./own/judge/protocol.js";
+import { type Face, faceOf } from "./route.js";
 import { isTestFile } from "./wasm/load.js";
 
 /** `show` turns to where what was opened is seen. */

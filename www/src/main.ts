@@ -3,10 +3,12 @@ import words from "../../src/text/en/status.json" with { type: "json" };
 import { AddressBar } from "./address.js";
 import { onDrop } from "./drops.js";
 import { RaftCluster } from "./element/raft-cluster.js";
-import { type Face, faceOf, showFace } from "./face.js";
+import { showFace } from "./face.js";
 import type { takeFiles } from "./files.js";
+import { handOver } from "./first-picture/hand-over.js";
 import type { Haste } from "./guide/guide.js";
 import { listenEverywhere } from "./keys.js";
+import { type Face, faceOf } from "./route.js";
 import { loadingText } from "./text/failures.js";
 import { say } from "./text/say.js";
 import { loadCore } from "./wasm/load.js";
@@ -16,6 +18,9 @@ loadCore().catch(() => undefined);
 const cluster = document.querySelector("raft-cluster");
 showFace(faceOf(location), cluster);
 RaftCluster.define();
+if (cluster) {
+  handOver(cluster);
+}
 
 const course = document.querySelector("raft-course");
 const own = document.querySelector("raft-own");

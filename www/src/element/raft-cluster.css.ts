@@ -322,7 +322,8 @@ export const layout = css`
   }
   .guided raft-guide-bar {
     width: calc(100% - 1rem);
-    min-height: 3.5rem;
+    /* The empty bar is as high as the bar with its form, so that the ring does not move when the form appears. */
+    min-height: calc(max(2.5rem, var(--_target)) + 1rem + 2px);
     margin: 0 0.5rem;
   }
   @container (min-width: 56rem) {

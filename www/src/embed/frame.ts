@@ -102,6 +102,10 @@ past.textContent = "Skip the cluster";
 const end = document.createElement("span");
 end.tabIndex = -1;
 past.addEventListener("click", () => end.focus());
+// If `raftarium.js` could not be loaded, the placeholder stays to explain the empty frame.
+if (customElements.get("raft-cluster")) {
+  document.getElementById("placeholder")?.remove();
+}
 document.body.append(past, cluster, end);
 
 const origin = wanted.get("origin");

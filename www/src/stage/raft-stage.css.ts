@@ -23,6 +23,18 @@ export const stageStyles = css`
   .between {
     inset: 0 auto auto 0;
   }
+  .placeholder {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    place-content: center;
+    color: var(--_muted);
+  }
+  @media print {
+    .placeholder {
+      display: none;
+    }
+  }
   .logtools {
     position: absolute;
     z-index: 1;

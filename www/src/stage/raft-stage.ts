@@ -1,5 +1,6 @@
 /** The canvas and what a person does on it: pointing, touching, keys, the action menu, the selection. */
 import { html, nothing, type PropertyValues } from "lit";
+import stageWords from "../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Notice } from "../../pkg/raftarium.js";
 import { pointOn } from "../canvas/pixels.js";
@@ -36,6 +37,7 @@ export class RaftStage extends Part {
     plain: { attribute: false },
     hovered: { state: true },
     pointed: { state: true },
+    drawn: { state: true },
   };
   static override readonly draws = ["frame", "playing", "selected", "opened", "logs"] as const;
   /** What of the stage is wanted; all unless given. */
@@ -48,6 +50,8 @@ export class RaftStage extends Part {
   declare private hovered: Subject | undefined;
   /** The subject with the keyboard's focus. */
   declare private pointed: Subject | undefined;
+  /** True once a frame has been drawn. Until then the stage shows a placeholder. */
+  declare private drawn: boolean | undefined;
 
   #stage: Stage | undefined;
   #press: { id: number; x: number; y: number; timer: ReturnType<typeof setTimeout> } | undefined;
@@ -152,6 +156,7 @@ export class RaftStage extends Part {
       return;
     }
     this.#drawnMs = nowMs;
+    this.drawn = true;
     const watched = watchedIn(state.inspected);
     if (frame.view.replicas.length !== this.#fitted) {
       this.#fit();
@@ -219,6 +224,7 @@ export class RaftStage extends Part {
         @wheel=${(event: WheelEvent) => this.#logDrag.wheel(event)}
         aria-hidden="true"
       ></canvas>
+      ${this.drawn ? nothing : html`<p class="placeholder" aria-hidden="true">${stageWords.loading}</p>`}
       <raft-stage-a11y
         .frame=${frame}
         .playing=${playing}

@@ -13,7 +13,7 @@ export function loadingText(error: unknown): string {
   const text = errorText(error);
   return /Content Security Policy|blocked by CSP|unsafe-eval/i.test(text)
     ? say(words.forbidden, { error: text })
-    : text;
+    : say(words.load_again, { error: text });
 }
 
 /** How far a world was played again, of the events that it had. */

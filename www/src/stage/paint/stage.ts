@@ -96,6 +96,8 @@ export class Stage {
     if (!behind || !traffic || !ctx) {
       throw new Error("This browser gives no drawing context for a canvas.");
     }
+    // An opaque canvas is black until something is drawn on it.
+    back.hidden = true;
     this.#canvas = front;
     this.#behind = behind;
     this.#ctx = ctx;
@@ -153,6 +155,7 @@ export class Stage {
     if (layout.width < SIDE_MIN || layout.height < SIDE_MIN) {
       return;
     }
+    this.#behind.canvas.toggleAttribute("hidden", false);
     sizeCanvas(this.#behind, layout.width, layout.height, this.#scale);
     sizeCanvas(this.#ctx, layout.width, layout.height, this.#scale);
     const flashes = new Flashes(frame.recent, frame.nowUs, frame.speed, reducedMotion);

@@ -1,0 +1,38 @@
+/**
+ * Decides which face of the page an address asks for. The script of the first picture uses this file before
+ * anything is drawn, so the file imports no code.
+ */
+import lesson from "./first-picture/lesson.json" with { type: "json" };
+
+export type Face = "learn" | "laboratory" | "own";
+
+/** The story that a first visitor is shown. */
+export const FIRST_LESSON = lesson.name;
+
+/** Returns the face that an address asks for. */
+export function faceOf({ hash, search }: Location): Face {
+  if (/^#(?:own|course)\b/.test(hash)) {
+    return "own";
+  }
+  const wanted = new URLSearchParams(search);
+  const names = wanted.has("scenario") || wanted.has("seed");
+  return names || (hash !== "" && !/^#(?:learn|exercise\.)/.test(hash)) ? "laboratory" : "learn";
+}
+
+/** True if an address opens the first step of the first story. */
+export function opensFirstStep(address: Location): boolean {
+  const fragments = ["", "#learn", `#learn.${FIRST_LESSON}.1`];
+  return faceOf(address) === "learn" && fragments.includes(address.hash);
+}
+
+/** Marks a face as the current one, for the style sheet and in the header. */
+export function markFace(face: Face): void {
+  document.body.dataset.face = face;
+  for (const link of document.querySelectorAll<HTMLAnchorElement>("nav a")) {
+    if (link.hash === `#${face}`) {
+      link.setAttribute("aria-current", "page");
+    } else {
+      link.removeAttribute("aria-current");
+    }
+  }
+}
