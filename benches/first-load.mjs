@@ -1,8 +1,9 @@
-// How long until the first election is seen, and what was loaded until then.
+// Measures a first visit: when the first step's text and ring show, when the live cluster is drawn, when it
+// starts to move, and what was loaded until then.
 //
 //     cargo xtask build && node benches/first-load.mjs
 //
-//     --against DIR   the www/dist of another build, measured in turn with this one
+//     --against DIR   the www/dist of another build, measured in turn with this one; prints the ratios
 //     --rounds N      how often each is measured (5); the table has the medians
 //     --json          one JSON object instead of the table
 //
@@ -31,6 +32,7 @@ const TYPES = {
   ".css": "text/css",
   ".wasm": "application/wasm",
 };
+const TIMES = { pictureMs: "first picture", liveMs: "live cluster", movesMs: "cluster moves" };
 const SLOWDOWN = 4;
 const BYTES_PER_SECOND = 1_600_000 / 8;
 const LATENCY_MS = 150;
@@ -54,7 +56,35 @@ async function serve(folder) {
   return server;
 }
 
-/** One first visit. */
+/** Runs in the page. Resolves `window.times` with the three times, in milliseconds since the navigation. */
+function recordTimes() {
+  const times = {};
+  window.times = new Promise((resolve) => {
+    let seen = {};
+    const onFrame = () => {
+      // A frame is on the screen when the next one begins, so each time is taken one frame later.
+      for (const name of Object.keys(seen).filter((key) => seen[key])) {
+        times[name] ??= performance.now();
+      }
+      if (seen.movesMs) {
+        resolve(times);
+        return;
+      }
+      const { snapshot, controller } = document.querySelector("raft-cluster") ?? {};
+      const live = snapshot?.view.leader !== undefined;
+      const still = document.querySelector(".first-words")?.checkVisibility();
+      seen = {
+        pictureMs: still || live,
+        liveMs: live,
+        movesMs: live && snapshot.nowUs > controller.state.guide.lesson.steps[0].from_us,
+      };
+      requestAnimationFrame(onFrame);
+    };
+    requestAnimationFrame(onFrame);
+  });
+}
+
+/** Makes one first visit. */
 async function visit(browser, address) {
   const context = await browser.newContext();
   const page = await context.newPage();
@@ -75,17 +105,10 @@ async function visit(browser, address) {
   session.on("Network.loadingFinished", ({ requestId, encodedDataLength }) => {
     fetched.set(names.get(requestId), encodedDataLength);
   });
-  // The page's own clock begins when the address is asked for.
+  await page.addInitScript(recordTimes);
   await page.goto(address, { waitUntil: "commit" });
-  const ms = await page.waitForFunction(
-    () => {
-      const view = document.querySelector("raft-cluster")?.snapshot?.view;
-      return view?.leader === undefined ? false : performance.now();
-    },
-    undefined,
-    { polling: "raf", timeout: 120_000 },
-  );
-  const result = { ms: await ms.jsonValue(), fetched: Object.fromEntries(fetched) };
+  const times = await page.waitForFunction(() => window.times, undefined, { timeout: 120_000 });
+  const result = { ...(await times.jsonValue()), fetched: Object.fromEntries(fetched) };
   await context.close();
   return result;
 }
@@ -113,20 +136,32 @@ await browser.close();
 const rows = builds.map(({ build, server, visits }) => {
   server.close();
   const { fetched } = visits.at(-1);
-  const bytes = Object.values(fetched).reduce((sum, it) => sum + it, 0);
-  return { build, ms: median(visits.map(({ ms }) => ms)), bytes, fetched };
+  const bytes = Object.values(fetched).reduce((sum, size) => sum + size, 0);
+  const medians = Object.keys(TIMES).map((key) => [key, median(visits.map((times) => times[key]))]);
+  return { build, ...Object.fromEntries(medians), bytes, fetched };
 });
+const [ours, theirs] = rows;
+const ratios =
+  theirs && Object.fromEntries(Object.keys(TIMES).map((key) => [key, ours[key] / theirs[key]]));
+
+/** Lists the three times of a row, or their ratios, each with its label. */
+function listed(row, format) {
+  return Object.entries(TIMES)
+    .map(([key, label]) => `${label} ${format(row[key])}`)
+    .join(", ");
+}
 
 if (options.json) {
-  console.log(JSON.stringify({ rounds: Number(options.rounds), rows }, null, 2));
+  console.log(JSON.stringify({ rounds: Number(options.rounds), rows, ratios }, null, 2));
 } else {
-  for (const { build, ms, bytes, fetched } of rows) {
-    const seconds = (ms / 1000).toFixed(1);
-    console.log(
-      `${build.padEnd(8)} first election after ${seconds} s, ${Math.round(bytes / 1000)} kB`,
-    );
-    for (const [name, size] of Object.entries(fetched)) {
+  for (const row of rows) {
+    const times = listed(row, (ms) => `${(ms / 1000).toFixed(2)} s`);
+    console.log(`${row.build.padEnd(8)} ${times}; ${Math.round(row.bytes / 1000)} kB`);
+    for (const [name, size] of Object.entries(row.fetched)) {
       console.log(`         ${(size / 1000).toFixed(1).padStart(8)} kB ${name}`);
     }
+  }
+  if (ratios) {
+    console.log(`ratio    ${listed(ratios, (ratio) => ratio.toFixed(2))}`);
   }
 }
