@@ -16,6 +16,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
 import { useEverything } from "./everything.mjs";
+import { explainsThePolicy, useInstruments } from "./instruments.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { serve } from "./serve.mjs";
 
@@ -56,6 +57,7 @@ const SYSTEMS = {
       await answersMessages(browser, address);
       await firstOfTwoWins(browser, address, site);
       await takesDropsOnItselfOnly(browser, address);
+      await hasInstruments(browser, address, site);
     },
   },
   mdbook: {
@@ -203,7 +205,10 @@ const SYSTEMS = {
     },
     root: "dist",
     pages: ["index.html"],
-    then: useEverything,
+    async then(page) {
+      await useEverything(page.mainFrame());
+      await useInstruments(page.mainFrame());
+    },
   },
   // Programs as people wrote them with earlier versions: compiled against the package as it is now, and run.
   promises: {
@@ -229,8 +234,37 @@ const SYSTEMS = {
     },
     root: "dist",
     pages: ["index.html"],
+    then: (page) => useInstruments(page.mainFrame()),
+  },
+  "vite-inline": {
+    needs: "node",
+    from: "vite",
+    build(site) {
+      importInline(join(site, "main.js"));
+      installPackage(site);
+      run(site, node("vite"), "build", "--logLevel", "error");
+    },
+    root: "dist",
+    pages: ["index.html"],
+    then: (page) => useInstruments(page.mainFrame()),
+  },
+  "webpack-inline": {
+    needs: "node",
+    from: "webpack",
+    build(site) {
+      importInline(join(site, "src/index.js"));
+      SYSTEMS.webpack.build(site);
+    },
+    root: "dist",
+    pages: ["index.html"],
+    then: (page) => useInstruments(page.mainFrame()),
   },
 };
+
+/** Makes a script import the package's entry that has the core inside. */
+function importInline(script) {
+  writeFileSync(script, readFileSync(script, "utf8").replace('"raftarium"', '"raftarium/inline"'));
+}
 
 /** The npm archive as anybody would install it. */
 function installPackage(site) {
@@ -494,6 +528,30 @@ async function firstOfTwoWins(browser, address, site) {
   await page.goto(`${address}twice.html`);
   await answers(page, "twice");
   assert.equal(warnings.filter((text) => text.includes("is passed over")).length, 1);
+  await page.close();
+}
+
+/** The instruments work from the disk, in a sandbox, and with the script from another origin. */
+async function hasInstruments(browser, address, site) {
+  const other = await serve(site);
+  const index = readFileSync(join(site, "index.html"), "utf8");
+  writeFileSync(join(site, "far.html"), index.replace('src="raftarium.js"', `src="${other.address}raftarium.js"`));
+  const onDisk = (name) => pathToFileURL(join(site, name)).href;
+  try {
+    for (const where of [onDisk("index.html"), onDisk("frame.html"), `${address}sandbox.html`, `${address}far.html`]) {
+      const { page, complaints } = await open(browser, where);
+      await answers(page, where);
+      assert.deepEqual(page.workers(), [], where);
+      await useInstruments(frameOf(page));
+      assert.deepEqual(complaints, [], where);
+      await page.close();
+    }
+  } finally {
+    other.close();
+  }
+  const { page } = await open(browser, `${address}strict.html`);
+  await explainsThePolicy(page);
+  await answers(page, "a policy without workers");
   await page.close();
 }
 

@@ -8,6 +8,7 @@ import { say } from "../text/say.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
+import { definePart } from "./define.js";
 import { PARTS, type PartName } from "./parts.js";
 
 /** The two halves of the tab “Rules”. Each is a long list, so one is shown at a time. */
@@ -81,13 +82,12 @@ export class RaftInstrument extends Part {
   async #load(name: PartName): Promise<void> {
     this.#parts.set(name, html`<p class="muted">${words.loading}</p>`);
     try {
-      const part = await PARTS[name]();
-      if (!customElements.get(`raft-${name}`)) {
-        customElements.define(`raft-${name}`, part);
-      }
+      definePart(`raft-${name}`, await PARTS[name]());
       const made = MADE.get(this.controller) ?? {};
       MADE.set(this.controller, made);
-      made[name] ??= Object.assign(new part(), { controller: this.controller });
+      made[name] ??= Object.assign(document.createElement(`raft-${name}`) as Part, {
+        controller: this.controller,
+      });
       this.#parts.set(name, made[name]);
     } catch (error) {
       const message = say(controls.part_not_loaded, { reason: errorText(error) });
@@ -97,4 +97,4 @@ export class RaftInstrument extends Part {
   }
 }
 
-customElements.define("raft-instrument", RaftInstrument);
+definePart("raft-instrument", RaftInstrument);

@@ -53,6 +53,8 @@ export const common = css`
 
 export const layout = css`
   :host {
+    /* The report shares elements with the instruments, which measure in this unit. */
+    --_rem: 1rem;
     display: flex;
     flex-direction: column;
     position: relative;

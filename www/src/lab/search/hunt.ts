@@ -91,7 +91,7 @@ export class Hunt extends EventTarget {
     this.controller = controller;
     controller.observe({
       stateChanged: (before, after) => {
-        if (before.run !== after.run) {
+        if (before.run !== after.run || before.instruments !== after.instruments) {
           this.#abandon();
           this.searches = {};
           this.certainty = undefined;

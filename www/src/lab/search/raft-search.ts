@@ -4,6 +4,7 @@ import words from "../../../../src/text/en/search.json" with { type: "json" };
 import type { SearchMode } from "../../core/controller.js";
 import { panel } from "../../ui/panel.css.js";
 import { shared } from "../../ui/shared.css.js";
+import { definePart } from "../define.js";
 import { certaintyForm, certaintyResult, certaintyVerdict } from "./certainty.js";
 import { breakForm, faultChoices, goalForm } from "./forms.js";
 import { HuntPart } from "./hunt-part.js";
@@ -15,7 +16,7 @@ import { searchStyle } from "./search.css.js";
 export { huntOf } from "./hunt.js";
 
 // The timeline has kept a place for it.
-customElements.define("raft-chance", RaftChance);
+definePart("raft-chance", RaftChance);
 
 const MODES: Record<SearchMode, string> = words.modes;
 const FORMS = { break: breakForm, goal: goalForm, certainty: certaintyForm };

@@ -5,7 +5,7 @@ import type { View } from "../../../pkg/raftarium.js";
 import { type Span, shareOf } from "../../core/time/scale.js";
 import { ReportDiagram } from "../../report/diagram/diagram.js";
 import { diagramButtons, toolsStyle } from "../../report/diagram/tools.js";
-import { define, type Look, type LookAt } from "../../report/drawn.js";
+import type { Look, LookAt } from "../../report/drawn.js";
 import { ReportList } from "../../report/list.js";
 import type { Lanes } from "../../report/model/lanes.js";
 import { failureSpan } from "../../report/model/spans.js";
@@ -15,6 +15,7 @@ import { stopped } from "../../report/verdict.js";
 import { say } from "../../text/say.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
+import { definePart } from "../define.js";
 import { Follow } from "../follow.js";
 import { goTo, lanesOf, nextRequestUs, situationAt, startClients } from "./common.js";
 import type { Answers } from "./reports.js";
@@ -23,7 +24,8 @@ import type { Answers } from "./reports.js";
 const ROOM = 150;
 const LENGTH_US_MIN = 4000;
 
-define({ "raft-report-diagram": ReportDiagram, "raft-report-list": ReportList });
+definePart("raft-report-diagram", ReportDiagram);
+definePart("raft-report-list", ReportList);
 
 export class RaftClients extends Part {
   static override readonly draws = ["frame"] as const;

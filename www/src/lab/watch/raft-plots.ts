@@ -49,7 +49,7 @@ export class RaftPlots extends Part {
         min-height: 2lh;
       }
       /* The charts must not move under a finger when the sentence grows. */
-      @media (width < 40rem) {
+      @container (width < 40rem) {
         .situation {
           min-height: 4lh;
         }
