@@ -29,7 +29,7 @@ export function wasmInside() {
     },
     load(id) {
       if (id === `\0${JUDGE}`) {
-        const [judge, interpreter] = ["pkg/workers_bg.wasm", `node_modules/${INTERPRETER}`].map(
+        const [judge, interpreter] = ["pkg/judge_bg.wasm", `node_modules/${INTERPRETER}`].map(
           (file) => gzipSync(readFileSync(here(`../${file}`)), { level: 9 }).toString("base64"),
         );
         return `export default ${JSON.stringify({ judge, interpreter })};`;

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import AxeBuilder from "@axe-core/playwright";
 import type { Locator, Page } from "@playwright/test";
-import type { CompareReport } from "../pkg/workers.js";
+import type { CompareReport } from "../pkg/raftarium.js";
 import { verdicts } from "../src/lab/compare/told.js";
 import { call, expect, goTo, openPage, test, view } from "./cluster.js";
 

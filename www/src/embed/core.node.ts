@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import init from "../../pkg/raftarium.js";
 
-export * from "../../pkg/raftarium.js";
+export * from "./core-exports.js";
 
 /** Loads the core: the file beside this one, or other bytes of it. */
 export async function ready(bytes?: BufferSource): Promise<void> {

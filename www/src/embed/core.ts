@@ -4,7 +4,7 @@
  */
 import init from "../../pkg/raftarium.js";
 
-export * from "../../pkg/raftarium.js";
+export * from "./core-exports.js";
 
 /** Loads the core: the file beside this one, or other bytes of it. */
 export async function ready(bytes?: BufferSource | Response | Promise<Response>): Promise<void> {

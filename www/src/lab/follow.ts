@@ -4,8 +4,7 @@
  */
 import type { ReactiveController } from "lit";
 import words from "../../../src/text/en/watch.json" with { type: "json" };
-import type { Moment } from "../../pkg/raftarium.js";
-import type { PropertyReport } from "../../pkg/workers.js";
+import type { Moment, PropertyReport } from "../../pkg/raftarium.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { isAbort } from "../jobs/job-worker.js";
 import { say } from "../text/say.js";
@@ -14,7 +13,7 @@ import { errorText } from "../wasm/errors.js";
 import { labWorker } from "./lab-worker.js";
 import type { Answers, Series } from "./watch/reports.js";
 
-/** What each observer reports, by the name of its method in `src/wasm/workers/follow.rs`. */
+/** What each observer reports, by the name of its method in the core's `Followers`. */
 export interface Reports {
   answers: Answers;
   series: Series;

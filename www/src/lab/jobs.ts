@@ -5,7 +5,7 @@ import init, {
   type SearchOrder,
   type SearchReport,
   search,
-} from "../../pkg/workers.js";
+} from "../../pkg/raftarium.js";
 import { compare, comparedRuns } from "./compare/jobs.js";
 import type { Reports } from "./follow.js";
 

@@ -1,7 +1,7 @@
 /** One measure of a comparison: the difference in a sentence, and both distributions on one axis. */
 import { html, nothing, svg } from "lit";
 import words from "../../../../src/text/en/experiment.json" with { type: "json" };
-import type { Contrast, Measure, Spread } from "../../../pkg/workers.js";
+import type { Contrast, Measure, Spread } from "../../../pkg/raftarium.js";
 import { sentenceCase } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { SIDE_NAMES, SIDES, type Side } from "./plan.js";

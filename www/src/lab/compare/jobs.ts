@@ -1,5 +1,5 @@
 /** A comparison's work inside a worker. */
-import { type CompareOrder, type CompareReport, Experiment } from "../../../pkg/workers.js";
+import { type CompareOrder, type CompareReport, Experiment } from "../../../pkg/raftarium.js";
 
 const TELL_MS = 250;
 

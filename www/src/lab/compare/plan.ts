@@ -1,7 +1,6 @@
 /** What a person has chosen to compare, and the comparisons that come ready-made. */
 import type words from "../../../../src/text/en/experiment.json";
-import type { Protocol, Timers } from "../../../pkg/raftarium.js";
-import type { CompareOrder, Mishap, Recording } from "../../../pkg/workers.js";
+import type { CompareOrder, Mishap, Protocol, Recording, Timers } from "../../../pkg/raftarium.js";
 import { delaysAt } from "../../core/settings.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import type { Delays } from "../../text/timing.js";

@@ -2,8 +2,7 @@
 import { html, nothing } from "lit";
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/experiment.json" with { type: "json" };
-import type { Recording } from "../../../pkg/raftarium.js";
-import type { CompareOrder, CompareReport } from "../../../pkg/workers.js";
+import type { CompareOrder, CompareReport, Recording } from "../../../pkg/raftarium.js";
 import type { State } from "../../core/state.js";
 import { download } from "../../core/time/save.js";
 import type { RunningWorld } from "../../core/world/running-world.js";

@@ -1,7 +1,7 @@
 /** A comparison in words, and as a table for other programs. */
 import words from "../../../../src/text/en/experiment.json" with { type: "json" };
 import settings from "../../../../src/text/en/settings.json" with { type: "json" };
-import type { CompareReport, Contrast, Measure } from "../../../pkg/workers.js";
+import type { CompareReport, Contrast, Measure } from "../../../pkg/raftarium.js";
 import { duration, listed } from "../../text/names.js";
 import { READ_MODES, readModeName } from "../../text/read-modes.js";
 import { count, say } from "../../text/say.js";

@@ -1,6 +1,6 @@
 /** A property's margin in words. */
 import words from "../../../../src/text/en/standings.json" with { type: "json" };
-import type { Headcount, Margin } from "../../../pkg/workers.js";
+import type { Headcount, Margin } from "../../../pkg/raftarium.js";
 import { duration, replicaName, replicaNames } from "../../text/names.js";
 import { counted, say } from "../../text/say.js";
 import { match } from "../../wasm/match.js";

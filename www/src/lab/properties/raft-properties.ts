@@ -1,8 +1,7 @@
 /** Every property at the shown moment: whether it holds, by what margin, and when it was last at stake. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/standings.json" with { type: "json" };
-import type { Moment } from "../../../pkg/raftarium.js";
-import type { PropertyReport } from "../../../pkg/workers.js";
+import type { Moment, PropertyReport } from "../../../pkg/raftarium.js";
 import { noticeText } from "../../text/events/notices.js";
 import { diskFaultText } from "../../text/events/violations.js";
 import { listed, replicaName, seconds } from "../../text/names.js";

@@ -1,7 +1,6 @@
 /** What went wrong in a run: the things of which one can ask since when they were certain. */
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import type { Moment, Notice, Simulation } from "../../../pkg/raftarium.js";
-import type { CertaintyOrder } from "../../../pkg/workers.js";
+import type { CertaintyOrder, Moment, Notice, Simulation } from "../../../pkg/raftarium.js";
 import { noticeText } from "../../text/events/notices.js";
 import { violationText } from "../../text/events/violations.js";
 import { replicaName } from "../../text/names.js";

@@ -1,7 +1,7 @@
 /** What one chooses before a search: the question, and the faults. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import type { FaultKind } from "../../../pkg/workers.js";
+import type { FaultKind } from "../../../pkg/raftarium.js";
 import { replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { checkField, choiceField, numberField } from "../../ui/fields.js";

@@ -1,7 +1,6 @@
 /** Brings a worker's find into the page's own timeline, as a branch. */
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import type { Moment, SeekRequest, View } from "../../../pkg/raftarium.js";
-import type { Find, SearchOrder } from "../../../pkg/workers.js";
+import type { Find, Moment, SearchOrder, SeekRequest, View } from "../../../pkg/raftarium.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import { diskFaultText } from "../../text/events/violations.js";
 import { listed, replicaName, seconds, sentence } from "../../text/names.js";

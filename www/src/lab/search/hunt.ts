@@ -3,13 +3,16 @@
  * elsewhere meanwhile. One job runs at a time, in one worker: the page keeps a core. No Lit in here.
  */
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import type { Moment, Notice, Recording, View } from "../../../pkg/raftarium.js";
 import type {
   CertaintyReport,
   FaultKind,
+  Moment,
+  Notice,
+  Recording,
   SearchOrder,
   SearchReport,
-} from "../../../pkg/workers.js";
+  View,
+} from "../../../pkg/raftarium.js";
 import type { Controller, SearchMode } from "../../core/controller.js";
 import { isAbort } from "../../jobs/job-worker.js";
 import { say } from "../../text/say.js";

@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import inspector from "../../../../src/text/en/inspector.json" with { type: "json" };
 import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import type { Find, SearchReport } from "../../../pkg/workers.js";
+import type { Find, SearchReport } from "../../../pkg/raftarium.js";
 import { actionText } from "../../text/actions.js";
 import { duration, seconds } from "../../text/names.js";
 import { count, counted, say } from "../../text/say.js";

@@ -108,7 +108,7 @@ class Replica {
   }
 }
 
-/** What the judge calls: see `src/wasm/workers/replicas.rs`. */
+/** What the judge calls: see `src/wasm/judge/replicas.rs`. */
 export class Replicas {
   /** Why the last run ended, if the code is to blame. */
   crash: Crash | undefined;

@@ -5,7 +5,7 @@ import {
   newVariant,
   type QuickJSWASMModule,
 } from "quickjs-emscripten-core";
-import init, { Logs, judge as runJudged } from "../../../pkg/workers.js";
+import init, { Logs, judge as runJudged } from "../../../pkg/judge.js";
 import { serve } from "../../jobs/serve.js";
 import type { NamedFile, RunRequest, RunResult } from "./protocol.js";
 import { Replicas } from "./replica.js";

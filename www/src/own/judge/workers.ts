@@ -63,7 +63,7 @@ async function stoppedBy<Result>(
 }
 
 /** Fetches and compiles a module once. After a failure, the next call tries again. */
-export function moduleOf(name: ModuleName): Promise<WebAssembly.Module> {
+function moduleOf(name: ModuleName): Promise<WebAssembly.Module> {
   const module =
     modules.get(name) ??
     fetchModule(name)

@@ -1,0 +1,35 @@
+/**
+ * The exports of `raftarium/core`. The module also has functions that serve only the page, such as
+ * the laboratory's. Those functions are left out, and their types are not promised.
+ */
+export type * from "../../pkg/raftarium.js";
+export {
+  __wbg_reset_state,
+  CourseTable,
+  courseFiles,
+  Due,
+  defaultChoice,
+  exerciseLink,
+  flawedScenarios,
+  flaws,
+  freshSeed,
+  gradeCodes,
+  HappeningField,
+  HappeningKind,
+  initSync,
+  isCalled,
+  isExercise,
+  isLink,
+  isTestFile,
+  lessonWithSeed,
+  linkOf,
+  MessageField,
+  messageKinds,
+  needsWhole,
+  openLink,
+  readLesson,
+  Simulation,
+  shippedScenarios,
+  shippedTitles,
+  start,
+} from "../../pkg/raftarium.js";
