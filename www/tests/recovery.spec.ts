@@ -34,12 +34,14 @@ async function watchMemories(page: Page): Promise<void> {
     const keep = ({ exports }: WebAssembly.Instance) => {
       window.memories.push(exports.memory as WebAssembly.Memory);
     };
-    const { Instance, instantiateStreaming } = WebAssembly;
-    WebAssembly.instantiateStreaming = async (...args) => {
-      const result = await instantiateStreaming(...args);
-      keep(result.instance);
-      return result;
-    };
+    const { Instance, instantiate } = WebAssembly;
+    WebAssembly.instantiate = new Proxy(instantiate, {
+      async apply(target, _this, args: [WebAssembly.Module]) {
+        const instance = await target(...args);
+        keep(instance);
+        return instance;
+      },
+    });
     WebAssembly.Instance = new Proxy(Instance, {
       construct(target, args: [WebAssembly.Module]) {
         const instance = new target(...args);
