@@ -106,6 +106,11 @@ export class Brush {
     return textWidth(this.ctx, text);
   }
 
+  /** Returns the first of some texts that is no wider than `room`. */
+  firstFitting(texts: readonly string[], room: number): string | undefined {
+    return texts.find((text) => this.width(text) <= room);
+  }
+
   /** Writes a text with its capitals centred on `y`, cut short if it is wider than `room`. */
   text(text: string, x: number, y: number, colour: string, room?: number): void {
     this.squeezed(room === undefined ? text : fit(this.ctx, text, room), x, y, colour);

@@ -176,3 +176,9 @@ function isDark(style: CSSStyleDeclaration): boolean {
   }
   return matchMedia("(prefers-color-scheme: dark)").matches;
 }
+
+/** Returns the colours of a band of time in a term: full while there is a leader, pale otherwise. */
+export function bandPaint(theme: Theme, term: number, leads: boolean) {
+  const { fill, tint, edge, ink } = termPaint(theme, term);
+  return leads ? { fill, edge, ink } : { fill: tint, edge, ink: theme.ink };
+}

@@ -1,7 +1,7 @@
 /** What the parts of a report share. */
 import { css, LitElement, type PropertyDeclarations } from "lit";
-import { Brush } from "../canvas/brush.js";
-import { readTheme, type Theme } from "../canvas/palette.js";
+import type { Brush } from "../canvas/brush.js";
+import { Surface } from "../canvas/surface.js";
 import type { Span } from "../core/time/scale.js";
 import type { Causes } from "./model/causes.js";
 import type { Lanes } from "./model/lanes.js";
@@ -68,55 +68,25 @@ export const canvasStyle = css`
 
 /** A part with a canvas, which is drawn once in a frame in which something has changed. */
 export abstract class Drawn extends ReportPart {
-  readonly #sizes = new ResizeObserver(() => this.requestUpdate());
-  #theme: Theme | undefined;
-  #ink = "";
-  #frame = 0;
+  protected readonly surface = new Surface(this, {
+    resized: () => this.requestUpdate(),
+    colours: () => getComputedStyle(this).color,
+    plain: true,
+  });
 
   protected abstract draw(sheet: Sheet): void;
-
-  override connectedCallback(): void {
-    super.connectedCallback();
-    this.#sizes.observe(this);
-  }
-
-  override disconnectedCallback(): void {
-    super.disconnectedCallback();
-    this.#sizes.disconnect();
-  }
 
   protected override firstUpdated(): void {
     this.renderRoot.addEventListener("transitionend", () => this.requestUpdate());
   }
 
   protected override updated(): void {
-    this.#frame ||= requestAnimationFrame(() => {
-      this.#frame = 0;
-      this.#drawNow();
+    this.surface.requestFrame(() => {
+      const { clientWidth: width = 0, clientHeight: height = 0 } = this.surface.canvas ?? {};
+      const brush = width > 0 && this.surface.clear(width, height);
+      if (brush) {
+        this.draw({ brush, width, height });
+      }
     });
-  }
-
-  #drawNow(): void {
-    const canvas = this.renderRoot.querySelector("canvas");
-    const ctx = canvas?.getContext("2d");
-    if (!canvas || !ctx || canvas.clientWidth === 0) {
-      return;
-    }
-    const { clientWidth: width, clientHeight: height } = canvas;
-    const { color } = getComputedStyle(this);
-    if (!this.#theme || this.#ink !== color) {
-      this.#theme = readTheme(canvas, ctx);
-      this.#ink = color;
-    }
-    const scale = Math.min(3, Math.max(1, devicePixelRatio));
-    const [across, down] = [Math.round(width * scale), Math.round(height * scale)];
-    if (canvas.width !== across || canvas.height !== down) {
-      [canvas.width, canvas.height] = [across, down];
-    }
-    ctx.clearRect(0, 0, across, down);
-    ctx.save();
-    ctx.scale(scale, scale);
-    this.draw({ brush: new Brush(ctx, this.#theme), width, height });
-    ctx.restore();
   }
 }

@@ -4,6 +4,7 @@
  * hundred thousand messages is drawn as quickly as one with some thousand.
  */
 import { HappeningField, HappeningKind, type MessageKind } from "../../pkg/raftarium.js";
+import { countBefore, sampleStep } from "../core/time/sorted.js";
 import type { Trace } from "../core/time/trace.js";
 
 /** Of a tile with more happenings than this some are left out: that is four for each pixel. */
@@ -52,13 +53,13 @@ export class Downsampler {
 
   /** The rows between two that are to be drawn, in order. */
   drawn(first: number, last: number): readonly number[] {
-    return this.#some(first, last, this.#every(last - first, DRAWN_MAX));
+    return this.#some(first, last, sampleStep(last - first, DRAWN_MAX));
   }
 
   /** The rows after those that may end what began there. */
   later(first: number, last: number, end: number): readonly number[] {
-    const every = this.#every(last - first, DRAWN_MAX);
-    return this.#some(last, end, Math.max(every, this.#every(end - last, LATER_MAX)));
+    const every = sampleStep(last - first, DRAWN_MAX);
+    return this.#some(last, end, Math.max(every, sampleStep(end - last, LATER_MAX)));
   }
 
   #some(first: number, last: number, every: number): readonly number[] {
@@ -73,13 +74,8 @@ export class Downsampler {
   telling(first: number, last: number): readonly number[] {
     this.#look();
     const [from, to] = [this.#placeOf(first), this.#placeOf(last)];
-    const every = this.#every(to - from, TELLING_MAX);
+    const every = sampleStep(to - from, TELLING_MAX);
     return this.#telling.slice(from, to).filter((_, at) => (from + at) % every === 0);
-  }
-
-  /** A power of two, so that stretches side by side leave out the same. */
-  #every(count: number, most: number): number {
-    return count <= most ? 1 : 2 ** Math.ceil(Math.log2(count / most));
   }
 
   /** Goes through what has come since the last look. */
@@ -99,15 +95,6 @@ export class Downsampler {
 
   /** The place of the first row that matters from a row on. */
   #placeOf(row: number): number {
-    let [low, high] = [0, this.#telling.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#telling[middle] as number) < row) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return countBefore(this.#telling.length, (at) => (this.#telling[at] as number) < row);
   }
 }

@@ -1,9 +1,9 @@
 /** Finds a happening: under the pointer, or next to another one. */
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
-import type { Span } from "../core/time/scale.js";
+import type { Axis } from "../canvas/axis.js";
+import { gapToLine, nearest } from "../canvas/hit.js";
 import { OUTSIDE, type Trace } from "../core/time/trace.js";
-import { gapToLine, nearest } from "../stage/paint/hit.js";
-import { type Lanes, lineOf, spotOf, usAt } from "./layout.js";
+import { type Lanes, lineOf, spotOf } from "./layout.js";
 
 /** As near as this the pointer must be. */
 const NEAR_PX = 9;
@@ -14,18 +14,18 @@ const SEARCHED_MAX = 6000;
 export function happeningAt(
   trace: Trace,
   lanes: Lanes,
-  span: Span,
+  axis: Axis,
   x: number,
   y: number,
 ): number | undefined {
-  const first = trace.firstFrom(usAt(lanes, span, x - NEAR_PX));
-  const last = trace.firstFrom(usAt(lanes, span, x + NEAR_PX) + trace.longestUs);
+  const first = trace.firstFrom(axis.us(x - NEAR_PX));
+  const last = trace.firstFrom(axis.us(x + NEAR_PX) + trace.longestUs);
   const rows = Array.from({ length: Math.min(last - first, SEARCHED_MAX) }, (_, at) => first + at);
   return nearest(rows, NEAR_PX, (row) => {
     const kind = trace.kind(row);
     const isMessage = kind <= HappeningKind.Lost;
-    const spot = spotOf(trace, lanes, span, row);
-    const line = isMessage && kind !== HappeningKind.Sent && lineOf(trace, lanes, span, row);
+    const spot = spotOf(trace, lanes, axis, row);
+    const line = isMessage && kind !== HappeningKind.Sent && lineOf(trace, lanes, axis, row);
     return Math.min(
       spot ? Math.hypot(spot.x - x, spot.y - y) + (isMessage ? 1 : 0) : Number.POSITIVE_INFINITY,
       line ? gapToLine(line.from, line.to, x, y) + 2 : Number.POSITIVE_INFINITY,

@@ -1,6 +1,6 @@
 /** Where in the diagram things are: a lane for each replica and client, time from left to right. */
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
-import { type Span, shareOf } from "../core/time/scale.js";
+import type { Axis } from "../canvas/axis.js";
 import { OUTSIDE, type Trace } from "../core/time/trace.js";
 
 /** Room for the names of the lanes, for what is done from outside above them, and for the time below. */
@@ -40,20 +40,11 @@ export function laneY(lanes: Lanes, place: number): number | undefined {
   return at < 0 ? undefined : HEAD + (at + 0.5) * lanes.laneHeight;
 }
 
-export function xOf(lanes: Lanes, span: Span, us: number): number {
-  return LABELS + shareOf(span, us) * (lanes.width - LABELS);
-}
-
-export function usAt(lanes: Lanes, span: Span, x: number): number {
-  const share = (x - LABELS) / Math.max(1, lanes.width - LABELS);
-  return span.from_us + share * (span.to_us - span.from_us);
-}
-
 /**
  * The line of the message that a row is about, from its sender to its receiver. It ends at the moment
  * when the message arrived or was lost, or else with the trace. `undefined` if there is no such line.
  */
-export function lineOf(trace: Trace, lanes: Lanes, span: Span, row: number) {
+export function lineOf(trace: Trace, lanes: Lanes, axis: Axis, row: number) {
   const partner = trace.partner(row);
   const [sent, ended] = trace.kind(row) === HappeningKind.Sent ? [row, partner] : [partner, row];
   if (trace.at(row, HappeningField.Message) < 0 || sent < 0) {
@@ -61,18 +52,18 @@ export function lineOf(trace: Trace, lanes: Lanes, span: Span, row: number) {
   }
   const fromUs = trace.at(sent, HappeningField.AtUs);
   const toUs = ended < 0 ? trace.uptoUs : trace.at(ended, HappeningField.AtUs);
-  const from = pointOf(lanes, span, fromUs, trace.at(sent, HappeningField.Place));
-  const to = pointOf(lanes, span, toUs, trace.at(sent, HappeningField.Other));
+  const from = pointOf(lanes, axis, fromUs, trace.at(sent, HappeningField.Place));
+  const to = pointOf(lanes, axis, toUs, trace.at(sent, HappeningField.Other));
   return from && to && { from, to, us: toUs - fromUs };
 }
 
 /** Where a happening is; `undefined` if its place has no lane. */
-export function spotOf(trace: Trace, lanes: Lanes, span: Span, row: number) {
+export function spotOf(trace: Trace, lanes: Lanes, axis: Axis, row: number) {
   const us = trace.at(row, HappeningField.AtUs);
-  return pointOf(lanes, span, us, trace.at(row, HappeningField.Place));
+  return pointOf(lanes, axis, us, trace.at(row, HappeningField.Place));
 }
 
-function pointOf(lanes: Lanes, span: Span, us: number, place: number) {
+function pointOf(lanes: Lanes, axis: Axis, us: number, place: number) {
   const y = laneY(lanes, place);
-  return y === undefined ? undefined : { x: xOf(lanes, span, us), y };
+  return y === undefined ? undefined : { x: axis.x(us), y };
 }

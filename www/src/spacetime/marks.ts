@@ -4,7 +4,7 @@ import type { Brush } from "../canvas/brush.js";
 import { termPaint } from "../canvas/palette.js";
 import { OUTSIDE } from "../core/time/trace.js";
 import { CROSS, STAR } from "../stage/paint/marks/shapes.js";
-import { FOOT, HEAD, laneY, xOf } from "./layout.js";
+import { FOOT, HEAD, laneY } from "./layout.js";
 import { FADED, type Picture } from "./paint.js";
 
 /** These are seen by their lines. */
@@ -15,9 +15,9 @@ const NO_MARK: ReadonlySet<HappeningKind> = new Set([
 ]);
 
 export function drawMarks(brush: Brush, picture: Picture, rows: readonly number[]): void {
-  const { trace, lanes, span, relations } = picture;
+  const { trace, lanes, axis, relations } = picture;
   for (const row of rows) {
-    const x = xOf(lanes, span, trace.at(row, HappeningField.AtUs));
+    const x = axis.x(trace.at(row, HappeningField.AtUs));
     const y = laneY(lanes, trace.at(row, HappeningField.Place));
     if (y !== undefined && !NO_MARK.has(trace.kind(row))) {
       const opacity = relations && !relations[row] ? FADED : 1;

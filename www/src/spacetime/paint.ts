@@ -9,9 +9,9 @@
 import words from "../../../src/text/en/spacetime.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
+import type { Axis } from "../canvas/axis.js";
 import type { Brush } from "../canvas/brush.js";
-import { termPaint } from "../canvas/palette.js";
-import { type Span, ticks } from "../core/time/scale.js";
+import { bandPaint, termPaint } from "../canvas/palette.js";
 import type { Stretch, Trace } from "../core/time/trace.js";
 import { CROSS } from "../stage/paint/marks/shapes.js";
 import { cutsIn, groupsOf } from "../stage/paint/world/partitions.js";
@@ -19,7 +19,7 @@ import { clientName, replicaName, sentenceCase } from "../text/names.js";
 import { say } from "../text/say.js";
 import { kindsByNumber } from "../wasm/in-flight.js";
 import type { Downsampler } from "./downsample.js";
-import { FOOT, HEAD, LABELS, type Lanes, laneY, lineOf, spotOf, usAt, xOf } from "./layout.js";
+import { FOOT, HEAD, LABELS, type Lanes, laneY, lineOf, spotOf } from "./layout.js";
 import { drawMarks } from "./marks.js";
 
 /** Of more happenings than this in a tile, only marks that matter are drawn. */
@@ -32,7 +32,7 @@ export interface Picture {
   readonly trace: Trace;
   readonly sampler: Downsampler;
   readonly lanes: Lanes;
-  readonly span: Span;
+  readonly axis: Axis;
   /** How each happening stands to the selected one; `undefined` if none is selected. */
   readonly relations: Uint8Array | undefined;
 }
@@ -68,13 +68,13 @@ const LOOK_OF: { readonly [Kind in MessageKind]: Look } = {
 
 /** Draws the picture's span, without the frame around it. */
 export function drawStretch(brush: Brush, picture: Picture): void {
-  const { trace, sampler, lanes, span } = picture;
+  const { trace, sampler, lanes, axis } = picture;
   brush.bar(0, 0, lanes.width, lanes.height, brush.theme.ground);
   drawPartitions(brush, picture);
   drawLanes(brush, picture);
   // Marks just outside reach into the span, and so do messages that arrive after it.
-  const endUs = usAt(lanes, span, lanes.width + 8);
-  const [first, last] = [trace.firstFrom(usAt(lanes, span, LABELS - 8)), trace.firstFrom(endUs)];
+  const endUs = axis.us(lanes.width + 8);
+  const [first, last] = [trace.firstFrom(axis.us(LABELS - 8)), trace.firstFrom(endUs)];
   const drawn = sampler.drawn(first, last);
   const later = sampler.later(first, last, trace.firstFrom(endUs + trace.longestUs));
   // Each message once: where it ends, or as one that is still on its way.
@@ -84,13 +84,13 @@ export function drawStretch(brush: Brush, picture: Picture): void {
 }
 
 /** Of states that follow one another in time, those in sight, each with its left and right edge. */
-function inSight<T extends { fromUs: number }>({ trace, lanes, span }: Picture, all: readonly T[]) {
+function inSight<T extends { fromUs: number }>({ trace, axis }: Picture, all: readonly T[]) {
   const seen: { state: T; from: number; to: number }[] = [];
   for (const [at, state] of all.entries()) {
-    const fromUs = Math.max(span.from_us, trace.fromUs, state.fromUs);
-    const toUs = Math.min(span.to_us, all[at + 1]?.fromUs ?? trace.uptoUs);
+    const fromUs = Math.max(axis.span.from_us, trace.fromUs, state.fromUs);
+    const toUs = Math.min(axis.span.to_us, all[at + 1]?.fromUs ?? trace.uptoUs);
     if (toUs > fromUs) {
-      seen.push({ state, from: xOf(lanes, span, fromUs), to: xOf(lanes, span, toUs) });
+      seen.push({ state, from: axis.x(fromUs), to: axis.x(toUs) });
     }
   }
   return seen;
@@ -122,9 +122,9 @@ function drawPartitions(brush: Brush, picture: Picture): void {
 }
 
 function drawLanes(brush: Brush, picture: Picture): void {
-  const { trace, lanes, span } = picture;
-  const end = Math.min(lanes.width, xOf(lanes, span, trace.uptoUs));
-  const begin = Math.max(LABELS, xOf(lanes, span, trace.fromUs));
+  const { trace, lanes, axis } = picture;
+  const end = Math.min(lanes.width, axis.x(trace.uptoUs));
+  const begin = Math.max(LABELS, axis.x(trace.fromUs));
   for (const place of lanes.places) {
     const y = laneY(lanes, place) ?? 0;
     brush.bar(begin, y - 0.5, Math.max(0, end - begin), 1, brush.theme.rim);
@@ -138,15 +138,14 @@ function drawLanes(brush: Brush, picture: Picture): void {
 function drawReign(brush: Brush, stretch: Stretch, from: number, to: number, y: number): void {
   const { theme } = brush;
   const { term, role, status } = stretch;
-  const paint = termPaint(theme, term);
+  const paint = bandPaint(theme, term, role === 3);
   const width = to - from;
   if (status === "crashed") {
     brush.line(from, y, to, y).stroke(theme.ground, 12).stroke(theme.danger.edge, 1, [3, 5]);
     return;
   }
   const high = role === 3 ? 12 : 6;
-  const fill = role === 3 ? paint.fill : term > 0 ? paint.tint : theme.faint;
-  brush.bar(from, y - high / 2, width, high, fill);
+  brush.bar(from, y - high / 2, width, high, term > 0 ? paint.fill : theme.faint);
   if (role === 1 || role === 2) {
     brush.box(from + 0.75, y - 4.75, Math.max(0, width - 1.5), 9.5);
     brush.stroke(paint.edge, 1.5, role === 1 ? [2, 2] : []);
@@ -169,7 +168,7 @@ export function drawTerms(brush: Brush, picture: Picture): void {
       const { term, role, status } = state;
       const leads = role === 3;
       const texts = leads ? [say(words.leader_term, { term }), `${term}`] : [`${term}`];
-      const text = texts.find((each) => brush.width(each) + 10 < to - from);
+      const text = brush.firstFitting(texts, to - from - 10);
       if (text !== undefined && term > 0 && status !== "crashed" && (leads || term !== before)) {
         const ink = leads ? termPaint(brush.theme, term).ink : brush.theme.muted;
         brush.text(text, from + 10, leads ? y : y - 10, ink);
@@ -184,11 +183,11 @@ export function drawTerms(brush: Brush, picture: Picture): void {
 const ENDS: ReadonlySet<HappeningKind> = new Set([HappeningKind.Received, HappeningKind.Lost]);
 
 function drawMessages(brush: Brush, picture: Picture, rows: readonly number[], heads: boolean) {
-  const { trace, lanes, span, relations } = picture;
+  const { trace, lanes, axis, relations } = picture;
   const bundles = new Map<string, Bundle>();
   const losses: [x: number, y: number][] = [];
   for (const row of rows) {
-    const line = lineOf(trace, lanes, span, row);
+    const line = lineOf(trace, lanes, axis, row);
     if (!line || line.from.x > lanes.width + 8) {
       continue;
     }
@@ -259,7 +258,7 @@ function traceHead(path: Path2D, x1: number, y1: number, x2: number, y2: number)
 // --- around it ---
 
 /** The names of the lanes, the time, and the present. */
-export function drawFrame(brush: Brush, { lanes, span }: Picture, nowUs: number): void {
+export function drawFrame(brush: Brush, { lanes, axis }: Picture, nowUs: number): void {
   const { theme } = brush;
   const { width, height } = lanes;
   brush.bar(0, 0, LABELS, height, theme.ground);
@@ -270,15 +269,8 @@ export function drawFrame(brush: Brush, { lanes, span }: Picture, nowUs: number)
     const name = place > 0 ? replicaName(place) : sentenceCase(clientName(-place));
     brush.text(name, LABELS - 7, laneY(lanes, place) ?? 0, theme.ink, LABELS - 10);
   }
-  brush.font("center");
-  for (const us of ticks(span, Math.max(2, Math.floor((width - LABELS) / 90)))) {
-    const x = xOf(lanes, span, us);
-    if (x > LABELS + 20 && x < width - 24) {
-      brush.bar(x, height - FOOT, 1, 4, theme.muted);
-      brush.text(`${Number((us / 1e6).toFixed(6))} s`, x, height - FOOT / 2 + 2, theme.muted);
-    }
-  }
-  const now = xOf(lanes, span, nowUs);
+  axis.drawTimes(brush, height - FOOT, height - FOOT / 2 + 2);
+  const now = axis.x(nowUs);
   if (now >= LABELS && now <= width) {
     brush.bar(now - 1, 0, 2, height - FOOT, theme.accent.edge);
   }
@@ -286,10 +278,10 @@ export function drawFrame(brush: Brush, { lanes, span }: Picture, nowUs: number)
 
 /** A ring around a happening, or a thick line along a message. */
 export function drawRing(brush: Brush, picture: Picture, row: number | undefined, width: number) {
-  const { trace, lanes, span } = picture;
+  const { trace, lanes, axis } = picture;
   const { edge } = brush.theme.accent;
-  const line = row !== undefined && lineOf(trace, lanes, span, row);
-  const spot = row !== undefined && spotOf(trace, lanes, span, row);
+  const line = row !== undefined && lineOf(trace, lanes, axis, row);
+  const spot = row !== undefined && spotOf(trace, lanes, axis, row);
   if (line) {
     brush.line(line.from.x, line.from.y, line.to.x, line.to.y).stroke(edge, width);
   }

@@ -6,15 +6,18 @@
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/spacetime.json" with { type: "json" };
 import { HappeningField } from "../../pkg/raftarium.js";
+import { Axis } from "../canvas/axis.js";
+import { Gestures } from "../canvas/gestures.js";
+import type { Point } from "../canvas/hit.js";
 import { pixelRatio } from "../canvas/pixels.js";
+import { Surface } from "../canvas/surface.js";
 import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
-import { moved, type Span, ZOOM_STEP } from "../core/time/scale.js";
+import { type Span, ZOOM_STEP } from "../core/time/scale.js";
 import { Trace } from "../core/time/trace.js";
 import { count, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
-import { TimeCanvas } from "../timeline/time-canvas.js";
 import { checkBox } from "../ui/fields.js";
 import { hasModifier } from "../ui/keys.js";
 import { momentStyle } from "../ui/moments.css.js";
@@ -25,7 +28,7 @@ import { kindsByNumber } from "../wasm/in-flight.js";
 import { about, type Described, list, textOf } from "./descriptions.js";
 import { Downsampler } from "./downsample.js";
 import { happeningAt, nextOf } from "./find.js";
-import { heightOf, type Lanes, layOut, usAt } from "./layout.js";
+import { heightOf, LABELS, type Lanes, layOut } from "./layout.js";
 import { drawFrame, drawRing, drawTerms } from "./paint.js";
 import { spacetimeStyles } from "./raft-spacetime.css.js";
 import { Tiles } from "./tiles.js";
@@ -57,13 +60,15 @@ export class RaftSpacetime extends Part {
   #relations: Uint8Array | undefined;
   #sampler: Downsampler | undefined;
   readonly #tiles = new Tiles();
-  #drag: { id: number; x: number; span: Span; moved: boolean } | undefined;
-  /** The frame that is asked for. */
-  #asked = 0;
-  readonly #canvas = new TimeCanvas(this, () => {
-    if (this.#draw()) {
-      this.#redraw();
-    }
+  readonly #surface = new Surface(this, {
+    resized: () => this.#draw() && this.#redraw(),
+    colours: () => this.controller.state.colours,
+  });
+  readonly #gestures = new Gestures(this.#surface, {
+    pan: (pixels) => this.#pan(pixels),
+    zoom: (by, x) => this.#zoom(by, this.#axis().us(x)),
+    click: (point) => this.#click(point),
+    hover: (point, { pointerType }) => pointerType === "mouse" && this.#hover(point),
   });
 
   static override styles = [shared, momentStyle, tooltipStyle, spacetimeStyles];
@@ -76,8 +81,6 @@ export class RaftSpacetime extends Part {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    cancelAnimationFrame(this.#asked);
-    this.#asked = 0;
     this.#forget();
   }
 
@@ -101,8 +104,7 @@ export class RaftSpacetime extends Part {
   }
 
   drawFrame(frame: Frame): void {
-    cancelAnimationFrame(this.#asked);
-    this.#asked = 0;
+    this.#surface.cancelFrame();
     if (this.isConnected && this.#look(frame)) {
       // There is more to be traced or drawn.
       this.#redraw();
@@ -111,7 +113,7 @@ export class RaftSpacetime extends Part {
 
   /** Asks for a frame for this alone: while one pans nothing else changes. */
   #redraw(): void {
-    this.#asked ||= requestAnimationFrame(() => {
+    this.#surface.requestFrame(() => {
       const { frame } = this.controller;
       if (frame) {
         this.drawFrame(frame);
@@ -145,14 +147,14 @@ export class RaftSpacetime extends Part {
         tabindex="0"
         aria-roledescription="space-time diagram"
         aria-label=${words.canvas}
-        @pointerdown=${this.#press}
-        @pointermove=${this.#move}
-        @pointerup=${this.#release}
-        @pointercancel=${this.#cancel}
+        @pointerdown=${this.#gestures}
+        @pointermove=${this.#gestures}
+        @pointerup=${this.#gestures}
+        @pointercancel=${this.#gestures}
         @pointerleave=${() => {
           this.hovered = undefined;
         }}
-        @wheel=${this.#wheel}
+        @wheel=${this.#gestures}
         @keydown=${this.#keydown}
       >
         <canvas aria-hidden="true"></canvas>
@@ -184,7 +186,7 @@ export class RaftSpacetime extends Part {
     const { width, height } = this.#lanes;
     const below = y <= height / 2;
     const text = `${seconds(this.#at(row))}: ${textOf(this.#described(trace), row)}`;
-    return tooltip(text, x / width, (y + (below ? 14 : -14)) * this.#canvas.zoom, below);
+    return tooltip(text, x / width, (y + (below ? 14 : -14)) * this.#surface.zoom, below);
   }
 
   /** The place in the list around which it is shown. */
@@ -335,20 +337,20 @@ export class RaftSpacetime extends Part {
   /** Returns whether something is still to be drawn. */
   #draw(): boolean {
     const trace = this.#trace;
-    const { width, height: room } = this.#canvas;
+    const { width, height: room } = this.#surface;
     if (!trace || width < 80 || room < 40) {
       return false;
     }
     const fitted = layOut(width, room, trace);
     this.#lanes = { ...fitted, height: Math.max(room, heightOf(fitted)) };
-    const brush = this.#canvas.clear(this.#lanes.height, pixelRatio(2));
+    const brush = this.#surface.clear(width, this.#lanes.height, pixelRatio(2));
     if (!brush) {
       return false;
     }
-    brush.ctx.canvas.style.height = `${this.#lanes.height * this.#canvas.zoom}px`;
+    brush.ctx.canvas.style.height = `${this.#lanes.height * this.#surface.zoom}px`;
     this.#sampler ??= new Downsampler(trace, kindsByNumber());
-    const [lanes, span] = [this.#lanes, this.#shown()];
-    const picture = { trace, lanes, span, sampler: this.#sampler, relations: this.#relations };
+    const [lanes, axis] = [this.#lanes, this.#axis()];
+    const picture = { trace, lanes, axis, sampler: this.#sampler, relations: this.#relations };
     const missing = this.#tiles.draw(brush, picture);
     drawTerms(brush, picture);
     drawFrame(brush, picture, this.controller.frame?.nowUs ?? 0);
@@ -357,73 +359,42 @@ export class RaftSpacetime extends Part {
     return missing;
   }
 
-  /** The happening under a place. */
-  #under(x: number, y: number): number | undefined {
-    return this.#trace && happeningAt(this.#trace, this.#lanes, this.#shown(), x, y);
+  #axis(): Axis {
+    return new Axis(this.#shown(), LABELS, this.#lanes.width);
+  }
+
+  /** Returns the happening under a point. */
+  #under({ x, y }: Point): number | undefined {
+    return this.#trace && happeningAt(this.#trace, this.#lanes, this.#axis(), x, y);
   }
 
   // --- pointer, wheel and keys ---
 
-  #press(event: PointerEvent): void {
-    if (event.button !== 0) {
-      return;
+  #hover(point: Point): void {
+    const row = this.#under(point);
+    if (row !== this.hovered?.row) {
+      this.hovered = row === undefined ? undefined : { row, ...point };
     }
-    (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
+  }
+
+  /** A click selects a happening and goes to it. On an empty place it goes to that moment. */
+  #click(point: Point): void {
+    const row = this.#under(point);
     this.hovered = undefined;
-    const { x } = this.#canvas.pointOf(event);
-    this.#drag = { id: event.pointerId, x, span: this.#shown(), moved: false };
-  }
-
-  #move(event: PointerEvent): void {
-    const drag = this.#drag;
-    const { x, y } = this.#canvas.pointOf(event);
-    if (drag?.id === event.pointerId) {
-      drag.moved ||= Math.abs(x - drag.x) > 3;
-      if (drag.moved) {
-        const by = usAt(this.#lanes, drag.span, drag.x) - usAt(this.#lanes, drag.span, x);
-        this.show({ from_us: drag.span.from_us + by, to_us: drag.span.to_us + by });
-      }
-    } else if (event.pointerType === "mouse") {
-      const row = this.#under(x, y);
-      if (row !== this.hovered?.row) {
-        this.hovered = row === undefined ? undefined : { row, x, y };
-      }
-    }
-  }
-
-  /** A click selects what is there, and goes there; on an empty place it goes to that moment. */
-  #release(event: PointerEvent): void {
-    const drag = this.#drag;
-    this.#drag = undefined;
-    if (!drag || drag.moved) {
-      return;
-    }
-    const { x, y } = this.#canvas.pointOf(event);
-    const row = this.#under(x, y);
     this.#span ??= this.#shown();
-    if (row === undefined) {
-      const us = Math.round(usAt(this.#lanes, this.#shown(), x));
-      this.select(undefined);
-      if (us >= 0 && us <= this.controller.time.endUs) {
-        this.controller.time.seek({ to: { time_us: us } });
-      }
-    } else {
-      this.select(row);
+    this.select(row);
+    const us = Math.round(this.#axis().us(point.x));
+    if (row !== undefined) {
       this.#goTo(row);
+    } else if (us >= 0 && us <= this.controller.time.endUs) {
+      this.controller.time.seek({ to: { time_us: us } });
     }
   }
 
-  #cancel(): void {
-    this.#drag = undefined;
-  }
-
-  #wheel(event: WheelEvent): void {
-    const whole = { from_us: -this.#lengthUs, to_us: this.controller.time.endUs + this.#lengthUs };
-    this.#canvas.wheel(
-      event,
-      (px) => this.show(moved(this.#shown(), whole, px / Math.max(1, this.#lanes.width))),
-      (by) => this.#zoom(by, usAt(this.#lanes, this.#shown(), this.#canvas.pointOf(event).x)),
-    );
+  #pan(pixels: number): void {
+    const from_us = Math.min(this.#axis().us(LABELS + pixels), this.controller.time.endUs);
+    this.hovered = undefined;
+    this.show({ from_us, to_us: from_us + this.#lengthUs });
   }
 
   #keydown(event: KeyboardEvent): void {

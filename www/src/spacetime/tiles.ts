@@ -1,7 +1,8 @@
+import { Axis } from "../canvas/axis.js";
 import { Brush } from "../canvas/brush.js";
 import type { Theme } from "../canvas/palette.js";
 import { sizeCanvas } from "../canvas/pixels.js";
-import { LABELS, xOf } from "./layout.js";
+import { LABELS } from "./layout.js";
 import { drawStretch, type Picture } from "./paint.js";
 
 /** So narrow that one is drawn well within a frame: while one pans, a new one is needed again and again. */
@@ -25,7 +26,8 @@ export class Tiles {
 
   /** Draws the picture's span, and returns whether some of it had to wait for the next frame. */
   draw(brush: Brush, picture: Picture): boolean {
-    const { lanes, span } = picture;
+    const { lanes, axis } = picture;
+    const { span } = axis;
     const scale = brush.ctx.getTransform().a;
     this.#tileUs = (TILE_PX * (span.to_us - span.from_us)) / Math.max(1, lanes.width - LABELS);
     // Panning changes the last digits of the span's length, which is no reason to draw anew.
@@ -44,7 +46,7 @@ export class Tiles {
       const tile = this.#tiles.get(number);
       if (tile) {
         // On whole pixels, or the tile would be blurred.
-        const x = Math.round(xOf(lanes, span, number * this.#tileUs) * scale) / scale;
+        const x = Math.round(axis.x(number * this.#tileUs) * scale) / scale;
         brush.ctx.drawImage(tile, x, 0, TILE_PX, lanes.height);
       }
       missing ||= !tile;
@@ -61,7 +63,11 @@ export class Tiles {
     if (ctx) {
       sizeCanvas(ctx, TILE_PX, lanes.height, scale);
       ctx.translate(-LABELS, 0);
-      drawStretch(new Brush(ctx, theme), { ...picture, lanes, span });
+      drawStretch(new Brush(ctx, theme), {
+        ...picture,
+        lanes,
+        axis: new Axis(span, LABELS, lanes.width),
+      });
     }
     return canvas;
   }

@@ -4,10 +4,9 @@
  */
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
 import type { Bucket, Notice, Overview, TraceEvent } from "../../pkg/raftarium.js";
+import type { Axis } from "../canvas/axis.js";
 import type { Brush } from "../canvas/brush.js";
-import { fit } from "../canvas/canvas-text.js";
-import { termPaint } from "../canvas/palette.js";
-import { type Span, shareOf, ticks } from "../core/time/scale.js";
+import { bandPaint, termPaint } from "../canvas/palette.js";
 import { CROSS, STAR } from "../stage/paint/marks/shapes.js";
 import { isAlarming } from "../text/events/notices.js";
 import { say } from "../text/say.js";
@@ -27,7 +26,6 @@ export const SCRUBBER_HEIGHT = AXIS + 9;
 const PIN_ROOM = 13;
 
 export interface ScrubberPicture {
-  readonly span: Span;
   readonly overview: Overview | undefined;
   readonly marks: readonly Notice[];
   /** The furthest moment of the branch. */
@@ -36,35 +34,29 @@ export interface ScrubberPicture {
   readonly leftUs: number | undefined;
 }
 
-export function drawScrubber(brush: Brush, width: number, picture: ScrubberPicture): void {
+export function drawScrubber(brush: Brush, axis: Axis, picture: ScrubberPicture): void {
   const { theme } = brush;
-  const { span, overview, marks } = picture;
-  const place = (us: number) => shareOf(span, us) * width;
+  const { overview, marks } = picture;
   // The line goes on beyond what has happened: empty, for what is to come.
-  brush.bar(0, BAND, width, BAND_HEIGHT, theme.faint);
+  brush.bar(0, BAND, axis.right, BAND_HEIGHT, theme.faint);
   if (overview) {
-    drawTerms(brush, overview, picture.endUs, place);
-    drawCommits(brush, overview, place);
+    drawTerms(brush, overview, picture.endUs, axis);
+    drawCommits(brush, overview, axis);
   }
-  drawAxis(brush, width, span, place);
+  axis.drawTimes(brush, ABOVE_AXIS, AXIS);
   if (picture.leftUs !== undefined) {
     // To the left of this line the branch and its parent are the same.
-    const x = place(picture.leftUs);
+    const x = axis.x(picture.leftUs);
     brush.line(x, BAND - 3, x, COMMITS + COMMITS_HEIGHT).stroke(theme.ink, 1.5, [3, 3]);
   }
-  for (const { mark, x } of choosePins(marks, place)) {
+  for (const { mark, x } of choosePins(marks, axis)) {
     drawPin(brush, mark, x);
   }
 }
 
 /** The pin at a place, if there is one. */
-export function pinAt(
-  marks: readonly Notice[],
-  span: Span,
-  width: number,
-  x: number,
-): Notice | undefined {
-  const shown = choosePins(marks, (us) => shareOf(span, us) * width);
+export function pinAt(marks: readonly Notice[], axis: Axis, x: number): Notice | undefined {
+  const shown = choosePins(marks, axis);
   return shown.find((pin) => Math.abs(pin.x - x) <= PIN_ROOM / 2)?.mark;
 }
 
@@ -72,19 +64,14 @@ export function pinAt(
 const REIGN = ["term", "leader", "leader_term", "rival"] as const;
 
 /** Stretches of one term in its colour, with the term and its leader in it, as far as there is room. */
-function drawTerms(
-  brush: Brush,
-  { buckets, to_us }: Overview,
-  endUs: number,
-  place: (us: number) => number,
-): void {
-  const last = place(Math.min(to_us, endUs));
+function drawTerms(brush: Brush, { buckets, to_us }: Overview, endUs: number, axis: Axis): void {
+  const last = axis.x(Math.min(to_us, endUs));
   const reigns = buckets.filter((bucket, at) =>
     REIGN.some((field) => bucket[field] !== buckets[at - 1]?.[field]),
   );
   for (const [at, first] of reigns.entries()) {
-    const left = Math.max(0, place(first.at_us));
-    const right = Math.min(last, place(reigns[at + 1]?.at_us ?? to_us));
+    const left = Math.max(0, axis.x(first.at_us));
+    const right = Math.min(last, axis.x(reigns[at + 1]?.at_us ?? to_us));
     if (right > left && first.term > 0) {
       drawReign(brush, first, left, right);
     }
@@ -93,8 +80,8 @@ function drawTerms(
     if (dead === 0 && !cut) {
       continue;
     }
-    const left = Math.max(0, place(at_us));
-    const right = Math.min(last, place(buckets[at + 1]?.at_us ?? to_us));
+    const left = Math.max(0, axis.x(at_us));
+    const right = Math.min(last, axis.x(buckets[at + 1]?.at_us ?? to_us));
     if (right <= left) {
       continue;
     }
@@ -115,8 +102,8 @@ function drawReign(
 ): void {
   const { theme } = brush;
   // Others may be in a higher term: they have not reached the leader.
-  const paint = termPaint(theme, leader > 0 ? leader_term : term);
-  brush.bar(left, BAND, right - left, BAND_HEIGHT, leader > 0 ? paint.fill : paint.tint);
+  const paint = bandPaint(theme, leader > 0 ? leader_term : term, leader > 0);
+  brush.bar(left, BAND, right - left, BAND_HEIGHT, paint.fill);
   if (leader === 0) {
     // Nobody leads: only the outline has the colour.
     brush.box(left + 0.5, BAND + 0.5, Math.max(0, right - left - 1), BAND_HEIGHT - 1);
@@ -138,39 +125,22 @@ function drawReign(
       : []),
     `${leader > 0 ? leader_term : term}`,
   ];
-  const text = texts.find((each) => brush.width(each) + 8 <= right - left);
+  const text = brush.firstFitting(texts, right - left - 8);
   if (text !== undefined) {
     const height = BAND_HEIGHT - (rival > 0 ? RIVAL_HEIGHT : 0);
-    brush.text(text, left + 4, BAND + height / 2, leader > 0 ? paint.ink : theme.ink);
+    brush.text(text, left + 4, BAND + height / 2, paint.ink);
   }
 }
 
-function drawCommits(
-  brush: Brush,
-  { buckets, to_us }: Overview,
-  place: (us: number) => number,
-): void {
+function drawCommits(brush: Brush, { buckets, to_us }: Overview, axis: Axis): void {
   const most = buckets.reduce((max, { commits }) => Math.max(max, commits), 0);
   const { edge } = brush.theme.success;
   for (const [at, { at_us, commits }] of buckets.entries()) {
     if (commits > 0) {
-      const left = place(at_us);
-      const right = place(buckets[at + 1]?.at_us ?? to_us);
+      const left = axis.x(at_us);
+      const right = axis.x(buckets[at + 1]?.at_us ?? to_us);
       const high = Math.max(2, (commits / most) * COMMITS_HEIGHT);
       brush.bar(left, COMMITS + COMMITS_HEIGHT - high, Math.max(1, right - left), high, edge);
-    }
-  }
-}
-
-function drawAxis(brush: Brush, width: number, span: Span, place: (us: number) => number): void {
-  brush.font("center");
-  for (const us of ticks(span, Math.max(2, Math.floor(width / 90)))) {
-    const x = place(us);
-    brush.bar(x, COMMITS + COMMITS_HEIGHT, 1, 3, brush.theme.muted);
-    const text = fit(brush.ctx, `${Number((us / 1e6).toFixed(3))} s`, 80);
-    const half = brush.width(text) / 2;
-    if (x - half >= 0 && x + half <= width) {
-      brush.text(text, x, AXIS, brush.theme.muted);
     }
   }
 }
@@ -208,10 +178,10 @@ interface Pin {
 }
 
 /** Of pins that would hide one another the one that matters most. */
-function choosePins(marks: readonly Notice[], place: (us: number) => number): Pin[] {
+function choosePins(marks: readonly Notice[], axis: Axis): Pin[] {
   const byImportance = marks
     .filter(({ what }) => lookOf(what) !== undefined)
-    .map((mark) => ({ mark, x: place(mark.at_us) }))
+    .map((mark) => ({ mark, x: axis.x(mark.at_us) }))
     .sort((a, b) => importance(b.mark) - importance(a.mark));
   const taken = new Set<number>();
   return byImportance.filter(({ x }) => {

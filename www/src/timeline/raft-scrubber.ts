@@ -5,18 +5,13 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
 import type { Notice, Overview } from "../../pkg/raftarium.js";
+import { Axis } from "../canvas/axis.js";
+import { Gestures } from "../canvas/gestures.js";
+import { Surface } from "../canvas/surface.js";
 import { COMMANDS, type Command, commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
-import {
-  bucketsOf,
-  momentAt,
-  moved,
-  type Span,
-  shareOf,
-  showing,
-  zoomed,
-} from "../core/time/scale.js";
+import { bucketsOf, moved, type Span, shareOf, showing, zoomed } from "../core/time/scale.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { noticeText } from "../text/events/notices.js";
 import { count, replicaName, seconds } from "../text/names.js";
@@ -26,7 +21,6 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
 import { drawScrubber, pinAt, SCRUBBER_HEIGHT } from "./paint.js";
-import { TimeCanvas } from "./time-canvas.js";
 
 /** While the world runs, the run is looked at anew this often. */
 const RENEWED_MS = 400;
@@ -53,7 +47,21 @@ export class RaftScrubber extends Part {
   #wantedUs: number | undefined;
   /** How finely the run is known; a long one more coarsely. */
   #slotUs = 1;
-  readonly #canvas = new TimeCanvas(this, () => this.requestUpdate());
+  readonly #surface = new Surface(this, {
+    resized: () => this.requestUpdate(),
+    colours: () => this.controller.state.colours,
+  });
+  /** Gets only the wheel, since dragging moves the handle. */
+  readonly #gestures = new Gestures(this.#surface, {
+    pan: (pixels) => {
+      const { time } = this.controller;
+      time.showSpan(moved(this.#span(), time.whole, Math.sign(pixels) * LEAP));
+    },
+    zoom: (by, x) => {
+      const { time } = this.controller;
+      time.showSpan(zoomed(this.#span(), time.whole, this.#timeAt(x), by));
+    },
+  });
 
   static override styles = [
     shared,
@@ -159,7 +167,7 @@ export class RaftScrubber extends Part {
         @pointerup=${this.#release}
         @pointercancel=${this.#release}
         @pointerleave=${this.#leave}
-        @wheel=${this.#wheel}
+        @wheel=${this.#gestures}
         @keydown=${this.#keydown}
       >
         <canvas aria-hidden="true"></canvas>
@@ -205,7 +213,7 @@ export class RaftScrubber extends Part {
       const share = shareOf(this.#span(), this.#wantedUs ?? nowUs);
       handle.hidden = share < 0 || share > 1;
       // By whole pixels of the screen: in a long run most frames then move nothing.
-      const { width, zoom } = this.#canvas;
+      const { width, zoom } = this.#surface;
       const x = Math.round(share * width * zoom * devicePixelRatio) / devicePixelRatio;
       const transform = `translateX(${x}px)`;
       if (handle.style.transform !== transform) {
@@ -217,7 +225,7 @@ export class RaftScrubber extends Part {
   /** Looks at the run anew and draws it, if there is something else to see. */
   #look(): void {
     const { run, branches, playing, seeking } = this.controller.state;
-    const { width } = this.#canvas;
+    const { width } = this.#surface;
     if (!run || !branches || width === 0) {
       return;
     }
@@ -239,9 +247,9 @@ export class RaftScrubber extends Part {
     this.#marks = run.look((world) => world.marks(branches.shown, from_us, to_us, MARKS_MAX)) ?? [];
     const overview = this.#overview(run, branches.shown, span, width);
     const leftUs = shown?.parent === undefined ? undefined : shown.left_at.at_us;
-    const brush = this.#canvas.clear(SCRUBBER_HEIGHT);
+    const brush = this.#surface.clear(width, SCRUBBER_HEIGHT);
     if (brush) {
-      drawScrubber(brush, width, { span, overview, marks: this.#marks, endUs, leftUs });
+      drawScrubber(brush, this.#axis(), { overview, marks: this.#marks, endUs, leftUs });
     }
   }
 
@@ -262,9 +270,12 @@ export class RaftScrubber extends Part {
 
   // --- pointer, wheel and keys ---
 
-  #timeAt(event: MouseEvent): number {
-    const share = this.#canvas.pointOf(event).x / Math.max(1, this.#canvas.width);
-    return Math.max(0, momentAt(this.#span(), Math.min(1, Math.max(0, share))));
+  #axis(): Axis {
+    return new Axis(this.#span(), 0, this.#surface.width);
+  }
+
+  #timeAt(x: number): number {
+    return Math.round(this.#axis().us(Math.min(this.#surface.width, Math.max(0, x))));
   }
 
   /** The nearest moment that is kept is in the next frame, the exact one follows. */
@@ -284,21 +295,21 @@ export class RaftScrubber extends Part {
     this.#dragging = true;
     this.pointed = undefined;
     // A pin is met exactly, though a finger is not.
-    this.#want(this.#pinUnder(event)?.at_us ?? this.#timeAt(event));
+    this.#want(this.#pinUnder(event)?.at_us ?? this.#timeAt(this.#surface.pointOf(event).x));
   }
 
   #move(event: PointerEvent) {
     if (this.#dragging) {
-      this.#want(this.#timeAt(event));
+      this.#want(this.#timeAt(this.#surface.pointOf(event).x));
     } else if (event.pointerType === "mouse") {
       this.pointed = this.#pinUnder(event);
     }
   }
 
   #pinUnder(event: MouseEvent): Notice | undefined {
-    const { x, y } = this.#canvas.pointOf(event);
+    const { x, y } = this.#surface.pointOf(event);
     const amongPins = y <= SCRUBBER_HEIGHT / 3;
-    return amongPins ? pinAt(this.#marks, this.#span(), this.#canvas.width, x) : undefined;
+    return amongPins ? pinAt(this.#marks, this.#axis(), x) : undefined;
   }
 
   #release() {
@@ -307,15 +318,6 @@ export class RaftScrubber extends Part {
 
   #leave() {
     this.pointed = undefined;
-  }
-
-  #wheel(event: WheelEvent) {
-    const { time } = this.controller;
-    this.#canvas.wheel(
-      event,
-      (px) => time.showSpan(moved(this.#span(), time.whole, Math.sign(px) * LEAP)),
-      (by) => time.showSpan(zoomed(this.#span(), time.whole, this.#timeAt(event), by)),
-    );
   }
 
   #keydown(event: KeyboardEvent) {

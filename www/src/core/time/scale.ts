@@ -68,16 +68,6 @@ export function bucketsOf({ from_us, to_us }: Span, most: number, slotUs: number
   return { from_us: first * widthUs, to_us: (first + count) * widthUs, count };
 }
 
-/** Times for the axis: round numbers, no more than that many. */
-export function ticks(span: Span, most: number): number[] {
-  const rough = (span.to_us - span.from_us) / Math.max(1, most);
-  const power = 10 ** Math.floor(Math.log10(rough));
-  const step = [1, 2, 5, 10].map((by) => by * power).find((by) => by >= rough) ?? 10 * power;
-  const first = Math.ceil(span.from_us / step);
-  const last = Math.floor(span.to_us / step);
-  return Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => (first + at) * step);
-}
-
 function within(span: Span, whole: Span): Span {
   const length = span.to_us - span.from_us;
   const from = Math.round(Math.min(Math.max(span.from_us, whole.from_us), whole.to_us - length));

@@ -7,6 +7,7 @@
 import type { Happening, LinkView, TraceProgress } from "../../../pkg/raftarium.js";
 import { HappeningField, HappeningKind } from "../../../pkg/raftarium.js";
 import type { RunningWorld } from "../world/running-world.js";
+import { countBefore } from "./sorted.js";
 
 const STRIDE = HappeningField.Stride;
 /** What is outside has this place. */
@@ -121,16 +122,7 @@ export class Trace {
 
   /** The first row from a moment on. */
   firstFrom(us: number): number {
-    let [low, high] = [0, this.count];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.at(middle, HappeningField.AtUs) < us) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return countBefore(this.count, (row) => this.at(row, HappeningField.AtUs) < us);
   }
 
   /** All of one happening. */

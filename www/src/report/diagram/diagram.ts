@@ -1,6 +1,8 @@
 /** The space-time diagram of a run, under mouse, fingers and keys. */
 import { css, html, type PropertyValues } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { Gestures } from "../../canvas/gestures.js";
+import type { Point } from "../../canvas/hit.js";
 import { moved, ZOOM_STEP } from "../../core/time/scale.js";
 import { shared } from "../../ui/shared.css.js";
 import { styled } from "../../ui/styled.js";
@@ -11,9 +13,6 @@ import { thingText } from "../model/told.js";
 import { paint } from "./paint.js";
 import { Pen } from "./pen.js";
 import { AXIS, planRows, type Row, type Rows } from "./rows.js";
-
-/** A pointer that moves less than this has clicked. */
-const SLACK = 5;
 
 export class ReportDiagram extends Drawn {
   static override shadowRootOptions = { ...Drawn.shadowRootOptions, delegatesFocus: true };
@@ -55,9 +54,12 @@ export class ReportDiagram extends Drawn {
   #pen: Pen | undefined;
   /** The row that is scrolled into sight with the next picture. */
   #wanted: Row | undefined;
-  /** Where each pointer is that is down. */
-  readonly #pointers = new Map<number, number>();
-  #dragged = 0;
+  readonly #gestures = new Gestures(this.surface, {
+    pan: (pixels) => this.#pan(pixels),
+    zoom: (by, x) => this.#zoom(by, x),
+    click: (point, event) => this.#click(point, event),
+    hover: (point, event) => this.#hover(point, event),
+  });
 
   protected override willUpdate(changed: PropertyValues): void {
     const { lanes, look, clientHeight } = this;
@@ -85,8 +87,8 @@ export class ReportDiagram extends Drawn {
     const beyond = Math.max(0, (this.#rows?.height ?? 0) + AXIS - this.#height);
     return html`<div class="lanes" tabindex="0" role="application" aria-label=${words.diagram}
         aria-describedby="keys" @keydown=${this.#key} @scroll=${() => this.requestUpdate()}>
-        <canvas @pointerdown=${this.#down} @pointermove=${this.#move} @pointerup=${this.#up}
-          @pointercancel=${this.#up} @wheel=${this.#wheel}
+        <canvas @pointerdown=${this.#gestures} @pointermove=${this.#gestures} @pointerup=${this.#gestures}
+          @pointercancel=${this.#gestures} @wheel=${this.#gestures}
           @dblclick=${({ offsetX }: MouseEvent) => this.#zoom(3, offsetX)}></canvas>
         <div ${styled({ height: `${beyond}px` })}></div>
       </div>
@@ -110,76 +112,34 @@ export class ReportDiagram extends Drawn {
     paint(this.#pen);
   }
 
-  #down({ pointerId, offsetX, target, button }: PointerEvent): void {
-    if (button === 0) {
-      (target as Element).setPointerCapture(pointerId);
-      this.#pointers.set(pointerId, offsetX);
-      this.#dragged = this.#pointers.size > 1 ? SLACK : 0;
-    }
+  #hover(point: Point, event: PointerEvent): void {
+    const canvas = event.target as HTMLElement;
+    const under = this.#under(point, event);
+    canvas.title = under ? thingText(this.lanes, under, under.us) : "";
+    canvas.style.cursor = under ? "pointer" : "";
   }
 
-  #move(event: PointerEvent): void {
-    const { pointerId, offsetX: x } = event;
-    const before = this.#pointers.get(pointerId);
-    if (before === undefined) {
-      const canvas = event.target as HTMLElement;
-      const under = this.#under(event);
-      canvas.title = under ? thingText(this.lanes, under, under.us) : "";
-      canvas.style.cursor = under ? "pointer" : "";
-      return;
-    }
-    this.#pointers.set(pointerId, x);
-    this.#dragged += Math.abs(x - before);
-    const other = [...this.#pointers].find(([id]) => id !== pointerId)?.[1];
-    if (other !== undefined) {
-      this.#zoom(Math.max(20, Math.abs(x - other)) / Math.max(20, Math.abs(before - other)), other);
-    } else if (this.#dragged >= SLACK) {
-      this.#pan(before - x);
-    }
-  }
-
-  #up(event: PointerEvent): void {
-    if (
-      this.#pointers.delete(event.pointerId) &&
-      event.type === "pointerup" &&
-      this.#dragged < SLACK
-    ) {
-      const picked = this.#under(event);
-      this.lookAt({
-        picked,
-        cursorUs: picked?.us ?? this.#momentAt(event.offsetX),
-        span: this.look.span,
-      });
-    }
+  #click(point: Point, event: PointerEvent): void {
+    const picked = this.#under(point, event);
+    this.lookAt({ picked, cursorUs: picked?.us ?? this.#momentAt(point.x), span: this.look.span });
   }
 
   #momentAt(x: number): number {
     const pen = this.#pen;
-    return pen && x >= pen.left ? Math.min(pen.us(x), this.lanes.run.end_us) : this.look.cursorUs;
+    return pen && x >= pen.left
+      ? Math.min(Math.round(pen.us(x)), this.lanes.run.end_us)
+      : this.look.cursorUs;
   }
 
-  #under({ offsetX: x, offsetY, pointerType }: PointerEvent): Picked | undefined {
+  #under({ x, y }: Point, { pointerType }: PointerEvent): Picked | undefined {
     const pen = this.#pen;
     // A name stands for the band beside it.
     const thing = pen?.thingAt(
       Math.max(x, pen.left),
-      offsetY + pen.top,
+      y + pen.top,
       pointerType === "touch" ? 18 : 7,
     );
     return thing && pick(this.lanes, thing, this.#momentAt(x));
-  }
-
-  #wheel(event: WheelEvent): void {
-    const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : 30;
-    const [across, down] = [event.deltaX * unit, event.deltaY * unit];
-    if (event.ctrlKey || event.metaKey) {
-      this.#zoom(Math.exp(-Math.max(-40, Math.min(40, down)) / 100), event.offsetX);
-    } else if (event.shiftKey || Math.abs(across) > Math.abs(down)) {
-      this.#pan(across || down);
-    } else {
-      return;
-    }
-    event.preventDefault();
   }
 
   #key(event: KeyboardEvent): void {

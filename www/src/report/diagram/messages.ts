@@ -1,6 +1,7 @@
-/** Draws messages, in the colour of their sender's term. Of too many, a sample that stays while one pans. */
+/** Draws messages, in the colour of their sender's term. If there are too many, draws a stable sample. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { termPaint } from "../../canvas/palette.js";
+import { sampleStep } from "../../core/time/sorted.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
 import type { Message } from "../run.js";
 import type { Pen } from "./pen.js";
@@ -124,7 +125,7 @@ export class MessagesInSight {
   }
 
   #sample(places: readonly number[], most: number): number {
-    const every = 2 ** Math.max(0, Math.ceil(Math.log2(places.length / most)));
+    const every = sampleStep(places.length, most);
     for (const at of places) {
       // Hashed: each fourth message might always be on the same link.
       const message =

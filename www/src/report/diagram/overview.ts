@@ -59,9 +59,7 @@ export class ReportOverview extends Drawn {
       fill(paint.fill, x(from_us), x(outdated_us), 2, REIGN);
       // One that only believes it goes on below its successor.
       fill(paint.fill, x(outdated_us), x(to_us), 3 + REIGN, outdated_us < to_us ? 3 : 0);
-      const text = [`★ ${name}`, name].find(
-        (it) => brush.width(it) + 5 < x(outdated_us) - x(from_us),
-      );
+      const text = brush.firstFitting([`★ ${name}`, name], x(outdated_us) - x(from_us) - 5);
       brush.text(text ?? "", x(from_us) + 3, 2 + REIGN / 2, paint.ink);
     }
     const { span, cursorUs } = this.look;

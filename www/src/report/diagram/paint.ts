@@ -1,7 +1,6 @@
 /** Draws the diagram, from the ground up. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { fit, fitEnds } from "../../canvas/canvas-text.js";
-import { ticks } from "../../core/time/scale.js";
 import { count, say } from "../../text/say.js";
 import { faultWords } from "../model/told.js";
 import { drawGround, drawStrip } from "./backdrop.js";
@@ -184,9 +183,8 @@ function drawNames(pen: Pen, rows: readonly Row[], every: number): void {
   }
 }
 
-function ticksOf({ look, lanes, left, right }: Pen): number[] {
-  const all = ticks(look.span, Math.max(3, (right - left) / 95));
-  return lanes.run.clock === "order" ? all.filter((us) => us % 1000 === 0) : all;
+function ticksOf(pen: Pen): number[] {
+  return pen.ticks().filter((us) => pen.lanes.run.clock !== "order" || us % 1000 === 0);
 }
 
 function drawAxis(pen: Pen, hint: string): void {

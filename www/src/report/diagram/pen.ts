@@ -1,9 +1,10 @@
 /** One picture of the diagram: where moments and lanes are in it, simple shapes, and what was drawn where. */
 
+import { Axis } from "../../canvas/axis.js";
 import type { Brush } from "../../canvas/brush.js";
 import { setFont } from "../../canvas/canvas-text.js";
+import { gapToLine, nearest } from "../../canvas/hit.js";
 import type { Theme } from "../../canvas/palette.js";
-import { momentAt, shareOf } from "../../core/time/scale.js";
 import type { Rect } from "../../stage/paint/layout-tables.js";
 import type { Look, Sheet } from "../drawn.js";
 import type { Lanes } from "../model/lanes.js";
@@ -17,15 +18,13 @@ function overlap(a: Rect, b: Rect): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
-export class Pen {
+export class Pen extends Axis {
   readonly ctx: CanvasRenderingContext2D;
   readonly theme: Theme;
   readonly lanes: Lanes;
   readonly look: Look;
   readonly rows: Rows;
-  /** The edges of what is in sight, without names and axis. */
-  readonly left: number;
-  readonly right: number;
+  /** The upper and lower edges of the lanes that are in sight. */
   readonly top: number;
   readonly bottom: number;
   readonly #brush: Brush;
@@ -36,28 +35,17 @@ export class Pen {
   #size = 12;
 
   constructor({ brush, width, height }: Sheet, lanes: Lanes, look: Look, rows: Rows, top: number) {
+    brush.font("left", 700, 14);
+    const widths = rows.all.slice(-MEASURED_MAX).map(({ name }) => brush.width(name));
+    super(look.span, Math.round(Math.min(width / 4, Math.max(0, ...widths) + 16)), width);
     this.#brush = brush;
     this.ctx = brush.ctx;
     this.theme = brush.theme;
     this.lanes = lanes;
     this.look = look;
     this.rows = rows;
-    this.font(14, 700);
-    const longest = rows.all
-      .slice(-MEASURED_MAX)
-      .reduce((most, { name }) => Math.max(most, this.width(name)), 0);
-    this.left = Math.round(Math.min(width / 4, longest + 16));
-    this.right = width;
     this.top = top;
     this.bottom = Math.min(rows.height, top + height - AXIS);
-  }
-
-  x(us: number): number {
-    return this.left + shareOf(this.look.span, us) * (this.right - this.left);
-  }
-
-  us(x: number): number {
-    return momentAt(this.look.span, (x - this.left) / (this.right - this.left));
   }
 
   /** A stretch of time, cut off just out of sight. `undefined` if no part is in sight. */
@@ -128,7 +116,7 @@ export class Pen {
   /** The first of some texts that has room in the visible part of a box. */
   within({ x, y, w, h }: Rect, texts: readonly string[], colour: string): boolean {
     const from = Math.max(x, this.left) + 5;
-    const text = texts.find((it) => this.width(it) <= Math.min(x + w, this.right) - from - 3);
+    const text = this.#brush.firstFitting(texts, Math.min(x + w, this.right) - from - 3);
     if (text) {
       this.text(text, from, y + h / 2, colour);
     }
@@ -173,19 +161,13 @@ export class Pen {
 
   /** What is at a point: the uppermost box, else the nearest stroke within `reach`. */
   thingAt(x: number, y: number, reach: number): Thing | undefined {
-    let best = this.#boxes.findLast(
-      ([, it]) => x >= it.x - 2 && x <= it.x + it.w + 2 && y >= it.y && y <= it.y + it.h,
-    )?.[0];
-    let least = best ? -1 : reach;
-    for (const [thing, it] of this.#strokes) {
-      const along = ((x - it.x) * it.w + (y - it.y) * it.h) / (it.w ** 2 + it.h ** 2 || 1);
-      const share = Math.max(0, Math.min(1, along));
-      const gap = Math.hypot(it.x + share * it.w - x, it.y + share * it.h - y);
-      if (gap <= least) {
-        [best, least] = [thing, gap];
-      }
-    }
-    return best;
+    const boxed = this.#boxes.findLast(
+      ([, box]) => x >= box.x - 2 && x <= box.x + box.w + 2 && y >= box.y && y <= box.y + box.h,
+    );
+    const gapTo = ([, way]: [Thing, Rect]) =>
+      gapToLine(way, { x: way.x + way.w, y: way.y + way.h }, x, y);
+    const [thing] = boxed ?? nearest(this.#strokes, reach, gapTo) ?? [];
+    return thing;
   }
 
   #around(text: string, x: number, y: number): Rect {

@@ -1,6 +1,6 @@
 /** Draws a replica's lane: a band for each role and term, and below it what the replica wrote. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import { termPaint } from "../../canvas/palette.js";
+import { bandPaint } from "../../canvas/palette.js";
 import { say } from "../../text/say.js";
 import type { Band, Lanes } from "../model/lanes.js";
 import { countUntil } from "../model/sorted.js";
@@ -35,9 +35,9 @@ export function drawBands(pen: Pen, row: Row, node: number): void {
       continue;
     }
     reached = box.x + box.w;
-    const paint = termPaint(theme, band.term);
-    const fill = leads ? paint.fill : band.role === "follower" ? paint.tint : theme.ground;
-    pen.box(box, fill, paint.edge, 4, leads || band.role === "follower" ? [] : [4, 3]);
+    const paint = bandPaint(theme, band.term, leads);
+    const campaigns = !leads && band.role !== "follower";
+    pen.box(box, campaigns ? theme.ground : paint.fill, paint.edge, 4, campaigns ? [4, 3] : []);
     if (box.w < 14) {
       continue;
     }
@@ -46,11 +46,7 @@ export function drawBands(pen: Pen, row: Row, node: number): void {
     const isSplit =
       stale && pen.within(stale, [say(words.believes, { term: band.term })], paint.ink);
     pen.font(12, leads ? 700 : 400);
-    pen.within(
-      isSplit ? { ...box, w: stale.x - box.x } : box,
-      textsOf(lanes, band),
-      leads ? paint.ink : theme.ink,
-    );
+    pen.within(isSplit ? { ...box, w: stale.x - box.x } : box, textsOf(lanes, band), paint.ink);
     pen.font(12, 700);
   }
   for (const { kind, from_us, until_us } of lanes.of(node).faults) {

@@ -1,17 +1,9 @@
 /** Lists of things in the order of time. */
+import { countBefore } from "../../core/time/sorted.js";
 
 /** How many of a sorted list are at `us` or before. */
 export function countUntil<T>(all: readonly T[], us: number, time: (it: T) => number): number {
-  let [low, high] = [0, all.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (time(all[middle] as T) <= us) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return low;
+  return countBefore(all.length, (at) => time(all[at] as T) <= us);
 }
 
 /** As `Map.groupBy`, which Node 20 lacks. */

@@ -1,5 +1,6 @@
 /** Which subject is at a point of the canvas. A finger is wide: near is close enough. */
 import type { LinkView } from "../../../pkg/raftarium.js";
+import { gapToLine, nearest, type Point } from "../../canvas/hit.js";
 import type { Subject } from "../../core/subject.js";
 import type { Disc, Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
@@ -9,8 +10,6 @@ import { LINKED_MAX, pairsOf } from "./world/links.js";
 /** A finger's reach in pixels. */
 const REACH = 20;
 const LINK_REACH = 9;
-
-type Point = Pick<Disc, "x" | "y">;
 
 /** The subject at (x, y): replicas go before messages, messages before clients, clients before links. */
 export function hit(
@@ -42,20 +41,6 @@ export function hit(
     seated("replica", REACH) ??
     seated("client", REACH)
   );
-}
-
-/** The thing with the smallest gap, if that is within reach. Of equals the last, which is on top. */
-export function nearest<T>(things: readonly T[], reach: number, gapTo: (thing: T) => number) {
-  let best: T | undefined;
-  let least = reach;
-  for (const thing of things) {
-    const gap = gapTo(thing);
-    if (gap <= least) {
-      best = thing;
-      least = gap;
-    }
-  }
-  return best;
 }
 
 /** The replica whose row that is; in a row that several share there is none. */
@@ -93,12 +78,4 @@ function linkAt(
   return (
     link && { kind: "link", from: Math.min(link.from, link.to), to: Math.max(link.from, link.to) }
   );
-}
-
-export function gapToLine(a: Point, b: Point, x: number, y: number): number {
-  const dx = b.x - a.x;
-  const dy = b.y - a.y;
-  const share = ((x - a.x) * dx + (y - a.y) * dy) / Math.max(1, dx * dx + dy * dy);
-  const t = Math.max(0, Math.min(1, share));
-  return Math.hypot(a.x + dx * t - x, a.y + dy * t - y);
 }

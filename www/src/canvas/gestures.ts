@@ -1,0 +1,91 @@
+/** Turns the mouse, fingers and the wheel into panning, zooming and clicks on a canvas of time. */
+import { ZOOM_STEP } from "../core/time/scale.js";
+import type { Point } from "./hit.js";
+import type { Surface } from "./surface.js";
+
+/** A pointer that moves fewer pixels than this has clicked. */
+const SLACK = 5;
+/** Two fingers count as at least this far apart, or a pixel would change the zoom by a leap. */
+const PINCH_MIN = 20;
+/** The wheel zooms by one step for this many pixels, and by no more than that in one event. */
+const WHEEL_STEP = 40;
+/** The pixels of a wheel that counts in lines. */
+const WHEEL_LINE = 30;
+
+interface Actions {
+  /** Shows later times if `pixels` is positive. */
+  pan(pixels: number): void;
+  /** Zooms in by a factor, around the moment at `x`. */
+  zoom(by: number, x: number): void;
+  click?(point: Point, event: PointerEvent): void;
+  /** Is called for a pointer that moves without being pressed. */
+  hover?(point: Point, event: PointerEvent): void;
+}
+
+/** A listener for `wheel`, `pointerdown`, `pointermove`, `pointerup` and `pointercancel`. */
+export class Gestures {
+  readonly #surface: Surface;
+  readonly #actions: Actions;
+  /** The x of each pressed pointer, as far as the picture has followed it. */
+  readonly #pointers = new Map<number, number>();
+  #isClick = false;
+
+  constructor(surface: Surface, actions: Actions) {
+    this.#surface = surface;
+    this.#actions = actions;
+  }
+
+  handleEvent(event: PointerEvent | WheelEvent): void {
+    const point = this.#surface.pointOf(event);
+    if ("deltaY" in event) {
+      this.#wheel(event, point.x);
+    } else if (event.type === "pointermove") {
+      this.#move(event, point);
+    } else if (event.type !== "pointerdown") {
+      if (this.#pointers.delete(event.pointerId) && event.type === "pointerup" && this.#isClick) {
+        this.#actions.click?.(point, event);
+      }
+    } else if (event.button === 0) {
+      (event.currentTarget as Element).setPointerCapture(event.pointerId);
+      if (event.isPrimary) {
+        // A pointer whose release was missed must not turn the next drag into a pinch.
+        this.#pointers.clear();
+      }
+      this.#pointers.set(event.pointerId, point.x);
+      this.#isClick = this.#pointers.size === 1;
+    }
+  }
+
+  #move(event: PointerEvent, point: Point): void {
+    const before = this.#pointers.get(event.pointerId);
+    if (before === undefined) {
+      this.#actions.hover?.(point, event);
+    } else if (!this.#isClick || Math.abs(point.x - before) >= SLACK) {
+      this.#isClick = false;
+      this.#pointers.set(event.pointerId, point.x);
+      const other = [...this.#pointers].find(([id]) => id !== event.pointerId)?.[1];
+      if (other === undefined) {
+        this.#actions.pan(before - point.x);
+      } else {
+        const gap = (x: number) => Math.max(PINCH_MIN, Math.abs(x - other));
+        this.#actions.zoom(gap(point.x) / gap(before), other);
+      }
+    }
+  }
+
+  /** The wheel pans sideways or with Shift, and zooms with Ctrl or the focus. Otherwise it scrolls. */
+  #wheel(event: WheelEvent, x: number): void {
+    const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_LINE;
+    const [across, down] = [event.deltaX * unit, event.deltaY * unit];
+    // In a report the box around the canvas has the focus, so the wheel scrolls the lanes in it.
+    const hasFocus = (event.currentTarget as Element).matches(":focus");
+    if (event.shiftKey || Math.abs(across) > Math.abs(down)) {
+      this.#actions.pan(across || down);
+    } else if (event.ctrlKey || event.metaKey || hasFocus) {
+      this.#actions.zoom(ZOOM_STEP ** -Math.max(-1, Math.min(1, down / WHEEL_STEP)), x);
+    } else {
+      return;
+    }
+    event.preventDefault();
+  }
+}

@@ -1,0 +1,95 @@
+/** The canvas of an element: its size, its colours, its next frame, and where the pointer is on it. */
+import type { LitElement, ReactiveController } from "lit";
+import { fontScale } from "../ui/own-rem.js";
+import { Brush } from "./brush.js";
+import { readTheme, type Theme } from "./palette.js";
+import { pixelRatio, pointOn, sizeCanvas } from "./pixels.js";
+
+interface Options {
+  /** Is called when the box around the canvas has a new size. */
+  readonly resized: () => void;
+  /** Returns a value that changes whenever the colours do. */
+  readonly colours: () => unknown;
+  /** True for the canvas of a report, which is transparent and doesn't grow with the font. */
+  readonly plain?: boolean;
+}
+
+export class Surface implements ReactiveController {
+  /** The room in the box around the canvas. It is kept, since asking for it would lay out the page. */
+  width = 0;
+  height = 0;
+  /** The number of CSS pixels in a unit of the drawing. */
+  zoom = 1;
+  canvas: HTMLCanvasElement | null = null;
+  readonly #host: LitElement;
+  readonly #options: Options;
+  readonly #sizes: ResizeObserver;
+  #theme: Theme | undefined;
+  #colours: unknown;
+  #frame = 0;
+
+  constructor(host: LitElement, options: Options) {
+    this.#host = host;
+    this.#options = options;
+    this.#sizes = new ResizeObserver(([box]) => {
+      this.zoom = options.plain ? 1 : fontScale(host);
+      this.width = (box?.contentRect.width ?? 0) / this.zoom;
+      this.height = (box?.contentRect.height ?? 0) / this.zoom;
+      options.resized();
+    });
+    host.addController(this);
+  }
+
+  hostConnected(): void {
+    this.#host.requestUpdate();
+  }
+
+  hostUpdated(): void {
+    if (!this.canvas && this.#host.isConnected) {
+      this.canvas = this.#host.renderRoot.querySelector("canvas");
+      this.#sizes.observe(this.canvas?.parentElement ?? this.#host);
+    }
+  }
+
+  hostDisconnected(): void {
+    this.cancelFrame();
+    this.#sizes.disconnect();
+    this.canvas = null;
+  }
+
+  /** Calls `draw` in the next frame, unless a frame has been requested already. */
+  requestFrame(draw: () => void): void {
+    this.#frame ||= requestAnimationFrame(() => {
+      this.#frame = 0;
+      draw();
+    });
+  }
+
+  cancelFrame(): void {
+    cancelAnimationFrame(this.#frame);
+    this.#frame = 0;
+  }
+
+  /** Gives the canvas a size, empties it, and returns a brush for it. */
+  clear(width: number, height: number, pixels = pixelRatio()): Brush | undefined {
+    const { plain = false } = this.#options;
+    const ctx = this.canvas?.getContext("2d", { alpha: plain });
+    if (!ctx) {
+      return undefined;
+    }
+    const colours = this.#options.colours();
+    if (!this.#theme || this.#colours !== colours) {
+      this.#theme = readTheme(ctx.canvas, ctx);
+      this.#colours = colours;
+    }
+    sizeCanvas(ctx, width, height, pixels * this.zoom);
+    // The canvas has whole pixels, and may be a little larger than the drawing.
+    ctx.fillStyle = this.#theme.ground;
+    ctx[plain ? "clearRect" : "fillRect"](0, 0, width + 1, height + 1);
+    return new Brush(ctx, this.#theme);
+  }
+
+  pointOf(event: MouseEvent): { x: number; y: number } {
+    return pointOn(this.canvas ?? this.#host, event, this.zoom);
+  }
+}
