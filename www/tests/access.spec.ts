@@ -107,7 +107,7 @@ for (const colorScheme of ["light", "dark"] as const) {
     ] as const) {
       await cluster.getByRole("tab", { name: tab }).click();
       const parts = cluster.locator(`${panel} summary`);
-      expect(await parts.count()).toBeGreaterThan(0);
+      await expect(parts.first()).toBeAttached();
       for (const part of await parts.all()) {
         await part.click();
       }

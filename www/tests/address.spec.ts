@@ -35,13 +35,16 @@ async function play(page: Page): Promise<Locator> {
 }
 
 async function settled(page: Page): Promise<void> {
-  let before = "";
   await expect(async () => {
-    const now = page.url();
-    const same = now === before && now.includes("#run.");
-    before = now;
-    await page.waitForTimeout(600);
-    expect(same).toBe(true);
+    const before = page.url();
+    // This timer is in the page, so it fires after the one that writes the address, however late.
+    const after = await page.evaluate(async () => {
+      await new Promise(requestAnimationFrame);
+      await new Promise((resolve) => setTimeout(resolve, 600));
+      return location.href;
+    });
+    expect(after).toBe(before);
+    expect(after).toContain("#run.");
   }).toPass();
 }
 

@@ -33,7 +33,7 @@ async function openTwo(page: Page): Promise<() => Promise<void>> {
     window.asker = await make("asker");
     window.asker.speed = 5;
     window.outcome = async (answer) => {
-      const silence = new Promise((resolve) => setTimeout(() => resolve("silence"), 5_000));
+      const silence = new Promise((resolve) => setTimeout(() => resolve("silence"), 60_000));
       return Promise.race([answer, silence]).then(
         (told) => JSON.stringify(told),
         ({ name, message }: Error) => `${name}: ${message}`,

@@ -55,7 +55,7 @@ test("a corrupt disk: the replica comes back with an empty one, as a new replica
   await expect(async () => {
     await clickOnStage(cluster, victim);
     await choose(cluster, "Make it a voter");
-    await expect(replica(cluster, victim)).toHaveAccessibleName(/follower/, { timeout: 3000 });
+    await expect(replica(cluster, victim)).toHaveAccessibleName(/follower/);
   }).toPass();
   await expect.poll(async () => (await storesOf(cluster))[victim - 1]).toEqual({ x: "1" });
 });

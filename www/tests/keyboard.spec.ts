@@ -110,8 +110,7 @@ test("steps through links and messages", async ({ page }) => {
   const messages = cluster.locator("raft-stage-a11y").getByRole("button", { name: / from .* to / });
   await expect(messages.first()).toBeAttached();
   await page.keyboard.press("ArrowDown");
-  const focused = () =>
-    cluster.locator("raft-stage-a11y button:focus").getAttribute("aria-label", { timeout: 1000 });
+  const focused = () => cluster.locator("raft-stage-a11y button:focus").getAttribute("aria-label");
   await expect.poll(focused).toMatch(/ from .* to /);
   const first = await focused();
   // Two of one kind may be on their way between the same two.

@@ -112,7 +112,8 @@ test("while time runs, columns rest for half a second, and leave room for what c
   expect(panes.choose(at(140), 12, FOLLOWING, false)).toEqual(choosePanes(at(140), 12, FOLLOWING));
   const asked = { ...at(150), selected: 20 };
   expect(columnOf(panes.choose(asked, 12, FOLLOWING, true), 20)).toBeDefined();
-  await new Promise((resolve) => setTimeout(resolve, CALM_MS));
+  // A timer of Node may fire a millisecond early.
+  await new Promise((resolve) => setTimeout(resolve, CALM_MS + 10));
   const next = panes.choose({ ...at(156), selected: 20 }, 12, FOLLOWING, true);
   expect(columnOf(next, 156)).toBeDefined();
   expect(columnOf(next, 159)).toBeDefined();

@@ -204,12 +204,13 @@ test("a cell says what its entry holds, in another branch too, as long as it is 
 test("window and chosen entry survive a reload", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 4_000_000);
-  await call(cluster, (element) => {
+  const before = await call(cluster, (element) => {
     element.controller.logs.pin(5);
     element.controller.logs.zoom(1.5);
     element.inspect({ kind: "entry", replica: 2, index: 6 });
+    return location.href;
   });
-  await page.waitForTimeout(1200);
+  await expect(page).not.toHaveURL(before);
   await page.reload();
   const again = page.locator("raft-cluster");
   await expect.poll(() => pin(again)).toBe(5);

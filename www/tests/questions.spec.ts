@@ -68,7 +68,7 @@ for (let first = 0; first < QUESTIONS.length; first += ASKED) {
         await why.getByRole("button", { name: raised.then, exact: true }).click();
       }
       const { broken, answer, rule, needs } = raised.says;
-      const soft = expect.configure({ soft: true, timeout: 5000, message: raised.scenario });
+      const soft = expect.configure({ soft: true, message: raised.scenario });
       await soft(why.locator(".answer")).toHaveText(rule === "" ? answer : `${answer} (${rule})`);
       await soft(why.locator(".broken")).toHaveText(broken === null ? [] : [broken]);
       await soft(why.locator(".needs li")).toHaveText(needs);

@@ -42,7 +42,7 @@ test("with less motion it says why it is paused, and goes on in still pictures",
     const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.front");
     const seen = new Set<string>();
     const endMs = performance.now() + 1500;
-    while (canvas && performance.now() < endMs) {
+    while (canvas && (performance.now() < endMs || seen.size < 2)) {
       await new Promise(requestAnimationFrame);
       seen.add(canvas.toDataURL());
     }

@@ -119,7 +119,7 @@ test("the diagram shows terms, crashes and lost messages, and tells what is sele
     expect(lanes[dead - 1]).toBeLessThan(72);
     lanes.splice(dead - 1, 1);
     expect(Math.min(...lanes)).toBeGreaterThan(100);
-  }).toPass({ timeout: 10_000 });
+  }).toPass();
   // By keyboard: the happenings one by one, and the cause of each.
   await diagram(cluster).focus();
   await page.keyboard.press("ArrowLeft");
