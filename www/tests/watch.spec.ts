@@ -25,7 +25,7 @@ test.beforeEach(async ({ page }) => {
   await page.addInitScript(() => {
     const forget = () => Object.assign(window, { drawn: { texts: {}, dots: 0, boxes: 0 } });
     const watch = (
-      name: "fillText" | "arc" | "fillRect" | "scale",
+      name: "fillText" | "arc" | "fillRect" | "setTransform",
       see: (canvas: Element, ...values: never[]) => unknown,
     ) => {
       const draw = CanvasRenderingContext2D.prototype[name];
@@ -40,7 +40,7 @@ test.beforeEach(async ({ page }) => {
       };
     };
     forget();
-    watch("scale", forget);
+    watch("setTransform", forget);
     watch("arc", () => drawn.dots++);
     watch("fillRect", () => drawn.boxes++);
     watch("fillText", (canvas, text: string, x: number, y: number) => {
