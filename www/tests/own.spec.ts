@@ -262,7 +262,9 @@ test("a log and a store each show leaders, losses and the failure", async ({ pag
     ["[multiple]", "raft.log", /TestRejoin3B failed.*S1, term 2.*S0 → S1: the link was cut/s],
     ["[webkitdirectory]", "store", /old answer.*n1, term 2.*n0 → n1: the link was cut/s],
   ] as const) {
-    const path = fileURLToPath(new URL(`../../src/import/tests/readers/files/${name}`, import.meta.url));
+    const path = fileURLToPath(
+      new URL(`../../src/import/tests/readers/files/${name}`, import.meta.url),
+    );
     await page.locator(`.ways ${field}`).setInputFiles(path);
     await expect(report).toContainText(said);
   }
