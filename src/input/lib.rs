@@ -9,6 +9,7 @@
 //! | Browsers and mail programs change the addresses of links | [`link`] finds the fragment |
 //! | PowerShell's `>` and Notepad's “Unicode” write UTF-16 | [`utf_8`] converts a stream while it is read |
 //! | People put comments and trailing commas into JSON | [`by_hand()`] replaces them with spaces, so an error keeps its line and column |
+//! | Histories and logs write dates and times in many ways | [`time`] finds them |
 //! | `serde` words its errors for programmers, and repeats any amount of input | [`plain`] rewords them, and makes quoted input short and safe for a terminal |
 //!
 //! The package knows nothing of Raft. Of its items only [`utf_8`] is promised, as `raftarium::document::utf_8`.
@@ -19,6 +20,7 @@ mod by_hand;
 mod kind;
 pub mod link;
 pub mod plain;
+pub mod time;
 mod utf_16;
 
 pub use by_hand::{by_hand, comment};

@@ -1,0 +1,94 @@
+//! Finds dates and times of day in text. All times are in microseconds.
+
+/// One second.
+pub const SECOND_US: u64 = 1_000_000;
+/// From one event to the next, where only their order is known.
+pub const STEP_US: u64 = 1000;
+/// No time is later, so that sums of a few can't overflow. It is in the year 2255.
+pub const LAST_US: u64 = 1 << 53;
+/// One day.
+pub const DAY_US: u64 = 86_400 * SECOND_US;
+
+/// The time of day near the start of a line, with the date if one stands before it, and the rest of the line.
+pub fn wall(line: &str) -> Option<(u64, &str)> {
+    let is_time = |it: &[u8]| {
+        it[2] == b':'
+            && it[5] == b':'
+            && [0, 1, 3, 4, 6, 7].iter().all(|&at| it[at].is_ascii_digit())
+    };
+    let head = &line.as_bytes()[..line.len().min(80)];
+    let at = head.windows(8).position(is_time)?;
+    let part = |from: usize| line[at + from..at + from + 2].parse::<u64>().ok();
+    let seconds = part(0)? * 3600 + part(3)? * 60 + part(6)?;
+    let (us, rest) = fraction(&line[at + 8..]);
+    let us = days(&line[..at]).unwrap_or(1) * DAY_US + seconds * SECOND_US + us;
+    let (east_us, rest) = zone(rest).unwrap_or((0, rest));
+    Some((us.saturating_add_signed(-east_us), rest))
+}
+
+/// Decimals in millionths, if the text begins with some, and the rest.
+pub fn fraction(text: &str) -> (u64, &str) {
+    let after = text.strip_prefix(['.', ',']).unwrap_or_default();
+    let count = after.bytes().take_while(u8::is_ascii_digit).count();
+    if count == 0 {
+        return (0, text);
+    }
+    let digits = after.bytes().take(count).chain([b'0'; 6]).take(6);
+    (
+        digits.fold(0, |sum, it| sum * 10 + u64::from(it - b'0')),
+        &after[count..],
+    )
+}
+
+/// `Z`, `+08:00` or `-0500`.
+fn zone(text: &str) -> Option<(i64, &str)> {
+    if let Some(rest) = text.strip_prefix('Z') {
+        return Some((0, rest));
+    }
+    let (hours, rest) = text.strip_prefix(['+', '-'])?.split_at_checked(2)?;
+    let (minutes, rest) = rest.trim_start_matches(':').split_at_checked(2)?;
+    let us = (hours.parse::<i64>().ok()? * 60 + minutes.parse::<i64>().ok()?) * 60_000_000;
+    Some((if text.starts_with('-') { -us } else { us }, rest))
+}
+
+/// The days since 1970 of the date with which a text ends: `2025-03-01`, `2025/03/01` or `Mar 01`.
+fn days(text: &str) -> Option<u64> {
+    const MONTHS: [&str; 12] = [
+        "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
+    ];
+    let mut numbers = text
+        .rsplit(|it: char| !it.is_ascii_digit())
+        .filter_map(|it| it.parse::<u64>().ok());
+    let day = numbers.next().filter(|day| (1..=31).contains(day))?;
+    let (month, year) = match (numbers.next(), numbers.next()) {
+        (Some(month @ 1..=12), Some(year @ 1970..2200)) => (month, year),
+        _ => (
+            MONTHS.iter().position(|it| text.contains(it))? as u64 + 1,
+            2001,
+        ),
+    };
+    // In a year that begins in March, the leap day comes last.
+    let (year, month) = (year - u64::from(month < 3), (month + 9) % 12);
+    Some(year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469)
+}
+
+/// A time for each line: one without a time has that of the line before. `None` if no line has one.
+pub fn filled(stamps: &[Option<u64>]) -> Option<Vec<u64>> {
+    let mut now = stamps.iter().find_map(|it| *it)?;
+    let fill = |stamp: &Option<u64>| {
+        now = match *stamp {
+            // Without a date: the day is the one that puts it nearest to the line before.
+            Some(us) if us / DAY_US == 1 => {
+                us + (now + DAY_US / 2).saturating_sub(us) / DAY_US * DAY_US
+            }
+            other => other.unwrap_or(now),
+        };
+        now
+    };
+    Some(stamps.iter().map(fill).collect())
+}
+
+/// The times of so many events of which only the order is known.
+pub fn in_order(count: usize) -> Vec<u64> {
+    (1..=count as u64).map(|step| step * STEP_US).collect()
+}
