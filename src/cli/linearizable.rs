@@ -183,7 +183,12 @@ fn tell_record(record: &Record, history: &History, out: &mut impl Write) -> Resu
                 Completion::Fail => "failed".into(),
                 Completion::Info => "unknown".into(),
             };
-            (format!("to {:>5}", at(history, *end)), outcome)
+            // A row has its call and its end in one place.
+            if history.line(*end) == history.line(record.called_at) {
+                (" ".repeat(8), outcome)
+            } else {
+                (format!("to {:>5}", at(history, *end)), outcome)
+            }
         }
     };
     let lines = format!("line {:>5} {until}", at(history, record.called_at));

@@ -79,6 +79,10 @@ enum Command {
     /// In EDN, as in Jepsen, a read that is ok with nil saw nobody knows what; with {:initial nil} it saw
     /// nil.
     ///
+    /// A history may instead have one row for each operation, in any order, as `import` reads it:
+    ///
+    /// {"client": …, "op": "put", "key": …, "value": …, "start_ms": 0.5, "end_ms": 7, "status": "ok"}
+    ///
     /// If the history is not linearizable, prints the first operations that show it.
     ///
     /// Exits with 0 if it is linearizable, with 1 if it is not, with 2 if it is malformed or has no

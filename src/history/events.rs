@@ -21,7 +21,6 @@ pub struct History {
     last_at: usize,
     /// Places that are not the numbers of their lines, since several events stood in one line.
     moved: Vec<Moved>,
-    last_line: usize,
     /// The names of the processes whose numbers begin at [`NAMED_FROM`].
     names: Vec<Value>,
 }
@@ -175,9 +174,7 @@ impl History {
     }
 
     /// Says that the operation at this place did not fail, but had this answer. Null is then a value like any other.
-    #[allow(dead_code, reason = "the page's core has no readers of logs")]
-    #[doc(hidden)]
-    pub fn take_as_answer(&mut self, place: usize, answer: Answer) {
+    pub(super) fn take_as_answer(&mut self, place: usize, answer: Answer) {
         let record = &mut self.records[place];
         if let Some((_, completion)) = &mut record.ended
             && record.operation.admits(&answer)
@@ -212,18 +209,17 @@ impl History {
     }
 
     /// Gives an event of a text its place: the number of its line, or one after the place of
-    /// the event before it.
-    pub(super) fn place(&mut self, line: usize, column: usize) -> usize {
+    /// the event before it. `column` is `None` for the first event of a line.
+    pub(super) fn place(&mut self, line: usize, column: Option<usize>) -> usize {
         let place = line.max(self.last_at + 1);
         if place != line {
-            let column = u32::try_from(column).ok().and_then(NonZeroU32::new);
+            let column = column.and_then(|column| u32::try_from(column).ok());
             self.moved.push(Moved {
                 place,
                 line: u32::try_from(line).unwrap_or(u32::MAX),
-                column: column.filter(|_| line == self.last_line),
+                column: column.and_then(NonZeroU32::new),
             });
         }
-        self.last_line = line;
         place
     }
 

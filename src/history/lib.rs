@@ -35,6 +35,9 @@
 //! - The lines of Jepsen's `history.txt`: process, type, `f`, value and error, with tabs between them.
 //!   Its log has them too, among other lines, which are passed over.
 //!
+//! It also reads *rows*: one JSON object for each operation, with a client, a start and an end, in any order. The
+//! manual's page on importing lists their fields. Rows are held until the last is read, so they need more memory than events.
+//!
 //! The text tells which it is. It may be in UTF-8 or, with its mark, in UTF-16, and have CRLF. JSON may
 //! have comments (`//`, `/* */`) and a comma behind the last item.
 //!
@@ -129,5 +132,7 @@ pub use events::{EventError, History};
 pub use former::Outcome;
 pub use operation::{Answer, Completion, Operation, Record};
 pub use read::HistoryError;
+#[doc(hidden)]
+pub use read::{Event, ReadOptions, Rows, Transcript};
 pub use store::{answered, asked};
 pub use value::{Number, Value};

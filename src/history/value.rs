@@ -75,8 +75,7 @@ impl Value {
     ///
     /// # Errors
     /// The form of the text, in words.
-    #[doc(hidden)]
-    pub fn from_json(text: &str) -> Result<Self, String> {
+    pub(crate) fn from_json(text: &str) -> Result<Self, String> {
         match text.as_bytes().first() {
             Some(b'n') => Ok(Self::Null),
             Some(b't') => Ok(Self::Boolean(true)),

@@ -1,28 +1,15 @@
-//! A history with what the checker passes over: times, errors, and what Jepsen's nemesis did.
+//! A history of events in a report: the clients' lanes, the times of operations, and their errors.
 
 use std::collections::BTreeMap;
 
-use raftarium_history::{Answer, History, Value, Verdict};
+use raftarium_history::{Event, History, HistoryError, ReadOptions, Transcript};
 use raftarium_judge::answers::Moment;
-use raftarium_judge::run::{Clock, Operation, Outcome};
+use raftarium_judge::run::{Operation, Outcome};
 
+use super::ImportError;
 use super::draft::{Answers, Draft};
-use super::fields::{self, Fields, bare};
+use super::fields::{self, Fields};
 use super::text::{Text, short};
-use super::{ImportError, time};
-
-/// The line of Jepsen's log at which the times of its history begin.
-pub(super) const BEGINNING: &str = "Relative time begins now";
-
-#[derive(Clone, Copy)]
-pub(super) struct Event<'a> {
-    pub(super) at_us: u64,
-    pub(super) process: &'a str,
-    pub(super) kind: &'a str,
-    pub(super) f: &'a str,
-    pub(super) value: &'a str,
-    error: &'a str,
-}
 
 /// An operation, and where it was asked, once that is known.
 pub(super) struct Call<'a> {
@@ -39,62 +26,51 @@ pub(super) struct Calls<'a> {
     pub(super) all: Vec<Call<'a>>,
     pub(super) nemesis: Vec<Event<'a>>,
     pub(super) has_times: bool,
+    history: Result<History, HistoryError>,
+    notes: Vec<String>,
 }
 
 impl<'a> Calls<'a> {
     /// `None` if the file is no history.
     pub(super) fn of(file: &'a Text<'a>) -> Option<Self> {
-        let text = file.body.trim_start();
-        if !text.contains("invoke") {
+        if !file.body.contains("invoke") {
             return None;
         }
-        let in_maps = text.starts_with(['{', '[', '(', '#', ';', '/']);
-        let (events, stamps): (Vec<Event>, Vec<Option<u64>>) = if in_maps {
-            fields::maps(text).filter_map(of_map).unzip()
-        } else {
-            let zero = text
-                .lines()
-                .find(|it| it.contains(BEGINNING))
-                .and_then(time::wall)
-                .map_or(0, |it| it.0);
-            text.lines().filter_map(|it| of_line(it, zero)).unzip()
+        let options = ReadOptions {
+            errors_are_answers: true,
+            may_be_cut_off: true,
         };
-        // Jepsen's times are nanoseconds. Smaller numbers are in a unit that nobody knows.
-        let is_real = |it: &Vec<u64>| it[it.len() - 1] >= it[0] + 10 * it.len() as u64;
-        let times = time::filled(&stamps).filter(is_real);
+        let read = Transcript::read(&file.body, options);
+        if read.calls.is_empty() && !(read.history.is_err() && has_call(&file.body)) {
+            return None;
+        }
+        let mut notes = Vec::from_iter(
+            read.unread
+                .map(|error| format!("The rest of the history is left out: {error}.")),
+        );
+        if read.is_cut_off {
+            notes.push("The last line of the history is cut off, and left out.".into());
+        }
+        if read.has_errors_as_answers {
+            notes.push("“No such key” and “another value” are taken as answers here. Maelstrom passes over both, so it may call this run valid.".into());
+        }
+        let all = read.calls.into_iter().map(|(called, ended)| Call {
+            called,
+            ended,
+            worker: worker(called.process),
+            node: None,
+            answered_by: None,
+        });
         let mut calls = Self {
             file,
-            all: Vec::new(),
-            nemesis: Vec::new(),
-            has_times: times.is_some(),
+            all: all.collect(),
+            nemesis: read.nemesis,
+            has_times: read.has_times,
+            history: read.history,
+            notes,
         };
-        let (mut open, mut now) = (BTreeMap::new(), 0);
-        for (event, at_us) in events
-            .into_iter()
-            .zip(times.unwrap_or_else(|| time::in_order(stamps.len())))
-        {
-            now = at_us.clamp(now, time::LAST_US);
-            let event = Event {
-                at_us: now,
-                ..event
-            };
-            if event.process == "nemesis" {
-                calls.nemesis.push(event);
-            } else if event.kind == "invoke" {
-                open.insert(event.process, calls.all.len());
-                calls.all.push(Call {
-                    called: event,
-                    ended: None,
-                    worker: worker(event.process),
-                    node: None,
-                    answered_by: None,
-                });
-            } else if let Some(place) = open.remove(event.process) {
-                calls.all[place].ended = Some(event);
-            }
-        }
         calls.join_workers();
-        (!calls.all.is_empty()).then_some(calls)
+        Some(calls)
     }
 
     /// With n workers, process p + n follows process p. Takes the least n for which that fits.
@@ -126,8 +102,11 @@ impl<'a> Calls<'a> {
     }
 
     /// Has the operations judged, or only listed if they are not those of a key-value store.
-    pub(super) fn tell(&self, draft: &mut Draft) -> Result<(), ImportError> {
+    pub(super) fn tell(self, draft: &mut Draft) -> Result<(), ImportError> {
         self.tell_errors(draft);
+        for note in &self.notes {
+            draft.note(note);
+        }
         let is_known = |f: &&str| {
             matches!(
                 *f,
@@ -152,34 +131,22 @@ impl<'a> Calls<'a> {
             return Ok(());
         }
         let mut answers = Answers {
-            history: self.history(draft)?,
+            history: self
+                .history
+                .map_err(|error| self.file.fault(error.to_string()))?,
             ..Answers::default()
         };
-        // A comment may hold what looks like an event. Then the checker's reading counts, which has no times.
-        let is_same = answers.history.records().len() == self.all.len();
-        for (place, record) in answers.history.records().iter().enumerate() {
-            let call = self.all.get(place).filter(|_| is_same);
-            let name = call.map_or_else(
-                || worker(bare(&answers.history.process(record.process).to_string())),
-                |it| it.worker.clone(),
-            );
-            answers.clients.insert(record.process, draft.client(&name));
-            let mut happened = |place: usize, event: Option<Event>, node| {
-                let at_us = event.map_or(place as u64 * time::STEP_US, |it| it.at_us);
+        for (record, call) in answers.history.records().iter().zip(&self.all) {
+            answers
+                .clients
+                .insert(record.process, draft.client(&call.worker));
+            let mut happened = |place, Event { at_us, .. }, node| {
                 answers.moments.insert(place, Moment { at_us, node });
             };
-            let called = call.map(|it| it.called);
-            happened(record.called_at, called, call.and_then(|it| it.node));
-            if let Some((end, _)) = record.ended {
-                let ended = call.and_then(|it| it.ended).or(called);
-                happened(end, ended, call.and_then(|it| it.answered_by));
+            happened(record.called_at, call.called, call.node);
+            if let Some((place, _)) = record.ended {
+                happened(place, call.ended.unwrap_or(call.called), call.answered_by);
             }
-        }
-        if !is_same {
-            draft.run.clock = Clock::Order;
-        } else if let Some(stricter) = self.stricter(&answers.history) {
-            answers.history = stricter;
-            draft.note("“No such key” and “another value” are taken as answers here. Maelstrom passes over both, so it may call this run valid.");
         }
         draft.answers = Some(answers);
         Ok(())
@@ -205,45 +172,6 @@ impl<'a> Calls<'a> {
                 );
             }
         }
-    }
-
-    fn history(&self, draft: &mut Draft) -> Result<History, ImportError> {
-        let text = &*self.file.body;
-        History::from_text(text.as_bytes()).or_else(|error| {
-            let whole = text
-                .trim_end()
-                .rsplit_once('\n')
-                .filter(|it| !it.1.ends_with(['}', ']']));
-            let history = whole.and_then(|it| History::from_text(it.0.as_bytes()).ok());
-            draft.note("The last line of the history is cut off, and left out.");
-            history.ok_or_else(|| self.file.fault(error.to_string()))
-        })
-    }
-
-    /// Two of Maelstrom's errors tell what a key held. Returns the history with these as answers, if only they
-    /// show it to be wrong.
-    fn stricter(&self, history: &History) -> Option<History> {
-        const STEPS_MAX: u64 = 500_000;
-        let mut stricter = None;
-        for (place, call) in self.all.iter().enumerate() {
-            let error = call
-                .ended
-                .filter(|it| it.kind == "fail")
-                .and_then(|it| fields::items(it.error).next());
-            let answer = match (call.called.f, error) {
-                ("read", Some(":key-does-not-exist")) => Answer::Value(Value::Null),
-                // Some nodes tell a compare-and-set the one error for the other.
-                ("cas", Some(":key-does-not-exist" | ":precondition-failed")) => {
-                    Answer::NotSwapped { found: None }
-                }
-                _ => continue,
-            };
-            stricter
-                .get_or_insert_with(|| history.clone())
-                .take_as_answer(place, answer);
-        }
-        let is_wrong = |it: &History| matches!(it.check(STEPS_MAX), Verdict::NotLinearizable(_));
-        stricter.filter(|it| is_wrong(it) && !is_wrong(history))
     }
 }
 
@@ -281,44 +209,13 @@ fn worker(process: &str) -> String {
     }
 }
 
-fn of_map(map: &str) -> Option<(Event<'_>, Option<u64>)> {
-    let fields = Fields::of(map.strip_suffix('}')?);
-    let [f, value, error] = ["f", "value", "error"].map(|it| fields.raw(it).unwrap_or_default());
-    let event = Event {
-        at_us: 0,
-        process: fields.word("process")?,
-        kind: fields.word("type")?,
-        f: bare(f),
-        value,
-        error,
+/// True if a text that the reader refused was meant as a history, such as one that Python has printed.
+fn has_call(text: &str) -> bool {
+    let is_call = |map| {
+        let fields = Fields::of(map);
+        fields.raw("process").is_some() && fields.word("type") == Some("invoke")
     };
-    Some((event, fields.number("time").map(|ns| ns / 1000)))
-}
-
-/// A line of `history.txt`, or of Jepsen's log.
-fn of_line(line: &str, zero_us: u64) -> Option<(Event<'_>, Option<u64>)> {
-    let at = [":invoke", ":ok", ":fail", ":info"]
-        .iter()
-        .filter_map(|it| line.find(it))
-        .min()?;
-    let process = line[..at]
-        .split_whitespace()
-        .next_back()
-        .filter(|it| *it == ":nemesis" || it.parse::<u64>().is_ok())?;
-    let mut forms = fields::forms(&line[at..]);
-    let [kind, f, value, error] = [(); 4].map(|()| forms.next().unwrap_or_default());
-    // In the last column, an error may be a sentence without quotes.
-    let error = line[at..].splitn(4, '\t').nth(3).map_or(error, str::trim);
-    let event = Event {
-        at_us: 0,
-        process: bare(process),
-        kind: bare(kind),
-        f: bare(f),
-        value,
-        error,
-    };
-    Some((
-        event,
-        time::wall(&line[..at]).map(|it| it.0.saturating_sub(zero_us)),
-    ))
+    text.trim_start()
+        .starts_with(['{', '[', '(', '#', ';', '/'])
+        && fields::maps(text).any(is_call)
 }

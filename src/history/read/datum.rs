@@ -1,32 +1,19 @@
 //! The fields of an event, in whichever language it was written, and what they must hold.
 
-use serde::Deserialize;
-
 use super::Fault;
-use super::json::present;
 use crate::{Operation, Value};
 
-/// The fields of an event that matter. JSON that was made of EDN may have kept the colons in their names.
-#[derive(Debug, Default, Deserialize)]
-#[serde(default)]
+/// The fields of an event that the checker needs.
+#[derive(Debug, Default)]
 pub(super) struct Fields {
-    #[serde(alias = ":process", deserialize_with = "present")]
     pub(super) process: Option<Datum>,
-    #[serde(rename = "type", alias = ":type", deserialize_with = "present")]
     pub(super) kind: Option<Datum>,
-    #[serde(alias = ":f", deserialize_with = "present")]
     pub(super) f: Option<Datum>,
-    #[serde(alias = ":key", deserialize_with = "present")]
     pub(super) key: Option<Datum>,
-    #[serde(alias = ":value", deserialize_with = "present")]
     pub(super) value: Option<Datum>,
-    #[serde(alias = ":swapped", deserialize_with = "present")]
     pub(super) swapped: Option<Datum>,
-    #[serde(alias = ":existed", deserialize_with = "present")]
     pub(super) existed: Option<Datum>,
-    #[serde(alias = ":found", deserialize_with = "present")]
     pub(super) found: Option<Datum>,
-    #[serde(alias = ":initial", deserialize_with = "present")]
     pub(super) initial: Option<Datum>,
 }
 

@@ -10,7 +10,7 @@ use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::Code;
 
 use super::scan::{Found, Syntax, Token};
-use super::{DEPTH_MAX, Datum, Fault, Fields, Value};
+use super::{DEPTH_MAX, Datum, Fault, Value, Written};
 use crate::value::Number;
 
 /// The longest number that is read, in characters.
@@ -18,9 +18,9 @@ const NUMBER_LENGTH_MAX: usize = 4096;
 /// So many brackets and tags may be in a field.
 const NESTED_MAX: usize = 64;
 
-/// The fields of an event.
-pub(super) fn fields(text: &str) -> Result<Fields, Fault> {
-    let mut fields = Fields::default();
+/// Splits an event into fields.
+pub(super) fn written(text: &str) -> Result<Written<'_>, Fault> {
+    let mut written = Written::new(text, read);
     let inside = 1..text.len() - 1;
     let mut at = inside.start;
     while let Some((name, name_ends)) = form(text, at, inside.end)? {
@@ -30,30 +30,12 @@ pub(super) fn fields(text: &str) -> Result<Fields, Fault> {
         };
         at = value_ends;
         let name = name.strip_prefix(':').unwrap_or(name.trim_matches('"'));
-        if let Some((name, field)) = named(&mut fields, name) {
-            if field.is_some() {
-                return Err(Fault::new(name, "stands there twice"));
-            }
-            *field = Some(read(value).unwrap_or_else(Datum::Unreadable));
+        if let Some(name) = written.repeated(name) {
+            return Err(Fault::new(name, "stands there twice"));
         }
+        written.set(name, value);
     }
-    Ok(fields)
-}
-
-/// A field by its name.
-fn named<'a>(fields: &'a mut Fields, name: &str) -> Option<(&'static str, &'a mut Option<Datum>)> {
-    Some(match name {
-        "process" => ("process", &mut fields.process),
-        "type" => ("type", &mut fields.kind),
-        "f" => ("f", &mut fields.f),
-        "key" => ("key", &mut fields.key),
-        "value" => ("value", &mut fields.value),
-        "swapped" => ("swapped", &mut fields.swapped),
-        "existed" => ("existed", &mut fields.existed),
-        "found" => ("found", &mut fields.found),
-        "initial" => ("initial", &mut fields.initial),
-        _ => return None,
-    })
+    Ok(written)
 }
 
 /// The form that comes next from a place, and where it ends.

@@ -7,7 +7,7 @@ use super::super::events::NAMED_FROM;
 use super::super::{Answer, Completion, History, Operation, Record, Value};
 use super::datum::{name_of, need, operation, single, truth, word};
 use super::keys::{Keys, no_key};
-use super::{Datum, Fault, Fields};
+use super::{Datum, Fault, Fields, Form, Place, check_limits};
 
 /// What a history says of the first values.
 #[derive(Debug, Default)]
@@ -49,20 +49,14 @@ pub(super) struct Reader {
     /// The texts that are held, so that each is held once.
     texts: BTreeSet<Arc<str>>,
     held_bytes: usize,
+    /// The line of the last event that the history has.
+    last_line: usize,
 }
 
 impl Reader {
-    /// Whether there was no event yet.
-    pub(super) fn is_at_start(&self) -> bool {
-        self.events == 0
-    }
-
-    /// One that is written as Jepsen writes them.
-    pub(super) fn of_jepsen() -> Self {
-        Self {
-            is_jepsens: true,
-            ..Self::default()
-        }
+    /// The number of operations so far.
+    pub(super) fn records(&self) -> usize {
+        self.history.records().len()
     }
 
     pub(super) fn history(mut self) -> History {
@@ -107,16 +101,11 @@ impl Reader {
         }
     }
 
-    /// Takes an event in, by its line and column.
-    pub(super) fn take(&mut self, place: (usize, usize), mut fields: Fields) -> Result<(), Fault> {
+    /// Adds an event to the history.
+    pub(super) fn take(&mut self, place: Place, mut fields: Fields) -> Result<(), Fault> {
+        self.is_jepsens = place.form != Form::Json;
         self.events += 1;
-        if self.events > History::EVENTS_MAX {
-            let fault = format!(
-                "more than {} events; check a shorter history, or its keys one by one",
-                History::EVENTS_MAX
-            );
-            return Err(Fault::of_event(fault));
-        }
+        check_limits(self.events, 0)?;
         if let Some(initial) = fields.initial {
             if self.events != 1 || fields.kind.is_some() {
                 let fault = "stands by itself on the first line, as the first event, or nowhere";
@@ -138,7 +127,7 @@ impl Reader {
         let is_open = self.history.open(process).is_some();
         let completion = match (&*kind, is_open) {
             ("invoke", false) => return self.invoke(place, process, fields),
-            ("ok", true) => Completion::Ok(self.answer(place.0, process, fields)?),
+            ("ok", true) => Completion::Ok(self.answer(place.line, process, fields)?),
             // What was asked is known from the call. In place of key and value may stand why it ended so.
             ("fail" | "info", true) => {
                 if fields.f.is_some() {
@@ -162,9 +151,15 @@ impl Reader {
             }
         };
         self.keyless.remove(&process);
-        let at = self.history.place(place.0, place.1);
+        let at = self.place(place);
         let ended = self.history.end_at(at, process, completion);
         ended.map_err(|error| Fault::new("value", error.to_string()))
+    }
+
+    /// Returns the place of an event in the history.
+    fn place(&mut self, Place { line, column, .. }: Place) -> usize {
+        let shares_line = std::mem::replace(&mut self.last_line, line) == line;
+        self.history.place(line, shares_line.then_some(column))
     }
 
     /// A call by a process that has something open, or an end by one that has not.
@@ -177,14 +172,9 @@ impl Reader {
         Fault::new("process", format!("process {name:#} has {fault}"))
     }
 
-    fn invoke(
-        &mut self,
-        place: (usize, usize),
-        process: u64,
-        mut fields: Fields,
-    ) -> Result<(), Fault> {
+    fn invoke(&mut self, place: Place, process: u64, mut fields: Fields) -> Result<(), Fault> {
         let f = &name_of_operation(&mut fields)?;
-        let key = self.keys.take(place.0, self.bare, f, &mut fields)?;
+        let key = self.keys.take(place.line, self.bare, f, &mut fields)?;
         let operation = operation(f, fields.value)?;
         if key.is_none() && !matches!(self.keys, Keys::Apart { .. }) {
             if operation == Operation::Read {
@@ -192,7 +182,7 @@ impl Reader {
             } else if let Keys::InValue { line } = self.keys {
                 return Err(no_key(f, line));
             } else {
-                self.bare.get_or_insert(place.0);
+                self.bare.get_or_insert(place.line);
             }
         }
         let key = self.held(key.unwrap_or_default());
@@ -206,14 +196,8 @@ impl Reader {
         };
         self.deletes |= operation == Operation::Delete;
         self.held_bytes += size_of::<Record>();
-        if self.held_bytes > History::HELD_BYTES_MAX {
-            let fault = format!(
-                "more than {} bytes would have to be held; check a shorter history, or its keys one by one",
-                History::HELD_BYTES_MAX
-            );
-            return Err(Fault::of_event(fault));
-        }
-        let at = self.history.place(place.0, place.1);
+        check_limits(0, self.held_bytes)?;
+        let at = self.place(place);
         let invoked = self.history.invoke_at(at, process, key, operation);
         invoked.map_err(|error| Fault::new("process", error.to_string()))
     }
@@ -372,7 +356,7 @@ mod tests {
             value: text("a"),
             ..Fields::default()
         };
-        reader.take((1, 1), fields)
+        reader.take(Place::default(), fields)
     }
 
     #[test]

@@ -1,62 +1,76 @@
 //! An event in JSON.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use raftarium_input::plain;
-use serde::{Deserialize, Deserializer};
+use serde::de::{Deserializer, Error, MapAccess, Visitor};
 use serde_json::value::RawValue;
 
-use super::{DEPTH_MAX, Datum, Fault, Fields, Value};
+use super::{DEPTH_MAX, Datum, Fault, Value, Written};
 
-/// A field that is there, be it null.
-pub(super) fn present<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Datum>, D::Error> {
-    <&RawValue>::deserialize(field)
-        .map(|it| Some(datum(it, DEPTH_MAX).unwrap_or_else(Datum::Unreadable)))
+/// Splits an event into fields.
+pub(super) fn written(text: &str) -> Result<Written<'_>, Fault> {
+    let written = Written::new(text, |json| datum(json, DEPTH_MAX));
+    let read = serde_json::Deserializer::from_str(text).deserialize_map(written);
+    read.map_err(|error| of_json(text, &error))
 }
 
-/// The fields of an event.
-pub(super) fn fields(text: &str) -> Result<Fields, Fault> {
-    serde_json::from_str(text).map_err(|error| of_json(text, &error))
+impl<'a> Visitor<'a> for Written<'a> {
+    type Value = Self;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'a>>(mut self, mut map: A) -> Result<Self, A::Error> {
+        while let Some(name) = map.next_key::<String>()? {
+            // JSON that was made from EDN may have kept the colons in its names.
+            let name = name.strip_prefix(':').unwrap_or(&name);
+            if let Some(name) = self.repeated(name) {
+                return Err(Error::duplicate_field(name));
+            }
+            self.set(name, map.next_value::<&RawValue>()?.get());
+        }
+        Ok(self)
+    }
 }
 
-fn datum(field: &RawValue, depth: usize) -> Result<Datum, String> {
-    Ok(match field.get().as_bytes()[0] {
+fn datum(field: &str, depth: usize) -> Result<Datum, String> {
+    Ok(match field.as_bytes()[0] {
         b'{' => Datum::Map(entries(field, NESTED_MAX)?),
         b'[' if depth == 0 => Datum::Other("an array of arrays of arrays"),
         b'[' => Datum::List(items(field, |item| datum(item, depth - 1))?),
-        _ => Datum::Scalar(Value::from_json(field.get())?),
+        _ => Datum::Scalar(Value::from_json(field)?),
     })
 }
 
-fn items<T>(
-    array: &RawValue,
-    read: impl Fn(&RawValue) -> Result<T, String>,
-) -> Result<Vec<T>, String> {
-    let items = serde_json::from_str::<Vec<&RawValue>>(array.get());
+fn items<T>(array: &str, read: impl Fn(&str) -> Result<T, String>) -> Result<Vec<T>, String> {
+    let items = serde_json::from_str::<Vec<&RawValue>>(array);
     let items = items.map_err(|error| plain::said(&error))?;
-    items.into_iter().map(read).collect()
+    items.into_iter().map(|item| read(item.get())).collect()
 }
 
 /// So deep may be what is in a map.
 const NESTED_MAX: usize = 32;
 
 /// The names and values of an object.
-fn entries(object: &RawValue, depth: usize) -> Result<Vec<(Value, Value)>, String> {
-    let entries = serde_json::from_str::<BTreeMap<String, &RawValue>>(object.get());
+fn entries(object: &str, depth: usize) -> Result<Vec<(Value, Value)>, String> {
+    let entries = serde_json::from_str::<BTreeMap<String, &RawValue>>(object);
     let entries = entries.map_err(|error| plain::said(&error))?;
     let entries = entries
         .into_iter()
-        .map(|(name, value)| Ok((Value::from(&*name), whole(value, depth)?)));
+        .map(|(name, value)| Ok((Value::from(&*name), whole(value.get(), depth)?)));
     entries.collect()
 }
 
 /// A value of any kind, as one.
-fn whole(value: &RawValue, depth: usize) -> Result<Value, String> {
-    match value.get().as_bytes()[0] {
+fn whole(value: &str, depth: usize) -> Result<Value, String> {
+    match value.as_bytes()[0] {
         b'{' | b'[' if depth == 0 => Err("is nested too deeply".into()),
         b'{' => entries(value, depth - 1).map(Value::map),
         b'[' => Ok(Value::list(&items(value, |item| whole(item, depth - 1))?)),
-        _ => Value::from_json(value.get()),
+        _ => Value::from_json(value),
     }
 }
 

@@ -1,30 +1,33 @@
 //! The lines of Jepsen's `history.txt`: process, type, `f`, value and error, with tabs between them.
 //! Its log has the same lines, each with more before it, among others that are no events.
 
-use super::{Datum, Fields, edn};
+use super::{Datum, Written, edn, offset};
 
-/// The fields of an event; `None` if the line has none.
-pub(super) fn fields(line: &str) -> Option<Fields> {
+/// Splits a line into fields; `None` if the line has no event. The field `time` is the text before the type.
+pub(super) fn written(line: &str) -> Option<Written<'_>> {
     let words = line.split_whitespace();
     let (process, kind) = words.clone().zip(words.skip(1)).find(|&(process, kind)| {
         is_process(process) && matches!(kind, ":invoke" | ":ok" | ":fail" | ":info")
     })?;
-    // Both are parts of the line.
-    let mut from = kind.as_ptr().addr() - line.as_ptr().addr() + kind.len();
-    let mut next = || match edn::form(line, from, line.len()) {
-        Ok(found) => found.map(|(form, end)| {
+    let (before, event) = line.split_at(offset(line, kind));
+    let mut written = Written::new(line, read);
+    written.set("time", before);
+    written.set("process", process);
+    written.set("type", kind);
+    // In the last column, an error may be a sentence without quotes.
+    if let Some(error) = event.splitn(4, '\t').nth(3) {
+        written.set("error", error.trim());
+    }
+    let mut from = kind.len();
+    for name in ["f", "value", "error"] {
+        // A form that is cut off takes the rest of the line.
+        let rest = Some((event[from..].trim_start(), event.len()));
+        if let Some((form, end)) = edn::form(event, from, event.len()).unwrap_or(rest) {
+            written.set(name, form);
             from = end;
-            read(form)
-        }),
-        Err(fault) => Some(Datum::Unreadable(fault.what)),
-    };
-    Some(Fields {
-        process: Some(read(process)),
-        kind: Some(read(kind)),
-        f: next(),
-        value: next(),
-        ..Fields::default()
-    })
+        }
+    }
+    Some(written)
 }
 
 /// A number, or a keyword such as `:nemesis`; not the name of a field in a map.
@@ -33,6 +36,7 @@ fn is_process(word: &str) -> bool {
     is_number || word.starts_with(':') && word != ":type"
 }
 
-fn read(text: &str) -> Datum {
-    edn::read(text).unwrap_or_else(Datum::Unreadable)
+fn read(text: &str) -> Result<Datum, String> {
+    edn::form(text, 0, text.len()).map_err(|fault| fault.what)?;
+    edn::read(text)
 }

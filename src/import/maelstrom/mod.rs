@@ -20,11 +20,12 @@ use std::collections::BTreeSet;
 
 use clients::Clients;
 use network::{Account, Network, NodeLog};
+use raftarium_history::Transcript;
 use raftarium_judge::run::Clock;
 
 use super::draft::Draft;
 use super::fields::{self, Fields, bare};
-use super::history::{BEGINNING, Calls};
+use super::history::Calls;
 use super::post::End;
 use super::text::{Text, start};
 use super::{Form, Reading, time};
@@ -82,7 +83,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
             !it.name.ends_with("jepsen.log"),
         )
     });
-    let mut calls = histories.into_iter().find_map(Calls::of);
+    let calls = histories.into_iter().find_map(Calls::of);
     let logs: Vec<NodeLog> = texts
         .iter()
         .filter(|it| is_node_log(it))
@@ -107,13 +108,14 @@ pub(super) fn read(texts: &[Text]) -> Reading {
     let mut network = Network {
         zero_us: log
             .lines()
-            .find(|it| it.contains(BEGINNING))
+            .find(|it| it.contains(Transcript::BEGINNING))
             .and_then(time::wall)
             .map(|it| it.0),
         ..Network::default()
     };
     let mut cuts = nemesis::Cuts::default();
-    if let Some(calls) = &mut calls {
+    let has_times = calls.as_ref().map(|calls| calls.has_times);
+    if let Some(mut calls) = calls {
         let sightings = account
             .sightings
             .iter()
@@ -148,7 +150,7 @@ pub(super) fn read(texts: &[Text]) -> Reading {
         draft.note("There is no history, so no answers are judged.");
     }
     let is_stamped = || account.sightings.is_empty() && logs.iter().any(|it| it.stamps().is_some());
-    if !calls.map_or_else(|| account.has_times || is_stamped(), |it| it.has_times) {
+    if !has_times.unwrap_or_else(|| account.has_times || is_stamped()) {
         draft.run.clock = Clock::Order;
     }
     network.take_account(&mut draft, &account, &logs);

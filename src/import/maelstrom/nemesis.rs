@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raftarium_history::Event;
 use raftarium_judge::run::FaultKind;
 
 use crate::draft::{Draft, OPEN};
 use crate::fields::{self, bare, items};
 use crate::finish::NODES_MAX;
-use crate::history::Event;
 use crate::text::short;
 use crate::time::SECOND_US;
 

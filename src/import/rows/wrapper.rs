@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_history::Rows;
 use serde_json::value::RawValue;
 
-use super::row::Row;
 use crate::ImportError;
 use crate::fields;
 use crate::text::{Text, listed, short};
@@ -70,5 +70,5 @@ fn object(json: &str) -> BTreeMap<String, &RawValue> {
 fn is_operation(json: &str) -> bool {
     let fields = object(json);
     let is_event = ["process", "type", "f"].map(|it| fields.contains_key(it)) == [true; 3];
-    is_event || Row::of(json).is_ok_and(|it| it.missing().len() <= 1)
+    is_event || json.starts_with('{') && Rows::are_in(json.as_bytes())
 }

@@ -10,3 +10,4 @@ mod parts;
 mod properties;
 mod random;
 mod refusals;
+mod rows;

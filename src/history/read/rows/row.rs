@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use raftarium_history::{Answer, Completion, Operation, Value};
+use raftarium_input::time;
 use serde_json::value::RawValue;
 
-use crate::time;
+use crate::{Answer, Completion, Operation, Value};
 
 /// What a field means, and its [`plain`] names, the likeliest first.
 type Column = (&'static str, &'static str);
@@ -87,6 +87,17 @@ impl<'a> Row<'a> {
         self.0
             .first()
             .filter(|it| self.0.len() == 1 && it.plain == "initial")
+    }
+
+    /// True if the object is a first event of Jepsen, whichever other fields it has.
+    pub(super) fn is_event(&self) -> bool {
+        self.0.iter().any(|field| {
+            let word = field.json.trim_matches(['"', ':']);
+            matches!(
+                (&*field.name, word),
+                ("type", "invoke") | ("process", "nemesis")
+            )
+        })
     }
 
     pub(super) fn missing(&self) -> Vec<&'static str> {

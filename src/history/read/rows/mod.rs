@@ -1,0 +1,185 @@
+//! A history as people's own harnesses write it: one JSON object for each operation, with its start and its end.
+
+mod row;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::Read;
+
+use raftarium_input::time;
+
+use super::scan::{Found, Syntax};
+use super::{Fault, HistoryError, Place, Text, check_limits};
+use crate::{Answer, Completion, History, Operation, Record, Value};
+use row::{Call, Row};
+
+/// The rows of one or more files. They may be in any order, so all are held until the last is read.
+#[derive(Default)]
+pub struct Rows {
+    /// The names of the fields, by the meaning that they were given. `None` has the fields that were ignored.
+    pub meanings: BTreeMap<Option<&'static str>, BTreeSet<String>>,
+    calls: Vec<(Place, Call)>,
+    initial: Option<Value>,
+    file_of_client: BTreeMap<String, String>,
+    held_bytes: usize,
+}
+
+impl Rows {
+    /// The number of fields that every row needs.
+    pub const FIELDS_NEEDED: usize = row::NEEDED.len();
+
+    /// Returns the needed fields that the first row of a text lacks; `None` if the text does not begin with an
+    /// object of JSON, or begins with an event.
+    pub fn missing_fields(mut text: &[u8]) -> Option<Vec<&'static str>> {
+        // The first object may be the initial value, or malformed.
+        for _ in 0..2 {
+            text = &text[separators(text, true)..];
+            let head = &text[..text.len().min(History::EVENT_BYTES_MAX)];
+            let Ok(Found::Form { end, .. }) = Syntax::Json.form(head, true) else {
+                return None;
+            };
+            let object = str::from_utf8(&text[..end])
+                .ok()
+                .filter(|form| form.starts_with('{'))?;
+            if let Some(row) = Row::of(object).ok().filter(|row| row.initial().is_none()) {
+                return (!row.is_event()).then(|| row.missing());
+            }
+            text = &text[end..];
+        }
+        None
+    }
+
+    /// True if a text begins with a row. One missing field is an error in a row, not a sign of another format.
+    pub fn are_in(text: &[u8]) -> bool {
+        Self::missing_fields(text).is_some_and(|missing| missing.len() <= 1)
+    }
+
+    /// Adds the rows of the file with this name.
+    ///
+    /// # Errors
+    /// The first malformed row. No row is skipped: without one write, a correct read would look wrong.
+    pub fn read(&mut self, name: &str, text: &str) -> Result<(), HistoryError> {
+        self.read_from(
+            name,
+            &mut Text::new(text.as_bytes(), History::EVENT_BYTES_MAX),
+        )
+    }
+
+    pub(super) fn read_from(
+        &mut self,
+        name: &str,
+        text: &mut Text<impl Read>,
+    ) -> Result<(), HistoryError> {
+        loop {
+            text.pass_blanks(Syntax::Json)?;
+            text.advance(separators(text.rest(), text.whole));
+            let end = match Syntax::Json.form(text.rest(), text.whole) {
+                Ok(Found::Form { end, .. }) => end,
+                Ok(Found::Nothing) if text.whole => return Ok(()),
+                Ok(Found::Nothing | Found::Unfinished) => {
+                    text.fill_event()?;
+                    continue;
+                }
+                // The error of an empty object says that it is not whole.
+                _ => 0,
+            };
+            let (place, object) = (text.place, str::from_utf8(&text.rest()[..end]));
+            let added = self.add(place, object.unwrap_or_default(), name);
+            added.map_err(|fault| place.error(Fault::of_event(fault)))?;
+            text.pass_event(end);
+        }
+    }
+
+    fn add(&mut self, place: Place, object: &str, file: &str) -> Result<(), String> {
+        let mut row = Row::of(object)?;
+        if let Some(initial) = row.initial() {
+            self.initial = Some(initial.value()?);
+            return Ok(());
+        }
+        let call = row.call()?;
+        if self
+            .calls
+            .first()
+            .is_some_and(|(_, first)| first.unit_ns != call.unit_ns)
+        {
+            return Err("its times have another unit than those of the first operation".into());
+        }
+        let other = self.file_of_client.insert(call.client.clone(), file.into());
+        if let Some(other) = other.filter(|other| other != file) {
+            return Err(format!(
+                "its client is in {other} too; give the files of one run"
+            ));
+        }
+        self.calls.push((place, call));
+        self.held_bytes += size_of::<(Place, Call, Record)>() + object.len();
+        check_limits(2 * self.calls.len(), self.held_bytes).map_err(|fault| fault.what)?;
+        for (meaning, name) in row.meanings() {
+            self.meanings.entry(meaning).or_default().insert(name);
+        }
+        Ok(())
+    }
+
+    /// True if the times of the rows have a known unit.
+    pub fn has_times(&self) -> bool {
+        self.calls.iter().all(|(_, call)| call.unit_ns.is_some())
+    }
+
+    /// Returns the history, and calls `happened` with the place and the time in microseconds of each event.
+    /// Each row is a process of its own, which has the name of its client.
+    #[expect(clippy::missing_panics_doc, reason = "`add` has checked each row")]
+    pub fn history(&self, mut happened: impl FnMut(usize, u64)) -> History {
+        let nothing = self.nothing();
+        let mut history = History::new(self.initial.as_ref().unwrap_or(&nothing).clone());
+        let mut events = Vec::new();
+        for row @ (_, call) in &self.calls {
+            let process = history.name_process(Value::from(&*call.client));
+            events.push((call.start, false, process, row));
+            events.extend(call.end.map(|end| (end, true, process, row)));
+        }
+        // Equal times don't show what came first, so calls go before ends, and the operations overlap.
+        events.sort_by_key(|&(at, is_end, ..)| (at, is_end));
+        for (step, (at, is_end, process, (place, call))) in (1..).zip(events) {
+            let place = history.place(place.line, place.column_if_shared());
+            let added = match &call.operation {
+                _ if is_end => history.end_at(place, process, call.outcome.clone()),
+                Operation::Delete if nothing != Value::Null => history.invoke_at(
+                    place,
+                    process,
+                    call.key.clone(),
+                    Operation::Write(nothing.clone()),
+                ),
+                other => history.invoke_at(place, process, call.key.clone(), other.clone()),
+            };
+            added.expect("each operation is a process of its own, and ends after its start");
+            let us = call.unit_ns.map_or(step * time::STEP_US, |ns| {
+                u64::try_from(at.as_nanos() * u128::from(ns) / 1_000_000_000_000)
+                    .unwrap_or(u64::MAX)
+            });
+            happened(place, us.min(time::LAST_US));
+        }
+        history
+    }
+
+    /// Returns the value that a missing key reads as. Stores in Go answer with the empty text.
+    fn nothing(&self) -> Value {
+        let was_read = |value: &Value| {
+            let answer = Completion::Ok(Answer::Value(value.clone()));
+            self.calls.iter().any(|(_, call)| call.outcome == answer)
+        };
+        [Value::Null, "".into()]
+            .into_iter()
+            .find(was_read)
+            .unwrap_or_default()
+    }
+}
+
+/// Returns the number of bytes before the next row. Rows may be in several arrays, and the last may be left open.
+fn separators(text: &[u8], whole: bool) -> usize {
+    let mut at = 0;
+    loop {
+        at += Syntax::Json.blanks(&text[at..], whole);
+        match text.get(at) {
+            Some(b'[' | b']') => at += 1,
+            _ => return at,
+        }
+    }
+}

@@ -1,0 +1,334 @@
+//! Finds the events in a text that is read piece by piece.
+
+use std::io::{self, Read};
+
+#[cfg(feature = "edn")]
+use super::lines;
+use super::scan::{Found, Syntax, Token};
+use super::{Fault, Form, HistoryError, Place, Rows, Take, take_map};
+use crate::History;
+
+/// Whether a map begins as Python prints one.
+fn is_printed_by_python(text: &[u8]) -> bool {
+    let inside = text.strip_prefix(b"{");
+    inside.is_some_and(|it| it.trim_ascii_start().starts_with(b"'"))
+}
+
+/// A text that is being read.
+pub(super) struct Text<R> {
+    source: R,
+    /// The text that was read and not yet understood: from `from` on.
+    bytes: Vec<u8>,
+    from: usize,
+    /// Whether there is nothing after that.
+    pub(super) whole: bool,
+    /// The place of `from`.
+    pub(super) place: Place,
+    around: Around,
+    event_bytes_max: usize,
+}
+
+/// The brackets around all events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Around {
+    /// There are none, as far as is known.
+    None,
+    /// They are closed by this.
+    Open(u8),
+    Closed,
+}
+
+impl<R: Read> Text<R> {
+    pub(super) fn new(source: R, event_bytes_max: usize) -> Self {
+        Self {
+            source,
+            bytes: Vec::new(),
+            from: 0,
+            whole: false,
+            place: Place {
+                line: 1,
+                column: 1,
+                ..Place::default()
+            },
+            around: Around::None,
+            event_bytes_max,
+        }
+    }
+
+    /// Finds out in which form the events are written, and goes up to the first.
+    pub(super) fn begin(&mut self) -> Result<(), HistoryError> {
+        const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
+        self.fill()?;
+        if self.bytes.starts_with(BYTE_ORDER_MARK) {
+            self.from = BYTE_ORDER_MARK.len();
+            self.place.offset = self.from;
+        }
+        #[cfg(feature = "edn")]
+        if self.has_lines()? {
+            self.place.form = Form::Line;
+            return Ok(());
+        }
+        if self.syntax()? == Syntax::Edn {
+            self.place.form = Form::Edn;
+        }
+        Ok(())
+    }
+
+    /// True if the text has rows, not events.
+    pub(super) fn has_rows(&mut self) -> io::Result<bool> {
+        while !self.whole && self.rest().len() < History::EVENT_BYTES_MAX {
+            self.fill()?;
+        }
+        Ok(self.place.form == Form::Json && Rows::are_in(self.rest()))
+    }
+
+    /// Passes each event to `take`.
+    pub(super) fn events(&mut self, take: Take) -> Result<(), HistoryError> {
+        let syntax = match self.place.form {
+            Form::Json => Syntax::Json,
+            #[cfg(feature = "edn")]
+            Form::Line => return self.lines(take),
+            _ => Syntax::Edn,
+        };
+        // Whether a tag waits for the list of events, or for the first of them.
+        let mut tagged = false;
+        loop {
+            self.pass_blanks(syntax)?;
+            if self.around == Around::None && self.place.last_line == 0 {
+                if let Ok(Some((Token::Tag, length))) = syntax.token(self.rest(), self.whole) {
+                    self.advance(length);
+                    tagged = true;
+                    continue;
+                }
+                if self.enter() {
+                    tagged = false;
+                    continue;
+                }
+            }
+            match syntax.form(self.rest(), self.whole) {
+                Ok(Found::Form { start, end }) => {
+                    self.advance(start);
+                    if self.around == Around::Closed {
+                        let fault = "nothing may come after the end of the list of events";
+                        return Err(self.malformed(Fault::of_event(fault)));
+                    }
+                    if end - start > self.event_bytes_max {
+                        return Err(self.too_long());
+                    }
+                    let taken = take_map(self.place, &self.rest()[..end - start], take);
+                    taken.map_err(|fault| self.malformed(fault))?;
+                    self.pass_event(end - start);
+                    tagged = false;
+                }
+                Ok(Found::Passed(length)) => self.advance(length),
+                Ok(Found::Unfinished) => self.fill_event()?,
+                Ok(Found::Nothing) if !self.whole => self.fill()?,
+                Ok(Found::Nothing) if tagged => {
+                    let fault = Fault::of_event("nothing comes after a tag");
+                    return Err(self.malformed(fault));
+                }
+                Ok(Found::Nothing) => break,
+                Ok(Found::Close(at)) => {
+                    self.advance(at);
+                    let close = self.rest()[0];
+                    if self.around != Around::Open(close) {
+                        let fault = format!("a {} closes nothing", char::from(close));
+                        return Err(self.malformed(Fault::of_event(fault)));
+                    }
+                    self.around = Around::Closed;
+                    self.advance(1);
+                }
+                Err(fault) => return Err(self.malformed(fault)),
+            }
+        }
+        if let Around::Open(close) = self.around {
+            let fault = format!(
+                "the list of events is not closed: a {} is missing; was the text cut off?",
+                char::from(close)
+            );
+            return Err(self.malformed(Fault::of_event(fault)));
+        }
+        Ok(())
+    }
+
+    /// Whether the text has the [lines] of Jepsen's `history.txt` or of its log.
+    #[cfg(feature = "edn")]
+    fn has_lines(&mut self) -> io::Result<bool> {
+        loop {
+            let text = self.rest().trim_ascii_start();
+            // What a list, a map, a comment or a tag begins with.
+            if text
+                .first()
+                .is_some_and(|first| b"[({#;/^'\"".contains(first))
+            {
+                return Ok(false);
+            }
+            let mut lines = text.split(|&byte| byte == b'\n');
+            if lines.any(|line| lines::written(&String::from_utf8_lossy(line)).is_some()) {
+                return Ok(true);
+            }
+            if self.whole || text.len() > History::EVENT_BYTES_MAX {
+                return Ok(false);
+            }
+            self.fill()?;
+        }
+    }
+
+    /// Reads an event a line, and passes over all other lines.
+    #[cfg(feature = "edn")]
+    fn lines(&mut self, take: Take) -> Result<(), HistoryError> {
+        loop {
+            let end = self.rest().iter().position(|&byte| byte == b'\n');
+            let Some(end) = end.or(self.whole.then_some(self.rest().len())) else {
+                self.fill_event()?;
+                continue;
+            };
+            let line = String::from_utf8_lossy(&self.rest()[..end]).into_owned();
+            if let Some(written) = lines::written(&line) {
+                take(self.place, &written).map_err(|fault| self.malformed(fault))?;
+                self.pass_event(0);
+            }
+            if end == self.rest().len() {
+                return Ok(());
+            }
+            self.advance(end + 1);
+        }
+    }
+
+    /// The language of the text. Goes up to the first event, but for its tags.
+    fn syntax(&mut self) -> Result<Syntax, HistoryError> {
+        // The line of a comment: JSON has none.
+        let mut comment = None;
+        loop {
+            // What says nothing in JSON says nothing in EDN either.
+            let passed = self.pass_blanks(Syntax::Edn)?;
+            comment = comment.or(passed);
+            if self.around == Around::None && self.enter() {
+                continue;
+            }
+            match (Syntax::of(self.rest(), self.whole), comment) {
+                (Some(Syntax::Json), Some(line)) => {
+                    self.place.line = line;
+                    let fault = Fault::of_event("a comment in JSON begins with //, not with ;");
+                    return Err(self.malformed(fault));
+                }
+                (Some(Syntax::Edn), _) if is_printed_by_python(self.rest()) => {
+                    let fault = "the names are in single quotes, as Python prints them; write JSON, with json.dumps";
+                    return Err(self.malformed(Fault::of_event(fault)));
+                }
+                (Some(syntax), _) => return Ok(syntax),
+                (None, _) => self.fill_event()?,
+            }
+        }
+    }
+
+    /// Passes over blanks and comments, however long they are. Returns the line of the first
+    /// comment.
+    pub(super) fn pass_blanks(&mut self, syntax: Syntax) -> io::Result<Option<usize>> {
+        let mut comment = None;
+        loop {
+            let blanks = Syntax::Json.blanks(self.rest(), self.whole);
+            self.advance(blanks);
+            match self.rest() {
+                [] if self.whole => return Ok(comment),
+                // There is more to come, perhaps of this comment.
+                [] | [b'/'] | [b'/', b'*', ..] if !self.whole => self.fill()?,
+                [b';', ..] if syntax == Syntax::Edn => {
+                    comment = comment.or(Some(self.place.line));
+                    self.pass_line()?;
+                }
+                [b'/', b'/', ..] => self.pass_line()?,
+                _ => return Ok(comment),
+            }
+        }
+    }
+
+    /// Passes over the rest of a line.
+    fn pass_line(&mut self) -> io::Result<()> {
+        loop {
+            let rest = self.rest();
+            let end = rest.iter().position(|&byte| byte == b'\n');
+            let length = end.unwrap_or(rest.len());
+            self.advance(length);
+            if end.is_some() || self.whole {
+                return Ok(());
+            }
+            self.fill()?;
+        }
+    }
+
+    /// Goes into the brackets around all events, if these come next.
+    fn enter(&mut self) -> bool {
+        self.around = match self.rest().first() {
+            Some(b'[') => Around::Open(b']'),
+            Some(b'(') => Around::Open(b')'),
+            _ => return false,
+        };
+        self.advance(1);
+        true
+    }
+
+    /// Goes past an event that has this many bytes.
+    pub(super) fn pass_event(&mut self, length: usize) {
+        self.place.last_line = self.place.line;
+        self.advance(length);
+    }
+
+    /// The fault of the next event.
+    fn malformed(&mut self, fault: Fault) -> HistoryError {
+        let is_shared = self.place.column_if_shared().is_some();
+        self.advance(fault.at.unwrap_or(0));
+        let Place { line, column, .. } = self.place;
+        let is_known = fault.at.is_some() && column > 1;
+        HistoryError::Malformed {
+            line,
+            column: (is_known || is_shared).then_some(column),
+            field: fault.field,
+            fault: fault.what,
+        }
+    }
+
+    fn too_long(&self) -> HistoryError {
+        let bytes_max = self.event_bytes_max;
+        self.place.error(Fault::of_event(format!(
+            "more than {bytes_max} bytes in one event: that can't be one; is a bracket or a \" missing?"
+        )))
+    }
+
+    /// Reads more of an event, unless it is too long already.
+    pub(super) fn fill_event(&mut self) -> Result<(), HistoryError> {
+        if self.rest().len() > self.event_bytes_max {
+            return Err(self.too_long());
+        }
+        Ok(self.fill()?)
+    }
+
+    pub(super) fn rest(&self) -> &[u8] {
+        &self.bytes[self.from..]
+    }
+
+    /// Reads on.
+    fn fill(&mut self) -> io::Result<()> {
+        self.bytes.drain(..self.from);
+        self.from = 0;
+        // An unfinished event is scanned again after each chunk, so chunks must not be much shorter than it.
+        let chunk_bytes = self.event_bytes_max / 16;
+        let mut chunk = self.source.by_ref().take(chunk_bytes as u64);
+        self.whole = chunk.read_to_end(&mut self.bytes)? < chunk_bytes;
+        Ok(())
+    }
+
+    /// Leaves bytes behind.
+    pub(super) fn advance(&mut self, length: usize) {
+        let bytes = &self.bytes[self.from..self.from + length];
+        let lines = bytes.split(|&byte| byte == b'\n').count() - 1;
+        let last = bytes.iter().rposition(|&byte| byte == b'\n');
+        let rest = &bytes[last.map_or(0, |at| at + 1)..];
+        // A character has one byte that does not continue it.
+        let characters = rest.iter().filter(|&&byte| byte & 0xc0 != 0x80).count();
+        self.place.line += lines;
+        self.place.column = characters + if lines == 0 { self.place.column } else { 1 };
+        self.place.offset += length;
+        self.from += length;
+    }
+}

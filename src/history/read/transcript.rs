@@ -1,0 +1,206 @@
+//! Reads events for a report: the history, and also the times, errors and faults that the checker ignores.
+
+use std::collections::BTreeMap;
+
+use raftarium_input::time;
+
+use super::{Form, HistoryError, Place, Reader, Text, Written, offset};
+use crate::{Answer, History, Value, Verdict};
+
+/// The ways in which reading may differ from [`History::from_text`]. By default it does not.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ReadOptions {
+    /// Takes Maelstrom's errors `:key-does-not-exist` and `:precondition-failed` as answers, if the history is
+    /// linearizable without them and not with them.
+    pub errors_are_answers: bool,
+    /// Leaves out a malformed last line that does not end with a bracket, as an interrupted run writes it.
+    pub may_be_cut_off: bool,
+}
+
+/// An event as it is written. A missing field is empty.
+#[derive(Clone, Copy, Debug)]
+pub struct Event<'a> {
+    /// The time. It is invented unless the transcript [has times](Transcript::has_times).
+    pub at_us: u64,
+    /// The process, without quotes or colon.
+    pub process: &'a str,
+    /// The type, without quotes or colon.
+    pub kind: &'a str,
+    /// The name of the operation, without quotes or colon.
+    pub f: &'a str,
+    /// The value, in JSON or EDN.
+    pub value: &'a str,
+    /// The error, in JSON or EDN, or as a sentence.
+    pub error: &'a str,
+}
+
+/// The events of a text. They need not be the operations of a key-value store.
+#[derive(Debug)]
+pub struct Transcript<'a> {
+    /// The history, or the first reason why the events are none. Its records are the first of the `calls`.
+    pub history: Result<History, HistoryError>,
+    /// Each call, with its end if it has one.
+    pub calls: Vec<(Event<'a>, Option<Event<'a>>)>,
+    /// The events of Jepsen's nemesis.
+    pub nemesis: Vec<Event<'a>>,
+    /// True if the text has times in a known unit.
+    pub has_times: bool,
+    /// True if errors were [taken as answers](ReadOptions::errors_are_answers).
+    pub has_errors_as_answers: bool,
+    /// True if the history lacks a last line that is [cut off](ReadOptions::may_be_cut_off).
+    pub is_cut_off: bool,
+    /// The syntax error after which the rest of the text was not read.
+    pub unread: Option<String>,
+}
+
+impl<'a> Transcript<'a> {
+    /// The line of Jepsen's log at which the times of its history begin.
+    pub const BEGINNING: &'static str = "Relative time begins now";
+    /// The longest event. The last read of a set or of a log holds every element.
+    const EVENT_BYTES_MAX: usize = 16 * History::EVENT_BYTES_MAX;
+
+    /// Reads a text in one pass.
+    pub fn read(text: &'a str, options: ReadOptions) -> Self {
+        let (mut reader, mut first_error) = (Reader::default(), None);
+        let (mut events, mut stamps) = (Vec::new(), Vec::new());
+        let beginning = text.lines().find(|line| line.contains(Self::BEGINNING));
+        let zero_us = beginning.and_then(time::wall).map_or(0, |(us, _)| us);
+        let mut source = Text::new(text.as_bytes(), Self::EVENT_BYTES_MAX);
+        let mut take = |place: Place, written: &Written| {
+            let records = reader.records();
+            if first_error.is_none() {
+                let taken = reader.take(place, written.fields());
+                first_error = taken.err().map(|fault| place.error(fault));
+            }
+            if let Some((event, stamp)) = event(&text[place.offset..], written) {
+                // After an error, the events are still listed.
+                let is_call = match first_error {
+                    None => reader.records() > records,
+                    Some(_) => event.kind == "invoke" && event.process != "nemesis",
+                };
+                events.push((event, is_call));
+                stamps.push(match place.form {
+                    Form::Line => time::wall(stamp).map(|(us, _)| us.saturating_sub(zero_us)),
+                    _ => bare(stamp).parse().ok().map(|ns: u64| ns / 1000),
+                });
+            }
+            Ok(())
+        };
+        let read = source.begin().and_then(|()| source.events(&mut take));
+        let is_cut = |error: &HistoryError| options.may_be_cut_off && is_in_cut_line(error, text);
+        let unread = read
+            .as_ref()
+            .err()
+            .filter(|error| !is_cut(error))
+            .map(ToString::to_string);
+        let error = first_error.or(read.err());
+        let mut transcript = Self {
+            is_cut_off: error.as_ref().is_some_and(is_cut),
+            history: error
+                .filter(|error| !is_cut(error))
+                .map_or_else(|| Ok(reader.history()), Err),
+            calls: Vec::new(),
+            nemesis: Vec::new(),
+            has_times: false,
+            has_errors_as_answers: false,
+            unread,
+        };
+        transcript.pair(events, &stamps);
+        if options.errors_are_answers {
+            transcript.take_errors_as_answers();
+        }
+        transcript
+    }
+
+    /// Gives each event its time, and each call its end. An event comes with a flag that is true for a call.
+    fn pair(&mut self, events: Vec<(Event<'a>, bool)>, stamps: &[Option<u64>]) {
+        // Jepsen's times are nanoseconds. Smaller numbers are in an unknown unit.
+        let is_real =
+            |times: &Vec<u64>| times[times.len() - 1] >= times[0] + 10 * times.len() as u64;
+        let times = time::filled(stamps).filter(is_real);
+        self.has_times = times.is_some();
+        let times = times.unwrap_or_else(|| time::in_order(stamps.len()));
+        let (mut open, mut now_us) = (BTreeMap::new(), 0);
+        for ((mut event, is_call), at_us) in events.into_iter().zip(times) {
+            now_us = at_us.clamp(now_us, time::LAST_US);
+            event.at_us = now_us;
+            if is_call {
+                open.insert(event.process, self.calls.len());
+                self.calls.push((event, None));
+            } else if event.process == "nemesis" {
+                self.nemesis.push(event);
+            } else if let Some(index) = open.remove(event.process) {
+                self.calls[index].1 = Some(event);
+            }
+        }
+    }
+
+    fn take_errors_as_answers(&mut self) {
+        const STEPS_MAX: u64 = 500_000;
+        let Ok(history) = &mut self.history else {
+            return;
+        };
+        let mut stricter = None;
+        for (index, (called, ended)) in self.calls.iter().enumerate().take(history.records().len())
+        {
+            let list = ended
+                .filter(|end| end.kind == "fail")
+                .and_then(|end| end.error.strip_prefix(['[', '{', '(']));
+            let code = list.and_then(|list| {
+                list.trim_start()
+                    .split([' ', ',', '\n', ']', '}', ')'])
+                    .next()
+            });
+            let answer = match (called.f, code) {
+                ("read", Some(":key-does-not-exist")) => Answer::Value(Value::Null),
+                // Some nodes answer a compare-and-set with one error in place of the other.
+                ("cas", Some(":key-does-not-exist" | ":precondition-failed")) => {
+                    Answer::NotSwapped { found: None }
+                }
+                _ => continue,
+            };
+            stricter
+                .get_or_insert_with(|| history.clone())
+                .take_as_answer(index, answer);
+        }
+        let is_wrong =
+            |history: &History| matches!(history.check(STEPS_MAX), Verdict::NotLinearizable(_));
+        if let Some(stricter) = stricter.filter(|stricter| is_wrong(stricter) && !is_wrong(history))
+        {
+            *history = stricter;
+            self.has_errors_as_answers = true;
+        }
+    }
+}
+
+/// Returns the event and its field `time` as parts of `text`, which begins with the event.
+fn event<'a>(text: &'a str, written: &Written) -> Option<(Event<'a>, &'a str)> {
+    let field = |name| {
+        let part = written.get(name)?;
+        text.get(offset(written.text, part)..)?.get(..part.len())
+    };
+    let [f, value, error, stamp] =
+        ["f", "value", "error", "time"].map(|name| field(name).unwrap_or_default());
+    let event = Event {
+        at_us: 0,
+        process: bare(field("process")?),
+        kind: bare(field("type")?),
+        f: bare(f),
+        value,
+        error,
+    };
+    Some((event, stamp))
+}
+
+fn bare(word: &str) -> &str {
+    word.trim_matches('"').trim_start_matches(':')
+}
+
+/// True if the error is in the last line, that line is not the only one, and it does not end with a bracket.
+fn is_in_cut_line(error: &HistoryError, text: &str) -> bool {
+    let text = text.trim_end();
+    let last = text.lines().count();
+    matches!(error, HistoryError::Malformed { line, .. } if *line == last)
+        && last > 1
+        && !text.ends_with(['}', ']'])
+}
