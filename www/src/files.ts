@@ -6,10 +6,10 @@ import type { Dropped } from "./drops.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { isExercise } from "./exercise/exercise.js";
 import { loadOwn } from "./face.js";
-import { FILES_MAX, filesIn, headOf, isDocument } from "./own/dropped.js";
+import { FILES_MAX, filesIn, headOf } from "./own/dropped.js";
 import type { NamedFile } from "./own/judge/protocol.js";
 import { type Face, faceOf } from "./route.js";
-import { isTestFile } from "./wasm/load.js";
+import { isDocument, isTestFile } from "./wasm/load.js";
 
 /** `show` turns to where what was opened is seen. */
 export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => void) {
@@ -35,11 +35,13 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
     let hasTests = false;
     // A folder may have thousands of logs.
     const likely = files.filter(({ name, file }) => name === file.name || /\.json$/i.test(name));
-    for (const { file } of files.length > FILES_MAX ? [] : likely) {
+    // Without the core no file of the simulator can be opened, but logs can.
+    const canAsk = files.length <= FILES_MAX && (await cluster?.loadWhole());
+    for (const { file } of canAsk ? likely : []) {
       const head = await headOf(file);
       if (isDocument(head)) {
         documents.push(file);
-        hasTests ||= Boolean(await cluster?.loadWhole()) && isTestFile(head);
+        hasTests ||= isTestFile(head);
       }
     }
     const [first] = documents;

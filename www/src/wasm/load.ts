@@ -130,6 +130,7 @@ export const courseFiles = () => ask(core.courseFiles);
 export const defaultChoice = () => ask(core.defaultChoice);
 export const flaws = () => ask(core.flaws);
 export const freshSeed = () => ask(core.freshSeed);
+export const isDocument = (head: string) => ask(() => core.isDocument(head));
 export const isLink = (text: string) => ask(() => core.isLink(text));
 export const isTestFile = (text: string) => ask(() => core.isTestFile(text));
 export const messageKinds = () => ask(core.messageKinds);
