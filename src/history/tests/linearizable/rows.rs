@@ -12,7 +12,7 @@ fn read(text: &str) -> Result<History, String> {
 
 #[test]
 fn rows_are_read_as_lines_or_as_an_array_of_any_length() {
-    let many = [ROWS; 8000].join("\n");
+    let many = vec![ROWS; 8000].join("\n");
     assert!(many.len() > History::EVENT_BYTES_MAX);
     for (text, count) in [
         (ROWS.to_owned(), 2),
