@@ -32,7 +32,7 @@ fn asking(goal: &str) -> SearchOrder {
 
 /// The worlds of the demonstrations without their actions, and how many those were.
 fn flawed() -> impl Iterator<Item = (&'static str, Scenario, usize)> {
-    demonstrations().iter().take(27).map(|shipped| {
+    demonstrations().iter().map(|shipped| {
         let mut scenario = shipped.scenario();
         let actions = std::mem::take(&mut scenario.actions).len();
         (shipped.name, scenario, actions)
@@ -54,15 +54,31 @@ fn replayed(order: &SearchOrder, find: &Find) -> World {
     world
 }
 
+/// The flaws that the search does not find within [`EVENTS_MAX`] events.
+const NOT_FOUND: [&str; 4] = [
+    "heeds-removed",
+    "newcomers-vote",
+    "refusal-resets-timer",
+    "older-snapshot",
+];
+
+/// More than twice as many events as the slowest find takes.
+const EVENTS_MAX: u64 = 3_000_000;
+
 #[test]
-fn each_older_flaw_is_found_by_a_way_no_longer_than_its_demonstration() {
+fn the_search_has_its_known_result_for_every_flaw() {
+    let mut not_found = Vec::new();
     for (name, scenario, known) in flawed() {
         let order = in_world(scenario);
         let is_short = |find: &Find| find.interventions.len() <= known;
-        let report = search(&order, |it| {
-            it.events < 10_000_000 && !it.find.as_ref().is_some_and(is_short)
+        let report = search(&order, |report| {
+            report.events < EVENTS_MAX && !report.find.as_ref().is_some_and(is_short)
         });
-        let find = report.unwrap().find.filter(is_short).expect(name);
+        let Some(find) = report.unwrap().find else {
+            not_found.push(name);
+            continue;
+        };
+        assert!(is_short(&find), "{name}: longer than its demonstration");
         let mut world = replayed(&order, &find);
         assert_eq!(world.idle_flaw(), None, "{name} has made a difference");
         let last = format!(
@@ -82,6 +98,7 @@ fn each_older_flaw_is_found_by_a_way_no_longer_than_its_demonstration() {
             ),
         }
     }
+    assert_eq!(not_found, NOT_FOUND);
 }
 
 #[test]
