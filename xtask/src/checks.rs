@@ -277,14 +277,17 @@ fn run_quietly(check: &Check) -> Outcome {
 
 /// What says soonest that a change went wrong.
 fn quick() -> Result<Vec<Command>, Failure> {
-    let packages = ["--package", "raftarium", "--package", "raftarium-raft"];
-    let mut units = cargo_with(&["test", "--locked", "--lib"]);
-    units.args(packages);
-    let stories = cargo_with(&["test", "--locked", "--test", "golden"]);
-    let mut worlds = cargo_with(&["test", "--locked", "--test", "worlds"]);
-    worlds.args(["--", "digests::", "scenarios::"]);
+    let test = |targets: &str| {
+        let mut cargo = cargo_with(&["test", "--locked", "--workspace"]);
+        cargo.args(targets.split(' '));
+        cargo
+    };
+    let tests = [
+        test("--lib --test golden"),
+        test("--test worlds --test simulator -- digests:: scenarios::"),
+    ];
     let first = format()?.into_iter().chain(lint_page()?);
-    Ok(first.chain([units, stories, worlds]).collect())
+    Ok(first.chain(tests).collect())
 }
 
 fn format() -> Result<Vec<Command>, Failure> {

@@ -1,5 +1,6 @@
 //! What comes with the library, as cargo sees it.
 
+use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
@@ -22,10 +23,10 @@ fn cargo(arguments: &[&str]) -> String {
     String::from_utf8(output.stdout).expect("cargo speaks UTF-8")
 }
 
-/// The crates that a dependent builds, by default or without the default features.
-fn dependencies(arguments: &[&str]) -> Vec<String> {
+/// Returns the crates that cargo builds for a package, with these arguments of `cargo tree`.
+fn dependencies(package: &str, arguments: &[&str]) -> Vec<String> {
     let tree = [
-        &["tree", "--package", "raftarium", "--edges", "normal"][..],
+        &["tree", "--package", package][..],
         &["--prefix", "none", "--format", "{p}"],
         arguments,
     ];
@@ -38,7 +39,8 @@ fn dependencies(arguments: &[&str]) -> Vec<String> {
 #[test]
 fn the_library_alone_brings_no_command_line() {
     let has = |tree: &[String], name: &str| tree.iter().any(|line| line == name);
-    let (all, alone) = (dependencies(&[]), dependencies(&["--no-default-features"]));
+    let all = dependencies("raftarium", &["--edges", "normal"]);
+    let alone = dependencies("raftarium", &["--edges", "normal", "--no-default-features"]);
     for name in ["clap", "indicatif"] {
         assert!(has(&all, name) && !has(&alone, name), "{name}");
     }
@@ -66,4 +68,39 @@ fn a_dependent_builds_a_rust_library_and_nothing_else() {
         })
         .expect("a library");
     assert_eq!(library["crate_types"], serde_json::json!(["rlib"]));
+}
+
+/// The simulator and the debugger are two products. This includes the dependencies of tests.
+#[test]
+fn each_package_builds_only_the_packages_below_it() {
+    for (package, below) in [
+        ("raft", ""),
+        ("input", ""),
+        ("history", "input raft"),
+        ("sim", "input raft"),
+        ("judge", "history input raft"),
+        // Our own traces name a broken property by the simulator's type.
+        ("import", "history input judge raft sim"),
+    ] {
+        let name = format!("raftarium-{package}");
+        let mut ours = dependencies(&name, &[]);
+        ours.retain(|other| other.starts_with("raftarium") && *other != name);
+        ours.sort();
+        ours.dedup();
+        assert_eq!(ours.join(" ").replace("raftarium-", ""), below, "{name}");
+    }
+}
+
+/// Cargo runs a build script again, and then compiles its package, when a path changes that the script has named.
+#[test]
+fn the_build_script_does_not_watch_the_labels_of_the_page() {
+    let output = Path::new(env!("OUT_DIR")).with_file_name("output");
+    let output = std::fs::read_to_string(output).expect("cargo keeps what the script printed");
+    let watched = output.lines();
+    let watched = watched.filter_map(|line| line.strip_prefix("cargo:rerun-if-changed="));
+    let watched: Vec<&Path> = watched.map(Path::new).collect();
+    let english = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/text/en");
+    let is_watched = |file| watched.iter().any(|it| english.join(file).starts_with(it));
+    assert!(is_watched("decisions.json"));
+    assert!(english.join("controls.json").is_file() && !is_watched("controls.json"));
 }
