@@ -99,6 +99,16 @@ test("without the attribute the element starts no worker", async ({ page }) => {
   await expect.poll(() => workers).toHaveLength(1);
 });
 
+test("an element without the side panel offers no search", async ({ page }) => {
+  await openPage(page);
+  const cluster = await rehost(page, CLUSTER);
+  const ways = cluster.getByRole("button", { name: /Break it|Since when/ });
+  await expect(ways.first()).toBeVisible();
+  await call(cluster, (element) => element.setAttribute("parts", "ring logs"));
+  await expect(cluster.getByRole("tab")).toHaveCount(0);
+  await expect(ways).toHaveCount(0);
+});
+
 test("removing the attribute ends a search and its worker", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=first-election");
   await button(cluster, "Break it from here").click();

@@ -3,19 +3,24 @@ import { html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import type { Recording } from "../../pkg/raftarium.js";
-import type { Controller } from "../core/controller.js";
+import type { Controller, Instruments } from "../core/controller.js";
 import { saveRecording } from "../core/time/save.js";
 import { isAlarming } from "../text/events/notices.js";
 import { closeIcon } from "../ui/icons.js";
 
 /** `givenUp`: the world that the failure has cost something of. */
-export function banner(failure: string, givenUp: Recording | undefined, controller: Controller) {
-  const { instruments, frame } = controller;
-  const asks = instruments && frame?.recent.some(isAlarming);
+export function banner(
+  failure: string,
+  givenUp: Recording | undefined,
+  controller: Controller,
+  search: Instruments["search"] | undefined,
+) {
+  const { frame } = controller;
+  const asks = search && frame?.recent.some(isAlarming);
   const { harm = failure } = controller.state;
   return html`<div class=${frame?.view.violation ? "banner ended" : "banner"} role="alert">
     <p>${harm}<span>${failure.slice(harm.length)}</span></p>
-    ${asks ? html`<button class="since primary" aria-label=${lab.since_when_certain} @click=${() => instruments.search("certainty")}>${lab.since_when}</button>` : nothing}
+    ${asks ? html`<button class="since primary" aria-label=${lab.since_when_certain} @click=${() => search("certainty")}>${lab.since_when}</button>` : nothing}
     ${
       givenUp === undefined
         ? nothing

@@ -5,7 +5,7 @@ import words from "../../../src/text/en/controls.json" with { type: "json" };
 import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import language from "../../../src/text/en/language.json" with { type: "json" };
 import { banner } from "../controls/banner.js";
-import type { Controller } from "../core/controller.js";
+import type { Controller, Instruments } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { StageParts } from "../stage/paint/layout.js";
 import { scrollable } from "../ui/scrollable.js";
@@ -33,6 +33,9 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
   const sided = parts.has("story") || parts.has("narration");
   const full = controls === "all" && hasStage(parts);
   const steps = controls === "steps" || controls === "all";
+  // The search shows its results in the side panel, so only an element with that panel offers it.
+  const panelled = controls === "all" && parts.has("story");
+  const search = panelled ? controller.instruments?.search : undefined;
   const ringed = sight === "ring" || sight === "both";
   // After all else, or in a place of their own: a new branch must not move the stage.
   const branches = html`<raft-branches hidden .controller=${controller}></raft-branches>
@@ -48,8 +51,8 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
         ? html`<raft-scenario-bar part="scenario" .controller=${controller} .whole=${full && parts.has("story")}></raft-scenario-bar>`
         : nothing
     }
-    ${full ? tools(controller) : nothing}
-    ${failure === undefined ? nothing : banner(failure, givenUp, controller)}
+    ${full ? tools(controller, search) : nothing}
+    ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
     ${
       full
         ? html`<div class="line">
@@ -81,7 +84,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
         ? html`<raft-timeline
             part="timeline"
             .controller=${controller}
-            .reasons=${controls === "all" && parts.has("story")}
+            .reasons=${panelled}
             .share=${!full}
           ></raft-timeline>`
         : nothing
@@ -146,9 +149,8 @@ export function guided(
 }
 
 /** The ways to look at the moment, and to keep it. */
-function tools(controller: Controller) {
+function tools(controller: Controller, search: Instruments["search"] | undefined) {
   const shown = controller.state.sight;
-  const { instruments } = controller;
   const sights = Object.entries(SIGHTS).filter(([sight]) => controller.offers(sight));
   return html`<div class="tools">
     <div class="sights" role="group" aria-label=${words.show}>
@@ -162,7 +164,7 @@ function tools(controller: Controller) {
       </button>`,
     )}
     </div>
-    ${instruments && html`<button class="break" title=${lab.break_it_about} @click=${() => instruments.search("break")}>${lab.break_it}</button>`}
+    ${search && html`<button class="break" title=${lab.break_it_about} @click=${() => search("break")}>${lab.break_it}</button>`}
     <raft-share .controller=${controller}></raft-share>
   </div>`;
 }

@@ -72,7 +72,8 @@ export class RaftTimeline extends Part {
 
   override render() {
     const { controller } = this;
-    const { instruments } = controller;
+    // The search shows its results in the side panel, as “Why?” does.
+    const instruments = this.reasons ? controller.instruments : undefined;
     const { markKind, seeking, span, branches } = controller.state;
     const shown = branches?.branches.find(({ id }) => id === branches.shown);
     // Beside the marks it asks about the last mark, whether or not an entry waits.
