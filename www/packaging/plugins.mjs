@@ -103,20 +103,3 @@ export function oneFile() {
     },
   };
 }
-
-/**
- * Styles in scripts lose their comments and indentation, as Vite does it for those in files.
- *
- * @type {import("vite").Plugin}
- */
-export const shortStyles = {
-  name: "raftarium:short-styles",
-  apply: "build",
-  enforce: "pre",
-  transform: (code, id) =>
-    id.endsWith(".ts") && code.includes("css`")
-      ? code.replaceAll(/css`[^`]*`/g, (style) =>
-          style.replaceAll(/\/\*.*?\*\//gs, "").replaceAll(/\s+/g, " "),
-        )
-      : undefined,
-};

@@ -7,7 +7,6 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
-import { shortStyles } from "./plugins.mjs";
 import { words } from "./words.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
@@ -36,7 +35,7 @@ async function script() {
     root: here(".."),
     configFile: false,
     logLevel: "warn",
-    plugins: [words("en"), shortStyles, alone],
+    plugins: [words("en"), alone],
     build: {
       write: false,
       lib: { entry: here("../src/report/viewer.ts"), formats: ["iife"], name: "viewer" },
