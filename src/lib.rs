@@ -1,6 +1,7 @@
 //! Raftarium: a Raft-replicated key-value store that runs as a cluster inside a web page.
 //!
-//! The crate's rooms, in the order in which a newcomer may want to enter them:
+//! [`raft`], [`sim`] and [`history`] are packages of their own, which this crate re-exports. A newcomer may want
+//! to read the modules in this order:
 //!
 //! - [`raft`]: the protocol. Pure: no I/O, no clock, no chance but its own stream.
 //! - [`kv`]: the state machine that the protocol replicates, and its client sessions.
@@ -40,8 +41,8 @@
 //! # As a dependency
 //!
 //! The feature `cli`, on by default, is the command line and what only that needs. A crate that
-//! wants the library says `default-features = false`. It is a Rust library only; for the page's
-//! wasm a cdylib is asked for where that is built (`xtask`).
+//! wants the library says `default-features = false`. The page's wasm modules are packages of their
+//! own, in `src/wasm`.
 
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 

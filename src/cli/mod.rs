@@ -81,7 +81,7 @@ enum Command {
     ///
     /// A history may instead have one row for each operation, in any order, as `import` reads it:
     ///
-    /// {"client": …, "op": "put", "key": …, "value": …, "start_ms": 0.5, "end_ms": 7, "status": "ok"}
+    /// `{"client": …, "op": "put", "key": …, "value": …, "start_ms": 0.5, "end_ms": 7, "status": "ok"}`
     ///
     /// If the history is not linearizable, prints the first operations that show it.
     ///

@@ -109,6 +109,8 @@
 //! only say that a value was *not* there (`"swapped": false`, `"existed": true`), and
 //! appends mixed with writes; and in any history, many compare-and-sets among few values.
 
+#![forbid(unsafe_code)]
+
 mod check;
 mod events;
 mod explain;

@@ -1,7 +1,16 @@
-//! Runs that happened elsewhere: from the files that they left to a [`Run`].
+//! The importers: turn the files that another system's run has left into a [`Run`], which a report shows.
 //!
-//! Each [`Form`] has a reader, which recognises its files by their content. A reader claims no loss and no
-//! failure that the files don't show, and says in [`Run::notes`] what they can't tell.
+//! [`recognise`] decodes each file, and gives it to the reader of its [`Form`]. Readers recognise files by their
+//! content. They fill a draft with replicas, messages, roles and faults. The draft is then joined with the clients'
+//! history, if there is one, and the judge checks the answers.
+//!
+//! The readers of fixed formats (`etcd`, `maelstrom`, `porcupine`, `shiviz`, `trace`, `history`) parse exactly. The
+//! reader of free text (`prose`) uses heuristics, and can be wrong. [`Run::notes`] lists what the files can't show.
+//!
+//! The package has no I/O: the command line and the page pass in bytes. Its Rust interface serves those two, and
+//! may change.
+
+#![forbid(unsafe_code)]
 
 mod advice;
 mod beside;

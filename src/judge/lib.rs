@@ -1,19 +1,28 @@
-//! Judges other people's replicas. Nothing here has I/O or a clock: the command line runs processes with it, and the
-//! page runs JavaScript.
+//! The judge: tests other people's Raft replicas under faults, and explains each failure.
 //!
-//! | module | what it does |
+//! The judge plays the network and the clients. It delays, drops and duplicates the replicas' messages, orders kills
+//! and pauses, and records everything as a [`Run`]. It checks the clients' answers for linearizability, and any
+//! state that the replicas report against the rules of the Raft paper.
+//!
+//! The judge has no I/O and no clock. Its caller passes in what the replicas print, and executes the judge's
+//! commands. The command line does that with processes, and the page with JavaScript. This package does not depend
+//! on the simulator.
+//!
+//! | module | job |
 //! |---|---|
-//! | [`maelstrom`] | the [`Judge`]: a network with faults, and clients, for nodes that speak Maelstrom's protocol |
-//! | `course` | the same for replicas that speak the protocol of the course, by its test files |
+//! | [`maelstrom`] | the [`Judge`]: a faulty network and clients, for nodes that speak Maelstrom's protocol |
 //! | [`lock_step`] | drives a judge in virtual time |
-//! | [`run`] | what happened, as data. A [`Recorder`] writes it down, and a report shows it |
-//! | [`answers`] | were the answers right? If not: which was wrong, in a sentence |
-//! | `raft` | holds what replicas tell of their terms, votes and logs against the paper |
-//! | [`shrink`], [`compare`] | a smaller run that fails too; where two runs part |
-//! | [`import`] | runs that happened elsewhere, from their logs |
+//! | [`run`] | a run as data. A [`Recorder`] writes it, the importers produce it too, and a report shows it |
+//! | [`answers`] | checks the answers, and describes the wrong one in a sentence |
+//! | [`raft`] | checks reported terms, votes and logs against the paper |
+//! | [`shrink`], [`compare`] | finds a smaller run that fails too; finds where two runs diverge |
 //!
-//! This module serves Raftarium's own programs, and its Rust interface may change. The protocols and the JSON of a
-//! [`Run`] stay.
+//! Replicas that speak the networks course's protocol are judged by `raftarium::course::processes`, beside that
+//! course's test files.
+//!
+//! The Rust interface serves Raftarium's own programs, and may change. The protocols and the JSON of a [`Run`] stay.
+
+#![forbid(unsafe_code)]
 
 pub mod answers;
 pub mod compare;

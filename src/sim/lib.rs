@@ -119,6 +119,8 @@
 //! damaged. A link that is not allowed to reorder loses messages without stopping those
 //! behind, which TCP would do. Clients go away and come back, but forget nothing.
 
+#![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
+
 pub mod causality;
 mod checkers;
 mod client;

@@ -63,13 +63,13 @@ fn left_out(pages: &Path, files: &[PathBuf]) -> Result<Vec<String>, Failure> {
         .map(|page| page.display().to_string())
         .filter(|page| page != "SUMMARY.md" && !contents.contains(&format!("({page})")))
         .map(|page| format!("docs/src/SUMMARY.md leaves out {page}"));
-    let tests = root().join("tests");
-    let unlisted_suites = entries(&tests)?
+    let folders = ["tests", "tests/worlds", "tests/outside"].map(|it| entries(&root().join(it)));
+    let unlisted_suites = folders
         .into_iter()
-        .filter(|path| {
-            let is_suite = ["main.rs", "mod.rs"].map(|file| path.join(file).is_file());
-            is_suite.contains(&true) || has_extension(path, "rs")
-        })
+        .collect::<Result<Vec<_>, _>>()?
+        .into_iter()
+        .flatten()
+        .filter(|path| path.join("main.rs").is_file() || path.join("mod.rs").is_file())
         .filter_map(|path| Some(path.strip_prefix(root()).ok()?.display().to_string()))
         .filter(|suite| !suites.contains(&format!("`{suite}`")))
         .map(|suite| format!("tests/README.md leaves out {suite}"));

@@ -3,7 +3,7 @@
 //!
 //! Real processes are heard in no sure order. So a rule compares a replica with its own past, or compares facts that
 //! have their term on them and stay true. What needs the word of others, a majority of votes or of copies, is a
-//! [`Claim`] that is settled when they have had time to speak. What is never told is never held against anybody.
+//! `Claim` that is settled when they have had time to speak. What is never told is never held against anybody.
 
 mod elections;
 mod entries;

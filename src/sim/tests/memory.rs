@@ -1,12 +1,12 @@
 //! However long a world runs, it keeps its budget of memory: what it takes after ten million
-//! events is no more than what is stated in `src/sim/mod.rs`, nor does it still grow.
+//! events is no more than what is stated in `src/sim/lib.rs`, nor does it still grow.
 //!
 //! What is measured is what the operating system says that this process takes, so nothing
 //! that anybody forgot to count is left out. By default fewer events happen than would be
 //! convincing; all of them take some minutes:
 //!
 //! ```text
-//! EVENTS=10000000 cargo test --release --test memory -- --nocapture
+//! EVENTS=10000000 cargo test --release --package raftarium-sim --test memory -- --nocapture
 //! ```
 
 #![cfg(target_os = "linux")]
