@@ -67,7 +67,7 @@ fn a_dependent_builds_a_rust_library_and_nothing_else() {
                 .is_some_and(|path| path.ends_with("lib.rs"))
         })
         .expect("a library");
-    assert_eq!(library["crate_types"], serde_json::json!(["rlib"]));
+    assert_eq!(library["crate_types"], serde_json::json!(["lib"]));
 }
 
 /// The simulator and the debugger are two products. This includes the dependencies of tests.
