@@ -50,7 +50,7 @@ for (const [ending, install] of Object.entries(INSTALL)) {
   try {
     const command = install(join(packages, names[0]), folder);
     const judge = [...command, "judge", "--seed", "1", "--time", "1", "--wait", "60", "--json", "--", python];
-    cpSync(new URL("../../examples/replica.py", import.meta.url), join(folder, "replica.py"));
+    cpSync(new URL("../../../examples/replica.py", import.meta.url), join(folder, "replica.py"));
     const right = JSON.parse(run(folder, [...judge, "replica.py"]));
     assert(right.clean && right.answered > 0, JSON.stringify(right));
     writeFileSync(join(folder, "ends.py"), "raise SystemExit(3)\n");
