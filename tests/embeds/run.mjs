@@ -294,7 +294,7 @@ function onServersToo(site) {
 function gradesCodes(site) {
   const folder = join(site, "grades");
   mkdirSync(folder);
-  cpSync(join(here, "../lessons/majority.json"), join(folder, "exercise.json"));
+  cpSync(join(here, "../worlds/lessons/majority.json"), join(folder, "exercise.json"));
   const script = `
     import { readFileSync, writeFileSync } from "node:fs";
     import { exerciseLink, gradeCodes, isExercise, lessonWithSeed, readLesson, ready, Simulation } from "raftarium/core";
