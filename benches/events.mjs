@@ -76,7 +76,7 @@ try {
       assert.equal(counts.size, 1, "all builds run the same events");
     }
     const [native, wasm, other] = Object.values(rates).map((each) => quantile(each, 0.5));
-    const thousands = (/** @type {number} */ rate) => `${Math.round(rate / 1000)},000`;
+    const thousands = (/** @type {number} */ rate) => (Math.round(rate / 1000) * 1000).toLocaleString("en");
     const against = options.against ? `, ${(wasm / other).toFixed(2)} times the other build` : "";
     console.log(
       `${replicas} replicas: ${thousands(native)} events a second natively, ${thousands(wasm)} in wasm: ` +
