@@ -368,6 +368,12 @@ test("a hundred that come and go leave nothing behind", async ({ page }) => {
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable");
   const left = async () => {
+    // The element that stays grows when its later parts arrive, and a pending frame holds a removed one.
+    await page.evaluate(async () => {
+      await customElements.whenDefined("raft-help");
+      await new Promise(requestAnimationFrame);
+      await new Promise(requestAnimationFrame);
+    });
     await session.send("HeapProfiler.collectGarbage");
     const { metrics } = await session.send("Performance.getMetrics");
     const of = (wanted: string) => metrics.find(({ name }) => name === wanted)?.value ?? 0;
@@ -387,10 +393,9 @@ test("a hundred that come and go leave nothing behind", async ({ page }) => {
   await comeAndGo(5);
   const before = await left();
   await comeAndGo(100);
-  const after = await left();
-  // One element alone has some hundreds of nodes.
-  expect(after.nodes - before.nodes).toBeLessThan(400);
-  expect(after.listeners - before.listeners).toBeLessThan(40);
+  // One element alone has some hundreds of nodes. Collecting it may take more than one pass, but a leak stays.
+  await expect.poll(async () => (await left()).nodes - before.nodes).toBeLessThan(400);
+  await expect.poll(async () => (await left()).listeners - before.listeners).toBeLessThan(40);
 });
 
 test("taken out and put back it still tells what happened", async ({ page }) => {
