@@ -6,10 +6,6 @@ mod lease;
 mod logs;
 mod observers;
 mod perform;
-#[cfg_attr(
-    target_family = "wasm",
-    allow(dead_code, reason = "the core has no laboratory")
-)]
 mod probe;
 mod refused;
 mod resolve;
