@@ -8,7 +8,7 @@ import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { launch } from "puppeteer-core";
 import { preview } from "vite";
-import { anyHost } from "./any-host.mjs";
+import { anyHost } from "./element/any-host.mjs";
 import { useStoreExample } from "./store-example.mjs";
 
 /** @typedef {import("../src/element/raft-cluster.js").RaftCluster} RaftCluster what the page's tag is */

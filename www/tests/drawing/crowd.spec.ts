@@ -1,0 +1,160 @@
+/** The stage with many replicas. */
+import type { Locator } from "@playwright/test";
+import { call, expect, goTo, leaderOf, openPage, test } from "../cluster.js";
+import { boxOf, textsOf } from "../looks.js";
+
+test("in a crowd heaps are told as one, lines pass replicas by, and numbers have room", async ({
+  page,
+}) => {
+  const busy = {
+    replicas: 21,
+    seed: 3,
+    workload: { clients: 8, operations_per_second: 500, reads: 0, keys: 20 },
+  };
+  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(busy))}`);
+  await goTo(cluster, 1_500_000);
+  const flying = await call(
+    cluster,
+    (element) => (element.simulation?.messages().length ?? 0) / 11,
+  );
+  expect(flying).toBeGreaterThan(60);
+  const heaps = (await textsOf(cluster, "front")).filter((text) => /^×\d+$/.test(text));
+  expect(heaps.length).toBeGreaterThan(0);
+  expect(await numbersOver(cluster, "front")).toEqual([]);
+
+  await page.goto(`./?scenario=${encodeURIComponent(JSON.stringify({ ...busy, replicas: 51 }))}`);
+  await expect.poll(() => call(cluster, (element) => element.snapshot !== undefined)).toBe(true);
+  await goTo(cluster, 1_500_000);
+  expect(await numbersOver(cluster, "back")).toEqual([]);
+});
+
+test("the logs of a crowd share rows, which stay as they are while requests come", async ({
+  page,
+}) => {
+  const busy = {
+    replicas: 51,
+    seed: 3,
+    workload: { clients: 8, operations_per_second: 500, reads: 0, keys: 20 },
+  };
+  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(busy))}`);
+  await goTo(cluster, 1_500_000);
+  const rows = async () =>
+    (await textsOf(cluster)).filter((text) => /^(R\d+|\d+ (in sync|crashed|behind))$/.test(text));
+  const leader = await leaderOf(cluster);
+  // The second leader label belongs to the table of stores.
+  const calm = [`R${leader}`, "50 in sync", `R${leader}`];
+  expect(await rows()).toEqual(calm);
+  await call(cluster, (element) => element.play());
+  for (let looks = 0; looks < 5; looks += 1) {
+    // Each call of `rows` covers three frames. The labels must not change between frames.
+    expect([...new Set(await rows())]).toEqual(calm.slice(0, 2));
+  }
+  await call(cluster, (element) => element.pause());
+
+  // The inspected replica and the diverging replicas get their own rows.
+  const others = [2, 3, 4, 5].filter((id) => id !== leader);
+  await cluster.evaluate((element, [watched = 0, ...crashed]) => {
+    const { controller } = element as import("../../src/element/raft-cluster.js").RaftCluster;
+    for (const replica of crashed.slice(0, 2)) {
+      controller.attempt({ crash: { replica } });
+    }
+    controller.inspect({ kind: "replica", id: watched });
+  }, others);
+  await expect
+    .poll(rows)
+    .toEqual([`R${leader}`, `R${others[0]}`, "47 in sync", "2 crashed", `R${leader}`]);
+
+  // Screen readers get the same grouping.
+  const entry = cluster
+    .locator("raft-stage-a11y")
+    .getByRole("button", { name: /^Entry \d+ of R.* to R51, term \d+: \d+ of 47 have it, / });
+  await expect(entry.first()).toBeAttached();
+});
+
+test("of a crowd's logs those that there was no room for are one press, or a turn of the wheel, away", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const busy = {
+    replicas: 51,
+    seed: 3,
+    workload: { clients: 4, operations_per_second: 200, reads: 0, keys: 20 },
+  };
+  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(busy))}`);
+  await goTo(cluster, 1_500_000);
+  const leader = await leaderOf(cluster);
+  await cluster.evaluate((element, leader) => {
+    const { controller } = element as import("../../src/element/raft-cluster.js").RaftCluster;
+    const all = Array.from({ length: 51 }, (_, at) => at + 1);
+    const [crashed = 0, paused = 0, seen = 0, lone = 0] = all.filter((id) => id !== leader);
+    const groups = [[lone], all.filter((id) => id !== lone)];
+    controller.attempt({ partition: { groups } });
+    controller.attempt({ crash: { replica: crashed } });
+    controller.attempt({ pause: { replica: paused } });
+    controller.inspect({ kind: "replica", id: seen });
+  }, leader);
+  await goTo(cluster, 2_500_000);
+  const rows = () =>
+    call(cluster, ({ controller }) => [
+      controller.logs.inSight.rows,
+      controller.logs.inSight.rowsAway,
+    ]);
+  const labels = async () =>
+    (await textsOf(cluster)).filter((text) => /^\d+ (in sync|crashed|others)$|^R\d+$/.test(text));
+  // The rows for the leader and the inspected, in-sync, lagging, paused and crashed replicas do not
+  // all fit on a phone.
+  await expect.poll(async () => (await rows())[1]).toBeGreaterThan(0);
+  const before = await labels();
+  await cluster.getByRole("button", { name: "Other logs" }).click();
+  await expect.poll(labels).not.toEqual(before);
+  const after = await labels();
+  // The leader stays on top for comparison, and the hidden rows are summarised.
+  expect(after[0]).toBe(`R${leader}`);
+  expect(after.some((text) => text.endsWith("others"))).toBe(true);
+  // After the last page of rows, the button returns to the first.
+  await cluster.getByRole("button", { name: "Other logs" }).click();
+  await expect.poll(labels).toEqual(before);
+
+  const canvas = cluster.locator("raft-stage canvas.front");
+  const { x, y } = await boxOf(canvas);
+  await page.mouse.move(x + 150, y + 320);
+  await page.mouse.wheel(0, 40);
+  await expect.poll(labels).not.toEqual(before);
+});
+
+/** Returns the numbers on a canvas that overlap each other. */
+function numbersOver(cluster: Locator, which: "back" | "front"): Promise<string[]> {
+  return cluster.evaluate(async (element, which) => {
+    const { controller } = element as import("../../src/element/raft-cluster.js").RaftCluster;
+    const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
+    const ctx = stage?.shadowRoot
+      ?.querySelector<HTMLCanvasElement>(`canvas.${which}`)
+      ?.getContext("2d");
+    const boxes: { text: string; from: number; to: number; y: number }[] = [];
+    if (ctx) {
+      const { fillText } = ctx;
+      ctx.fillText = (text: string, x: number, y: number, ...rest: number[]) => {
+        const { width } = ctx.measureText(text);
+        const from = ctx.textAlign === "center" ? x - width / 2 : x;
+        boxes.push({ text, from, to: from + width, y });
+        fillText.call(ctx, text, x, y, ...rest);
+      };
+      controller.refreshTheme();
+      controller.redraw();
+      for (let frames = 0; frames < 3; frames += 1) {
+        await new Promise(requestAnimationFrame);
+      }
+    }
+    // Several identical frames may have been drawn meanwhile, so remove duplicates.
+    const alike = new Map(boxes.map((box) => [`${box.text} ${box.from} ${box.y}`, box]));
+    const numbers = [...alike.values()].filter(({ text }) => /^×?\d+$/.test(text));
+    return numbers.flatMap((one, at) =>
+      numbers
+        .slice(at + 1)
+        .filter(
+          (other) => Math.abs(other.y - one.y) < 4 && other.from < one.to && one.from < other.to,
+        )
+        .map((other) => `${one.text} over ${other.text}`),
+    );
+  }, which);
+}

@@ -1,0 +1,233 @@
+/**
+ * Tests the cost of a frame by counting calls into the core and draws on the back canvas. Frame
+ * times are not tested, since machines differ.
+ */
+import type { Locator, Page } from "@playwright/test";
+import { call, expect, goTo, leaderOf, openPage, speedUp, test, view } from "../cluster.js";
+
+test.use({ everyFrame: true });
+
+/** Counts the calls into the core by name, and the frames drawn, during thirty animation frames. */
+function countCalls(cluster: Locator): Promise<{ calls: Record<string, number>; frames: number }> {
+  return call(cluster, async (element) => {
+    const prototype = Object.getPrototypeOf(element.simulation);
+    const before = Object.getOwnPropertyDescriptors(prototype);
+    const calls: Record<string, number> = {};
+    for (const [name, { value }] of Object.entries(before)) {
+      if (typeof value === "function" && name !== "constructor") {
+        prototype[name] = function (this: unknown, ...args: unknown[]) {
+          calls[name] = (calls[name] ?? 0) + 1;
+          return value.apply(this, args);
+        };
+      }
+    }
+    for (let frame = 0; frame < 30; frame += 1) {
+      await new Promise(requestAnimationFrame);
+    }
+    Object.defineProperties(prototype, before);
+    return { calls, frames: calls.view ?? 0 };
+  });
+}
+
+const sum = (numbers: number[]) => numbers.reduce((all, number) => all + number, 0);
+
+test("a frame calls into the core a few times, however much happens in it", async ({ page }) => {
+  const cluster = await openPage(page);
+  await call(cluster, (element) =>
+    element.apply({ set_workload: { workload: { operations_per_second: 500, clients: 8 } } }),
+  );
+  await speedUp(cluster, 10);
+  await leaderOf(cluster);
+  const before = (await view(cluster)).events;
+  const { calls, frames } = await countCalls(cluster);
+  const events = (await view(cluster)).events - before;
+  expect(frames).toBeGreaterThan(2);
+  expect(events).toBeGreaterThan(50 * frames);
+  // The budget: two calls per 500 events, five stores that may have changed, and for the logs their
+  // differences, up to three windows, and the new entries of each of the five replicas.
+  expect(sum(Object.values(calls)) / frames).toBeLessThan(21 + (2 * events) / 500 / frames);
+  expect([calls.tick, calls.deliver, calls.nextDue]).toEqual([undefined, undefined, undefined]);
+});
+
+test("in slow motion JavaScript makes every tick and delivery happen", async ({ page }) => {
+  const cluster = await openPage(page);
+  await speedUp(cluster, 10);
+  await leaderOf(cluster);
+  await speedUp(cluster, 0.5);
+  const { calls } = await countCalls(cluster);
+  expect(calls.tick).toBeGreaterThan(0);
+  expect(calls.deliver).toBeGreaterThan(0);
+  expect(calls.proceedUntil).toBe(undefined);
+});
+
+interface Draws {
+  back: number;
+  front: number;
+}
+
+/** Starts counting the draws on the back canvas, and the clears of the front canvas. */
+async function countDraws(page: Page): Promise<() => Promise<Draws>> {
+  await page.evaluate(() => {
+    const draws: Draws = { back: 0, front: 0 };
+    const prototype = CanvasRenderingContext2D.prototype;
+    for (const name of ["fillRect", "fillText", "stroke", "fill", "drawImage"] as const) {
+      const draw = prototype[name] as (...args: unknown[]) => void;
+      Object.assign(prototype, {
+        [name](this: CanvasRenderingContext2D, ...args: unknown[]) {
+          draws.back += this.canvas.className === "back" ? 1 : 0;
+          draw.apply(this, args);
+        },
+      });
+    }
+    const clear = prototype.clearRect;
+    prototype.clearRect = function (...args) {
+      draws.front += this.canvas.className === "front" ? 1 : 0;
+      clear.apply(this, args);
+    };
+    Object.assign(window, { draws_: draws });
+  });
+  return () => page.evaluate(() => ({ ...(window as never as { draws_: Draws }).draws_ }));
+}
+
+test("while paused, frames draw nothing on the canvas behind", async ({ page }) => {
+  const cluster = await openPage(page);
+  await speedUp(cluster);
+  await leaderOf(cluster);
+  await call(cluster, async (element) => {
+    element.pause();
+    // Let pending redraws finish.
+    for (let frame = 0; frame < 5; frame += 1) {
+      await new Promise(requestAnimationFrame);
+    }
+  });
+  const draws = await countDraws(page);
+  await call(cluster, async (element) => {
+    for (let frame = 0; frame < 20; frame += 1) {
+      element.controller.redraw();
+      await new Promise(requestAnimationFrame);
+    }
+  });
+  const { back, front } = await draws();
+  expect(front).toBeGreaterThan(10);
+  expect(back).toBe(0);
+
+  // Only the changed part is redrawn: the row of the selected replica.
+  await call(cluster, (element) => element.select([2]));
+  await expect.poll(async () => (await draws()).back).toBeGreaterThan(0);
+  const row = (await draws()).back;
+  await call(cluster, (element) => element.refreshTheme());
+  await expect.poll(async () => (await draws()).back).toBeGreaterThan(3 * row);
+});
+
+test("while it plays, a frame changes the canvases and moves the timeline's handle, and no text", async ({
+  page,
+}) => {
+  const cluster = await openPage(page);
+  await speedUp(cluster, 1);
+  await leaderOf(cluster);
+  const changes = await call(cluster, async (element) => {
+    const roots: Node[] = [];
+    const collect = (node: Element) => {
+      if (node.shadowRoot) {
+        roots.push(node.shadowRoot);
+      }
+      for (const child of [...node.children, ...(node.shadowRoot?.children ?? [])]) {
+        collect(child);
+      }
+    };
+    collect(element);
+    let frames = 0;
+    /** The number of frames in which text or elements changed. */
+    let changed = 0;
+    let now = false;
+    const observers = roots.map((root) => {
+      const observer = new MutationObserver(() => {
+        now = true;
+      });
+      observer.observe(root, { subtree: true, childList: true, characterData: true });
+      return observer;
+    });
+    const beganMs = performance.now();
+    while (frames < 60) {
+      await new Promise(requestAnimationFrame);
+      frames += 1;
+      changed += now ? 1 : 0;
+      now = false;
+    }
+    for (const observer of observers) {
+      observer.disconnect();
+    }
+    return { changed, ms: performance.now() - beganMs };
+  });
+  // The DOM changes only with the panels, which are updated eight times a second. A machine with no
+  // more frames than that saves nothing.
+  expect(changes.changed).toBeLessThanOrEqual(changes.ms / 125 + 2);
+});
+
+test("in a crowd replicas are plain discs, and the traces of messages are on a canvas of their own", async ({
+  page,
+}) => {
+  const scenario = {
+    replicas: 51,
+    timing: { election_timeout_ticks_min: 30, election_timeout_ticks_max: 120 },
+    workload: { clients: 1, operations_per_second: 100 },
+  };
+  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
+  await speedUp(cluster, 3);
+  await leaderOf(cluster);
+  const between = cluster.locator("canvas.between");
+  await expect(between).toBeVisible();
+  const drawn = await call(cluster, async () => {
+    const prototype = CanvasRenderingContext2D.prototype;
+    const { arc, drawImage, clearRect } = prototype;
+    const drawn = { curves: 0, canvases: 0, traces: 0, frames: 0 };
+    const isFront = ({ canvas }: CanvasRenderingContext2D) => canvas.className === "front";
+    prototype.arc = function (...args) {
+      drawn.curves += isFront(this) ? 1 : 0;
+      drawn.traces += this.canvas.className === "between" ? 1 : 0;
+      arc.apply(this, args);
+    };
+    prototype.clearRect = function (...args) {
+      drawn.frames += isFront(this) ? 1 : 0;
+      clearRect.apply(this, args);
+    };
+    prototype.drawImage = function (this: CanvasRenderingContext2D, ...args: unknown[]) {
+      drawn.canvases += isFront(this) && args[0] instanceof HTMLCanvasElement ? 1 : 0;
+      (drawImage as (...args: unknown[]) => void).apply(this, args);
+    } as typeof drawImage;
+    for (let frame = 0; frame < 30; frame += 1) {
+      await new Promise(requestAnimationFrame);
+    }
+    Object.assign(prototype, { arc, drawImage, clearRect });
+    return drawn;
+  });
+  expect(drawn.frames).toBeGreaterThan(2);
+  // A disc and a timer for each replica, and some badges and flashes.
+  expect(drawn.curves / drawn.frames).toBeLessThan(3 * 51);
+  expect(drawn.canvases).toBe(0);
+  expect(drawn.traces).toBeGreaterThan(0);
+
+  // At a speed where messages can be followed, they are drawn individually on the front canvas.
+  await speedUp(cluster, 0.1);
+  await expect(between).toBeHidden();
+});
+
+test("logs that are drawn row by row look as if they were drawn whole", async ({ page }) => {
+  const scenario = { replicas: 5, seed: 1, workload: { clients: 8, operations_per_second: 200 } };
+  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
+  const picture = () =>
+    cluster.locator("canvas.back").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  const drawWhole = () =>
+    call(cluster, async (element) => {
+      element.refreshTheme();
+      await new Promise(requestAnimationFrame);
+      await new Promise(requestAnimationFrame);
+    });
+  // At the end of a long log, the map's frame is at its narrowest.
+  for (const us of [9_000_000, 9_010_000, 9_020_000, 600_000]) {
+    await goTo(cluster, us);
+  }
+  const byRows = await picture();
+  await drawWhole();
+  expect(byRows === (await picture())).toBe(true);
+});

@@ -1,0 +1,217 @@
+/** Tests the signs, texts and colours on the stage. */
+import type { Locator } from "@playwright/test";
+import { call, expect, goTo, openPage, test, view } from "../cluster.js";
+import { textsOf } from "../looks.js";
+
+test("the stamp of a stale read leaves the lease in sight", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=stale-lease");
+  await goTo(cluster, 2_520_000);
+  const red = [196, 22, 42];
+  expect(await pixelsAround(cluster, 1, false, red)).toBeGreaterThan(100);
+  // The label is intact: white, with dark letters, and nothing red over it.
+  expect(await pixelsAround(cluster, 1, true, [255, 255, 255])).toBeGreaterThan(200);
+  expect(await pixelsAround(cluster, 1, true, [22, 27, 34])).toBeGreaterThan(40);
+});
+
+test("an election is shown behind what is at the rim of the leader, and no longer than it leads", async ({
+  page,
+}) => {
+  const green = [26, 127, 55];
+  const cluster = await openPage(page, "?scenario=stale-lease");
+  await call(cluster, (element) => {
+    element.speed = 1 / 2;
+  });
+  await goTo(cluster, 1_270_000);
+  expect(await greenAround(cluster, 3, green)).toBeGreaterThan(200);
+  expect(await pixelsAround(cluster, 3, true, green)).toBeLessThan(40);
+  // R5 was elected a moment ago, and has crashed since.
+  await call(cluster, (element) => element.open("figure-8"));
+  await goTo(cluster, 640_000);
+  expect(await greenAround(cluster, 5, green)).toBe(0);
+});
+
+test("a client that waits shows what it waits for, and not its last answer", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 980_000);
+  expect(await textsOf(cluster, "front")).toContain("✓ ");
+  // There is no leader, and no request has an answer.
+  await goTo(cluster, 1_170_000);
+  const texts = await textsOf(cluster, "front");
+  expect(texts).not.toContain("✓ ");
+  expect(texts.some((text) => /^(put|get) k\d/.test(text))).toBe(true);
+});
+
+test("of a large store all keys are counted, and what differs is seen to", async ({ page }) => {
+  const scenario = {
+    replicas: 3,
+    seed: 4,
+    workload: { clients: 8, operations_per_second: 400, reads: 0, keys: 300 },
+  };
+  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
+  await goTo(cluster, 2_500_000);
+  const { replicas } = await view(cluster);
+  const most = Math.max(...replicas.map(({ keys }) => keys));
+  expect(most).toBeGreaterThan(100);
+  const texts = await textsOf(cluster);
+  const [left] = texts.filter((text) => /^\+\d+$/.test(text)).map(Number);
+  const shown = texts.filter((text) => /^k\d+$/.test(text)).length;
+  expect(left).toBe(most - shown);
+});
+
+test("a client that has not asked does not say that nobody leads", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 900_000);
+  const texts = await textsOf(cluster, "front");
+  expect(texts.join(" ")).not.toContain("no leader");
+  expect(texts.some((text) => text === "idle")).toBe(true);
+});
+
+test("the links can be seen", async ({ page }) => {
+  const cluster = await openPage(page);
+  await call(cluster, (element) => element.pause());
+  await page.getByLabel("Settings of the page").click();
+  for (const theme of ["Light", "Dark"]) {
+    await page.getByRole("radio", { name: theme }).check();
+    const ratio = await cluster.evaluate(async (element) => {
+      for (let frames = 0; frames < 3; frames += 1) {
+        await new Promise(requestAnimationFrame);
+      }
+      const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
+      const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.back");
+      const twin = stage?.shadowRoot?.querySelector("raft-stage-a11y");
+      const place = twin?.place({ kind: "link", from: 1, to: 2 });
+      const ctx = canvas?.getContext("2d");
+      if (!canvas || !ctx || !place) {
+        return 0;
+      }
+      const scale = canvas.width / canvas.clientWidth;
+      const { data } = ctx.getImageData((place.x - 6) * scale, (place.y - 6) * scale, 12, 12);
+      const luminance = (at: number) => {
+        const [r = 0, g = 0, b = 0] = [0, 1, 2].map((part) => {
+          const share = (data[at + part] ?? 0) / 255;
+          return share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4;
+        });
+        return 0.2126 * r + 0.7152 * g + 0.0722 * b;
+      };
+      const all = Array.from({ length: data.length / 4 }, (_, at) => luminance(4 * at));
+      return (Math.max(...all) + 0.05) / (Math.min(...all) + 0.05);
+    });
+    // The line is one pixel wide and slanted, so antialiasing reduces its contrast.
+    expect(ratio, theme).toBeGreaterThan(1.9);
+  }
+});
+
+test("the second copy of a message is told as one", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=replicated-put");
+  await goTo(cluster, 620_000);
+  await call(cluster, (element) => {
+    const [id = 0] = element.simulation?.messages() ?? [];
+    element.attempt({ duplicate: { message: id } });
+  });
+  await expect(
+    cluster.locator("raft-stage-a11y").getByRole("button", { name: /second copy/ }),
+  ).toHaveCount(1);
+});
+
+test("where the system forces its colours, the stage has them too", async ({ page }) => {
+  await page.emulateMedia({ forcedColors: "active" });
+  const cluster = await openPage(page);
+  await goTo(cluster, 500_000);
+  const same = await cluster.evaluate((element) => {
+    const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
+    const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.back");
+    const ctx = canvas?.getContext("2d");
+    const probe = document.createElement("canvas").getContext("2d");
+    if (!ctx || !probe) {
+      return false;
+    }
+    probe.fillStyle = "Canvas";
+    probe.fillRect(0, 0, 1, 1);
+    const wanted = probe.getImageData(0, 0, 1, 1).data.join();
+    return ctx.getImageData(2, 2, 1, 1).data.join() === wanted;
+  });
+  expect(same).toBe(true);
+  const edge = await cluster
+    .getByRole("tab", { selected: true })
+    .evaluate((tab) => getComputedStyle(tab).borderBlockEndWidth);
+  expect(edge).toBe("4px");
+});
+
+/** Counts the pixels of about this colour on the front canvas, above or below a replica. */
+function pixelsAround(cluster: Locator, id: number, above: boolean, colour: number[]) {
+  return cluster.evaluate(
+    (element, { id, above, colour }) => {
+      const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
+      const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.front");
+      const twin = stage?.shadowRoot?.querySelector("raft-stage-a11y");
+      const place = twin?.place({ kind: "replica", id });
+      const ctx = canvas?.getContext("2d");
+      if (!canvas || !ctx || !place) {
+        return -1;
+      }
+      const scale = canvas.width / canvas.clientWidth;
+      const { x, y, r } = place;
+      // Sample the badges above the rim, or the words across the lower rim.
+      const [top, height] = above ? [y - r - 14, 18] : [y + r - 10, 24];
+      const data = ctx.getImageData(
+        Math.round((x + 0.35 * r - 26) * scale),
+        Math.round(top * scale),
+        Math.round(52 * scale),
+        Math.round(height * scale),
+      ).data;
+      let found = 0;
+      for (let at = 0; at < data.length; at += 4) {
+        const near = colour.every((part, place) => Math.abs((data[at + place] ?? 0) - part) < 40);
+        found += near && (data[at + 3] ?? 0) > 200 ? 1 : 0;
+      }
+      return found;
+    },
+    { id, above, colour },
+  );
+}
+
+/** Counts the pixels of about this colour around a replica. */
+function greenAround(cluster: Locator, id: number, colour: number[]): Promise<number> {
+  return cluster.evaluate(
+    (element, { id, colour }) => {
+      const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
+      const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.front");
+      const twin = stage?.shadowRoot?.querySelector("raft-stage-a11y");
+      const place = twin?.place({ kind: "replica", id });
+      const ctx = canvas?.getContext("2d");
+      if (!canvas || !ctx || !place) {
+        return -1;
+      }
+      const scale = canvas.width / canvas.clientWidth;
+      const r = 2 * place.r;
+      const { data } = ctx.getImageData(
+        (place.x - r) * scale,
+        (place.y - r) * scale,
+        2 * r * scale,
+        2 * r * scale,
+      );
+      let found = 0;
+      for (let at = 0; at < data.length; at += 4) {
+        const near = colour.every((part, place) => Math.abs((data[at + place] ?? 0) - part) < 40);
+        found += near && (data[at + 3] ?? 0) > 60 ? 1 : 0;
+      }
+      return found;
+    },
+    { id, colour },
+  );
+}
+
+test("the timeline of a healthy run has nothing red", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=agreement");
+  const hasRed = () =>
+    cluster.locator("raft-scrubber canvas").evaluate((canvas: HTMLCanvasElement) => {
+      const pixels = canvas.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height).data;
+      return pixels?.some(
+        (red, at) => at % 4 === 0 && red - (pixels[at + 1] ?? 0) > 120 && pixels[at + 3] === 255,
+      );
+    });
+  await goTo(cluster, 1_100_000);
+  expect(await hasRed()).toBe(false);
+  await call(cluster, (element) => element.apply({ crash: { replica: 1 } }));
+  await expect.poll(hasRed).toBe(true);
+});

@@ -1,0 +1,101 @@
+/** The stage's plan, without a browser: for every cluster and many sizes nothing overlaps. */
+import { expect, test } from "@playwright/test";
+import { type Disc, NAMED_INSIDE, planStage } from "../../src/stage/paint/layout.js";
+
+const SIZES = [
+  [340, 420],
+  [340, 600],
+  [360, 900],
+  [600, 500],
+  [768, 1000],
+  [850, 430],
+  [1280, 500],
+  [1280, 800],
+  [2000, 700],
+] as const;
+const CLIENTS = [1, 3, 17, 65];
+const REPLICAS = Array.from({ length: 51 }, (_, place) => place + 1);
+
+for (const [width, height] of SIZES) {
+  test(`nothing overlaps on ${width} × ${height}`, () => {
+    for (const replicas of REPLICAS) {
+      for (const clients of CLIENTS) {
+        const plan = planStage(width, height, replicas, clients);
+        const discs = [...plan.replicas, ...plan.clients];
+        const faults = discs.flatMap((disc, at) => [
+          ...(inside(disc, width, height) ? [] : [`${at} is outside`]),
+          ...discs
+            .slice(at + 1)
+            .flatMap((other, after) =>
+              apart(disc, other) ? [] : [`${at} lies on ${at + 1 + after}`],
+            ),
+        ]);
+        expect(faults, `${replicas} replicas, ${clients} clients`).toEqual([]);
+        expect(plan.replicas).toHaveLength(replicas);
+        expect(plan.clients).toHaveLength(clients);
+      }
+    }
+  });
+
+  test(`the tables stay on the canvas of ${width} × ${height}`, () => {
+    for (const replicas of REPLICAS) {
+      const { logs, stores } = planStage(width, height, replicas, 3);
+      for (const { x, y, w, h } of [logs?.area, stores].filter((area) => area !== undefined)) {
+        expect(x).toBeGreaterThanOrEqual(0);
+        expect(y).toBeGreaterThanOrEqual(0);
+        expect(x + w).toBeLessThanOrEqual(width);
+        expect(y + h).toBeLessThanOrEqual(height);
+      }
+      if (logs) {
+        const { area, labelWidth, columns, cellWidth } = logs;
+        expect(area.x + labelWidth + columns * cellWidth).toBeLessThanOrEqual(width);
+      }
+    }
+  });
+}
+
+test("the cluster that everyone starts with has its logs and stores beside it", () => {
+  for (const [width, height] of SIZES) {
+    const plan = planStage(width, height, 5, 3);
+    // There are fewer columns where cells are wide enough to show their entries' contents.
+    const { columns = 0, cellWidth = 0 } = plan.logs ?? {};
+    expect(columns, `${width} × ${height}`).toBeGreaterThanOrEqual(cellWidth >= 45 ? 6 : 10);
+    // If logs and stores do not both fit, the logs take priority.
+    expect(plan.stores?.columns ?? 0, `${width} × ${height}`).toBeGreaterThanOrEqual(
+      height < 430 ? 0 : 2,
+    );
+  }
+});
+
+test("on a phone each replica of a small cluster has its name in it", () => {
+  for (const replicas of [1, 2, 3, 4, 5]) {
+    for (const clients of [1, 3, 5]) {
+      const { r = 0 } = planStage(344, 420, replicas, clients).replicas[0] ?? {};
+      expect(r, `${replicas} replicas, ${clients} clients`).toBeGreaterThanOrEqual(NAMED_INSIDE);
+    }
+  }
+});
+
+test("the logs are there wherever there is room for both tables", () => {
+  for (const width of [304, 344]) {
+    for (let height = 360; height < 700; height += 10) {
+      expect(planStage(width, height, 5, 3).logs, `${width} × ${height}`).toBeDefined();
+    }
+  }
+});
+
+test("nothing moves but when replicas or clients come and go", () => {
+  expect(planStage(850, 560, 5, 3)).toEqual(planStage(850, 560, 5, 3));
+});
+
+function inside({ x, y, r }: Disc, width: number, height: number): boolean {
+  return x - r >= 0 && x + r <= width && y - r >= 0 && y + r <= height;
+}
+
+/**
+ * True if two discs do not overlap. Clients are squares, but their corners are far from any
+ * replica.
+ */
+function apart(a: Disc, b: Disc): boolean {
+  return Math.hypot(a.x - b.x, a.y - b.y) > a.r + b.r + 1;
+}

@@ -1,0 +1,174 @@
+/**
+ * The instruments of a cluster in a host's page. `tests/embeds/instruments.mjs` tries them with the
+ * shipped files.
+ */
+import type { Locator, Page } from "@playwright/test";
+import { call, expect, goTo, openPage, ready, test } from "../cluster.js";
+import { showTab, use } from "../menus.mjs";
+
+const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
+
+/** Replaces the body of the open page, and returns the new cluster, paused after an election. */
+async function rehost(page: Page, body: string): Promise<Locator> {
+  await page.evaluate((body) => {
+    document.querySelector("raft-cluster")?.remove();
+    for (const sheet of document.querySelectorAll("link[rel=stylesheet], style")) {
+      sheet.remove();
+    }
+    document.body.innerHTML = body;
+  }, body);
+  const cluster = page.locator("raft-cluster");
+  await cluster.scrollIntoViewIfNeeded();
+  await ready(cluster);
+  await goTo(cluster, 3_000_000);
+  return cluster;
+}
+
+const CLUSTER = `<raft-cluster instruments paused scenario="stale-lease"></raft-cluster>`;
+
+/** Opens each instrument, waits for its result, and passes its element to `look`. */
+async function visitAll(cluster: Locator, look?: (part: Locator) => Promise<void>): Promise<void> {
+  const visit = async (name: string, text: string | RegExp) => {
+    await expect(cluster.locator(name)).toContainText(text);
+    await look?.(cluster.locator(name));
+  };
+  await use(cluster, "Clients");
+  await visit("raft-clients", "R1 gave an old answer.");
+  await use(cluster, "Plots");
+  await visit("raft-plots", /R\d leads/);
+  await use(cluster, "Compare");
+  await visit("raft-comparison", "Start from my cluster");
+  await use(cluster, "Ring");
+  await showTab(cluster, "Rules");
+  await visit("raft-properties", "margin");
+  await button(cluster, "Break a rule").click();
+  await visit("raft-flaws", "Fix all");
+  await use(cluster, "Since when?");
+  await visit("raft-search", /Certain/);
+}
+
+/** Returns the font sizes of the visible text in an element and in its shadow trees. */
+function textSizes(part: Locator): Promise<number[]> {
+  return part.evaluate((element) => {
+    const within = (parent: Element): Element[] =>
+      [...(parent.shadowRoot?.querySelectorAll("*") ?? [])].flatMap((child) => [
+        child,
+        ...within(child),
+      ]);
+    const sizes = within(element)
+      .filter((child) => child.textContent?.trim() && child.checkVisibility())
+      .map((child) => Number.parseFloat(getComputedStyle(child).fontSize));
+    return [...new Set(sizes)].sort((a, b) => a - b);
+  });
+}
+
+test("the instruments download no wasm", async ({ page }) => {
+  const modules: string[] = [];
+  page.context().on("request", (request) => {
+    modules.push(...(/\/(\w+)-[^/]*\.wasm$/.exec(request.url())?.slice(1) ?? []));
+  });
+  let workers = 0;
+  page.on("worker", () => {
+    workers += 1;
+  });
+  const cluster = await openPage(page, "?scenario=stale-lease");
+  await goTo(cluster, 3_000_000);
+  await visitAll(cluster);
+  expect(workers).toBe(4);
+  expect(modules).toEqual(["raftarium_bg"]);
+});
+
+test("without the attribute the element starts no worker", async ({ page }) => {
+  const workers: string[] = [];
+  page.on("worker", (worker) => workers.push(worker.url()));
+  await openPage(page);
+  const cluster = await rehost(page, CLUSTER.replace(" instruments", ""));
+  for (const tab of ["Story", "Why?", "Table", "Settings", "Legend"]) {
+    await showTab(cluster, tab);
+    await expect(cluster.getByRole("tabpanel")).toContainText(/\S/);
+  }
+  for (const sight of ["Both", "Space-time", "Ring"]) {
+    await use(cluster, sight);
+  }
+  await goTo(cluster, 2_000_000);
+  await expect(cluster.locator("raft-instrument")).toHaveCount(0);
+  await expect(cluster.getByText(/Break it|Since when|Plots/)).toHaveCount(0);
+  expect(workers).toEqual([]);
+
+  await call(cluster, (element) => element.setAttribute("instruments", ""));
+  await use(cluster, "Plots");
+  await expect.poll(() => workers).toHaveLength(1);
+});
+
+test("an element without the side panel offers no search", async ({ page }) => {
+  await openPage(page);
+  const cluster = await rehost(page, CLUSTER);
+  const ways = cluster.getByText(/Break it|Since when/);
+  await expect(ways).toHaveCount(2);
+  await call(cluster, (element) => element.setAttribute("parts", "ring logs"));
+  await expect(cluster.getByRole("tab")).toHaveCount(0);
+  await expect(ways).toHaveCount(0);
+});
+
+test("removing the attribute ends a search and its worker", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=first-election");
+  await use(cluster, "Break it from here");
+  await expect.poll(() => page.workers()).toHaveLength(1);
+  await call(cluster, (element) => element.removeAttribute("instruments"));
+  // The search of a correct cluster would go on for 20 s.
+  await expect.poll(() => page.workers(), { timeout: 10_000 }).toHaveLength(0);
+});
+
+test("the instruments keep their sizes under a root of 62.5 %", async ({ page }) => {
+  await openPage(page);
+  const sizesUnder = async (rootSize: string) => {
+    const cluster = await rehost(page, `<style>:root { font-size: ${rootSize} }</style>${CLUSTER}`);
+    const sizes: number[][] = [];
+    await visitAll(cluster, async (part) => {
+      sizes.push(await textSizes(part));
+    });
+    return sizes;
+  };
+  const usual = await sizesUnder("100%");
+  expect(usual.map((sizes) => sizes.length > 0)).toEqual(Array(6).fill(true));
+  expect(await sizesUnder("62.5%")).toEqual(usual);
+});
+
+test("a button that leads to the stage scrolls to the cluster, not to the page's top", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openPage(page);
+  const cluster = await rehost(page, `<h1 style="height: 3000px">A lecture</h1>${CLUSTER}`);
+  await use(cluster, "Since when?");
+  const go = cluster.locator("raft-search .buttons .primary").first();
+  await expect(cluster.locator("raft-search .verdict")).toContainText("Certain");
+  await go.scrollIntoViewIfNeeded();
+  await expect(cluster.locator("raft-scenario-bar")).not.toBeInViewport();
+  await go.click();
+  await expect(cluster.locator("raft-scenario-bar")).toBeInViewport();
+  await expect(cluster.locator("raft-stage")).toBeInViewport();
+});
+
+test("where a policy forbids workers, each instrument says so", async ({ page, complaints }) => {
+  await page.route("**/index.html*", async (route) => {
+    const response = await route.fetch();
+    const headers = { ...response.headers(), "content-security-policy": "worker-src 'none'" };
+    await route.fulfill({ response, headers });
+  });
+  const cluster = await openPage(page, "index.html?scenario=first-election");
+  const says = (name: string) =>
+    expect(cluster.locator(name)).toContainText("content security policy forbids workers");
+  await use(cluster, "Clients");
+  await says("raft-clients");
+  await use(cluster, "Plots");
+  await says("raft-plots");
+  await use(cluster, "Compare");
+  await button(cluster, "Compare A and B").click();
+  await says("raft-comparison");
+  await showTab(cluster, "Rules");
+  await says("raft-properties");
+  await use(cluster, "Break it from here");
+  await says("raft-search");
+  expect(complaints.splice(0).filter((text) => !text.includes("Content Security"))).toEqual([]);
+});

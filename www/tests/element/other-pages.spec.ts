@@ -1,0 +1,114 @@
+/** Tests how the host page affects an element, and the embed code generated for other pages. */
+import type { Page } from "@playwright/test";
+import { marked } from "marked";
+import { pictureOf } from "../../src/stage/picture.js";
+import { SYSTEMS, type System, snippet } from "../../src/text/snippets.js";
+import { call, expect, goTo, openPage, ready, test, view } from "../cluster.js";
+
+/** Opens a third-party page with this body, in which the element is defined. */
+async function put(page: Page, body: string): Promise<void> {
+  await openPage(page);
+  await page.evaluate((body) => {
+    document.head.querySelector("link[rel=stylesheet]")?.remove();
+    document.body.innerHTML = body;
+  }, body);
+}
+
+test("the element is light or dark as the page around it, unless it is told", async ({ page }) => {
+  await page.emulateMedia({ colorScheme: "light" });
+  await put(page, `<main><raft-cluster level="play" paused></raft-cluster></main>`);
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  const scheme = () => cluster.evaluate((element) => getComputedStyle(element).colorScheme);
+  expect(await scheme()).toBe("light");
+  const paint = (background: string) =>
+    page.evaluate((background) => {
+      document.body.style.background = background;
+    }, background);
+  await paint("#161923");
+  await expect.poll(scheme).toBe("dark");
+  // A white page gets the light theme, even if the system is dark.
+  await page.emulateMedia({ colorScheme: "dark" });
+  await paint("white");
+  await expect.poll(scheme).toBe("light");
+  await call(cluster, (element) => {
+    element.theme = "dark";
+  });
+  await expect.poll(scheme).toBe("dark");
+});
+
+test("the level of the controls has a name that no tool knows, and its old one", async ({
+  page,
+}) => {
+  await put(
+    page,
+    `<raft-cluster level="steps" controls paused></raft-cluster>
+     <raft-cluster controls="steps" paused></raft-cluster>`,
+  );
+  for (const cluster of await page.locator("raft-cluster").all()) {
+    // A cluster begins only when it is in sight.
+    await cluster.scrollIntoViewIfNeeded();
+    await ready(cluster);
+    await expect(cluster.locator("raft-timeline")).toBeVisible();
+    await expect(cluster.locator("raft-scenario-bar")).toHaveCount(0);
+  }
+});
+
+test("what is done to an element out of sight begins its world", async ({ page }) => {
+  await put(page, `<p style="height: 4000px"></p><raft-cluster seed="7"></raft-cluster>`);
+  const cluster = page.locator("raft-cluster");
+  await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
+  await expect
+    .poll(() => call(cluster, (element) => element.simulation?.view().replicas[1]?.status))
+    .toBe("crashed");
+});
+
+test("a link opens whole: the timeline is complete, and the store shows the same keys", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=minority-partition&seed=3");
+  await goTo(cluster, 3_000_000);
+  const wanted = (await view(cluster)).events;
+  const link = await call(cluster, (element) => element.link);
+  const drawn = (part: string) =>
+    cluster.locator(part).evaluate((canvas) => (canvas as HTMLCanvasElement).toDataURL());
+  const opened: string[] = [];
+  for (let load = 0; load < 2; load += 1) {
+    await page.goto(`./?load=${load}${link}`);
+    await expect.poll(async () => (await view(cluster)).events).toBe(wanted);
+    await expect.poll(() => call(cluster, (it) => it.controller.state.seeking)).toBe(undefined);
+    await call(cluster, (element) => element.pause());
+    const timeline = await drawn("raft-scrubber canvas");
+    // A forced redraw does not change the picture.
+    await call(cluster, (element) => element.refreshTheme());
+    await expect.poll(() => drawn("raft-scrubber canvas")).toBe(timeline);
+    opened.push(await drawn("raft-stage canvas.back"));
+  }
+  expect(opened[1]).toBe(opened[0]);
+});
+
+test("a title stays text in whatever page a moment is written into", async ({ page }) => {
+  const title =
+    "One\n\n**bold** [here](https://example.org)\n```\n# heading\n{{ 7*7 }} <img src=x>";
+  const cluster = await openPage(page);
+  const picture = pictureOf(await view(cluster), title);
+  for (const system of Object.keys(SYSTEMS) as System[]) {
+    const written = snippet(system, { link: "#run.1.AA", picture });
+    expect(written, system).not.toContain("{{");
+    expect(written.split("\n").filter((line) => line.startsWith("```")).length % 2).toBe(0);
+    expect(written, system).not.toContain("# heading\n");
+  }
+  const markdown = snippet("markdown", { link: "#run.1.AA", picture });
+  await page.setContent(await marked.parse(`Before.\n\n${markdown}\nAfter.`));
+  // Returns the texts in the host page, not those inside the element.
+  const texts = (selector: string) =>
+    page.evaluate(
+      (selector) => [...document.querySelectorAll(selector)].map((it) => it.textContent),
+      selector,
+    );
+  expect(await texts("strong, a, h1, img")).toEqual([]);
+  expect((await texts("svg text")).join("\n")).toContain(
+    "One **bold** [here](https://example.org) ``` # heading {{ 7*7 }} <img src=x>",
+  );
+  expect(await texts("p")).toEqual(["Before.", "After."]);
+});

@@ -1,0 +1,84 @@
+/** Tests switching flaws on and off, and changing the seed, while the world runs. */
+import AxeBuilder from "@axe-core/playwright";
+import type { Locator, Page } from "@playwright/test";
+import type { Action } from "../../pkg/raftarium.js";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
+import { showTab } from "../menus.mjs";
+
+const apply = (cluster: Locator, action: Action) =>
+  cluster.evaluate((element, action) => (element as RaftCluster).apply(action), action);
+
+async function openSwitches(page: Page): Promise<Locator> {
+  const cluster = await openPage(page, "?scenario=first-election");
+  await goTo(cluster, 600_000);
+  await cluster.getByRole("button", { name: "How do I…?" }).click();
+  await cluster.getByRole("button", { name: "Break a rule of Raft" }).click();
+  return cluster;
+}
+
+test("switches mark the world, follow time, and are kept by a link", async ({ page }) => {
+  const cluster = await openSwitches(page);
+  const mark = cluster.locator("raft-flaw").getByRole("note");
+  const on = cluster.getByRole("switch", { checked: true });
+  await expect(cluster.getByRole("switch").nth(8)).toBeInViewport();
+  await cluster.getByRole("switch", { name: "every candidate that asks" }).press("Space");
+  await expect(mark).toHaveText("Bug on purpose: a replica votes for every candidate that asks");
+  await expect(cluster.getByRole("button", { name: "Fix all" })).toBeInViewport();
+  const half = cluster.getByRole("switch", { name: "Half of the voters" });
+  await half.click();
+  await expect(mark).toHaveText("2 bugs on purpose");
+  await expect(half).toHaveAccessibleDescription(/Raft §5.2.*odd number of voters/);
+  const axe = new AxeBuilder({ page }).setLegacyMode().include({
+    fromShadowDom: ["raft-cluster", "raft-side-panel"],
+  });
+  expect((await axe.analyze()).violations).toEqual([]);
+
+  await goTo(cluster, 800_000);
+  await cluster.getByRole("button", { name: "Fix all" }).click();
+  await expect(mark).toContainText("its damage may remain");
+  await expect(on).toHaveCount(0);
+  await goTo(cluster, 700_000);
+  await expect(on).toHaveCount(2);
+  const link = await call(cluster, (element) => element.link);
+  await goTo(cluster, 500_000);
+  await expect(mark).toHaveCount(0);
+
+  await page.goto("about:blank");
+  await openPage(page, link);
+  await expect(mark).toHaveText("2 bugs on purpose");
+});
+
+test("the manual's experiment loses a write, and the page names the rule", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.emulateMedia({ colorScheme: "dark" });
+  const cluster = await openSwitches(page);
+  const bug = cluster.getByRole("switch", { name: "whose log is behind" });
+  await bug.click();
+  const replica = (await leaderOf(cluster)) === 1 ? 2 : 1;
+  await apply(cluster, { crash: { replica } });
+  await apply(cluster, { request: { operation: { put: { key: "x", value: "1" } } } });
+  await goTo(cluster, 2_000_000);
+  await apply(cluster, { crash: { replica: "leader" } });
+  await apply(cluster, { restart: { replica } });
+  await apply(cluster, { time_out: { replica } });
+  await call(cluster, (element) => element.play());
+  await expect(cluster.locator(".banner")).toContainText("Bug on purpose: a replica votes for");
+  await expect(bug).toBeDisabled();
+});
+
+test("another seed in the settings gives the same past another future", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=first-election");
+  await goTo(cluster, 900_000);
+  const { replicas } = await view(cluster);
+  await goTo(cluster, 600_000);
+  await showTab(cluster, "Settings");
+  const seed = cluster.getByRole("spinbutton", { name: "From here on" });
+  await seed.fill("4711");
+  await seed.press("Enter");
+  await goTo(cluster, 900_000);
+  expect((await view(cluster)).replicas).not.toEqual(replicas);
+  await expect(seed).toHaveValue("4711");
+  await goTo(cluster, 500_000);
+  await expect(seed).not.toHaveValue("4711");
+});

@@ -1,0 +1,61 @@
+/** Every property at the shown moment. */
+import AxeBuilder from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import words from "../../../src/text/en/standings.json" with { type: "json" };
+import { call, expect, goTo, leadersIn, openPage, test, view } from "../cluster.js";
+import { showTab } from "../menus.mjs";
+
+async function openProperties(page: Page, scenario: string, us: number) {
+  const cluster = await openPage(page, `?scenario=${scenario}`);
+  await goTo(cluster, us);
+  await showTab(cluster, "Rules");
+  const part = cluster.locator("raft-properties");
+  return { cluster, part, row: (name: string) => part.locator(`[data-property="${name}"]`) };
+}
+
+test("margins follow the shown moment, and a time leads to the last test", async ({ page }) => {
+  const { cluster, part, row } = await openProperties(page, "minority-partition", 2_500_000);
+  await expect(part.locator("summary")).toContainText(Object.values(words.titles));
+  await expect(part.locator("summary")).toHaveCount(Object.keys(words.titles).length);
+  await expect(row("committed-on-quorum")).toContainText(
+    "committed on 3 of 5 voters. After one crash",
+  );
+  await expect(row("leader-completeness")).toContainText("at most 2 of 5 voters: not a majority");
+  await call(cluster, (it) => it.apply({ crash: { replica: 4 } }));
+  await expect(row("committed-on-quorum")).toContainText(
+    "no running majority holds it. R4 is down",
+  );
+  await expect(part.locator(".smallest")).toContainText("Committed on a majority. Entry");
+  await expect(row("leader-completeness")).toContainText("holds, margin 1");
+  await expect(row("committed-on-quorum")).toBeInViewport();
+
+  await row("election-safety").locator("summary").press("Enter");
+  await expect(part.getByText("Raft §5.2, Figure 3")).toBeVisible();
+  const axe = new AxeBuilder({ page }).include({
+    fromShadowDom: ["raft-cluster", "raft-side-panel"],
+  });
+  expect((await axe.analyze()).violations).toEqual([]);
+  await row("election-safety").getByRole("button").press("Enter");
+  await expect.poll(async () => leadersIn(await view(cluster))).toHaveLength(2);
+  await expect(row("election-safety").getByRole("button")).toBeFocused();
+  await call(cluster, (it) => it.controller.goTo((it.simulation?.events ?? 0) - 1));
+  await expect(row("election-safety")).toContainText("R5 won term 1");
+  await expect(row("leader-completeness")).toContainText("not tested yet");
+});
+
+test("a broken property is named first, and holds again before it broke", async ({ page }) => {
+  const { cluster, part, row } = await openProperties(page, "ignores-older-log", 5_000_000);
+  await expect(part.getByRole("heading", { level: 2 })).toContainText(
+    /broken: Leader Completeness/,
+  );
+  await expect(row("leader-completeness")).toContainText("does not have entry");
+  await goTo(cluster, 1000);
+  await expect(part.getByRole("heading", { level: 2 })).toHaveText("All 20 properties hold.");
+});
+
+test("a stale read that is excused is named above the list", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=stale-lease");
+  await goTo(cluster, 3_000_000);
+  await showTab(cluster, "Rules");
+  await expect(cluster.locator("raft-properties h2")).toContainText("A read was stale");
+});

@@ -1,0 +1,164 @@
+/**
+ * Tests the tab “Search”: results become branches and links, questions get answers, and failures
+ * are traced back.
+ */
+import AxeBuilder from "@axe-core/playwright";
+import type { Locator } from "@playwright/test";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { call, expect, goTo, leadersIn, openPage, test, view } from "../cluster.js";
+import { opener, showTab, use } from "../menus.mjs";
+
+const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
+const digest = (cluster: Locator) => call(cluster, (it) => it.simulation?.digest());
+const branches = (cluster: Locator) =>
+  call(cluster, (it) => it.simulation?.branches().branches.length);
+
+async function expectAccessible(search: Locator): Promise<void> {
+  const axe = new AxeBuilder({ page: search.page() }).include({
+    fromShadowDom: ["raft-cluster", "raft-side-panel"],
+  });
+  expect((await axe.analyze()).violations).toEqual([]);
+}
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+// Each search draws a fresh seed. Fix it, so that the tests are deterministic.
+test.beforeEach(({ page }) =>
+  page.addInitScript(() => {
+    crypto.getRandomValues = (array) => {
+      (array as unknown as Uint8Array).fill(1);
+      return array;
+    };
+  }),
+);
+
+test("one click finds a broken rule, as a branch, a link and a curve", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await call(cluster, (it) => it.open({ replicas: 3, flaw: "ignores-older-log" }, 1));
+  // The run has a later action, which the result's branch must not include, and the original branch
+  // must keep.
+  await goTo(cluster, 501_000);
+  await call(cluster, (it) => it.apply({ crash: { replica: 1 } }));
+  const own = await digest(cluster);
+  await goTo(cluster, 500_000);
+  await opener(cluster, "Tools").press("Enter");
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await expect(search.locator(".verdict")).toContainText("This breaks");
+  await expect(search.getByRole("region", { name: "Break it" })).toBeFocused();
+  await expect(cluster.locator("raft-spacetime")).toBeVisible();
+  await expect(search.locator("raft-why .answer")).toBeVisible();
+  expect(await branches(cluster)).toBe(2);
+  const found = await digest(cluster);
+  await button(search, "Copy a link to it").click();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+
+  await call(cluster, (it) => it.controller.time.seek({ branch: 0, to: { end: {} } }));
+  await expect.poll(() => digest(cluster)).toBe(own);
+  await search.getByTitle("Since when was it certain?").click();
+  await expect(search.getByRole("row").last()).toContainText("100 of 100");
+  await button(cluster, "Certain: 100 of 100").click();
+  await expect.poll(async () => (await view(cluster)).violation).toBeUndefined();
+  await expect(search.getByRole("row").nth(1)).toContainText(/\b0 of 100/);
+  expect(await branches(cluster)).toBe(2);
+
+  await cluster.evaluate((it: RaftCluster, link) => Object.assign(it, { link }).seed, link);
+  await expect.poll(() => digest(cluster)).toBe(found);
+  await expect(cluster.getByRole("tab", { name: "Why?" })).toHaveAttribute("aria-selected", "true");
+  await expect(cluster.locator("raft-chance svg")).toHaveCount(0);
+});
+
+test("two leaders exist, but never in one term", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await showTab(cluster, "Search");
+  await button(search, "Can this happen?").click();
+  await button(search, "Can two leaders exist?").click();
+  await expect(search.locator(".verdict")).toHaveText([/^Yes.*The terms differ/, /^Not found in/]);
+  expect(leadersIn(await view(cluster))).toHaveLength(2);
+  await search.getByText("What was tried").click();
+  await expect(search.getByRole("row", { name: /^Crashes \d/ })).toBeVisible();
+  await expectAccessible(search);
+  await button(search, "Break a rule").click();
+  await expect(button(cluster, "Break a rule")).toHaveAttribute("aria-pressed", "true");
+});
+
+test("searching again takes a rule into account that was broken since", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await use(cluster, "Break it from here");
+  await button(search, "Stop").click();
+  await call(cluster, (it) => it.apply({ break_rule: { flaw: "ignores-older-log" } }));
+  await button(search, "Search again").click();
+  await expect(search.locator(".verdict")).toContainText("Yes.");
+
+  // An element without instruments opens a link to them with the ring and the story.
+  await call(cluster, (it) => {
+    it.controller.showAs("comparison");
+    it.replaceWith(Object.assign(document.createElement("raft-cluster"), { link: it.link }));
+  });
+  await expect(cluster.getByRole("treeitem")).toHaveCount(2);
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(opener(cluster, "View:")).toHaveText("View: Ring");
+  await expect(cluster.getByText("Break it from here")).toHaveCount(0);
+});
+
+test("on a phone a question is put together, and its search is stopped", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await button(cluster, "How do I…?").click();
+  await cluster.getByRole("button", { name: "if something can happen" }).click();
+  await search.getByText("Build your own question").click();
+  await button(search, "Add a condition").click();
+  await search.getByRole("combobox", { name: "Condition 1" }).selectOption("acknowledged");
+  await search.getByRole("combobox", { name: "Condition 2" }).selectOption("minority");
+  expect(await search.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+  await button(search, "Search from here").click();
+  await expect(search.locator(".counters")).toContainText(/^[\d,]{2,} runs/);
+  await expect(search.locator("[aria-live]")).toHaveText(
+    "Can it happen that x = 1 was reported as saved and x = 1 is missing at a majority? Searching …",
+  );
+  await button(search, "Stop").press("Enter");
+  await expect(button(search, "Search again")).toBeFocused();
+  await expect(search.getByText(/^x = 1 was reported as saved: in [1-9]/)).toBeVisible();
+  await expect.poll(() => page.workers().length).toBe(0);
+  expect(await branches(cluster)).toBe(1);
+
+  // The first half alone can happen, and the way there is a client's request.
+  await button(search, "Back").click();
+  await search.getByText("Build your own question").click();
+  await button(search, "Remove condition 2").click();
+  await button(search, "Search from here").click();
+  await expect(search.locator(".steps")).toContainText("x = 1");
+});
+
+test("an election is lost from the moment when its candidate stands alone", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await call(cluster, (it) => {
+    it.open({ replicas: 3, protocol: { pre_vote: false } }, 1);
+    it.apply({ isolate: { replica: 2 } });
+  });
+  await goTo(cluster, 700_000);
+  await use(cluster, "Since when?");
+  await expect(search).toContainText("R2 has lost the election");
+  await button(search, "Go to that moment").click();
+  await expect.poll(async () => (await view(cluster)).events).toBe(1);
+  await expect(search).toContainText(/At that moment: R2/);
+});
+
+test("a bug that needs other settings leads to its own scenario", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.locator("raft-search");
+  await call(cluster, (it) => it.open({ flaw: "lease-after-transfer" }, 1));
+  await use(cluster, "Break it from here");
+  await expect(search.locator(".counters")).toContainText(/^[\d,]{2,} runs/);
+  await button(search, "Stop").click();
+  await button(search, "Open a scenario in which the bug does harm").click();
+  await expect.poll(async () => (await view(cluster)).protocol.reads).toHaveProperty("lease");
+});

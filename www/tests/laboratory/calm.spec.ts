@@ -1,0 +1,269 @@
+/** The laboratory shows few controls at a time, covers nothing that matters, and keeps the rest two clicks away. */
+import AxeBuilder from "@axe-core/playwright";
+import type { Locator, Page } from "@playwright/test";
+import { call, clickOnStage, expect, goTo, openPage, speedUp, test, view } from "../cluster.js";
+import { boxOf, overlap } from "../looks.js";
+import { MENUS, opener, openMenu, showTab, use } from "../menus.mjs";
+
+const CONTROLS_MAX = 30;
+
+/**
+ * Returns the names of the controls that are shown, those of the page's header included. The things on
+ * the stage and the content of the open panel (story steps, events, answers) are not counted.
+ */
+function controls(page: Page): Promise<string[]> {
+  const kinds = "button, a[href], input, select, summary, [role=slider], [role=treeitem]";
+  return page.locator(kinds).evaluateAll((all) => {
+    const isContent = (node: Element | undefined): boolean =>
+      node !== undefined &&
+      (node.closest("raft-stage-a11y, raft-narration, [role=tabpanel], .skip") !== null ||
+        isContent((node.getRootNode() as Partial<ShadowRoot>).host));
+    return all
+      .filter((control) => control.checkVisibility() && !isContent(control))
+      .map((control) => {
+        const label = (control as HTMLInputElement).labels?.[0]?.textContent;
+        return (control.ariaLabel ?? label ?? control.textContent ?? "").trim();
+      });
+  });
+}
+
+async function branchOff(cluster: Locator): Promise<void> {
+  await goTo(cluster, 285_000);
+  await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
+  await expect(cluster.getByRole("treeitem")).toHaveCount(2);
+}
+
+test("at most 30 controls are in view, and no name occurs twice", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=minority-partition");
+  const expectCalm = async (state: string) => {
+    const names = await controls(page);
+    test.info().annotations.push({ type: state, description: String(names.length) });
+    expect(names, state).toEqual(expect.arrayContaining(["Laboratory", "Send", "Tools", "Go to"]));
+    expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(CONTROLS_MAX);
+    expect(names, state).toEqual([...new Set(names)]);
+  };
+  await expect(opener(cluster, "Tools")).toBeVisible();
+  await expect(cluster.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
+  await expectCalm("playing");
+  await goTo(cluster, 2_000_000);
+  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeVisible();
+  await expectCalm("paused, with a partition");
+  await call(cluster, (element) => element.inspect({ kind: "replica", id: 3 }));
+  await expect(cluster.locator("raft-why")).toBeVisible();
+  await expectCalm("a replica selected");
+  await branchOff(cluster);
+  await expectCalm("with a branch");
+  await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
+  await showTab(cluster, "Settings");
+  await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeVisible();
+  await expectCalm("with a branch, a partition and a tool");
+  await call(cluster, (element) => element.select([1, 3, 4]));
+  for (const width of [960, 1160, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    const partition = await boxOf(cluster.locator("raft-partition"));
+    expect(overlap(partition, await boxOf(cluster.locator(".cluster > .tools"))), `${width}`).toBe(
+      false,
+    );
+  }
+  // The stage has the room that the controls left.
+  expect((await boxOf(cluster.locator("raft-stage"))).height).toBeGreaterThan(490);
+});
+
+test("every line of the menus is two clicks away, and does what it says", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 3_000_000);
+  const state = () =>
+    call(cluster, ({ controller: { state }, snapshot }) => ({
+      sight: state.sight,
+      tab: state.tab,
+      wonder: state.wonder,
+      markKind: state.markKind,
+      seed: state.seed,
+      width: state.logs.zoom,
+      pinned: state.logs.first !== undefined,
+      spanUs: state.span ? state.span.to_us - state.span.from_us : Number.POSITIVE_INFINITY,
+      events: snapshot?.view.events ?? 0,
+    }));
+  type Seen = Awaited<ReturnType<typeof state>>;
+  const unused = new Set(Object.values(MENUS).flat());
+  const click = (name: string) => {
+    unused.delete(name);
+    return use(cluster, name);
+  };
+  const expectChange = async (name: string, holds: (after: Seen, before: Seen) => boolean) => {
+    const before = await state();
+    await click(name);
+    await expect.poll(async () => holds(await state(), before), name).toBe(true);
+  };
+
+  await expectChange("Wider entries", (after, before) => after.width > before.width);
+  await expectChange("Narrower entries", (after, before) => after.width < before.width);
+  await expectChange("Pin the logs", ({ pinned }) => pinned);
+  await expectChange("Zoom in", (after, before) => after.spanUs < before.spanUs);
+  await expectChange("Zoom out", (after, before) => after.spanUs > before.spanUs);
+  await click("Zoom in");
+  await expectChange("The whole run", ({ spanUs }) => !Number.isFinite(spanUs));
+  await expectChange("Next event, skipping clock ticks", (now, then) => now.events > then.events);
+  for (const mark of ["commit", "message", "election", "fault"]) {
+    await expectChange(`To the previous ${mark}`, (now, then) => now.events < then.events);
+    await goTo(cluster, 1000);
+    await expectChange(`To the next ${mark}`, (now, then) => now.events > then.events);
+    await goTo(cluster, 3_000_000);
+  }
+  await expectChange("To the previous broken property", ({ markKind }) => markKind === "violation");
+  await expectChange("Explain the latest event", ({ wonder }) => wonder === "moment");
+  for (const [name, tab] of Object.entries({
+    Table: "table",
+    Settings: "settings",
+    Legend: "legend",
+    Properties: "rules",
+    "Break a rule": "flaws",
+  })) {
+    await expectChange(name, (after) => after.tab === tab);
+  }
+  for (const [name, region] of Object.entries({
+    "Break it from here": "Break it",
+    "Can this happen?": "Can this happen?",
+    "Since when?": "Since when?",
+  })) {
+    await click(name);
+    await expect(cluster.getByRole("region", { name: region })).toBeVisible();
+  }
+  for (const [name, sight] of Object.entries({
+    Both: "both",
+    "Space-time": "spacetime",
+    Clients: "clients",
+    Plots: "plots",
+    Compare: "comparison",
+    Ring: "ring",
+  })) {
+    await expectChange(name, (after) => after.sight === sight);
+  }
+  await click("Copy link");
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain("#run.");
+  await Promise.all([page.waitForEvent("download"), click("Save the run as a file")]);
+  await Promise.all([page.waitForEvent("filechooser"), click("Open file")]);
+  for (const name of ["Help", "Export", "Embed", "Make an exercise"]) {
+    await click(name);
+    await cluster
+      .getByRole("dialog")
+      .getByRole("button", { name: /^Close/ })
+      .click();
+    await expect(cluster.getByRole("dialog")).toHaveCount(0);
+  }
+  await expectChange("Start again", ({ events }) => events === 0);
+  await expectChange("New seed", (after, before) => after.seed !== before.seed);
+  await call(cluster, (element) => element.open("ignores-older-log"));
+  await click("To the next broken property");
+  await expect.poll(async () => (await view(cluster)).violation).toBeDefined();
+  expect([...unused]).toEqual([]);
+});
+
+test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 500_000);
+  const parts = {
+    "View:": "raft-view-menu",
+    Share: "raft-share",
+    Tools: "raft-side-panel",
+    "Go to": "raft-transport",
+    "Stories:": "raft-scenario-bar",
+  };
+  for (const [name, part] of Object.entries(parts)) {
+    const button = opener(cluster, name);
+    const list = button.locator(":scope + [popover]");
+    await button.scrollIntoViewIfNeeded();
+    await button.press("Enter");
+    await expect(list, name).toBeInViewport({ ratio: 1 });
+    if (name === "Stories:") {
+      await expect(list.getByRole("searchbox")).toBeFocused();
+    }
+    await page.keyboard.press("ArrowDown");
+    await expect(list.getByRole("button").and(page.locator(":focus")), name).toHaveCount(1);
+    const { violations } = await new AxeBuilder({ page })
+      .setLegacyMode()
+      .include({ fromShadowDom: ["raft-cluster", part] })
+      .analyze();
+    expect(
+      violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`),
+      name,
+    ).toEqual([]);
+    await page.keyboard.press("Escape");
+    await expect(list, name).toBeHidden();
+    await expect(button, name).toBeFocused();
+  }
+});
+
+test("all stories are offered in chapters, and are found by their words", async ({ page }) => {
+  const cluster = await openPage(page);
+  await showTab(cluster, "Legend");
+  const list = await openMenu(cluster, "Stories:");
+  const stories = list.getByRole("group").getByRole("button");
+  await expect(stories).toHaveCount(
+    await call(cluster, (it) => it.controller.state.shipped.length),
+  );
+  const field = list.getByRole("searchbox");
+  // The title of this story does not say what it is about.
+  await field.fill("LEASE clock");
+  await expect(stories.and(list.locator("[value=stale-lease]"))).toBeVisible();
+  await expect(list.locator("[value=split-vote]")).toHaveCount(0);
+  await field.fill("prevote");
+  await expect(list.locator("[value=pre-vote]")).toBeVisible();
+  await field.fill("paxos (");
+  await expect(list.getByRole("status")).toHaveText("No story has all of these words.");
+  await field.fill("fifty-one");
+  await expect(stories).toHaveCount(1);
+  await field.press("Enter");
+  await expect(list).toBeHidden();
+  expect(await call(cluster, ({ scenario }) => scenario)).toBe("big-cluster");
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+});
+
+test("the story of a lost value is read as it plays, and its banner covers nothing", async ({
+  page,
+}) => {
+  const cluster = await openPage(page);
+  await showTab(cluster, "Search");
+  await cluster.getByRole("button", { name: "How do I…?" }).click();
+  await cluster.getByRole("button", { name: "Lose a saved value" }).click();
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await speedUp(cluster, 10);
+  const banner = cluster.locator(".banner");
+  await expect(banner).toContainText("x = 1 was saved");
+  for (const part of ["raft-stage", "raft-client-form", "raft-timeline", "raft-side-panel"]) {
+    expect(overlap(await boxOf(banner), await boxOf(cluster.locator(part))), part).toBe(false);
+  }
+  await expect(cluster.locator("raft-story [aria-current=step]")).toBeInViewport({ ratio: 1 });
+});
+
+test("a branch leaves room for “Why?”, and a replica's menu keeps off the logs", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=minority-partition");
+  await goTo(cluster, 2_000_000);
+  await branchOff(cluster);
+  const menu = cluster.locator("raft-action-menu");
+  const cell = cluster.locator("raft-stage-a11y [data-subject^=entry]").first();
+  for (const id of [1, 2, 4, 5, 3]) {
+    await clickOnStage(cluster, id);
+    const { x, width } = await boxOf(menu);
+    expect(x + width, `R${id}`).toBeLessThan((await boxOf(cell)).x);
+    await page.keyboard.press("Escape");
+  }
+  const panel = await boxOf(cluster.locator("raft-side-panel"));
+  expect(panel.height).toBeGreaterThan(0.8 * (await boxOf(cluster.locator(".sides"))).height);
+  await expect(cluster.locator("raft-why .cause").last()).toBeInViewport({ ratio: 1 });
+
+  // The first click chooses a branch, and its four buttons appear in one row.
+  await cluster.getByRole("treeitem").first().click();
+  const buttons = cluster.locator("raft-branches").getByRole("button");
+  await expect(buttons).toHaveText(["Show", "Compare", "Rename", "Delete"]);
+  const rows = await Promise.all((await buttons.all()).map(async (it) => (await boxOf(it)).y));
+  expect(new Set(rows).size).toBe(1);
+  expect(await boxOf(cluster.locator("raft-side-panel"))).toEqual(panel);
+});

@@ -1,0 +1,137 @@
+/** Tests that a deliberately broken rule is announced wherever its world is shown. */
+import { readFileSync } from "node:fs";
+import { call, expect, openPage, speedUp, test, view } from "../cluster.js";
+import { opener, openMenu, openStory, showTab } from "../menus.mjs";
+
+/** The core's source file, which has the title that the page shows for each flaw. */
+const source = readFileSync(new URL("../../../src/raft/flaw.rs", import.meta.url), "utf8");
+const TITLES = new Map(
+  [...source.matchAll(/= "([a-z-]+)" \{\s*title: "(.)([^"]*)\."/g)].map(
+    ([, name = "", first = "", rest]) => [name, `${first.toLowerCase()}${rest}`],
+  ),
+);
+const textOf = (name: string) => `Bug on purpose: ${TITLES.get(name)}`;
+
+const FLAWED = { title: "Figure 8", story: "Watch.", replicas: 3, flaw: "commits-older-term" };
+
+test("a flawed scenario says so over the stage, in the menu, the story and the narration", async ({
+  page,
+}) => {
+  const cluster = await openPage(page);
+  const text = textOf("commits-older-term");
+  await expect(cluster.getByRole("note")).toHaveCount(0);
+  const panels = cluster.locator("raft-stage, raft-side-panel, raft-narration");
+  await expect(panels.getByText(text)).toHaveCount(0);
+
+  await cluster.evaluate((element, scenario) => {
+    (element as HTMLElementTagNameMap["raft-cluster"]).scenario = JSON.stringify(scenario);
+  }, FLAWED);
+  await expect(cluster.getByRole("note")).toHaveText(text);
+  const chosen = opener(cluster, "Stories:");
+  await expect(chosen).toHaveText("Figure 8 ⚠ bug on purpose");
+  const story = cluster.locator("raft-story section");
+  await expect(story).toContainText(text);
+  await expect(story).toContainText("A leader counts the copies of an entry from an older term");
+  await expect(story).toContainText("Raft §5.4.2, Figure 8");
+  await showTab(cluster, "Events");
+  await expect(cluster.locator("raft-narration").getByText(text)).toBeVisible();
+  await cluster.getByRole("tab", { name: "Why?" }).click();
+  await expect(cluster.locator("raft-inspector strong")).toHaveText("commits-older-term");
+
+  // Without the controls, the note also shows the flaw's story.
+  await call(cluster, (element) => {
+    element.controls = "none";
+  });
+  await expect(cluster.getByRole("note")).toContainText(`${text}. A leader counts the copies`);
+  await call(cluster, (element) => {
+    element.scenario = "first-election";
+  });
+  await expect(cluster.getByRole("note")).toHaveCount(0);
+});
+
+test("what a broken rule leads to is told with the rule", async ({ page }) => {
+  const cluster = await openPage(page);
+  await cluster.evaluate((element) => {
+    const cluster = element as HTMLElementTagNameMap["raft-cluster"];
+    cluster.open({ replicas: 3, flaw: "sends-before-write" }, 1);
+    cluster.speed = 3;
+    cluster.play();
+  });
+  const alert = cluster.locator(".banner");
+  await expect(alert).toContainText("before its disk had");
+  await expect(alert).toContainText(`${textOf("sends-before-write")}. The simulation has stopped`);
+  await expect(cluster.locator("raft-narration li.alarm")).toContainText("before its disk had");
+});
+
+test("the commit that a broken rule allows is told without asking for everything", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=commits-older-term");
+  await speedUp(cluster, 1);
+  await showTab(cluster, "Events");
+  await expect(
+    cluster.locator("raft-narration").getByText("R1 has committed up to index 2."),
+  ).toBeVisible();
+});
+
+/** The property that each demonstration breaks, and at which event: the native tests pin it. */
+const sizes = readFileSync(new URL("../../../tests/worlds/flaws/pins.md", import.meta.url), "utf8")
+  .trim()
+  .split("\n")
+  .slice(2)
+  .map((row) => {
+    const cells = row.split("|").map((cell) => cell.trim().replaceAll("`", ""));
+    const [, name = "", , , property = "", , , event = ""] = cells;
+    return { name, property, event: Number(event) };
+  });
+/** The liveness properties, whose violations the watchdog reports. */
+const NEVER = ["leader-emerges", "requests-answered"];
+
+test("the menu has every demonstration of a flaw, and each shows it at its very event", async ({
+  page,
+}) => {
+  const cluster = await openPage(page);
+  const menu = await openMenu(cluster, "Stories:");
+  const flawed = menu.getByRole("group", { name: /^Bugs on purpose/ }).getByRole("button");
+  await expect(flawed.first()).toBeVisible();
+  const names = await flawed.evaluateAll((all) => all.map((story) => story.getAttribute("value")));
+  // The menu is ordered by harm, unlike the table, so sort both.
+  expect(names.toSorted()).toEqual(sizes.map(({ name }) => name).toSorted());
+  await speedUp(cluster, 20);
+  // After a violation the next story plays by itself, unless the user has rewound.
+  let wentBack = false;
+  for (const { name, property, event } of sizes) {
+    await openStory(cluster, name);
+    await expect(cluster.getByRole("note")).toHaveText(textOf(name));
+    if (wentBack) {
+      await call(cluster, (element) => element.play());
+    }
+    const stale = property === "no-stale-read";
+    const never = NEVER.includes(property);
+    const banner = cluster.locator(".banner");
+    const said = stale
+      ? "Stale read!"
+      : never
+        ? "The simulation is paused"
+        : "The simulation has stopped";
+    await expect(banner).toContainText(said);
+    await expect(banner).toContainText(`${textOf(name)}. The simulation`);
+    await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+    const alarm = cluster.locator("raft-narration li.alarm");
+    await expect(alarm).toHaveCount(1);
+    wentBack = stale || never;
+    if (wentBack) {
+      // Time ran on to the end of the frame, so seek back to the violation.
+      await showTab(cluster, "Events");
+      await alarm.getByRole("button").click();
+    }
+    await expect.poll(async () => (await view(cluster)).events, name).toBe(event);
+  }
+});
+
+test("an address opens a demonstration of a flaw", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=half-is-majority");
+  await expect(cluster.getByRole("note")).toHaveText(textOf("half-is-majority"));
+  const chosen = opener(cluster, "Stories:");
+  await expect(chosen).toHaveText("Two halves, two leaders ⚠ bug on purpose");
+});

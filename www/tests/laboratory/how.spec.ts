@@ -1,0 +1,98 @@
+/** “How do I…?”: each line does what its name says, and the result is in sight. */
+import AxeBuilder from "@axe-core/playwright";
+import type { Locator } from "@playwright/test";
+import words from "../../../src/text/en/how.json" with { type: "json" };
+import {
+  call,
+  choose,
+  expect,
+  leadersIn,
+  openPage,
+  speedUp,
+  storesOf,
+  test,
+  view,
+} from "../cluster.js";
+
+async function how(cluster: Locator, name: string): Promise<void> {
+  await cluster.getByRole("button", { name: "How do I…?" }).click();
+  const line = cluster.locator("raft-how").getByRole("button", { name });
+  await expect(line).toBeInViewport();
+  await line.click();
+}
+
+test("on a phone all of it is done by its name, one after the other", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openPage(page);
+  const down = async () => (await view(cluster)).replicas.filter((it) => it.status !== "running");
+  await speedUp(cluster, 1);
+  await how(cluster, "Put a value");
+  await expect.poll(async () => (await storesOf(cluster))[0]?.x).toBe("2");
+  await how(cluster, "Crash the leader");
+  await expect.poll(down).toHaveLength(1);
+  await how(cluster, "Cut two replicas off");
+  await expect.poll(async () => (await view(cluster)).cuts).toHaveLength(12);
+  // Too few replicas are left for two leaders, so a new cluster is started.
+  await how(cluster, "Get two leaders");
+  await expect(cluster.getByText("here is a new one")).toBeInViewport();
+  await expect.poll(async () => leadersIn(await view(cluster))).toHaveLength(2);
+  await how(cluster, "Repair everything");
+  await expect.poll(async () => leadersIn(await view(cluster))).toHaveLength(1);
+  await how(cluster, "Ask why an entry");
+  await expect(cluster.locator("raft-why").getByText(/is not committed/)).toBeInViewport();
+  const { now_us } = await view(cluster);
+  await how(cluster, "Go back in time Click");
+  await expect.poll(async () => (await view(cluster)).now_us).toBeLessThan(now_us);
+  await how(cluster, "Make a branch");
+  await expect(cluster.getByRole("treeitem").nth(1)).toBeInViewport();
+  await how(cluster, "See the space-time diagram");
+  await expect(cluster.locator("raft-spacetime")).toBeInViewport();
+  await how(cluster, "Drop one message");
+  await choose(cluster, "Drop");
+  await how(cluster, "Copy a link");
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain("#run.");
+  await how(cluster, "Lose a saved value");
+  await expect(cluster.locator(".banner")).toContainText("saved");
+});
+
+test("the keyboard goes through the list, and on to what it leads to", async ({ page }) => {
+  const cluster = await openPage(page);
+  await page.waitForFunction(() => customElements.get("raft-how") !== undefined);
+  const open = cluster.getByRole("button", { name: "How do I…?" });
+  await open.press("Enter");
+  expect(
+    (
+      await new AxeBuilder({ page })
+        .include({ fromShadowDom: ["raft-cluster", "raft-scenario-bar"] })
+        .analyze()
+    ).violations,
+  ).toEqual([]);
+  await page.keyboard.press("Escape");
+  await expect(open).toBeFocused();
+  expect(await call(cluster, ({ playing }) => playing)).toBe(true);
+  await page.keyboard.press("Enter");
+  await expect(cluster.getByRole("button", { name: "Crash the leader" })).toBeFocused();
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Shift+Tab");
+  await expect(cluster.locator("raft-how button").last()).toBeFocused();
+  for (const key of ["Tab", "Tab", "ArrowDown", "ArrowDown", "Tab", "Enter"]) {
+    await page.keyboard.press(key);
+  }
+  await expect(cluster.getByRole("menuitem", { name: "Drop" })).toBeFocused();
+});
+
+test("the focus goes to what a line opens", async ({ page }) => {
+  const cluster = await openPage(page);
+  for (const [name, part] of [
+    ["comparison", "instrument"],
+    ["back", "timeline"],
+    ["rules", "side-panel"],
+    ["diagram", "spacetime"],
+    ["branch", "branches"],
+    ["search", "side-panel"],
+  ] as const) {
+    await how(cluster, `${words.names[name]} ${words.by_hand[name]}`);
+    await expect(cluster.locator(`raft-${part}:focus-within`)).toBeVisible();
+  }
+});

@@ -1,0 +1,143 @@
+/**
+ * Tests the laboratory's surrounding controls: their description of the moment, and their
+ * explanations.
+ */
+import type { Locator } from "@playwright/test";
+import type { Action } from "../../pkg/raftarium.js";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { call, clickOnStage, expect, goTo, openPage, test, view } from "../cluster.js";
+import { openMenu, showTab, use } from "../menus.mjs";
+
+const special = (cluster: Locator) => cluster.locator("raft-situation");
+
+test("the line above the stage says who leads, and what stands in the way of saving", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=minority-partition");
+  const does = (action: Action) =>
+    cluster.evaluate((element, action) => (element as RaftCluster).apply(action), action);
+  await goTo(cluster, 50_000);
+  await expect(special(cluster)).toHaveText(
+    "No leader. The first replica whose timer runs out will ask for votes.",
+  );
+  await goTo(cluster, 900_000);
+  await expect(special(cluster)).toHaveText("R5 leads term 1.");
+  await goTo(cluster, 2_000_000);
+  await expect(special(cluster)).toHaveText(
+    "Two leaders, of terms 1 and 2. Only R4 can commit anything: R5 reaches no majority.",
+  );
+  await does({ heal_all: {} });
+  await expect(special(cluster)).toHaveText(
+    "Two leaders, of terms 1 and 2. R5 doesn't know yet that R4 leads term 2.",
+  );
+  await does({ crash: { replica: 4 } });
+  await does({ crash: { replica: 3 } });
+  await does({ crash: { replica: 2 } });
+  await expect(special(cluster)).toHaveText(
+    "R5 leads term 1. It can't commit anything: it reaches no majority.",
+  );
+  await does({ crash: { replica: 5 } });
+  await expect(special(cluster)).toHaveText(
+    "No leader. 1 of 5 replicas is running, and an election needs 3 votes.",
+  );
+});
+
+test("the legend explains what is on the stage, and on demand everything", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 500_000);
+  await showTab(cluster, "Legend");
+  const signs = cluster.locator("raft-legend").getByRole("listitem");
+  await expect(signs.filter({ hasText: /^\s*leader\s*$/ })).toHaveCount(1);
+  const crashed = signs.filter({ hasText: "only its disk is left" });
+  const cut = signs.filter({ hasText: "nothing arrives, either way" });
+  await expect(crashed).toHaveCount(0);
+  await expect(cut).toHaveCount(0);
+  await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
+  await expect(crashed).toHaveCount(1);
+  await expect(cut).toHaveCount(0);
+  await cluster.getByLabel("include symbols that are not shown").check();
+  await expect(cut).toHaveCount(1);
+});
+
+test("the logs, the timeline and the diagram grow with the font", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=minority-partition");
+  await goTo(cluster, 2_000_000);
+  await use(cluster, "Both");
+  const sizes = () =>
+    cluster.evaluate((element) => {
+      const of = (name: string) =>
+        element.shadowRoot?.querySelector(name)?.shadowRoot as ShadowRoot;
+      const entry = of("raft-stage").querySelector("raft-stage-a11y")?.shadowRoot;
+      return {
+        entry: entry?.querySelector("[data-subject^=entry]")?.getBoundingClientRect().height ?? 0,
+        timeline:
+          of("raft-timeline")
+            .querySelector("raft-scrubber")
+            ?.shadowRoot?.querySelector("canvas")
+            ?.getBoundingClientRect().height ?? 0,
+        diagram: of("raft-spacetime").querySelector("canvas")?.getBoundingClientRect().height ?? 0,
+      };
+    });
+  await expect.poll(async () => (await sizes()).entry).toBeGreaterThan(0);
+  const usual = await sizes();
+  await cluster.evaluate((element) => {
+    element.style.fontSize = "32px";
+  });
+  await expect.poll(async () => (await sizes()).timeline / usual.timeline).toBeCloseTo(2, 1);
+  await expect.poll(async () => (await sizes()).entry / usual.entry).toBeGreaterThan(1.6);
+  await expect.poll(async () => (await sizes()).diagram / usual.diagram).toBeGreaterThan(1.3);
+});
+
+test("what is seldom needed to start opens over the page, and closes by itself", async ({
+  page,
+}) => {
+  const cluster = await openPage(page);
+  const stage = cluster.locator("raft-stage");
+  const before = await stage.boundingBox();
+  const seed = cluster.getByLabel("Seed");
+  await expect(seed).toBeHidden();
+  await openMenu(cluster, "Stories:");
+  await expect(seed).toBeVisible();
+  expect(await stage.boundingBox()).toEqual(before);
+  await page.keyboard.press("Escape");
+  await expect(seed).toBeHidden();
+});
+
+test("the network is split by clicks alone, and a certain replica is asked", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 500_000);
+  await cluster.getByRole("button", { name: "Split the network" }).click();
+  await expect(cluster.getByText("Click the replicas of one side.")).toBeVisible();
+  await clickOnStage(cluster, 1);
+  await clickOnStage(cluster, 2);
+  await cluster.getByRole("button", { name: "Partition R1 and R2 from the rest" }).click();
+  await expect.poll(async () => (await view(cluster)).cuts.length).toBe(12);
+  // From now on a click opens the menu again.
+  await clickOnStage(cluster, 3);
+  await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
+  await page.keyboard.press("Escape");
+  await cluster.getByLabel("Which replica gets the request").selectOption("R2");
+  await cluster.getByRole("button", { name: "Send", exact: true }).click();
+  await expect
+    .poll(async () => (await view(cluster)).clients.find(({ id }) => id === 1)?.believed_leader)
+    .toBe(2);
+});
+
+test("what was asked is forgotten at a moment before it, and what happened last is in sight", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 2_000_000);
+  await cluster.getByRole("button", { name: "Send", exact: true }).click();
+  const said = cluster.locator("raft-client-form output");
+  await expect(said).toContainText("put x = 1");
+  await goTo(cluster, 1_000_000);
+  await expect(said).toHaveText("");
+  await goTo(cluster, 5_000_000);
+  await showTab(cluster, "Events");
+  const last = cluster.locator("raft-narration li").last();
+  await expect(last).toBeInViewport({ ratio: 1 });
+  await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
+  await expect(last).toContainText("R3 crashes");
+  await expect(last).toBeInViewport({ ratio: 1 });
+});

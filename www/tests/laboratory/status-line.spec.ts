@@ -1,0 +1,84 @@
+import { call, expect, goTo, openPage, speedUp, test } from "../cluster.js";
+import { openStory, showTab } from "../menus.mjs";
+
+test("after a stop the next scenario plays; one that is paused says so", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=commits-older-term");
+  await speedUp(cluster, 10);
+  await expect.poll(() => call(cluster, (element) => element.playing)).toBe(false);
+  await cluster.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(
+    cluster.getByText(/The simulation has stopped because a property is broken/),
+  ).toBeVisible();
+  await openStory(cluster, "bridge");
+  await expect(cluster.getByRole("button", { name: "Pause" })).toBeVisible();
+
+  await page.keyboard.press("Escape");
+  await cluster.getByRole("button", { name: "Pause" }).click();
+  await openStory(cluster, "split-vote");
+  const atStart = cluster.getByText("Paused at the start: press Play.");
+  await expect(atStart).toBeVisible();
+  await call(cluster, (element) => element.step());
+  await expect(atStart).toBeHidden();
+});
+
+test("what is done is told in plain sentences", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=diverging-log");
+  await goTo(cluster, 200_000);
+  await showTab(cluster, "Events");
+  const told = cluster.locator("raft-narration");
+  await expect(told.getByRole("listitem").getByText("R1 times out early.")).toBeVisible();
+  await expect(told).not.toContainText(/by hand|is to be|You believe/);
+});
+
+test("with less motion it says why it is paused, and goes on in still pictures", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const cluster = await openPage(page);
+  const notice = cluster.getByText(/Paused for reduced motion/);
+  // The notice has at most two lines. More would cover a replica on a phone, or be cut off.
+  for (const width of [360, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect(notice).toBeVisible();
+    await expect.poll(() => notice.evaluate((box) => box.scrollHeight)).toBeLessThanOrEqual(40);
+  }
+  await cluster.getByRole("button", { name: "Play", exact: true }).click();
+  const pictures = await cluster.evaluate(async (element) => {
+    const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
+    const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.front");
+    const seen = new Set<string>();
+    const endMs = performance.now() + 1500;
+    while (canvas && (performance.now() < endMs || seen.size < 2)) {
+      await new Promise(requestAnimationFrame);
+      seen.add(canvas.toDataURL());
+    }
+    return seen.size;
+  });
+  expect(pictures).toBeLessThanOrEqual(5);
+  expect(pictures).toBeGreaterThan(1);
+});
+
+test("the status line does not speak of a moment that is gone", async ({ page }) => {
+  const cluster = await openPage(page);
+  await goTo(cluster, 300_000);
+  const status = cluster.locator("p.status");
+  await expect(status).toHaveText(/^At 0\.300 s/);
+  await call(cluster, (element) => element.play());
+  await expect(status).toHaveText("");
+});
+
+test("the message about a stale read leaves the form free, and goes when its moment is left", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=reads-without-round");
+  const banner = cluster.locator(".banner");
+  await speedUp(cluster);
+  await expect(banner).toContainText(/entry \d+\. Bug on purpose/);
+  await cluster.getByRole("button", { name: "Send", exact: true }).click({ trial: true });
+  await goTo(cluster, 900_000);
+  await expect(banner).toBeHidden();
+  await call(cluster, (element) => element.play());
+  await expect(banner).toContainText("Stale read!");
+  await call(cluster, (element) => element.play());
+  await expect(banner).toBeHidden();
+});

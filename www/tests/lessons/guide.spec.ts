@@ -1,0 +1,221 @@
+/**
+ * Tests a visitor's first ten minutes: the guide, its tasks, and the way to the laboratory and
+ * back.
+ */
+import type { Locator, Page } from "@playwright/test";
+import { call, clickOnStage, expect, ready, replica, test, view } from "../cluster.js";
+
+/** Opens the page as a first-time visitor, with the guide sped up. */
+async function openGuide(page: Page, query = ""): Promise<Locator> {
+  await page.goto(`./${query}`);
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  await call(cluster, ({ controller }) => {
+    controller.guide.haste = "faster";
+  });
+  return cluster;
+}
+
+/** Waits until the guide pauses at the step's moment, and returns that time. */
+async function resting(cluster: Locator): Promise<number> {
+  await expect
+    .poll(() => call(cluster, ({ controller }) => controller.state.guide?.phase))
+    .toBe("waiting");
+  return call(cluster, ({ simulation }) => simulation?.nowUs ?? 0);
+}
+
+const next = (cluster: Locator) => cluster.getByRole("button", { name: "Next" }).click();
+const bar = (cluster: Locator) => cluster.locator("raft-guide-bar");
+
+test("a first visitor gets one text, one big button, and few controls", async ({ page }) => {
+  const cluster = await openGuide(page);
+  await expect(cluster.getByRole("heading")).toHaveText("Five computers that agree");
+  await expect(cluster.getByRole("button", { name: "Next" })).toBeInViewport();
+  // Count the controls that Tab can reach, including the stage.
+  const controls = page.locator(
+    "a:visible, summary:visible, button:visible:not([tabindex='-1']):not(:disabled), input:visible",
+  );
+  expect(await controls.count()).toBeLessThanOrEqual(12);
+});
+
+test("time runs to the moment of a step, and waits there for “Next”", async ({ page }) => {
+  const cluster = await openGuide(page);
+  // Copies of x = 7 are on their way.
+  expect(await resting(cluster)).toBe(1_013_500);
+  expect((await view(cluster)).replicas.map(({ log }) => log.last_index)).toEqual([2, 2, 3, 2, 2]);
+  await page.waitForTimeout(500);
+  expect(await resting(cluster)).toBe(1_013_500);
+  await next(cluster);
+  await expect(cluster.getByRole("heading")).toHaveText("Two more have stored it");
+  expect(await resting(cluster)).toBe(1_021_500);
+  expect((await view(cluster)).replicas.map(({ log }) => log.last_index)).toEqual([2, 3, 3, 3, 2]);
+  await next(cluster);
+  await resting(cluster);
+  await cluster.getByRole("button", { name: "Back" }).click();
+  expect(await resting(cluster)).toBe(1_021_500);
+  await cluster.getByRole("button", { name: "Watch again" }).click();
+  expect(await resting(cluster)).toBe(1_021_500);
+});
+
+test("a press while time runs goes to the end of the step", async ({ page }) => {
+  const cluster = await openGuide(page, "#learn.first-election.2");
+  await resting(cluster);
+  await next(cluster);
+  await next(cluster);
+  await resting(cluster);
+  expect((await view(cluster)).leader).toBe(2);
+});
+
+test("what the step does not allow leaves the story, and the way back is offered", async ({
+  page,
+}) => {
+  const cluster = await openGuide(page);
+  const us = await resting(cluster);
+  // Inspecting a replica does not leave the story.
+  await clickOnStage(cluster, 3);
+  await expect(bar(cluster).getByText("R3, leader")).toBeVisible();
+  await expect(cluster.getByRole("heading")).toHaveText("Five computers that agree");
+  await bar(cluster).getByRole("button", { name: "Crash" }).click();
+  await expect(cluster.getByRole("heading")).toHaveText("You have left the story");
+  await expect(cluster.locator("raft-guide")).toContainText("R3 crashes");
+  // The guide narrates the current events.
+  await expect(cluster.locator("raft-guide")).toContainText("Now:");
+  await expect.poll(async () => (await view(cluster)).leader).not.toBe(3);
+  await cluster.getByRole("button", { name: "Back to the story" }).click();
+  expect(await resting(cluster)).toBe(us);
+  await expect(replica(cluster, /^R3, leader/)).toBeAttached();
+  // The user's action is kept as a branch.
+  const branches = await call(cluster, ({ simulation }) => simulation?.branches().branches ?? []);
+  expect(branches).toHaveLength(2);
+});
+
+test("the laboratory shows the same moment, and leads back", async ({ page }) => {
+  const cluster = await openGuide(page);
+  await resting(cluster);
+  const { events } = await view(cluster);
+  await page.getByRole("link", { name: "Laboratory" }).click();
+  await expect(cluster.getByRole("tab", { name: "Story" })).toBeVisible();
+  expect((await view(cluster)).events).toBe(events);
+  expect(await call(cluster, ({ playing }) => playing)).toBe(false);
+  await page.getByRole("link", { name: "Learn" }).click();
+  await expect(cluster.getByRole("heading")).toHaveText("Five computers that agree");
+  expect((await view(cluster)).events).toBe(events);
+});
+
+test("the address keeps the step", async ({ page }) => {
+  const cluster = await openGuide(page);
+  await resting(cluster);
+  await next(cluster);
+  await expect(page).toHaveURL(/#learn\.lesson-1\.1\.2$/);
+  await page.reload();
+  await ready(cluster);
+  await expect(cluster.getByRole("heading")).toHaveText("Two more have stored it");
+  expect(await resting(cluster)).toBe(1_021_500);
+});
+
+test("a task is solved in whatever way, and says why not yet", async ({ page }) => {
+  const cluster = await openGuide(page, "#learn.agreement.5");
+  await resting(cluster);
+  await expect(cluster.getByRole("heading")).toHaveText("Your turn");
+  const crash = async (id: number) => {
+    await clickOnStage(cluster, id);
+    await bar(cluster).getByRole("button", { name: "Crash" }).click();
+  };
+  await crash(1);
+  await bar(cluster).getByRole("textbox").fill("8");
+  await bar(cluster).getByRole("button", { name: "Put" }).click();
+  await expect(cluster.locator("raft-guide .not")).toContainText("Only one has crashed");
+  await cluster.getByRole("button", { name: "Start again" }).click();
+  await resting(cluster);
+  await crash(3);
+  await crash(4);
+  await bar(cluster).getByRole("textbox").fill("8");
+  await bar(cluster).getByRole("button", { name: "Put" }).click();
+  await expect(cluster.locator("raft-guide .yes")).toContainText("a majority");
+  await next(cluster);
+  await expect(cluster.getByRole("heading")).toHaveText("Stop the cluster");
+});
+
+test("hints lead to the solution, and the opening to the rest of lesson 1", async ({ page }) => {
+  const cluster = await openGuide(page, "#learn.agreement.6");
+  await resting(cluster);
+  for (const hint of ["How many of five", "Two must be left"]) {
+    await cluster.getByRole("button", { name: "Hint" }).click();
+    await expect(cluster.locator("raft-guide .hint")).toContainText(hint);
+  }
+  await cluster.getByRole("button", { name: "Show me how" }).click();
+  await expect(cluster.locator("raft-guide .yes")).toContainText("not a majority");
+  await next(cluster);
+  await resting(cluster);
+  await next(cluster);
+  await expect(page).toHaveURL(/#learn\.lesson-1\.(?:[2-9]|1\d)$/);
+});
+
+test("a story opens at its address, and leads to the lessons", async ({ page }) => {
+  const cluster = await openGuide(page, "#learn.leader-crash.1");
+  await expect(cluster.getByRole("heading")).toHaveText("No leader");
+  await cluster.getByRole("button", { name: "All lessons" }).click();
+  await expect(cluster.getByRole("button", { name: "Start lesson 1" })).toBeVisible();
+});
+
+for (const [width, height, font] of [
+  [360, 640, 100],
+  [360, 740, 200],
+  [820, 1180, 100],
+  [1280, 800, 200],
+] as const) {
+  test(`stage, text, button and form are on one screen of ${width} × ${height}, at ${font} %`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    const cluster = await openGuide(page, "#learn.lesson-1.1.5");
+    // Imitate the browser's font size setting, both for the page and for the element, which ignores
+    // the page's size.
+    await cluster.evaluate((element, font) => {
+      document.documentElement.style.fontSize = `${font}%`;
+      element.style.fontSize = `${0.16 * font}px`;
+    }, font);
+    await resting(cluster);
+    for (const part of ["raft-stage", "raft-guide h2", "raft-guide .big", "raft-guide-bar form"]) {
+      await expect(cluster.locator(part), part).toBeInViewport({ ratio: 0.9 });
+    }
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+    expect(wide).toBeLessThanOrEqual(0);
+  });
+}
+
+test("who asks for reduced motion gets the moments without the way there", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const cluster = await openGuide(page);
+  expect(await resting(cluster)).toBe(1_013_500);
+  await next(cluster);
+  expect(await call(cluster, ({ controller }) => controller.state.guide?.phase)).toBe("waiting");
+});
+
+test("the bar says “saved” only of the value that is in it", async ({ page }) => {
+  const cluster = await openGuide(page, "#learn.agreement.6");
+  await resting(cluster);
+  const value = bar(cluster).getByRole("textbox");
+  // The form offers the value that the text asks for, and not the one that the story has saved.
+  await expect(value).toHaveValue("9");
+  await expect(bar(cluster).getByText("✓ saved")).toHaveCount(0);
+  await bar(cluster).getByRole("button", { name: "Put" }).click();
+  await expect(bar(cluster).getByText("✓ saved")).toBeVisible();
+  await value.fill("10");
+  await expect(bar(cluster).getByText("✓ saved")).toHaveCount(0);
+  await cluster.getByRole("button", { name: "Back" }).click();
+  await expect(value).toHaveValue("8");
+});
+
+test("the manual opens from the page", async ({ page }) => {
+  await page.route("**/docs/*.html", (route) => route.fulfill({ body: "The manual" }));
+  for (const [name, file] of [
+    ["Glossary", "glossary"],
+    ["Raft in ten minutes", "ten-minutes"],
+  ] as const) {
+    await openGuide(page);
+    await page.locator("summary").click();
+    await page.getByRole("link", { name, exact: true }).click();
+    await expect(page).toHaveURL(new RegExp(`/docs/${file}\\.html$`));
+  }
+});

@@ -1,0 +1,186 @@
+/** The lessons on a phone, by keyboard and with large type. */
+import AxeBuilder from "@axe-core/playwright";
+import type { Locator, Page } from "@playwright/test";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { call, expect, ready, replica, test } from "../cluster.js";
+import { findTask, TASKS } from "./lesson-files.js";
+import { choose, openScreen, press } from "./lesson-screens.js";
+
+const QUESTIONS = TASKS.filter(({ task }) => task.guess ?? task.decide);
+
+/**
+ * Opens each question, and returns its faults: a form that is shown, or a choice that stays covered although
+ * “More” is pressed for as long as it is offered.
+ */
+function faultsOfQuestions(cluster: Locator): Promise<string[]> {
+  return cluster.evaluate(async (element, questions) => {
+    const { controller, renderRoot } = element as RaftCluster;
+    const guide = renderRoot.querySelector("raft-guide");
+    const root = guide?.shadowRoot;
+    // A frame brings the layout and the scroll event, and the guide then updates “More”.
+    const settle = async () => {
+      await new Promise(requestAnimationFrame);
+      await guide?.updateComplete;
+    };
+    const isInView = (choice: Element) => {
+      const { left, top, bottom } = choice.getBoundingClientRect();
+      return [top + 4, bottom - 4].every((y) =>
+        choice.contains(root?.elementFromPoint(left + 12, y) ?? null),
+      );
+    };
+    await controller.guide.school.load();
+    const faults: string[] = [];
+    for (const { place, step, address } of questions) {
+      controller.guide.school.open(place, step);
+      await settle();
+      let unseen = [...(root?.querySelectorAll(".answers button") ?? [])];
+      if (
+        unseen.length < 2 ||
+        renderRoot.querySelector("raft-guide-bar")?.renderRoot.querySelector("form")
+      ) {
+        faults.push(`${address} has a form, or no choices`);
+      }
+      for (let presses = 0; presses < 10; presses += 1) {
+        unseen = unseen.filter((choice) => !isInView(choice));
+        const more = root?.querySelector<HTMLElement>(".more");
+        if (unseen.length === 0 || !more) {
+          break;
+        }
+        more.click();
+        await settle();
+      }
+      faults.push(...unseen.map((choice) => `${address} hides ${choice.textContent?.trim()}`));
+    }
+    return faults;
+  }, QUESTIONS);
+}
+
+async function violations(page: Page): Promise<string[]> {
+  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
+  return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
+}
+
+async function useLargeType(cluster: Locator): Promise<void> {
+  await cluster.evaluate((element) => {
+    document.documentElement.style.fontSize = "200%";
+    element.style.fontSize = "32px";
+  });
+}
+
+for (const viewport of [
+  { width: 390, height: 844 },
+  { width: 360, height: 640 },
+]) {
+  test.describe(`on a phone of ${viewport.width} × ${viewport.height}`, () => {
+    test.use({ viewport, hasTouch: true });
+
+    test("every choice of every question is in view, or “More” leads to it", async ({ page }) => {
+      expect(QUESTIONS.length).toBeGreaterThan(30);
+      expect(await faultsOfQuestions(await openScreen(page))).toEqual([]);
+    });
+  });
+}
+
+test("on a phone the verdict leaves the choices in view, and axe finds no fault", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const { address, task } = findTask(({ guess }) => guess?.several);
+  const cluster = await openScreen(page, address);
+  await choose(cluster, task.guess, false);
+  await press(cluster, "Check my answer");
+  await expect(cluster.locator("raft-guide .not")).toBeInViewport({ ratio: 0.95 });
+  for (const choice of await cluster.locator(".answers button").all()) {
+    await expect(choice).toBeInViewport({ ratio: 0.95 });
+  }
+  expect(await violations(page)).toEqual([]);
+  await page.setViewportSize({ width: 360, height: 560 });
+  expect(await violations(page)).toEqual([]);
+});
+
+test("the pages of the course fit a phone with large type, and axe finds no fault", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, `#learn.progress_3k__${"110".repeat(7)}`);
+  const pages = cluster.locator("raft-lessons");
+  await expect(pages.locator(".card").first()).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await page.setViewportSize({ width: 360, height: 740 });
+  await useLargeType(cluster);
+  for (const [address, content] of [
+    ["rules", ".rules"],
+    ["lessons", ".cards"],
+    ["lesson-2.rule", ".single"],
+    ["exam", ".themes"],
+  ] as const) {
+    await page.goto(`./#learn.${address}`);
+    await expect(pages.locator(content).first()).toBeVisible();
+    await expect(pages.locator(".big"), address).toBeInViewport({ ratio: 0.95 });
+    expect(await pages.evaluate((it) => it.scrollWidth - it.clientWidth), address).toBe(0);
+  }
+  expect(await violations(page)).toEqual([]);
+});
+
+test("with large type the stage stays large, and hidden text is announced", async ({ page }) => {
+  const cluster = await openScreen(page);
+  await useLargeType(cluster);
+  const stageHeight = async () => (await cluster.locator("raft-stage").boundingBox())?.height;
+  await expect.poll(stageHeight).toBeGreaterThan(500);
+  await expect(cluster.locator("raft-guide-bar form")).toHaveCount(0);
+  await expect(cluster.getByRole("button", { name: "Next" })).toBeInViewport({ ratio: 0.95 });
+  await cluster.getByText("More ↓").click();
+  const scrolled = () => cluster.locator("raft-guide").evaluate(({ scrollTop }) => scrollTop);
+  await expect.poll(scrolled).toBeGreaterThan(0);
+});
+
+test("“Next” has the focus on arrival, and an action leaves the focus in the ring", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page);
+  const step = (number: number) => cluster.getByRole("img", { name: `Step ${number} of` });
+  await expect(cluster.getByRole("button", { name: "Next" })).toBeFocused();
+  const keys = { Enter: 2, Space: 3, ArrowRight: 4, ArrowLeft: 3 };
+  for (const [key, number] of Object.entries(keys)) {
+    await page.keyboard.press(key);
+    await expect(step(number)).toBeVisible();
+  }
+
+  await page.goto("./#learn.lesson-1.1.5");
+  await expect(step(5)).toBeVisible();
+  await replica(cluster, 2).press("Enter");
+  await expect(cluster.getByRole("button", { name: "Crash", exact: true })).toBeVisible();
+  await page.keyboard.press("Tab");
+  await expect(cluster.getByRole("button", { name: "Crash", exact: true })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(replica(cluster, /^R2, crashed/)).toBeFocused();
+});
+
+test("a lesson in another element does not take the focus", async ({ page }) => {
+  await openScreen(page);
+  await page.evaluate(() => {
+    document.body.innerHTML = '<raft-cluster scenario="lesson-2"></raft-cluster>';
+  });
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  await expect(cluster.getByTitle("All lessons")).toContainText("Lesson 2");
+  await call(cluster, ({ controller }) => controller.guide.school.openPage({ kind: "lessons" }));
+  await expect(cluster.locator(".card").first()).toBeVisible();
+  expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
+});
+
+test("on a small phone a step about cells shows the logs, and the ring on request", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  const cluster = await openScreen(page, "#learn.lesson-4");
+  const hasRing = () =>
+    call(
+      cluster,
+      ({ renderRoot }) => renderRoot.querySelector("raft-stage")?.boxesOf("client").length === 1,
+    );
+  await expect.poll(hasRing).toBe(false);
+  await press(cluster, "Ring");
+  await expect.poll(hasRing).toBe(true);
+  await press(cluster, "Logs");
+  await expect.poll(hasRing).toBe(false);
+});

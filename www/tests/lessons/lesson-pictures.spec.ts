@@ -1,0 +1,100 @@
+/**
+ * The picture of each step shows the things that its text is about. If `RAFTARIUM_PICTURES` names a folder, the
+ * stage of each step is also saved there, as `WIDTH/LESSON-PART-STEP.png` with the parts in teaching order.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { env } from "node:process";
+import type { Locator } from "@playwright/test";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { call, expect, openPage, test } from "../cluster.js";
+
+const COURSE = new URL("../../../src/lesson/course/", import.meta.url);
+const SCREENS = [
+  { width: 1280, height: 800 },
+  { width: 390, height: 844 },
+];
+
+test.use({ everyFrame: true, contextOptions: { reducedMotion: "reduce" } });
+
+/** Opens a part of the course, and returns the number of its steps. */
+function openPart(cluster: Locator, place: { chapter: number; part: number }): Promise<number> {
+  return cluster.evaluate(async (element, place) => {
+    const { controller } = element as RaftCluster;
+    const before = controller.run;
+    controller.guide.school?.open(place);
+    while (controller.run === before || controller.state.guide?.place?.part !== place.part) {
+      await new Promise(requestAnimationFrame);
+    }
+    return controller.state.guide.lesson.steps.length;
+  }, place);
+}
+
+/** Goes to a step, and returns a sentence for each of its subjects that the user can't see. */
+function faultsOfStep(cluster: Locator, step: number): Promise<string[]> {
+  return cluster.evaluate(async (element, step) => {
+    const { controller, shadowRoot } = element as RaftCluster;
+    controller.guide.show(step);
+    // The first frame lays out the page, which may resize the stage. The second frame draws at that size.
+    for (let frames = 0; frames < 2; frames += 1) {
+      await new Promise(requestAnimationFrame);
+      controller.redraw();
+    }
+    await new Promise(requestAnimationFrame);
+    const stage = shadowRoot?.querySelector("raft-stage");
+    const area = stage?.getBoundingClientRect();
+    if (!stage || !area) {
+      return ["there is no stage"];
+    }
+    const about = controller.state.guide?.lesson.steps[step]?.about ?? [];
+    if (about.length === 0) {
+      return ["it does not say what it is about"];
+    }
+    return about.flatMap((subject) => {
+      const boxes = stage.boxesOf(subject);
+      const isInView = boxes.every(
+        ({ x, y, w, h }) =>
+          Math.min(x, y, area.left + x, area.top + y) >= 0 &&
+          x + w <= Math.min(area.width, innerWidth - area.left) &&
+          y + h <= Math.min(area.height, innerHeight - area.top) &&
+          shadowRoot?.elementFromPoint(area.left + x + w / 2, area.top + y + h / 2) === stage,
+      );
+      const fault = boxes.length === 0 ? "is not drawn" : isInView ? undefined : "is out of view";
+      return fault ? [`${JSON.stringify(subject)} ${fault}`] : [];
+    });
+  }, step);
+}
+
+const files = readdirSync(COURSE).filter((name) => name.endsWith(".json"));
+for (const [chapter, file] of files.sort().entries()) {
+  const lesson = file.replace(".json", "");
+  const { parts, order }: { parts: unknown[]; order?: number[] } = JSON.parse(
+    readFileSync(new URL(file, COURSE), "utf8"),
+  );
+  for (const viewport of SCREENS) {
+    test(`lesson ${lesson} shows what each step is about, at ${viewport.width} wide`, async ({
+      page,
+    }) => {
+      await page.setViewportSize(viewport);
+      const cluster = await openPage(page, "#learn.lesson-2.2");
+      await expect
+        .poll(() => call(cluster, ({ controller }) => controller.state.guide?.place?.chapter))
+        .toBe(1);
+      const faults: string[] = [];
+      for (const [position, number] of (order ?? parts.map((_, place) => place + 1)).entries()) {
+        const steps = await openPart(cluster, { chapter, part: number - 1 });
+        expect(steps).toBeGreaterThan(0);
+        for (let step = 0; step < steps; step += 1) {
+          const found = await faultsOfStep(cluster, step);
+          faults.push(...found.map((fault) => `part ${number}, step ${step + 1}: ${fault}`));
+          if (env.RAFTARIUM_PICTURES) {
+            const name = [lesson, position + 1, step + 1].map((part) => `${part}`.padStart(2, "0"));
+            const path = join(env.RAFTARIUM_PICTURES, `${viewport.width}`, `${name.join("-")}.png`);
+            await cluster.locator("raft-stage").screenshot({ path });
+          }
+        }
+      }
+      expect(faults).toEqual([]);
+    });
+  }
+}

@@ -1,0 +1,42 @@
+/** Shared by the tests of the lessons: ways to open a screen of the course and to act on it. */
+import type { Locator, Page } from "@playwright/test";
+import type { Action } from "../../pkg/raftarium.js";
+import type { Question } from "../../src/core/guide-state.js";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { call, expect, ready } from "../cluster.js";
+
+/** Opens an address with reduced motion and at the fastest pace, and waits for the cluster. */
+export async function openScreen(page: Page, address = ""): Promise<Locator> {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./${address}`);
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  const isThere = () =>
+    call(cluster, ({ controller: { state } }) => Boolean(state.coursePage ?? state.guide?.place));
+  await expect.poll(isThere).toBe(true);
+  await call(cluster, ({ controller }) => {
+    controller.guide.haste = "faster";
+  });
+  return cluster;
+}
+
+export function press(cluster: Locator, name: string | RegExp): Promise<void> {
+  return cluster.getByRole("button", { name, exact: true }).click();
+}
+
+/** Makes a move as the learner. */
+export async function move(cluster: Locator, action: Action | undefined): Promise<void> {
+  const isDone = await cluster.evaluate(
+    (element, action) => action && (element as RaftCluster).controller.attempt(action),
+    action,
+  );
+  expect(isDone).toBe(true);
+}
+
+/** Chooses all right answers of a question, or one wrong answer. */
+export async function choose(cluster: Locator, question: Question | undefined, right: boolean) {
+  const fitting = question?.answers.filter((answer) => Boolean(answer.right) === right) ?? [];
+  for (const { say } of right ? fitting : fitting.slice(0, 1)) {
+    await cluster.locator(".answers").getByRole("button", { name: say, exact: true }).click();
+  }
+}

@@ -1,0 +1,37 @@
+/** Solves tasks of the later lessons with the page's own controls, at the moments at which the page pauses. */
+import type { Locator } from "@playwright/test";
+import { clickOnStage, expect, test } from "../cluster.js";
+import { openScreen, press } from "./lesson-screens.js";
+
+const SLOW = { timeout: 30_000 };
+const guideOf = (cluster: Locator) => cluster.locator("raft-guide");
+const paused = (cluster: Locator) => expect(guideOf(cluster)).toContainText("Paused.", SLOW);
+
+async function actOn(cluster: Locator, replica: number, action: string | RegExp): Promise<void> {
+  await clickOnStage(cluster, replica);
+  await cluster.locator("raft-guide-bar").getByRole("button", { name: action }).click();
+}
+
+test("a lost reply gets one request into the log twice", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-7.2");
+  await press(cluster, "Put");
+  await paused(cluster);
+  await press(cluster, "Lose client messages");
+  await paused(cluster);
+  await press(cluster, "Deliver client messages");
+  await expect(guideOf(cluster)).toContainText("the replicas applied it only once", SLOW);
+});
+
+test("a snapshot without sessions shows its harm before the rule is asked for", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, "#learn.lesson-10.6");
+  await expect(guideOf(cluster)).toContainText("restart it or take a snapshot");
+  await actOn(cluster, 1, /snapshot/);
+  await paused(cluster);
+  await actOn(cluster, 3, "Restart");
+  await expect(guideOf(cluster)).toContainText("R3 would apply it again", SLOW);
+  await press(cluster, "A snapshot holds the clients’ sessions.");
+  await press(cluster, "Check my answer");
+  await expect(guideOf(cluster)).toContainText("That includes the sessions");
+});

@@ -1,0 +1,160 @@
+/** The seven stages in the editor: the ladder, its ticks, hints and solutions, and the ring. */
+import { basename } from "node:path";
+import { fileURLToPath } from "node:url";
+import AxeBuilder from "@axe-core/playwright";
+import type { Page } from "@playwright/test";
+import { stageText } from "../../packaging/words.mjs";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftReport } from "../../src/report/raft-report.js";
+import { expect, test } from "../cluster.js";
+import { button, editor, link, menu, read, run, write } from "./editor.js";
+
+const OWN_STORE = read("../../src/own/stages/store.js").replaceAll("store", "mine");
+
+const violations = async (page: Page) =>
+  (await new AxeBuilder({ page }).setLegacyMode().analyze()).violations.map(
+    ({ id, nodes }) => `${id}: ${nodes[0]?.html}`,
+  );
+
+test("a newcomer passes the first stage, and takes the code and the tick along", async ({
+  page,
+}) => {
+  await page.goto("./#own");
+  await link(page, "Go to the stages").click();
+  await expect(page).toHaveURL(/#own\.stage\.store$/);
+  await expect(
+    page.getByRole("navigation", { name: /seven stages/ }).getByRole("link"),
+  ).toHaveCount(7);
+  expect(await run(page)).toMatch(/Line \d+: .*does not handle/);
+  await expect(link(page, "Stage 1: Store")).toBeVisible();
+
+  await write(page, OWN_STORE);
+  expect(await run(page)).toMatch(/^Stage 1 passed: Store\s+All 50 runs passed\./);
+  await link(page, "Go on to stage 2: Elections").click();
+  await expect(page.getByRole("heading", { name: "Stage 2: Elections" })).toBeFocused();
+  await page.reload();
+  await expect(link(page, "Stage 1: Store, passed")).toBeVisible();
+  await expect(editor(page)).toContainText("const mine");
+
+  // The advice is about this stage, and names the editor's function.
+  const verdict = await run(page);
+  expect(verdict).toContain("onShow");
+  expect(verdict).not.toMatch(/standard error|--[a-z]|commit|disk/);
+  await expect(link(page, "Stage 2: Elections")).toHaveAttribute("aria-current", "step");
+});
+
+test("a solution leaves the learner's code alone, earns a lesser tick, and plays on the ring", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.emulateMedia({ colorScheme: "dark" });
+  await page.goto("./#own.stage.elections");
+  await expect(menu(page).locator("option:checked")).toHaveText("Solution: Store");
+  await write(page, "// mine");
+  const hint = page.locator(".task .hints");
+  await expect(hint).toBeHidden();
+  await page.getByText("Hint and solution").click();
+  await expect(hint).toContainText("term");
+  await button(page, "Open this stage’s solution").click();
+  await editor(page).press("Control+End");
+  await page.keyboard.insertText("let changed;");
+  expect(await run(page)).toMatch(/Stage 2 passed.*published solution.*Costs.*target/s);
+  await expect(link(page, "Stage 2: Elections, passed with the published solution")).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+
+  await link(page, "Watch on the ring").click();
+  const report = page.locator("raft-report");
+  await expect(report.locator(".source b")).toHaveText("Passed");
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("5");
+  await expect(page.locator("raft-report-stage canvas")).toHaveAccessibleName(/leader/i);
+  await button(page, "Pause").click();
+  const cursorUs = () => report.evaluate((element) => (element as RaftReport).look.cursorUs);
+  const pausedUs = await cursorUs();
+  expect(await violations(page)).toEqual([]);
+  expect(await cursorUs()).toBe(pausedUs);
+  await button(page, "Play").click();
+  await expect.poll(cursorUs).toBeGreaterThan(pausedUs);
+
+  await link(page, "Editor").click();
+  await menu(page).selectOption("My replica");
+  await expect(editor(page)).toHaveText("// mine");
+});
+
+test("a link keeps its stage, and an unknown stage is named", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto("./#own.stage.disk");
+  await button(page, "Copy a link").click();
+  await page.getByText("The link is on the clipboard.").waitFor();
+  const address = await page.evaluate(() => navigator.clipboard.readText());
+  await page.goto("./#own.stage.discs");
+  await expect(page.getByRole("alert")).toContainText(/no stage “discs”.*snapshots/);
+  await page.goto("./#own.write.puzzle-1");
+  await expect(page.locator(".task")).toHaveCount(0);
+  await page.goto(address);
+  await expect(page.getByRole("heading", { name: "Stage 5: Disk" })).toBeVisible();
+});
+
+test("a stage works in a narrow sandboxed frame, which has no storage", async ({
+  page,
+  baseURL,
+  complaints,
+}) => {
+  // A sandboxed frame has an origin of its own, so its scripts need this header.
+  await page.route("**/assets/*", (route) => {
+    const file = new URL(`../../dist/assets/${basename(route.request().url())}`, import.meta.url);
+    return route.fulfill({
+      path: fileURLToPath(file),
+      headers: { "access-control-allow-origin": "*" },
+    });
+  });
+  const body =
+    '<iframe sandbox="allow-scripts" width="400" height="600" src="index.html#own.stage.store"></iframe>';
+  await page.route("**/course.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${baseURL}course.html`);
+  const frame = page.frameLocator("iframe");
+  await write(frame, OWN_STORE);
+  expect(await run(frame)).toContain("Stage 1 passed");
+  await link(frame, "Go on to stage 2: Elections").click();
+  await expect(link(frame, "Stage 1: Store, passed")).toBeVisible();
+  await expect(editor(frame)).toContainText("const mine");
+  await expect(frame.getByRole("alert")).toContainText("does not keep your code");
+  expect(complaints.splice(0).filter((text) => !text.includes("favicon"))).toEqual([]);
+});
+
+test("a lesson ends with its stage, but not in another page", async ({ page }) => {
+  const stageLink = page.locator("raft-lessons").getByRole("link", { name: /^Stage/ });
+  for (const [lesson, stage] of [
+    [3, "replication"],
+    [4, "repair"],
+    [6, "disk"],
+    [7, "clients"],
+    [10, "snapshots"],
+    [2, "elections"],
+  ]) {
+    await page.goto(`./#learn.lesson-${lesson}.rule`);
+    await expect(stageLink).toHaveAttribute("href", `#own.stage.${stage}`);
+  }
+  await stageLink.click();
+  await link(page, "lesson 2").click();
+  await expect(page.locator("raft-guide")).toContainText("Lesson 2");
+
+  await page.locator("raft-cluster").evaluate((element) => {
+    const { guide } = (element as RaftCluster).controller;
+    guide.ownsPage = false;
+    guide.school.openPage({ kind: "end", chapter: 1 });
+  });
+  await expect(page.locator("raft-lessons article")).toBeVisible();
+  await expect(stageLink).toHaveCount(0);
+});
+
+test("a stage's text can bring neither HTML nor a link into the page", () => {
+  const text = (task: string) => stageText(`${task}\n\n### Regeln\n\n- a\n\n### Tipp\n\nb`, "x.md");
+  expect(text("`<b>` & **c**")).toEqual({
+    task: expect.stringContaining("<code>&lt;b&gt;</code> &amp; <strong>c</strong>"),
+    hint: "<p>b</p>\n",
+  });
+  expect(() => text("a <b>c</b>")).toThrow(/x\.md: .*html/);
+  expect(() => text("- [a](b)")).toThrow(/x\.md: .*link/);
+  expect(() => text("### More")).toThrow(/two headings/);
+});

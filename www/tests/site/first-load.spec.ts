@@ -1,0 +1,67 @@
+/** Tests which files the page loads before its first election, and how it loads the rest. */
+import { readFile } from "node:fs/promises";
+import { call, expect, openPage, speedUp, test, view } from "../cluster.js";
+import { showTab, use } from "../menus.mjs";
+
+const LATER = /later-[^/]*\.js$/;
+
+test("the document itself asks for the core, once, before any script does", async ({ page }) => {
+  await openPage(page);
+  const asked = await page.evaluate(() => {
+    const all = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
+    const cores = all.filter(({ name }) => name.endsWith(".wasm"));
+    return cores.map(({ initiatorType }) => initiatorType);
+  });
+  expect(asked).toEqual(["link"]);
+});
+
+test("until the first step waits only what the document names is loaded", async ({ page }) => {
+  const cluster = await openPage(page, "");
+  const loaded = await call(cluster, async ({ controller }) => {
+    await new Promise<void>((resolve) => {
+      const look = () => controller.state.guide?.phase === "waiting" && resolve();
+      controller.observe({ stateChanged: look });
+      look();
+    });
+    return performance.getEntriesByType("resource").map(({ name }) => name);
+  });
+  const document = await readFile(new URL("../../dist/index.html", import.meta.url), "utf8");
+  const named = loaded.filter((url) => document.includes(url.slice(url.lastIndexOf("/") + 1)));
+  expect(named).toEqual(loaded);
+  await page.waitForFunction(() => customElements.get("raft-help") !== undefined);
+});
+
+test("a part that can't be loaded is told of, and the world goes on", async ({
+  page,
+  complaints,
+}) => {
+  await page.route(LATER, (route) => route.abort());
+  const cluster = await openPage(page);
+  await speedUp(cluster);
+  await expect(cluster.getByRole("alert")).toContainText("A part of the page could not be loaded");
+  const { events } = await view(cluster);
+  await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(events);
+  complaints.splice(0);
+});
+
+test("the attribute `instruments` can be removed and added again", async ({ page }) => {
+  const cluster = await openPage(page);
+  const search = cluster.getByRole("tab", { name: "Search" });
+  const plots = cluster.getByText("Plots");
+  await showTab(cluster, "Search");
+  await use(cluster, "Plots");
+  await expect(cluster.locator("raft-instrument")).toHaveCount(2);
+
+  await call(cluster, (element) => element.removeAttribute("instruments"));
+  await expect(search.or(plots)).toHaveCount(0);
+  await expect(cluster.locator("raft-instrument, raft-chance")).toHaveCount(0);
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(cluster.locator("raft-stage")).toBeVisible();
+  expect(await call(cluster, (element) => element.instruments)).toBe(false);
+
+  await call(cluster, (element) => element.setAttribute("instruments", ""));
+  await use(cluster, "Plots");
+  await expect(cluster.locator("raft-plots")).toBeVisible();
+  await expect(search).toBeVisible();
+  expect(await call(cluster, (element) => element.instruments)).toBe(true);
+});

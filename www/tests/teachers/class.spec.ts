@@ -1,0 +1,134 @@
+/** Tests a class study: the exam results that students hand in, and the teacher's table of them. */
+import { readFile } from "node:fs/promises";
+import type { Locator, Page } from "@playwright/test";
+import { call, expect, ready, test } from "../cluster.js";
+
+const press = (cluster: Locator, name: string | RegExp) =>
+  cluster.getByRole("button", { name, exact: true }).click();
+
+/** Answers a question of an exam, which an address opens. */
+async function answer(page: Page, exam: string, text: string): Promise<void> {
+  const cluster = page.locator("raft-cluster");
+  await page.evaluate((exam) => {
+    location.hash = `#learn.${exam}`;
+  }, exam);
+  await expect(page).toHaveURL(new RegExp(`#learn.${exam}$`));
+  await expect
+    .poll(() => call(cluster, ({ controller }) => controller.state.guide?.phase))
+    .toBe("waiting");
+  await press(cluster, text);
+  await press(cluster, exam.startsWith("exam-before") ? "Next question" : "Check my answer");
+}
+
+/**
+ * Takes the exams as one student, on a fresh page. Returns what the student hands in: a file and a
+ * link.
+ */
+async function study(page: Page, before: string, after: string) {
+  await page.goto("about:blank");
+  await page.goto("./#learn.exam-before");
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  await expect(cluster.getByTitle("All lessons")).toHaveText(/Question 1 of 20/);
+  await answer(page, "exam-before.2", before);
+  await answer(page, "exam-after.2", after);
+  return call(cluster, ({ controller: { guide, sharing } }) => {
+    const { progress } = guide.school;
+    const handedIn = { file: progress.text, link: `${sharing.base}#learn.${progress.code}` };
+    // The next student, and the teacher, use the same browser.
+    progress.forget();
+    return handedIn;
+  });
+}
+
+async function openClass(page: Page): Promise<Locator> {
+  await page.goto("about:blank");
+  await page.goto("./#teachers.exam");
+  return page.locator("raft-class");
+}
+
+/** Clicks a button, and returns the cells of the CSV file that it downloads. */
+async function saved(page: Page, part: Locator, button: string): Promise<string[][]> {
+  const download = page.waitForEvent("download");
+  await part.getByRole("button", { name: button }).click();
+  const text = await readFile(await (await download).path(), "utf8");
+  return text.split("\r\n").map((line) => line.split(","));
+}
+
+test("two students hand in their exams, and their teacher sees them by theme", async ({ page }) => {
+  const ada = await study(page, "1 1 3", "1 3 2");
+  const ben = await study(page, "2 2", "1 1 3");
+  const part = await openClass(page);
+  const json = (name: string, text: string) => ({
+    name,
+    mimeType: "application/json",
+    buffer: Buffer.from(text),
+  });
+  await part
+    .locator("input[name=files]")
+    .setInputFiles([
+      json("Ada_raftarium-progress.json", ada.file),
+      json("Ben.json", ben.file),
+      json("notes.json", "{}"),
+    ]);
+  await expect(part.getByRole("table")).toContainText("2 people took both exams");
+  // One of six answers: three questions, two people.
+  await expect(part.getByRole("row", { name: /^Possible logs/ })).toHaveText(/0%\s*17%/);
+  await expect(part.getByRole("listitem")).toHaveText(["notes.json"]);
+
+  const themes = await saved(page, part, "Save by theme, as CSV");
+  expect(themes[1]).toEqual(["Possible logs", "3", "2", "0", "2", "17"]);
+  const people = await saved(page, part, "Save by person, as CSV");
+  expect(people.slice(1, 3).map((row) => row.slice(0, 5))).toEqual([
+    ["Ada", "1", "1", "0", "1"],
+    ["Ben", "1", "1", "0", "0"],
+  ]);
+  await page.evaluate(() => {
+    location.hash = "#learn.lesson-1";
+  });
+  const own = () =>
+    call(page.locator("raft-cluster"), ({ controller }) =>
+      controller.guide.school.progress.answers("after"),
+    );
+  await expect.poll(own).toEqual([]);
+});
+
+test("a list with links is read as learning platforms write it", async ({ page }) => {
+  const part = await openClass(page);
+  const link = (answers: string) => `https://example.org/r/?a=1#learn.progress_6.2_${answers}`;
+  const list = [
+    "Name;Answer",
+    `"Lovelace, Ada";"Here it is:\n${link("01_11")}"`,
+    `${link("10_")}\t=Ben`,
+    `<p><a href="${link("0_1")}">${link("0_1")}</a>&nbsp;</p>`,
+    "Cem;",
+    "",
+  ].join("\r\n");
+  const people = [
+    ["Lovelace, Ada, Here it is", "1 of 20", "2 of 20"],
+    ["=Ben", "1 of 20", ""],
+    ["row 4", "0 of 20", "1 of 20"],
+  ];
+  const check = async () => {
+    await part.getByText("By person", { exact: true }).click();
+    const rows = part.getByRole("table").last().locator("tbody tr");
+    await expect(rows).toHaveCount(people.length);
+    for (const [at, cells] of people.entries()) {
+      await expect(rows.nth(at).getByRole("cell")).toHaveText(cells);
+    }
+    await expect(part.getByRole("listitem")).toHaveText(["Name, Answer", "Cem"]);
+    await expect(part).toContainText("1 more took only one exam");
+    await part.getByText("By person", { exact: true }).click();
+  };
+  await part.getByLabel("Or paste the list here").fill(list);
+  await check();
+  const [, , ben] = await saved(page, part, "Save by person, as CSV");
+  expect(ben?.[0]).toBe("'=Ben");
+
+  await part.getByLabel("Or paste the list here").fill("");
+  const utf16 = Buffer.from(`\uFEFF${list}`, "utf16le");
+  await part
+    .locator("input[name=files]")
+    .setInputFiles({ name: "list.csv", mimeType: "text/csv", buffer: utf16 });
+  await check();
+});

@@ -1,0 +1,208 @@
+/**
+ * Tests exercises: making one from the user's last actions, handing it out, solving it and handing
+ * it in.
+ */
+import { readFile } from "node:fs/promises";
+import { inflateRawSync } from "node:zlib";
+import type { Locator, Page } from "@playwright/test";
+import { call, expect, goTo, openPage, ready, test } from "../cluster.js";
+import { use } from "../menus.mjs";
+
+/** Solves the exercise: cuts the leader off, and runs until another replica leads. */
+async function cutTheLeaderOff(cluster: Locator): Promise<void> {
+  await call(cluster, ({ controller }) => {
+    const leader = controller.frame?.view.leader ?? 0;
+    controller.attempt({ isolate: { replica: leader } });
+  });
+}
+
+/**
+ * Cuts off the leader of a calm cluster, and opens the dialog “Make an exercise” without waiting
+ * for the effects.
+ */
+async function make(page: Page): Promise<Locator> {
+  const cluster = await openPage(page, "?scenario=first-election&seed=1");
+  await goTo(cluster, 600_000);
+  await cutTheLeaderOff(cluster);
+  await use(page, "Make an exercise");
+  return page.getByRole("dialog", { name: "Make an exercise" });
+}
+
+/** Returns the dialog's code for embedding the exercise. */
+const codeOf = (dialog: Locator) => dialog.getByLabel("Code", { exact: true }).inputValue();
+
+test("an exercise is made from what was done, put into another page, solved and handed in", async ({
+  page,
+}) => {
+  const dialog = await make(page);
+  // The teacher's action becomes the solution. The exercise begins before that action, and asks for
+  // its result.
+  await expect(dialog.getByLabel("It begins")).toHaveValue("0");
+  await expect(dialog.getByLabel("It is solved when they")).toHaveValue("two_leaders");
+  await expect(dialog.getByLabel("Text for students")).toHaveValue(
+    "Make two replicas believe that they lead. You may cut and heal links.",
+  );
+  await dialog.getByLabel("Hints, one per line").fill("A leader can't know.\nCut it off.");
+  const tag = await codeOf(dialog);
+  expect(tag.length).toBeLessThan(1000);
+
+  await page.evaluate((tag) => {
+    document.body.innerHTML = tag.replace(/<script.*/, "").replace("steps", "none");
+    const told: unknown[] = [];
+    Object.assign(window, { told });
+    for (const name of ["raft-solved", "raft-rewind"]) {
+      document.body.addEventListener(name, (event) => {
+        told.push([name, (event as CustomEvent).detail]);
+      });
+    }
+  }, tag);
+  const told = () => page.evaluate(() => (window as unknown as { told: [string, object][] }).told);
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  await expect(cluster.getByRole("heading")).toHaveText("The first election");
+  await cluster.getByRole("button", { name: "Hint" }).click();
+  await expect(cluster.getByText("A leader can't know.")).toBeVisible();
+  await call(cluster, ({ controller }) => {
+    controller.guide.haste = "faster";
+    controller.attempt({ crash: { replica: 1 } });
+  });
+  await expect(cluster.getByRole("heading")).toHaveText("That is not allowed in this exercise");
+  await cluster.getByRole("button", { name: "Back to the exercise" }).click();
+  await cutTheLeaderOff(cluster);
+  const code = cluster.getByLabel("Your code to hand in");
+  await expect(code).toHaveValue(/^run\.1\./);
+  const all = await told();
+  const solved = all.find(([name]) => name === "raft-solved")?.[1];
+  expect(solved).toMatchObject({ seed: 1, actions: 1, code: await code.inputValue() });
+  expect(all.some(([name]) => name === "raft-rewind")).toBe(true);
+});
+
+test("each student has a cluster of their own, by their number", async ({ page }) => {
+  const dialog = await make(page);
+  await dialog.getByLabel(/Each student has a cluster/).check();
+  await dialog.getByRole("button", { name: "Try it" }).click();
+  const cluster = page.locator("raft-cluster");
+  await cluster.getByLabel("Student number", { exact: true }).fill("s-12 34");
+  await cluster.getByRole("button", { name: "Start" }).click();
+  await expect.poll(() => call(cluster, ({ seed }) => seed)).toBe(1234);
+  await expect(cluster.getByLabel("Student number", { exact: true })).toHaveCount(0);
+  await expect(page).toHaveURL(/#exercise\.1\./);
+});
+
+test("what is reached by itself is no exercise, and one can be changed", async ({ page }) => {
+  const dialog = await make(page);
+  await dialog.getByLabel("It is solved when they").selectOption("in_sync");
+  await expect(dialog.getByRole("alert")).toContainText("That happens by itself here");
+  await dialog.getByLabel("It is solved when they").selectOption("own");
+  await dialog.getByRole("textbox", { name: "Condition" }).fill('{ "runing": 3 }');
+  await expect(dialog.getByRole("alert")).toContainText("runing");
+  await dialog.getByRole("textbox", { name: "Condition" }).fill('{ "running": 3 }');
+  await dialog.getByLabel("Text for students").fill("Only three may run.");
+  await dialog.getByLabel("crash and restart replicas").check();
+  await dialog.getByRole("button", { name: "Try it" }).click();
+  const cluster = page.locator("raft-cluster");
+  await expect(cluster.getByText("Only three may run.")).toBeVisible();
+
+  // Anyone with the link can edit the exercise in the laboratory.
+  const link = page.url();
+  await page.goto("about:blank");
+  await page.goto(link);
+  await ready(cluster);
+  await expect(cluster.getByText("Only three may run.")).toBeVisible();
+  await page.getByRole("link", { name: "Laboratory" }).click();
+  await use(page, "Make an exercise");
+  const again = page.getByRole("dialog", { name: "Make an exercise" });
+  await expect(again.getByLabel("Text for students")).toHaveValue("Only three may run.");
+  await expect(again.getByRole("textbox", { name: "Condition" })).toHaveValue('{"running":3}');
+  await expect(again.getByLabel("crash and restart replicas")).toBeChecked();
+});
+
+test("the form says whether it can be solved, and makes one file for Hugo", async ({ page }) => {
+  const dialog = await make(page);
+  await expect(dialog.getByRole("status")).toContainText("It can be solved");
+  const saving = page.waitForEvent("download");
+  await dialog.getByRole("button", { name: "Save for Hugo" }).click();
+  const file = await saving;
+  expect(file.suggestedFilename()).toBe("raft-the-first-election.html");
+  await expect(dialog.getByText("{{< raft-the-first-election >}}")).toBeInViewport();
+  const text = await readFile(await file.path(), "utf8");
+  expect(text).toContain(`<script src="${new URL("raftarium.js", page.url())}"`);
+  expect(text).toContain(await dialog.getByLabel("To grade with a command").inputValue());
+
+  await dialog.getByLabel("cut and heal links").uncheck();
+  await expect(dialog.getByRole("status")).toContainText("more actions than students are allowed");
+  await dialog.getByLabel("It is solved when they").selectOption("own");
+  const condition = dialog.getByRole("textbox", { name: "Condition" });
+  await condition.fill('{ "all": [{ "leaders": 9 }, { "running": 5 }] }');
+  await expect(dialog.getByRole("alert")).toContainText("has only 5 replicas");
+  await expect(dialog.getByRole("button", { name: "Try it" })).toHaveCount(0);
+  await condition.fill('{ "any": [{ "leaders": 9 }, { "running": 2 }] }');
+  await expect(dialog.getByRole("status")).toContainText("it may be impossible");
+});
+
+test("a cluster for each student is tried with fifty numbers", async ({ page }) => {
+  const dialog = await make(page);
+  const status = dialog.getByRole("status");
+  await dialog.getByLabel("Time limit").fill("1");
+  await dialog.getByLabel(/Each student has a cluster/).check();
+  // The teacher cut off one replica by its number. Each student cuts off the leader of their own cluster.
+  await expect(status).toContainText("your solution solves each cluster", { timeout: 90_000 });
+});
+
+test("the form warns of numbers that pass by doing nothing, or cannot pass", async ({ page }) => {
+  // Some clusters elect their first leader only after the task has begun, and some too late for a second election.
+  const cluster = await openPage(page, "?scenario=first-election&seed=1");
+  await goTo(cluster, 220_000);
+  await call(cluster, ({ controller }) => controller.attempt({ crash: { replica: "leader" } }));
+  await use(page, "Make an exercise");
+  const dialog = page.getByRole("dialog", { name: "Make an exercise" });
+  await dialog.getByLabel("Time limit").fill("0.25");
+  await dialog.getByLabel(/Each student has a cluster/).check();
+  const status = dialog.getByRole("status");
+  await expect(status).toContainText(/With \d+ of 50 .* doing nothing solves it/, {
+    timeout: 90_000,
+  });
+  await expect(status).toContainText(/With \d+ of 50 .* your solution does not solve it/);
+});
+
+test("editing keeps what the form does not show, and the link has no solution", async ({
+  page,
+}) => {
+  const task = {
+    goal: { running: 4 },
+    until_us: 3_000_000,
+    points: 5,
+    learned: "One failure does no harm.",
+    offers: [{ say: "Crash R1", do: { crash: { replica: 1 } } }],
+    not_yet: [{ if: { running: 3 }, say: "That is one too many." }],
+    solution: [{ at_us: 900_000, do: { crash: { replica: 1 } } }],
+  };
+  const steps = [
+    { title: "Start", say: "No replica leads." },
+    { title: "Crash", on: "leader_elected", say: "Crash one.", may: ["crash", "clocks"], task },
+  ];
+  const recording = { scenario: { replicas: 5 }, seed: 1, behaviour: 4 };
+  const lesson = { title: "By hand", learned: "All of it.", recording, steps };
+  const cluster = await openPage(page, "#learn");
+  await cluster.evaluate(
+    (element, lesson) => Object.assign(element, { scenario: lesson }) && 0,
+    lesson,
+  );
+  await expect(cluster.getByText("No replica leads.")).toBeVisible();
+  await page.getByRole("link", { name: "Laboratory" }).click();
+  await use(page, "Make an exercise");
+  const dialog = page.getByRole("dialog", { name: "Make an exercise" });
+  await expect(dialog.getByText("You are editing step 2 of 2")).toBeVisible();
+  await expect(dialog.getByText("The file holds a solution")).toBeVisible();
+  await dialog.getByLabel("Hints, one per line").fill("Any will do.");
+  const saving = page.waitForEvent("download");
+  await dialog.getByRole("button", { name: "Save as a file" }).click();
+  const saved = JSON.parse(await readFile(await (await saving).path(), "utf8"));
+  expect(saved).toMatchObject(lesson);
+  expect(saved.steps[1].task.hints).toEqual(["Any will do."]);
+  expect(saved.steps[1].at_us).toBeUndefined();
+
+  const [, data = ""] = /#exercise\.1\.([\w-]+)/.exec(await codeOf(dialog)) ?? [];
+  const linked = JSON.parse(inflateRawSync(Buffer.from(data, "base64url")).toString());
+  expect(linked.steps[1].task).toMatchObject({ ...task, solution: [] });
+});

@@ -1,0 +1,126 @@
+/** Tests that a story's steps follow the running world. */
+import { call, expect, goTo, openPage, speedUp, test, view } from "../cluster.js";
+
+test("the steps light up as the world runs, and lead to where they begin", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await call(cluster, (element) => {
+    element.pause();
+    element.controller.time.seek({ to: { time_us: 0 } });
+  });
+  const steps = cluster.getByRole("list", { name: "The story, step by step" });
+  const now = steps.locator("[aria-current=step]");
+  await expect(steps.getByRole("button")).toHaveCount(7);
+  await expect(now).toContainText("Two clients keep sending reads and puts");
+
+  // Jump forward to a step that waits for an event that has not occurred yet.
+  await steps.getByRole("button", { name: /R2 leads/ }).click();
+  await expect(now).toContainText("R2 leads");
+  await expect.poll(async () => (await view(cluster)).leader).toBe(2);
+  const { now_us } = await view(cluster);
+  expect(now_us).toBeGreaterThan(1_000_000);
+  // Jump back, and then forward to a step whose moment is now known.
+  await steps.getByRole("button", { name: /R5 has crashed/ }).click();
+  await expect(now).toContainText("R5 has crashed");
+  expect((await view(cluster)).now_us).toBe(1_050_000);
+  await steps.getByRole("button", { name: /R2 leads/ }).click();
+  await expect.poll(async () => (await view(cluster)).now_us).toBe(now_us);
+
+  // Playing also advances the story.
+  await speedUp(cluster, 3);
+  await call(cluster, (element) => element.play());
+  await expect(now).toContainText("A crash of the leader");
+});
+
+test("the step that is told now comes into sight, but not while one reads", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  // The panel is too low for the whole story.
+  await cluster.evaluate((element) => {
+    element.style.height = "420px";
+  });
+  const now = cluster.locator("raft-story [aria-current=step]");
+  const to = (us: number) =>
+    cluster.evaluate((element, us) => {
+      const { time } = (element as import("../../src/element/raft-cluster.js").RaftCluster).controller;
+      time.seek({ to: { time_us: us } });
+    }, us);
+  await call(cluster, (element) => element.pause());
+  await to(0);
+  await expect(now).toContainText("Two clients keep sending reads and puts");
+  await to(2_600_000);
+  await expect(now).toContainText("A crash of the leader");
+  await expect(now).toBeInViewport({ ratio: 1 });
+  await to(0);
+  await expect(now).toBeInViewport({ ratio: 1 });
+  await now.hover();
+  await to(2_600_000);
+  await expect(now).toContainText("A crash of the leader");
+  await expect(now).not.toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
+test("a story that was written for another seed says so, and can be played with its own", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=leader-crash&seed=1");
+  await call(cluster, (element) => element.pause());
+  const note = cluster.getByRole("note").filter({ hasText: "written for seed" });
+  await expect(note).toContainText("With seed 1 another replica may lead");
+  // With another seed the steps may be false, so none is marked as current, here or on a phone.
+  const steps = cluster.getByRole("list", { name: "The story, step by step" });
+  await expect(steps.getByRole("button")).toHaveCount(7);
+  await expect(steps.locator("[aria-current], .now, .past")).toHaveCount(0);
+  await expect(cluster.locator("raft-now")).toHaveText(/The story was written for seed \d+/);
+  await note.getByRole("button").click();
+  await expect(note).toBeHidden();
+  await expect(cluster.getByLabel("Seed")).not.toHaveValue("1");
+  await expect(steps.locator("[aria-current=step]")).toHaveCount(1);
+});
+
+test("what the scenario does is marked as done or to come, and can be gone to", async ({
+  page,
+}) => {
+  const cluster = await openPage(page, "?scenario=diverging-log");
+  await call(cluster, (element) => {
+    element.pause();
+    element.controller.time.seek({ to: { time_us: 2_200_000 } });
+  });
+  const story = cluster.locator("raft-story");
+  await expect(story.locator("li.past", { hasText: "R3 times out" })).toHaveCount(1);
+  await expect(story.locator("li.to-come", { hasText: "R1 is connected" })).toHaveCount(1);
+  await story.getByRole("button", { name: "To 2.500 s" }).click();
+  await expect.poll(async () => (await view(cluster)).now_us).toBe(2_500_000);
+  await expect(story.locator("li.past", { hasText: "R1 is connected" })).toHaveCount(1);
+});
+
+test("a plain text is a story as ever, and a faulty step is refused with its place", async ({
+  page,
+}) => {
+  const cluster = await openPage(
+    page,
+    `?scenario=${encodeURIComponent(JSON.stringify({ title: "Mine", story: "All of it." }))}`,
+  );
+  await expect(cluster.locator("raft-story").getByText("All of it.")).toBeVisible();
+  await call(cluster, (element) => {
+    element.open(JSON.stringify({ story: [{ say: "One" }, { say: "Two", at_us: -1 }] }));
+  });
+  await expect(cluster.locator(".banner")).toContainText("story[1].at_us");
+  await call(cluster, (element) => {
+    element.open(JSON.stringify({ story: [{ say: "One" }, { say: "Two", at_us: 5_000_000 }] }));
+  });
+  await expect(cluster.locator("[aria-current=step]")).toContainText("One");
+});
+
+test("a story is no longer told as true once somebody has changed the run", async ({ page }) => {
+  const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 500_000);
+  const now = cluster.locator("raft-story [aria-current=step]");
+  const note = cluster.getByRole("note").filter({ hasText: "This run was changed" });
+  await expect(now).toContainText("R5 leads");
+  await call(cluster, (element) => void element.put("x", "1").catch(() => undefined));
+  await expect(now).toContainText("R5 leads");
+  await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
+  await expect(note).toBeVisible();
+  await expect(now).toHaveCount(0);
+  await note.getByRole("button", { name: "Start again" }).click();
+  await expect(note).toBeHidden();
+});
