@@ -1,6 +1,6 @@
 /**
  * Fills the placeholders in the sentences of the catalogue, `src/text/en/*.json`.
- * `tests/placeholders.spec.ts` checks that each call gives exactly the values that its sentence takes.
+ * `tests/site/placeholders.spec.ts` checks that each call gives exactly the values that its sentence takes.
  */
 import language from "../../../src/text/en/language.json" with { type: "json" };
 
