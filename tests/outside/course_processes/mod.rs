@@ -3,6 +3,7 @@
 
 #[cfg(unix)]
 mod broken;
+#[path = "../example.rs"]
 mod example;
 mod maelstrom;
 
