@@ -41,8 +41,8 @@ export default defineConfig({
   // A test that fails only sometimes has found a race, in the page or in itself.
   retries: 0,
   // Nothing here measures time: a machine with other work to do may be slow.
-  timeout: 120_000,
-  expect: { timeout: 20_000 },
+  timeout: 400_000,
+  expect: { timeout: 60_000 },
   reporter: "list",
   use: {
     baseURL: url,
@@ -58,6 +58,9 @@ export default defineConfig({
           env: PINNED_FONTS,
           args: [
             "--disable-background-networking",
+            // A new tab uses the process of the last one, which has compiled the page's code.
+            "--renderer-process-limit=1",
+            "--process-per-site",
             `--disable-features=${WITHOUT.join(",")}`,
             ...asRoot,
           ],

@@ -2,91 +2,11 @@
  * Helpers for the page tests: a page that fails on any error, and functions to inspect and operate
  * a cluster.
  */
-import { test as base, expect, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import type { ReplicaView, View } from "../pkg/raftarium.js";
 import type { RaftCluster } from "../src/element/raft-cluster.js";
 
-/**
- * The pause between two frames. Frames are rendered in software, and most tests need only a few.
- * The simulation keeps its speed, since a frame counts for up to 100 ms.
- */
-const BETWEEN_FRAMES_MS = 90;
-
-/** Throttles `requestAnimationFrame`. Runs in the page before its scripts. */
-function spareFrames(betweenMs: number): void {
-  const request = window.requestAnimationFrame.bind(window);
-  const waiting = new Map<number, FrameRequestCallback>();
-  let requests = 0;
-  let asked = false;
-  let lastMs = Number.NEGATIVE_INFINITY;
-  const frame = (nowMs: number) => {
-    asked = false;
-    lastMs = performance.now();
-    // Callbacks that are requested during this frame wait for the next frame.
-    for (const id of [...waiting.keys()]) {
-      const callback = waiting.get(id);
-      waiting.delete(id);
-      try {
-        callback?.(nowMs);
-      } catch (error) {
-        reportError(error);
-      }
-    }
-  };
-  window.requestAnimationFrame = (callback) => {
-    requests += 1;
-    waiting.set(requests, callback);
-    if (!asked) {
-      asked = true;
-      setTimeout(() => request(frame), lastMs + betweenMs - performance.now());
-    }
-    return requests;
-  };
-  window.cancelAnimationFrame = (id) => {
-    waiting.delete(id);
-  };
-}
-
-/**
- * A page on which any error, failed request or external request fails the test. Its frames are
- * throttled, unless a test of frames or of movement sets `everyFrame`.
- */
-export const test = base.extend<{ everyFrame: boolean; complaints: string[] }>({
-  everyFrame: [false, { option: true }],
-  context: async ({ context, everyFrame }, use) => {
-    if (!everyFrame) {
-      await context.addInitScript(spareFrames, BETWEEN_FRAMES_MS);
-    }
-    await use(context);
-  },
-  complaints: [
-    async ({ page, baseURL }, use) => {
-      const complaints: string[] = [];
-      page.on("pageerror", (error) => complaints.push(`threw ${error.stack ?? error}`));
-      page.on("console", (message) => {
-        if (message.type() === "error") {
-          complaints.push(`logged ${message.text()}`);
-        }
-      });
-      page.on("requestfailed", (request) => {
-        // Leaving a page cancels the requests for the parts that it was still loading.
-        if (request.failure()?.errorText !== "net::ERR_ABORTED") {
-          complaints.push(`did not get ${request.url()}`);
-        }
-      });
-      page.on("request", (request) => {
-        const url = request.url();
-        if (url.startsWith("http") && !url.startsWith(baseURL ?? "")) {
-          complaints.push(`went outside to ${url}`);
-        }
-      });
-      await use(complaints);
-      expect(complaints).toEqual([]);
-    },
-    { auto: true },
-  ],
-});
-
+export { test } from "./fixture/test.js";
 export { expect };
 
 /** Runs `body` with the element, inside the page. */
@@ -135,6 +55,42 @@ export async function goTo(cluster: Locator, us: number): Promise<void> {
     } while (controller.state.seeking);
     await new Promise(requestAnimationFrame);
   }, us);
+}
+
+/** Pauses, and seeks forward by this much virtual time. */
+export async function runFor(cluster: Locator, us: number): Promise<void> {
+  const nowUs = await call(cluster, (element) => {
+    element.pause();
+    return element.simulation?.nowUs ?? Number.NaN;
+  });
+  await goTo(cluster, nowUs + us);
+}
+
+/** Opens the laboratory, paused at a moment at which a leader has committed its first entry. */
+export async function openElected(page: Page, query?: string): Promise<Locator> {
+  const cluster = await openPage(page, query);
+  await goTo(cluster, 500_000);
+  return cluster;
+}
+
+/** Waits until the page has drawn this many frames, however long they take. */
+export function nextFrames(page: Page, count: number): Promise<void> {
+  return page.evaluate(async (count) => {
+    for (let frame = 0; frame < count; frame += 1) {
+      await new Promise(requestAnimationFrame);
+    }
+  }, count);
+}
+
+/**
+ * Waits until every timer of the page that is due within `ms` has fired. A page fires its timers in
+ * order, so this holds on a busy machine too, unlike a pause in the test.
+ */
+export function afterTimers(page: Page, ms: number): Promise<void> {
+  return page.evaluate(async (ms) => {
+    await new Promise(requestAnimationFrame);
+    await new Promise((resolve) => setTimeout(resolve, ms));
+  }, ms);
 }
 
 /** Returns the cluster as the next frame draws it. The last frame may be from before an action or a jump in time. */

@@ -27,19 +27,21 @@ export function textsOf(cluster: Locator, which: "back" | "front" = "back"): Pro
     const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
     const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>(`canvas.${which}`);
     const ctx = canvas?.getContext("2d");
-    const texts: string[] = [];
-    if (ctx) {
-      const { fillText } = ctx;
-      ctx.fillText = (text: string, ...rest: [number, number]) => {
-        texts.push(text);
-        fillText.call(ctx, text, ...rest);
-      };
-      controller.refreshTheme();
-      controller.redraw();
-      for (let frames = 0; frames < 3; frames += 1) {
-        await new Promise(requestAnimationFrame);
-      }
+    if (!ctx) {
+      throw new Error(`The stage has no ${which} canvas.`);
     }
+    const texts: string[] = [];
+    const { fillText } = ctx;
+    ctx.fillText = (text: string, ...rest: [number, number]) => {
+      texts.push(text);
+      fillText.call(ctx, text, ...rest);
+    };
+    controller.refreshTheme();
+    controller.redraw();
+    for (let frames = 0; frames < 3; frames += 1) {
+      await new Promise(requestAnimationFrame);
+    }
+    ctx.fillText = fillText;
     return texts;
   }, which);
 }

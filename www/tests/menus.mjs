@@ -48,9 +48,9 @@ export const MENUS = {
  * @param {string} menu a key of `MENUS`
  */
 export function opener(within, menu) {
-  return within
-    .locator("button.opener")
-    .and(within.getByRole("button", { name: new RegExp(`^${menu}`) }));
+  // Finding it by role would compute the name of every button in the page, at each use.
+  const named = menu === "Stories:" ? `[aria-label^="${menu}"]` : `:not([aria-label])`;
+  return within.locator(`button.opener${named}`, menu === "Stories:" ? {} : { hasText: menu });
 }
 
 /**
@@ -101,6 +101,20 @@ export async function showTab(within, name) {
   await opener(within, "Tools").waitFor();
   const tab = within.getByRole("tab", { name, exact: true });
   await ((await tab.count()) > 0 ? tab.click() : use(within, OPENED_BY[name] ?? name));
+}
+
+/**
+ * Sets the time after which a search gives up to its maximum, so that no search ends for lack of time.
+ *
+ * @param {Scope} within
+ */
+export async function allowLongSearches(within) {
+  await showTab(within, "Search");
+  const choices = within.getByText("Which faults, how many, how long");
+  await choices.click();
+  await within.getByLabel("Give up after, s").fill("600");
+  await choices.click();
+  await showTab(within, "Story");
 }
 
 /**

@@ -13,6 +13,9 @@ import { useStoreExample } from "./store-example.mjs";
 
 /** @typedef {import("../src/element/raft-cluster.js").RaftCluster} RaftCluster what the page's tag is */
 
+/** Nothing here measures time: a machine with other work to do may be slow. */
+const TIMEOUT_MS = 120_000;
+
 /** @type {import("vite").PreviewServer} */
 let server;
 /** @type {import("puppeteer-core").Browser} */
@@ -33,6 +36,7 @@ before(async () => {
     browser: "firefox",
     executablePath: env.RAFTARIUM_FIREFOX,
     headless: true,
+    timeout: TIMEOUT_MS,
   });
 });
 
@@ -50,6 +54,7 @@ after(async () => {
  */
 async function onThePage(body) {
   const page = await browser.newPage();
+  page.setDefaultTimeout(TIMEOUT_MS);
   /** @type {Response[]} */
   const responses = [];
   /** @type {string[]} */
@@ -100,7 +105,7 @@ test("the element comes to life, from the site alone", async () => {
  * @param {string} selector
  */
 async function appears(page, selector) {
-  for (let tries = 0; tries < 300; tries += 1) {
+  for (let tries = 0; tries < TIMEOUT_MS / 100; tries += 1) {
     const found = await page.$(`>>> ${selector}`);
     if (found) return found;
     await new Promise((resolve) => setTimeout(resolve, 100));

@@ -44,7 +44,7 @@ const within = (/** @type {string[]} */ ...path) =>
  * @param {string} expression
  */
 async function until(expression) {
-  for (let tries = 0; tries < 300; tries += 1) {
+  for (let tries = 0; tries < 1_200; tries += 1) {
     const found = await browser.evaluate(expression);
     if (found) return found;
     await new Promise((resolve) => setTimeout(resolve, 100));
@@ -91,8 +91,11 @@ test("elects a leader, answers a put that was typed, and survives the leader's c
 
 test("test files are run by a worker", async () => {
   const course = "document.querySelector('raft-course').shadowRoot";
-  await browser.evaluate(`[...${course}.querySelectorAll("button")]
-    .find(({ textContent }) => textContent === "Run the built-in files").click()`);
+  const button = `[...${course}?.querySelectorAll("button") ?? []]
+    .find(({ textContent }) => textContent === "Run the built-in files")`;
+  // The page loads the table's code only after its other parts.
+  await until(`${button} !== undefined`);
+  await browser.evaluate(`${button}.click()`);
   const done = await until(`(() => {
     const told = ${course}.querySelector("[role=status]").textContent;
     return told.startsWith("Done") && told;

@@ -129,7 +129,7 @@ function freePort() {
 
 /** @param {number} port */
 async function listening(port) {
-  for (let tries = 0; tries < 100; tries += 1) {
+  for (let tries = 0; tries < 1_200; tries += 1) {
     const status = await fetch(`http://127.0.0.1:${port}/status`).catch(() => undefined);
     if (status?.ok) return;
     await new Promise((resolve) => setTimeout(resolve, 100));

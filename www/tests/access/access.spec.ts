@@ -1,5 +1,5 @@
 /** Tests accessibility with axe-core, and that the layout is intact at every width. */
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Page } from "@playwright/test";
 import {
   call,
@@ -8,77 +8,73 @@ import {
   expect,
   goTo,
   leaderOf,
+  openElected,
   openPage,
   speedUp,
   test,
 } from "../cluster.js";
 import { openMenu, openStory, showTab, use } from "../menus.mjs";
-
-/** Axe takes seconds for the whole page, and there are many states. */
-const AXE_MS = 400_000;
+import { violations } from "./axe.js";
 
 /**
  * Returns axe's violations for the page, or for one part of the cluster if only that has changed.
  * In dark mode only contrast is checked, since nothing else differs.
  */
-async function violations(page: Page, part?: string, ...within: string[]): Promise<string[]> {
-  // Without legacy mode, axe opens an extra page for each analysis to merge the results of frames.
-  const axe = new AxeBuilder({ page }).setLegacyMode();
-  if (await page.evaluate(() => matchMedia("(prefers-color-scheme: dark)").matches)) {
-    axe.withRules(["color-contrast"]);
-  }
-  if (part) {
-    axe.include({ fromShadowDom: ["raft-cluster", part, ...within] });
-  }
-  const { violations, passes } = await axe.analyze();
-  // Check that axe sees inside the shadow DOM. Otherwise it would trivially find no violations.
-  expect(passes.some(({ nodes }) => nodes.some(({ target }) => target.flat().length > 1))).toBe(
-    true,
-  );
-  return violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ target }) => `${id}: ${target.join(" ")}`),
-  );
+async function faults(page: Page, ...part: string[]): Promise<string[]> {
+  const isDark = await page.evaluate(() => matchMedia("(prefers-color-scheme: dark)").matches);
+  return violations(page, {
+    ...(part.length > 0 && { within: ["raft-cluster", ...part] }),
+    ...(isDark && { rules: ["color-contrast"] }),
+  });
 }
+
+test("axe finds a fault that is planted in a shadow tree", async ({ page }) => {
+  const cluster = await openElected(page);
+  await cluster.getByRole("button", { name: "Send", exact: true }).evaluate((button) => {
+    button.after(document.createElement("button"));
+  });
+  const planted = [expect.stringMatching(/^button-name: <button>/)];
+  expect(await violations(page, { rules: ["button-name"] })).toEqual(planted);
+  expect(await faults(page, "raft-client-form")).toEqual(planted);
+});
 
 for (const colorScheme of ["light", "dark"] as const) {
   test(`axe finds no violations, ${colorScheme}`, async ({ page }) => {
-    test.setTimeout(AXE_MS);
     await page.emulateMedia({ colorScheme });
     const cluster = await openPage(page, "?scenario=leader-crash");
     await goTo(cluster, 500_000);
     const leader = await leaderOf(cluster);
     await cluster.getByLabel("Operation", { exact: true }).selectOption("get");
-    expect(await violations(page)).toEqual([]);
+    expect(await faults(page)).toEqual([]);
     for (const tab of ["Why?", "Table", "Settings", "Legend"]) {
       await showTab(cluster, tab);
-      expect(await violations(page, "raft-side-panel"), tab).toEqual([]);
+      expect(await faults(page, "raft-side-panel"), tab).toEqual([]);
     }
     await cluster.getByRole("tab", { name: "Story" }).click();
     await clickOnStage(cluster, leader);
     await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
-    const menu = await violations(page, "raft-stage", "raft-action-menu");
+    const menu = await faults(page, "raft-stage", "raft-action-menu");
     expect(menu, "a replica's menu").toEqual([]);
-    expect(await violations(page, "raft-side-panel"), "a replica's facts").toEqual([]);
+    expect(await faults(page, "raft-side-panel"), "a replica's facts").toEqual([]);
     await choose(cluster, "Select for a partition");
     await call(cluster, (element) => element.open("{"));
     await showTab(cluster, "Events");
     await cluster.getByRole("checkbox", { name: "everything" }).check();
-    expect(await violations(page), "a selection and a message").toEqual([]);
+    expect(await faults(page), "a selection and a message").toEqual([]);
     await use(cluster, "Help");
-    expect(await violations(page, "raft-help"), "the help").toEqual([]);
+    expect(await faults(page, "raft-help"), "the help").toEqual([]);
   });
 }
 
 for (const colorScheme of ["light", "dark"] as const) {
-  test(`axe finds no violations in what is opened beside that, ${colorScheme}`, async ({
-    page,
-  }) => {
-    test.setTimeout(AXE_MS);
+  test(`axe finds no violations in what is opened beside that, ${colorScheme}`, {
+    tag: colorScheme === "dark" ? "@all" : [],
+  }, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     // The scenario's story was written for another seed, and the panel says so.
     const cluster = await openPage(page, "?scenario=leader-crash&seed=1");
     await goTo(cluster, 500_000);
-    expect(await violations(page, "raft-side-panel"), "another seed").toEqual([]);
+    expect(await faults(page, "raft-side-panel"), "another seed").toEqual([]);
 
     const flying = () => call(cluster, (element) => element.simulation?.messages().length ?? 0);
     while ((await flying()) === 0) {
@@ -89,7 +85,7 @@ for (const colorScheme of ["light", "dark"] as const) {
       await stage.getByRole("button", { name }).first().focus();
       await page.keyboard.press("Enter");
       await expect(cluster.getByRole("menu")).toBeVisible();
-      const found = await violations(page, "raft-stage", "raft-action-menu");
+      const found = await faults(page, "raft-stage", "raft-action-menu");
       expect(found, `the menu of ${name}`).toEqual([]);
       await page.keyboard.press("Escape");
     }
@@ -99,7 +95,7 @@ for (const colorScheme of ["light", "dark"] as const) {
       .focus();
     await page.keyboard.press("Enter");
     await expect(cluster.locator("raft-inspector")).toContainText(/Entry \d+ of/);
-    expect(await violations(page, "raft-side-panel"), "an entry").toEqual([]);
+    expect(await faults(page, "raft-side-panel"), "an entry").toEqual([]);
 
     await call(cluster, (element) => element.inspect({ kind: "replica", id: 2 }));
     for (const [tab, panel] of [
@@ -112,24 +108,24 @@ for (const colorScheme of ["light", "dark"] as const) {
       for (const part of await parts.all()) {
         await part.click();
       }
-      expect(await violations(page, "raft-side-panel"), `${tab}, all of it`).toEqual([]);
+      expect(await faults(page, "raft-side-panel"), `${tab}, all of it`).toEqual([]);
     }
     for (const name of ["Export", "Embed"]) {
       await use(cluster, name);
       await expect(cluster.getByRole("dialog")).toBeVisible();
-      expect(await violations(page, "raft-share"), name).toEqual([]);
+      expect(await faults(page, "raft-share"), name).toEqual([]);
       await page.keyboard.press("Escape");
     }
     await use(cluster, "Both");
     await cluster.getByRole("checkbox", { name: "as a list" }).check();
-    expect(await violations(page, "raft-spacetime"), "the diagram as a list").toEqual([]);
+    expect(await faults(page, "raft-spacetime"), "the diagram as a list").toEqual([]);
 
     // A world that has stopped, under a broken rule.
     await openStory(cluster, "commits-older-term");
     await speedUp(cluster, 10);
     await call(cluster, (element) => element.play());
     await expect(cluster.locator(".banner")).toContainText("The simulation has stopped");
-    expect(await violations(page), "a broken property").toEqual([]);
+    expect(await faults(page), "a broken property").toEqual([]);
   });
 }
 
@@ -160,43 +156,41 @@ test("stage, transport and form are in sight at 1280 × 800", async ({ page }) =
   expect((stage?.width ?? 0) * (stage?.height ?? 0)).toBeGreaterThan((1280 * 800) / 3);
 });
 
-test("fingers find targets of 40 pixels", async ({ browser, baseURL }) => {
-  const context = await browser.newContext({
-    baseURL: baseURL ?? "",
-    viewport: { width: 390, height: 844 },
-    hasTouch: true,
-    isMobile: true,
+test.describe("by touch", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("fingers find targets of 40 pixels", async ({ page }) => {
+    const cluster = await openPage(page);
+    await openMenu(cluster, "Stories:");
+    const targets = await cluster
+      .locator("raft-scenario-bar, raft-transport, raft-client-form, raft-side-panel")
+      .locator("button, select, input:not(.unseen)")
+      .evaluateAll((controls) =>
+        controls
+          .filter((control) => control.checkVisibility())
+          .map((control) => {
+            const { width, height } = control.getBoundingClientRect();
+            return { html: control.outerHTML, width, height };
+          }),
+      );
+    expect(targets.length).toBeGreaterThan(10);
+    expect(targets.filter(({ width, height }) => width < 40 || height < 40)).toEqual([]);
+
+    await cluster.getByRole("button", { name: "Close", exact: true }).tap();
+
+    // A tap opens the actions, a long press selects.
+    const box = await cluster.locator("raft-stage-a11y [data-subject='replica 2']").boundingBox();
+    const [x, y] = [(box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + (box?.height ?? 0) / 2];
+    await page.touchscreen.tap(x, y);
+    await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
+    await cluster.getByRole("button", { name: "Close the menu" }).tap();
+    await expect(cluster.getByRole("menuitem")).toHaveCount(0);
+    const touch = { pointerType: "touch", pointerId: 7, clientX: x, clientY: y, bubbles: true };
+    const canvas = cluster.locator("raft-stage canvas.front");
+    await canvas.dispatchEvent("pointerdown", touch);
+    await expect.poll(() => call(cluster, (element) => element.selected)).toEqual([2]);
+    await canvas.dispatchEvent("pointerup", touch);
   });
-  const page = await context.newPage();
-  const cluster = await openPage(page);
-  await openMenu(cluster, "Stories:");
-  const small = await cluster
-    .locator("raft-scenario-bar, raft-transport, raft-client-form, raft-side-panel")
-    .locator("button, select, input:not(.unseen)")
-    .evaluateAll((controls) =>
-      controls
-        .map((control) => ({ control, box: control.getBoundingClientRect() }))
-        .filter(({ control }) => control.checkVisibility())
-        .filter(({ box }) => box.height < 40 || box.width < 40)
-        .map(({ control, box }) => `${control.outerHTML} ${box.width} × ${box.height}`),
-    );
-  expect(small).toEqual([]);
-
-  await cluster.getByRole("button", { name: "Close", exact: true }).tap();
-
-  // A tap opens the actions, a long press selects.
-  const box = await cluster.locator("raft-stage-a11y [data-subject='replica 2']").boundingBox();
-  const [x, y] = [(box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + (box?.height ?? 0) / 2];
-  await page.touchscreen.tap(x, y);
-  await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
-  await cluster.getByRole("button", { name: "Close the menu" }).tap();
-  await expect(cluster.getByRole("menuitem")).toHaveCount(0);
-  const touch = { pointerType: "touch", pointerId: 7, clientX: x, clientY: y, bubbles: true };
-  const canvas = cluster.locator("raft-stage canvas.front");
-  await canvas.dispatchEvent("pointerdown", touch);
-  await expect.poll(() => call(cluster, (element) => element.selected)).toEqual([2]);
-  await canvas.dispatchEvent("pointerup", touch);
-  await context.close();
 });
 
 test("the theme switch and the element's attribute overrule the system", async ({ page }) => {

@@ -1,6 +1,17 @@
 /** Tests the whole page with the keyboard alone, and the announcements for screen readers. */
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, leaderOf, openPage, replica, speedUp, test, view } from "../cluster.js";
+import {
+  call,
+  expect,
+  goTo,
+  leaderOf,
+  openElected,
+  openPage,
+  replica,
+  speedUp,
+  test,
+  view,
+} from "../cluster.js";
 import { opener } from "../menus.mjs";
 
 async function tabTo(page: Page, target: Locator, key = "Tab"): Promise<void> {
@@ -89,8 +100,7 @@ test("plays, pauses, steps and goes faster with keys on the stage", async ({ pag
 });
 
 test("steps through links and messages", async ({ page }) => {
-  const cluster = await openPage(page);
-  await leaderOf(cluster);
+  const cluster = await openElected(page);
   await replica(cluster, 1).focus();
   await page.keyboard.press("ArrowDown");
   const link = cluster.getByRole("button", { name: "Link R1 – R2" });
@@ -131,6 +141,7 @@ test("steps through links and messages", async ({ page }) => {
 
 test("the events that matter are announced, not all of them", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
+  await goTo(cluster, 0);
   const announced = cluster.locator("raft-narration [role=status]");
   await announced.evaluate((region) => {
     Object.assign(window, { told_: [] });
@@ -140,6 +151,7 @@ test("the events that matter are announced, not all of them", async ({ page }) =
   });
   // So slow that no announcement has more to say than its three sentences, on any machine.
   await speedUp(cluster, 0.25);
+  await call(cluster, (element) => element.play());
   const told = () =>
     page.evaluate(() => (window as unknown as { told_: string[] }).told_.join(" "));
   await expect.poll(told).toMatch(/is elected leader of term/);

@@ -4,66 +4,6 @@ import { call, expect, goTo, openPage, replica, speedUp, test } from "../cluster
 import { boxOf, textsOf } from "../looks.js";
 import { showTab } from "../menus.mjs";
 
-test("on a phone the stage, play and the story are in sight together", async ({
-  browser,
-  baseURL,
-}) => {
-  // Use a touch device, where the buttons are larger.
-  const context = await browser.newContext({
-    baseURL: baseURL ?? "",
-    viewport: { width: 360, height: 740 },
-    hasTouch: true,
-    isMobile: true,
-  });
-  const page = await context.newPage();
-  // Four states: the start, with a button to heal links, with a broken rule, and after the
-  // violation.
-  for (const [scenario, us, told] of [
-    ["leader-crash", 500_000, "raft-now"],
-    ["diverging-log", 1_500_000, "raft-now"],
-    ["commits-older-term", 700_000, "raft-now"],
-    ["commits-older-term", undefined, ".banner"],
-  ] as const) {
-    const cluster = await openPage(page, `?scenario=${scenario}`);
-    if (us === undefined) {
-      await speedUp(cluster, 10);
-      await expect(cluster.locator(told)).toBeVisible();
-    } else {
-      await goTo(cluster, us);
-    }
-    const play = cluster.getByRole("button", { name: "Play", exact: true });
-    const seen = [cluster.locator("raft-stage"), cluster.locator(told), play];
-    const parts = await Promise.all(seen.map(boxOf));
-    for (const [at, { y, height }] of parts.entries()) {
-      expect(y, `${scenario}, ${told}, ${at}`).toBeGreaterThanOrEqual(0);
-      expect(y + height, `${scenario}, ${told}, ${at}`).toBeLessThanOrEqual(740);
-    }
-    expect(parts[0]?.height).toBeGreaterThan(300);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-    // The timeline is right under Play, and fits on one screen with the stage.
-    const timeline = await boxOf(cluster.locator("raft-scrubber"));
-    expect(timeline.y - (await boxOf(play)).y).toBeLessThan(60);
-    expect(timeline.y + timeline.height - (parts[0]?.y ?? 0)).toBeLessThan(740);
-  }
-  // Going back to before the story leaves the buttons where they are.
-  const first = await openPage(page, "?scenario=agreement");
-  const heights = [];
-  for (const us of [1_015_000, 900_000]) {
-    await goTo(first, us);
-    heights.push((await boxOf(first.locator("raft-now"))).height);
-  }
-  expect(heights[1]).toBeCloseTo(heights[0] ?? 0, -1);
-  // Touch users are not shown keyboard shortcuts.
-  const cluster = await openPage(page, "?scenario=leader-crash");
-  await goTo(cluster, 500_000);
-  const { x, y, width, height } = await boxOf(replica(cluster, 2));
-  await page.touchscreen.tap(x + width / 2, y + height / 2);
-  await cluster.getByRole("menuitem", { name: "Crash" }).tap();
-  await expect(replica(cluster, 2)).toBeFocused();
-  expect(await call(cluster, ({ controller }) => controller.state.status)).not.toContain("Arrows");
-  await context.close();
-});
-
 test("with a tree of branches the client's form stays in sight", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   for (const id of [1, 2, 3, 4]) {
@@ -117,6 +57,56 @@ function tooSmall(page: Page): Promise<string[]> {
 
 test.describe("by touch", () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
+
+  test("the stage, play and the story are in sight together", async ({ page }) => {
+    // Four states: the start, with a button to heal links, with a broken rule, and after the
+    // violation.
+    for (const [scenario, us, told] of [
+      ["leader-crash", 500_000, "raft-now"],
+      ["diverging-log", 1_500_000, "raft-now"],
+      ["commits-older-term", 700_000, "raft-now"],
+      ["commits-older-term", undefined, ".banner"],
+    ] as const) {
+      const cluster = await openPage(page, `?scenario=${scenario}`);
+      if (us === undefined) {
+        await speedUp(cluster, 10);
+        await expect(cluster.locator(told)).toBeVisible();
+      } else {
+        await goTo(cluster, us);
+      }
+      const play = cluster.getByRole("button", { name: "Play", exact: true });
+      const seen = [cluster.locator("raft-stage"), cluster.locator(told), play];
+      const parts = await Promise.all(seen.map(boxOf));
+      for (const [at, { y, height }] of parts.entries()) {
+        expect(y, `${scenario}, ${told}, ${at}`).toBeGreaterThanOrEqual(0);
+        expect(y + height, `${scenario}, ${told}, ${at}`).toBeLessThanOrEqual(740);
+      }
+      expect(parts[0]?.height).toBeGreaterThan(300);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+      // The timeline is right under Play, and fits on one screen with the stage.
+      const timeline = await boxOf(cluster.locator("raft-scrubber"));
+      expect(timeline.y - (await boxOf(play)).y).toBeLessThan(60);
+      expect(timeline.y + timeline.height - (parts[0]?.y ?? 0)).toBeLessThan(740);
+    }
+    // Going back to before the story leaves the buttons where they are.
+    const first = await openPage(page, "?scenario=agreement");
+    const heights = [];
+    for (const us of [1_015_000, 900_000]) {
+      await goTo(first, us);
+      heights.push((await boxOf(first.locator("raft-now"))).height);
+    }
+    expect(heights[1]).toBeCloseTo(heights[0] ?? 0, -1);
+    // Touch users are not shown keyboard shortcuts.
+    const cluster = await openPage(page, "?scenario=leader-crash");
+    await goTo(cluster, 500_000);
+    const { x, y, width, height } = await boxOf(replica(cluster, 2));
+    await page.touchscreen.tap(x + width / 2, y + height / 2);
+    await cluster.getByRole("menuitem", { name: "Crash" }).tap();
+    await expect(replica(cluster, 2)).toBeFocused();
+    expect(await call(cluster, ({ controller }) => controller.state.status)).not.toContain(
+      "Arrows",
+    );
+  });
 
   test("a lost write can be followed back to the moment that decided it", async ({ page }) => {
     const cluster = await openPage(page, "?scenario=ignores-older-log");

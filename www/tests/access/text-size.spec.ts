@@ -1,9 +1,10 @@
 /** Any font and any length of text: a box either shows all of its text, or the keyboard can scroll it. */
 import { readFileSync } from "node:fs";
 import { platform } from "node:process";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
 import { call, expect, goTo, openPage, send, speedUp, test } from "../cluster.js";
+import { violations } from "./axe.js";
 
 const FONT = new URL("../../node_modules/dejavu-fonts-ttf/ttf/DejaVuSans.ttf", import.meta.url);
 const PHONE = { width: 360, height: 740 };
@@ -22,10 +23,8 @@ async function useTallFont(cluster: Locator, sizeAdjust = "100%"): Promise<void>
 }
 
 /** Returns the markup of the boxes that scroll, but that the keyboard can't reach. */
-async function unreachable(page: Page): Promise<string[]> {
-  const axe = new AxeBuilder({ page }).setLegacyMode().withRules("scrollable-region-focusable");
-  const { violations } = await axe.analyze();
-  return violations.flatMap(({ nodes }) => nodes.map(({ html }) => html));
+function unreachable(page: Page): Promise<string[]> {
+  return violations(page, { rules: ["scrollable-region-focusable"] });
 }
 
 function hiddenPixels(box: Locator): Promise<number> {

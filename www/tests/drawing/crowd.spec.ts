@@ -148,6 +148,9 @@ function numbersOver(cluster: Locator, which: "back" | "front"): Promise<string[
     // Several identical frames may have been drawn meanwhile, so remove duplicates.
     const alike = new Map(boxes.map((box) => [`${box.text} ${box.from} ${box.y}`, box]));
     const numbers = [...alike.values()].filter(({ text }) => /^×?\d+$/.test(text));
+    if (numbers.length === 0) {
+      throw new Error(`The ${which} canvas shows no numbers.`);
+    }
     return numbers.flatMap((one, at) =>
       numbers
         .slice(at + 1)

@@ -3,7 +3,19 @@
  * times are not tested, since machines differ.
  */
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, goTo, leaderOf, openPage, speedUp, test, view } from "../cluster.js";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import {
+  call,
+  expect,
+  goTo,
+  leaderOf,
+  nextFrames,
+  openElected,
+  openPage,
+  speedUp,
+  test,
+  view,
+} from "../cluster.js";
 
 test.use({ everyFrame: true });
 
@@ -90,16 +102,9 @@ async function countDraws(page: Page): Promise<() => Promise<Draws>> {
 }
 
 test("while paused, frames draw nothing on the canvas behind", async ({ page }) => {
-  const cluster = await openPage(page);
-  await speedUp(cluster);
-  await leaderOf(cluster);
-  await call(cluster, async (element) => {
-    element.pause();
-    // Let pending redraws finish.
-    for (let frame = 0; frame < 5; frame += 1) {
-      await new Promise(requestAnimationFrame);
-    }
-  });
+  const cluster = await openElected(page);
+  // Let pending redraws finish.
+  await nextFrames(page, 5);
   const draws = await countDraws(page);
   await call(cluster, async (element) => {
     for (let frame = 0; frame < 20; frame += 1) {
@@ -122,10 +127,12 @@ test("while paused, frames draw nothing on the canvas behind", async ({ page }) 
 test("while it plays, a frame changes the canvases and moves the timeline's handle, and no text", async ({
   page,
 }) => {
-  const cluster = await openPage(page);
+  // Sixty frames a second, however busy this machine is.
+  await page.clock.install();
+  const cluster = await openElected(page);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 600_000);
   await speedUp(cluster, 1);
-  await leaderOf(cluster);
-  const changes = await call(cluster, async (element) => {
+  const changes = await cluster.evaluateHandle((element: RaftCluster) => {
     const roots: Node[] = [];
     const collect = (node: Element) => {
       if (node.shadowRoot) {
@@ -136,32 +143,20 @@ test("while it plays, a frame changes the canvases and moves the timeline's hand
       }
     };
     collect(element);
-    let frames = 0;
-    /** The number of frames in which text or elements changed. */
-    let changed = 0;
-    let now = false;
-    const observers = roots.map((root) => {
-      const observer = new MutationObserver(() => {
-        now = true;
-      });
+    /** The moments at which text or elements changed. The clock stands still within a frame. */
+    const moments = new Set<number>();
+    const observer = new MutationObserver(() => moments.add(performance.now()));
+    for (const root of roots) {
       observer.observe(root, { subtree: true, childList: true, characterData: true });
-      return observer;
-    });
-    const beganMs = performance.now();
-    while (frames < 60) {
-      await new Promise(requestAnimationFrame);
-      frames += 1;
-      changed += now ? 1 : 0;
-      now = false;
     }
-    for (const observer of observers) {
-      observer.disconnect();
-    }
-    return { changed, ms: performance.now() - beganMs };
+    element.play();
+    return moments;
   });
-  // The DOM changes only with the panels, which are updated eight times a second. A machine with no
-  // more frames than that saves nothing.
-  expect(changes.changed).toBeLessThanOrEqual(changes.ms / 125 + 2);
+  await page.clock.runFor(1000);
+  // The DOM changes only with the panels, which are updated eight times a second.
+  const changed = await changes.evaluate(({ size }) => size);
+  expect(changed).toBeGreaterThan(4);
+  expect(changed).toBeLessThanOrEqual(10);
 });
 
 test("in a crowd replicas are plain discs, and the traces of messages are on a canvas of their own", async ({

@@ -35,7 +35,10 @@ async function openLive(page: Page): Promise<Diagram> {
 }
 
 async function openReport(page: Page): Promise<Diagram> {
-  const viewer = readFileSync(new URL("../../../src/cli/judge/viewer.html", import.meta.url), "utf8");
+  const viewer = readFileSync(
+    new URL("../../../src/cli/judge/viewer.html", import.meta.url),
+    "utf8",
+  );
   const file = test.info().outputPath("report.html");
   writeFileSync(file, withRun(viewer, longRun(2000, 3)));
   await page.goto(pathToFileURL(file).href);

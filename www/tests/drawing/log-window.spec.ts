@@ -1,4 +1,5 @@
 /** Tests which log entries get a column, without a browser. */
+import { mock } from "node:test";
 import { expect, test } from "@playwright/test";
 import { FOLLOWING } from "../../src/core/log-window.js";
 import {
@@ -103,18 +104,20 @@ test("pinned columns stay where they are, whatever happens", () => {
   }
 });
 
-test("while time runs, columns rest for half a second, and leave room for what comes", async () => {
+test("while time runs, columns rest for half a second, and leave room for what comes", () => {
+  const now = mock.method(performance, "now", () => 0);
   const panes = new CalmPanes();
   const at = (last: number) => ({ ...CALM, last, commit: last, ends: [last] });
   const first = panes.choose(at(100), 12, FOLLOWING, true);
+  now.mock.mockImplementation(() => CALM_MS - 1);
   expect(panes.choose(at(140), 12, FOLLOWING, true)).toBe(first);
   // When the user pauses or selects something, the panes update at once.
   expect(panes.choose(at(140), 12, FOLLOWING, false)).toEqual(choosePanes(at(140), 12, FOLLOWING));
   const asked = { ...at(150), selected: 20 };
   expect(columnOf(panes.choose(asked, 12, FOLLOWING, true), 20)).toBeDefined();
-  // A timer of Node may fire a millisecond early.
-  await new Promise((resolve) => setTimeout(resolve, CALM_MS + 10));
+  now.mock.mockImplementation(() => 2 * CALM_MS);
   const next = panes.choose({ ...at(156), selected: 20 }, 12, FOLLOWING, true);
   expect(columnOf(next, 156)).toBeDefined();
   expect(columnOf(next, 159)).toBeDefined();
+  now.mock.restore();
 });

@@ -1,7 +1,8 @@
 /** Tests the logs on the stage: which entries are visible, and how the user scrolls them. */
 import type { Locator } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { call, expect, goTo, openPage, test } from "../cluster.js";
+import { call, expect, goTo, nextFrames, openPage, test } from "../cluster.js";
+import { boxOf } from "../looks.js";
 
 /** Returns the position of an entry on the page, or nothing if it is not visible. */
 function placeOf(cluster: Locator, replica: number, index: number) {
@@ -35,7 +36,7 @@ function colourOf(cluster: Locator, replica: number, index: number): Promise<str
       const place = twin?.place({ kind: "entry", replica, index });
       const ctx = canvas?.getContext("2d");
       if (!place || !canvas || !ctx) {
-        return "nothing";
+        throw new Error(`entry ${index} of R${replica} is not in sight`);
       }
       const scale = canvas.width / canvas.clientWidth;
       const { data } = ctx.getImageData((place.x - 8) * scale, (place.y - 8) * scale, 16, 16);
@@ -90,10 +91,10 @@ test("where the logs part is in sight all the time, and the repair too", async (
     await see(cluster, 3, last);
   }
   await goTo(cluster, 2_600_000);
-  await call(cluster, (element) => element.inspect({ kind: "entry", replica: 1, index: 21 }));
-  await expect(async () => {
-    expect(await colourOf(cluster, 1, 21)).toBe(await colourOf(cluster, 2, 21));
-  }).toPass();
+  // The logs no longer differ, so the columns have moved on.
+  await call(cluster, ({ controller }) => controller.logs.pin(20));
+  await nextFrames(page, 2);
+  expect(await colourOf(cluster, 1, 21)).toBe(await colourOf(cluster, 2, 21));
 });
 
 test("the logs are pulled, wheeled and moved by keys, stay there, and follow again", async ({
@@ -117,12 +118,13 @@ test("the logs are pulled, wheeled and moved by keys, stay there, and follow aga
 
   await page.mouse.wheel(0, -400);
   await expect.poll(() => pin(cluster)).toBeLessThan(pulled ?? 0);
-  // Retry: each key press scrolls from the last frame's position, and on a busy machine several
-  // presses may share a frame.
-  await expect(async () => {
+  // Each key press scrolls from the position in the last frame.
+  for (let first = await pin(cluster); first !== 1; first = await pin(cluster)) {
+    await nextFrames(page, 1);
     await page.keyboard.press("o");
-    expect(await pin(cluster)).toBe(1);
-  }).toPass();
+    expect(await pin(cluster)).toBeLessThan(first ?? 0);
+  }
+  await nextFrames(page, 1);
   await see(cluster, 1, 3);
   // The logs stay pinned while time advances.
   await goTo(cluster, 6_000_000);
@@ -237,9 +239,9 @@ test("an entry says what it holds and who has it, by mouse, keyboard and click",
   );
   await expect(tooltip).toContainText("No replica knows that this entry is committed.");
   // The tooltip covers none of the rows that are to be compared.
-  const box = await tooltip.boundingBox();
+  const box = await boxOf(tooltip);
   const rows = await Promise.all([1, 2, 3, 4, 5].map((id) => see(cluster, id, 21)));
-  const covered = rows.filter(({ y }) => box && y >= box.y && y <= box.y + box.height);
+  const covered = rows.filter(({ y }) => y >= box.y && y <= box.y + box.height);
   expect(covered).toEqual([]);
 
   // A click shows the entry, and no menu.

@@ -114,23 +114,16 @@ test("the second copy of a message is told as one", async ({ page }) => {
 });
 
 test("where the system forces its colours, the stage has them too", async ({ page }) => {
-  await page.emulateMedia({ forcedColors: "active" });
+  // The system's light ground is white like ours, but its dark ground differs from ours.
+  await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
   const cluster = await openPage(page);
   await goTo(cluster, 500_000);
-  const same = await cluster.evaluate((element) => {
-    const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
-    const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.back");
-    const ctx = canvas?.getContext("2d");
-    const probe = document.createElement("canvas").getContext("2d");
-    if (!ctx || !probe) {
-      return false;
-    }
-    probe.fillStyle = "Canvas";
-    probe.fillRect(0, 0, 1, 1);
-    const wanted = probe.getImageData(0, 0, 1, 1).data.join();
-    return ctx.getImageData(2, 2, 1, 1).data.join() === wanted;
-  });
-  expect(same).toBe(true);
+  const ground = await cluster
+    .locator("canvas.back")
+    .evaluate((canvas: HTMLCanvasElement) =>
+      canvas.getContext("2d")?.getImageData(2, 2, 1, 1).data.join(),
+    );
+  expect(ground).toBe("0,0,0,255");
   const edge = await cluster
     .getByRole("tab", { selected: true })
     .evaluate((tab) => getComputedStyle(tab).borderBlockEndWidth);

@@ -18,6 +18,8 @@ const REPLICAS = Array.from({ length: 51 }, (_, place) => place + 1);
 
 for (const [width, height] of SIZES) {
   test(`nothing overlaps on ${width} × ${height}`, () => {
+    // Collect the faults for one `expect`, which takes longer than planning a stage.
+    const found: string[] = [];
     for (const replicas of REPLICAS) {
       for (const clients of CLIENTS) {
         const plan = planStage(width, height, replicas, clients);
@@ -30,27 +32,25 @@ for (const [width, height] of SIZES) {
               apart(disc, other) ? [] : [`${at} lies on ${at + 1 + after}`],
             ),
         ]);
-        expect(faults, `${replicas} replicas, ${clients} clients`).toEqual([]);
-        expect(plan.replicas).toHaveLength(replicas);
-        expect(plan.clients).toHaveLength(clients);
+        if (plan.replicas.length !== replicas || plan.clients.length !== clients) {
+          faults.push("the number of discs is wrong");
+        }
+        found.push(...faults.map((fault) => `${replicas} replicas, ${clients} clients: ${fault}`));
       }
     }
+    expect(found).toEqual([]);
   });
 
   test(`the tables stay on the canvas of ${width} × ${height}`, () => {
-    for (const replicas of REPLICAS) {
+    const boxes = REPLICAS.flatMap((replicas) => {
       const { logs, stores } = planStage(width, height, replicas, 3);
-      for (const { x, y, w, h } of [logs?.area, stores].filter((area) => area !== undefined)) {
-        expect(x).toBeGreaterThanOrEqual(0);
-        expect(y).toBeGreaterThanOrEqual(0);
-        expect(x + w).toBeLessThanOrEqual(width);
-        expect(y + h).toBeLessThanOrEqual(height);
-      }
-      if (logs) {
-        const { area, labelWidth, columns, cellWidth } = logs;
-        expect(area.x + labelWidth + columns * cellWidth).toBeLessThanOrEqual(width);
-      }
-    }
+      const cells = logs && { ...logs.area, w: logs.labelWidth + logs.columns * logs.cellWidth };
+      return [logs?.area, cells, stores].flatMap((box) => (box ? [{ ...box, replicas }] : []));
+    });
+    expect(boxes.length).toBeGreaterThan(0);
+    const isOnCanvas = ({ x, y, w, h }: (typeof boxes)[number]) =>
+      x >= 0 && y >= 0 && x + w <= width && y + h <= height;
+    expect(boxes.filter((box) => !isOnCanvas(box))).toEqual([]);
   });
 }
 

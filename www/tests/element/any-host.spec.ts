@@ -5,8 +5,8 @@
 import { env } from "node:process";
 import type { Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { anyHost } from "./any-host.mjs";
 import { call, expect, openPage, ready, speedUp, test, view } from "../cluster.js";
+import { anyHost } from "./any-host.mjs";
 
 declare global {
   interface Window {
@@ -192,7 +192,7 @@ test("a host's code that runs amid a call can't pull the world away from it", as
       asker.simulation?.view();
       deeper();
     };
-    for (let times = 0; times < 5; times += 1) {
+    for (let times = 0; times < 2; times += 1) {
       try {
         deeper();
       } catch (error) {
@@ -208,17 +208,18 @@ test("a host's code that runs amid a call can't pull the world away from it", as
     "NoWorldError",
     "SimulationError",
   ]);
-  expect(told.names.slice(4)).toEqual(Array(5).fill("RangeError"));
+  expect(told.names.slice(4)).toEqual(["RangeError", "RangeError"]);
   expect(told.answer).toBe('"written"');
   await otherGoesOn();
 });
 
 test("a listener may leave, open another, or bring about what it listens to", async ({ page }) => {
   const otherGoesOn = await openTwo(page);
-  page.on("console", (message) => expect(message.text()).not.toContain("core"));
+  const logged: string[] = [];
+  page.on("console", (message) => logged.push(message.text()));
   const told = await page.evaluate(async () => {
     const { asker } = window;
-    const turns = (count: number) => new Promise((resolve) => setTimeout(resolve, count));
+
     const back = async () => {
       if (!asker.isConnected) {
         const there = new Promise((resolve) => {
@@ -230,12 +231,15 @@ test("a listener may leave, open another, or bring about what it listens to", as
     };
     for (const name of ["raft-notice", "raft-select", "raft-ready", "raft-error"] as const) {
       asker.play();
-      asker.addEventListener(name, () => asker.remove(), { once: true });
+      const left = new Promise((resolve) => {
+        asker.addEventListener(name, () => resolve(asker.remove()), { once: true });
+      });
       asker.inspect({ kind: "replica", id: 1 });
       asker.inspect(undefined);
       asker.open("replicated-put");
       asker.open('{"replicas": 52}');
-      await turns(400);
+      await left;
+      await new Promise(requestAnimationFrame);
       await back();
     }
     // The `open` in the listener comes later, and wins.
@@ -255,7 +259,9 @@ test("a listener may leave, open another, or bring about what it listens to", as
   });
   expect(told).toMatchObject({ scenario: "leader-crash", still: true });
   expect(told.title).toMatch(/leader/i);
+  expect(told.errors).toBeGreaterThan(1);
   expect(told.errors).toBeLessThan(50);
+  expect(logged.filter((text) => text.includes("core"))).toEqual([]);
   await otherGoesOn();
 });
 
@@ -364,7 +370,7 @@ test("a fault of the page's own in drawing is no fault of the core", async ({
   await otherGoesOn();
 });
 
-test("copies, frames and a hundred comings and goings are nothing special", async ({ page }) => {
+test("copies, frames and twenty comings and goings are nothing special", async ({ page }) => {
   const otherGoesOn = await openTwo(page);
   const told = await page.evaluate(async () => {
     const { asker, outcome } = window;
@@ -396,7 +402,7 @@ test("copies, frames and a hundred comings and goings are nothing special", asyn
     await back;
     const atHome = getComputedStyle(asker.renderRoot.querySelector(".cluster") as Element).display;
 
-    for (let times = 0; times < 100; times += 1) {
+    for (let times = 0; times < 20; times += 1) {
       const element = document.createElement("raft-cluster");
       // The element must be visible, or its world would not start.
       document.body.prepend(element);

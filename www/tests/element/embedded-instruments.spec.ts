@@ -4,7 +4,7 @@
  */
 import type { Locator, Page } from "@playwright/test";
 import { call, expect, goTo, openPage, ready, test } from "../cluster.js";
-import { showTab, use } from "../menus.mjs";
+import { allowLongSearches, showTab, use } from "../menus.mjs";
 
 const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
 
@@ -47,19 +47,22 @@ async function visitAll(cluster: Locator, look?: (part: Locator) => Promise<void
   await visit("raft-search", /Certain/);
 }
 
-/** Returns the font sizes of the visible text in an element and in its shadow trees. */
-function textSizes(part: Locator): Promise<number[]> {
-  return part.evaluate((element) => {
+/** Returns the font sizes of the visible text in an element and its shadow trees, under each size of the root. */
+function textSizes(part: Locator, rootSizes: string[]): Promise<number[][]> {
+  return part.evaluate((element, rootSizes) => {
     const within = (parent: Element): Element[] =>
       [...(parent.shadowRoot?.querySelectorAll("*") ?? [])].flatMap((child) => [
         child,
         ...within(child),
       ]);
-    const sizes = within(element)
-      .filter((child) => child.textContent?.trim() && child.checkVisibility())
-      .map((child) => Number.parseFloat(getComputedStyle(child).fontSize));
-    return [...new Set(sizes)].sort((a, b) => a - b);
-  });
+    return rootSizes.map((rootSize) => {
+      document.documentElement.style.fontSize = rootSize;
+      const sizes = within(element)
+        .filter((child) => child.textContent?.trim() && child.checkVisibility())
+        .map((child) => Number.parseFloat(getComputedStyle(child).fontSize));
+      return [...new Set(sizes)].sort((a, b) => a - b);
+    });
+  }, rootSizes);
 }
 
 test("the instruments download no wasm", async ({ page }) => {
@@ -112,26 +115,21 @@ test("an element without the side panel offers no search", async ({ page }) => {
 
 test("removing the attribute ends a search and its worker", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=first-election");
+  await allowLongSearches(cluster);
   await use(cluster, "Break it from here");
   await expect.poll(() => page.workers()).toHaveLength(1);
   await call(cluster, (element) => element.removeAttribute("instruments"));
-  // The search of a correct cluster would go on for 20 s.
-  await expect.poll(() => page.workers(), { timeout: 10_000 }).toHaveLength(0);
+  // The search of a correct cluster would go on for longer than this test may take.
+  await expect.poll(() => page.workers()).toHaveLength(0);
 });
 
 test("the instruments keep their sizes under a root of 62.5 %", async ({ page }) => {
   await openPage(page);
-  const sizesUnder = async (rootSize: string) => {
-    const cluster = await rehost(page, `<style>:root { font-size: ${rootSize} }</style>${CLUSTER}`);
-    const sizes: number[][] = [];
-    await visitAll(cluster, async (part) => {
-      sizes.push(await textSizes(part));
-    });
-    return sizes;
-  };
-  const usual = await sizesUnder("100%");
-  expect(usual.map((sizes) => sizes.length > 0)).toEqual(Array(6).fill(true));
-  expect(await sizesUnder("62.5%")).toEqual(usual);
+  await visitAll(await rehost(page, CLUSTER), async (part) => {
+    const [usual = [], small] = await textSizes(part, ["100%", "62.5%"]);
+    expect(usual.length).toBeGreaterThan(0);
+    expect(small).toEqual(usual);
+  });
 });
 
 test("a button that leads to the stage scrolls to the cluster, not to the page's top", async ({

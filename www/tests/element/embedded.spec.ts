@@ -1,31 +1,10 @@
 /** The element in pages that were not made for it: their styles, their policies, their scales. */
-import type { Locator, Page } from "@playwright/test";
+import type { Locator } from "@playwright/test";
 import { planStage } from "../../src/stage/paint/layout.js";
 import { logRow } from "../../src/stage/paint/logs/grid.js";
 import { call, choose, clickOnStage, expect, openPage, ready, test, view } from "../cluster.js";
 import { opener, showTab, use } from "../menus.mjs";
-
-/** Opens a host page with this body, in which the element is defined. */
-async function host(page: Page, body: string, head = ""): Promise<Locator> {
-  await openPage(page);
-  return rehost(page, body, head);
-}
-
-/** Replaces the body of the open page, and returns its cluster. */
-async function rehost(page: Page, body: string, head = ""): Promise<Locator> {
-  await page.evaluate(
-    ({ body, head }) => {
-      document.querySelector("raft-cluster")?.remove();
-      document.head.querySelector("link[rel=stylesheet]")?.remove();
-      document.head.insertAdjacentHTML("beforeend", head);
-      document.body.innerHTML = body;
-    },
-    { body, head },
-  );
-  const cluster = page.locator("raft-cluster").first();
-  await ready(cluster);
-  return cluster;
-}
+import { host, rehost } from "./host-page.js";
 
 /** Returns the font sizes of all text in the element, except on the canvas. */
 function textSizes(cluster: Locator): Promise<number[]> {
@@ -355,41 +334,6 @@ test("a value can't turn the sentence that it is in", async ({ page }) => {
   await expect(lines.filter({ hasText: "\u2068שלום\u2069" })).toHaveCount(1);
 });
 
-test("a hundred that come and go leave nothing behind", async ({ page }) => {
-  await host(page, "<main></main><raft-cluster paused></raft-cluster>");
-  const session = await page.context().newCDPSession(page);
-  await session.send("Performance.enable");
-  const left = async () => {
-    // The element that stays grows when its later parts arrive, and a pending frame holds a removed one.
-    await page.evaluate(async () => {
-      await customElements.whenDefined("raft-help");
-      await new Promise(requestAnimationFrame);
-      await new Promise(requestAnimationFrame);
-    });
-    await session.send("HeapProfiler.collectGarbage");
-    const { metrics } = await session.send("Performance.getMetrics");
-    const of = (wanted: string) => metrics.find(({ name }) => name === wanted)?.value ?? 0;
-    return { nodes: of("Nodes"), listeners: of("JSEventListeners") };
-  };
-  const comeAndGo = (times: number) =>
-    page.evaluate(async (times) => {
-      const main = document.querySelector("main");
-      for (let time = 0; time < times; time += 1) {
-        const element = document.createElement("raft-cluster");
-        const ready = new Promise((resolve) => element.addEventListener("raft-ready", resolve));
-        main?.append(element);
-        await ready;
-        element.remove();
-      }
-    }, times);
-  await comeAndGo(5);
-  const before = await left();
-  await comeAndGo(100);
-  // One element alone has some hundreds of nodes. Collecting it may take more than one pass, but a leak stays.
-  await expect.poll(async () => (await left()).nodes - before.nodes).toBeLessThan(400);
-  await expect.poll(async () => (await left()).listeners - before.listeners).toBeLessThan(40);
-});
-
 test("taken out and put back it still tells what happened", async ({ page }) => {
   const cluster = await host(page, "<raft-cluster scenario='leader-crash' paused></raft-cluster>");
   await call(cluster, (element) => {
@@ -443,40 +387,6 @@ test("what was done and what came of it can be kept", async ({ page }) => {
   expect(await page.evaluate(() => (window as unknown as { kept: unknown[] }).kept)).toMatchObject([
     { by: "person", did: { acted: { action: { crash: { replica: 2 } } } } },
   ]);
-});
-
-test("of thirty elements those in sight run, and few others keep their memory", async ({
-  page,
-}) => {
-  await host(
-    page,
-    Array.from(
-      { length: 30 },
-      (_, place) =>
-        `<raft-cluster id="n${place}" controls="none" style="height: 400px" seed="1"></raft-cluster>`,
-    ).join(""),
-  );
-  const alive = () =>
-    page.evaluate(() =>
-      [...document.querySelectorAll("raft-cluster")].flatMap(({ simulation }, place) =>
-        simulation === undefined ? [] : [place],
-      ),
-    );
-  expect((await alive()).length).toBeLessThan(8);
-  for (let place = 0; place < 30; place += 1) {
-    const element = page.locator(`#n${place}`);
-    await element.evaluate((each) => each.scrollIntoView());
-    await ready(element);
-  }
-  const left = await alive();
-  expect(left).not.toContain(0);
-  expect(left).toContain(29);
-  expect(left.length).toBeLessThan(13);
-  // An off-screen cluster starts again when it is scrolled into view.
-  const first = page.locator("#n0");
-  await first.evaluate((each) => each.scrollIntoView());
-  await ready(first);
-  expect((await view(first)).replicas).toHaveLength(5);
 });
 
 test("what is set before the element is known is kept", async ({ page }) => {

@@ -4,6 +4,7 @@
  */
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import {
+  afterTimers,
   call,
   choose,
   clickOnStage,
@@ -146,7 +147,7 @@ test("a refused action throws to the host, and is told to the person", async ({ 
     void element.put("left", "behind");
     element.scenario = "leader-crash";
   });
-  await page.waitForTimeout(200);
+  await afterTimers(page, 200);
   expect(await call(cluster, (element) => element.attempt({ restart: { replica: 1 } }))).toBe(
     false,
   );

@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { marked } from "marked";
 import { pictureOf } from "../../src/stage/picture.js";
 import { SYSTEMS, type System, snippet } from "../../src/text/snippets.js";
-import { call, expect, goTo, openPage, ready, test, view } from "../cluster.js";
+import { call, expect, goTo, nextFrames, openPage, ready, test, view } from "../cluster.js";
 
 /** Opens a third-party page with this body, in which the element is defined. */
 async function put(page: Page, body: string): Promise<void> {
@@ -45,7 +45,8 @@ test("the level of the controls has a name that no tool knows, and its old one",
     `<raft-cluster level="steps" controls paused></raft-cluster>
      <raft-cluster controls="steps" paused></raft-cluster>`,
   );
-  for (const cluster of await page.locator("raft-cluster").all()) {
+  for (const index of [0, 1]) {
+    const cluster = page.locator("raft-cluster").nth(index);
     // A cluster begins only when it is in sight.
     await cluster.scrollIntoViewIfNeeded();
     await ready(cluster);
@@ -78,10 +79,12 @@ test("a link opens whole: the timeline is complete, and the store shows the same
     await expect.poll(async () => (await view(cluster)).events).toBe(wanted);
     await expect.poll(() => call(cluster, (it) => it.controller.state.seeking)).toBe(undefined);
     await call(cluster, (element) => element.pause());
+    await nextFrames(page, 2);
     const timeline = await drawn("raft-scrubber canvas");
     // A forced redraw does not change the picture.
     await call(cluster, (element) => element.refreshTheme());
-    await expect.poll(() => drawn("raft-scrubber canvas")).toBe(timeline);
+    await nextFrames(page, 2);
+    expect(await drawn("raft-scrubber canvas")).toBe(timeline);
     opened.push(await drawn("raft-stage canvas.back"));
   }
   expect(opened[1]).toBe(opened[0]);

@@ -6,6 +6,8 @@ import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import { call, expect, openPage, ready, speedUp, test, view } from "../cluster.js";
 
+test.use({ freshContext: true });
+
 declare global {
   interface Window {
     memories: WebAssembly.Memory[];

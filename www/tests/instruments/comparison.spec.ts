@@ -1,16 +1,14 @@
 /** Two settings over the same seeds, and the warning about timeouts. */
 import { readFile } from "node:fs/promises";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
 import type { CompareReport } from "../../pkg/raftarium.js";
 import { verdicts } from "../../src/lab/compare/wording.js";
+import { violations } from "../access/axe.js";
 import { call, expect, goTo, openPage, test, view } from "../cluster.js";
 import { showTab } from "../menus.mjs";
 
-const MEASURED = { timeout: 120_000 };
-
 async function openComparison(page: Page) {
-  test.slow();
   const cluster = await openPage(page);
   await goTo(cluster, 600_000);
   await showTab(cluster, "Settings");
@@ -35,16 +33,10 @@ test("longer timeouts cost time without a leader, and the worst seed can be watc
   await part.getByText("Change the settings").press("Enter");
   await type(part, "Pairs of runs", 30);
   await press("Compare A and B");
-  await expect(part.locator(".verdict")).toContainText(
-    "A has less time without a leader",
-    MEASURED,
-  );
+  await expect(part.locator(".verdict")).toContainText("A has less time without a leader");
   await expect(part.locator(".counter")).toHaveText(/^60 of 60 runs · .* events a second/);
   await expect(part.getByRole("img").first()).toBeInViewport();
-  const axe = new AxeBuilder({ page }).include({
-    fromShadowDom: ["raft-cluster", "raft-instrument"],
-  });
-  expect((await axe.analyze()).violations).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster", "raft-instrument"] })).toEqual([]);
 
   const [file] = await Promise.all([page.waitForEvent("download"), press("Save as CSV")]);
   const [head, ...rows] = (await readFile(await file.path(), "utf8"))
@@ -60,7 +52,7 @@ test("longer timeouts cost time without a leader, and the worst seed can be watc
   const [worst] = rows.filter(([side]) => side === "B").sort((a, b) => Number(b[2]) - Number(a[2]));
 
   await press("Watch the highest of B");
-  await expect(cluster.locator("raft-stage")).toBeVisible(MEASURED);
+  await expect(cluster.locator("raft-stage")).toBeVisible();
   await expect(cluster).toBeFocused();
   await expect(cluster.getByRole("button", { name: "Send", exact: true })).toBeInViewport();
   expect(await call(cluster, (it) => it.seed)).toBe(Number(worst?.[1]));
@@ -84,14 +76,14 @@ test("equal settings show no difference in one's own cluster, and Stop keeps wha
   await type(part, "Pairs of runs", 30);
   await type(part, "Length of a run, s", 1);
   await press("Compare A and B");
-  await expect(part.locator(".verdict")).toContainText("no clear difference", MEASURED);
+  await expect(part.locator(".verdict")).toContainText("no clear difference");
   await expect(part.getByRole("region", { name: "Elections" })).toContainText("median 2,");
 
   await type(part, "Pairs of runs", 2000);
   await type(part, "Length of a run, s", 20);
   await expect(part.getByRole("status")).toContainText("from before");
   await press("Compare A and B");
-  await expect(part.locator(".counter")).toContainText("of 4,000 runs", MEASURED);
+  await expect(part.locator(".counter")).toContainText("of 4,000 runs");
   await press("Stop");
   await expect(part.getByRole("status")).toHaveText("Stopped.");
   await expect(part.getByRole("region")).toHaveCount(6);
@@ -130,7 +122,7 @@ test("Enter compares what was typed, and a heartbeat that gave way is named", as
   await expect(part.getByRole("button", { name: "Compare A and B" })).toBeInViewport({ ratio: 1 });
   await b.getByLabel("Election timeout to").fill("60");
   await page.keyboard.press("Enter");
-  await expect(part.locator(".verdict")).toContainText("B's heartbeat differs too", MEASURED);
+  await expect(part.locator(".verdict")).toContainText("B's heartbeat differs too");
   await expect(part.locator(".subject")).toContainText("30 ms to 60 ms");
   await expect(part.getByRole("img").nth(1)).toBeInViewport();
 });

@@ -1,8 +1,9 @@
 /** Tests switching flaws on and off, and changing the seed, while the world runs. */
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
 import type { Action } from "../../pkg/raftarium.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { violations } from "../access/axe.js";
 import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
 import { showTab } from "../menus.mjs";
 
@@ -29,10 +30,7 @@ test("switches mark the world, follow time, and are kept by a link", async ({ pa
   await half.click();
   await expect(mark).toHaveText("2 bugs on purpose");
   await expect(half).toHaveAccessibleDescription(/Raft §5.2.*odd number of voters/);
-  const axe = new AxeBuilder({ page }).setLegacyMode().include({
-    fromShadowDom: ["raft-cluster", "raft-side-panel"],
-  });
-  expect((await axe.analyze()).violations).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
 
   await goTo(cluster, 800_000);
   await cluster.getByRole("button", { name: "Fix all" }).click();

@@ -1,7 +1,8 @@
 /** Every property at the shown moment. */
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Page } from "@playwright/test";
 import words from "../../../src/text/en/standings.json" with { type: "json" };
+import { violations } from "../access/axe.js";
 import { call, expect, goTo, leadersIn, openPage, test, view } from "../cluster.js";
 import { showTab } from "../menus.mjs";
 
@@ -31,10 +32,7 @@ test("margins follow the shown moment, and a time leads to the last test", async
 
   await row("election-safety").locator("summary").press("Enter");
   await expect(part.getByText("Raft §5.2, Figure 3")).toBeVisible();
-  const axe = new AxeBuilder({ page }).include({
-    fromShadowDom: ["raft-cluster", "raft-side-panel"],
-  });
-  expect((await axe.analyze()).violations).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
   await row("election-safety").getByRole("button").press("Enter");
   await expect.poll(async () => leadersIn(await view(cluster))).toHaveLength(2);
   await expect(row("election-safety").getByRole("button")).toBeFocused();

@@ -2,25 +2,25 @@
  * Tests the tab “Search”: results become branches and links, questions get answers, and failures
  * are traced back.
  */
-import AxeBuilder from "@axe-core/playwright";
-import type { Locator } from "@playwright/test";
+
+import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { violations } from "../access/axe.js";
 import { call, expect, goTo, leadersIn, openPage, test, view } from "../cluster.js";
-import { opener, showTab, use } from "../menus.mjs";
+import { allowLongSearches, opener, showTab, use } from "../menus.mjs";
 
 const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
 const digest = (cluster: Locator) => call(cluster, (it) => it.simulation?.digest());
 const branches = (cluster: Locator) =>
   call(cluster, (it) => it.simulation?.branches().branches.length);
 
-async function expectAccessible(search: Locator): Promise<void> {
-  const axe = new AxeBuilder({ page: search.page() }).include({
-    fromShadowDom: ["raft-cluster", "raft-side-panel"],
-  });
-  expect((await axe.analyze()).violations).toEqual([]);
+async function openSearch(page: Page): Promise<{ cluster: Locator; search: Locator }> {
+  const cluster = await openPage(page);
+  await allowLongSearches(cluster);
+  return { cluster, search: cluster.locator("raft-search") };
 }
 
-test.use({ contextOptions: { reducedMotion: "reduce" } });
+test.use({ reducedMotion: "reduce" });
 // Each search draws a fresh seed. Fix it, so that the tests are deterministic.
 test.beforeEach(({ page }) =>
   page.addInitScript(() => {
@@ -36,8 +36,7 @@ test("one click finds a broken rule, as a branch, a link and a curve", async ({
   context,
 }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  const cluster = await openPage(page);
-  const search = cluster.locator("raft-search");
+  const { cluster, search } = await openSearch(page);
   await call(cluster, (it) => it.open({ replicas: 3, flaw: "ignores-older-log" }, 1));
   // The run has a later action, which the result's branch must not include, and the original branch
   // must keep.
@@ -73,8 +72,7 @@ test("one click finds a broken rule, as a branch, a link and a curve", async ({
 });
 
 test("two leaders exist, but never in one term", async ({ page }) => {
-  const cluster = await openPage(page);
-  const search = cluster.locator("raft-search");
+  const { cluster, search } = await openSearch(page);
   await showTab(cluster, "Search");
   await button(search, "Can this happen?").click();
   await button(search, "Can two leaders exist?").click();
@@ -82,14 +80,13 @@ test("two leaders exist, but never in one term", async ({ page }) => {
   expect(leadersIn(await view(cluster))).toHaveLength(2);
   await search.getByText("What was tried").click();
   await expect(search.getByRole("row", { name: /^Crashes \d/ })).toBeVisible();
-  await expectAccessible(search);
+  expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
   await button(search, "Break a rule").click();
   await expect(button(cluster, "Break a rule")).toHaveAttribute("aria-pressed", "true");
 });
 
 test("searching again takes a rule into account that was broken since", async ({ page }) => {
-  const cluster = await openPage(page);
-  const search = cluster.locator("raft-search");
+  const { cluster, search } = await openSearch(page);
   await use(cluster, "Break it from here");
   await button(search, "Stop").click();
   await call(cluster, (it) => it.apply({ break_rule: { flaw: "ignores-older-log" } }));
@@ -109,8 +106,7 @@ test("searching again takes a rule into account that was broken since", async ({
 
 test("on a phone a question is put together, and its search is stopped", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  const cluster = await openPage(page);
-  const search = cluster.locator("raft-search");
+  const { cluster, search } = await openSearch(page);
   await button(cluster, "How do I…?").click();
   await cluster.getByRole("button", { name: "if something can happen" }).click();
   await search.getByText("Build your own question").click();
@@ -138,8 +134,7 @@ test("on a phone a question is put together, and its search is stopped", async (
 });
 
 test("an election is lost from the moment when its candidate stands alone", async ({ page }) => {
-  const cluster = await openPage(page);
-  const search = cluster.locator("raft-search");
+  const { cluster, search } = await openSearch(page);
   await call(cluster, (it) => {
     it.open({ replicas: 3, protocol: { pre_vote: false } }, 1);
     it.apply({ isolate: { replica: 2 } });
@@ -153,8 +148,7 @@ test("an election is lost from the moment when its candidate stands alone", asyn
 });
 
 test("a bug that needs other settings leads to its own scenario", async ({ page }) => {
-  const cluster = await openPage(page);
-  const search = cluster.locator("raft-search");
+  const { cluster, search } = await openSearch(page);
   await call(cluster, (it) => it.open({ flaw: "lease-after-transfer" }, 1));
   await use(cluster, "Break it from here");
   await expect(search.locator(".counters")).toContainText(/^[\d,]{2,} runs/);

@@ -1,8 +1,9 @@
 /** The clients' lanes and the plots, under a strict content security policy. */
 import { readFileSync } from "node:fs";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
-import { Order } from "../../src/report/model/order.js";
+
+import { violations } from "../access/axe.js";
 import { call, expect, goTo, openPage, speedUp, test, view } from "../cluster.js";
 import { longHistory } from "../long-run.mjs";
 import { use } from "../menus.mjs";
@@ -71,10 +72,7 @@ const drop = (page: Page, text: string) =>
   }, text);
 
 async function expectAccessible(page: Page): Promise<void> {
-  const axe = new AxeBuilder({ page })
-    .setLegacyMode()
-    .include({ fromShadowDom: ["raft-cluster", "raft-instrument"] });
-  expect((await axe.analyze()).violations).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster", "raft-instrument"] })).toEqual([]);
 }
 
 test("a wrong answer is marked when it comes, leads to its moment, and is gone on another branch", async ({
@@ -247,14 +245,4 @@ test("a history from a file has the same lanes, and a long one no more shapes th
   await drop(page, JSON.stringify(longHistory(20_000)));
   await expectDrawn(page, "c10", "zoom in for the order");
   expect((await picture(page)).boxes).toBeLessThan(3000);
-});
-
-test("each operation takes effect within its bar, in the judge's order", () => {
-  // The operations last from 0 to 9, 5 to 14 and 10 to 19 ms.
-  const order = new Order({ ...longHistory(3), order: [1, 0, 2] });
-  expect(order.around({ from_us: 0, to_us: 20_000 }, "k0", 3)).toEqual([
-    { at: 1, us: 7000 },
-    { at: 0, us: 8000 },
-    { at: 2, us: 14_500 },
-  ]);
 });

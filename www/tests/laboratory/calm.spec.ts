@@ -1,6 +1,7 @@
 /** The laboratory shows few controls at a time, covers nothing that matters, and keeps the rest two clicks away. */
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
+import { violations } from "../access/axe.js";
 import { call, clickOnStage, expect, goTo, openPage, speedUp, test, view } from "../cluster.js";
 import { boxOf, overlap } from "../looks.js";
 import { MENUS, opener, openMenu, showTab, use } from "../menus.mjs";
@@ -185,14 +186,7 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
     }
     await page.keyboard.press("ArrowDown");
     await expect(list.getByRole("button").and(page.locator(":focus")), name).toHaveCount(1);
-    const { violations } = await new AxeBuilder({ page })
-      .setLegacyMode()
-      .include({ fromShadowDom: ["raft-cluster", part] })
-      .analyze();
-    expect(
-      violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`),
-      name,
-    ).toEqual([]);
+    expect(await violations(page, { within: ["raft-cluster", part] }), name).toEqual([]);
     await page.keyboard.press("Escape");
     await expect(list, name).toBeHidden();
     await expect(button, name).toBeFocused();

@@ -6,15 +6,17 @@ import {
   clickOnStage,
   expect,
   leaderOf,
+  openElected,
   openPage,
   replica,
+  runFor,
   send,
   speedUp,
   storesOf,
   test,
   view,
 } from "../cluster.js";
-import { showTab, use } from "../menus.mjs";
+import { showTab } from "../menus.mjs";
 
 function told(cluster: Locator, text: string | RegExp): Locator {
   return cluster.locator("raft-narration li").filter({ hasText: text }).first();
@@ -23,11 +25,11 @@ function told(cluster: Locator, text: string | RegExp): Locator {
 test("a corrupt disk: the replica comes back with an empty one, as a new replica", async ({
   page,
 }) => {
-  const cluster = await openPage(page);
-  await speedUp(cluster);
+  const cluster = await openElected(page);
   const leader = await leaderOf(cluster);
   const victim = (leader % 5) + 1;
-  expect(await send(cluster, "put", { key: "x", value: "1" })).toContain("saved");
+  await call(cluster, (element) => void element.put("x", "1"));
+  await runFor(cluster, 200_000);
   await clickOnStage(cluster, victim);
   await choose(cluster, "Crash");
   await clickOnStage(cluster, victim);
@@ -43,6 +45,7 @@ test("a corrupt disk: the replica comes back with an empty one, as a new replica
   await empty.click({ force: true });
   await expect(cluster.locator(".what")).toContainText("remove it from the cluster first");
   await choose(cluster, "Remove it from the cluster");
+  await runFor(cluster, 200_000);
   await expect(replica(cluster, victim)).toHaveAccessibleName(/crashed/);
   const gone = told(cluster, `R${victim} gets an empty disk: it is a new replica now.`);
   await clickOnStage(cluster, victim);
@@ -52,20 +55,19 @@ test("a corrupt disk: the replica comes back with an empty one, as a new replica
   await clickOnStage(cluster, victim);
   await choose(cluster, "Restart");
   await expect(replica(cluster, victim)).toHaveAccessibleName(/not a member/);
-  // Retry, since the request is lost if the leader is deposed meanwhile.
-  await expect(async () => {
-    await clickOnStage(cluster, victim);
-    await choose(cluster, "Make it a voter");
-    await expect(replica(cluster, victim)).toHaveAccessibleName(/follower/);
-  }).toPass();
-  await expect.poll(async () => (await storesOf(cluster))[victim - 1]).toEqual({ x: "1" });
+  await clickOnStage(cluster, victim);
+  await choose(cluster, "Make it a learner");
+  // The new replica begins in a later term, so its first reply deposes the leader. Wait for the next.
+  await runFor(cluster, 1_000_000);
+  await clickOnStage(cluster, victim);
+  await choose(cluster, "Make it a voter");
+  await runFor(cluster, 500_000);
+  await expect(replica(cluster, victim)).toHaveAccessibleName(/follower/);
+  expect((await storesOf(cluster))[victim - 1]).toEqual({ x: "1" });
 });
 
 test("a stalled clock shows it, and starts no election", async ({ page }) => {
-  const cluster = await openPage(page);
-  await speedUp(cluster);
-  await leaderOf(cluster);
-  await call(cluster, (element) => element.pause());
+  const cluster = await openElected(page);
   const leader = await leaderOf(cluster);
   const sleeper = (leader % 5) + 1;
   await clickOnStage(cluster, sleeper);
@@ -75,22 +77,20 @@ test("a stalled clock shows it, and starts no election", async ({ page }) => {
   await clickOnStage(cluster, sleeper);
   await page.keyboard.press("Escape");
   await expect(cluster.locator("raft-inspector").getByText(/^stalled until/)).toBeVisible();
-  await call(cluster, (element) => element.play());
+  await runFor(cluster, 1_100_000);
   await expect(replica(cluster, sleeper)).not.toHaveAccessibleName(/clock is stalled/);
 });
 
 test("a clock that jumps makes a follower lose patience", async ({ page }) => {
-  const cluster = await openPage(page);
-  await speedUp(cluster);
+  const cluster = await openElected(page);
   const leader = await leaderOf(cluster);
   const { term } = (await view(cluster)).replicas[leader - 1] ?? { term: 0 };
-  await call(cluster, (element) => element.pause());
+
   const jumper = (leader % 5) + 1;
   // A heartbeat in flight would arrive before the next tick, and reset the replica's timer.
-  await call(cluster, async (element) => {
+  await call(cluster, (element) => {
     while (element.simulation?.messages().length) {
       element.step();
-      await new Promise(requestAnimationFrame);
     }
   });
   for (let jumps = 0; jumps < 3; jumps += 1) {
@@ -98,20 +98,17 @@ test("a clock that jumps makes a follower lose patience", async ({ page }) => {
     await choose(cluster, "Jump by 10 ticks");
   }
   await expect(told(cluster, `R${jumper}'s clock jumps ahead by 10 ticks.`)).toBeAttached();
-  await call(cluster, (element) => element.play());
-  await expect
-    .poll(async () => (await view(cluster)).replicas[jumper - 1]?.term)
-    .toBeGreaterThan(term);
+  await runFor(cluster, 100_000);
+  expect((await view(cluster)).replicas[jumper - 1]?.term).toBeGreaterThan(term);
 });
 
 test("what is sent into a clogged link waits there until it is free", async ({ page }) => {
-  const cluster = await openPage(page);
-  await speedUp(cluster);
+  const cluster = await openElected(page);
   const leader = await leaderOf(cluster);
   const far = (leader % 5) + 1;
   const link = new RegExp(`^Link R${Math.min(leader, far)} – R${Math.max(leader, far)}`);
   const mirror = cluster.locator("raft-stage-a11y").getByRole("button", { name: link });
-  await call(cluster, (element) => element.pause());
+
   await mirror.press("Enter");
   await choose(cluster, new RegExp(`^Clog R${leader} → R${far}$`));
   await expect(mirror).toHaveAccessibleName(new RegExp(`clogged to R${far}$`));
@@ -119,10 +116,8 @@ test("what is sent into a clogged link waits there until it is free", async ({ p
 
   await showTab(cluster, "Table");
   const held = cluster.locator("raft-table").getByText("held");
-  await expect(async () => {
-    await use(cluster, "Next event, skipping clock ticks");
-    await expect(held.first()).toBeVisible({ timeout: 100 });
-  }).toPass();
+  await runFor(cluster, 100_000);
+  await expect(held.first()).toBeVisible();
   await cluster.getByRole("button", { name: "Heal all links" }).click();
   await expect(held).toHaveCount(0);
   expect((await view(cluster)).clogs).toEqual([]);

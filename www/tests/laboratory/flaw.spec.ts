@@ -1,5 +1,6 @@
 /** Tests that a deliberately broken rule is announced wherever its world is shown. */
 import { readFileSync } from "node:fs";
+import type { Page } from "@playwright/test";
 import { call, expect, openPage, speedUp, test, view } from "../cluster.js";
 import { opener, openMenu, openStory, showTab } from "../menus.mjs";
 
@@ -87,9 +88,15 @@ const sizes = readFileSync(new URL("../../../tests/worlds/flaws/pins.md", import
 /** The liveness properties, whose violations the watchdog reports. */
 const NEVER = ["leader-emerges", "requests-answered"];
 
-test("the menu has every demonstration of a flaw, and each shows it at its very event", async ({
-  page,
-}) => {
+/** Returns the words of the banner with which the page halts at the violation of a property. */
+function haltText(property: string): string {
+  if (property === "no-stale-read") {
+    return "Stale read!";
+  }
+  return NEVER.includes(property) ? "The simulation is paused" : "The simulation has stopped";
+}
+
+test("the menu has every demonstration of a flaw", async ({ page }) => {
   const cluster = await openPage(page);
   const menu = await openMenu(cluster, "Stories:");
   const flawed = menu.getByRole("group", { name: /^Bugs on purpose/ }).getByRole("button");
@@ -97,29 +104,27 @@ test("the menu has every demonstration of a flaw, and each shows it at its very 
   const names = await flawed.evaluateAll((all) => all.map((story) => story.getAttribute("value")));
   // The menu is ordered by harm, unlike the table, so sort both.
   expect(names.toSorted()).toEqual(sizes.map(({ name }) => name).toSorted());
+});
+
+/** Plays each demonstration from the menu, and checks that the page halts at its very event. */
+async function expectHalts(page: Page, demonstrations: typeof sizes): Promise<void> {
+  const cluster = await openPage(page);
   await speedUp(cluster, 20);
   // After a violation the next story plays by itself, unless the user has rewound.
   let wentBack = false;
-  for (const { name, property, event } of sizes) {
+  for (const { name, property, event } of demonstrations) {
     await openStory(cluster, name);
     await expect(cluster.getByRole("note")).toHaveText(textOf(name));
     if (wentBack) {
       await call(cluster, (element) => element.play());
     }
-    const stale = property === "no-stale-read";
-    const never = NEVER.includes(property);
     const banner = cluster.locator(".banner");
-    const said = stale
-      ? "Stale read!"
-      : never
-        ? "The simulation is paused"
-        : "The simulation has stopped";
-    await expect(banner).toContainText(said);
+    await expect(banner).toContainText(haltText(property));
     await expect(banner).toContainText(`${textOf(name)}. The simulation`);
     await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
     const alarm = cluster.locator("raft-narration li.alarm");
     await expect(alarm).toHaveCount(1);
-    wentBack = stale || never;
+    wentBack = property === "no-stale-read" || NEVER.includes(property);
     if (wentBack) {
       // Time ran on to the end of the frame, so seek back to the violation.
       await showTab(cluster, "Events");
@@ -127,7 +132,18 @@ test("the menu has every demonstration of a flaw, and each shows it at its very 
     }
     await expect.poll(async () => (await view(cluster)).events, name).toBe(event);
   }
+}
+
+test("a demonstration of each way to halt shows its flaw at its very event", async ({ page }) => {
+  const names = ["votes-twice", "reads-too-early", "leaves-too-early", "half-is-majority"];
+  const sample = names.flatMap((name) => sizes.filter((row) => row.name === name));
+  expect(new Set(sample.map(({ property }) => haltText(property))).size).toBe(3);
+  await expectHalts(page, sample);
 });
+
+test("every demonstration shows its flaw at its very event", { tag: "@all" }, ({ page }) =>
+  expectHalts(page, sizes),
+);
 
 test("an address opens a demonstration of a flaw", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=half-is-majority");

@@ -1,7 +1,8 @@
 /** “How do I…?”: each line does what its name says, and the result is in sight. */
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator } from "@playwright/test";
 import words from "../../../src/text/en/how.json" with { type: "json" };
+import { violations } from "../access/axe.js";
 import {
   call,
   choose,
@@ -61,13 +62,7 @@ test("the keyboard goes through the list, and on to what it leads to", async ({ 
   await page.waitForFunction(() => customElements.get("raft-how") !== undefined);
   const open = cluster.getByRole("button", { name: "How do I…?" });
   await open.press("Enter");
-  expect(
-    (
-      await new AxeBuilder({ page })
-        .include({ fromShadowDom: ["raft-cluster", "raft-scenario-bar"] })
-        .analyze()
-    ).violations,
-  ).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster", "raft-scenario-bar"] })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(open).toBeFocused();
   expect(await call(cluster, ({ playing }) => playing)).toBe(true);

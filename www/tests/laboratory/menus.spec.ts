@@ -2,10 +2,10 @@ import {
   call,
   clickOnStage,
   expect,
-  leaderOf,
+  nextFrames,
+  openElected,
   openPage,
   replica,
-  speedUp,
   test,
   view,
 } from "../cluster.js";
@@ -46,22 +46,18 @@ test("the keys work wherever no field has the focus, and the page stays where it
 test("the menu is grouped, says what a line does, and is not over what it is about", async ({
   page,
 }) => {
-  const cluster = await openPage(page);
-  await speedUp(cluster);
-  await leaderOf(cluster);
-  await call(cluster, (element) => element.pause());
+  const cluster = await openElected(page);
   const menu = cluster.locator("raft-action-menu");
   for (const [width, height] of [
     [360, 740],
     [1280, 800],
   ] as const) {
     await page.setViewportSize({ width, height });
+    // One frame lays out the page, and the next draws the replicas in their new places.
+    await nextFrames(page, 3);
     for (let id = 1; id <= 5; id += 1) {
-      // The replicas take their new places a moment after the window got its size.
-      await expect(async () => {
-        await clickOnStage(cluster, id);
-        await expect(menu).toBeVisible({ timeout: 1000 });
-      }).toPass();
+      await clickOnStage(cluster, id);
+      await expect(menu).toBeVisible();
       expect(overlap(await boxOf(menu), await boxOf(replica(cluster, id))), `R${id}`).toBe(false);
       await page.keyboard.press("Escape");
     }

@@ -1,6 +1,17 @@
 /** Everything that can be set in the page. */
 import { readFile } from "node:fs/promises";
-import { call, expect, leaderOf, openPage, speedUp, test, view } from "../cluster.js";
+import {
+  afterTimers,
+  call,
+  expect,
+  goTo,
+  leaderOf,
+  nextFrames,
+  openPage,
+  speedUp,
+  test,
+  view,
+} from "../cluster.js";
 import { showTab } from "../menus.mjs";
 
 test("size, timing and a broken rule are set in the page, for the next start", async ({ page }) => {
@@ -22,7 +33,7 @@ test("size, timing and a broken rule are set in the page, for the next start", a
 
 test("each change of a setting can be undone", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
-  await leaderOf(cluster);
+  await goTo(cluster, 500_000);
   await showTab(cluster, "Settings");
   const undo = cluster.getByRole("button", { name: "Undo the last setting" });
   await expect(undo).toBeDisabled();
@@ -88,7 +99,12 @@ test("what is typed into a setting stays there while the world plays", async ({ 
   const before = await operations.inputValue();
   await operations.focus();
   await page.keyboard.press("Control+a");
-  await operations.pressSequentially("125", { delay: 300 });
+  for (const digit of "125") {
+    await page.keyboard.press(digit);
+    // The panels are updated at most every 125 ms.
+    await afterTimers(page, 130);
+    await nextFrames(page, 1);
+  }
   await expect(operations).toHaveValue("125");
   await page.keyboard.press("Enter");
   await expect.poll(async () => (await view(cluster)).workload.operations_per_second).toBe(125);

@@ -34,6 +34,7 @@ test("with less motion it says why it is paused, and goes on in still pictures",
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.clock.install();
   const cluster = await openPage(page);
   const notice = cluster.getByText(/Paused for reduced motion/);
   // The notice has at most two lines. More would cover a replica on a phone, or be cut off.
@@ -42,20 +43,16 @@ test("with less motion it says why it is paused, and goes on in still pictures",
     await expect(notice).toBeVisible();
     await expect.poll(() => notice.evaluate((box) => box.scrollHeight)).toBeLessThanOrEqual(40);
   }
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 600_000);
   await cluster.getByRole("button", { name: "Play", exact: true }).click();
-  const pictures = await cluster.evaluate(async (element) => {
-    const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
-    const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>("canvas.front");
-    const seen = new Set<string>();
-    const endMs = performance.now() + 1500;
-    while (canvas && (performance.now() < endMs || seen.size < 2)) {
-      await new Promise(requestAnimationFrame);
-      seen.add(canvas.toDataURL());
-    }
-    return seen.size;
-  });
-  expect(pictures).toBeLessThanOrEqual(5);
-  expect(pictures).toBeGreaterThan(1);
+  const front = cluster.locator("raft-stage canvas.front");
+  const pictures = new Set<string>();
+  for (let ms = 0; ms < 1500; ms += 150) {
+    await page.clock.runFor(150);
+    pictures.add(await front.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL()));
+  }
+  expect(pictures.size).toBeLessThanOrEqual(5);
+  expect(pictures.size).toBeGreaterThan(1);
 });
 
 test("the status line does not speak of a moment that is gone", async ({ page }) => {

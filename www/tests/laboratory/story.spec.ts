@@ -1,4 +1,5 @@
 /** The first steps of a newcomer: watch an election, ask, break, mend. */
+import type { Locator, Page } from "@playwright/test";
 import { type JournalLine, withNotices } from "../../src/text/events/journal.js";
 import {
   call,
@@ -8,8 +9,11 @@ import {
   goTo,
   leaderOf,
   leadersIn,
+  nextFrames,
+  openElected,
   openPage,
   replica,
+  runFor,
   send,
   speedUp,
   storesOf,
@@ -107,7 +111,7 @@ test("a partition leaves the old leader alone; healed, it steps down", async ({ 
 
 test("a link is cut one way, then the other, and healed", async ({ page }) => {
   const cluster = await openPage(page);
-  await call(cluster, (element) => element.pause());
+  await goTo(cluster, 50_000);
   // Half-way between two neighbours on the ring there is nothing but their link.
   const boxes = await Promise.all([1, 2].map((id) => replica(cluster, id).boundingBox()));
   const [x, y] = (["x", "y"] as const).map(
@@ -161,11 +165,26 @@ test("a message is held, released, duplicated, delivered and dropped", async ({ 
   expect((await view(cluster)).counters.lost_messages).toBe(lost + 1);
 });
 
-test("the menu of a message that moves pauses the world, and says so", async ({ page }) => {
-  const cluster = await openPage(page);
-  await leaderOf(cluster);
-  await showTab(cluster, "Table");
+/** Opens a world that plays, and whose messages will stay in flight for as long as a test may take. */
+async function openWithSlowMessages(page: Page): Promise<Locator> {
+  const cluster = await openElected(page);
+  await call(cluster, (element) => {
+    // The oldest message will then be one that carries an entry.
+    while (element.simulation?.messages().length) {
+      element.step();
+    }
+    element.apply({ set_network: { quality: { latency: { fixed: { us: 10_000_000 } } } } });
+    element.apply({ change_membership: { voters: [1, 2, 3, 4] } });
+  });
+  await runFor(cluster, 5_000_000);
   await speedUp(cluster, 1 / 100);
+  await call(cluster, (element) => element.play());
+  return cluster;
+}
+
+test("the menu of a message that moves pauses the world, and says so", async ({ page }) => {
+  const cluster = await openWithSlowMessages(page);
+  await showTab(cluster, "Table");
   await cluster
     .locator("raft-table")
     .getByRole("button", { name: /^heartbeat.*: actions$/ })
@@ -177,24 +196,20 @@ test("the menu of a message that moves pauses the world, and says so", async ({ 
 });
 
 test("a message tells what it carries under a pointer, while the world runs", async ({ page }) => {
-  const cluster = await openPage(page, "?scenario=leader-crash");
-  await leaderOf(cluster);
-  await speedUp(cluster, 1 / 100);
-  const tooltip = cluster.locator(".tooltip");
-  await expect(async () => {
-    // Find the position on the stage of the first message between replicas.
-    const at = await call(cluster, (element) => {
-      const mirror = element.shadowRoot
-        ?.querySelector("raft-stage")
-        ?.shadowRoot?.querySelector("raft-stage-a11y");
-      const id = element.simulation?.messages()[0] ?? 0;
-      const place = mirror?.place({ kind: "message", id });
-      const box = mirror?.getBoundingClientRect();
-      return place && box ? { x: box.x + place.x, y: box.y + place.y } : undefined;
-    });
-    await page.mouse.move(at?.x ?? 0, at?.y ?? 0);
-    await expect(tooltip).toContainText(/ from .* to .*: ./, { timeout: 500 });
-  }).toPass();
+  const cluster = await openWithSlowMessages(page);
+  await nextFrames(page, 1);
+  // Find the position on the stage of the first message between replicas.
+  const at = await call(cluster, (element) => {
+    const mirror = element.shadowRoot
+      ?.querySelector("raft-stage")
+      ?.shadowRoot?.querySelector("raft-stage-a11y");
+    const id = element.simulation?.messages()[0] ?? 0;
+    const place = mirror?.place({ kind: "message", id });
+    const box = mirror?.getBoundingClientRect();
+    return place && box ? { x: box.x + place.x, y: box.y + place.y } : undefined;
+  });
+  await page.mouse.move(at?.x ?? 0, at?.y ?? 0);
+  await expect(cluster.locator(".tooltip")).toContainText(/ from .* to .*: ./);
   expect(await call(cluster, (element) => element.playing)).toBe(true);
 });
 

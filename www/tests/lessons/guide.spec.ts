@@ -3,7 +3,7 @@
  * back.
  */
 import type { Locator, Page } from "@playwright/test";
-import { call, clickOnStage, expect, ready, replica, test, view } from "../cluster.js";
+import { afterTimers, call, clickOnStage, expect, ready, replica, test, view } from "../cluster.js";
 
 /** Opens the page as a first-time visitor, with the guide sped up. */
 async function openGuide(page: Page, query = ""): Promise<Locator> {
@@ -43,7 +43,7 @@ test("time runs to the moment of a step, and waits there for “Next”", async 
   // Copies of x = 7 are on their way.
   expect(await resting(cluster)).toBe(1_013_500);
   expect((await view(cluster)).replicas.map(({ log }) => log.last_index)).toEqual([2, 2, 3, 2, 2]);
-  await page.waitForTimeout(500);
+  await afterTimers(page, 1000);
   expect(await resting(cluster)).toBe(1_013_500);
   await next(cluster);
   await expect(cluster.getByRole("heading")).toHaveText("Two more have stored it");
@@ -60,9 +60,17 @@ test("time runs to the moment of a step, and waits there for “Next”", async 
 test("a press while time runs goes to the end of the step", async ({ page }) => {
   const cluster = await openGuide(page, "#learn.first-election.2");
   await resting(cluster);
-  await next(cluster);
-  await next(cluster);
-  await resting(cluster);
+  // Both presses are in one task, so the step can't end by itself between them.
+  const phases = await cluster
+    .getByRole("button", { name: "Next" })
+    .evaluate((button: HTMLElement) =>
+      [1, 2].map(() => {
+        button.click();
+        const { at, phase } = document.querySelector("raft-cluster")?.controller.state.guide ?? {};
+        return `${at} ${phase}`;
+      }),
+    );
+  expect(phases).toEqual(["2 moving", "2 waiting"]);
   expect((await view(cluster)).leader).toBe(2);
 });
 

@@ -1,7 +1,8 @@
 /** The lessons on a phone, by keyboard and with large type. */
-import AxeBuilder from "@axe-core/playwright";
-import type { Locator, Page } from "@playwright/test";
+
+import type { Locator } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { violations } from "../access/axe.js";
 import { call, expect, ready, replica, test } from "../cluster.js";
 import { findTask, TASKS } from "./lesson-files.js";
 import { choose, openScreen, press } from "./lesson-screens.js";
@@ -53,11 +54,6 @@ function faultsOfQuestions(cluster: Locator): Promise<string[]> {
     }
     return faults;
   }, QUESTIONS);
-}
-
-async function violations(page: Page): Promise<string[]> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
-  return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
 }
 
 async function useLargeType(cluster: Locator): Promise<void> {

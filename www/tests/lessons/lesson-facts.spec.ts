@@ -6,7 +6,7 @@ import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { call, expect, openPage, test } from "../cluster.js";
 import { textsOf } from "../looks.js";
 
-test.use({ everyFrame: true, contextOptions: { reducedMotion: "reduce" } });
+test.use({ everyFrame: true, reducedMotion: "reduce" });
 
 interface Part {
   title: string;

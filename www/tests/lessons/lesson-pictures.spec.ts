@@ -11,11 +11,12 @@ import { call, expect, openPage, test } from "../cluster.js";
 
 const COURSE = new URL("../../../src/lesson/course/", import.meta.url);
 const SCREENS = [
-  { width: 1280, height: 800 },
-  { width: 390, height: 844 },
+  { viewport: { width: 1280, height: 800 }, tag: ["@all"] },
+  // A phone has the least room.
+  { viewport: { width: 390, height: 844 }, tag: [] },
 ];
 
-test.use({ everyFrame: true, contextOptions: { reducedMotion: "reduce" } });
+test.use({ everyFrame: true, reducedMotion: "reduce" });
 
 /** Opens a part of the course, and returns the number of its steps. */
 function openPart(cluster: Locator, place: { chapter: number; part: number }): Promise<number> {
@@ -71,10 +72,10 @@ for (const [chapter, file] of files.sort().entries()) {
   const { parts, order }: { parts: unknown[]; order?: number[] } = JSON.parse(
     readFileSync(new URL(file, COURSE), "utf8"),
   );
-  for (const viewport of SCREENS) {
-    test(`lesson ${lesson} shows what each step is about, at ${viewport.width} wide`, async ({
-      page,
-    }) => {
+  for (const { viewport, tag } of SCREENS) {
+    test(`lesson ${lesson} shows what each step is about, at ${viewport.width} wide`, {
+      tag,
+    }, async ({ page }) => {
       await page.setViewportSize(viewport);
       const cluster = await openPage(page, "#learn.lesson-2.2");
       await expect

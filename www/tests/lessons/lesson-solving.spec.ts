@@ -3,9 +3,8 @@ import type { Locator } from "@playwright/test";
 import { clickOnStage, expect, test } from "../cluster.js";
 import { openScreen, press } from "./lesson-screens.js";
 
-const SLOW = { timeout: 30_000 };
 const guideOf = (cluster: Locator) => cluster.locator("raft-guide");
-const paused = (cluster: Locator) => expect(guideOf(cluster)).toContainText("Paused.", SLOW);
+const paused = (cluster: Locator) => expect(guideOf(cluster)).toContainText("Paused.");
 
 async function actOn(cluster: Locator, replica: number, action: string | RegExp): Promise<void> {
   await clickOnStage(cluster, replica);
@@ -19,7 +18,7 @@ test("a lost reply gets one request into the log twice", async ({ page }) => {
   await press(cluster, "Lose client messages");
   await paused(cluster);
   await press(cluster, "Deliver client messages");
-  await expect(guideOf(cluster)).toContainText("the replicas applied it only once", SLOW);
+  await expect(guideOf(cluster)).toContainText("the replicas applied it only once");
 });
 
 test("a snapshot without sessions shows its harm before the rule is asked for", async ({
@@ -30,7 +29,7 @@ test("a snapshot without sessions shows its harm before the rule is asked for", 
   await actOn(cluster, 1, /snapshot/);
   await paused(cluster);
   await actOn(cluster, 3, "Restart");
-  await expect(guideOf(cluster)).toContainText("R3 would apply it again", SLOW);
+  await expect(guideOf(cluster)).toContainText("R3 would apply it again");
   await press(cluster, "A snapshot holds the clients’ sessions.");
   await press(cluster, "Check my answer");
   await expect(guideOf(cluster)).toContainText("That includes the sessions");

@@ -12,7 +12,7 @@ import { spotOnTrack, trackBetween } from "../../src/stage/paint/world/tracks.js
 import { call, expect, openPage, replica, test } from "../cluster.js";
 import { boxOf, textsOf } from "../looks.js";
 
-test.use({ everyFrame: true, contextOptions: { reducedMotion: "reduce" } });
+test.use({ everyFrame: true, reducedMotion: "reduce" });
 
 const WITH_LOGS = { ring: true, logs: true, stores: false, round: true };
 const SHOW = ["logs", "terms"];

@@ -1,9 +1,10 @@
 /** "Why?" inside the lessons, and the questions that it offers about entries. */
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
 import type { GuideState } from "../../src/core/guide-state.js";
 import { EXAM } from "../../src/guide/course/course.js";
 import { offersWhy } from "../../src/guide/panel/offers-why.js";
+import { violations } from "../access/axe.js";
 import { call, clickOnStage, expect, goTo, openPage, ready, test } from "../cluster.js";
 
 /** Opens a step of the guide, and waits until time stands still at its moment. */
@@ -44,11 +45,7 @@ test("a lesson answers why by keyboard on a small phone, and stays where it is",
     .first()
     .press("Enter");
   await expect(sheet.locator(".answer")).toContainText(/^Entry \d+ from term 1 is/);
-  const { violations } = await new AxeBuilder({ page })
-    .setLegacyMode()
-    .include("raft-cluster")
-    .analyze();
-  expect(violations).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster"] })).toEqual([]);
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Escape");
   await expect(sheet).toBeHidden();

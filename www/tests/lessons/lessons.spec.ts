@@ -105,7 +105,7 @@ test("a guess is answered by the run, and a lesson's last task completes the les
   await choose(cluster, task.guess, false);
   await press(cluster, "Check my answer");
   await expect(verdict(cluster)).toContainText("Not quite.");
-  await expect(verdict(cluster)).toContainText(task.happened ?? "");
+  await expect(verdict(cluster)).toContainText(String(task.happened));
   await expect(cluster.locator('[data-mark="✗"]')).toHaveCount(1);
   await expect(cluster.locator('[data-mark="✓"]').first()).toBeVisible();
 
@@ -148,7 +148,7 @@ test("success says what happened before it asks, and a shown solution earns no p
   await expect(verdict(cluster)).toContainText("Not quite.");
   await choose(cluster, task.rule, true);
   await press(cluster, "Check my answer");
-  await expect(verdict(cluster)).toContainText(task.learned ?? "");
+  await expect(verdict(cluster)).toContainText(String(task.learned));
   await expect(verdict(cluster)).not.toContainText("The shortest solution");
   expect(await solved()).toEqual([`${place.chapter + 1}.${place.part + 1}`]);
 });

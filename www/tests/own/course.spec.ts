@@ -1,7 +1,8 @@
 /** Test files of the course: the table in the page, and a run on the stage. */
 import { readFileSync } from "node:fs";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
+import { violations } from "../access/axe.js";
 import { call, expect, openPage, test, view } from "../cluster.js";
 import { openMenu, showTab, use } from "../menus.mjs";
 
@@ -23,7 +24,7 @@ async function openCourse(page: Page): Promise<{ cluster: Locator; course: Locat
 }
 
 function done(course: Locator) {
-  return expect(course.getByRole("status")).toHaveText(/^Done: /, { timeout: 60_000 });
+  return expect(course.getByRole("status")).toHaveText(/^Done: /);
 }
 
 async function runShipped(course: Locator): Promise<void> {
@@ -182,7 +183,7 @@ test("a table can be stopped, and the cluster does not mind", async ({ page }) =
   await course.getByRole("spinbutton", { name: "Runs per file" }).fill("100");
   await course.getByRole("button", { name: "Run the built-in files" }).click();
   await expect(course.getByRole("progressbar")).toBeVisible();
-  await expect(course.getByText(/^[1-9]\d* of 1,600 runs: simple-reads/)).toBeVisible();
+  await expect(course.getByText(/^[1-9]\d* of 1,600 runs: [a-z]/)).toBeVisible();
   await page.getByRole("link", { name: "Laboratory" }).click();
   const { events } = await view(cluster);
   await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(events);
@@ -290,11 +291,7 @@ for (const colorScheme of ["light", "dark"] as const) {
     await course.getByRole("button", { name: /^Watch storm, reads/ }).click();
     await expect(course.locator("tr[aria-current]")).toHaveCount(1);
     await toTable(page);
-    const { violations } = await new AxeBuilder({ page })
-      .setLegacyMode()
-      .include("raft-course")
-      .analyze();
-    expect(violations.map(({ id }) => id)).toEqual([]);
+    expect(await violations(page, { within: ["raft-course"] })).toEqual([]);
     const width = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(width).toBeLessThanOrEqual(360);
   });

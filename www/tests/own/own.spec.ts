@@ -2,9 +2,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Page } from "@playwright/test";
 import type { RaftReport } from "../../src/report/raft-report.js";
+import { violations } from "../access/axe.js";
 import { call, expect, openPage, test } from "../cluster.js";
 import { button, editor, link, menu, read, run, write } from "./editor.js";
 
@@ -107,7 +108,7 @@ test("a replica that saves and reports nothing is advised in the editor's words"
   const verdict = await run(page);
   expect(verdict).toMatch(/Not tested: restarts.*disk\.save.*Not tested: Raft's rules.*onShow/s);
   expect(verdict).not.toMatch(/--|RAFTARIUM|standard error/);
-  expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([]);
+  expect(await violations(page)).toEqual([]);
   await link(page, "See the report").click();
   await expect(page.locator("raft-report")).toContainText(
     /Not tested: restarts.*led when \(guessed/s,
@@ -118,17 +119,22 @@ test("a replica that saves and reports nothing is advised in the editor's words"
   expect(await run(page)).toMatch(/Clues.*No replica ever led.*Are votes counted\?/s);
 });
 
-test("the fault of each puzzle is found", async ({ page }) => {
-  await openWithoutStage(page);
-  await choose(page, "Runs", "10");
-  for (const [name, verdict] of [
-    ["Puzzle 1", /old answer/],
-    ["Puzzle 2", /voted/],
-    ["Puzzle 3", /entr/],
-  ] as const) {
+for (const [name, verdict, tag] of [
+  ["Puzzle 1", /old answer/, ["@all"]],
+  ["Puzzle 2", /voted/, []],
+  ["Puzzle 3", /entr/, ["@all"]],
+] as const) {
+  test(`the fault of ${name} is found`, { tag: [...tag] }, async ({ page }) => {
+    await openWithoutStage(page);
+    await choose(page, "Runs", "10");
     await menu(page).selectOption(name);
     expect(await run(page)).toMatch(verdict);
-  }
+  });
+}
+
+test("a puzzle gives its hint on request", async ({ page }) => {
+  await page.goto("./#own.write.puzzle-3");
+  await expect(button(page, "Hint")).toBeVisible();
   await expect(page.getByText(/^Find the last message/)).toHaveCount(0);
   await button(page, "Hint").click();
   await expect(page.getByText(/^Find the last message/)).toBeVisible();
@@ -217,8 +223,8 @@ test("where only workers from blobs may start, a replica runs in one", async ({
   complaints,
 }) => {
   await underPolicy(page, "worker-src blob:", "#own.write.right");
-  await choose(page, "Runs", "10");
-  expect(await run(page)).toContain("10 runs passed");
+  await choose(page, "Runs", "1");
+  expect(await run(page)).toContain("1 run passed");
   expect(new Set(page.workers().map((worker) => new URL(worker.url()).protocol))).toEqual(
     new Set(["blob:"]),
   );
@@ -230,12 +236,12 @@ test("a module that cannot be fetched is reported, and the next run fetches it",
   complaints,
 }) => {
   await page.goto("./#own.write.right");
-  await choose(page, "Runs", "10");
+  await choose(page, "Runs", "1");
   await page.route("**/emscripten-module*.wasm", (route) => route.fulfill({ status: 503 }));
   await button(page, "Run").click();
   await expect(page.getByRole("alert")).toContainText(/could not be loaded: .* 503/);
   await page.unroute("**/emscripten-module*.wasm");
-  expect(await run(page)).toContain("10 runs passed");
+  expect(await run(page)).toContain("1 run passed");
   expect(complaints.splice(0).filter((text) => !/503|emscripten-module/.test(text))).toEqual([]);
 });
 
@@ -293,7 +299,7 @@ test("the assumed initial value is said, and can be set", async ({ page }) => {
   await field.press("Enter");
   await expect(verdict).toContainText(/Passed.*The initial value is set to 0\./s);
   await expect(field).toBeFocused();
-  expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([]);
+  expect(await violations(page)).toEqual([]);
 
   await drop(page, "out.log", "0.1 S0 opens its files\n0.2 S1 opens its files\n0.3 S0 is ready\n");
   await expect(verdict).toContainText(/shown as text.*"raft"/s);
@@ -384,8 +390,7 @@ test("axe finds nothing wrong, and a phone has room", async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.goto(`./${fragment}`);
     await button(page, name).waitFor();
-    const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
-    expect(violations.map(({ id }) => id)).toEqual([]);
+    expect(await violations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   }
 });

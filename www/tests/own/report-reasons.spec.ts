@@ -7,6 +7,7 @@ import { Causes } from "../../src/report/model/causes.js";
 import { indented, thingText } from "../../src/report/model/descriptions.js";
 import { Lanes } from "../../src/report/model/lanes.js";
 import { logAt } from "../../src/report/model/log.js";
+import { Order } from "../../src/report/model/order.js";
 import { pick } from "../../src/report/model/things.js";
 import { momentOf } from "../../src/report/model/view.js";
 import { type Message, type Run, runIn, type State } from "../../src/report/run.js";
@@ -14,7 +15,7 @@ import type { Answer } from "../../src/report/why/answer.js";
 import { whyEntry } from "../../src/report/why/entry.js";
 import { whyLead } from "../../src/report/why/lead.js";
 import { whyThisVote } from "../../src/report/why/vote.js";
-import { longRun } from "../long-run.mjs";
+import { longHistory, longRun } from "../long-run.mjs";
 
 const NOW = 50_000;
 const three = (parts: Partial<Run>) => new Lanes({ ...longRun(0, 3, 0), end_us: 99_000, ...parts });
@@ -202,4 +203,14 @@ test("a message is indented, and keeps its digits and its texts", () => {
   expect(indented('{"id":18446744073709551615, "a":"{,\\" }"}')).toBe(
     '{\n  "id": 18446744073709551615,\n  "a": "{,\\" }"\n}',
   );
+});
+
+test("each operation takes effect within its bar, in the judge's order", () => {
+  // The operations last from 0 to 9, 5 to 14 and 10 to 19 ms.
+  const order = new Order({ ...longHistory(3), order: [1, 0, 2] });
+  expect(order.around({ from_us: 0, to_us: 20_000 }, "k0", 3)).toEqual([
+    { at: 1, us: 7000 },
+    { at: 0, us: 8000 },
+    { at: 2, us: 14_500 },
+  ]);
 });

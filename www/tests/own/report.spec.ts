@@ -1,10 +1,11 @@
 /** A report as the command line writes it: one file, opened from the disk, under its own policy. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Page } from "@playwright/test";
 import type { RaftReport } from "../../src/report/raft-report.js";
 import { type Failure, type Run, runIn, withRun } from "../../src/report/run.js";
+import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import { longRun } from "../long-run.mjs";
 
@@ -66,10 +67,6 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 const selected = (page: Page) => page.getByRole("region", { name: "What is selected" });
 const span = (page: Page) =>
   page.locator("raft-report").evaluate((it) => (it as RaftReport).look.span);
-const violations = async (page: Page) =>
-  (await new AxeBuilder({ page }).setLegacyMode().analyze()).violations.map(
-    ({ id, nodes }) => `${id}: ${nodes[0]?.html}`,
-  );
 
 test("a saved run opens on its failure, and is stepped through", async ({ page }) => {
   await open(page, SAVED);
@@ -249,6 +246,7 @@ test("of a long run little is drawn and listed, all is found, and text stays tex
   const pictures = texts.filter((it) => it.text === "What the clients saw").length;
   expect(strokes / pictures).toBeLessThan(2000);
   await button(page, "Printed lines").click();
+  await expect(page.locator("samp").first()).toBeVisible();
   expect(await page.locator("samp").count()).toBeLessThanOrEqual(200);
   await page.getByRole("searchbox").fill("(NEEDLE");
   await page.locator("samp").click();

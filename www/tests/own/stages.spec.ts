@@ -1,20 +1,15 @@
 /** The seven stages in the editor: the ladder, its ticks, hints and solutions, and the ring. */
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
-import AxeBuilder from "@axe-core/playwright";
-import type { Page } from "@playwright/test";
+
 import { stageText } from "../../packaging/words.mjs";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import type { RaftReport } from "../../src/report/raft-report.js";
+import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import { button, editor, link, menu, read, run, write } from "./editor.js";
 
 const OWN_STORE = read("../../src/own/stages/store.js").replaceAll("store", "mine");
-
-const violations = async (page: Page) =>
-  (await new AxeBuilder({ page }).setLegacyMode().analyze()).violations.map(
-    ({ id, nodes }) => `${id}: ${nodes[0]?.html}`,
-  );
 
 test("a newcomer passes the first stage, and takes the code and the tick along", async ({
   page,

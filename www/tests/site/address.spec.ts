@@ -1,7 +1,18 @@
 /** Tests that the address and links contain all of the user's actions. */
 import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, leaderOf, openPage, ready, speedUp, test, view } from "../cluster.js";
+import {
+  afterTimers,
+  call,
+  expect,
+  leaderOf,
+  openElected,
+  openPage,
+  ready,
+  speedUp,
+  test,
+  view,
+} from "../cluster.js";
 import { opener, openStory, showTab, use } from "../menus.mjs";
 
 const stateOf = (cluster: Locator) =>
@@ -16,11 +27,8 @@ const stateOf = (cluster: Locator) =>
 
 /** A paused world with two branches. */
 async function play(page: Page): Promise<Locator> {
-  const cluster = await openPage(page, "?scenario=leader-crash");
-  await speedUp(cluster, 3);
-  await leaderOf(cluster);
+  const cluster = await openElected(page, "?scenario=leader-crash");
   await call(cluster, (element) => {
-    element.pause();
     element.apply({ crash: { replica: 2 } });
     element.goTo(element.snapshot ? element.snapshot.view.events - 40 : 0);
   });
@@ -38,12 +46,8 @@ async function play(page: Page): Promise<Locator> {
 async function settled(page: Page): Promise<void> {
   await expect(async () => {
     const before = page.url();
-    // This timer runs in the page, so it always fires after the timer that writes the address.
-    const after = await page.evaluate(async () => {
-      await new Promise(requestAnimationFrame);
-      await new Promise((resolve) => setTimeout(resolve, 600));
-      return location.href;
-    });
+    await afterTimers(page, 600);
+    const after = await page.evaluate(() => location.href);
     expect(after).toBe(before);
     expect(after).toContain("#run.");
   }).toPass();
@@ -99,6 +103,7 @@ test("reload, back and forward lose no branch", async ({ page }) => {
 
 test("a reload comes back to the moment of a run that was only watched", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=first-election");
+  await speedUp(cluster);
   await leaderOf(cluster);
   await call(cluster, (element) => element.pause());
   await settled(page);
@@ -218,7 +223,7 @@ test("a damaged link is told, and left in the address to be mended", async ({ pa
   await page.goto(`./${damaged}`);
   await ready(cluster);
   await expect(cluster.getByRole("alert")).toContainText(/link/i);
-  await page.waitForTimeout(2000);
+  await afterTimers(page, 2000);
   expect(new URL(page.url()).hash).toBe(damaged);
 });
 
@@ -263,7 +268,7 @@ test("an element within another page leaves its address alone", async ({ page })
   });
   await ready(cluster);
   await call(cluster, (element) => element.apply({ crash: { replica: 1 } }));
-  await page.waitForTimeout(2500);
+  await afterTimers(page, 2500);
   expect(new URL(page.url()).hash).toBe("#mine");
   expect((await view(cluster)).events).toBeGreaterThan(0);
 });

@@ -1,7 +1,10 @@
 /** Tests which files the page loads before its first election, and how it loads the rest. */
 import { readFile } from "node:fs/promises";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { call, expect, openPage, speedUp, test, view } from "../cluster.js";
 import { showTab, use } from "../menus.mjs";
+
+test.use({ freshContext: true });
 
 const LATER = /later-[^/]*\.js$/;
 
@@ -16,15 +19,26 @@ test("the document itself asks for the core, once, before any script does", asyn
 });
 
 test("until the first step waits only what the document names is loaded", async ({ page }) => {
-  const cluster = await openPage(page, "");
-  const loaded = await call(cluster, async ({ controller }) => {
-    await new Promise<void>((resolve) => {
-      const look = () => controller.state.guide?.phase === "waiting" && resolve();
-      controller.observe({ stateChanged: look });
-      look();
+  // The page itself records the moment, since it loads the other parts right afterwards.
+  await page.addInitScript(() => {
+    const loaded = new Promise((resolve) => {
+      const watch = ({ target }: Event) => {
+        const { controller } = target as RaftCluster;
+        controller.observe({
+          stateChanged: (before, after) => {
+            if (before.guide?.phase === "moving" && after.guide?.phase === "waiting") {
+              resolve(performance.getEntriesByType("resource").map(({ name }) => name));
+            }
+          },
+        });
+      };
+      addEventListener("raft-ready", watch, { once: true });
     });
-    return performance.getEntriesByType("resource").map(({ name }) => name);
+    Object.assign(window, { loaded });
   });
+  await openPage(page, "");
+  const loaded = await page.evaluate<string[]>("loaded");
+  expect(loaded).toContainEqual(expect.stringMatching(/\.wasm$/));
   const document = await readFile(new URL("../../dist/index.html", import.meta.url), "utf8");
   const named = loaded.filter((url) => document.includes(url.slice(url.lastIndexOf("/") + 1)));
   expect(named).toEqual(loaded);

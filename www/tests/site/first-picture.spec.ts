@@ -7,6 +7,8 @@ import { createServer } from "vite";
 import { firstPicture } from "../../packaging/first-picture.mjs";
 import { call, expect, ready, replica, test } from "../cluster.js";
 
+test.use({ freshContext: true });
+
 const CORE = "**/*.wasm";
 const MAIN_SCRIPT = /\/index-[^/]*\.js$/;
 const TITLE = "Five computers that agree";

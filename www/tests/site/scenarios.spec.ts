@@ -29,7 +29,8 @@ async function drop(page: Page, cluster: Locator, text: string): Promise<void> {
   await stage.dispatchEvent("drop", { dataTransfer });
 }
 
-test("the menu runs every scenario that ships", async ({ page }) => {
+/** Opens scenarios from the menu, and checks that they run. `choose` chooses among all without a flaw. */
+async function expectToRun(page: Page, choose: (names: string[]) => string[]): Promise<void> {
   const cluster = await openPage(page);
   await speedUp(cluster, 20);
   const menu = await openMenu(cluster, "Stories:");
@@ -39,13 +40,20 @@ test("the menu runs every scenario that ships", async ({ page }) => {
     all.map((story) => (story as HTMLButtonElement).value),
   );
   expect(names.length).toBeGreaterThanOrEqual(8);
-  for (const name of names) {
+  for (const name of choose(names)) {
     await openStory(cluster, name);
     await expect.poll(() => call(cluster, (element) => element.scenario)).toBe(name);
     await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(100);
     await expect(cluster.getByRole("alert")).toHaveCount(0);
   }
-});
+}
+
+test("the menu runs its last scenario, and then its first", ({ page }) =>
+  expectToRun(page, (names) => [...names.slice(-1), ...names.slice(0, 1)]));
+
+test("the menu runs every scenario that ships", { tag: "@all" }, ({ page }) =>
+  expectToRun(page, (names) => names),
+);
 
 test("a dropped scenario file runs", async ({ page }) => {
   const cluster = await openPage(page);

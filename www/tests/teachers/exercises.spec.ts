@@ -146,7 +146,7 @@ test("a cluster for each student is tried with fifty numbers", async ({ page }) 
   await dialog.getByLabel("Time limit").fill("1");
   await dialog.getByLabel(/Each student has a cluster/).check();
   // The teacher cut off one replica by its number. Each student cuts off the leader of their own cluster.
-  await expect(status).toContainText("your solution solves each cluster", { timeout: 90_000 });
+  await expect(status).toContainText("your solution solves each cluster");
 });
 
 test("the form warns of numbers that pass by doing nothing, or cannot pass", async ({ page }) => {
@@ -159,9 +159,7 @@ test("the form warns of numbers that pass by doing nothing, or cannot pass", asy
   await dialog.getByLabel("Time limit").fill("0.25");
   await dialog.getByLabel(/Each student has a cluster/).check();
   const status = dialog.getByRole("status");
-  await expect(status).toContainText(/With \d+ of 50 .* doing nothing solves it/, {
-    timeout: 90_000,
-  });
+  await expect(status).toContainText(/With \d+ of 50 .* doing nothing solves it/);
   await expect(status).toContainText(/With \d+ of 50 .* your solution does not solve it/);
 });
 

@@ -1,9 +1,10 @@
 /** Grading in the page “For teachers”. The rules of grading are tested without a browser, in `tests/outside/grading`. */
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Page } from "@playwright/test";
 import { strToU8, zipSync } from "fflate";
+import { violations } from "../access/axe.js";
 import { call, expect, ready, test } from "../cluster.js";
 
 const sample = (name: string) =>
@@ -89,7 +90,7 @@ test("a zip and pasted text are graded on a phone, and doubtful rows are marked"
   const names = page.getByRole("rowheader");
   await expect(names).toHaveText(["<b>Ann", "Bob"]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect(await violations(page)).toEqual([]);
   await page.getByRole("button", { name: "To review (1)" }).press("Enter");
   await expect(names).toHaveText(["Bob"]);
 

@@ -4,7 +4,7 @@ import type { Action } from "../../pkg/raftarium.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { call, expect, goTo, openPage, ready, test } from "../cluster.js";
 
-test.use({ contextOptions: { reducedMotion: "reduce" } });
+test.use({ reducedMotion: "reduce" });
 
 const TWO_LEADERS = {
   title: "Two leaders",

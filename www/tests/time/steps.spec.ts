@@ -40,7 +40,8 @@ test("the step that is told now comes into sight, but not while one reads", asyn
   const now = cluster.locator("raft-story [aria-current=step]");
   const to = (us: number) =>
     cluster.evaluate((element, us) => {
-      const { time } = (element as import("../../src/element/raft-cluster.js").RaftCluster).controller;
+      const { time } = (element as import("../../src/element/raft-cluster.js").RaftCluster)
+        .controller;
       time.seek({ to: { time_us: us } });
     }, us);
   await call(cluster, (element) => element.pause());

@@ -1,9 +1,20 @@
 /** Tests virtual time: pause, step, rewind and speed, and that a hidden cluster stops. */
-import { call, expect, leaderOf, openPage, speedUp, test, view } from "../cluster.js";
+import {
+  call,
+  expect,
+  leaderOf,
+  nextFrames,
+  openElected,
+  openPage,
+  speedUp,
+  test,
+  view,
+} from "../cluster.js";
 import { showTab } from "../menus.mjs";
 
 test("steps forth and back to the very same world", async ({ page }) => {
   const cluster = await openPage(page);
+  await speedUp(cluster, 1);
   await leaderOf(cluster);
   await cluster.getByRole("button", { name: "Pause" }).click();
   const { events } = await view(cluster);
@@ -23,8 +34,7 @@ test("steps forth and back to the very same world", async ({ page }) => {
 });
 
 test("goes back to a moment of the narration", async ({ page }) => {
-  const cluster = await openPage(page);
-  await leaderOf(cluster);
+  const cluster = await openElected(page);
   await showTab(cluster, "Events");
   const narration = cluster.locator("raft-narration");
   const line = narration.getByRole("listitem").filter({ hasText: "starts an election" }).first();
@@ -50,12 +60,13 @@ test("is still when paused, and asks for no frames", async ({ page }) => {
   await call(cluster, (element) => element.pause());
   const frames = () => page.evaluate(() => (window as unknown as { frames_: number }).frames_);
   const { now_us } = await view(cluster);
-  // Flashes fade for a moment; then all is still.
-  await expect(async () => {
+  // Flashes fade for a moment. Then only this test asks for frames.
+  const requestsInFiveFrames = async () => {
     const before = await frames();
-    await page.waitForTimeout(500);
-    expect(await frames()).toBe(before);
-  }).toPass();
+    await nextFrames(page, 5);
+    return (await frames()) - before;
+  };
+  await expect.poll(requestsInFiveFrames).toBe(5);
   expect((await view(cluster)).now_us).toBe(now_us);
 });
 
@@ -70,7 +81,7 @@ test("is still out of sight, and in a hidden tab", async ({ page }) => {
   const rests = () =>
     expect(async () => {
       const before = await nowUs();
-      await page.waitForTimeout(400);
+      await nextFrames(page, 3);
       expect(await nowUs()).toBe(before);
     }).toPass();
   await moves();
@@ -96,7 +107,7 @@ test("starts paused where less motion is wanted", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const cluster = await openPage(page);
   await expect(cluster.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  await page.waitForTimeout(300);
+  await nextFrames(page, 3);
   expect((await view(cluster)).now_us).toBe(0);
 });
 

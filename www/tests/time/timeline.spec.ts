@@ -1,15 +1,16 @@
 /** Tests moving in time: the scrubber, branches, persistent marks, and comparing two branches. */
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator } from "@playwright/test";
 import { bucketsOf } from "../../src/core/time/scale.js";
-import { call, expect, leaderOf, openPage, replica, speedUp, test, view } from "../cluster.js";
+import { violations } from "../access/axe.js";
+import { afterTimers, call, expect, goTo, openPage, replica, test, view } from "../cluster.js";
 
 const digestOf = (cluster: Locator) => call(cluster, (element) => element.simulation?.digest());
 const branchesOf = (cluster: Locator) => call(cluster, (element) => element.simulation?.branches());
 const tree = (cluster: Locator) => cluster.getByRole("tree", { name: "Branches" });
 
-/** Goes to a moment, and waits until it is shown. */
-async function goTo(cluster: Locator, events: number): Promise<void> {
+/** Goes to an event, and waits until it is shown. */
+async function goToEvent(cluster: Locator, events: number): Promise<void> {
   await cluster.evaluate((element, events) => {
     (element as unknown as { goTo(events: number): void }).goTo(events);
   }, events);
@@ -21,17 +22,12 @@ async function goTo(cluster: Locator, events: number): Promise<void> {
 
 /** A paused world with a leader, and a branch: R2 was crashed at an earlier moment. */
 async function fork(cluster: Locator) {
-  await speedUp(cluster, 3);
-  await leaderOf(cluster);
-  await call(cluster, (element) => element.pause());
+  await goTo(cluster, 500_000);
   const end = (await view(cluster)).events;
   const before = { events: end, digest: await digestOf(cluster) };
-  await goTo(cluster, Math.floor(end / 2));
+  await goToEvent(cluster, Math.floor(end / 2));
   await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
-  await speedUp(cluster, 3);
-  await call(cluster, (element) => element.play());
-  await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(end);
-  await call(cluster, (element) => element.pause());
+  await goTo(cluster, 1_000_000);
   return before;
 }
 
@@ -49,23 +45,21 @@ test("a crash in the past starts a branch, and the old one is found as it was", 
     .click();
   await cluster.getByRole("button", { name: "Show", exact: true }).click();
   await expect.poll(async () => (await branchesOf(cluster))?.shown).toBe(0);
-  await goTo(cluster, before.events);
+  await goToEvent(cluster, before.events);
   expect(await digestOf(cluster)).toBe(before.digest);
   await expect(replica(cluster, 2)).toHaveAccessibleName(/^R2, (?!crashed)/);
 });
 
 test("going on from the past follows what was done there", async ({ page }) => {
   const cluster = await openPage(page);
-  await speedUp(cluster, 3);
-  await leaderOf(cluster);
+  await goTo(cluster, 500_000);
   // Read from the core directly, since no frame shows the action yet.
   const { events, digest } = await call(cluster, (element) => {
-    element.pause();
     element.apply({ crash: { replica: 2 } });
     const core = element.simulation;
     return { events: core?.events ?? 0, digest: core?.digest() };
   });
-  await goTo(cluster, events - 20);
+  await goToEvent(cluster, events - 20);
   await expect(replica(cluster, 2)).toHaveAccessibleName(/^R2, (?!crashed)/);
   for (let step = 0; step < 20; step += 1) {
     await cluster.getByRole("button", { name: "One event", exact: true }).click();
@@ -102,17 +96,14 @@ test("two branches are compared side by side", async ({ page }) => {
   const dialog = cluster.getByRole("dialog", { name: "Two branches side by side" });
   await expect(dialog.getByText(/They are the same up to .* event/)).toBeVisible();
   await expect(dialog.getByRole("table", { name: "R2" })).toContainText("crashed");
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+  expect(await violations(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(dialog).toBeHidden();
 });
 
 test("the scrubber is a slider for keys and for a finger", async ({ page }) => {
   const cluster = await openPage(page);
-  await speedUp(cluster, 3);
-  await leaderOf(cluster);
-  await call(cluster, (element) => element.pause());
+  await goTo(cluster, 500_000);
   const slider = cluster.getByRole("slider", { name: "Virtual time" });
   await slider.focus();
   await page.keyboard.press("Home");
@@ -187,16 +178,9 @@ test("however near one looks, what was committed has no gaps", async ({ page }) 
 
 test("what flashes up stays while paused, and comes back with its moment", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=stale-lease");
-  await speedUp(cluster, 2);
-  await expect
-    .poll(() =>
-      call(
-        cluster,
-        (element) => element.snapshot?.recent.some(({ what }) => "stale_read" in what) ?? false,
-      ),
-    )
-    .toBe(true);
-  await call(cluster, (element) => element.pause());
+  await goTo(cluster, 2_520_000);
+  const recent = await call(cluster, ({ snapshot }) => snapshot?.recent);
+  expect(recent?.some(({ what }) => "stale_read" in what)).toBe(true);
   const { events } = await view(cluster);
   const pixels = () =>
     cluster.locator("canvas.front").evaluate(async (canvas) => {
@@ -208,13 +192,14 @@ test("what flashes up stays while paused, and comes back with its moment", async
       const { data } = ctx?.getImageData(0, 0, width, height) ?? new ImageData(1, 1);
       return data.reduce((hash, byte) => (Math.imul(hash, 31) + byte) | 0, 7);
     });
-  await goTo(cluster, events);
+  await goToEvent(cluster, events);
   const before = await pixels();
-  await page.waitForTimeout(3000);
+  await afterTimers(page, 3000);
+  await call(cluster, ({ controller }) => controller.redraw());
   expect(await pixels()).toBe(before);
-  await goTo(cluster, events - 200);
+  await goToEvent(cluster, events - 200);
   expect(await pixels()).not.toBe(before);
-  await goTo(cluster, events);
+  await goToEvent(cluster, events);
   expect(await pixels()).toBe(before);
 });
 
@@ -224,6 +209,5 @@ test("on a phone nothing is wider than the screen", async ({ page }) => {
   await fork(cluster);
   await expect(tree(cluster)).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+  expect(await violations(page)).toEqual([]);
 });

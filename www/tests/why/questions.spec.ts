@@ -1,6 +1,6 @@
 /** The question that each scenario's story raises: the clicks that the manual names lead to its answer. */
 import { readFileSync } from "node:fs";
-import type { Locator } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { expect, openPage, test } from "../cluster.js";
 import { use } from "../menus.mjs";
@@ -17,15 +17,22 @@ const QUESTIONS: readonly Raised[] = JSON.parse(
   readFileSync(new URL("../../../tests/worlds/why/questions.json", import.meta.url), "utf8"),
 );
 
-/** The number of questions that are asked on one page. */
-const ASKED = 10;
+/** Returns the way to a question's answer and the parts of that answer, without names and numbers. */
+function kindOf({ click, then, says }: Raised): string {
+  return [click.replaceAll(/\d+/g, ""), then === null, says.broken === null].join();
+}
+
+/** One question of each kind. The native tests pin the answers to all of them. */
+const SAMPLE = QUESTIONS.filter(
+  (raised) => raised === QUESTIONS.find((it) => kindOf(it) === kindOf(raised)),
+);
 
 /** In the page: opens the scenario, and goes to the moment. */
 async function goTo(element: RaftCluster, { scenario, at_us }: Raised) {
   const { controller } = element;
   const before = controller.run;
   const settled = async (until: () => unknown) => {
-    for (let frames = 0; !until() && frames < 600; frames += 1) {
+    while (!until()) {
       await new Promise(requestAnimationFrame);
     }
   };
@@ -53,30 +60,36 @@ function thing(cluster: Locator, click: string): Locator {
   return cluster.locator(`raft-stage-a11y [data-subject="${subject}"]`);
 }
 
-for (let first = 0; first < QUESTIONS.length; first += ASKED) {
-  const some = QUESTIONS.slice(first, first + ASKED);
-  test(`the clicks that the manual names answer the questions from ${first + 1} on`, async ({
-    page,
-  }) => {
-    const cluster = await openPage(page, "?scenario=first-election");
-    const why = cluster.getByRole("region", { name: "Why?" });
-    for (const raised of some) {
-      await cluster.evaluate(goTo as never, raised as never);
-      if (raised.click === "Tools") {
-        await use(cluster, raised.then ?? "");
-      } else {
-        await thing(cluster, raised.click).click({ force: true });
-        if (raised.then) {
-          await why.getByRole("button", { name: raised.then, exact: true }).click();
-        }
+async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void> {
+  expect(some.length).toBeGreaterThan(5);
+  const cluster = await openPage(page, "?scenario=first-election");
+  const why = cluster.getByRole("region", { name: "Why?" });
+  for (const raised of some) {
+    await cluster.evaluate(goTo as never, raised as never);
+    if (raised.click === "Tools") {
+      await use(cluster, raised.then ?? "");
+    } else {
+      await thing(cluster, raised.click).click({ force: true });
+      if (raised.then) {
+        await why.getByRole("button", { name: raised.then, exact: true }).click();
       }
-      const { broken, answer, rule, needs } = raised.says;
-      const soft = expect.configure({ soft: true, message: raised.scenario });
-      await soft(why.locator(".answer")).toHaveText(rule === "" ? answer : `${answer} (${rule})`);
-      await soft(why.locator(".broken")).toHaveText(broken === null ? [] : [broken]);
-      await soft(why.locator(".needs li")).toHaveText(needs);
-      // The answer is visible without scrolling.
-      await soft(why.locator(".answer")).toBeInViewport();
     }
-  });
+    const { broken, answer, rule, needs } = raised.says;
+    const soft = expect.configure({ soft: true, message: raised.scenario });
+    await soft(why.locator(".answer")).toHaveText(rule === "" ? answer : `${answer} (${rule})`);
+    await soft(why.locator(".broken")).toHaveText(broken === null ? [] : [broken]);
+    await soft(why.locator(".needs li")).toHaveText(needs);
+    // The answer is visible without scrolling.
+    await soft(why.locator(".answer")).toBeInViewport();
+  }
 }
+
+test("each kind of click that the manual names answers its question", ({ page }) =>
+  expectAnswers(page, SAMPLE));
+
+test("the manual's clicks answer all other questions too", { tag: "@all" }, ({ page }) =>
+  expectAnswers(
+    page,
+    QUESTIONS.filter((raised) => !SAMPLE.includes(raised)),
+  ),
+);

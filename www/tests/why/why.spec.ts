@@ -1,8 +1,9 @@
 /** Tests “Why?”: the answers in the inspector, and the pixels of the space-time diagram. */
 import { readFileSync } from "node:fs";
-import AxeBuilder from "@axe-core/playwright";
+
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { violations } from "../access/axe.js";
 import { call, clickOnStage, expect, goTo, openPage, test } from "../cluster.js";
 import { showTab, use } from "../menus.mjs";
 
@@ -135,11 +136,7 @@ test("the diagram shows terms, crashes and lost messages, and tells what is sele
   await expect
     .poll(() => call(cluster, (element) => element.simulation?.nowUs ?? 0))
     .toBeLessThan(1_300_000);
-  const { violations } = await new AxeBuilder({ page })
-    .setLegacyMode()
-    .include("raft-cluster")
-    .analyze();
-  expect(violations).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster"] })).toEqual([]);
 });
 
 test("what is selected lights up its past and its future", async ({ page }) => {
@@ -254,7 +251,8 @@ test("a follower that has less than it acknowledged is explained until a new ter
   page,
 }) => {
   const cluster = await openPage(page);
-  const file = "../../../tests/worlds/why/reports/etcd-10166-follower-loses-acknowledged-entries.json";
+  const file =
+    "../../../tests/worlds/why/reports/etcd-10166-follower-loses-acknowledged-entries.json";
   const scenario = readFileSync(new URL(file, import.meta.url), "utf8");
   await cluster.evaluate((element, text) => {
     (element as RaftCluster).scenario = text;

@@ -1,0 +1,25 @@
+/** Puts the element into a page that was not made for it. */
+import type { Locator, Page } from "@playwright/test";
+import { openPage, ready } from "../cluster.js";
+
+/** Opens a host page with this body, in which the element is defined. */
+export async function host(page: Page, body: string, head = ""): Promise<Locator> {
+  await openPage(page);
+  return rehost(page, body, head);
+}
+
+/** Replaces the body of the open page, and returns its cluster. */
+export async function rehost(page: Page, body: string, head = ""): Promise<Locator> {
+  await page.evaluate(
+    ({ body, head }) => {
+      document.querySelector("raft-cluster")?.remove();
+      document.head.querySelector("link[rel=stylesheet]")?.remove();
+      document.head.insertAdjacentHTML("beforeend", head);
+      document.body.innerHTML = body;
+    },
+    { body, head },
+  );
+  const cluster = page.locator("raft-cluster").first();
+  await ready(cluster);
+  return cluster;
+}
