@@ -26,6 +26,8 @@
 mod check;
 mod decide;
 mod exercise;
+#[doc(hidden)]
+pub mod foresight;
 mod grade;
 #[doc(hidden)]
 pub mod grading;

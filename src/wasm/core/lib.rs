@@ -9,6 +9,7 @@
 
 pub mod compare;
 pub mod follow;
+pub mod foresight;
 pub mod json;
 pub mod node;
 pub mod search;

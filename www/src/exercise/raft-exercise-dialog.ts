@@ -3,8 +3,8 @@ import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import { type GoalView, readLesson } from "../../pkg/raftarium.js";
+import { outcome } from "../core/world/copies.js";
 import type { RunningWorld } from "../core/world/running-world.js";
-import { outcome } from "../guide/foresight.js";
 import { dialog } from "../ui/dialog.css.js";
 import { closeIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
@@ -237,7 +237,7 @@ export class RaftExerciseDialog extends Part {
     const { recording } = basis;
     const after = (count: number) => {
       const run = { ...recording, interventions: basis.done.slice(0, count) };
-      return this.controller.run?.look(() => outcome(run, run.seed, goals, span)) ?? [];
+      return this.controller.run?.look(() => outcome(run, goals, span)) ?? [];
     };
     this.reached = after(basis.done.length);
     this.alone = after(draft.before);

@@ -11,8 +11,7 @@ import {
   Simulation,
 } from "../../pkg/raftarium.js";
 import type { Script, Task } from "../core/guide-state.js";
-import { inCopy } from "../core/world/copies.js";
-import { goOn } from "../guide/foresight.js";
+import { goOn, inCopy } from "../core/world/copies.js";
 import { isSimulationError } from "../wasm/errors.js";
 import { enterCore, plain } from "../wasm/load.js";
 import type { Basis, Draft } from "./draft.js";

@@ -1,7 +1,16 @@
 /** The learner's attempt at a task: it follows moves and answers, gives hints, and judges the result. */
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
-import { type Action, isCalled, type Operation, type TimedAction } from "../../pkg/raftarium.js";
+import {
+  type Action,
+  type AttemptSoFar,
+  foresee,
+  type Goal,
+  isCalled,
+  needsFlaw,
+  type Operation,
+  type TimedAction,
+} from "../../pkg/raftarium.js";
 import type { Did } from "../core/activity.js";
 import type { Controller } from "../core/controller.js";
 import type { Choice, GuideState, Question, Step, Task } from "../core/guide-state.js";
@@ -9,8 +18,8 @@ import type { Homework } from "../exercise/homework.js";
 import { actionText } from "../text/actions.js";
 import { operationText } from "../text/names.js";
 import { say } from "../text/say.js";
+import { enterCore } from "../wasm/load.js";
 import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";
-import { foresee, goalsOf, needsFlaw } from "./foresight.js";
 import { moveText } from "./moves.js";
 import { type Playback, prefersStillness } from "./playback.js";
 import { changeGuide, questionOf } from "./state.js";
@@ -136,13 +145,12 @@ export class Attempt {
     const state = this.#state;
     const task = this.#step?.task;
     const playback = this.#playback;
-    const now = playback.run?.look((world) => ({ recording: world.recording(), us: world.nowUs }));
-    if (!state || !task || !now || task.guess || state.solved) {
+    const soFar = state && task && this.#soFar(task, state.at);
+    if (!soFar || task.guess || state.solved) {
       playback.runUntil(task?.until_us ?? Number.POSITIVE_INFINITY);
       return;
     }
-    const when = { fromUs: playback.endUs(state.at), nowUs: now.us, waitsForChange };
-    const { solves, settledUs, miss } = foresee(now.recording, task, when);
+    const { solves, settled_us, miss = -1 } = enterCore(() => foresee(soFar, waitsForChange));
     const soonUs = waitsForChange ? undefined : nextMoveInUs(task, state);
     if (solves || isSpent(task, state)) {
       playback.runUntil(task.until_us, DECIDED_MS);
@@ -150,10 +158,22 @@ export class Attempt {
       this.#controller.pause();
       this.#change({ phase: "waiting", rests: true });
     } else {
-      const us = soonUs === undefined ? (settledUs ?? task.until_us) : now.us + soonUs;
+      const us = soonUs === undefined ? (settled_us ?? task.until_us) : soFar.now_us + soonUs;
       this.#rest = { us, miss };
       playback.runUntil(Math.min(us, task.until_us));
     }
+  }
+
+  /** Describes the attempt at the task of step `at` for the core's look-ahead. */
+  #soFar(task: Task, at: number): AttemptSoFar | undefined {
+    const from_us = this.#playback.endUs(at);
+    return this.#playback.run?.look((world) => ({
+      recording: world.recording(),
+      goals: goalsOf(task),
+      from_us,
+      now_us: world.nowUs,
+      until_us: task.until_us,
+    }));
   }
 
   // --- questions ---
@@ -296,9 +316,8 @@ export class Attempt {
     if (goal?.since) {
       this.stop();
       this.#controller.pause();
-      const recording = task.rule && run?.look((world) => world.recording());
-      const fromUs = this.#playback.endUs(state.at);
-      const found = recording && needsFlaw(recording, task.goal, { from_us: fromUs, to_us: nowUs });
+      const soFar = task.rule && this.#soFar(task, state.at);
+      const found = soFar && enterCore(() => needsFlaw(soFar));
       this.#change({
         phase: "waiting",
         solved: !task.rule,
@@ -333,6 +352,11 @@ export class Attempt {
   #change(change: Partial<GuideState>): void {
     changeGuide(this.#controller, change);
   }
+}
+
+/** Returns the goal of a task, followed by the conditions of its `not_yet` cases. */
+function goalsOf(task: Task): Goal[] {
+  return [task.goal, ...task.not_yet.map((it) => it.if)];
 }
 
 /**

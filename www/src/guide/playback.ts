@@ -4,9 +4,9 @@
  */
 import type { StoryMoment } from "../../pkg/raftarium.js";
 import type { Controller } from "../core/controller.js";
+import { goOn } from "../core/world/copies.js";
 import type { Flow } from "../core/world/frame-loop.js";
 import type { RunningWorld } from "../core/world/running-world.js";
-import { goOn } from "./foresight.js";
 import { freeSpeed, type Pace, SLOT_US, Traffic } from "./pace.js";
 
 /** The factor by which each pace setting multiplies the wall time that playback takes. */

@@ -1,21 +1,15 @@
-//! Plays a sequence of moves in a task, and judges it as the page does (`www/src/guide/foresight.ts`).
+//! Plays a sequence of moves in a task. The pauses and the verdict come from the page's own look-ahead.
 
+use raftarium::lesson::foresight::{AttemptSoFar, LookAhead};
 use raftarium::lesson::{Lesson, Step, Task};
 use raftarium::sim::action::Action;
-use raftarium::sim::scenario::Scenario;
 use raftarium::sim::view::ReplicaView;
 use raftarium::sim::{SeekRequest, SeekTo, Timeline, World};
 
 use super::moves::{Moves, Sequence, Wait};
 
-/// The page looks for changes at this interval.
-const LOOK_US: u64 = 10_000;
-/// A cluster has settled when nothing changes for this long.
-const SETTLED_US: u64 = 120_000;
-/// A cluster that never settles is paused this long after its first change.
-const TURN_US_MAX: u64 = 400_000;
-/// After "Continue", the page waits this long for a change.
-const PATIENCE_US: u64 = 1_000_000;
+/// The virtual time of a frame. The page checks the goal once in each frame.
+const FRAME_US: u64 = 10_000;
 /// After this time a request has reached the leader, and its reply has not come back.
 const IN_FLIGHT_US: u64 = 18_000;
 
@@ -29,14 +23,12 @@ pub(super) enum Verdict {
     Refused(Option<usize>),
 }
 
-/// A task, with the world at its beginning.
+/// A task, with the cluster at its beginning.
 pub(super) struct Arena<'a> {
     pub(super) step: &'a Step,
     pub(super) task: &'a Task,
     pub(super) moves: Moves,
-    pub(super) start: World,
-    /// The same world without its flaw, if the task asks which rule is broken.
-    correct: Option<World>,
+    pub(super) start: LookAhead,
 }
 
 impl<'a> Arena<'a> {
@@ -52,25 +44,19 @@ impl<'a> Arena<'a> {
         let seek = timeline.seek(SeekRequest::to(there));
         seek.expect("it is a moment").finish();
         let start_us = timeline.world().now_us();
-        let begin = |scenario: Scenario| {
-            let cases = task.not_yet.iter().map(|case| case.when.clone());
-            let goals = [task.goal.clone()].into_iter().chain(cases).collect();
-            let mut world = World::new(scenario, lesson.recording.seed);
-            world.pursue(goals, start_us).expect("they are valid");
-            world.run_until(start_us);
-            world
-        };
-        let mut scenario = lesson.recording().scenario;
-        let moves = Moves::of(step, task, scenario.total());
-        let start = begin(scenario.clone());
-        let has_flaw = scenario.flaw.take().is_some();
-        let correct = (has_flaw && task.rule.is_some()).then(|| begin(scenario));
+        let cases = task.not_yet.iter().map(|case| case.when.clone());
+        let start = LookAhead::new(AttemptSoFar {
+            recording: lesson.recording(),
+            goals: [task.goal.clone()].into_iter().chain(cases).collect(),
+            from_us: start_us,
+            now_us: start_us,
+            until_us: task.until_us,
+        });
         Some(Self {
             step,
             task,
-            moves,
-            start,
-            correct,
+            moves: Moves::of(step, task, lesson.recording.scenario.total()),
+            start: start.expect("the task is valid"),
         })
     }
 
@@ -82,100 +68,66 @@ impl<'a> Arena<'a> {
         if counted.count() as u64 > self.task.actions.unwrap_or(u64::MAX) {
             return None;
         }
-        let mut world = self.start.clone();
-        let mut done = Vec::new();
+        let mut attempt = self.start.clone();
+        let mut made = 0;
         for (&(wait, _), action) in sequence.iter().zip(actions()) {
-            let at_us = self.moment(&world, wait);
-            self.run(&mut world, at_us);
-            if is_solved(&world) || world.violation().is_some() || at_us >= self.task.until_us {
+            let at_us = self.moment(&attempt, wait);
+            self.run(&mut attempt, at_us);
+            let has_stopped = attempt.world().violation().is_some();
+            if attempt.is_solved() || has_stopped || at_us >= self.task.until_us {
                 break;
             }
-            if !is_in_menu(&world, action) {
+            if !is_in_menu(attempt.world(), action) {
                 return None;
             }
-            world.apply(action.clone()).ok()?;
-            done.push((at_us, action));
+            attempt.apply(action.clone()).ok()?;
+            made += 1;
         }
-        self.run(&mut world, self.task.until_us);
-        let verdict = if !is_solved(&world) {
-            Verdict::Refused(world.goals()[1..].iter().position(|case| case.holds))
-        } else if self.is_solved_without_flaw(&done, world.now_us()) {
+        self.run(&mut attempt, self.task.until_us);
+        let verdict = if !attempt.is_solved() {
+            Verdict::Refused(attempt.miss())
+        } else if self.task.rule.is_some() && !attempt.needs_flaw() {
             Verdict::WithoutFlaw
         } else {
             Verdict::Accepted
         };
-        Some((verdict, sequence[..done.len()].to_vec()))
-    }
-
-    fn is_solved_without_flaw(&self, done: &[(u64, &Action)], until_us: u64) -> bool {
-        self.correct.clone().is_some_and(|mut world| {
-            for &(at_us, action) in done {
-                world.run_until(at_us);
-                // Without the flaw the action may be impossible, which is no error.
-                let _ = world.apply(action.clone());
-            }
-            world.run_until(until_us);
-            is_solved(&world)
-        })
+        Some((verdict, sequence[..made].to_vec()))
     }
 
     /// Lets time pass until `until_us`, or until the task is solved.
-    fn run(&self, world: &mut World, until_us: u64) {
+    fn run(&self, attempt: &mut LookAhead, until_us: u64) {
         let until_us = until_us.min(self.task.until_us);
-        let mut now_us = world.now_us();
-        while now_us < until_us && !is_solved(world) {
-            now_us = until_us.min(now_us + LOOK_US);
-            world.run_until(now_us);
+        let mut now_us = attempt.world().now_us();
+        while now_us < until_us && !attempt.is_solved() {
+            now_us = until_us.min(now_us + FRAME_US);
+            attempt.run_until(now_us);
         }
     }
 
     /// Returns the time at which a wait ends.
-    fn moment(&self, world: &World, wait: Wait) -> u64 {
+    fn moment(&self, attempt: &LookAhead, wait: Wait) -> u64 {
+        let now_us = attempt.world().now_us();
         match wait {
-            Wait::None => world.now_us(),
-            Wait::InFlight => world.now_us() + IN_FLIGHT_US,
-            Wait::Millis(millis) => world.now_us() + millis * 1000,
+            Wait::None => now_us,
+            Wait::InFlight => now_us + IN_FLIGHT_US,
+            Wait::Millis(millis) => now_us + millis * 1000,
             Wait::Pauses(pauses) => {
-                let mut ahead = world.clone();
-                let mut at_us = world.now_us();
+                let mut ahead = attempt.clone();
+                let mut at_us = now_us;
                 for pause in 0..pauses {
                     ahead.run_until(at_us);
-                    at_us = self.next_pause(ahead.clone(), pause > 0);
+                    // The learner ends each pause with "Continue", which waits for a change.
+                    let settled_us = ahead.clone().settle(pause > 0);
+                    at_us = settled_us.unwrap_or(self.task.until_us);
                 }
                 at_us
             }
         }
     }
 
-    /// Returns the time at which the page pauses next. If `patient`, it first waits for a change.
-    fn next_pause(&self, mut world: World, patient: bool) -> u64 {
-        let now_us = world.now_us();
-        let mut seen = outline(&world);
-        let mut changed = (!patient).then_some((now_us, now_us));
-        let mut at_us = now_us + LOOK_US;
-        while at_us < self.task.until_us {
-            world.run_until(at_us);
-            let now = outline(&world);
-            if now != seen {
-                seen = now;
-                changed = Some((changed.map_or(at_us, |(first_us, _)| first_us), at_us));
-            }
-            match changed {
-                None if at_us - now_us >= PATIENCE_US => return at_us,
-                Some((first_us, last_us))
-                    if at_us - last_us >= SETTLED_US || at_us - first_us >= TURN_US_MAX =>
-                {
-                    return last_us + LOOK_US;
-                }
-                _ => at_us += LOOK_US,
-            }
-        }
-        self.task.until_us
-    }
-
     /// Returns the pairs of replicas that look alike at the beginning, and that the text does not name.
     pub(super) fn interchangeable(&self) -> Vec<[u16; 2]> {
-        let view = self.start.view();
+        let view = self.start.world().view();
         let looks = |replica: &ReplicaView| {
             let state = (replica.status, replica.role, replica.term, replica.standing);
             (state, replica.voted_for, replica.log.clone())
@@ -200,10 +152,6 @@ impl<'a> Arena<'a> {
     }
 }
 
-fn is_solved(world: &World) -> bool {
-    world.goals()[0].since.is_some()
-}
-
 /// False for an action that menus leave out because it would change nothing.
 fn is_in_menu(world: &World, action: &Action) -> bool {
     if !matches!(action, Action::Heal { .. } | Action::Rejoin { .. }) {
@@ -211,15 +159,4 @@ fn is_in_menu(world: &World, action: &Action) -> bool {
     }
     let mut healed = world.clone();
     healed.apply(action.clone()).is_ok() && healed.view().cuts != world.view().cuts
-}
-
-/// Returns the parts of the world whose changes a learner notices.
-fn outline(world: &World) -> impl PartialEq + use<> {
-    let view = world.view();
-    let replicas = view.replicas.iter().map(|replica| {
-        let state = (replica.status, replica.role, replica.term);
-        (state, replica.log.last_index, replica.commit_index)
-    });
-    let clients = view.clients.iter().map(|client| client.current.is_some());
-    (replicas.collect::<Vec<_>>(), clients.collect::<Vec<_>>())
 }

@@ -5,17 +5,15 @@
 //! After changing a task, read its sequences. The same command writes the new counts:
 //!
 //! ```sh
-//! RAFTARIUM_FAIRNESS=06 cargo test --test worlds lessons::fairness -- --nocapture
+//! UPDATE_PINS=1 cargo test --test worlds lessons::fairness::lesson_06 -- --nocapture
 //! ```
-//!
-//! `RAFTARIUM_FAIRNESS=06.2` does so for one part only.
 
 mod attempt;
 mod moves;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 use std::path::Path;
-use std::{env, fs};
 
 use raftarium::lesson::Lesson;
 use raftarium::raft::rng::Pcg32;
@@ -25,6 +23,7 @@ use serde_json::Value;
 use self::attempt::{Arena, Verdict};
 use self::moves::{Sequence, Wait};
 use super::{Faults, files};
+use crate::pins::is_update;
 
 /// The number of random sequences that are tried in each task, besides all single moves and the known ways.
 const SEQUENCES: usize = 100;
@@ -56,58 +55,76 @@ struct Pin {
     wrong: Vec<String>,
 }
 
+/// Declares a test for each lesson, so that one lesson can be reviewed alone.
+macro_rules! lessons {
+    ($($test:ident $name:literal),*) => {
+        const LESSONS: &[&str] = &[$($name),*];
+        $(
+            #[test]
+            fn $test() {
+                check_lesson($name);
+            }
+        )*
+    };
+}
+
+lessons!(
+    lesson_01 "01", lesson_02 "02", lesson_03 "03", lesson_04 "04", lesson_05 "05",
+    lesson_06 "06", lesson_07 "07", lesson_08 "08", lesson_09 "09", lesson_10 "10"
+);
+
 #[test]
-fn tasks_accept_what_was_reviewed_and_treat_like_replicas_alike() {
-    let chosen = env::var("RAFTARIUM_FAIRNESS").ok();
-    let mut faults = Faults::default();
+fn each_lesson_with_moves_has_its_test() {
+    let has_moves =
+        |lesson: &Lesson| (0..lesson.steps.len()).any(|step| Arena::of(lesson, step).is_some());
     for (path, text) in files("course") {
         let name = path.file_stem().expect("it has one").to_string_lossy();
-        if chosen.as_ref().is_some_and(|it| !it.starts_with(&*name)) {
-            continue;
-        }
-        let file = format!("tests/worlds/lessons/fairness/{name}.json");
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
-        let pins = fs::read_to_string(&file).unwrap_or_else(|_| "{}".to_owned());
-        let mut pins: BTreeMap<String, Pin> =
-            serde_json::from_str(&pins).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let mut ids = BTreeSet::new();
-        for (part, lesson) in (1..).zip(parts(&text)) {
-            let arenas = (0..lesson.steps.len()).filter_map(|step| Arena::of(&lesson, step));
-            for (arena, suffix) in arenas.zip(["", "b", "c", "d"]) {
-                let id = format!("{part}{suffix}");
-                let place = format!("{name}.{id}");
-                ids.insert(id.clone());
-                if chosen
-                    .as_ref()
-                    .is_some_and(|it| *it != name && *it != place)
-                {
-                    continue;
-                }
-                let pin = pins.entry(id).or_default();
-                check_known_ways(&place, &arena, pin, &mut faults);
-                let tried = explore(&arena);
-                let lopsided = lopsided(&arena, &tried);
-                let accepted = tried.values().filter(|it| **it == Verdict::Accepted);
-                let found = (
-                    format!("{} of {}", accepted.count(), tried.len()),
-                    Some(lopsided.len()).filter(|count| *count > 0),
-                );
-                if chosen.is_some() {
-                    print(&place, &arena, &tried, &lopsided);
-                    (pin.accepted, pin.lopsided) = found;
-                } else if found != (pin.accepted.clone(), pin.lopsided) {
-                    let fault = format!("{found:?} is not reviewed: use RAFTARIUM_FAIRNESS={name}");
-                    faults.add(&place, &fault);
-                }
+        let is_tested = LESSONS.contains(&&*name);
+        assert!(is_tested || !parts(&text).iter().any(has_moves), "{name}");
+    }
+}
+
+/// Checks that the tasks of a lesson accept what was reviewed, and treat interchangeable replicas alike.
+fn check_lesson(name: &str) {
+    let updates = is_update();
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let text = fs::read_to_string(root.join(format!("src/lesson/course/{name}.json")));
+    let file = root.join(format!("tests/worlds/lessons/fairness/{name}.json"));
+    let pins = fs::read_to_string(&file).unwrap_or_else(|_| "{}".to_owned());
+    let mut pins: BTreeMap<String, Pin> =
+        serde_json::from_str(&pins).unwrap_or_else(|error| panic!("{name}: {error}"));
+    let mut faults = Faults::default();
+    let mut ids = BTreeSet::new();
+    for (part, lesson) in (1..).zip(parts(&text.expect("the lesson exists"))) {
+        let arenas = (0..lesson.steps.len()).filter_map(|step| Arena::of(&lesson, step));
+        for (arena, suffix) in arenas.zip(["", "b", "c", "d"]) {
+            let id = format!("{part}{suffix}");
+            let place = format!("{name}.{id}");
+            ids.insert(id.clone());
+            let pin = pins.entry(id).or_default();
+            check_known_ways(&place, &arena, pin, &mut faults);
+            let tried = explore(&arena);
+            let lopsided = lopsided(&arena, &tried);
+            let accepted = tried.values().filter(|it| **it == Verdict::Accepted);
+            let found = (
+                format!("{} of {}", accepted.count(), tried.len()),
+                Some(lopsided.len()).filter(|count| *count > 0),
+            );
+            if updates {
+                print(&place, &arena, &tried, &lopsided);
+                (pin.accepted, pin.lopsided) = found;
+            } else if found != (pin.accepted.clone(), pin.lopsided) {
+                let fault = format!("{found:?} is not reviewed: use UPDATE_PINS=1 and --nocapture");
+                faults.add(&place, &fault);
             }
         }
-        if chosen.is_some() {
-            pins.retain(|id, _| ids.contains(id));
-            let text = serde_json::to_string_pretty(&pins).expect("it is plain data");
-            fs::write(file, text + "\n").expect("the folder is writable");
-        } else if let Some(id) = pins.keys().find(|id| !ids.contains(*id)) {
-            faults.add(&name, &format!("part {id} is pinned, but has no such task"));
-        }
+    }
+    if updates {
+        pins.retain(|id, _| ids.contains(id));
+        let text = serde_json::to_string_pretty(&pins).expect("it is plain data");
+        fs::write(file, text + "\n").expect("the folder is writable");
+    } else if let Some(id) = pins.keys().find(|id| !ids.contains(*id)) {
+        faults.add(name, &format!("part {id} is pinned, but has no such task"));
     }
     faults.tell();
 }
@@ -128,7 +145,7 @@ fn parts(file: &str) -> Vec<Lesson> {
 fn check_known_ways(place: &str, arena: &Arena, pin: &Pin, faults: &mut Faults) {
     let moves = &arena.moves;
     let mut ways = vec![(
-        moves.timed(&arena.task.solution, arena.start.now_us()),
+        moves.timed(&arena.task.solution, arena.start.world().now_us()),
         true,
     )];
     for (texts, is_right) in [(&pin.right, true), (&pin.wrong, false)] {

@@ -152,7 +152,7 @@ export class Sharing {
  * Converts a recording into a scenario with the same settings and seed, and with the interventions
  * as timed actions.
  */
-export function scenarioOf({ scenario, seed, interventions }: Recording): Scenario {
+function scenarioOf({ scenario, seed, interventions }: Recording): Scenario {
   const done = (interventions ?? []).map(({ at_us, action }) => ({ at_us, do: action }));
   const actions = [...(scenario.actions ?? []), ...done].sort((a, b) => a.at_us - b.at_us);
   return { ...scenario, seed, actions };

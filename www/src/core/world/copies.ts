@@ -1,6 +1,13 @@
 /** Helpers that run a world synchronously without displaying it. */
-import { type Recording, type Scenario, Simulation } from "../../../pkg/raftarium.js";
+import {
+  type Goal,
+  type GoalView,
+  type Recording,
+  type Scenario,
+  Simulation,
+} from "../../../pkg/raftarium.js";
 import { enterCore, plain } from "../../wasm/load.js";
+import type { Span } from "../time/scale.js";
 
 /** The maximum number of events that the core plays in one call. */
 export const EVENTS_AT_ONCE = 100_000;
@@ -28,4 +35,21 @@ export function playedTo(world: Simulation, events: number): Simulation {
     progress = world.seekOn(EVENTS_AT_ONCE);
   }
   return world;
+}
+
+/** Runs a world up to the given time. */
+export function goOn(world: Simulation, untilUs: number): void {
+  while (world.proceedUntil(untilUs, EVENTS_AT_ONCE) === EVENTS_AT_ONCE) {
+    // More events are due before `untilUs`.
+  }
+  world.advance(untilUs);
+}
+
+/** Replays a recording, and returns the status of each goal for a span of time. */
+export function outcome(run: Recording, goals: Goal[], { from_us, to_us }: Span): GoalView[] {
+  return inCopy(run, run.seed, (world) => {
+    world.pursue(goals, from_us);
+    goOn(world, Math.ceil(to_us));
+    return world.goals();
+  });
 }

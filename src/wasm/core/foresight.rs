@@ -1,0 +1,31 @@
+//! Looks ahead in a learner's attempt at a task. `www/src/guide/attempt.ts` uses these exports.
+
+use raftarium::lesson::foresight::LookAhead;
+use wasm_bindgen::prelude::*;
+
+use crate::json::{give, take};
+
+/// Predicts the result of an attempt if the learner makes no further move. With `waits_for_change`, the
+/// cluster counts as settled only after a change, or after a timeout.
+///
+/// # Errors
+/// If the attempt is invalid.
+#[wasm_bindgen(unchecked_return_type = "Foresight")]
+pub fn foresee(
+    #[wasm_bindgen(unchecked_param_type = "AttemptSoFar")] attempt: &JsValue,
+    waits_for_change: bool,
+) -> Result<JsValue, JsError> {
+    let copy = LookAhead::new(take(attempt)?)?;
+    Ok(give(&copy.foresee(waits_for_change)))
+}
+
+/// True if the attempt would not have reached its goal without the scenario's flaw.
+///
+/// # Errors
+/// If the attempt is invalid.
+#[wasm_bindgen(js_name = needsFlaw)]
+pub fn needs_flaw(
+    #[wasm_bindgen(unchecked_param_type = "AttemptSoFar")] attempt: &JsValue,
+) -> Result<bool, JsError> {
+    Ok(LookAhead::new(take(attempt)?)?.needs_flaw())
+}
