@@ -2,13 +2,27 @@
 //! every later one. What is in this folder is never changed, only added to. `cargo xtask test embeds` compiles and
 //! runs those in TypeScript.
 
+#[cfg(feature = "cli")]
+#[path = "../outside/example.rs"]
+mod example;
 #[path = "rust/interface/mod.rs"]
 mod interface;
+mod node;
 #[path = "rust/notices.rs"]
 mod notices;
+#[rustfmt::skip]
+#[path = "rust/pins.rs"]
+mod pins;
+#[cfg(feature = "cli")]
+#[expect(dead_code, reason = "the tests of `outside` use the rest")]
+#[path = "../outside/program.rs"]
+mod program;
 #[path = "rust/replicas.rs"]
 mod replicas;
 mod saved;
+mod sheet;
+#[cfg(feature = "cli")]
+mod stages;
 #[path = "rust/worlds.rs"]
 mod worlds;
 

@@ -1,0 +1,44 @@
+//! A sheet, the link to it and students' codes, which commit 210a56fe wrote into `saved/sheet`.
+
+use raftarium::lesson::{Lesson, Replayed, Replayer};
+
+const FILE: &str = include_str!("saved/sheet/sheet.json");
+const LINK: &str = include_str!("saved/sheet/sheet.link");
+/// Each line has a code, and after it the [`result`] that it earned.
+const CODES: &str = include_str!("saved/sheet/codes.txt");
+
+/// Describes a result without the reasons, whose wording may change.
+fn result(replayed: &Replayed) -> String {
+    assert_eq!(replayed.refused, None);
+    let seed = replayed.seed.expect("the code can be read");
+    let mut parts = vec![format!("student {seed} earns {}", replayed.points())];
+    for task in &replayed.tasks {
+        assert!(!task.undecided, "{:?}", task.solved);
+        let (step, done) = (task.step, task.done.len());
+        parts.push(match &task.solved {
+            Ok(solved) => format!("step {step}: {done} done, solved at {}", solved.at_us),
+            Err(_) => format!("step {step}: {done} done, not solved"),
+        });
+    }
+    parts.join("; ")
+}
+
+#[test]
+fn codes_earn_what_they_earned_with_the_file_and_with_the_link() {
+    assert_eq!(CODES.lines().count(), 5);
+    for exercise in [FILE, LINK] {
+        let sheet = Lesson::read(exercise.trim()).expect("it is a sheet");
+        let mut replayer = Replayer::new(&sheet).expect("it can be graded");
+        for line in CODES.lines() {
+            let (code, earned) = line.split_once(' ').expect("it has two parts");
+            assert_eq!(result(&replayer.replay(code)), earned);
+        }
+    }
+}
+
+#[test]
+fn the_link_holds_the_whole_sheet_except_its_solutions() {
+    let [file, link] = [FILE, LINK].map(|it| Lesson::read(it.trim()).expect("it is a sheet"));
+    assert_eq!(link.steps, file.without_solutions().steps);
+    assert_eq!((link.title, link.own_seed), (file.title, true));
+}

@@ -1,0 +1,95 @@
+/**
+ * A learner's progress in the lessons and the stages, as the page of commit 210a56fe saved it in the
+ * browser, in a file and in links. The files are in `tests/promises/saved/page`.
+ */
+import { readFileSync } from "node:fs";
+import { Progress } from "../src/guide/course/progress.js";
+import { linkedIn } from "../src/own/write/link.js";
+import { call, expect, test } from "./cluster.js";
+import { editor, link, menu } from "./own/editor.js";
+
+const saved = (name: string) =>
+  readFileSync(new URL(`../../tests/promises/saved/page/${name}`, import.meta.url), "utf8").trim();
+
+/** The progress that a link holds. Lessons and parts are counted from 0. */
+const IN_LINK = {
+  solved: ["0.1", "0.6", "2.2", "9.5"],
+  done: [0, 9],
+  before: [true, undefined, false],
+  after: [undefined, true],
+  stops: [],
+};
+/** A file and the browser also hold the steps at which the learner stopped. */
+const IN_FILE = {
+  ...IN_LINK,
+  stops: [
+    { place: { chapter: 2, part: 3 }, step: 1 },
+    { place: { chapter: 1, part: -1 }, step: 0 },
+  ],
+};
+
+function contents(progress: Progress) {
+  const lessons = [...Array(10).keys()];
+  const places = lessons.flatMap((chapter) =>
+    [...Array(20).keys()].map((part) => ({ chapter, part })),
+  );
+  return {
+    solved: places.filter((place) => progress.has(place)).map((it) => `${it.chapter}.${it.part}`),
+    done: lessons.filter((lesson) => progress.isDone(lesson)),
+    before: [...progress.answers("before")],
+    after: [...progress.answers("after")],
+    stops: progress.stops,
+  };
+}
+
+function ofFile(text: string) {
+  const progress = new Progress();
+  expect(progress.read(text)).toBe(true);
+  return contents(progress);
+}
+
+test("a saved file and a saved link hold the whole progress in the lessons", () => {
+  expect(ofFile(saved("progress.json"))).toEqual(IN_FILE);
+  const progress = new Progress();
+  expect(progress.readCode(saved("progress.link"))).toBe(true);
+  expect(contents(progress)).toEqual(IN_LINK);
+});
+
+test("a saved link to a stage holds its code and its settings", async () => {
+  expect(await linkedIn(saved("stage.link"))).toEqual({
+    code: "// My replication, grüße ✓",
+    settings: {
+      nodes: 3,
+      runs: 50,
+      faults: "delay loss duplicate partition pause kill hold stale-leader figure-8".split(" "),
+      stage: "replication",
+    },
+  });
+});
+
+test("the page finds the lessons' progress, the ticks and the drafts in the browser", async ({
+  page,
+}) => {
+  await page.addInitScript(
+    (items: Record<string, string>) => {
+      for (const [key, value] of Object.entries(items)) {
+        localStorage.setItem(key, value);
+      }
+    },
+    JSON.parse(saved("storage.json")),
+  );
+  await page.goto("./#learn.lessons");
+  await expect(page.locator(".keeping")).toBeVisible();
+  const cluster = page.locator("raft-cluster");
+  const text = await call(cluster, ({ controller }) => controller.guide.school.progress.text);
+  expect(ofFile(text)).toEqual(IN_FILE);
+
+  await page.goto("./#own.write");
+  await expect(editor(page)).toHaveText("// Outside the stages");
+  await expect(menu(page).locator("option:checked")).toHaveText("Puzzle 1, my copy");
+
+  await page.goto("./#own.stage.replication");
+  await expect(link(page, "Stage 1: Store, passed")).toBeVisible();
+  await expect(link(page, "Stage 2: Elections, passed with the published solution")).toBeVisible();
+  await expect(editor(page)).toHaveText("// My replication, grüße ✓");
+});
