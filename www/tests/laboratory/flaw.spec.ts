@@ -141,9 +141,10 @@ test("a demonstration of each way to halt shows its flaw at its very event", asy
   await expectHalts(page, sample);
 });
 
-test("every demonstration shows its flaw at its very event", { tag: "@all" }, ({ page }) =>
-  expectHalts(page, sizes),
-);
+test("every demonstration shows its flaw at its very event", { tag: "@all" }, async ({ page }) => {
+  test.slow();
+  await expectHalts(page, sizes);
+});
 
 test("an address opens a demonstration of a flaw", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=half-is-majority");

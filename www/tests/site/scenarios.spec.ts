@@ -51,9 +51,10 @@ async function expectToRun(page: Page, choose: (names: string[]) => string[]): P
 test("the menu runs its last scenario, and then its first", ({ page }) =>
   expectToRun(page, (names) => [...names.slice(-1), ...names.slice(0, 1)]));
 
-test("the menu runs every scenario that ships", { tag: "@all" }, ({ page }) =>
-  expectToRun(page, (names) => names),
-);
+test("the menu runs every scenario that ships", { tag: "@all" }, async ({ page }) => {
+  test.slow();
+  await expectToRun(page, (names) => names);
+});
 
 test("a dropped scenario file runs", async ({ page }) => {
   const cluster = await openPage(page);

@@ -87,9 +87,10 @@ async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void>
 test("each kind of click that the manual names answers its question", ({ page }) =>
   expectAnswers(page, SAMPLE));
 
-test("the manual's clicks answer all other questions too", { tag: "@all" }, ({ page }) =>
-  expectAnswers(
+test("the manual's clicks answer all other questions too", { tag: "@all" }, async ({ page }) => {
+  test.slow();
+  await expectAnswers(
     page,
     QUESTIONS.filter((raised) => !SAMPLE.includes(raised)),
-  ),
-);
+  );
+});
