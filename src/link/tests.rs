@@ -1,5 +1,8 @@
 //! Tests that pin the numbers of the link format.
 
+#[path = "../../tests/support/pins.rs"]
+mod pins;
+
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
@@ -8,7 +11,6 @@ use serde::de::DeserializeOwned;
 use xxhash_rust::xxh64::xxh64;
 
 use super::wire::bytes::{Stopped, Wire, Writer};
-use super::wire::origin::DIGESTS;
 use super::wire::usual::Usual;
 use super::*;
 use crate::flaw::Flaw;
@@ -17,7 +19,7 @@ use crate::sim::scenario::{self, Scenario, Story, demonstrations, shipped};
 
 /// The pinned bytes of every action, and of scenarios and views in which no field has its usual value. Each
 /// line has a kind, the bytes and their JSON. Never change a line. Add new lines with `=` for the bytes, and
-/// `UPDATE_LINKS=1 cargo test --lib link` fills them in.
+/// `UPDATE_PINS=1 cargo test --lib link` fills them in.
 const BYTES: &str = include_str!("../../tests/outside/links/v1/bytes.txt");
 
 fn written<T: Wire>(value: &T) -> Vec<u8> {
@@ -65,12 +67,7 @@ fn every_shipped_scenario_has_its_digest() {
         let digest = digest(file.scenario());
         writeln!(digests, "{} {digest:08x}", file.name).expect("it is a string");
     }
-    if std::env::var_os("UPDATE_LINKS").is_some() {
-        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/src/link/digests.txt");
-        std::fs::write(file, digests).expect("it can be written");
-    } else {
-        assert_eq!(digests, DIGESTS, "UPDATE_LINKS=1 cargo test --lib link");
-    }
+    pins::assert_pinned("src/link/digests.txt", &digests);
 }
 
 /// Checks that the digest in the file name of each older edition of a shipped scenario matches the file's
@@ -101,7 +98,7 @@ fn a_link_to_an_older_edition_is_opened_with_it() {
 
 #[test]
 fn the_bytes_never_change() {
-    let update = std::env::var_os("UPDATE_LINKS").is_some();
+    let update = pins::is_update();
     let mut actions = BTreeSet::new();
     let mut lines = String::new();
     for pinned in BYTES.lines() {
@@ -122,13 +119,7 @@ fn the_bytes_never_change() {
             assert_eq!(format!("={found}"), bytes, "{kind} {json}");
         }
     }
-    if update {
-        let file = concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/tests/outside/links/v1/bytes.txt"
-        );
-        std::fs::write(file, lines).expect("it can be written");
-    }
+    pins::assert_pinned("tests/outside/links/v1/bytes.txt", &lines);
     let next = u8::try_from(actions.len()).expect("there are few");
     assert!(
         actions.into_iter().eq(0..next),

@@ -1,12 +1,13 @@
 //! Finds the scripts in their folders.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use goldenscript::Runner;
 use libtest_mimic::{Arguments, Trial};
 
-use crate::{script, whole_world};
+use crate::{pins, script, whole_world};
 
 /// Runs each script as a test, named after its folder and its file.
 pub(crate) fn run() -> ExitCode {
@@ -24,11 +25,20 @@ fn scripts<R: Runner + Default>(folder: &str) -> Vec<Trial> {
     let files = entries.map(|entry| entry.expect("it can be listed").path());
     let mut files: Vec<PathBuf> = files.collect();
     files.sort();
+    assert!(!files.is_empty(), "{folder} has no scripts");
     let trials = files.into_iter().map(|file| {
         let script = file.file_name().and_then(|it| it.to_str()).expect("UTF-8");
         let name = format!("{folder}::{script}");
         Trial::test(name, move || {
-            Ok(goldenscript::run(&mut R::default(), &file)?)
+            let runner = &mut R::default();
+            if pins::is_update() {
+                let now = goldenscript::generate(runner, &fs::read_to_string(&file)?)?;
+                pins::assert_pinned(&file, &now);
+            } else {
+                // This shows all differences, and not only the first.
+                goldenscript::run(runner, &file)?;
+            }
+            Ok(())
         })
     });
     trials.collect()

@@ -6,7 +6,7 @@
 //! the diff:
 //!
 //! ```text
-//! UPDATE_GOLDENFILES=1 cargo test --test golden
+//! UPDATE_PINS=1 cargo test --test golden
 //! ```
 
 mod cluster;
@@ -14,6 +14,8 @@ mod collect;
 mod commands;
 mod forged;
 mod notation;
+#[path = "../support/pins.rs"]
+mod pins;
 mod render;
 mod script;
 #[path = "../../src/raft/tests/support/server.rs"]

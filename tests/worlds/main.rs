@@ -8,6 +8,8 @@ mod goals;
 mod lab;
 mod lessons;
 mod node;
+#[path = "../support/pins.rs"]
+mod pins;
 #[path = "../../src/raft/tests/support/seeds.rs"]
 mod seeds;
 mod timeline;

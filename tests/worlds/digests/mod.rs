@@ -7,8 +7,7 @@
 //! A change to the digests changes what seeds mean. If that is intended:
 //!
 //! ```text
-//! UPDATE_DIGESTS=1 cargo test --test worlds digests::
-//! UPDATE_PINS=1 cargo test --test worlds flaws::demonstrations
+//! UPDATE_PINS=1 cargo test --test worlds -- digests:: flaws::
 //! ```
 
 use std::fmt::Write as _;
@@ -17,6 +16,7 @@ use raftarium::sim::scenario::shipped;
 use raftarium::sim::{BEHAVIOUR, World};
 
 use crate::life;
+use crate::pins::assert_pinned;
 
 /// Lines of a scenario's name, a moment in microseconds, and the digest then.
 const TABLE: &str = include_str!("table.txt");
@@ -43,7 +43,7 @@ fn worlds_are_what_they_were() {
             writeln!(table, "{} {at_us} {digest:016x}", file.name).expect("it is a string");
         }
     }
-    compare(&table, TABLE, "table.txt");
+    assert_pinned("tests/worlds/digests/table.txt", &table);
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn lives_are_what_they_were() {
         let (events, digest) = (lived.case.end.events, lived.digest);
         writeln!(table, "{seed} {events} {digest:016x}").expect("it is a string");
     }
-    compare(&table, LIVES, "lives.txt");
+    assert_pinned("tests/worlds/digests/lives.txt", &table);
 }
 
 /// The behaviour number that files and links carry, and the hash of the pins that belong to that number.
@@ -75,17 +75,4 @@ fn the_behaviour_is_counted_anew_with_the_pins() {
         "the pinned digests have moved: raise `sim::BEHAVIOUR`, unless only the world of a scenario is another one, and put \
          both numbers here"
     );
-}
-
-fn compare(now: &str, pinned: &str, file: &str) {
-    if std::env::var_os("UPDATE_DIGESTS").is_some() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/worlds/digests/");
-        std::fs::write(format!("{path}{file}"), now).expect("the table can be written");
-        return;
-    }
-    // Compare line by line, so that the first difference shows which world diverged, and when.
-    for (now, pinned) in now.lines().zip(pinned.lines()) {
-        assert_eq!(now, pinned);
-    }
-    assert_eq!(now.lines().count(), pinned.lines().count());
 }

@@ -8,6 +8,7 @@ use raftarium::sim::notice::{Notice, Stuck, TraceEvent};
 use raftarium::sim::scenario::{Scenario, Shipped, demonstrations};
 
 use super::pins::{self, Shown};
+use crate::pins::is_update;
 
 /// The time by which every demonstration has finished.
 const END_US: u64 = 20_000_000;
@@ -83,7 +84,7 @@ fn shown(flaw: Flaw, file: &Shipped) -> Shown {
 fn every_demonstration_shows_its_flaw() {
     let now = Flaw::all().zip(demonstrations());
     let now: BTreeMap<Flaw, Shown> = now.map(|(flaw, it)| (flaw, shown(flaw, it))).collect();
-    if pins::is_update() {
+    if is_update() {
         return pins::update(|flaw, pin| pin.shown = now[&flaw].clone());
     }
     for (flaw, pin) in pins::read() {

@@ -9,6 +9,7 @@ use raftarium::adversary::{Effort, Failure, shrink, simulate_with};
 use raftarium::flaw::Flaw;
 
 use super::pins;
+use crate::pins::is_update;
 
 /// Each flaw must be found within this many worlds.
 const BUDGET: u64 = 1_000;
@@ -52,7 +53,7 @@ fn pinned() -> impl Iterator<Item = (Flaw, u64, String)> {
 
 #[test]
 fn the_adversary_finds_every_flaw() {
-    if pins::is_update() {
+    if is_update() {
         return update();
     }
     for (flaw, seed, property) in pinned() {
@@ -69,6 +70,7 @@ fn the_adversary_finds_every_flaw() {
 /// Even with little effort, shrinking finds a shorter run that breaks the same property.
 #[test]
 fn what_the_adversary_finds_is_shrunk() {
+    let mut shortened = 0;
     for (number, (flaw, seed, property)) in pinned().enumerate() {
         let whole = simulate_with(seed, Some(flaw)).case;
         let effort = Effort {
@@ -89,7 +91,9 @@ fn what_the_adversary_finds_is_shrunk() {
         };
         let before = whole.recording.interventions.len();
         assert!(actions <= before, "{}: {actions}", flaw.name());
+        shortened += usize::from(actions < before);
     }
+    assert!(2 * shortened > pinned().count(), "{shortened}");
 }
 
 /// Hunts all flaws from the first seed on.

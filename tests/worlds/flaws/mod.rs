@@ -6,7 +6,7 @@
 //! only its columns:
 //!
 //! ```text
-//! UPDATE_PINS=1 cargo test --release --test worlds flaws::
+//! UPDATE_PINS=1 cargo test --test worlds flaws::
 //! ```
 
 mod demonstrations;

@@ -6,6 +6,8 @@ use std::sync::Mutex;
 
 use raftarium::flaw::Flaw;
 
+use crate::pins::assert_pinned;
+
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/worlds/flaws/pins.md");
 
 const HEAD: &str = "\
@@ -39,13 +41,16 @@ pub(crate) struct Shown {
     pub(crate) digest: String,
 }
 
-/// True if the results are to be written to the table instead of compared with it.
-pub(crate) fn is_update() -> bool {
-    std::env::var_os("UPDATE_PINS").is_some()
-}
+/// Locks the table. Two tests may update different columns at the same time, while a third reads it.
+static TURN: Mutex<()> = Mutex::new(());
 
 /// Returns each flaw with its row, in order. A new flaw without a row gets an empty one.
 pub(crate) fn read() -> Vec<(Flaw, Pin)> {
+    let _turn = TURN.lock().expect("no update failed");
+    rows()
+}
+
+fn rows() -> Vec<(Flaw, Pin)> {
     let table = std::fs::read_to_string(PATH).expect("the table is there");
     let row_of = |flaw: Flaw| {
         let start = format!("| `{}` |", flaw.name());
@@ -88,10 +93,8 @@ fn row_from(row: &str) -> Pin {
 
 /// Rewrites the table after applying `change` to each row.
 pub(crate) fn update(change: impl Fn(Flaw, &mut Pin)) {
-    // Two tests may update different columns at the same time.
-    static TURN: Mutex<()> = Mutex::new(());
     let _turn = TURN.lock().expect("no other update failed");
-    let mut rows = read();
+    let mut rows = rows();
     for (flaw, pin) in &mut rows {
         change(*flaw, pin);
     }
@@ -117,5 +120,5 @@ pub(crate) fn update(change: impl Fn(Flaw, &mut Pin)) {
         )
         .expect("it is a string");
     }
-    std::fs::write(PATH, table).expect("the table can be written");
+    assert_pinned(PATH, &table);
 }

@@ -3,7 +3,7 @@
 //! After an intended change to an answer:
 //!
 //! ```text
-//! UPDATE_QUESTIONS=1 cargo test --test worlds why::stories
+//! UPDATE_PINS=1 cargo test --test worlds why::stories
 //! ```
 
 use std::fmt::Write as _;
@@ -13,6 +13,8 @@ use serde::{Deserialize, Serialize};
 use raftarium::sim::scenario::{Shipped, demonstrations, shipped};
 use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, World};
+
+use crate::pins::assert_pinned;
 
 const QUESTIONS: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
@@ -102,18 +104,9 @@ fn questions_of_all_stories_are_answered_by_two_clicks() {
             "{scenario} is not answered by “{because}”: {says:?}"
         );
     }
-    let manual = manual(&told);
-    if std::env::var_os("UPDATE_QUESTIONS").is_some() {
-        let json = serde_json::to_string_pretty(&told).expect("it is plain data");
-        std::fs::write(QUESTIONS, json + "\n").expect("it can be written");
-        std::fs::write(MANUAL, manual).expect("it can be written");
-        return;
-    }
-    for (told, pinned) in told.iter().zip(&pinned) {
-        assert_eq!(told, pinned);
-    }
-    let page = std::fs::read_to_string(MANUAL).expect("it is there");
-    assert!(page == manual, "questions.md is out of date");
+    let json = serde_json::to_string_pretty(&told).expect("it is plain data");
+    assert_pinned(QUESTIONS, &(json + "\n"));
+    assert_pinned(MANUAL, &manual(&told));
 }
 
 /// Returns the answer to a scenario's question at its moment.
