@@ -6,14 +6,18 @@ mod command_line;
 mod course;
 mod course_processes;
 mod error_texts;
+mod example;
 mod export;
 mod grading;
+mod ignored;
 mod import;
 mod links;
 mod manual;
 mod mit;
 mod old_files;
 mod package;
+#[path = "../support/pins.rs"]
+mod pins;
 mod program;
 #[path = "../../src/raft/tests/support/seeds.rs"]
 mod seeds;

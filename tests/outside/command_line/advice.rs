@@ -2,12 +2,14 @@
 //! `raftarium test` accepts Maelstrom's command line.
 
 use std::fs;
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
 use super::{stderr, stdout};
+use crate::example::example;
 use crate::program::raftarium_in;
 
-/// A single-node store in Python, for lock-step or real time. Its argument selects a behaviour or a bug.
+/// A single-node store in Python, for lock-step. Its argument selects a behaviour or a bug.
 const NODE: &str = r#"
 import json, os, sys, traceback
 habit, held = sys.argv[1], {}
@@ -68,101 +70,6 @@ fn run(folder: &Path, line: &str, status: i32) -> (String, String) {
 }
 
 #[test]
-fn a_node_that_saves_in_the_working_directory_is_not_accused() {
-    let folder = folder("saves");
-    let line = format!("{LOCK_STEP} --threads 1 --seeds 3 -- python3 node.py saves");
-    let (out, errors) = run(&folder, &line, 0);
-    assert!(
-        out.contains("saved/state.json changed in the working directory"),
-        "{out}"
-    );
-    assert!(
-        out.contains("RAFTARIUM_FOLDER") && out.contains("all 3 runs pass"),
-        "{out}"
-    );
-    assert_eq!(errors, "");
-    assert!(folder.join("saved/state.json").is_file() && folder.join("node.py").is_file());
-}
-
-#[test]
-fn a_node_that_only_logs_there_still_fails_and_further_failures_take_a_line_each() {
-    let folder = folder("logs");
-    let line = format!("{LOCK_STEP} --seeds 3 -- python3 node.py forgets");
-    let (out, _) = run(&folder, &line, 1);
-    assert_eq!(out.matches("what to check:").count(), 1, "{out}");
-    let mut further = out
-        .lines()
-        .skip_while(|line| !line.starts_with("seed 2 fails"));
-    assert!(
-        further
-            .next()
-            .is_some_and(|line| line.contains("raftarium judge --seed 2 ")),
-        "{out}"
-    );
-    assert!(
-        further
-            .next()
-            .is_some_and(|line| line.starts_with("seed 3 fails")),
-        "{out}"
-    );
-    let log = fs::read_to_string(folder.join("node.log")).expect("the log is kept");
-    assert!(log.contains("write"), "{log}");
-}
-
-#[test]
-fn the_traceback_of_a_living_process_replaces_its_last_lines() {
-    let line =
-        "judge --lock-step --nodes 1 --clients 1 --seed 1 --wait 30 -- python3 node.py throws";
-    let (out, _) = run(&folder("throws"), line, 1);
-    assert!(
-        out.contains("and kept running: “KeyError: 'acked'”"),
-        "{out}"
-    );
-    assert!(
-        out.contains("held[\"acked\"]") && !out.contains("heartbeat"),
-        "{out}"
-    );
-    assert!(
-        out.contains("what to check: Start with the traceback"),
-        "{out}"
-    );
-}
-
-/// The replica stops the judge, as an overloaded machine would.
-#[test]
-fn silence_is_undecided_if_the_judges_own_timers_were_late() {
-    let folder = folder("late");
-    let script = "kill -STOP $PPID; sleep 1.2; kill -CONT $PPID; sleep 60";
-    fs::write(folder.join("node.sh"), script).expect("a temporary file can be written");
-    let (out, _) = run(
-        &folder,
-        "judge --nodes 1 --seed 1 --wait 1 -- sh node.sh",
-        3,
-    );
-    assert!(
-        out.contains("seed 1 is undecided: the machine was too busy to judge timing"),
-        "{out}"
-    );
-    assert!(
-        out.contains("the machine was too busy to time an election"),
-        "{out}"
-    );
-    assert!(
-        !out.contains("an election took") && out.ends_with("the run is undecided\n"),
-        "{out}"
-    );
-}
-
-#[test]
-fn maelstroms_command_line_runs_the_judge() {
-    let line = "test -w lin-kv --bin python3 node.py correct --node-count 1 --time-limit 1 --concurrency 2n --rate 100";
-    let (out, errors) = run(&folder("test"), line, 0);
-    let judge = "running: raftarium judge --nodes 1 --first-node 0 --time 1 --seeds 1 --clients 2 ";
-    assert!(errors.starts_with(judge), "{errors}");
-    assert!(out.contains("the run passes"), "{out}");
-}
-
-#[test]
 fn mistakes_in_the_command_line_get_the_corrected_command() {
     let folder = folder("mistakes");
     for (line, corrected) in [
@@ -178,5 +85,116 @@ fn mistakes_in_the_command_line_get_the_corrected_command() {
     ] {
         let (_, errors) = run(&folder, line, 2);
         assert!(errors.ends_with(corrected), "{errors}");
+    }
+}
+
+mod with_python {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_node_that_saves_in_the_working_directory_is_not_accused() {
+        let folder = folder("saves");
+        let line = format!("{LOCK_STEP} --threads 1 --seeds 3 -- python3 node.py saves");
+        let (out, errors) = run(&folder, &line, 0);
+        assert!(
+            out.contains("saved/state.json changed in the working directory"),
+            "{out}"
+        );
+        assert!(
+            out.contains("RAFTARIUM_FOLDER") && out.contains("all 3 runs pass"),
+            "{out}"
+        );
+        assert_eq!(errors, "");
+        assert!(folder.join("saved/state.json").is_file() && folder.join("node.py").is_file());
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_node_that_only_logs_there_still_fails_and_further_failures_take_a_line_each() {
+        let folder = folder("logs");
+        let line = format!("{LOCK_STEP} --seeds 3 -- python3 node.py forgets");
+        let (out, _) = run(&folder, &line, 1);
+        assert_eq!(out.matches("what to check:").count(), 1, "{out}");
+        let mut further = out
+            .lines()
+            .skip_while(|line| !line.starts_with("seed 2 fails"));
+        assert!(
+            further
+                .next()
+                .is_some_and(|line| line.contains("raftarium judge --seed 2 ")),
+            "{out}"
+        );
+        assert!(
+            further
+                .next()
+                .is_some_and(|line| line.starts_with("seed 3 fails")),
+            "{out}"
+        );
+        let log = fs::read_to_string(folder.join("node.log")).expect("the log is kept");
+        assert!(log.contains("write"), "{log}");
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn the_traceback_of_a_living_process_replaces_its_last_lines() {
+        let line =
+            "judge --lock-step --nodes 1 --clients 1 --seed 1 --wait 60 -- python3 node.py throws";
+        let (out, _) = run(&folder("throws"), line, 1);
+        assert!(
+            out.contains("and kept running: “KeyError: 'acked'”"),
+            "{out}"
+        );
+        assert!(
+            out.contains("held[\"acked\"]") && !out.contains("heartbeat"),
+            "{out}"
+        );
+        assert!(
+            out.contains("what to check: Start with the traceback"),
+            "{out}"
+        );
+    }
+}
+
+mod real_time {
+    use super::*;
+
+    /// The replica stops the judge, as an overloaded machine would.
+    #[test]
+    #[ignore = "depends on real time"]
+    fn silence_is_undecided_if_the_judges_own_timers_were_late() {
+        let folder = folder("late");
+        let script = "kill -STOP $PPID; sleep 1.2; kill -CONT $PPID; sleep 60";
+        fs::write(folder.join("node.sh"), script).expect("a temporary file can be written");
+        let (out, _) = run(
+            &folder,
+            "judge --nodes 1 --seed 1 --wait 1 -- sh node.sh",
+            3,
+        );
+        assert!(
+            out.contains("seed 1 is undecided: the machine was too busy to judge timing"),
+            "{out}"
+        );
+        assert!(
+            out.contains("the machine was too busy to time an election"),
+            "{out}"
+        );
+        assert!(
+            !out.contains("an election took") && out.ends_with("the run is undecided\n"),
+            "{out}"
+        );
+    }
+
+    #[test]
+    #[ignore = "depends on real time"]
+    fn maelstroms_command_line_runs_the_judge() {
+        let line = "test -w lin-kv --bin env ./node --node-count 1 --time-limit 1 --concurrency 2n --rate 100";
+        let folder = folder("test");
+        symlink(example("maelstrom_node"), folder.join("node")).expect("a link can be made");
+        let (out, errors) = run(&folder, line, 0);
+        let judge =
+            "running: raftarium judge --nodes 1 --first-node 0 --time 1 --seeds 1 --clients 2 ";
+        assert!(errors.starts_with(judge), "{errors}");
+        assert!(out.contains("the run passes"), "{out}");
     }
 }

@@ -3,7 +3,7 @@
 use super::{file, raftarium, stderr, stdout};
 
 /// A student's solution of `tests/worlds/lessons/majority.json`.
-pub(crate) const CODE: &str = "run.1.AXAAj_8CBAk5AxlGaXZlIHJlcGxpY2FzLCBvbmUgbGVhZGVyDwQIMgpkEwYDBAACkE4lAgIAJwoJAtCGAwUDCgIJCgENLy4LBgMECRwdAA0KAw4MtQEAAONQAA8TAwYCDAMGAg0KHwUHAAMBeAUBMREDywDR.d0126f";
+const CODE: &str = "run.1.AXAAj_8CBAk5AxlGaXZlIHJlcGxpY2FzLCBvbmUgbGVhZGVyDwQIMgpkEwYDBAACkE4lAgIAJwoJAtCGAwUDCgIJCgENLy4LBgMECRwdAA0KAw4MtQEAAONQAA8TAwYCDAMGAg0KHwUHAAMBeAUBMREDywDR.d0126f";
 
 #[test]
 fn codes_are_graded_whoever_wrote_the_file() {

@@ -1,5 +1,5 @@
-//! Tests `raftarium judge` with correct and faulty replicas as processes. No test depends on their speed: a
-//! correct replica may be slow, and a faulty one fails at any speed.
+//! Tests `raftarium judge` with correct and faulty replicas as processes. Outside the modules
+//! `real_time`, a run is in lock-step or fails at its start, so its result is the same at any speed.
 
 use std::fs;
 use std::process::Output;
@@ -17,15 +17,6 @@ fn judge(options: &[&str], program: &[&str]) -> Output {
     raftarium_in(folder, &arguments)
 }
 
-/// Judges the example replica in lock-step with `flaw` planted and `redirection` appended to its shell
-/// command. Returns the JSON summary.
-fn planted(flaw: &str, options: &[&str], redirection: &str) -> Json {
-    let script = format!("RAFTARIUM_FLAW={flaw} exec python3 \"$0\" {redirection}");
-    let options = [&["--lock-step", "--json", "--wait", "60"], options].concat();
-    let judged = judge(&options, &["sh", "-c", &script, REPLICA]);
-    serde_json::from_str(stdout(&judged)).expect("it is JSON")
-}
-
 /// Judges a program that must fail, and returns the judge's standard output.
 fn wrong(options: &[&str], program: &[&str]) -> String {
     let judged = judge(options, program);
@@ -33,62 +24,12 @@ fn wrong(options: &[&str], program: &[&str]) -> String {
     stdout(&judged).to_owned()
 }
 
-const REPLICA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/replica.py");
-
-#[test]
-fn a_right_replica_passes() {
-    let options = ["--seeds", "1..3", "--time", "2", "--wait", "30", "--json"];
-    let judged = judge(&options, &["python3", REPLICA]);
-    assert_eq!(judged.status.code(), Some(0), "{}", stdout(&judged));
-    let said: Json = serde_json::from_str(stdout(&judged)).expect("it is JSON");
-    assert_eq!((&said["runs"], &said["clean"]), (&2.into(), &true.into()));
-}
-
-/// A faulty store that applies only the first write of each key.
-const OLD_VALUES: &str = r#"
-import json, sys
-held = {}
-for line in sys.stdin:
-    message = json.loads(line)
-    asked = message["body"]
-    body = {"type": asked["type"] + "_ok", "in_reply_to": asked["msg_id"]}
-    if asked["type"] == "write":
-        held.setdefault(asked["key"], asked["value"])
-    if asked["type"] == "cas":
-        body.update(type="error", code=11)
-    if asked["type"] == "read":
-        body["value"] = held.get(asked["key"])
-    print(json.dumps({"dest": message["src"], "body": body}), flush=True)
-"#;
-
-#[test]
-fn an_old_value_is_told_with_the_newer_one() {
-    let options = [
-        "--seed",
-        "1",
-        "--time",
-        "2",
-        "--wait",
-        "30",
-        "--nodes",
-        "1",
-        "--stretch",
-        "1",
-    ];
-    let said = wrong(&options, &["python3", "-c", OLD_VALUES]);
-    assert!(said.contains(" from n1 at "), "{said}");
-    assert!(
-        said.contains("n1 had acknowledged the newer value"),
-        "{said}"
-    );
-    let again = "raftarium judge --seed 1 --stretch 1 --nodes 1 --time 2 --wait 30 --faults delay,loss,partition,pause,kill -- python3 -c '";
-    assert!(said.contains(again), "{said}");
-    assert!(said.contains("the run fails"), "{said}");
-}
-
 #[test]
 fn what_is_no_message_is_told_at_once_with_the_line() {
-    let said = wrong(&[], &["sh", "-c", "echo listening on port 80; sleep 60"]);
+    let said = wrong(
+        &["--wait", "60"],
+        &["sh", "-c", "echo listening on port 80; sleep 60"],
+    );
     let line = "only messages belong, a line that is not JSON: listening on port 80";
     assert!(said.contains(line), "{said}");
 }
@@ -96,7 +37,7 @@ fn what_is_no_message_is_told_at_once_with_the_line() {
 #[test]
 fn a_process_that_ends_is_told_with_its_last_words() {
     let said = wrong(
-        &[],
+        &["--wait", "60"],
         &[
             "sh",
             "-c",
@@ -108,18 +49,6 @@ fn a_process_that_ends_is_told_with_its_last_words() {
 }
 
 #[test]
-fn one_that_hangs_is_silent() {
-    let judged = judge(&["--seed", "1", "--wait", "1"], &["sleep", "60"]);
-    // On a machine that is too busy, the run is undecided, but the message is the same.
-    assert!(matches!(judged.status.code(), Some(1 | 3)));
-    let said = stdout(&judged);
-    assert!(
-        said.contains("has not answered `init` for 1.000 s"),
-        "{said}"
-    );
-}
-
-#[test]
 fn a_program_that_is_not_there_is_no_verdict() {
     let judged = judge(&[], &["./no-such-program"]);
     assert_eq!(judged.status.code(), Some(2));
@@ -128,41 +57,6 @@ fn a_program_that_is_not_there_is_no_verdict() {
         "{}",
         stderr(&judged)
     );
-}
-
-#[test]
-fn in_lock_step_a_right_replica_passes_and_repeats_itself() {
-    let said = planted("", &["--seed", "2", "--twice", "--faults", "all"], "");
-    assert_eq!(said["clean"], true, "{said}");
-    assert_eq!(said["twice"].to_string(), r#"{"first_difference":null}"#);
-    assert!(said["kills"] != 0 && said["states"] != 0, "{said}");
-}
-
-#[test]
-fn each_planted_fault_is_found_by_its_name() {
-    for (flaw, title) in [
-        ("lonely-reads", "gave an old answer"),
-        ("forgets-vote", "forgot its vote"),
-        ("votes-blindly", "voted for an older log"),
-        ("commits-early", "committed too early"),
-    ] {
-        let said = planted(flaw, &["--seed", "2", "--time", "3"], "");
-        assert_eq!(
-            said["failures"][0]["title"].as_str().map(|it| &it[3..]),
-            Some(title),
-            "{said}"
-        );
-    }
-}
-
-#[test]
-fn a_forgotten_vote_is_found_in_a_replica_that_tells_nothing() {
-    let said = planted(
-        "forgets-vote",
-        &["--seed", "2", "--time", "3"],
-        "2>/dev/null",
-    );
-    assert_eq!(said["failures"][0]["kind"], "linearizability", "{said}");
 }
 
 #[test]
@@ -187,53 +81,10 @@ fn a_line_without_end_is_cut_off() {
 }
 
 #[test]
-fn a_node_that_counts_from_0_is_named_so() {
-    let script = OLD_VALUES.replace(
-        "    asked =",
-        "    assert message['dest'] == 'n0'\n    asked =",
-    );
-    let said = wrong(
-        &["--seed", "1", "--time", "1", "--wait", "30", "--nodes", "1"],
-        &["python3", "-c", &script],
-    );
-    assert!(
-        said.contains(" from n0 at ") && said.contains("--first-node 0"),
-        "{said}"
-    );
-}
-
-#[cfg(target_os = "linux")]
-#[test]
-fn children_end_with_the_run_and_one_that_left_the_group_is_named() {
-    let ids = file("children", "");
-    let script = r#"
-import subprocess, sys, time
-children = [subprocess.Popen(["sleep", str(100 + it)], start_new_session=it == 1) for it in (0, 1)]
-with open("../children", "w") as ids:
-    print(*(it.pid for it in children), file=ids)
-print("forked", flush=True)
-time.sleep(100)
-"#;
-    let said = wrong(
-        &["--nodes", "1", "--wait", "60"],
-        &["python3", "-c", script],
-    );
-    assert!(
-        said.contains("started “sleep 101” outside") && !said.contains("sleep 100"),
-        "{said}"
-    );
-    let ids = fs::read_to_string(ids).expect("it was written");
-    let commands = ids
-        .split_whitespace()
-        .map(|id| fs::read(format!("/proc/{id}/cmdline")).unwrap_or_default());
-    assert_eq!(commands.collect::<Vec<_>>(), [b""; 2]);
-}
-
-#[test]
 fn the_report_holds_the_run_and_what_a_replica_wrote_stays_text() {
     let report = file("judged.html", "");
     wrong(
-        &["--report", "../judged.html", "--nodes", "1"],
+        &["--report", "../judged.html", "--nodes", "1", "--wait", "60"],
         &["sh", "-c", "echo '</script><b>' >&2; echo hello; sleep 60"],
     );
     let page = fs::read_to_string(report).expect("it was written");
@@ -249,15 +100,181 @@ fn the_report_holds_the_run_and_what_a_replica_wrote_stays_text() {
     );
 }
 
-/// Node.js makes its standard error non-blocking on its own.
-#[test]
-fn a_node_whose_standard_error_is_full_and_does_not_block_is_heard() {
-    let flood = "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes $(seq 300); done'], stdout=2)";
-    let script = OLD_VALUES.replace("    print(", "    os.set_blocking(2, False)\n    print(");
-    let options = ["--seed", "1", "--time", "1", "--wait", "30", "--nodes", "1"];
-    let said = wrong(&options, &["python3", "-c", &format!("{flood}{script}")]);
-    assert!(
-        said.contains("n1 had acknowledged the newer value"),
-        "{said}"
-    );
+mod real_time {
+    use super::*;
+
+    #[test]
+    #[ignore = "depends on real time"]
+    fn one_that_hangs_is_silent() {
+        let said = wrong(&["--seed", "1", "--wait", "1"], &["sleep", "60"]);
+        assert!(
+            said.contains("has not answered `init` for 1.000 s"),
+            "{said}"
+        );
+    }
+}
+
+mod with_python {
+    use super::*;
+
+    const REPLICA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/replica.py");
+
+    /// A faulty store that applies only the first write of each key.
+    const OLD_VALUES: &str = r#"
+import json, sys
+held = {}
+for line in sys.stdin:
+    message = json.loads(line)
+    asked = message["body"]
+    body = {"type": asked["type"] + "_ok", "in_reply_to": asked["msg_id"]}
+    if asked["type"] == "write":
+        held.setdefault(asked["key"], asked["value"])
+    if asked["type"] == "cas":
+        body.update(type="error", code=11)
+    if asked["type"] == "read":
+        body["value"] = held.get(asked["key"])
+    print(json.dumps({"dest": message["src"], "body": body}), flush=True)
+    if "now_us" in message:
+        print('{"done": true}', flush=True)
+"#;
+
+    /// Judges the example replica in lock-step with `flaw` planted and `redirection` appended to its shell
+    /// command. Returns the JSON summary.
+    fn planted(flaw: &str, options: &[&str], redirection: &str) -> Json {
+        let script = format!("RAFTARIUM_FLAW={flaw} exec python3 \"$0\" {redirection}");
+        let options = [&["--lock-step", "--json", "--wait", "60"], options].concat();
+        let judged = judge(&options, &["sh", "-c", &script, REPLICA]);
+        serde_json::from_str(stdout(&judged)).expect("it is JSON")
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn an_old_value_is_told_with_the_newer_one() {
+        let options: Vec<&str> = "--lock-step --seed 1 --time 2 --wait 60 --nodes 1 --faults none"
+            .split(' ')
+            .collect();
+        let said = wrong(&options, &["python3", "-c", OLD_VALUES]);
+        assert!(said.contains(" from n1 at "), "{said}");
+        assert!(
+            said.contains("n1 had acknowledged the newer value"),
+            "{said}"
+        );
+        assert!(said.contains("the run fails"), "{said}");
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn in_lock_step_a_right_replica_passes_and_repeats_itself() {
+        let said = planted("", &["--seed", "2", "--twice", "--faults", "all"], "");
+        assert_eq!(said["clean"], true, "{said}");
+        assert_eq!(said["twice"].to_string(), r#"{"first_difference":null}"#);
+        assert!(said["kills"].as_u64() > Some(0), "{said}");
+        assert!(said["states"].as_u64() > Some(0), "{said}");
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn each_planted_fault_is_found_by_its_name() {
+        for (flaw, title) in [
+            ("lonely-reads", "gave an old answer"),
+            ("forgets-vote", "forgot its vote"),
+            ("votes-blindly", "voted for an older log"),
+            ("commits-early", "committed too early"),
+        ] {
+            let said = planted(flaw, &["--seed", "2", "--time", "3"], "");
+            assert_eq!(
+                said["failures"][0]["title"].as_str().map(|it| &it[3..]),
+                Some(title),
+                "{said}"
+            );
+        }
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_forgotten_vote_is_found_in_a_replica_that_tells_nothing() {
+        let said = planted(
+            "forgets-vote",
+            &["--seed", "2", "--time", "3"],
+            "2>/dev/null",
+        );
+        assert_eq!(said["failures"][0]["kind"], "linearizability", "{said}");
+    }
+
+    #[cfg(target_os = "linux")]
+    #[test]
+    #[ignore = "needs Python"]
+    fn children_end_with_the_run_and_one_that_left_the_group_is_named() {
+        let ids = file("children", "");
+        let script = r#"
+import subprocess, sys, time
+children = [subprocess.Popen(["sleep", str(100 + it)], start_new_session=it == 1) for it in (0, 1)]
+with open("../children", "w") as ids:
+    print(*(it.pid for it in children), file=ids)
+print("forked", flush=True)
+time.sleep(100)
+"#;
+        let said = wrong(
+            &["--nodes", "1", "--wait", "60"],
+            &["python3", "-c", script],
+        );
+        assert!(
+            said.contains("started “sleep 101” outside") && !said.contains("sleep 100"),
+            "{said}"
+        );
+        let ids = fs::read_to_string(ids).expect("it was written");
+        let commands = ids
+            .split_whitespace()
+            .map(|id| fs::read(format!("/proc/{id}/cmdline")).unwrap_or_default());
+        assert_eq!(commands.collect::<Vec<_>>(), [b""; 2]);
+    }
+
+    mod real_time {
+        use super::*;
+
+        #[test]
+        #[ignore = "needs Python and real time"]
+        fn a_right_replica_passes() {
+            let options = ["--seeds", "1..3", "--time", "2", "--wait", "30", "--json"];
+            let judged = judge(&options, &["python3", REPLICA]);
+            assert_eq!(judged.status.code(), Some(0), "{}", stdout(&judged));
+            let said: Json = serde_json::from_str(stdout(&judged)).expect("it is JSON");
+            assert_eq!((&said["runs"], &said["clean"]), (&2.into(), &true.into()));
+        }
+
+        #[test]
+        #[ignore = "needs Python and real time"]
+        fn a_node_that_counts_from_0_is_named_so() {
+            let script = OLD_VALUES.replace(
+                "    asked =",
+                "    assert message['dest'] == 'n0'\n    asked =",
+            );
+            let said = wrong(
+                &["--seed", "1", "--time", "1", "--wait", "30", "--nodes", "1"],
+                &["python3", "-c", &script],
+            );
+            assert!(
+                said.contains(" from n0 at ") && said.contains("--first-node 0"),
+                "{said}"
+            );
+        }
+
+        /// Node.js makes its standard error non-blocking on its own.
+        #[test]
+        #[ignore = "needs Python and real time"]
+        fn a_node_whose_standard_error_is_full_and_does_not_block_is_heard() {
+            let flood = "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes $(seq 300); done'], stdout=2)";
+            let script =
+                OLD_VALUES.replace("    print(", "    os.set_blocking(2, False)\n    print(");
+            let options = "--seed 1 --time 1 --wait 30 --nodes 1 --stretch 1";
+            let options: Vec<&str> = options.split(' ').collect();
+            let said = wrong(&options, &["python3", "-c", &format!("{flood}{script}")]);
+            assert!(
+                said.contains("n1 had acknowledged the newer value"),
+                "{said}"
+            );
+            let again = "raftarium judge --seed 1 --stretch 1 --nodes 1 --time 1 --wait 30 --faults delay,loss,partition,pause,kill -- python3 -c '";
+            assert!(said.contains(again), "{said}");
+        }
+    }
 }

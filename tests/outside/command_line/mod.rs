@@ -3,7 +3,7 @@
 #[cfg(unix)]
 mod advice;
 mod files;
-pub(crate) mod grade;
+mod grade;
 mod help;
 #[cfg(unix)]
 mod judge;

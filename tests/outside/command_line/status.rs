@@ -5,6 +5,7 @@ use std::io;
 use std::process::{Output, Stdio};
 
 use super::{file, stderr, text};
+use crate::example::example;
 use crate::program;
 
 /// Runs the program with this standard output.
@@ -83,10 +84,10 @@ fn a_full_disk_is_no_pass() {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_report_that_was_asked_for_and_not_written_is_no_pass() {
-    let replica = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/replica.py");
+    let replica = example("maelstrom_node");
     let options = "judge --lock-step --seed 1 --nodes 1 --faults none --time 1 --wait 60";
     let mut arguments: Vec<&str> = options.split(' ').collect();
-    arguments.extend(["--report", "/dev/full", "--", "python3", replica]);
+    arguments.extend(["--report", "/dev/full", "--", text(&replica)]);
     let ended = writing_to(Stdio::piped(), &arguments);
     assert_eq!(ended.status.code(), Some(2), "{}", stderr(&ended));
     assert!(stderr(&ended).contains("the disk is full"));
@@ -95,13 +96,12 @@ fn a_report_that_was_asked_for_and_not_written_is_no_pass() {
 /// The replica sends the signal when it is started for the seventh time, so some runs have passed by then.
 #[test]
 fn a_judge_that_is_interrupted_is_no_pass() {
-    let replica = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/replica.py");
+    let replica = example("maelstrom_node");
     let starts = file("interrupted-starts.txt", "");
-    let script =
-        r#"echo >> "$1"; [ $(wc -l < "$1") -gt 6 ] && kill -TERM $PPID; exec python3 "$0""#;
+    let script = r#"echo >> "$1"; [ $(wc -l < "$1") -gt 6 ] && kill -TERM $PPID; exec "$0""#;
     let options = "judge --lock-step --nodes 1 --faults none --time 1 --threads 1 --wait 60 --";
     let mut arguments: Vec<&str> = options.split(' ').collect();
-    arguments.extend(["sh", "-c", script, replica, text(&starts)]);
+    arguments.extend(["sh", "-c", script, text(&replica), text(&starts)]);
     let ended = writing_to(Stdio::piped(), &arguments);
     assert_eq!(ended.status.code(), Some(3), "{}", stderr(&ended));
 }

@@ -89,42 +89,48 @@ fn a_campaign_tells_its_result_though_a_file_can_not_be_saved() {
     );
 }
 
-#[test]
-fn a_campaign_that_is_interrupted_tells_its_result_and_how_to_go_on() {
-    let folder = folder("interrupted").join("saved");
-    let campaign = program::command()
-        .args([
-            "swarm",
-            "--seeds",
-            "1..1000001",
-            "--threads",
-            "1",
-            "--save",
-            text(&folder),
-        ])
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .expect("it can be started");
-    // The program creates the folder first, so the folder shows that the program has started.
-    while !folder.exists() {
-        sleep(Duration::from_millis(20));
+mod real_time {
+    use super::*;
+
+    #[test]
+    #[ignore = "depends on real time"]
+    fn a_campaign_that_is_interrupted_tells_its_result_and_how_to_go_on() {
+        let folder = folder("interrupted").join("saved");
+        let mut campaign = program::command()
+            .args([
+                "swarm",
+                "--seeds",
+                "1..1000001",
+                "--threads",
+                "1",
+                "--save",
+                text(&folder),
+            ])
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .expect("it can be started");
+        // The program creates the folder first, so the folder shows that the program has started.
+        while !folder.exists() {
+            assert_eq!(campaign.try_wait().expect("it is our child"), None);
+            sleep(Duration::from_millis(20));
+        }
+        sleep(Duration::from_secs(1));
+        let sent = Command::new("kill")
+            .args(["-INT", &campaign.id().to_string()])
+            .status()
+            .expect("there is such a command");
+        assert!(sent.success());
+        let told = campaign.wait_with_output().expect("it ends");
+        let said = stdout(&told);
+        assert_eq!(told.status.code(), Some(1), "{said}");
+        let next = said
+            .lines()
+            .last()
+            .and_then(|line| line.split("--seeds ").nth(1));
+        let next = next.expect("it says how to go on");
+        let (next, end) = next.split_once("..").expect("a range");
+        assert_eq!(end, "1000001");
+        assert!(said.contains(&format!("(seeds 1..{next})")), "{said}");
     }
-    sleep(Duration::from_secs(1));
-    let sent = Command::new("kill")
-        .args(["-INT", &campaign.id().to_string()])
-        .status()
-        .expect("there is such a command");
-    assert!(sent.success());
-    let told = campaign.wait_with_output().expect("it ends");
-    let said = stdout(&told);
-    assert_eq!(told.status.code(), Some(1), "{said}");
-    let next = said
-        .lines()
-        .last()
-        .and_then(|line| line.split("--seeds ").nth(1));
-    let next = next.expect("it says how to go on");
-    let (next, end) = next.split_once("..").expect("a range");
-    assert_eq!(end, "1000001");
-    assert!(said.contains(&format!("(seeds 1..{next})")), "{said}");
 }

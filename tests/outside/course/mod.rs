@@ -4,13 +4,14 @@
 //! After an intended change of behaviour, review the diff that this command produces:
 //!
 //! ```text
-//! UPDATE_TABLES=1 cargo test --test outside course::
+//! UPDATE_PINS=1 cargo test --test outside course::
 //! ```
 
 mod lenient;
 
 use std::path::{Path, PathBuf};
 
+use crate::pins::assert_pinned;
 use crate::program::{raftarium_in, stdout};
 
 fn course(arguments: &[&str]) -> (Option<i32>, String) {
@@ -22,21 +23,12 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/outside/course")
 }
 
-fn assert_pinned(name: &str, printed: &str) {
-    let path = folder().join(name);
-    if std::env::var_os("UPDATE_TABLES").is_some() {
-        std::fs::write(&path, printed).expect("it can be written");
-    }
-    let pinned = std::fs::read_to_string(&path).expect("it is there");
-    assert_eq!(pinned, printed, "{name} is not what is printed any more");
-}
-
 #[test]
 fn the_files_that_ship_make_this_table() {
     for (format, name) in [("--markdown", "shipped.md"), ("--csv", "shipped.csv")] {
         let (code, printed) = course(&["--shipped", format]);
         assert_eq!(code, Some(0));
-        assert_pinned(name, &printed);
+        assert_pinned(folder().join(name), &printed);
     }
 }
 
@@ -57,6 +49,6 @@ fn other_settings_stand_beside_the_default_ones() {
         let arguments: Vec<&str> = files.into_iter().chain(settings).chain([format]).collect();
         let (code, printed) = course(&arguments);
         assert_eq!(code, Some(2), "a file is malformed");
-        assert_pinned(name, &printed);
+        assert_pinned(folder().join(name), &printed);
     }
 }

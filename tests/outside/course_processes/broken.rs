@@ -7,20 +7,6 @@ use serde_json::{Value, json};
 
 use super::{folder, judge, run_in};
 
-/// A replica that behaves like the course's starter code, including its logging on standard output.
-const STARTER: &str = r#"
-import json, os, signal, socket, sys
-port, me = int(sys.argv[1]), sys.argv[2]
-wire = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-def send(dst, type, **more):
-    message = {"src": me, "dst": dst, "leader": "FFFF", "type": type, **more}
-    wire.sendto(json.dumps(message).encode(), ("127.0.0.1", port))
-print("here is", me, flush=True)
-send("FFFF", "hello")
-while True:
-    asked = json.loads(wire.recv(65535))
-"#;
-
 fn command(name: &str, options: &[&str]) -> Command {
     let file = json!({ "lifetime": 60, "replicas": 3, "requests": 6000, "start_wait": 0 });
     let mut command = judge(name, &[("one", file.clone()), ("two", file)]);
@@ -38,89 +24,10 @@ fn said(command: &mut Command, status: i32) -> String {
     said
 }
 
-/// Judges the starter code with `does` as its handler of datagrams, and returns the judge's output.
-fn starter(name: &str, does: &str, status: i32) -> String {
-    let script = format!("{STARTER}    {does}");
-    said(
-        command(name, &["--wait", "60", "--seed", "7"]).args(["python3", "-c", &script]),
-        status,
-    )
-}
-
 fn has(said: &str, parts: &[&str]) {
     for part in parts {
         assert!(said.contains(part), "{part}\n{said}");
     }
-}
-
-#[test]
-fn a_store_that_forgets_gets_a_sentence_and_a_report_for_each_file() {
-    let said = starter(
-        "forgets",
-        r#"send(asked["src"], "ok", MID=asked["MID"], value="")"#,
-        1,
-    );
-    has(
-        &said,
-        &[
-            "got nothing for key",
-            "judge --protocol course --seed 7 two.json -- python3 -c '",
-            "one   NO",
-        ],
-    );
-    for name in ["one", "two"] {
-        let run: Value = run_in(&folder("forgets").join(format!("raftarium-report-{name}.html")));
-        let wrong = run["failure"]["contradicting"][1].to_string();
-        assert_eq!(
-            run.pointer(&format!("/operations/{wrong}/answer")),
-            Some(&json!("nothing"))
-        );
-    }
-}
-
-#[test]
-fn a_malformed_answer_is_told_with_the_datagram_and_the_last_lines() {
-    let said = starter("form", r#"send(asked["src"], "ok")"#, 1);
-    has(
-        &said,
-        &[
-            r#"sent an answer without `MID`: {"src": "000"#,
-            ":\n    here is 000",
-        ],
-    );
-}
-
-#[test]
-fn a_crash_is_told_with_its_traceback() {
-    has(
-        &starter("crash", "asked[7]", 1),
-        &["ended with exit status: 1", "KeyError: 7"],
-    );
-}
-
-#[test]
-fn a_flood_ends_as_a_packet_storm() {
-    let said = starter(
-        "flood",
-        r#"while True: send("FFFF", "beat"); print("x" * 99)"#,
-        1,
-    );
-    has(
-        &said,
-        &["nothing was stored", "the run ended at 20000 messages"],
-    );
-}
-
-#[test]
-fn an_interrupted_run_is_no_pass() {
-    // The replica interrupts the judge, its parent, once, and then waits to be killed.
-    let does = r#"if me == "0000": os.kill(JUDGE, signal.SIGINT); signal.pause()"#;
-    let script = format!("import os\nJUDGE = os.getppid(){STARTER}    {does}");
-    let said = said(
-        command("interrupted", &["--wait", "60"]).args(["python3", "-c", &script]),
-        3,
-    );
-    has(&said, &["one   not run", "two   not run"]);
 }
 
 #[test]
@@ -189,4 +96,111 @@ fn bad_arguments_and_files_are_no_verdict() {
         &said(malformed.arg("true"), 2),
         &["one.json: lifetime: is missing", "two   NO"],
     );
+}
+
+mod with_python {
+    use super::*;
+
+    /// A replica that behaves like the course's starter code, including its logging on standard output.
+    const STARTER: &str = r#"
+import json, os, signal, socket, sys
+port, me = int(sys.argv[1]), sys.argv[2]
+wire = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+def send(dst, type, **more):
+    message = {"src": me, "dst": dst, "leader": "FFFF", "type": type, **more}
+    wire.sendto(json.dumps(message).encode(), ("127.0.0.1", port))
+print("here is", me, flush=True)
+send("FFFF", "hello")
+while True:
+    asked = json.loads(wire.recv(65535))
+"#;
+
+    /// Judges the starter code with `does` as its handler of datagrams, and returns the judge's output.
+    fn starter(name: &str, does: &str, status: i32) -> String {
+        let script = format!("{STARTER}    {does}");
+        said(
+            command(name, &["--wait", "60", "--seed", "7"]).args(["python3", "-c", &script]),
+            status,
+        )
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_store_that_forgets_gets_a_sentence_and_a_report_for_each_file() {
+        let said = starter(
+            "forgets",
+            r#"send(asked["src"], "ok", MID=asked["MID"], value="")"#,
+            1,
+        );
+        has(
+            &said,
+            &[
+                "got nothing for key",
+                "judge --protocol course --seed 7 two.json -- python3 -c '",
+                "one   NO",
+            ],
+        );
+        for name in ["one", "two"] {
+            let run: Value =
+                run_in(&folder("forgets").join(format!("raftarium-report-{name}.html")));
+            let wrong = run["failure"]["contradicting"][1].to_string();
+            assert_eq!(
+                run.pointer(&format!("/operations/{wrong}/answer")),
+                Some(&json!("nothing"))
+            );
+        }
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_malformed_answer_is_told_with_the_datagram_and_the_last_lines() {
+        let said = starter("form", r#"send(asked["src"], "ok")"#, 1);
+        has(
+            &said,
+            &[
+                r#"sent an answer without `MID`: {"src": "000"#,
+                ":\n    here is 000",
+            ],
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_crash_is_told_with_its_traceback() {
+        has(
+            &starter("crash", "asked[7]", 1),
+            &["ended with exit status: 1", "KeyError: 7"],
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn an_interrupted_run_is_no_pass() {
+        // The replica interrupts the judge, its parent, once, and then waits to be killed.
+        let does = r#"if me == "0000": os.kill(JUDGE, signal.SIGINT); signal.pause()"#;
+        let script = format!("import os\nJUDGE = os.getppid(){STARTER}    {does}");
+        let said = said(
+            command("interrupted", &["--wait", "60"]).args(["python3", "-c", &script]),
+            3,
+        );
+        has(&said, &["one   not run", "two   not run"]);
+    }
+
+    mod real_time {
+        use super::*;
+
+        #[test]
+        #[ignore = "needs Python and real time"]
+        fn a_flood_ends_as_a_packet_storm() {
+            let said = starter(
+                "flood",
+                r#"while True: send("FFFF", "beat"); print("x" * 99)"#,
+                1,
+            );
+            has(
+                &said,
+                &["nothing was stored", "the run ended at 20000 messages"],
+            );
+        }
+    }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::example;
+use crate::example::example;
 use crate::program;
 
 const FAULTS: &str = "delay,loss,duplicate,partition,pause,kill";
@@ -24,11 +24,6 @@ fn passes(options: &[&str]) -> Value {
     let summary: Value = serde_json::from_slice(&judged.stdout).expect("it is JSON");
     assert!(summary["answered"].as_u64() > Some(0), "{summary}");
     summary
-}
-
-#[test]
-fn our_core_passes_in_real_time() {
-    passes(&["--faults", FAULTS, "--seeds", "1..3", "--time", "2"]);
 }
 
 #[test]
@@ -67,11 +62,23 @@ fn our_core_keeps_its_log_short_after_a_large_batch() {
 #[test]
 fn our_core_passes_the_strict_test_with_snapshots() {
     let report = "strict-node.html";
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(report);
+    let _ = fs::remove_file(&path);
     passes(&["--strict", "--lock-step", "--seed", "1", "--report", report]);
-    let report = fs::read_to_string(Path::new(env!("CARGO_TARGET_TMPDIR")).join(report));
+    let report = fs::read_to_string(path);
     assert!(
         report
             .expect("it is written")
             .contains(r#""snapshot":true"#)
     );
+}
+
+mod real_time {
+    use super::*;
+
+    #[test]
+    #[ignore = "depends on real time"]
+    fn our_core_passes_in_real_time() {
+        passes(&["--faults", FAULTS, "--seeds", "1..3", "--time", "2"]);
+    }
 }

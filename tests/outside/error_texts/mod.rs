@@ -202,6 +202,7 @@ fn a_value_of_another_kind_is_told_by_its_place_in_plain_words() {
 
 #[test]
 fn a_field_too_few_or_too_many_is_told_in_plain_words() {
+    let mut refused = 0;
     for (name, read, document) in readers() {
         let mut pointers = Vec::new();
         places(&document, "", &mut pointers);
@@ -209,11 +210,12 @@ fn a_field_too_few_or_too_many_is_told_in_plain_words() {
             let Some(fields) = document.pointer(pointer).and_then(Json::as_object) else {
                 continue;
             };
-            let tell = |spoil: &dyn Fn(&mut serde_json::Map<String, Json>)| {
+            let mut tell = |spoil: &dyn Fn(&mut serde_json::Map<String, Json>)| {
                 let mut changed = document.clone();
                 let fields = changed.pointer_mut(pointer).and_then(Json::as_object_mut);
                 spoil(fields.expect("it is an object"));
                 if let Err(error) = read(&changed.to_string()) {
+                    refused += 1;
                     assert_plain(&error.to_string(), &format!("{name} {pointer}"));
                 }
             };
@@ -227,6 +229,7 @@ fn a_field_too_few_or_too_many_is_told_in_plain_words() {
             }
         }
     }
+    assert!(refused > 200, "{refused}");
 }
 
 #[test]

@@ -167,6 +167,8 @@ fn run_from_manual(folder: &Path, files: &str) -> String {
             }
         })
         .collect();
+    // The grades of an earlier run must not pass for new ones.
+    let _ = fs::remove_file(folder.join("grades.csv"));
     let output = raftarium_in(folder, &words[1..]);
     assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
     assert!(

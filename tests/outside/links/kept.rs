@@ -1,6 +1,6 @@
 //! Links made by earlier versions, with their expected contents. Every later version must open them.
 //!
-//! `UPDATE_LINKS=1 cargo test --test outside links::kept` writes only the missing files.
+//! `UPDATE_PINS=1 cargo test --test outside links::kept` writes only the missing files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,6 +12,7 @@ use raftarium::sim::scenario::Shipped;
 use serde_json::Value;
 
 use super::{any, fragment, open, person, unseen};
+use crate::pins;
 
 fn folder(version: u32) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/outside/links/v{version}"))
@@ -45,7 +46,7 @@ fn examples() -> Vec<(&'static str, Shared)> {
 #[test]
 fn kept_links_say_what_they_said() {
     let folder = folder(1);
-    if std::env::var_os("UPDATE_LINKS").is_some() {
+    if pins::is_update() {
         for (name, shared) in examples() {
             let link = folder.join(format!("{name}.link"));
             if link.exists() {

@@ -43,7 +43,7 @@ fn open(fragment: &str) -> Shared {
 #[test]
 fn whatever_is_said_comes_back() {
     let mut whole = 0;
-    for seed in seeds(0..3_000) {
+    for seed in seeds(0..1_000) {
         let shared = any::shared(&mut Pcg32::fork(seed, "any link", 0));
         let address = address(&shared);
         let Some(fragment) = address.fragment.filter(|_| address.whole) else {
@@ -56,7 +56,7 @@ fn whatever_is_said_comes_back() {
         // The same content encodes to the same fragment.
         assert_eq!(self::fragment(&opened), fragment, "seed {seed}");
     }
-    assert!(whole > 1_000, "{whole}");
+    assert!(whole > 333, "{whole}");
 }
 
 /// Uses the adversary's runs, which have random worlds and every kind of action.

@@ -12,9 +12,10 @@ use raftarium::sim::{Goal, World};
 use serde_json::Value;
 
 use super::root;
+use crate::pins::assert_pinned;
 
 const PAGE: &str = "docs/src/reference.md";
-const RENEW: &str = "UPDATE_REFERENCE=1 cargo test --test outside manual::reference";
+const RENEW: &str = "UPDATE_PINS=1 cargo test --test outside manual::reference";
 
 /// The source files that define the documented types.
 const SOURCES: &[&str] = &[
@@ -68,8 +69,7 @@ type Comments = BTreeMap<&'static str, BTreeMap<String, String>>;
 
 #[test]
 fn the_reference_says_what_the_code_says() {
-    let path = root().join(PAGE);
-    let page = fs::read_to_string(&path).expect("the page is there");
+    let page = fs::read_to_string(root().join(PAGE)).expect("the page is there");
     let mut comments = comments();
     let defaults = serde_json::to_value(Scenario::default()).expect("it is data");
     let mut faults = Vec::new();
@@ -107,11 +107,7 @@ fn the_reference_says_what_the_code_says() {
         }));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-    if std::env::var_os("UPDATE_REFERENCE").is_some() {
-        fs::write(&path, renewed).expect("the page can be written");
-    } else {
-        assert!(renewed == page, "{PAGE} is out of date; run: {RENEW}");
-    }
+    assert_pinned(PAGE, &renewed);
 }
 
 /// Reads an example as a person would write it.

@@ -3,11 +3,13 @@
 mod starters;
 
 use std::fs;
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::Output;
 
 use serde_json::{Value as Json, json};
 
+use crate::example::example;
 use crate::program::{raftarium, raftarium_in, stderr, stdout};
 
 /// The page's solutions, relative to a folder of [`starter`].
@@ -20,7 +22,7 @@ fn starter(language: &str, name: &str) -> PathBuf {
     let made = raftarium(&["new", language, folder.to_str().expect("it is UTF-8")]);
     assert!(stdout(&made).contains("raftarium judge --stage store --lock-step -- "));
     let solutions = concat!(env!("CARGO_MANIFEST_DIR"), "/www/src/own/stages");
-    std::os::unix::fs::symlink(solutions, folder.join(SOLUTIONS)).expect("a link can be made");
+    symlink(solutions, folder.join(SOLUTIONS)).expect("a link can be made");
     folder
 }
 
@@ -48,46 +50,6 @@ fn column(list: &Json, field: &str) -> Json {
 }
 
 #[test]
-fn the_ladder_stops_at_the_first_failing_stage_and_graders_get_every_stage() {
-    let folder = starter("python", "ladder");
-    let arguments = "--lock-step --seed 1 --gradescope results.json -- python3 replica.py";
-    let judged = judge(&folder, &format!("--stage all {arguments}"));
-    let printed = stdout(&judged);
-    assert_eq!(judged.status.code(), Some(1), "{judged:?}");
-    for part in [
-        "  store        passed ",
-        "  elections    FAILED ",
-        "  snapshots    not tried\n",
-        "raftarium judge --seed 1 --stage elections --lock-step --wait 60 -- python3 replica.py\n",
-        "stage elections fails; 1 of 7 stages passed\n",
-    ] {
-        assert!(printed.contains(part), "{part}: {printed}");
-    }
-    let results = results(&folder);
-    assert_eq!(
-        column(&results["tests"], "score"),
-        json!([1, 0, 0, 0, 0, 0, 0])
-    );
-    assert_eq!(results["tests"][1]["status"], "failed");
-    assert!(
-        results["tests"][1]["output"]
-            .to_string()
-            .contains("seed 1 fails")
-    );
-    assert_eq!(results["test_output_format"], "text");
-
-    let ladder = judge_json(&folder, &format!("--stage 3a,repair,STORE {arguments}"));
-    assert_eq!(
-        column(&ladder["stages"], "stage"),
-        json!(["store", "elections", "repair"])
-    );
-    assert_eq!(
-        column(&ladder["stages"], "status"),
-        json!(["passed", "failed", "not_tried"])
-    );
-}
-
-#[test]
 fn gradescope_gets_a_result_if_the_program_cannot_start() {
     let folder = starter("python", "missing");
     let judged = judge(
@@ -108,33 +70,12 @@ fn gradescope_gets_a_result_if_the_program_cannot_start() {
 }
 
 #[test]
-fn the_command_for_a_shrunk_run_repeats_its_failure() {
-    let folder = starter("python", "shrunk");
-    let replica = fs::read_to_string(folder.join("replica.py")).expect("it is there");
-    let replica = replica.replace("!= request[\"from\"]", "== request[\"from\"]");
-    fs::write(folder.join("replica.py"), replica).expect("it can be written");
-    let ladder = judge_json(
-        &folder,
-        "--stage store --lock-step --seed 1 --shrink -- python3 replica.py",
-    );
-    let shrunk = &ladder["stages"][0]["shrunk"];
-    let again = shrunk["again"].as_str().expect("it has a command");
-    assert!(again.contains("--keys 1"), "{again}");
-    let again = judge_json(
-        &folder,
-        &again
-            .replace("raftarium judge ", "")
-            .replace(" --wait 60", ""),
-    );
-    assert_eq!(again["stages"][0]["failures"][0]["what"], shrunk["what"]);
-}
-
-#[test]
 fn a_pass_with_changed_settings_is_no_pass_of_the_stage() {
     let folder = starter("python", "changed");
+    symlink(example("maelstrom_node"), folder.join("node")).expect("a link can be made");
     let ladder = judge_json(
         &folder,
-        "--stage store --lock-step --seed 1 --keys 1 -- python3 replica.py",
+        "--stage store --lock-step --seed 1 --keys 1 -- ./node",
     );
     assert_eq!(
         (&ladder["stages"][0]["status"], &ladder["clean"]),
@@ -181,5 +122,74 @@ fn options_that_contradict_a_stage_or_a_protocol_are_refused() {
         let refused = judge(Path::new(env!("CARGO_TARGET_TMPDIR")), arguments);
         assert_eq!(refused.status.code(), Some(2), "{arguments}");
         assert!(stderr(&refused).contains(cause), "{refused:?}");
+    }
+}
+
+mod with_python {
+    use super::*;
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn the_ladder_stops_at_the_first_failing_stage_and_graders_get_every_stage() {
+        let folder = starter("python", "ladder");
+        let arguments = "--lock-step --seed 1 --gradescope results.json -- python3 replica.py";
+        let judged = judge(&folder, &format!("--stage all {arguments}"));
+        let printed = stdout(&judged);
+        assert_eq!(judged.status.code(), Some(1), "{judged:?}");
+        for part in [
+            "  store        passed ",
+            "  elections    FAILED ",
+            "  snapshots    not tried\n",
+            "raftarium judge --seed 1 --stage elections --lock-step --wait 60 -- python3 replica.py\n",
+            "stage elections fails; 1 of 7 stages passed\n",
+        ] {
+            assert!(printed.contains(part), "{part}: {printed}");
+        }
+        let results = results(&folder);
+        assert_eq!(
+            column(&results["tests"], "score"),
+            json!([1, 0, 0, 0, 0, 0, 0])
+        );
+        assert_eq!(results["tests"][1]["status"], "failed");
+        assert!(
+            results["tests"][1]["output"]
+                .to_string()
+                .contains("seed 1 fails")
+        );
+        assert_eq!(results["test_output_format"], "text");
+
+        let ladder = judge_json(&folder, &format!("--stage 3a,repair,STORE {arguments}"));
+        assert_eq!(
+            column(&ladder["stages"], "stage"),
+            json!(["store", "elections", "repair"])
+        );
+        assert_eq!(
+            column(&ladder["stages"], "status"),
+            json!(["passed", "failed", "not_tried"])
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn the_command_for_a_shrunk_run_repeats_its_failure() {
+        let folder = starter("python", "shrunk");
+        let replica = fs::read_to_string(folder.join("replica.py")).expect("it is there");
+        let replica = replica.replace("!= request[\"from\"]", "== request[\"from\"]");
+        fs::write(folder.join("replica.py"), replica).expect("it can be written");
+        let ladder = judge_json(
+            &folder,
+            "--stage store --lock-step --seed 1 --shrink -- python3 replica.py",
+        );
+        let shrunk = &ladder["stages"][0]["shrunk"];
+        let again = shrunk["again"].as_str().expect("it has a command");
+        assert!(again.contains("--keys 1"), "{again}");
+        let again = judge_json(
+            &folder,
+            &again
+                .replace("raftarium judge ", "")
+                .replace(" --wait 60", ""),
+        );
+        assert!(shrunk["what"].is_string(), "{ladder}");
+        assert_eq!(again["stages"][0]["failures"][0]["what"], shrunk["what"]);
     }
 }
