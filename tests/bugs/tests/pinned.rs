@@ -49,6 +49,14 @@ fn each_bug_gets_its_verdict_at_its_pinned_seed() {
         missed.is_empty(),
         "{missed:#?}\n`cargo run --package bugs --bin bugs-run -- --all --pin` prints new seeds"
     );
+    // A run without a stage neither repeats requests nor asks for snapshots.
+    for bug in Bug::all().filter(|bug| bug.seed.is_none()) {
+        assert!(
+            matches!(bug.stage, Stage::Clients | Stage::Snapshots),
+            "{}",
+            bug.name
+        );
+    }
 }
 
 #[test]

@@ -26,6 +26,7 @@ fn random_worlds_keep_the_properties_and_come_to_rest() {
 
 #[test]
 fn in_the_calm_after_a_storm_nothing_is_stuck() {
+    let mut calms = 0;
     for seed in 1..=24 {
         let case = life(seed).case;
         let Some(storm) = case.end.rest.as_ref().and_then(|rest| rest.faults) else {
@@ -42,5 +43,7 @@ fn in_the_calm_after_a_storm_nothing_is_stuck() {
         });
         assert!(replayed.is_ok());
         assert_eq!(told, Vec::<String>::new(), "seed {seed}");
+        calms += usize::from(done > storm);
     }
+    assert!(calms >= 12, "{calms}");
 }

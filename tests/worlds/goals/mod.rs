@@ -124,12 +124,13 @@ fn each_solution_reaches_its_goal_and_needs_the_flaw() {
 
 #[test]
 fn each_other_way_is_known_by_its_condition() {
-    let mut wrong = Vec::new();
+    let (mut played, mut wrong) = (0, Vec::new());
     for tasked in tasks() {
         for (number, case) in tasked.task().not_yet.iter().enumerate() {
             if case.example.is_empty() {
                 continue;
             }
+            played += 1;
             let (_, goals) = play(&tasked, true, &case.example);
             let told = goals[1..].iter().position(|it| it.holds);
             if goals[0].since.is_some() || told != Some(number) {
@@ -141,6 +142,7 @@ fn each_other_way_is_known_by_its_condition() {
             }
         }
     }
+    assert!(played >= 20, "{played}");
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 

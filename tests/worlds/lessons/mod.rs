@@ -37,6 +37,7 @@ fn files(folder: &str) -> Vec<(PathBuf, String)> {
         .collect();
     files.retain(|path| path.extension().is_some_and(|it| it == "json"));
     files.sort();
+    assert!(!files.is_empty(), "{folder} has no files");
     let read = |path: PathBuf| {
         let text = fs::read_to_string(&path).expect("it is a text");
         (path, text)

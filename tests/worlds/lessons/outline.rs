@@ -35,23 +35,29 @@ fn outlines() -> Vec<(String, Outline)> {
 
 #[test]
 fn the_teaching_order_lists_every_part_once() {
+    let mut orders = 0;
     for (name, outline) in outlines() {
         if let Some(mut order) = outline.order {
+            orders += 1;
             order.sort_unstable();
             let parts: Vec<usize> = (1..=outline.parts.len()).collect();
             assert_eq!(order, parts, "{name}");
         }
     }
+    assert!(orders > 0);
 }
 
 #[test]
 fn a_closing_card_has_a_title_a_section_and_two_to_five_lines() {
+    let mut cards = 0;
     for (name, outline) in outlines() {
         if let Some(card) = outline.rule {
+            cards += 1;
             assert!(!card.title.is_empty(), "{name}");
             assert!(card.section.contains('§'), "{name}: {}", card.section);
             assert!((2..=5).contains(&card.lines.len()), "{name}");
             assert!(card.lines.iter().all(|line| !line.is_empty()), "{name}");
         }
     }
+    assert!(cards > 0);
 }

@@ -196,9 +196,9 @@ fn nothing_is_too_deep() {
         let passed_over = format!("{{:error {nested} :process :nemesis}}");
         let value = format!("{{:process 0 :type :invoke :f :write :value {nested}}}");
         for text in [passed_over, value] {
-            if text.len() < History::EVENT_BYTES_MAX {
-                let _ = History::from_text(text.as_bytes());
-            }
+            // A longer event would be refused unread. Any result will do, since the fault is a stack overflow.
+            assert!(text.len() < History::EVENT_BYTES_MAX, "{open}");
+            let _ = History::from_text(text.as_bytes());
         }
     }
     let deep = "[".repeat(deep) + &"]".repeat(deep);

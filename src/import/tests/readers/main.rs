@@ -126,6 +126,7 @@ fn damaged_files_give_a_sound_run_or_an_error() {
     let texts = dialects::samples().into_iter().chain(others);
     samples.extend(texts.map(|text| vec![file("some", text)]));
     for sample in samples {
+        let mut accepted = 0;
         for round in 0..150 {
             let mut files = sample.clone();
             let bytes = &mut files[round / PIECES.len() % sample.len()].bytes;
@@ -136,8 +137,14 @@ fn damaged_files_give_a_sound_run_or_an_error() {
             }
             if let Ok(run) = import::read(&files) {
                 assert_sound(&run);
+                accepted += 1;
             }
         }
+        assert!(
+            accepted > 0,
+            "{}",
+            String::from_utf8_lossy(&sample[0].bytes)
+        );
     }
 }
 

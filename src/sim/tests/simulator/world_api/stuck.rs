@@ -87,9 +87,8 @@ fn with_check_quorum_or_without_pre_vote_the_bridge_elects_a_leader_and_is_not_r
     for (pre_vote, check_quorum) in [(true, true), (false, true), (false, false)] {
         let mut world = bridge(pre_vote, check_quorum);
         let reports = stuck(&mut world, 100 * SECOND);
-        let disturbed = !pre_vote && !check_quorum;
-        // Without pre-vote and check quorum, R1 and the others may depose one another for ever.
-        assert!(reports.is_empty() || disturbed, "{reports:#?}");
+        assert_eq!(reports, [], "{pre_vote}, {check_quorum}");
+        assert!(world.counters().elections_won > 1, "R1 was never replaced");
     }
 }
 
