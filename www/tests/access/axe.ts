@@ -20,7 +20,8 @@ export async function violations(page: Page, scope: Scope = {}): Promise<string[
   if (await page.evaluate(() => typeof axe === "undefined")) {
     await page.evaluate(`${readFileSync(SCRIPT, "utf8")};undefined`);
   }
-  return page.evaluate(async ({ within: [outer, inner, ...rest] = [], rules }) => {
+  return page.evaluate(async ({ within = [], rules }: Scope) => {
+    const [outer, inner, ...rest] = within;
     const context: Axe.ContextSpec =
       outer && inner ? { fromShadowDom: [outer, inner, ...rest] } : (outer ?? document);
     const { violations } = await axe.run(context, {
