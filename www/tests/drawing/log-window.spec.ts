@@ -56,6 +56,12 @@ test("in six columns there is still room for the place where logs part", () => {
   expect([20, 21, 50].every((index) => shows(heads, 6, index))).toBe(true);
 });
 
+test("in six columns there is still room for the inspected entry", () => {
+  for (let selected = 1; selected <= CALM.last; selected += 1) {
+    expect(shows({ ...CALM, selected }, 6, selected), `${selected}`).toBe(true);
+  }
+});
+
 test("the end of a log that is far behind is in sight", () => {
   const heads = { ...CALM, last: 19_200, commit: 19_199, ends: [19_200, 19_198, 19_149] };
   expect(shows(heads, 12, 19_149)).toBe(true);

@@ -146,6 +146,8 @@ function interests({ last, commit, differ, cut, selected, ends }: Heads, columns
   const wanted: Range[] = [];
   if (selected !== undefined && selected <= last) {
     wanted.push(range(selected - 1, selected + 1));
+    // If its neighbours do not fit, show at least the entry itself.
+    wanted.push(range(selected, selected));
   }
   if (differ) {
     const most = Math.max(3, Math.floor(columns * 0.4));
