@@ -33,8 +33,8 @@ export default defineConfig({
   worker: { plugins: () => [words()] },
   // Relative, so that any static server can serve the site from any sub-path.
   base: "./",
-  // Vite does not look into workers: it would find these at the first run, and reload the page.
-  optimizeDeps: { include: ["quickjs-emscripten-core", "@jitl/quickjs-wasmfile-release-sync"] },
+  // Vite reloads the page whenever it discovers a package to bundle. All of ours are ES modules, which need no bundling.
+  optimizeDeps: { noDiscovery: true },
   clearScreen: false,
   // A run is saved with the viewer that the command line has.
   server: { host: "127.0.0.1", fs: { allow: [".", "../src/cli/judge"] } },
