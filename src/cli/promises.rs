@@ -1,4 +1,7 @@
 //! Checks that the command line still accepts everything that `tests/promises/command-line.txt` lists.
+//!
+//! The test also prints everything that the command line accepts, and `cargo xtask promises` adds the new lines to
+//! that file.
 
 use clap::{Arg, Command, CommandFactory};
 
@@ -21,6 +24,7 @@ fn every_promised_subcommand_flag_and_value_exists() {
         .filter(|promise| !accepted.iter().any(|line| line == promise))
         .collect();
     assert!(missing.is_empty(), "these are gone: {missing:#?}");
+    println!("{}", accepted.join("\n"));
 }
 
 /// Returns one line for the command at `path`, and one for each spelling of its arguments and subcommands.

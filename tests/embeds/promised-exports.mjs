@@ -1,9 +1,13 @@
-// Checks that the npm package still has everything that `tests/promises/npm-package.json` lists.
+// Checks that the npm package still has everything that `npm-package.json` and `npm-package.txt` in
+// `tests/promises` list.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { execPath } from "node:process";
+import { fileURLToPath } from "node:url";
 
 /** @param {string | URL} file */
 const readJson = (file) => JSON.parse(readFileSync(file, "utf8"));
@@ -19,7 +23,7 @@ const readJson = (file) => JSON.parse(readFileSync(file, "utf8"));
 const PROMISED = readJson(new URL("../promises/npm-package.json", import.meta.url));
 
 /**
- * Throws if an export, a command, a name or an attribute is missing.
+ * Throws if an export, a command, a name, a member or an attribute is missing.
  *
  * @param {string} site A folder in which the package is installed.
  * @param {string} tsc The path of TypeScript's compiler.
@@ -34,6 +38,7 @@ export function checkPromisedExports(site, tsc, run) {
     const exists = bin[name] && existsSync(join(site, "node_modules/raftarium", bin[name]));
     assert.ok(exists, `the command ${name} is missing`);
   }
+  checkPins(join(site, "node_modules/raftarium"));
 
   writeFileSync(join(site, "promised.mts"), program());
   const options = ["--ignoreConfig", "--strict", "--skipLibCheck", "--target", "ES2022", "promised.mts"];
@@ -41,6 +46,21 @@ export function checkPromisedExports(site, tsc, run) {
   run(site, tsc, ...options, "--module", "NodeNext", "--noEmit");
   run(site, tsc, ...options, "--module", "ESNext", "--moduleResolution", "Bundler", "--verbatimModuleSyntax");
   run(site, "node", "promised.mjs");
+}
+
+/**
+ * Throws if the package lacks a line of `npm-package.txt`.
+ *
+ * @param {string} folder The package's folder.
+ */
+function checkPins(folder) {
+  const lister = fileURLToPath(new URL("npm-interface.mjs", import.meta.url));
+  const current = execFileSync(execPath, [lister, folder], { encoding: "utf8" }).split("\n");
+  const text = readFileSync(new URL("../promises/npm-package.txt", import.meta.url), "utf8");
+  const pins = text.split(/\r?\n/).filter((line) => line !== "" && !line.startsWith("#"));
+  assert.ok(pins.length > 0);
+  const gone = pins.filter((pin) => !current.includes(pin));
+  assert.ok(gone.length === 0, `the npm package has lost: ${gone.join(", ")}`);
 }
 
 /** Returns a TypeScript module that compiles and runs only if the package has every promised name. */

@@ -328,3 +328,7 @@ mod paths {
         shipped_scenarios as _, shipped_titles as _, start as _,
     };
 }
+
+#[rustfmt::skip]
+#[path = "../pins_in_wasm.rs"]
+mod pins;
