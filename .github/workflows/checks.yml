@@ -10,10 +10,6 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
-      # As in .ci/run: everything is compiled once.
-      CARGO_INCREMENTAL: 0
-      CARGO_PROFILE_DEV_CODEGEN_UNITS: 4
-      CARGO_PROFILE_DEV_DEBUG: "false"
       # The driver must match the version of the runner's browser.
       CHROMEDRIVER: /usr/local/share/chromedriver-linux64/chromedriver
     steps:
@@ -35,4 +31,4 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes webkit2gtk-driver || sudo apt-get install --yes webkitgtk-webdriver
-      - run: cargo xtask test
+      - run: cargo xtask test all

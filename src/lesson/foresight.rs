@@ -150,13 +150,12 @@ impl LookAhead {
 
     /// True if the same moves would not have reached the goal by now without the scenario's flaw (a rule of Raft
     /// that is broken on purpose).
-    #[expect(clippy::missing_panics_doc, reason = "`new` has checked the goals")]
     pub fn needs_flaw(&self) -> bool {
         let mut recording = self.timeline.recording();
         recording.scenario.flaw = None;
         let mut world = World::new(recording.scenario, recording.seed);
         let pursued = world.pursue(self.goals.clone(), self.from_us);
-        pursued.expect("the goals are valid");
+        pursued.expect("`new` has checked the goals");
         let now_us = self.world().now_us();
         let moves = recording.interventions.into_iter();
         for made in moves.take_while(|made| made.at_us <= now_us) {

@@ -625,7 +625,7 @@ async function takesDropsOnItselfOnly(browser, address) {
 }
 
 async function inFirefox(address, name) {
-  if (env.RAFTARIUM_FIREFOX === undefined) return;
+  assert.ok(env.RAFTARIUM_FIREFOX, "`cargo xtask test embeds` sets RAFTARIUM_FIREFOX");
   const { launch } = createRequire(join(here, "../../www/package.json"))("puppeteer-core");
   const browser = await launch({
     browser: "firefox",

@@ -12,7 +12,6 @@ use std::io::{self, Write as _};
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::{Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -22,6 +21,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::process::{
     Failure, Outcome, cargo, command, node_tool, output_of, root, run, target, www,
 };
+use crate::programs::{self, NODE, NPM};
 use crate::{docs, package, setup};
 
 /// Builds the static site into `www/dist`: the page, the files for embedding, and the manual.
@@ -56,6 +56,7 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
             )
         })?;
     }
+    programs::require(&[&NODE, &NPM])?;
     let packages = thread::spawn(setup::node_packages);
     let sources = Sources::now();
     make(&QUICK)?;
@@ -124,19 +125,10 @@ impl Sources {
     }
 }
 
-/// Brings the optimised modules and their JavaScript in `www/pkg` up to date. After one successful call,
-/// later calls in this process do nothing.
+/// Brings the optimised modules and their JavaScript in `www/pkg` up to date.
 pub(crate) fn wasm() -> Outcome {
-    // Several checks call this, and cargo would print output each time. Callers that arrive during the build
-    // wait for it.
-    static BUILT: Mutex<bool> = Mutex::new(false);
-    let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
-    if !*built {
-        setup::node_packages()?;
-        make(&SHIPPED)?;
-        *built = true;
-    }
-    Ok(())
+    setup::node_packages()?;
+    make(&SHIPPED)
 }
 
 /// A WebAssembly module.
@@ -165,9 +157,7 @@ const JUDGE: Module = Module {
 
 /// A build configuration for the wasm modules.
 struct Build {
-    /// The name of Cargo's profile.
-    profile: &'static str,
-    /// The folder in which Cargo puts that profile's output.
+    /// The folder in which Cargo puts the output of the build's profile.
     folder: &'static str,
     /// True if the modules are optimised for size and have the same bytes on every machine.
     is_shipped: bool,
@@ -175,7 +165,6 @@ struct Build {
 
 /// The optimised build that visitors get.
 const SHIPPED: Build = Build {
-    profile: "web",
     folder: "web",
     is_shipped: true,
 };
@@ -183,7 +172,6 @@ const SHIPPED: Build = Build {
 /// The build for `serve`, which recompiles quickly after a change. It reuses the macro crates that were
 /// compiled for `xtask`.
 const QUICK: Build = Build {
-    profile: "dev",
     folder: "debug",
     is_shipped: false,
 };
@@ -209,11 +197,13 @@ fn compile(build: &Build) -> Outcome {
             "--package",
             JUDGE.package,
         ])
-        .args(["--target", setup::WASM, "--profile", build.profile]);
+        .args(["--target", setup::WASM]);
     if build.is_shipped {
-        cargo.args(["--config", &same_paths()?]);
+        cargo.args(shipped_options()?);
     } else {
-        cargo.env("CARGO_PROFILE_DEV_DEBUG", "false");
+        // Unlike the tests, a page spends much of each frame in the root package.
+        cargo.args(["--config", "profile.dev.package.raftarium.opt-level=1"]);
+        cargo.env("CARGO_INCREMENTAL", "1");
     }
     run(&mut cargo)
 }
@@ -276,6 +266,12 @@ fn bind(module: &Module, build: &Build, raw: &Path, package: &Path) -> Outcome {
             "wasm-bindgen and wasm-bindgen-cli-support must be of one version, see Cargo.toml",
         )
     })
+}
+
+/// Returns Cargo's options for the shipped modules. Other commands for the wasm target use them too, so that
+/// nothing is compiled twice.
+pub(crate) fn shipped_options() -> Result<[String; 4], Failure> {
+    Ok(["--profile", "web", "--config", &same_paths()?].map(str::to_owned))
 }
 
 /// Returns the Cargo setting that removes the local path of the crate registry from panic locations, so that

@@ -10,7 +10,8 @@ use std::process::Command;
 use std::{fs, io};
 
 use crate::process::{Failure, Outcome, command, root, run};
-use crate::{browsers, build, setup};
+use crate::programs::{self, CHROMIUM, NODE, NPM};
+use crate::{build, setup};
 
 /// The files outside `docs/` that are checked like the manual's pages.
 const BESIDE_THE_BOOK: &[&str] = &["README.md", "CONTRIBUTING.md", "tests/README.md"];
@@ -22,10 +23,11 @@ pub(crate) fn book() -> Outcome {
 
 /// Regenerates the pictures in `docs/src/pictures`.
 pub(crate) fn pictures() -> Outcome {
+    programs::require(&[&NODE, &NPM, &CHROMIUM])?;
     build::page()?;
     run(command("node")
         .arg("docs/pictures.mjs")
-        .env("RAFTARIUM_CHROMIUM", browsers::chromium()?))
+        .env("RAFTARIUM_CHROMIUM", CHROMIUM.path()?))
 }
 
 /// Checks the manual, and returns the command that builds it.

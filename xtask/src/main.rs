@@ -1,18 +1,18 @@
-//! The project's commands: `cargo xtask serve`, `build`, `package`, `docs`, `pictures`, `viewer`, `score` and
-//! `test`.
+//! The project's commands: `cargo xtask serve`, `build`, `package`, `docs`, `pictures`, `viewer`, `promises`,
+//! `score` and `test`.
 //!
-//! Each command installs its missing prerequisites: the compiler's wasm target, tools that all of the user's
-//! checkouts share, the page's packages under `www/node_modules`, and browsers. Anything already installed is
-//! left alone.
+//! Each command installs what it lacks, or names the programs that only root can install. Anything already
+//! installed is left alone.
 
 #![forbid(unsafe_code)]
 
-mod browsers;
 mod build;
 mod checks;
 mod docs;
 mod package;
 mod process;
+mod programs;
+mod promises;
 mod score;
 mod setup;
 
@@ -60,13 +60,17 @@ enum Command {
     Pictures,
     /// Regenerate src/cli/judge/viewer.html, the report viewer that the command line embeds
     Viewer,
+    /// Pin new public items, flags and npm exports in tests/promises; no pin is changed or removed
+    Promises,
     /// Score the judge on the bugs of real Rafts, and print the manual's table
     Score(score::Options),
-    /// Run every check, or only those named
+    /// Run the first tier of checks, `all` checks, or those named
     Test {
         #[arg(value_name = "NAME", value_parser = checks::names())]
         names: Vec<String>,
     },
+    #[command(hide = true)]
+    Check(checks::single::Options),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -100,6 +104,9 @@ fn main() -> ExitCode {
         Ok(arguments) => arguments,
         Err(error) => error.exit(),
     };
+    if let Some(Command::Check(options)) = &arguments.command {
+        return checks::single::run(options);
+    }
     match run(arguments.command) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
@@ -130,9 +137,10 @@ fn run(command: Option<Command>) -> Outcome {
         Some(Command::Docs) => docs::book(),
         Some(Command::Pictures) => docs::pictures(),
         Some(Command::Viewer) => process::run(&mut build::viewer(&[])?),
+        Some(Command::Promises) => promises::add(),
         Some(Command::Score(options)) => score::run(&options),
         Some(Command::Test { names }) => checks::run(&names),
-        None => {
+        Some(Command::Check(_)) | None => {
             print!("{}", parser().render_help());
             Ok(())
         }
@@ -141,7 +149,7 @@ fn run(command: Option<Command>) -> Outcome {
 
 /// The parser of the command line, whose help also lists the checks.
 fn parser() -> clap::Command {
-    Arguments::command().after_help(format!("Checks, in their order:\n{}", checks::list()))
+    Arguments::command().after_help(checks::list())
 }
 
 #[cfg(test)]
@@ -151,6 +159,24 @@ mod tests {
     #[test]
     fn the_parser_is_consistent() {
         parser().debug_assert();
+    }
+
+    /// Returns each crate that cargo builds for these packages, with its features.
+    fn crates(packages: &[&str]) -> Vec<String> {
+        let mut tree = process::cargo();
+        tree.args(["tree", "--locked", "--prefix=none", "--format={p} {f}"]);
+        let tree = process::output_of(tree.args(packages)).expect("cargo prints the tree");
+        let lines = tree.lines().map(|line| line.trim_end_matches(" (*)"));
+        lines.map(str::to_owned).collect()
+    }
+
+    /// Otherwise the tests compile the dependencies of xtask again.
+    #[test]
+    fn dependencies_have_the_same_features_as_in_the_whole_workspace() {
+        let workspace = crates(&["--workspace"]);
+        let mut own = crates(&["--package", "xtask"]);
+        own.retain(|line| !workspace.contains(line));
+        assert_eq!(own, [""; 0], "add the features to xtask/Cargo.toml");
     }
 
     #[test]

@@ -5,9 +5,8 @@
 //! the program and its arguments, so `line` would still be needed.
 
 use std::fmt;
-use std::fs::File;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::OnceLock;
 use std::{env, io};
 
@@ -61,13 +60,18 @@ pub(crate) fn www() -> PathBuf {
     root().join("www")
 }
 
+/// Returns the path that this program was started from. It is read only once, because Linux reports no usable
+/// path after Cargo has replaced the file.
+pub(crate) fn this_program() -> &'static Path {
+    static PATH: OnceLock<PathBuf> = OnceLock::new();
+    PATH.get_or_init(|| env::current_exe().unwrap_or_else(|_| root().join("target/debug/xtask")))
+}
+
 /// Returns Cargo's target folder. It is derived from this program's path, since the user's configuration may
 /// move it.
 pub(crate) fn target() -> PathBuf {
-    env::current_exe()
-        .ok()
-        .and_then(|program| Some(program.ancestors().nth(2)?.to_path_buf()))
-        .unwrap_or_else(|| root().join("target"))
+    let folder = this_program().ancestors().nth(2);
+    folder.map_or_else(|| root().join("target"), Path::to_path_buf)
 }
 
 /// Returns a command that runs at the root of the checkout, with the project's tools first on the PATH and no
@@ -106,17 +110,7 @@ pub(crate) fn node_tool(name: &str) -> Command {
 
 /// Runs a command to completion, with its output on the terminal.
 pub(crate) fn run(command: &mut Command) -> Outcome {
-    judge(command.status(), command)
-}
-
-/// Runs a command to completion, and writes its output to `log`.
-pub(crate) fn run_into(command: &mut Command, log: &File) -> Outcome {
-    let output = log
-        .try_clone()
-        .and_then(|copy| Ok((copy, log.try_clone()?)))
-        .map_err(|error| Failure::new(error.to_string(), "cannot write the log"))?;
-    command.stdout(output.0).stderr(output.1);
-    judge(command.status(), command)
+    outcome(command.status(), command)
 }
 
 /// Runs a command, and returns its trimmed standard output if it succeeded.
@@ -126,7 +120,8 @@ pub(crate) fn output_of(command: &mut Command) -> Option<String> {
     output.status.success().then(|| text.trim().to_owned())
 }
 
-fn judge(status: io::Result<std::process::ExitStatus>, command: &Command) -> Outcome {
+/// Turns the status of a command into a failure that shows the command, unless it succeeded.
+pub(crate) fn outcome(status: io::Result<ExitStatus>, command: &Command) -> Outcome {
     let program = name(command);
     match status {
         Ok(status) if status.success() => Ok(()),

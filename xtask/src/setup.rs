@@ -1,12 +1,13 @@
-//! Installs the prerequisites of the commands. Each function checks first, and installs only what is missing.
+//! Installs what the commands need and any user may install: parts of the Rust toolchain, tools that all of the
+//! user's checkouts share, and the page's packages. Each function installs only what is missing.
 
+use std::env;
+use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::{env, fs};
 
-use crate::browsers;
 use crate::process::{Failure, Outcome, cargo, command, output_of, run, target, www};
+use crate::programs::{self, NODE, NPM};
 
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
@@ -58,30 +59,10 @@ const MDBOOK: Tool = Tool {
 
 /// The version of Ruff, which lints and formats Python.
 const RUFF_VERSION: &str = "0.17.5";
-/// The oldest Go with which our Go code must build. Debian 12 has it.
-const GO_VERSION_MIN: Version = Version::new(1, 19);
-
-/// The first two numbers of a program's version.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Version {
-    major: u32,
-    minor: u32,
-}
-
-impl Version {
-    const fn new(major: u32, minor: u32) -> Self {
-        Self { major, minor }
-    }
-}
-
-/// These locks keep two checks from installing the same thing at the same time.
-static TOOLCHAIN: Mutex<()> = Mutex::new(());
-static PACKAGES: Mutex<()> = Mutex::new(());
-static TOOLS: Mutex<()> = Mutex::new(());
 
 /// Installs the compiler's standard library for wasm, if it is missing.
 pub(crate) fn wasm_target() -> Outcome {
-    let _alone = alone(&TOOLCHAIN);
+    let _alone = alone("toolchain")?;
     let libraries =
         output_of(command("rustc").args(["--print", "target-libdir", "--target", WASM]));
     if libraries.is_some_and(|path| fs::exists(path).unwrap_or(false)) {
@@ -93,7 +74,7 @@ pub(crate) fn wasm_target() -> Outcome {
 
 /// Installs a toolchain component that a minimal installation leaves out, if it is missing.
 pub(crate) fn component(name: &str, subcommand: &str) -> Outcome {
-    let _alone = alone(&TOOLCHAIN);
+    let _alone = alone("toolchain")?;
     if output_of(cargo().args([subcommand, "--version"])).is_some() {
         return Ok(());
     }
@@ -113,40 +94,6 @@ pub(crate) fn geckodriver() -> Outcome {
 
 pub(crate) fn mdbook() -> Outcome {
     build(&MDBOOK)
-}
-
-/// Installs Go if it is missing or too old, and `apt-get` needs no password. Fails if there is still no
-/// suitable Go afterwards.
-pub(crate) fn go() -> Outcome {
-    let is_there = || {
-        let version = output_of(command("go").args(["env", "GOVERSION"]));
-        version.as_deref().and_then(go_version) >= Some(GO_VERSION_MIN)
-    };
-    if !is_there() && browsers::may_install() {
-        browsers::update()?;
-        browsers::install(&["golang-go"])?;
-    }
-    if is_there() {
-        return Ok(());
-    }
-    let hint = if cfg!(target_os = "macos") {
-        "run `brew install go`"
-    } else if fs::exists("/etc/debian_version").unwrap_or(false) {
-        "run `sudo apt-get install golang-go`"
-    } else {
-        "install it from https://go.dev/dl"
-    };
-    Err(Failure::new("Go 1.19 or later is not on the PATH", hint))
-}
-
-/// Reads a version such as `go1.19.8` or `go1.24rc1`.
-fn go_version(version: &str) -> Option<Version> {
-    let digits = version.strip_prefix("go")?;
-    let mut numbers = digits.split(|character: char| !character.is_ascii_digit());
-    Some(Version::new(
-        numbers.next()?.parse().ok()?,
-        numbers.next()?.parse().ok()?,
-    ))
 }
 
 /// Returns a command that runs Ruff. Its wheel is installed first if necessary, since building it takes minutes.
@@ -206,8 +153,8 @@ pub(crate) fn cargo_home() -> PathBuf {
 
 /// Installs the page's npm packages exactly as locked, unless they are already installed.
 pub(crate) fn node_packages() -> Outcome {
-    let _alone = alone(&PACKAGES);
-    node()?;
+    let _alone = alone("packages")?;
+    programs::require(&[&NODE, &NPM])?;
     let lock = www().join("package-lock.json");
     let wanted = fs::read(&lock).map_err(|error| Failure::file(&lock, &error))?;
     // `npm ci` empties the folder first, so this copy of the lock file exists only after a finished
@@ -228,40 +175,16 @@ pub(crate) fn npm() -> Command {
     command(if cfg!(windows) { "npm.cmd" } else { "npm" })
 }
 
-/// Locks the mutex, so that no two checks install the same kind of thing at once. A poisoned lock is ignored.
-pub(crate) fn alone(kind: &Mutex<()>) -> MutexGuard<'_, ()> {
-    kind.lock().unwrap_or_else(PoisonError::into_inner)
+/// Locks a file until the result is dropped, so that no two checks install the same kind of thing at once.
+fn alone(kind: &str) -> Result<File, Failure> {
+    let path = target().join(format!("{kind}.lock"));
+    let lock = File::create(&path).and_then(|file| file.lock().map(|()| file));
+    lock.map_err(|error| Failure::file(&path, &error))
 }
 
 /// Prints a progress message before a long set-up step.
 pub(crate) fn announce(what: &str) {
     eprintln!("  setup: {what}");
-}
-
-fn node() -> Outcome {
-    let version = output_of(command("node").arg("--version"));
-    if version
-        .as_deref()
-        .and_then(major_and_minor)
-        .is_some_and(|found| found >= Version::new(20, 19))
-    {
-        return Ok(());
-    }
-    Err(Failure::new(
-        match version {
-            Some(version) => format!("Node.js {version} is too old"),
-            None => "Node.js is not on the PATH".to_owned(),
-        },
-        "install Node.js 20.19 or later, with npm, from https://nodejs.org",
-    ))
-}
-
-fn major_and_minor(version: &str) -> Option<Version> {
-    let mut numbers = version.strip_prefix('v')?.split('.');
-    Some(Version::new(
-        numbers.next()?.parse().ok()?,
-        numbers.next()?.parse().ok()?,
-    ))
 }
 
 /// Builds a tool, unless that version is already installed or on the PATH.
@@ -270,7 +193,7 @@ fn build(tool: &Tool) -> Outcome {
     if tool.is_there() {
         return Ok(());
     }
-    let _alone = alone(&TOOLS);
+    let _alone = alone("tools")?;
     if tool.is_there() {
         return Ok(());
     }
@@ -323,18 +246,5 @@ mod tests {
             TEST_RUNNER.version
         );
         assert!(lock.contains(&wanted), "{wanted}");
-    }
-
-    #[test]
-    fn versions_of_go_compare_as_numbers() {
-        assert_eq!(go_version("go1.24rc1"), Some(Version::new(1, 24)));
-        assert!(go_version("go1.9.2") < go_version("go1.19.8"));
-    }
-
-    #[test]
-    fn versions_of_node_compare_as_numbers() {
-        assert_eq!(major_and_minor("v20.19.2"), Some(Version::new(20, 19)));
-        assert!(major_and_minor("v20.9.0") < major_and_minor("v20.19.0"));
-        assert_eq!(major_and_minor("20.19.2"), None);
     }
 }

@@ -11,6 +11,9 @@ use super::{copy, licences, npm_pack, put_licences, script, write};
 use crate::process::{Failure, Outcome, cargo, command, output_of, run, target};
 use crate::setup;
 
+/// The profile of Cargo with the heaviest optimisations.
+const PROFILE: &str = "packaged";
+
 /// The man page and the shell completions. Each has the arguments that make the program print it, and its
 /// path in the package.
 const SHARED_FILES: [(&[&str], &str); 4] = [
@@ -32,7 +35,8 @@ const SHARED_FILES: [(&[&str], &str); 4] = [
 /// Builds the optimised program, for this system unless another is named, and packs it.
 pub(crate) fn release(system: Option<&str>) -> Outcome {
     let mut build = cargo();
-    build.args(["build", "--release", "--locked", "--bin", "raftarium"]);
+    build.args(["build", "--locked", "--profile", PROFILE]);
+    build.args(["--package", "raftarium", "--bin", "raftarium"]);
     let mut folder = target();
     if let Some(system) = system {
         build.args(["--target", system]);
@@ -40,16 +44,19 @@ pub(crate) fn release(system: Option<&str>) -> Outcome {
     }
     run(&mut build)?;
     let system = system.map_or_else(host, |it| Ok(it.to_owned()))?;
-    let program = folder.join("release").join(file_name(&system));
+    let program = folder.join(PROFILE).join(file_name(&system));
     pack(&program, &system, &super::folder().join("program"))
 }
 
 /// Builds the debug binary that the native tests use, and returns its path.
 pub(crate) fn build_for_tests() -> Result<PathBuf, Failure> {
     // Building an example makes cargo choose the same features as for the tests, so nothing is recompiled.
-    run(cargo()
-        .args(["build", "--quiet", "--locked", "--workspace"])
-        .args(["--bin", "raftarium", "--example", "maelstrom_node"]))?;
+    run(cargo().args(["build", "--quiet", "--locked"]).args([
+        "--bin",
+        "raftarium",
+        "--example",
+        "maelstrom_node",
+    ]))?;
     Ok(target().join(format!("debug/raftarium{EXE_SUFFIX}")))
 }
 

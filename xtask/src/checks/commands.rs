@@ -1,0 +1,266 @@
+//! The set-up and the commands of each check.
+
+use std::fs;
+use std::net::TcpListener;
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use crate::process::{Failure, cargo, command, node_tool, output_of, root, target, www};
+use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, WEBKIT};
+use crate::{build, package, setup};
+
+type Commands = Result<Vec<Command>, Failure>;
+
+/// The modules that hold the tests that need another language.
+const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_node::"];
+/// The modules that hold the tests that depend on real time.
+const REAL_TIME: &str = "real_time::";
+
+/// Returns the commands that detect a broken change soonest.
+pub(super) fn quick() -> Commands {
+    let tests = [
+        cargo_with("test --locked --lib --test golden"),
+        cargo_with("test --locked --test worlds --test simulator -- digests:: scenarios::"),
+    ];
+    let first = format()?.into_iter().chain(lint_page()?);
+    Ok(first.chain(tests).collect())
+}
+
+// --- formatters, linters and types ---
+
+pub(super) fn format() -> Commands {
+    setup::component("rustfmt", "fmt")?;
+    Ok(vec![cargo_with("fmt --all --check")])
+}
+
+pub(super) fn lint_page() -> Commands {
+    setup::node_packages()?;
+    let mut biome = node_tool("biome");
+    biome.args(["check", "--error-on-warnings"]);
+    Ok(vec![biome])
+}
+
+pub(super) fn lint_go() -> Commands {
+    /// The folders whose Go code builds by itself.
+    const MODULES: [&str; 2] = ["src/cli/new/go", "src/cli/judge/mit/go"];
+    // The status of `gofmt -l` is 0 even if it lists files.
+    let mut gofmt = command("gofmt");
+    gofmt.args(["-l", "src", "tests"]);
+    if let Some(files) = output_of(&mut gofmt).filter(|files| !files.is_empty()) {
+        let files = files.replace('\n', " ");
+        return Err(Failure::new(
+            "some Go files are not formatted",
+            format!("run `gofmt -w {files}`"),
+        ));
+    }
+    let vet = |module| {
+        let mut vet = command("go");
+        vet.args(["vet", "./..."]).current_dir(root().join(module));
+        vet
+    };
+    // `gofmt` runs again to print a syntax error, if there is one.
+    Ok([gofmt].into_iter().chain(MODULES.map(vet)).collect())
+}
+
+pub(super) fn lint_python() -> Commands {
+    let (mut check, mut format) = (setup::ruff()?, setup::ruff()?);
+    check.args(["check", "--no-cache"]);
+    format.args(["format", "--no-cache", "--check"]);
+    Ok(vec![check, format])
+}
+
+pub(super) fn lint() -> Commands {
+    setup::component("clippy", "clippy")?;
+    let clippy = cargo_with("clippy --workspace --all-targets --locked -- -D warnings");
+    Ok(vec![clippy])
+}
+
+pub(super) fn lint_wasm() -> Commands {
+    setup::component("clippy", "clippy")?;
+    setup::wasm_target()?;
+    let mut cargo = cargo_with("clippy --locked --target");
+    cargo.arg(setup::WASM).args(build::shipped_options()?);
+    for package in ["", "-in-browsers", "-wasm-core", "-wasm-judge"] {
+        cargo.arg("--package").arg(format!("raftarium{package}"));
+    }
+    cargo.args(["--lib", "--test", "wasm", "--", "-D", "warnings"]);
+    Ok(vec![cargo])
+}
+
+pub(super) fn doc() -> Command {
+    let mut cargo = cargo_with("doc --workspace --no-deps --document-private-items --locked");
+    cargo.env("RUSTDOCFLAGS", "-D warnings");
+    cargo
+}
+
+pub(super) fn types() -> Vec<Command> {
+    let tsc = |project| {
+        let mut tsc = node_tool("tsc");
+        tsc.args(["--project", project]);
+        tsc
+    };
+    [".", "tests"].map(tsc).into()
+}
+
+// --- native tests ---
+
+pub(super) fn native() -> Command {
+    cargo_with("test --locked --no-fail-fast")
+}
+
+/// Returns the command for the tests in the modules of one language, except those that depend on real time.
+pub(super) fn with_language(modules: &str) -> Command {
+    let mut cargo = ignored_tests();
+    cargo.args([modules, "--skip", REAL_TIME]);
+    cargo
+}
+
+/// Returns the command for the tests in real time that need one language.
+pub(super) fn in_real_time(modules: &str) -> Command {
+    let mut cargo = ignored_tests();
+    cargo.arg(format!("{modules}{REAL_TIME}"));
+    cargo.arg("--test-threads=1");
+    cargo
+}
+
+/// Returns the command for all ignored tests that need no other language, so that no test is left out of every
+/// check.
+pub(super) fn real_time() -> Command {
+    let mut cargo = ignored_tests();
+    for modules in LANGUAGES {
+        cargo.args(["--skip", modules]);
+    }
+    cargo.arg("--test-threads=1");
+    cargo
+}
+
+fn ignored_tests() -> Command {
+    cargo_with("test --locked --no-fail-fast --tests -- --ignored")
+}
+
+pub(super) fn bench() -> Command {
+    cargo_with("test --locked --bench *")
+}
+
+pub(super) fn packages() -> Commands {
+    let mut install = command("node");
+    install
+        .arg("tests/outside/package/install.mjs")
+        .arg(package::program::of_the_tests()?);
+    Ok(vec![install])
+}
+
+// --- browsers ---
+
+pub(super) fn wasm_chromium() -> Commands {
+    // The tests open only local pages.
+    let options = json!({
+        "binary": CHROMIUM.path()?.to_string_lossy(),
+        "args": ["disable-background-networking"],
+    });
+    let driver = CHROMEDRIVER.path()?;
+    let browser = ["--chrome", "--chromedriver", &driver.to_string_lossy()];
+    wasm_pack(&browser, &json!({ "goog:chromeOptions": options }))
+}
+
+pub(super) fn wasm_firefox() -> Commands {
+    setup::geckodriver()?;
+    let options = json!({ "binary": FIREFOX.path()?.to_string_lossy() });
+    wasm_pack(&["--firefox"], &json!({ "moz:firefoxOptions": options }))
+}
+
+/// Returns the command that runs the wasm tests in a browser, with these `WebDriver` capabilities.
+fn wasm_pack(browser: &[&str], capabilities: &Value) -> Commands {
+    setup::wasm_target()?;
+    setup::wasm_pack()?;
+    let file = target().join("webdriver.json");
+    fs::write(&file, capabilities.to_string()).map_err(|error| Failure::file(&file, &error))?;
+    let mut command = command("wasm-pack");
+    command
+        .args(["test", "--headless", "--mode", "no-install"])
+        .args(browser)
+        .args(["--", "--locked"])
+        .args(build::shipped_options()?)
+        .current_dir(root().join("tests/wasm"))
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", file)
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "300");
+    Ok(vec![command])
+}
+
+/// Builds the wasm modules, and returns the command that builds the page into `www/dist`, without the manual.
+pub(super) fn site() -> Commands {
+    build::wasm()?;
+    let mut vite = node_tool("vite");
+    vite.arg("build");
+    Ok(vec![vite])
+}
+
+pub(super) fn size() -> Command {
+    page_script("tests/size.mjs")
+}
+
+pub(super) fn page() -> Commands {
+    playwright(&["--grep-invert", "@all"])
+}
+
+pub(super) fn page_more() -> Commands {
+    playwright(&["--grep", "@all"])
+}
+
+fn playwright(filter: &[&str]) -> Commands {
+    let mut playwright = node_tool("playwright");
+    playwright
+        .arg("test")
+        .args(filter)
+        .env("RAFTARIUM_CHROMIUM", programs::headless_chromium()?)
+        .env("RAFTARIUM_PORT", free_port()?.to_string());
+    Ok(vec![playwright])
+}
+
+pub(super) fn page_firefox() -> Commands {
+    let mut smoke = page_script("tests/smoke.firefox.mjs");
+    smoke.env("RAFTARIUM_FIREFOX", FIREFOX.path()?);
+    Ok(vec![smoke])
+}
+
+pub(super) fn page_webkit() -> Commands {
+    let mut smoke = page_script("tests/smoke.webkit.mjs");
+    smoke.env("RAFTARIUM_WEBKIT", WEBKIT.path()?);
+    Ok(vec![smoke])
+}
+
+/// Returns the command that tests embedding in documentation systems. The systems are installed in the target
+/// folder, and reused by later runs.
+pub(super) fn embeds() -> Commands {
+    setup::mdbook()?;
+    let mut systems = command("node");
+    systems
+        .arg("tests/embeds/run.mjs")
+        .arg(package::folder())
+        .arg(target().join("embeds"))
+        .env("RAFTARIUM_PROGRAM", package::program::build_for_tests()?)
+        .env("RAFTARIUM_CHROMIUM", programs::headless_chromium()?)
+        .env("RAFTARIUM_FIREFOX", FIREFOX.path()?);
+    Ok(vec![systems])
+}
+
+fn page_script(path: &str) -> Command {
+    let mut node = command("node");
+    node.arg(path).current_dir(www());
+    node
+}
+
+/// Returns a `cargo` command with the words of `arguments`.
+fn cargo_with(arguments: &str) -> Command {
+    let mut command = cargo();
+    command.args(arguments.split(' '));
+    command
+}
+
+fn free_port() -> Result<u16, Failure> {
+    TcpListener::bind(("127.0.0.1", 0))
+        .and_then(|listener| listener.local_addr())
+        .map(|address| address.port())
+        .map_err(|error| Failure::new(error.to_string(), "a free port on 127.0.0.1 is needed"))
+}

@@ -1,0 +1,234 @@
+//! `cargo xtask test`: chooses the checks, runs those that can run, and counts the results.
+
+mod commands;
+mod list;
+pub(crate) mod single;
+
+use std::fmt::Write as _;
+use std::process::Command;
+use std::thread;
+
+use clap::builder::{PossibleValue, PossibleValuesParser};
+
+use self::list::CHECKS;
+use crate::process::{Failure, Outcome};
+use crate::programs::{self, Program};
+
+/// The name that chooses both tiers.
+const ALL: &str = "all";
+
+struct Check {
+    name: &'static str,
+    about: &'static str,
+    tier: Tier,
+    lane: Lane,
+    needs: &'static [&'static Program],
+    /// The checks that build the input of this one. They are earlier in the list, and in the same lane unless
+    /// this check runs alone.
+    after: &'static [&'static str],
+    /// Does the set-up, and returns the commands to run.
+    commands: fn() -> Result<Vec<Command>, Failure>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tier {
+    /// `cargo xtask test` runs the check.
+    First,
+    /// `cargo xtask test all` adds the check.
+    Second,
+    /// The check is a quick subset of others, and runs only by its name.
+    Named,
+}
+
+/// A tier runs the two lanes side by side, since a compiler or a browser often uses only one processor.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lane {
+    Compiler,
+    Browser,
+    /// The check depends on real time, so it runs when both lanes have finished.
+    Alone,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Status {
+    Passed,
+    Failed,
+    /// The check did not run, for this reason.
+    Skipped(String),
+    /// The check was skipped because this operating system can't have it.
+    Impossible,
+}
+
+#[derive(Clone)]
+struct Finished {
+    name: &'static str,
+    status: Status,
+}
+
+/// Returns a parser for the names that `cargo xtask test` accepts.
+pub(crate) fn names() -> PossibleValuesParser {
+    let checks = CHECKS.iter();
+    let checks = checks.map(|check| PossibleValue::new(check.name).help(check.about));
+    let all = PossibleValue::new(ALL).help("every check");
+    [all].into_iter().chain(checks).into()
+}
+
+/// Returns the names and descriptions of the checks, by tier.
+pub(crate) fn list() -> String {
+    let mut text = String::new();
+    for (tier, heading) in [
+        (Tier::First, "`cargo xtask test` runs:"),
+        (Tier::Second, "\n`cargo xtask test all` adds:"),
+        (Tier::Named, "\nOnly by name:"),
+    ] {
+        let _ = writeln!(text, "{heading}");
+        for check in CHECKS.iter().filter(|check| check.tier == tier) {
+            let _ = writeln!(text, "  {:<16} {}", check.name, check.about);
+        }
+    }
+    text
+}
+
+/// Runs the first tier, both tiers, or the named checks. A failing check does not stop the others.
+///
+/// A tier prints one line per check, and shows a check's output only if it failed. Named checks run one after the
+/// other, and print their output as they run.
+pub(crate) fn run(names: &[String]) -> Outcome {
+    let chosen = choose(names);
+    let possible = chosen.iter().filter(|check| check.is_possible());
+    let needs: Vec<_> = possible.flat_map(|check| check.needs).copied().collect();
+    let missing = programs::provide(&needs);
+    if !missing.is_empty() {
+        println!("{}.", programs::not_found(&missing));
+        println!("The checks that need these programs are skipped.\n");
+    }
+    let finished = if names.is_empty() || names.iter().any(|name| name == ALL) {
+        in_lanes(&chosen, &missing, single::spawn_quietly)
+    } else {
+        in_order(&chosen, &missing, Vec::new(), single::spawn_openly)
+    };
+    println!("\n{}", counts(&finished));
+    conclusion(&finished, &missing)
+}
+
+impl Check {
+    fn is_possible(&self) -> bool {
+        self.needs.iter().all(|need| need.is_for_this_system())
+    }
+
+    /// Returns the status of a check that can't run, or `None` if it can.
+    fn obstacle(&self, missing: &[&Program], earlier: &[Finished]) -> Option<Status> {
+        if !self.is_possible() {
+            return Some(Status::Impossible);
+        }
+        let mut lacking = self.needs.to_vec();
+        lacking.retain(|need| missing.contains(need));
+        if !lacking.is_empty() {
+            let reason = format!("it needs {}", programs::listed(&lacking));
+            return Some(Status::Skipped(reason));
+        }
+        let has_passed = |name: &str| {
+            let mut earlier = earlier.iter();
+            earlier.any(|check| check.name == name && check.status == Status::Passed)
+        };
+        let name = self.after.iter().find(|name| !has_passed(name))?;
+        let reason = format!("it needs the check {name}, which did not pass");
+        Some(Status::Skipped(reason))
+    }
+
+    /// Prints the check's line of the results.
+    fn report(&self, result: &str) {
+        println!("{:<16} {} … {result}", self.name, self.about);
+    }
+}
+
+/// Returns the checks that the names choose and the checks that they need, in the order of the list.
+fn choose(names: &[String]) -> Vec<&'static Check> {
+    let is_named = |wanted: &str| names.iter().any(|name| name == wanted);
+    let mut chosen: Vec<&Check> = Vec::new();
+    for check in CHECKS.iter().rev() {
+        let is_in_tier = match check.tier {
+            Tier::First => names.is_empty() || is_named(ALL),
+            Tier::Second => is_named(ALL),
+            Tier::Named => false,
+        };
+        let is_needed = chosen.iter().any(|later| later.after.contains(&check.name));
+        if is_in_tier || is_needed || is_named(check.name) {
+            chosen.insert(0, check);
+        }
+    }
+    chosen
+}
+
+/// Runs the two lanes side by side, and then the checks that run alone. `passes` runs one check.
+fn in_lanes(
+    checks: &[&Check],
+    missing: &[&Program],
+    passes: impl Fn(&Check) -> bool + Sync,
+) -> Vec<Finished> {
+    let run_lane = |lane, earlier| {
+        let mut checks = checks.to_vec();
+        checks.retain(|check| check.lane == lane);
+        in_order(&checks, missing, earlier, &passes)
+    };
+    let both = thread::scope(|scope| {
+        let browser = scope.spawn(|| run_lane(Lane::Browser, Vec::new()));
+        let compiler = run_lane(Lane::Compiler, Vec::new());
+        [
+            compiler,
+            browser.join().expect("a check returns its result"),
+        ]
+    });
+    run_lane(Lane::Alone, both.concat())
+}
+
+/// Runs checks one after the other, and adds their results to the earlier ones.
+fn in_order(
+    checks: &[&Check],
+    missing: &[&Program],
+    mut finished: Vec<Finished>,
+    passes: impl Fn(&Check) -> bool,
+) -> Vec<Finished> {
+    for check in checks {
+        let status = match check.obstacle(missing, &finished) {
+            Some(status) => status,
+            None if passes(check) => Status::Passed,
+            None => Status::Failed,
+        };
+        match &status {
+            Status::Skipped(reason) => check.report(&format!("SKIPPED: {reason}")),
+            Status::Impossible => check.report("skipped: it runs only on Linux"),
+            // The check's own process has printed the line, with its times.
+            Status::Passed | Status::Failed => {}
+        }
+        let name = check.name;
+        finished.push(Finished { name, status });
+    }
+    finished
+}
+
+fn counts(finished: &[Finished]) -> String {
+    let count = |status| finished.iter().filter(|it| it.status == status).count();
+    let (passed, failed) = (count(Status::Passed), count(Status::Failed));
+    let skipped = finished.len() - passed - failed;
+    format!("{passed} passed, {failed} failed, {skipped} skipped")
+}
+
+/// Fails unless every check that this system can have has passed.
+fn conclusion(finished: &[Finished], missing: &[&Program]) -> Outcome {
+    let open = finished.iter();
+    let open = open.filter(|check| matches!(check.status, Status::Failed | Status::Skipped(_)));
+    let names: Vec<&str> = open.map(|check| check.name).collect();
+    if names.is_empty() {
+        return Ok(());
+    }
+    let mut hint = format!("to run them: cargo xtask test {}", names.join(" "));
+    if !missing.is_empty() {
+        let _ = write!(hint, "\n{}", programs::not_found(missing));
+    }
+    let what = format!("these checks did not pass: {}", names.join(", "));
+    Err(Failure::new(what, hint))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,103 @@
+use std::sync::Mutex;
+
+use super::*;
+use crate::programs::{CHROMEDRIVER, CHROMIUM, FIREFOX, GO, NODE, NPM};
+
+fn chosen(names: &[&str]) -> Vec<&'static Check> {
+    let names: Vec<String> = names.iter().map(ToString::to_string).collect();
+    choose(&names)
+}
+
+fn names_of(checks: &[&Check]) -> Vec<&'static str> {
+    checks.iter().map(|check| check.name).collect()
+}
+
+fn status<'a>(finished: &'a [Finished], name: &str) -> &'a Status {
+    let check = finished.iter().find(|check| check.name == name);
+    &check.expect("the check was chosen").status
+}
+
+#[test]
+fn each_check_has_its_own_name_and_follows_the_checks_that_it_needs() {
+    for (position, check) in CHECKS.iter().enumerate() {
+        let earlier = |name: &str| CHECKS[..position].iter().find(|it| it.name == name);
+        assert!(earlier(check.name).is_none(), "{}", check.name);
+        for name in check.after {
+            let needed = earlier(name).unwrap_or_else(|| panic!("{name}"));
+            let has_finished = check.lane == needed.lane || check.lane == Lane::Alone;
+            assert!(has_finished, "{} and {name}", check.name);
+        }
+    }
+}
+
+#[test]
+fn earlier_names_of_checks_are_accepted() {
+    let names = "quick format lint-page lint-go lint-python lint lint-wasm native packages bench doc types \
+                 viewer size wasm-chromium wasm-firefox page page-firefox page-webkit docs embeds";
+    for name in names.split(' ') {
+        assert_eq!(names_of(&chosen(&[name])).last(), Some(&name));
+    }
+}
+
+#[test]
+fn the_first_tier_needs_only_node_and_chromium() {
+    for check in chosen(&[]) {
+        for need in check.needs {
+            let allowed = [&NODE, &NPM, &CHROMIUM, &CHROMEDRIVER];
+            assert!(allowed.contains(need), "{} needs {need}", check.name);
+        }
+    }
+}
+
+#[test]
+fn all_chooses_every_check_but_the_quick_one() {
+    let all = names_of(&chosen(&[ALL]));
+    let every = CHECKS.iter().map(|check| check.name);
+    let left_out: Vec<&str> = every.filter(|name| !all.contains(name)).collect();
+    assert_eq!(left_out, ["quick"]);
+}
+
+#[test]
+fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
+    let checks = chosen(&["native", "native-go", "lint-go", "page-firefox"]);
+    let missing = [&GO, &FIREFOX];
+    let finished = in_lanes(&checks, &missing, |_| true);
+    assert_eq!(status(&finished, "native"), &Status::Passed);
+    assert_eq!(status(&finished, "site"), &Status::Passed);
+    let reason = "it needs Go 1.19 or later".to_owned();
+    assert_eq!(status(&finished, "lint-go"), &Status::Skipped(reason));
+    assert_eq!(counts(&finished), "2 passed, 0 failed, 3 skipped");
+    let error = conclusion(&finished, &missing).unwrap_err().to_string();
+    assert!(error.contains("Go 1.19 or later, Firefox"), "{error}");
+}
+
+#[test]
+fn a_failed_build_skips_the_checks_of_its_output() {
+    let checks = chosen(&["format", "page", "lint-page"]);
+    let finished = in_lanes(&checks, &[], |check| check.name != "site");
+    assert!(matches!(status(&finished, "page"), Status::Skipped(_)));
+    assert_eq!(counts(&finished), "2 passed, 1 failed, 1 skipped");
+    assert!(conclusion(&finished, &[]).is_err());
+}
+
+#[test]
+fn a_check_that_the_system_cannot_have_is_skipped_without_failing_the_run() {
+    let finished = [Finished {
+        name: "page-webkit",
+        status: Status::Impossible,
+    }];
+    assert_eq!(counts(&finished), "0 passed, 0 failed, 1 skipped");
+    assert!(conclusion(&finished, &[]).is_ok());
+}
+
+#[test]
+fn checks_in_real_time_run_after_all_others() {
+    let lanes = Mutex::new(Vec::new());
+    in_lanes(&chosen(&[ALL]), &[], |check| {
+        lanes.lock().unwrap().push(check.lane);
+        true
+    });
+    let lanes = lanes.into_inner().unwrap();
+    let first = lanes.iter().position(|lane| *lane == Lane::Alone).unwrap();
+    assert!(lanes[first..].iter().all(|lane| *lane == Lane::Alone));
+}

@@ -1,0 +1,449 @@
+//! Finds the programs that the commands need besides Rust, and installs them where that takes no password.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fmt};
+
+use crate::process::{Failure, Outcome, command, output_of, run};
+use crate::setup::announce;
+
+/// A program that comes from the system's packages.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Program {
+    /// The program's name in messages.
+    title: &'static str,
+    /// The environment variable that gives the program's path.
+    variable: Option<&'static str>,
+    /// The program's names on the PATH, in order of preference.
+    names: &'static [&'static str],
+    /// The paths outside the PATH where installers put the program.
+    places: &'static [&'static str],
+    /// The arguments of a call that must succeed. It prints the version if there is a `version_min`.
+    probe: &'static [&'static str],
+    version_min: Option<Version>,
+    /// The names that its package has in Debian or Ubuntu, in order of preference.
+    apt: &'static [&'static str],
+    /// The name of its package in Homebrew.
+    brew: Option<&'static str>,
+    /// The address where users of other systems get the program.
+    source: &'static str,
+    is_only_for_linux: bool,
+}
+
+/// The values of the fields that most programs leave alone.
+const USUAL: Program = Program {
+    title: "",
+    variable: None,
+    names: &[],
+    places: &[],
+    probe: &[],
+    version_min: None,
+    apt: &[],
+    brew: None,
+    source: "",
+    is_only_for_linux: false,
+};
+
+pub(crate) const NODE: Program = Program {
+    title: "Node.js",
+    names: &["node"],
+    probe: &["--version"],
+    version_min: Some(Version::new(20, 19)),
+    apt: &["nodejs"],
+    brew: Some("node"),
+    source: "https://nodejs.org",
+    ..USUAL
+};
+
+pub(crate) const NPM: Program = Program {
+    title: "npm",
+    names: &["npm"],
+    apt: &["npm"],
+    brew: Some("node"),
+    source: "https://nodejs.org",
+    ..USUAL
+};
+
+pub(crate) const GO: Program = Program {
+    title: "Go",
+    names: &["go"],
+    probe: &["env", "GOVERSION"],
+    // Our Go code must build with the version that Debian 12 has.
+    version_min: Some(Version::new(1, 19)),
+    apt: &["golang-go"],
+    brew: Some("go"),
+    source: "https://go.dev/dl",
+    ..USUAL
+};
+
+pub(crate) const PYTHON: Program = Program {
+    title: "Python",
+    names: &["python3"],
+    probe: &["--version"],
+    apt: &["python3"],
+    brew: Some("python"),
+    source: "https://www.python.org",
+    ..USUAL
+};
+
+/// Debian packs the module that installs pip into a virtual environment separately.
+pub(crate) const VENV: Program = Program {
+    title: "Python's venv",
+    probe: &["-c", "import ensurepip, venv"],
+    apt: &["python3-venv"],
+    ..PYTHON
+};
+
+pub(crate) const UNZIP: Program = Program {
+    title: "unzip",
+    names: &["unzip"],
+    apt: &["unzip"],
+    brew: Some("unzip"),
+    source: "https://infozip.sourceforge.net",
+    ..USUAL
+};
+
+pub(crate) const CHROMIUM: Program = Program {
+    title: "Chromium or Chrome",
+    variable: Some("RAFTARIUM_CHROMIUM"),
+    names: &[
+        "chromium",
+        "chromium-browser",
+        "google-chrome",
+        "google-chrome-stable",
+    ],
+    places: &[
+        "/Applications/Chromium.app/Contents/MacOS/Chromium",
+        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+        r"C:\Program Files\Google\Chrome\Application\chrome.exe",
+    ],
+    apt: &["chromium", "chromium-browser"],
+    brew: Some("google-chrome"),
+    source: "https://www.google.com/chrome",
+    ..USUAL
+};
+
+/// Debian's build of Chromium without windows. No check needs it, but page tests take less time in it.
+const HEADLESS: Program = Program {
+    names: &["chromium-headless-shell"],
+    places: &[],
+    apt: &["chromium-headless-shell"],
+    ..CHROMIUM
+};
+
+pub(crate) const CHROMEDRIVER: Program = Program {
+    title: "ChromeDriver",
+    variable: Some("CHROMEDRIVER"),
+    names: &["chromedriver"],
+    places: &[
+        "/usr/lib/chromium-browser/chromedriver",
+        "/usr/lib/chromium/chromedriver",
+    ],
+    apt: &["chromium-driver", "chromium-chromedriver"],
+    brew: Some("chromedriver"),
+    source: "https://developer.chrome.com/docs/chromedriver",
+    ..USUAL
+};
+
+pub(crate) const FIREFOX: Program = Program {
+    title: "Firefox",
+    variable: Some("RAFTARIUM_FIREFOX"),
+    names: &["firefox", "firefox-esr"],
+    places: &[
+        "/Applications/Firefox.app/Contents/MacOS/firefox",
+        r"C:\Program Files\Mozilla Firefox\firefox.exe",
+    ],
+    apt: &["firefox-esr", "firefox"],
+    brew: Some("firefox"),
+    source: "https://www.firefox.com",
+    ..USUAL
+};
+
+/// The driver of `WebKit`, which comes with a small browser. Only on Linux does a driver run without prompting
+/// the user.
+pub(crate) const WEBKIT: Program = Program {
+    title: "WebKit's driver",
+    variable: Some("RAFTARIUM_WEBKIT"),
+    names: &["WebKitWebDriver"],
+    // Ubuntu 24.04 has only the first name, and 26.04 only the second.
+    apt: &["webkit2gtk-driver", "webkitgtk-webdriver"],
+    source: "https://webkitgtk.org",
+    is_only_for_linux: true,
+    ..USUAL
+};
+
+/// A virtual display, which the small browser of the `WebKit` driver needs.
+pub(crate) const DISPLAY: Program = Program {
+    title: "Xvfb",
+    variable: Some("RAFTARIUM_XVFB"),
+    names: &["Xvfb"],
+    apt: &["xvfb"],
+    source: "https://www.x.org",
+    is_only_for_linux: true,
+    ..USUAL
+};
+
+impl Program {
+    /// Returns the program's path, or an error that says how to install it.
+    pub(crate) fn path(&'static self) -> Result<PathBuf, Failure> {
+        self.find().ok_or_else(|| not_found(&[self]))
+    }
+
+    /// False if this operating system can't run the program for a check.
+    pub(crate) fn is_for_this_system(&self) -> bool {
+        !self.is_only_for_linux || cfg!(target_os = "linux")
+    }
+
+    fn find(&self) -> Option<PathBuf> {
+        // A path that the user has named is never replaced by another program.
+        let named = self.variable.and_then(env::var_os).map(PathBuf::from);
+        let path = named.or_else(|| {
+            let on_path = self.names.iter().filter_map(|name| which::which(name).ok());
+            let mut candidates = on_path.chain(self.places.iter().map(PathBuf::from));
+            candidates.find(|candidate| candidate.is_file())
+        })?;
+        let works = || {
+            let output = output_of(command(&path).args(self.probe));
+            output.is_some_and(|output| Version::first_in(&output) >= self.version_min)
+        };
+        (path.is_file() && (self.probe.is_empty() || works())).then_some(path)
+    }
+
+    /// Returns the package that gives a recent enough version. `candidate` returns the version that apt offers
+    /// under a name.
+    fn apt_package(&self, candidate: impl Fn(&str) -> Option<String>) -> Option<&'static str> {
+        let offer = |name: &&'static str| Some((*name, candidate(name)?));
+        let Some((name, version)) = self.apt.iter().find_map(offer) else {
+            // apt knows no packages before its first update.
+            return self.apt.first().copied();
+        };
+        let without_epoch = version.rsplit(':').next().unwrap_or_default();
+        (Version::first_in(without_epoch) >= self.version_min).then_some(name)
+    }
+}
+
+impl fmt::Display for Program {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.title)?;
+        if let Some(Version { major, minor }) = self.version_min {
+            write!(f, " {major}.{minor} or later")?;
+        }
+        Ok(())
+    }
+}
+
+/// The first two numbers of a program's version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Version {
+    major: u32,
+    minor: u32,
+}
+
+impl Version {
+    const fn new(major: u32, minor: u32) -> Self {
+        Self { major, minor }
+    }
+
+    /// Reads the version in a text such as `v20.19.2` or `go1.24rc1`.
+    fn first_in(text: &str) -> Option<Self> {
+        let parts = text.split(|character: char| !character.is_ascii_digit());
+        let mut numbers = parts.filter_map(|digits| digits.parse().ok());
+        Some(Self::new(numbers.next()?, numbers.next()?))
+    }
+}
+
+/// Returns the browser for page tests: Chromium without windows if it is installed, or else the ordinary one.
+pub(crate) fn headless_chromium() -> Result<PathBuf, Failure> {
+    HEADLESS.find().map_or_else(|| CHROMIUM.path(), Ok)
+}
+
+/// Installs the wanted programs that are missing, if the user is root on Debian or Ubuntu. Returns those that are
+/// still missing.
+pub(crate) fn provide(wanted: &[&'static Program]) -> Vec<&'static Program> {
+    let mut absent = missing(wanted);
+    if wanted.contains(&&CHROMIUM) {
+        absent.extend(missing(&[&HEADLESS]));
+    }
+    if !absent.is_empty()
+        && may_install()
+        && let Err(failure) = install(&absent)
+    {
+        eprintln!("error: {failure}");
+    }
+    missing(wanted)
+}
+
+/// Provides the wanted programs, or fails with the names of all that are missing.
+pub(crate) fn require(wanted: &[&'static Program]) -> Outcome {
+    let missing = provide(wanted);
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(not_found(&missing))
+}
+
+/// Returns the error that names missing programs, and the command that installs them.
+pub(crate) fn not_found(missing: &[&Program]) -> Failure {
+    let mut hint = if cfg!(target_os = "macos") {
+        how_to_install(missing, "brew install", |program| program.brew)
+    } else if has_apt() {
+        let package = |program: &Program| program.apt_package(apt_candidate);
+        how_to_install(
+            missing,
+            "sudo apt-get update && sudo apt-get install",
+            package,
+        )
+    } else {
+        how_to_install(missing, "", |_| None)
+    };
+    for variable in missing.iter().filter_map(|program| program.variable) {
+        if env::var_os(variable).is_some() {
+            hint = format!("{variable} names no file, so correct it or {hint}");
+        }
+    }
+    Failure::new(format!("not found: {}", listed(missing)), hint)
+}
+
+/// Returns the names of programs, with commas between them.
+pub(crate) fn listed(programs: &[&Program]) -> String {
+    let names: Vec<String> = programs.iter().map(ToString::to_string).collect();
+    names.join(", ")
+}
+
+/// Returns one command for all programs that have a package, and the address of each other program.
+fn how_to_install(
+    missing: &[&Program],
+    installer: &str,
+    package: impl Fn(&Program) -> Option<&'static str>,
+) -> String {
+    let (mut packages, mut steps) = (Vec::new(), Vec::new());
+    for program in missing {
+        match package(program) {
+            Some(name) if packages.contains(&name) => {}
+            Some(name) => packages.push(name),
+            None => steps.push(format!("get {program} from {}", program.source)),
+        }
+    }
+    if !packages.is_empty() {
+        steps.insert(0, format!("run `{installer} {}`", packages.join(" ")));
+    }
+    steps.join(", and ")
+}
+
+fn missing(wanted: &[&'static Program]) -> Vec<&'static Program> {
+    let mut missing = Vec::new();
+    for program in wanted {
+        if !missing.contains(program) && program.find().is_none() {
+            missing.push(*program);
+        }
+    }
+    missing
+}
+
+fn has_apt() -> bool {
+    Path::new("/etc/debian_version").exists()
+}
+
+/// True if packages can be installed without a password or a prompt.
+fn may_install() -> bool {
+    has_apt() && output_of(command("id").arg("-u")).as_deref() == Some("0")
+}
+
+fn install(programs: &[&Program]) -> Outcome {
+    run(apt_get().arg("update"))?;
+    let packages = programs
+        .iter()
+        .filter_map(|it| it.apt_package(apt_candidate));
+    // One package that this system lacks would keep apt from installing the others.
+    let packages: Vec<&str> = packages.filter(|it| apt_candidate(it).is_some()).collect();
+    if packages.is_empty() {
+        return Ok(());
+    }
+    announce(&format!("installing {}", packages.join(", ")));
+    run(apt_get()
+        .args(["install", "--yes", "--no-install-recommends"])
+        .args(packages))
+}
+
+/// Returns the version that apt would install of a package.
+fn apt_candidate(package: &str) -> Option<String> {
+    let mut apt_cache = command("apt-cache");
+    let policy = output_of(apt_cache.env("LC_ALL", "C").args(["policy", package]))?;
+    let mut lines = policy.lines().map(str::trim);
+    let version = lines.find_map(|line| line.strip_prefix("Candidate: "))?;
+    (version != "(none)").then(|| version.to_owned())
+}
+
+fn apt_get() -> Command {
+    let mut apt_get = command("apt-get");
+    apt_get
+        .env("DEBIAN_FRONTEND", "noninteractive")
+        // Without a pseudo-terminal, no progress bar clutters CI's log.
+        .args(["--quiet=2", "--option", "Dpkg::Use-Pty=0"]);
+    apt_get
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the versions that Debian 12 offers.
+    fn debian(package: &str) -> Option<String> {
+        let version = match package {
+            "nodejs" => "18.19.0+dfsg-6~deb12u2",
+            "golang-go" => "2:1.19~1",
+            "firefox-esr" => "140.5.0esr-1~deb12u1",
+            _ => return None,
+        };
+        Some(version.to_owned())
+    }
+
+    #[test]
+    fn one_command_installs_everything_that_has_a_recent_package() {
+        let package = |program: &Program| program.apt_package(debian);
+        assert_eq!(
+            how_to_install(&[&NODE, &GO, &FIREFOX], "apt-get install", package),
+            "run `apt-get install golang-go firefox-esr`, \
+             and get Node.js 20.19 or later from https://nodejs.org"
+        );
+        assert_eq!(
+            how_to_install(&[&NODE, &NPM], "brew install", |program| program.brew),
+            "run `brew install node`"
+        );
+    }
+
+    #[test]
+    fn the_driver_of_webkit_is_installed_under_either_name() {
+        for offered in ["webkit2gtk-driver", "webkitgtk-webdriver"] {
+            let candidate = |name: &str| (name == offered).then(|| "2.50.1-1".to_owned());
+            assert_eq!(WEBKIT.apt_package(candidate), Some(offered));
+        }
+    }
+
+    #[test]
+    fn versions_compare_as_numbers() {
+        assert_eq!(Version::first_in("go1.24rc1"), Some(Version::new(1, 24)));
+        assert_eq!(Version::first_in("v20.19.2"), Some(Version::new(20, 19)));
+        assert!(Version::first_in("go1.9.2") < GO.version_min);
+        assert!(Version::first_in("v20.9.0") < NODE.version_min);
+        assert_eq!(Version::first_in("unknown"), None);
+    }
+
+    #[test]
+    fn a_program_is_found_only_if_it_exists_and_is_recent_enough() {
+        let cargo = |major| Program {
+            places: &[env!("CARGO")],
+            probe: &["--version"],
+            version_min: Some(Version::new(major, 0)),
+            ..USUAL
+        };
+        assert_eq!(cargo(1).find(), Some(env!("CARGO").into()));
+        assert_eq!(cargo(2).find(), None);
+        let nothing = Program {
+            names: &["no-such-browser"],
+            places: &["/no/such/place"],
+            ..USUAL
+        };
+        assert_eq!(nothing.find(), None);
+    }
+}
