@@ -62,15 +62,6 @@ pub(super) const CHECKS: &[Check] = &[
         commands: commands::lint,
     },
     Check {
-        name: "lint-wasm",
-        about: "Clippy, both wasm modules and their tests",
-        tier: Tier::First,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
-        commands: commands::lint_wasm,
-    },
-    Check {
         name: "site",
         about: "both wasm modules and the page build",
         tier: Tier::First,
@@ -98,13 +89,13 @@ pub(super) const CHECKS: &[Check] = &[
         commands: || Ok(vec![commands::size()]),
     },
     Check {
-        name: "page",
-        about: "page tests in Chromium",
+        name: "lint-wasm",
+        about: "Clippy, both wasm modules and their tests",
         tier: Tier::First,
         lane: Lane::Browser,
-        needs: &[&NODE, &CHROMIUM],
-        after: &["site"],
-        commands: commands::page,
+        needs: &[],
+        after: &[],
+        commands: commands::lint_wasm,
     },
     Check {
         name: "wasm-chromium",
@@ -114,6 +105,16 @@ pub(super) const CHECKS: &[Check] = &[
         needs: &[&CHROMIUM, &CHROMEDRIVER],
         after: &[],
         commands: commands::wasm_chromium,
+    },
+    // A page plays in real time while its test waits, so page tests cost least after the compilers have finished.
+    Check {
+        name: "page",
+        about: "page tests in Chromium",
+        tier: Tier::First,
+        lane: Lane::Browser,
+        needs: &[&NODE, &CHROMIUM],
+        after: &["site"],
+        commands: commands::page,
     },
     Check {
         name: "lint-go",
@@ -179,15 +180,6 @@ pub(super) const CHECKS: &[Check] = &[
         commands: || Ok(vec![commands::doc()]),
     },
     Check {
-        name: "wasm-firefox",
-        about: "wasm tests in headless Firefox",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[&FIREFOX],
-        after: &[],
-        commands: commands::wasm_firefox,
-    },
-    Check {
         name: "page-more",
         about: "the page tests that are tagged @all",
         tier: Tier::Second,
@@ -195,6 +187,15 @@ pub(super) const CHECKS: &[Check] = &[
         needs: &[&NODE, &CHROMIUM],
         after: &["site"],
         commands: commands::page_more,
+    },
+    Check {
+        name: "wasm-firefox",
+        about: "wasm tests in headless Firefox",
+        tier: Tier::Second,
+        lane: Lane::Browser,
+        needs: &[&FIREFOX],
+        after: &[],
+        commands: commands::wasm_firefox,
     },
     Check {
         name: "page-firefox",
