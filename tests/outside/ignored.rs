@@ -28,3 +28,17 @@ fn a_test_is_ignored_if_and_only_if_its_modules_name_a_language_or_real_time() {
         assert_eq!(ignored.contains(name), has_needs, "{name}");
     }
 }
+
+/// A check selects its tests by these words, and would pass if it found none.
+#[test]
+fn each_language_has_tests_with_and_without_real_time_where_the_checks_look() {
+    let ignored = listed(&["--ignored"]);
+    for language in LANGUAGES {
+        let names = ignored.iter().filter(|name| name.contains(language));
+        let (timed, others): (Vec<_>, Vec<_>) = names.partition(|it| it.contains("real_time::"));
+        assert!(!timed.is_empty() && !others.is_empty(), "{language}");
+        for name in timed {
+            assert!(name.contains(&format!("{language}::real_time::")), "{name}");
+        }
+    }
+}

@@ -161,18 +161,17 @@ mod tests {
         parser().debug_assert();
     }
 
-    /// Returns each crate that cargo builds for these packages, with its features.
-    fn crates(packages: &[&str]) -> Vec<String> {
-        let mut tree = process::cargo();
-        tree.args(["tree", "--locked", "--prefix=none", "--format={p} {f}"]);
-        let tree = process::output_of(tree.args(packages)).expect("cargo prints the tree");
-        let lines = tree.lines().map(|line| line.trim_end_matches(" (*)"));
-        lines.map(str::to_owned).collect()
-    }
-
-    /// Otherwise the tests compile the dependencies of xtask again.
+    /// Otherwise the tests compile the dependencies of xtask again. The features are matched only for Linux.
     #[test]
+    #[cfg(target_os = "linux")]
     fn dependencies_have_the_same_features_as_in_the_whole_workspace() {
+        let crates = |packages: &[&str]| -> Vec<String> {
+            let mut tree = process::cargo();
+            tree.args(["tree", "--locked", "--prefix=none", "--format={p} {f}"]);
+            let tree = process::output_of(tree.args(packages)).expect("cargo prints the tree");
+            let lines = tree.lines().map(|line| line.trim_end_matches(" (*)"));
+            lines.map(str::to_owned).collect()
+        };
         let workspace = crates(&["--workspace"]);
         let mut own = crates(&["--package", "xtask"]);
         own.retain(|line| !workspace.contains(line));

@@ -3,6 +3,7 @@
 use std::env::consts::EXE_SUFFIX;
 use std::path::{self, PathBuf};
 
+use crate::package::program::PROFILE;
 use crate::process::{self, Failure, Outcome};
 
 #[derive(clap::Args)]
@@ -27,20 +28,27 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Outcome {
-    let release = |name: &str| process::target().join(format!("release/{name}{EXE_SUFFIX}"));
+    let built = |name: &str| process::target().join(format!("{PROFILE}/{name}{EXE_SUFFIX}"));
     let mut build = process::cargo();
-    build.args(["build", "--release", "--locked", "--package", "bugs"]);
+    build.args([
+        "build",
+        "--profile",
+        PROFILE,
+        "--locked",
+        "--package",
+        "bugs",
+    ]);
     build.args(["--bin", "bugs-node", "--bin", "bugs-score"]);
     build.args(["--package", "raftarium", "--example", "maelstrom_node"]);
     let program = if let Some(program) = &options.program {
         path::absolute(program).map_err(|error| Failure::file(program, &error))?
     } else {
         build.args(["--bin", "raftarium"]);
-        release("raftarium")
+        built("raftarium")
     };
     process::run(&mut build)?;
     process::run(
-        process::command(release("bugs-score"))
+        process::command(built("bugs-score"))
             .arg("--program")
             .arg(program)
             .args(["--only", &options.only, "--runs", &options.runs.to_string()])

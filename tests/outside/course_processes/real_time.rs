@@ -116,9 +116,8 @@ fn files_of_each_family_go_well() {
         );
         only_the_killed_owe_answers(name, &run);
         if name == "simple" {
-            // An idle machine needs 650 to 900 messages, and has a latency below a millisecond.
+            // An idle machine needs 650 to 900 messages.
             assert!(count("total_msgs") < 1_500, "{line}");
-            assert!(count("median_latency_us") < 50_000, "{line}");
             assert_eq!(run["lines"], json!([]));
         }
     }

@@ -307,6 +307,7 @@ fn is_there(command: &str) -> bool {
                     [
                         format!("{tests}/{name}.rs"),
                         format!("{tests}/{name}/main.rs"),
+                        format!("{tests}/{name}/{name}.rs"),
                     ]
                 })
                 .collect(),

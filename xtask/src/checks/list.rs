@@ -106,7 +106,7 @@ pub(super) const CHECKS: &[Check] = &[
         after: &[],
         commands: commands::wasm_chromium,
     },
-    // A page plays in real time while its test waits, so page tests cost least after the compilers have finished.
+    // A page plays in real time while its test waits, so page tests run last, when the least else is left.
     Check {
         name: "page",
         about: "page tests in Chromium",

@@ -12,7 +12,7 @@ use crate::process::{Failure, Outcome, cargo, command, output_of, run, target};
 use crate::setup;
 
 /// The profile of Cargo with the heaviest optimisations.
-const PROFILE: &str = "packaged";
+pub(crate) const PROFILE: &str = "packaged";
 
 /// The man page and the shell completions. Each has the arguments that make the program print it, and its
 /// path in the package.
