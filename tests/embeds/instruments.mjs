@@ -26,6 +26,10 @@ export async function useInstruments(frame) {
   await cluster.locator("raft-plots .uplot canvas").first().waitFor();
   await shows("raft-plots", /R\d leads/);
   await use(cluster, "Compare");
+  // The comparison continues in its worker while the other instruments are tried, so keep it short.
+  await cluster.locator("raft-comparison").getByText("Change the settings").click();
+  await cluster.getByLabel("Pairs of runs", { exact: true }).fill("30");
+  await cluster.getByLabel("Pairs of runs", { exact: true }).press("Tab");
   await button("Compare A and B").click();
   await cluster.locator("raft-comparison").getByRole("img").first().waitFor();
   await use(cluster, "Ring");

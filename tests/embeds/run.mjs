@@ -240,9 +240,9 @@ const SYSTEMS = {
   },
   webpack: {
     needs: "node",
-    build(site) {
+    build(site, ...options) {
       installPackage(site);
-      run(site, node("webpack"));
+      run(site, node("webpack"), ...options);
       cpSync(join(site, "index.html"), join(site, "dist/index.html"));
     },
     root: "dist",
@@ -266,7 +266,8 @@ const SYSTEMS = {
     from: "webpack",
     build(site) {
       importInline(join(site, "src/index.js"));
-      SYSTEMS.webpack.build(site);
+      // Minifying takes most of the time, and the site above minifies the same code.
+      SYSTEMS.webpack.build(site, "--no-optimization-minimize");
     },
     root: "dist",
     pages: ["index.html"],

@@ -4,6 +4,7 @@
 //! The simulator's exports are those of [`raftarium::wasm`]. The laboratory's exports are defined here,
 //! because they are not a stable interface. The page calls them in a worker, which runs another instance of
 //! this module. Requests and results are passed as JSON, and their TypeScript types are derived in `src/lab`.
+//! The lessons' [`foresight`] is not a stable interface either, and runs in the page itself.
 
 #![cfg(target_family = "wasm")]
 
