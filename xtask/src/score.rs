@@ -28,7 +28,7 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Outcome {
-    let built = |name: &str| process::target().join(format!("{PROFILE}/{name}{EXE_SUFFIX}"));
+    let artifact = |name: &str| process::target().join(format!("{PROFILE}/{name}{EXE_SUFFIX}"));
     let mut build = process::cargo();
     build.args([
         "build",
@@ -44,11 +44,11 @@ pub(crate) fn run(options: &Options) -> Outcome {
         path::absolute(program).map_err(|error| Failure::file(program, &error))?
     } else {
         build.args(["--bin", "raftarium"]);
-        built("raftarium")
+        artifact("raftarium")
     };
     process::run(&mut build)?;
     process::run(
-        process::command(built("bugs-score"))
+        process::command(artifact("bugs-score"))
             .arg("--program")
             .arg(program)
             .args(["--only", &options.only, "--runs", &options.runs.to_string()])
