@@ -2,9 +2,9 @@
 // Each folder beside this file is a small site for one system. The site is copied, given the
 // shipped files, built, and opened. A put must be answered, and no error may be logged.
 //
-//     node tests/embeds/run.mjs SHIPPED WORK [SYSTEM...]
+//     node tests/embeds/run.mjs SHIPPED WORK [SYSTEM or GROUP...]
 //
-// Screenshots are saved in WORK.
+// The groups are `firefox`, `python` and `node`, by what a system needs. Screenshots are saved in WORK.
 
 import assert from "node:assert/strict";
 import { execFile, spawnSync } from "node:child_process";
@@ -650,7 +650,11 @@ const browser = await chromium.launch({
   ...(env.RAFTARIUM_CHROMIUM === undefined ? {} : { executablePath: env.RAFTARIUM_CHROMIUM }),
 });
 const failed = [];
-const wanted = Object.entries(SYSTEMS).filter(([name]) => chosen.length === 0 || chosen.includes(name));
+const groupOf = (system) => (system.firefox ? "firefox" : (system.needs ?? "node"));
+const wanted = Object.entries(SYSTEMS).filter(
+  ([name, system]) => chosen.length === 0 || chosen.includes(name) || chosen.includes(groupOf(system)),
+);
+assert.ok(wanted.length > 0, `there is no system or group ${chosen}`);
 const installed = installAll(wanted.map(([, system]) => system));
 for (const [name, system] of wanted) {
   const began = performance.now();

@@ -230,18 +230,24 @@ pub(super) fn page_webkit() -> Commands {
     Ok(vec![smoke])
 }
 
-/// Returns the command that tests embedding in documentation systems. The systems are installed in the target
-/// folder, and reused by later runs.
-pub(super) fn embeds() -> Commands {
+/// Returns the command that tests embedding in a group of documentation systems. The systems are installed in the
+/// target folder, and reused by later runs.
+pub(super) fn embeds(group: &str) -> Result<Command, Failure> {
     setup::mdbook()?;
     let mut systems = command("node");
     systems
         .arg("tests/embeds/run.mjs")
         .arg(package::folder())
         .arg(target().join("embeds"))
+        .arg(group)
         .env("RAFTARIUM_PROGRAM", package::program::build_for_tests()?)
-        .env("RAFTARIUM_CHROMIUM", programs::headless_chromium()?)
-        .env("RAFTARIUM_FIREFOX", FIREFOX.path()?);
+        .env("RAFTARIUM_CHROMIUM", programs::headless_chromium()?);
+    Ok(systems)
+}
+
+pub(super) fn embeds_in_firefox() -> Commands {
+    let mut systems = embeds("firefox")?;
+    systems.env("RAFTARIUM_FIREFOX", FIREFOX.path()?);
     Ok(vec![systems])
 }
 

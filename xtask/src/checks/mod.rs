@@ -6,6 +6,7 @@ pub(crate) mod single;
 
 use std::fmt::Write as _;
 use std::process::Command;
+use std::sync::{Condvar, Mutex};
 use std::thread;
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
@@ -23,8 +24,7 @@ struct Check {
     tier: Tier,
     lane: Lane,
     needs: &'static [&'static Program],
-    /// The checks that build the input of this one. They are earlier in the list, and in the same lane unless
-    /// this check runs alone.
+    /// The checks that build the input of this one. They are earlier in the list, and none of them runs alone.
     after: &'static [&'static str],
     /// Does the set-up, and returns the commands to run.
     commands: fn() -> Result<Vec<Command>, Failure>,
@@ -63,6 +63,13 @@ enum Status {
 struct Finished {
     name: &'static str,
     status: Status,
+}
+
+/// The results so far, which the lanes share.
+#[derive(Default)]
+struct Results {
+    finished: Mutex<Vec<Finished>>,
+    grown: Condvar,
 }
 
 /// Returns a parser for the names that `cargo xtask test` accepts.
@@ -105,7 +112,9 @@ pub(crate) fn run(names: &[String]) -> Outcome {
     let finished = if names.is_empty() || names.iter().any(|name| name == ALL) {
         in_lanes(&chosen, &missing, single::spawn_quietly)
     } else {
-        in_order(&chosen, &missing, Vec::new(), single::spawn_openly)
+        let results = Results::default();
+        in_order(&chosen, &missing, &results, single::spawn_openly);
+        results.after(&[])
     };
     println!("\n{}", counts(&finished));
     conclusion(&finished, &missing)
@@ -142,6 +151,27 @@ impl Check {
     }
 }
 
+impl Results {
+    fn add(&self, check: Finished) {
+        self.finished.lock().expect("no lane panics").push(check);
+        self.grown.notify_all();
+    }
+
+    /// Waits until the named checks have finished, and returns all results so far.
+    fn after(&self, names: &[&str]) -> Vec<Finished> {
+        let is_early = |all: &mut Vec<Finished>| {
+            names
+                .iter()
+                .any(|name| all.iter().all(|check| check.name != *name))
+        };
+        let finished = self
+            .finished
+            .lock()
+            .and_then(|all| self.grown.wait_while(all, is_early));
+        finished.expect("no lane panics").clone()
+    }
+}
+
 /// Returns the checks that the names choose and the checks that they need, in the order of the list.
 fn choose(names: &[String]) -> Vec<&'static Check> {
     let is_named = |wanted: &str| names.iter().any(|name| name == wanted);
@@ -166,31 +196,29 @@ fn in_lanes(
     missing: &[&Program],
     passes: impl Fn(&Check) -> bool + Sync,
 ) -> Vec<Finished> {
-    let run_lane = |lane, earlier| {
+    let results = Results::default();
+    let run_lane = |lane| {
         let mut checks = checks.to_vec();
         checks.retain(|check| check.lane == lane);
-        in_order(&checks, missing, earlier, &passes)
+        in_order(&checks, missing, &results, &passes);
     };
-    let both = thread::scope(|scope| {
-        let browser = scope.spawn(|| run_lane(Lane::Browser, Vec::new()));
-        let compiler = run_lane(Lane::Compiler, Vec::new());
-        [
-            compiler,
-            browser.join().expect("a check returns its result"),
-        ]
+    thread::scope(|scope| {
+        scope.spawn(|| run_lane(Lane::Browser));
+        run_lane(Lane::Compiler);
     });
-    run_lane(Lane::Alone, both.concat())
+    run_lane(Lane::Alone);
+    results.after(&[])
 }
 
-/// Runs checks one after the other, and adds their results to the earlier ones.
+/// Runs checks one after the other, and adds their results. A check waits for its input from the other lane.
 fn in_order(
     checks: &[&Check],
     missing: &[&Program],
-    mut finished: Vec<Finished>,
+    results: &Results,
     passes: impl Fn(&Check) -> bool,
-) -> Vec<Finished> {
+) {
     for check in checks {
-        let status = match check.obstacle(missing, &finished) {
+        let status = match check.obstacle(missing, &results.after(check.after)) {
             Some(status) => status,
             None if passes(check) => Status::Passed,
             None => Status::Failed,
@@ -202,9 +230,8 @@ fn in_order(
             Status::Passed | Status::Failed => {}
         }
         let name = check.name;
-        finished.push(Finished { name, status });
+        results.add(Finished { name, status });
     }
-    finished
 }
 
 fn counts(finished: &[Finished]) -> String {

@@ -24,8 +24,7 @@ fn each_check_has_its_own_name_and_follows_the_checks_that_it_needs() {
         assert!(earlier(check.name).is_none(), "{}", check.name);
         for name in check.after {
             let needed = earlier(name).unwrap_or_else(|| panic!("{name}"));
-            let has_finished = check.lane == needed.lane || check.lane == Lane::Alone;
-            assert!(has_finished, "{} and {name}", check.name);
+            assert!(needed.lane != Lane::Alone, "{} and {name}", check.name);
         }
     }
 }
@@ -69,6 +68,17 @@ fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
     assert_eq!(counts(&finished), "2 passed, 0 failed, 3 skipped");
     let error = conclusion(&finished, &missing).unwrap_err().to_string();
     assert!(error.contains("Go 1.19 or later, Firefox"), "{error}");
+}
+
+#[test]
+fn without_firefox_the_other_sites_are_tested_after_their_input_from_the_other_lane() {
+    let finished = in_lanes(&chosen(&["embeds"]), &[&FIREFOX], |_| true);
+    let names: Vec<&str> = finished.iter().map(|check| check.name).collect();
+    assert_eq!(
+        names.join(" "),
+        "site shipped embeds-node embeds-python embeds"
+    );
+    assert_eq!(counts(&finished), "4 passed, 0 failed, 1 skipped");
 }
 
 #[test]
