@@ -5,7 +5,7 @@ use std::path::Path;
 
 /// True if pinned results are to be rewritten instead of compared.
 pub(crate) fn is_update() -> bool {
-    std::env::var_os("UPDATE_PINS").is_some()
+    std::env::var_os("UPDATE_PINS").is_some_and(|value| !value.is_empty() && value != "0")
 }
 
 /// Asserts that a file has this text, or gives it this text in an update. A file that has the text already is

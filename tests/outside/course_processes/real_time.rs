@@ -91,10 +91,12 @@ fn files_of_each_family_go_well() {
         .expect("it can be started");
     let said = String::from_utf8_lossy(&judged.stdout);
     assert_eq!(said.lines().count(), 7, "{judged:?}");
+    let mut excused = Vec::new();
     for ((name, _, unanswered_max), line) in plans().into_iter().zip(said.lines()) {
         let told: Value = line.parse().expect("it is JSON");
         let run = run_in(&folder("families").join(format!("run-{name}.html")));
         if has_lost_an_ok_to_a_fault(&run) {
+            excused.push(name);
             continue;
         }
         assert_eq!(told["passed"], true, "{line}");
@@ -121,6 +123,7 @@ fn files_of_each_family_go_well() {
             assert_eq!(run["lines"], json!([]));
         }
     }
+    assert!(excused.len() <= 3, "too little was tested: {excused:?}");
     assert_eq!(judged.status.success(), !said.contains(r#""passed":false"#));
 }
 

@@ -196,6 +196,6 @@ fn a_list_is_told_of_at_its_first_column() {
     for command in ["run", "replay", "course"] {
         let output = raftarium(&[command, &list]);
         let told = String::from_utf8(output.stderr).expect("it prints UTF-8");
-        assert!(told.contains("column 1"), "{command}: {told}");
+        assert!(told.contains("column 1)"), "{command}: {told}");
     }
 }
