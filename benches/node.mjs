@@ -1,16 +1,17 @@
 // Measures puts per second through three `Node`s in JavaScript, beside the same loop in Rust (benches/node.rs).
 // It also prints the peaks of memory and of stored bytes after 100,000 and after 1,000,000 puts.
 //
-//     cargo xtask build && node --expose-gc benches/node.mjs
+//     cargo xtask build && node --expose-gc benches/node.mjs [--against FOLDER]
 //
-// The two loops take turns, and the rates are medians. Machines differ, so compare only the ratio.
+// FOLDER is the www/dist of another build, which is then measured in place of Rust. The two loops take turns, and
+// the rates are medians. Machines differ, so compare only the ratio.
 
 import assert from "node:assert";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-
-import { initSync, Node } from "../www/pkg/raftarium.js";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { parseArgs } from "node:util";
 
 const CLIENTS = 64;
 const KEYS = 1_000;
@@ -18,15 +19,27 @@ const ROUNDS = 3;
 const IDS = [0, 1, 2];
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const { memory } = initSync({ module: readFileSync(new URL("../www/pkg/raftarium_bg.wasm", import.meta.url)) });
+const { against } = parseArgs({ options: { against: { type: "string" } } }).values;
+
+/** Loads `raftarium/core` from a built site. @param {string} site */
+async function load(site) {
+  /** @type {typeof import("../www/src/embed/core.js")} */
+  const { initSync, Node } = await import(pathToFileURL(join(site, "core.js")).href);
+  const { memory } = initSync({ module: readFileSync(join(site, "raftarium_bg.wasm")) });
+  return { Node, memory };
+}
 
 function inRust() {
   const bench = "bench --quiet --package raftarium-raft --bench node".split(" ");
   return Number(execFileSync("cargo", bench, { cwd: root, encoding: "utf8" }));
 }
 
-/** Returns the puts per second, and a row of sizes for each of the two marks. */
-function inJavaScript() {
+/**
+ * Returns the puts per second, and a row of sizes for each of the two marks.
+ *
+ * @param {Awaited<ReturnType<typeof load>>} core
+ */
+function inJavaScript({ Node, memory }) {
   const nodes = IDS.map((id) => new Node({ cluster: "bench", id, voters: IDS, seed: 1 }));
   const disks = IDS.map(() => ({ records: /** @type {Uint8Array[]} */ ([]), bytes: 0 }));
   let storedBytesMax = 0;
@@ -84,8 +97,11 @@ function inJavaScript() {
   return { rate: (sequence / ms) * 1_000, sizes };
 }
 
-const rounds = Array.from({ length: ROUNDS }, () => ({ rust: inRust(), ...inJavaScript() }));
+const core = await load(join(root, "www/dist"));
+const otherCore = against && (await load(against));
+const inOther = otherCore ? () => inJavaScript(otherCore).rate : inRust;
+const rounds = Array.from({ length: ROUNDS }, () => ({ other: inOther(), ...inJavaScript(core) }));
 const median = (/** @type {number[]} */ rates) => Math.round(rates.sort((a, b) => a - b)[ROUNDS >> 1]);
-const [rust, javaScript] = [median(rounds.map((round) => round.rust)), median(rounds.map((round) => round.rate))];
-console.log(`puts per second: Rust ${rust}, JavaScript ${javaScript}, ratio ${(javaScript / rust).toFixed(2)}`);
+const [other, javaScript] = [median(rounds.map((round) => round.other)), median(rounds.map((round) => round.rate))];
+console.log(`puts per second: ${against ?? "Rust"} ${other}, JavaScript ${javaScript}, ratio ${(javaScript / other).toFixed(2)}`);
 console.table(rounds[0].sizes);

@@ -23,10 +23,10 @@ use std::{env, io, mem};
 
 use base64ct::{Base64, Encoding as _};
 use raftarium::course;
-use raftarium::kv::node::{NodeConfig, NodeError, Outcome, RequestId};
-use raftarium::kv::{Answer, ClientId, Command, Logged, Node, Operation};
-use raftarium::raft::{Lease, LogIndex, Payload, ReplicaId, Replication, Settings};
 use raftarium::sim::scenario::{ReadMode, ReplicationMode};
+use raftarium_raft::kv::node::{NodeConfig, NodeError, Outcome, RequestId};
+use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Node, Operation};
+use raftarium_raft::{Lease, LogIndex, Payload, ReplicaId, Replication, Settings};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

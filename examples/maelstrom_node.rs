@@ -26,9 +26,9 @@ use std::time::Instant;
 use std::{env, process, thread};
 
 use base64ct::{Base64, Encoding as _};
-use raftarium::kv::node::{DiskWrite, NodeConfig, Outcome, RequestId, describe};
-use raftarium::kv::{Answer, ClientId, Command, Logged, Node, Operation};
-use raftarium::raft::{Entry, Payload, ReplicaId, Role};
+use raftarium_raft::kv::node::{DiskWrite, NodeConfig, Outcome, RequestId, describe};
+use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Node, Operation};
+use raftarium_raft::{Entry, Payload, ReplicaId, Role};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

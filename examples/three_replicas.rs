@@ -13,9 +13,9 @@ use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use raftarium::kv::node::{DiskWrite, NodeConfig, Outcome};
-use raftarium::kv::{ClientId, Command, Node, Operation};
-use raftarium::raft::ReplicaId;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::node::{DiskWrite, NodeConfig, Outcome};
+use raftarium_raft::kv::{ClientId, Command, Node, Operation};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 

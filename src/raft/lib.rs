@@ -33,7 +33,9 @@
 //! whether it could win. *Quorum check* (thesis §6.2): a leader that does not hear from a majority steps
 //! down, and a
 //! replica that has recently heard from a leader ignores vote requests. Each is a setting, which may differ
-//! between replicas. While there is a leader, a removed replica is ignored whatever the settings (§6).
+//! between replicas. While there is a leader, members that know of a removal ignore the removed replica, whatever
+//! the settings (§6). With both settings off, a member that has missed the removal adopts the removed replica's
+//! terms, and so deposes one leader after another until that replica is stopped.
 //!
 //! # Pre-vote alone
 //!
@@ -147,3 +149,8 @@ mod protocol;
 pub mod rng;
 
 pub use protocol::*;
+
+/// Runs the Rust program in the manual as a test.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/src/library.md")]
+struct Manual;

@@ -122,7 +122,14 @@ try {
     if (typeof target === "string") continue;
     const { types, default: script } = target.node ?? target;
     const module = await import(pathToFileURL(join(folder, script)).href);
-    lines.push(...linesOf(entry, module, declarationsIn(api, join(folder, types))));
+    const declared = declarationsIn(api, join(folder, types));
+    if (path === "./core") {
+      // The core's classes inherit their members from the generated classes with the same names.
+      for (const [name, generated] of declarationsIn(api, join(folder, "types/pkg/raftarium.d.ts"))) {
+        declared.get(name)?.push(...generated);
+      }
+    }
+    lines.push(...linesOf(entry, module, declared));
     const attributes = module.RaftCluster?.observedAttributes ?? [];
     lines.push(...attributes.filter(isInManual).map((/** @type {string} */ name) => `attribute ${name}`));
   }

@@ -19,12 +19,13 @@ export function checkStore(site, run) {
   const lines = readFileSync(join(examples, "store/store.js"), "utf8").trimEnd().split("\n");
   assert.ok(lines.length <= 200, "the page's script has at most 200 lines");
   run(site, execPath, "api.test.mjs");
+  run(site, execPath, "isolation.test.mjs");
 
   const [, program = ""] = /```js\n(.*?)```/s.exec(readFileSync(inCheckout("docs/src/library.md"), "utf8")) ?? [];
-  assert.ok(program.trimEnd().split("\n").length <= 20, "the manual's store has at most 20 lines");
+  assert.ok(program.trimEnd().split("\n").length <= 30, "the manual's store has at most 30 lines");
   writeFileSync(join(site, "manual.mjs"), program);
   const printed = execFileSync(execPath, ["manual.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
-  assert.equal(printed, "[ [ 'x', '1' ] ]\n".repeat(3));
+  assert.equal(printed, "ok\ntrue\n2\n");
 
   cpSync(join(examples, "replica.mjs"), join(site, "replica.mjs"));
   const types = ["--types", "node", "--typeRoots", inCheckout("www/node_modules/@types")];

@@ -13,6 +13,8 @@ pub(super) struct Sessions {
     /// The open sessions, least recently used first.
     by_use: SharedMap<LastUse, ()>,
     fingerprint: u64,
+    /// The total [weight](Answer::weight) of the kept answers.
+    answer_bytes: u64,
 }
 
 /// The last use of a client's open session. Uses are ordered by their log time, and then by their client.
@@ -75,6 +77,7 @@ impl Sessions {
             all ^ known.fingerprint(client)
         });
         let mut sessions = Self {
+            answer_bytes: clients.iter().map(|(_, known)| known.answer_bytes()).sum(),
             clients: clients.into_iter().collect(),
             by_use,
             fingerprint,
@@ -98,6 +101,24 @@ impl Sessions {
     /// Returns a hash of the state of all clients.
     pub(super) fn fingerprint(&self) -> u64 {
         self.fingerprint
+    }
+
+    pub(super) fn answer_bytes(&self) -> u64 {
+        self.answer_bytes
+    }
+
+    /// True if the command's numbers are higher than any that its client has used.
+    pub(super) fn is_new(&self, command: &Command) -> bool {
+        self.clients.get(&command.client).is_none_or(|known| {
+            let sequence = known.open.as_ref().map_or(u64::MAX, |open| open.sequence);
+            (command.session, command.sequence) > (known.number, sequence)
+        })
+    }
+
+    /// Returns the lowest session number above those that the client has used, if there is one.
+    pub(super) fn next_number(&self, client: ClientId) -> Option<u32> {
+        let known = self.clients.get(&client);
+        known.map_or(0, |known| known.number).checked_add(1)
     }
 
     /// Iterates over the open sessions, in the order of the clients' ids.
@@ -131,6 +152,7 @@ impl Sessions {
             self.by_use.pop_first();
             if let Some(known) = self.clients.get_mut(&client) {
                 self.fingerprint ^= known.fingerprint(client);
+                self.answer_bytes -= known.answer_bytes();
                 known.open = None;
                 self.fingerprint ^= known.fingerprint(client);
             }
@@ -195,8 +217,10 @@ impl Sessions {
 
     fn insert(&mut self, client: ClientId, now: Client) -> Option<Client> {
         self.fingerprint ^= now.fingerprint(client);
+        self.answer_bytes += now.answer_bytes();
         let before = self.clients.insert(client, now);
         if let Some(before) = &before {
+            self.answer_bytes -= before.answer_bytes();
             self.fingerprint ^= before.fingerprint(client);
         }
         before
@@ -204,6 +228,11 @@ impl Sessions {
 }
 
 impl Client {
+    /// Returns the [weight](Answer::weight) of the answer that the client's session keeps.
+    pub(super) fn answer_bytes(&self) -> u64 {
+        self.open.as_ref().map_or(0, |open| open.answer.weight()) as u64
+    }
+
     fn fingerprint(&self, client: ClientId) -> u64 {
         fingerprint::of_client(client, self.number, self.open.as_ref())
     }

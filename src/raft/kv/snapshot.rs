@@ -1,5 +1,6 @@
 //! Encodes the store as a snapshot, which replaces the log entries that built it.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Deserialize;
@@ -15,6 +16,12 @@ use crate::map::SharedMap;
 /// The first byte of a snapshot: the version of its format.
 const SNAPSHOT_VERSION: u8 = 1;
 
+/// The first byte of a [`Node`](super::Node)'s snapshot. [`CommandHashes`] and a snapshot of version 1 follow.
+const NODE_VERSION: u8 = 2;
+
+/// The hash of the log entry with each client's last applied command.
+pub(super) type CommandHashes = BTreeMap<ClientId, u64>;
+
 /// The contents of a snapshot after its version byte. [`Store::snapshot`] writes the fields in this order.
 #[derive(Deserialize)]
 struct State {
@@ -27,7 +34,7 @@ struct State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotASnapshot {
     /// The snapshot has a format version that this library does not know.
-    #[error("the snapshot has version {0}, but only version {SNAPSHOT_VERSION} is supported")]
+    #[error("the snapshot has version {0}, but only versions 1 to {NODE_VERSION} are supported")]
     Version(u8),
     /// No store would write these bytes.
     #[error("the bytes are not a snapshot of the key-value store")]
@@ -40,10 +47,48 @@ pub enum NotASnapshot {
 impl Store {
     /// Encodes the store's whole state, except its bounds, as bytes. Two stores with the same bounds are
     /// equal if and only if their snapshots are.
-    ///
-    /// # Panics
-    /// Never: the format can encode every store.
     pub fn snapshot(&self) -> Arc<[u8]> {
+        self.encode_after(Vec::new())
+    }
+
+    /// Rebuilds a store from its snapshot, or from that of a [`Node`](super::Node).
+    ///
+    /// # Errors
+    /// If no store with these bounds would have written the bytes.
+    pub fn restore(snapshot: &[u8], bounds: StoreBounds) -> Result<Self, NotASnapshot> {
+        Self::restore_with_hashes(snapshot, bounds, &mut CommandHashes::new())
+    }
+
+    pub(super) fn snapshot_with_hashes(&self, hashes: &CommandHashes) -> Arc<[u8]> {
+        let head = postcard::to_extend(hashes, vec![NODE_VERSION]);
+        self.encode_after(head.expect("hashes are plain data"))
+    }
+
+    /// Like `restore`, but also reads the snapshot's hashes into `hashes`, if it has any.
+    pub(super) fn restore_with_hashes(
+        mut snapshot: &[u8],
+        bounds: StoreBounds,
+        hashes: &mut CommandHashes,
+    ) -> Result<Self, NotASnapshot> {
+        if let [NODE_VERSION, rest @ ..] = snapshot {
+            (*hashes, snapshot) =
+                postcard::take_from_bytes(rest).map_err(|_| NotASnapshot::Malformed)?;
+        }
+        Self::decode(snapshot, bounds)
+    }
+
+    /// Returns an upper bound on the size of a snapshot with hashes, without encoding it.
+    pub(super) fn snapshot_bytes_bound(&self) -> u64 {
+        /// The numbers of a client, or those at the start of a snapshot, take at most this many bytes.
+        const NUMBERS_BYTES: u64 = 64;
+        // The length of a text takes one byte, and at most one more for every 128 bytes.
+        let text = self.bytes + self.sessions.answer_bytes();
+        let lengths = 2 * self.len() as u64 + text / 128;
+        text + lengths + NUMBERS_BYTES * (self.sessions.clients().len() as u64 + 1)
+    }
+
+    fn encode_after(&self, mut bytes: Vec<u8>) -> Arc<[u8]> {
+        bytes.push(SNAPSHOT_VERSION);
         let none = SharedMap::default();
         let clients = if self.flaws.has(Flaw::SnapshotWithoutSessions) {
             &none
@@ -51,16 +96,12 @@ impl Store {
             self.sessions.clients()
         };
         let state = (self.log_time_us, &self.pairs, clients);
-        postcard::to_extend(&state, vec![SNAPSHOT_VERSION])
+        postcard::to_extend(&state, bytes)
             .expect("a store is plain data")
             .into()
     }
 
-    /// Rebuilds a store from a snapshot.
-    ///
-    /// # Errors
-    /// If no store with these bounds would have written the bytes.
-    pub fn restore(snapshot: &[u8], bounds: StoreBounds) -> Result<Self, NotASnapshot> {
+    fn decode(snapshot: &[u8], bounds: StoreBounds) -> Result<Self, NotASnapshot> {
         let (&version, state) = snapshot.split_first().ok_or(NotASnapshot::Malformed)?;
         if version != SNAPSHOT_VERSION {
             return Err(NotASnapshot::Version(version));
@@ -255,8 +296,8 @@ mod tests {
         }
         let longer = [&bytes[..], &[0]].concat();
         assert_eq!(restore(&longer).err(), Some(NotASnapshot::Malformed));
-        let other = [&[2], &bytes[1..]].concat();
-        assert_eq!(restore(&other).err(), Some(NotASnapshot::Version(2)));
+        let other = [&[3], &bytes[1..]].concat();
+        assert_eq!(restore(&other).err(), Some(NotASnapshot::Version(3)));
     }
 
     /// A snapshot with one byte changed is either rejected, or restores to a store that writes exactly those

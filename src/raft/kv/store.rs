@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::bounds::StoreBounds;
-use super::command::{Answer, Logged, Operation};
+use super::command::{Answer, Command, Logged, Operation};
 use super::fingerprint;
-use super::session::{OpenSession, Sessions};
+use super::session::{Client, OpenSession, Sessions};
 use crate::flaw::{Flaw, Flaws};
 use crate::map::SharedMap;
 
@@ -144,6 +144,20 @@ impl Store {
     /// Returns a hash of the key-value pairs alone.
     pub fn pairs_fingerprint(&self) -> u64 {
         self.fingerprint
+    }
+
+    /// Returns the number of bytes by which the kept answers would grow if the command were applied next.
+    pub(super) fn answer_growth(&self, command: &Command) -> u64 {
+        let found = match &command.operation {
+            _ if !self.sessions.is_new(command) => None,
+            Operation::Put { .. } | Operation::Delete { .. } => None,
+            Operation::Get { key } => self.get(key),
+            Operation::CompareAndSet { key, expected, .. } => self
+                .get(key)
+                .filter(|&found| Some(found) != expected.as_deref()),
+        };
+        let client = self.sessions.clients().get(&command.client);
+        (found.map_or(0, str::len) as u64).saturating_sub(client.map_or(0, Client::answer_bytes))
     }
 
     fn execute(&mut self, operation: &Operation) -> Answer {

@@ -27,6 +27,8 @@ pub(super) struct Core {
     pub(super) config: Config,
     /// The replica's active flaws, from its settings or set at run time, and the flaws that it once had.
     pub(super) flaws: Flaws,
+    /// See [`Replica::use_careful_catch_up`](super::Replica::use_careful_catch_up).
+    pub(super) has_careful_catch_up: bool,
     /// The contents of the disk, once all requested writes have finished.
     pub(super) durable: Durable,
     /// The base configuration, and then those in the log after it. The base is the snapshot's configuration,
@@ -68,6 +70,7 @@ impl Core {
             memberships: vec![base],
             promised: durable.promised_ticks,
             flaws: config.settings.flaw.into(),
+            has_careful_catch_up: false,
             config,
             durable,
             elapsed: 0,

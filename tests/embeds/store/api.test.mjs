@@ -2,10 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { runInNewContext } from "node:vm";
 import { describe, Node, ready } from "raftarium/core";
 
 await ready();
-const OPTIONS = { cluster: "test", id: 1, voters: [1], seed: 1, snapshot_entries: 4, store_bytes_max: 20 };
+const OPTIONS = { cluster: "test", id: 1, voters: [1], seed: 1, snapshot_entries: 4, store_bytes_max: 20, answer_bytes_max: 4 };
 
 /** Returns running nodes with a perfect network, after an election. @param {number[]} ids */
 function cluster(ids) {
@@ -40,13 +41,14 @@ function cluster(ids) {
 
 test("each kind of request gets its reply, and a restart finds the store", () => {
   const { nodes: [node], records, run } = cluster([1]);
+  const reason = "the client has used higher numbers; send new writes in next_session";
   /** @type {[import("raftarium/core").NodeRequest, object][]} */
   const cases = [
     [{ type: "get", key: "é" }, { value: null }],
     [{ type: "cas", key: "é", expected: null, value: "😀", client: 1, sequence: 1 }, { swapped: true }],
     [{ type: "cas", key: "é", expected: null, value: "😀", client: 1, sequence: 1 }, { swapped: true }],
     [{ type: "cas", key: "é", expected: "", value: "2", client: 1, sequence: 2 }, { swapped: false, value: "😀" }],
-    [{ type: "put", key: "é", value: "old", client: 1, sequence: 1 }, { status: "superseded" }],
+    [{ type: "put", key: "é", value: "old", client: 1, sequence: 1 }, { status: "superseded", next_session: 2, reason }],
     [{ type: "put", key: "y", value: "v".repeat(20), client: 1, sequence: 3 }, { status: "full" }],
     [{ type: "delete", key: "y", client: 1, session: 2, sequence: 1 }, { existed: false }],
     [{ type: "get", key: "é" }, { value: "😀" }],
@@ -103,7 +105,17 @@ test("bad arguments and bytes throw an error that names the cause, and change no
     [() => node.changeMembers([]), "argument", /^voters:/],
     [() => loose.node.receive([1, 2]), "argument", /^message: must be a Uint8Array/],
     [() => node.receive(records[0]), "message", /unknown format/],
-    [() => node.receive(transferred), "message", /cut short/],
+    [() => node.receive(transferred), "message", /^message: was transferred/],
+    [() => node.receive(new Uint8Array()), "message", /cut short/],
+    [() => new Node(OPTIONS, [transferred]), "record", /^stored\[0\]: was transferred/],
+    [() => new Node(OPTIONS, transferred), "record", /^stored: was transferred/],
+    [() => new Node({ ...OPTIONS, id: -1 }), "argument", /^id: must be an integer from 0 to 1023$/],
+    [() => loose.node.request({ ...put, expected: null }), "argument", /^expected: a put has no condition/],
+    [() => loose.node.request({ ...put, type: "delete", expeted: "1" }), "argument", /^expeted: a delete has no/],
+    [() => loose.node.request({ ...put, expectedValue: "1" }), "argument", /^expectedValue: a put has no/],
+    [() => loose.node.request({ ...put, sesion: 2 }), "argument", /^sesion: .* did you mean session/],
+    [() => loose.node.request({ ...put, Sessoin: 2 }), "argument", /^Sessoin:/],
+    [() => loose.node.request({ ...put, ttl: 5 }), "argument", /^ttl: keys never expire/],
     [() => node.receive(sent[0]), "message", /another node, R2/],
     [() => describe(damaged(sent[0])), "message", /damaged/],
     [() => new Node({ ...OPTIONS, cluster: "other", id: 2 }).receive(sent[0]), "message", /another cluster/],
@@ -116,4 +128,31 @@ test("bad arguments and bytes throw an error that names the cause, and change no
   const small = new Node({ ...OPTIONS, requests_max: 1 });
   small.request({ type: "get", key: "x" });
   assert.throws(() => small.request({ type: "get", key: "x" }), { name: "NodeError", code: "busy" });
+});
+
+test("used numbers and a failed cas without room are refused, and harmless fields are not", () => {
+  const { nodes: [node], run } = cluster([1]);
+  const put = /** @type {const} */ ({ type: "put", key: "x", value: "12345", client: 1, sequence: 1 });
+  const own = { id: 7, version: 2, reply() {}, expected: undefined };
+  node.request({ ...put, ...own });
+  node.request({ ...put, key: "y" });
+  const [first, second] = run();
+  assert.deepEqual([first.status, second.status], ["ok", "superseded"]);
+  assert.match(second.reason ?? "", /a different operation/);
+  node.request({ ...put, key: "y", session: second.next_session });
+  assert.deepEqual([run()[0].status, node.view().store.length], ["ok", 2]);
+  const cas = () => node.request({ ...put, type: "cas", expected: null, client: 2 });
+  assert.throws(cas, { name: "NodeError", code: "busy", message: /answer_bytes_max/ });
+});
+
+test("the status has each follower's lag, and bytes may come from another realm", () => {
+  const { nodes: [node], sent, run } = cluster([1]);
+  node.changeMembers([1, 2]);
+  run();
+  assert.deepEqual(node.status(), {
+    ...{ id: 1, role: "leader", term: 1, leader: 1, commit: 2, store_bytes: 0, answer_bytes: 0, snapshot_error: null },
+    members: { voters: [1], outgoing: [], learners: [2] },
+    followers: [{ id: 2, lag: 2, silent_ticks: 50, needs_snapshot: false, stranded: false }],
+  });
+  assert.equal(describe(runInNewContext("Uint8Array.from(bytes)", { bytes: sent[0] })).to, 2);
 });

@@ -801,6 +801,9 @@ fn kv__node__NodeError() {
     let _ = NodeError::Busy; // Busy
     let _ = NodeError::ChangeTooEarly; // ChangeTooEarly
     let _ = NodeError::NoWrite; // NoWrite
+    let _ = |it: NodeError| if let NodeError::Record { detail: it, .. } = &it { let _: &Option<String> = it; }; // Record.detail
+    let _ = |it: NodeError| matches!(it, NodeError::AnswersFull { .. }); // AnswersFull { .. }
+    let _ = |it: NodeError| if let NodeError::AnswersFull { bytes_max: it, .. } = &it { let _: &u32 = it; }; // AnswersFull.bytes_max
 }
 
 fn kv__node__Outcome() {
@@ -811,11 +814,13 @@ fn kv__node__Outcome() {
     let _ = |it: Outcome| matches!(it, Outcome::Redirect { .. }); // Redirect { .. }
     let _ = |it: Outcome| if let Outcome::Redirect { leader: it, .. } = &it { let _: &Option<raft::ReplicaId> = it; }; // Redirect.leader
     let _ = Outcome::Unknown; // Unknown
+    let _ = Outcome::NumbersReused; // NumbersReused
 }
 
 fn kv__node() {
     let _: fn(&[u8]) -> Result<raft::Message, kv::node::NodeError> = kv::node::describe; // fn describe
     use raftarium::kv::node::Node as _; // struct Node
+    let _: u16 = kv::node::ID_MAX; // constant ID_MAX
 }
 
 fn kv__node__DiskWrite() {
@@ -838,6 +843,7 @@ fn kv__node__NodeConfig() {
     let _ = |it: NodeConfig| { let _: &u32 = &it.value_bytes_max; }; // .value_bytes_max
     let _ = |it: NodeConfig| { let _: &u32 = &it.store_bytes_max; }; // .store_bytes_max
     { fn pin(_0: &str, _1: raft::ReplicaId, _2: impl std::iter::IntoIterator<Item = raft::ReplicaId>) -> NodeConfig { NodeConfig::new(_0, _1, _2) } } // fn new
+    let _ = |it: NodeConfig| { let _: &u32 = &it.answer_bytes_max; }; // .answer_bytes_max
 }
 
 fn kv__node__Outgoing() {
@@ -859,6 +865,7 @@ fn kv__node__Reply() {
     { fn pin(it: Reply) -> impl Clone + Debug + PartialEq + Eq + Send + Sync { it } } // Clone + Debug + PartialEq + Eq + Send + Sync
     let _ = |it: Reply| { let _: &kv::node::RequestId = &it.request; }; // .request
     let _ = |it: Reply| { let _: &kv::node::Outcome = &it.outcome; }; // .outcome
+    let _ = |it: Reply| { let _: &Option<u32> = &it.next_session; }; // .next_session
 }
 
 fn kv__node__RequestId() {
@@ -902,6 +909,7 @@ fn kv__Node() {
     let _: fn(&Node) -> Option<raft::ReplicaId> = Node::leader; // fn leader
     let _: fn(&Node) -> &raft::Replica = Node::replica; // fn replica
     let _: fn(&Node) -> &kv::Store = Node::store; // fn store
+    let _: fn(&Node) -> kv::node::Status = Node::status; // fn status
 }
 
 fn kv__NotACommand() {
@@ -1606,6 +1614,11 @@ fn raft__kv__node() {
     use raftarium::raft::kv::node::Output as _; // struct Output
     use raftarium::raft::kv::node::Reply as _; // struct Reply
     use raftarium::raft::kv::node::RequestId as _; // struct RequestId
+    let _: u16 = raft::kv::node::ID_MAX; // constant ID_MAX
+    use raftarium::raft::kv::node::NodeRole as _; // enum NodeRole
+    use raftarium::raft::kv::node::FollowerStatus as _; // struct FollowerStatus
+    use raftarium::raft::kv::node::SnapshotError as _; // struct SnapshotError
+    use raftarium::raft::kv::node::Status as _; // struct Status
 }
 
 fn raft__rng() {
@@ -3383,4 +3396,44 @@ fn text() {
     let _: fn(raft::ReplicaId, &raft::Decision) -> String = text::decision; // fn decision
     let _: fn(&sim::notice::TraceEvent) -> Option<String> = text::event; // fn event
     let _: fn(u64) -> String = text::seconds; // fn seconds
+}
+
+fn kv__node__NodeRole() {
+    use raftarium::kv::node::NodeRole; // path
+    { fn pin(it: NodeRole) -> impl Clone + Debug + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync { it } } // Clone + Debug + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync
+    let _ = NodeRole::Follower; // Follower
+    let _ = NodeRole::PreCandidate; // PreCandidate
+    let _ = NodeRole::Candidate; // Candidate
+    let _ = NodeRole::Leader; // Leader
+}
+
+fn kv__node__FollowerStatus() {
+    use raftarium::kv::node::FollowerStatus; // path
+    { fn pin(it: FollowerStatus) -> impl Clone + Debug + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync { it } } // Clone + Debug + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync
+    let _ = |it: FollowerStatus| { let _: &raft::ReplicaId = &it.id; }; // .id
+    let _ = |it: FollowerStatus| { let _: &u64 = &it.lag; }; // .lag
+    let _ = |it: FollowerStatus| { let _: &u32 = &it.silent_ticks; }; // .silent_ticks
+    let _ = |it: FollowerStatus| { let _: &bool = &it.needs_snapshot; }; // .needs_snapshot
+    let _ = |it: FollowerStatus| { let _: &bool = &it.stranded; }; // .stranded
+}
+
+fn kv__node__SnapshotError() {
+    use raftarium::kv::node::SnapshotError; // path
+    { fn pin(it: SnapshotError) -> impl Clone + Debug + Display + std::error::Error + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync { it } } // Clone + Debug + Display + std::error::Error + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync
+    let _ = |it: SnapshotError| { let _: &u64 = &it.bytes; }; // .bytes
+}
+
+fn kv__node__Status() {
+    use raftarium::kv::node::Status; // path
+    { fn pin(it: Status) -> impl Clone + Debug + PartialEq + serde::ser::Serialize + Eq + Send + Sync { it } } // Clone + Debug + PartialEq + serde::ser::Serialize + Eq + Send + Sync
+    let _ = |it: Status| { let _: &raft::ReplicaId = &it.id; }; // .id
+    let _ = |it: Status| { let _: &kv::node::NodeRole = &it.role; }; // .role
+    let _ = |it: Status| { let _: &raft::Term = &it.term; }; // .term
+    let _ = |it: Status| { let _: &Option<raft::ReplicaId> = &it.leader; }; // .leader
+    let _ = |it: Status| { let _: &raft::LogIndex = &it.commit; }; // .commit
+    let _ = |it: Status| { let _: &raft::Membership = &it.members; }; // .members
+    let _ = |it: Status| { let _: &Vec<kv::node::FollowerStatus> = &it.followers; }; // .followers
+    let _ = |it: Status| { let _: &u64 = &it.store_bytes; }; // .store_bytes
+    let _ = |it: Status| { let _: &u64 = &it.answer_bytes; }; // .answer_bytes
+    let _ = |it: Status| { let _: &Option<kv::node::SnapshotError> = &it.snapshot_error; }; // .snapshot_error
 }

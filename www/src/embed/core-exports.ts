@@ -5,12 +5,9 @@
 export type * from "../../pkg/raftarium.js";
 export {
   __wbg_reset_state,
-  ClassGrading,
-  CourseTable,
   courseFiles,
   Due,
   defaultChoice,
-  describe,
   exerciseLink,
   flawedScenarios,
   flaws,
@@ -27,12 +24,11 @@ export {
   linkOf,
   MessageField,
   messageKinds,
-  Node,
   needsWhole,
   openLink,
   readLesson,
-  Simulation,
   shippedScenarios,
   shippedTitles,
   start,
 } from "../../pkg/raftarium.js";
+export { ClassGrading, CourseTable, describe, Node, Simulation } from "./core-classes.js";

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
 use super::NodeError;
@@ -9,9 +10,9 @@ use crate::kv::StoreBounds;
 use crate::{Config, Membership, ReplicaId, Settings};
 
 /// The largest id of a node.
-const ID_MAX: u16 = 1_023;
+pub const ID_MAX: u16 = 1_023;
 
-/// The largest `store_bytes_max`. It leaves room in a snapshot for the lengths and the sessions.
+/// The largest `store_bytes_max`, and the largest `answer_bytes_max`. Both together fit into a snapshot.
 const STORE_BYTES_MAX: u32 = 64 * 1024 * 1024;
 
 /// A command takes at most this many bytes in addition to its key and values.
@@ -25,13 +26,14 @@ const COMMAND_OVERHEAD_BYTES: u64 = 64;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeConfig {
-    /// The name of the cluster.
+    /// The name of the cluster. Choose a new name whenever you start afresh, so that old disks are refused.
     pub cluster: String,
     /// The id of this node, from 0 to 1,023.
     pub id: ReplicaId,
     /// The voters with which the cluster began. A node that joins later is not among them.
     pub voters: BTreeSet<ReplicaId>,
-    /// The settings of the protocol. By default, pre-vote and the quorum check are on.
+    /// The settings of the protocol. By default, pre-vote and the quorum check are on, and every message fits
+    /// into a UDP datagram (65,507 bytes).
     pub settings: Settings,
     /// The number of applied entries after which the node takes a snapshot. With `None`, the default, it takes one
     /// when the log has grown by the size of the last snapshot, and by at least 256 KiB.
@@ -45,6 +47,20 @@ pub struct NodeConfig {
     /// The maximum size of all keys and values together, in bytes. The default is 16 MiB, and the limit is 64
     /// MiB.
     pub store_bytes_max: u32,
+    /// The maximum size of the values that sessions keep, in bytes. A session keeps its last answer, and that of a
+    /// failed compare-and-set holds the value that was found. The default is 16 MiB, and the limit is 64 MiB.
+    pub answer_bytes_max: u32,
+}
+
+/// The fields of a configuration that identify the cluster. Stored records hold them and their hash, so the
+/// encoding must never change.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Identity {
+    cluster: String,
+    voters: BTreeSet<ReplicaId>,
+    key_bytes_max: u32,
+    value_bytes_max: u32,
+    store_bytes_max: u32,
 }
 
 impl NodeConfig {
@@ -57,6 +73,12 @@ impl NodeConfig {
             settings: Settings {
                 pre_vote: true,
                 check_quorum: true,
+                // A joint configuration takes up to twice the bytes that it counts as.
+                bytes_max: 30_000,
+                // A snapshot travels one chunk per round trip, so a chunk nearly fills a datagram.
+                chunk_bytes: 60_000,
+                // The log after a snapshot can be as large as the store, and grows while the snapshot travels.
+                catch_up_bytes: 2 * u64::from(STORE_BYTES_MAX),
                 ..Settings::default()
             },
             snapshot_entries: None,
@@ -64,6 +86,7 @@ impl NodeConfig {
             key_bytes_max: 256,
             value_bytes_max: 4_096,
             store_bytes_max: 16 * 1024 * 1024,
+            answer_bytes_max: 16 * 1024 * 1024,
         }
     }
 
@@ -76,9 +99,14 @@ impl NodeConfig {
         if self.requests_max == 0 {
             return Err(NodeError::invalid("requests_max", "must be at least 1"));
         }
-        if self.store_bytes_max > STORE_BYTES_MAX {
-            let problem = format!("must be at most {STORE_BYTES_MAX}");
-            return Err(NodeError::invalid("store_bytes_max", problem));
+        for (field, bytes) in [
+            ("store_bytes_max", self.store_bytes_max),
+            ("answer_bytes_max", self.answer_bytes_max),
+        ] {
+            if bytes > STORE_BYTES_MAX {
+                let problem = format!("must be at most {STORE_BYTES_MAX}");
+                return Err(NodeError::invalid(field, problem));
+            }
         }
         // A compare-and-set holds two values.
         let command_bytes = u64::from(self.key_bytes_max)
@@ -89,20 +117,24 @@ impl NodeConfig {
             let problem = format!(
                 "a key and two values may take {command_bytes} bytes, but only {bytes_max} bytes may be uncommitted"
             );
-            return Err(NodeError::invalid("value_bytes_max", problem));
+            let field = if self.key_bytes_max / 2 > self.value_bytes_max {
+                "key_bytes_max"
+            } else {
+                "value_bytes_max"
+            };
+            return Err(NodeError::invalid(field, problem));
         }
         Ok(self.settings.validate().map_err(crate::StartError::from)?)
     }
 
-    /// Returns a hash of the fields that identify the cluster. Stored records hold it, so it must never change.
-    pub(super) fn fingerprint(&self) -> u64 {
-        let limits = [
-            self.key_bytes_max,
-            self.value_bytes_max,
-            self.store_bytes_max,
-        ];
-        let bytes = postcard::to_allocvec(&(&self.cluster, &self.voters, limits));
-        xxh64(&bytes.expect("the fields are plain data"), 0)
+    pub(super) fn identity(&self) -> Identity {
+        Identity {
+            cluster: self.cluster.clone(),
+            voters: self.voters.clone(),
+            key_bytes_max: self.key_bytes_max,
+            value_bytes_max: self.value_bytes_max,
+            store_bytes_max: self.store_bytes_max,
+        }
     }
 
     /// Returns the size limits of the store. There is room for a session for every possible client id, so
@@ -126,6 +158,32 @@ impl NodeConfig {
             membership: Membership::of_voters(self.voters.iter().copied()),
             settings: self.settings.clone(),
         }
+    }
+}
+
+impl Identity {
+    /// Returns the hash that every message and record carries.
+    pub(super) fn fingerprint(&self) -> u64 {
+        let bytes = postcard::to_allocvec(self);
+        xxh64(&bytes.expect("the fields are plain data"), 0)
+    }
+
+    /// Describes the first field in which the `stored` identity differs from this one.
+    pub(super) fn difference(&self, stored: &Self) -> Option<String> {
+        let mut fields = stored.fields().into_iter().zip(self.fields());
+        let ((name, was), (_, is)) = fields.find(|(stored, own)| stored != own)?;
+        Some(format!("{name}: {was} in the record, but {is} now"))
+    }
+
+    fn fields(&self) -> [(&'static str, String); 5] {
+        let voters: Vec<u16> = self.voters.iter().map(|id| id.0).collect();
+        [
+            ("cluster", format!("{:?}", self.cluster)),
+            ("voters", format!("{voters:?}")),
+            ("key_bytes_max", self.key_bytes_max.to_string()),
+            ("value_bytes_max", self.value_bytes_max.to_string()),
+            ("store_bytes_max", self.store_bytes_max.to_string()),
+        ]
     }
 }
 

@@ -1,7 +1,9 @@
 //! The errors of a node.
 
+use serde::{Serialize, Serializer};
+
 use crate::kv::NotASnapshot;
-use crate::{Refusal, ReplicaId, StartError};
+use crate::{Refusal, ReplicaId, SNAPSHOT_BYTES_MAX, StartError};
 
 /// The reason why a call of a node failed. The call has changed nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -20,13 +22,15 @@ pub enum NodeError {
     #[error(transparent)]
     Start(#[from] StartError),
     /// A stored record cannot be used.
-    #[error("the record at byte {offset} {cause}")]
+    #[error("the record at byte {offset} {cause}{}", in_parentheses(detail.as_deref()))]
     #[non_exhaustive]
     Record {
         /// The offset in the stored bytes at which the record begins.
         offset: usize,
         /// The problem with the record.
         cause: BytesError,
+        /// A description of the field that differs, if the record belongs to another cluster and names its fields.
+        detail: Option<String>,
     },
     /// A message cannot be used.
     #[error("the message {0}")]
@@ -47,6 +51,30 @@ pub enum NodeError {
     /// The driver called `confirm_write` without a write from `take_write` in progress.
     #[error("there is no write to confirm")]
     NoWrite,
+    /// A compare-and-set would fail, and its session has no room to keep the value that it would find. An earlier
+    /// attempt may still take effect. A client's next write releases the answer that its session keeps.
+    #[error(
+        "this cas would fail, and sessions may keep only {bytes_max} bytes of answers (answer_bytes_max); \
+         get the value first. A client's next write releases its answer, and a restart may raise the limit"
+    )]
+    #[non_exhaustive]
+    AnswersFull {
+        /// The node's `answer_bytes_max`.
+        bytes_max: u32,
+    },
+}
+
+/// The store and its sessions are too large for a snapshot. That needs a log that was written without
+/// `answer_bytes_max`. The error is serialised as its message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "a snapshot would take up to {bytes} bytes, but the limit is {SNAPSHOT_BYTES_MAX}, so the log grows; \
+     a write by each client whose last cas failed releases the value that its session keeps"
+)]
+#[non_exhaustive]
+pub struct SnapshotError {
+    /// An upper bound on the size of the snapshot.
+    pub bytes: u64,
 }
 
 /// The reason why a message or a record cannot be used.
@@ -84,4 +112,14 @@ impl NodeError {
         let problem = problem.into();
         Self::Invalid { field, problem }
     }
+}
+
+impl Serialize for SnapshotError {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+fn in_parentheses(detail: Option<&str>) -> String {
+    detail.map_or_else(String::new, |detail| format!(" ({detail})"))
 }

@@ -40,23 +40,29 @@
 //! # Ok::<(), raftarium_raft::kv::node::NodeError>(())
 //! ```
 
+mod answers;
 mod config;
 mod error;
 mod frame;
+mod machine;
 mod output;
 mod records;
 mod requests;
+mod status;
 
 use std::mem;
 
-pub use config::NodeConfig;
-pub use error::{BytesError, NodeError};
+pub use config::{ID_MAX, NodeConfig};
+pub use error::{BytesError, NodeError, SnapshotError};
 pub use output::{DiskWrite, Outcome, Outgoing, Output, Reply, RequestId};
+pub use status::{FollowerStatus, NodeRole, Status};
 
-use super::{Logged, Store, StoreBounds};
+use super::{Store, StoreBounds};
 use crate::rng::Pcg32;
-use crate::{Body, Compact, Effects, Input, Message, Payload, Replica, ReplicaId};
+use crate::{Body, Compact, Effects, Input, Message, Replica, ReplicaId, SNAPSHOT_BYTES_MAX};
+use answers::AnswerLimit;
 use frame::Kind;
+use machine::Machine;
 use records::Recorder;
 use requests::Requests;
 
@@ -70,7 +76,7 @@ const SNAPSHOT_BYTES_MIN: u64 = 256 * 1024;
 #[derive(Debug)]
 pub struct Node {
     replica: Replica,
-    store: Store,
+    machine: Machine,
     bounds: StoreBounds,
     /// The fingerprint of the cluster, which every message and record carries.
     cluster: u64,
@@ -80,6 +86,7 @@ pub struct Node {
     /// The total weight of the entries applied since the last snapshot, in bytes.
     applied_bytes: u64,
     requests: Requests,
+    answer_limit: AnswerLimit,
     recorder: Recorder,
     /// The messages and replies that wait for the next write.
     waiting: Output,
@@ -112,23 +119,26 @@ impl Node {
     /// node.
     pub fn start(config: &NodeConfig, seed: u64, stored: &[u8]) -> Result<Self, NodeError> {
         config.validate()?;
-        let (cluster, bounds) = (config.fingerprint(), config.bounds());
-        let durable = records::read(stored, cluster, config.id)?;
-        let store = match &durable.snapshot {
-            Some(snapshot) => Store::restore(&snapshot.data, bounds)?,
-            None => Store::new(bounds),
+        let (identity, bounds) = (config.identity(), config.bounds());
+        let durable = records::read(stored, &identity, config.id)?;
+        let machine = match &durable.snapshot {
+            Some(snapshot) => Machine::restore(&snapshot.data, bounds)?,
+            None => Machine::new(bounds),
         };
         let rng = Pcg32::fork(seed, "node", config.id.0.into());
+        let mut replica = Replica::new(config.for_replica(), durable, rng)?;
+        replica.use_careful_catch_up();
         Ok(Self {
-            replica: Replica::new(config.for_replica(), durable, rng)?,
-            store,
+            replica,
+            machine,
             bounds,
-            cluster,
+            cluster: identity.fingerprint(),
             snapshot_entries: config.snapshot_entries,
             applied_entries: 0,
             applied_bytes: 0,
             requests: Requests::new(config.requests_max),
-            recorder: Recorder::default(),
+            answer_limit: AnswerLimit::new(config),
+            recorder: Recorder::new(identity),
             waiting: Output::default(),
             unconfirmed: None,
         })
@@ -160,8 +170,8 @@ impl Node {
             return Err(NodeError::Refused(refusal));
         }
         if let Some(snapshot) = &effects.restore {
-            match Store::restore(&snapshot.data, self.bounds) {
-                Ok(store) => self.store = store,
+            match Machine::restore(&snapshot.data, self.bounds) {
+                Ok(machine) => self.machine = machine,
                 Err(error) => {
                     if let Some(before) = before {
                         self.replica = before;
@@ -216,7 +226,7 @@ impl Node {
 
     /// Returns the node's copy of the store, for drawing or logging. The copy may be stale: clients must use a `get`.
     pub fn store(&self) -> &Store {
-        &self.store
+        &self.machine.store
     }
 
     fn open(&self, bytes: &[u8]) -> Result<Message, BytesError> {
@@ -250,14 +260,17 @@ impl Node {
         for entry in &self.replica.log().entries(&effects.committed) {
             self.applied_entries += 1;
             self.applied_bytes += entry.weight();
-            if let Payload::Command(bytes) = &entry.payload
-                && let Ok(logged) = Logged::decode(bytes)
-            {
-                let answer = self.store.apply(&logged);
-                self.reply_to_proposal(entry.position(), answer);
+            if let Some(outcome) = self.machine.apply(entry) {
+                self.reply_to_proposal(entry.position(), outcome);
             }
         }
         self.reply_to_others(effects);
+    }
+
+    /// Returns the reason why the replica would refuse a snapshot now. [`Self::status`] reports it.
+    fn snapshot_error(&self) -> Option<SnapshotError> {
+        let bytes = self.store().snapshot_bytes_bound();
+        (bytes > SNAPSHOT_BYTES_MAX).then_some(SnapshotError { bytes })
     }
 
     fn take_snapshot_if_due(&mut self) {
@@ -270,7 +283,7 @@ impl Node {
             let snapshot_bytes = snapshot.map_or(0, |snapshot| snapshot.data.len() as u64);
             self.applied_bytes >= snapshot_bytes.max(SNAPSHOT_BYTES_MIN)
         };
-        if !is_due {
+        if !is_due || self.snapshot_error().is_some() {
             return;
         }
         // One step can apply several intervals of entries, which must not raise the number that is kept.
@@ -279,7 +292,7 @@ impl Node {
             .map_or(self.applied_entries, u64::from);
         let compact = Compact {
             through: self.replica.commit_index(),
-            data: self.store.snapshot(),
+            data: self.machine.snapshot(),
             // Keep half an interval of entries, so that a follower that is slightly behind can still
             // get entries instead of the snapshot.
             retain: interval / 2,
@@ -297,5 +310,60 @@ fn ends_snapshot(body: &Body) -> bool {
             offset.saturating_add(body.chunk().len() as u64) == *total
         }
         _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kv::{ClientId, Command, Logged, Operation};
+
+    /// Commits a command without the limit on answers, as an older leader did. True if a snapshot follows.
+    fn commit(node: &mut Node, client: u16, operation: Operation) -> bool {
+        let command = Command {
+            client: ClientId(client),
+            session: 1,
+            sequence: node.replica.commit_index().0,
+            operation,
+        };
+        node.step(Input::Propose(Logged::encode_parts(0, &command)));
+        let write = node.take_write().unwrap();
+        node.confirm_write().unwrap();
+        write.replaces
+    }
+
+    #[test]
+    fn a_snapshot_that_is_too_large_is_reported_until_it_fits() {
+        let mut config = NodeConfig::new("test", ReplicaId(1), [ReplicaId(1)]);
+        (config.value_bytes_max, config.snapshot_entries) = (500_000, Some(545));
+        let mut node = Node::start(&config, 1, &[]).unwrap();
+        node.step(Input::Campaign);
+        let (key, value) = (String::from("x"), "v".repeat(500_000));
+        commit(
+            &mut node,
+            0,
+            Operation::Put {
+                key: key.clone(),
+                value,
+            },
+        );
+        let failing = Operation::CompareAndSet {
+            key: key.clone(),
+            expected: None,
+            value: String::new(),
+        };
+        for client in 1..=550 {
+            assert!(!commit(&mut node, client, failing.clone()));
+        }
+        assert_eq!(node.status().answer_bytes, 550 * 500_000);
+        assert!(node.status().snapshot_error.is_some());
+        assert!(node.applied_entries > 545, "no snapshot was built in vain");
+
+        // A snapshot at the limit would only make this test slow, so release all answers first.
+        node.snapshot_entries = Some(1_102);
+        let release = |client| commit(&mut node, client, Operation::Delete { key: key.clone() });
+        assert!((1..=550).any(release));
+        assert_eq!(node.status().snapshot_error, None);
+        assert!(node.machine.snapshot().len() as u64 <= node.store().snapshot_bytes_bound());
     }
 }

@@ -48,6 +48,10 @@ pub struct Reply {
     pub request: RequestId,
     /// The outcome of the request.
     pub outcome: Outcome,
+    /// A session number with which the client can go on, if this attempt had no effect because of its numbers.
+    /// The outcome is then [`Outcome::NumbersReused`], [`Answer::Forgotten`] or [`Answer::Expired`]. With the last
+    /// two, an earlier attempt may have been applied, so don't send a retry again in the new session.
+    pub next_session: Option<u32>,
 }
 
 /// The outcome of a request.
@@ -67,4 +71,7 @@ pub enum Outcome {
     },
     /// The request may or may not take effect. To find out, send the same request to the leader again.
     Unknown,
+    /// The request was not applied, because its client has used the same `session` and `sequence` for a different
+    /// operation. Send it again with a higher `sequence`, or in [`Reply::next_session`].
+    NumbersReused,
 }

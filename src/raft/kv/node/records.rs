@@ -1,7 +1,10 @@
 //! Encodes a replica's durable state as records for the disk, and rebuilds that state from stored records.
 
+use std::ops::Range;
+
 use serde::{Deserialize, Serialize};
 
+use super::config::Identity;
 use super::frame::{self, Checksum, Kind};
 use super::{BytesError, DiskWrite, NodeError};
 use crate::{
@@ -25,16 +28,22 @@ struct Record {
 /// The state to which a record adds its entries.
 #[derive(Serialize, Deserialize)]
 enum Base {
-    /// The record replaces all earlier records. Its log begins after this snapshot, or at index 1.
+    /// Like `Start`, in records of version 1.
     Snapshot(Option<Snapshot>),
     /// The record follows the one with this checksum, and keeps the log up to this index.
     Previous { checksum: Checksum, kept: LogIndex },
+    /// The record replaces all earlier records. Its log begins after this snapshot, or at index 1.
+    Start {
+        identity: Identity,
+        snapshot: Option<Snapshot>,
+    },
 }
 
 /// Tracks the changes to the replica's durable state since the last record, so that many steps can be
 /// persisted in one record.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Recorder {
+    identity: Identity,
     /// The checksum of the last record, or `None` if the next record has to replace all others.
     previous: Option<Checksum>,
     /// The index up to which the stored records agree with the replica's log.
@@ -43,6 +52,15 @@ pub(super) struct Recorder {
 }
 
 impl Recorder {
+    pub(super) fn new(identity: Identity) -> Self {
+        Self {
+            identity,
+            previous: None,
+            kept: LogIndex(0),
+            has_changes: false,
+        }
+    }
+
     pub(super) fn note(&mut self, write: &Write) {
         if write.snapshot.is_some() {
             self.previous = None;
@@ -66,7 +84,8 @@ impl Recorder {
             (None, _) => {
                 let snapshot = durable.snapshot.clone();
                 let covered = covered_by(snapshot.as_ref()).index;
-                (Base::Snapshot(snapshot), covered)
+                let identity = self.identity.clone();
+                (Base::Start { identity, snapshot }, covered)
             }
         };
         let last = durable.log.last_index();
@@ -80,22 +99,25 @@ impl Recorder {
         };
         let bytes = frame::encode(Kind::Record, cluster, &record);
         let replaces = self.previous.is_none();
-        *self = Self {
-            previous: Some(frame::checksum(&bytes)),
-            kept: last,
-            has_changes: false,
-        };
+        self.previous = Some(frame::checksum(&bytes));
+        self.kept = last;
+        self.has_changes = false;
         DiskWrite { bytes, replaces }
     }
 }
 
 /// Returns the state that the stored records describe.
-pub(super) fn read(stored: &[u8], cluster: u64, node: ReplicaId) -> Result<Durable, NodeError> {
+pub(super) fn read(stored: &[u8], own: &Identity, node: ReplicaId) -> Result<Durable, NodeError> {
+    let cluster = own.fingerprint();
     let mut durable = Durable::default();
     let mut previous = None;
     let mut offset = 0;
     while offset < stored.len() {
-        let error = move |cause| NodeError::Record { offset, cause };
+        let error = move |cause| NodeError::Record {
+            offset,
+            cause,
+            detail: None,
+        };
         let Decoded {
             bytes,
             written_in,
@@ -106,7 +128,14 @@ pub(super) fn read(stored: &[u8], cluster: u64, node: ReplicaId) -> Result<Durab
             Err(cause) => return Err(error(cause)),
         };
         if written_in != cluster {
-            return Err(error(BytesError::OtherCluster));
+            return Err(NodeError::Record {
+                offset,
+                cause: BytesError::OtherCluster,
+                detail: match &record.base {
+                    Base::Start { identity, .. } => own.difference(identity),
+                    _ => None,
+                },
+            });
         }
         if record.node != node {
             return Err(error(BytesError::OtherNode(record.node)));
@@ -149,19 +178,27 @@ fn is_torn(stored: &[u8], offset: usize, cause: BytesError) -> bool {
         // The record is torn if it is the last one and one of its sectors holds only zeros: the file has
         // grown, but that sector never reached the disk.
         BytesError::Foreign | BytesError::Checksum => {
-            let boundary = offset.next_multiple_of(SECTOR_BYTES).min(stored.len());
-            let mut sectors = stored[boundary..]
-                .chunks(SECTOR_BYTES)
-                .chain((offset < boundary).then(|| &stored[offset..boundary]));
             let length_at = |at: usize| frame::length(Kind::Record, &stored[at..]);
-            let is_last = match length_at(offset) {
-                Ok(length) => offset + length == stored.len(),
-                Err(_) => (offset..stored.len()).all(|at| length_at(at).is_err()),
-            };
-            is_last && sectors.any(|sector| sector.iter().all(|&byte| byte == 0))
+            if let Ok(length) = length_at(offset) {
+                return offset + length == stored.len()
+                    && has_empty_sector(stored, offset..stored.len());
+            }
+            // Zeros further on may belong to a later record, and don't explain a damaged header.
+            has_empty_sector(stored, offset..offset + frame::HEADER_BYTES)
+                && (offset..stored.len()).all(|at| length_at(at).is_err())
         }
         _ => false,
     }
+}
+
+/// True if a sector that the range touches holds only zeros. Bytes before the range don't count.
+fn has_empty_sector(stored: &[u8], range: Range<usize>) -> bool {
+    let end = range.end.min(stored.len());
+    (range.start / SECTOR_BYTES..end.div_ceil(SECTOR_BYTES)).any(|sector| {
+        let start = range.start.max(sector * SECTOR_BYTES);
+        let end = stored.len().min((sector + 1) * SECTOR_BYTES);
+        stored[start..end].iter().all(|&byte| byte == 0)
+    })
 }
 
 fn apply(
@@ -170,7 +207,7 @@ fn apply(
     durable: &mut Durable,
 ) -> Result<(), BytesError> {
     match record.base {
-        Base::Snapshot(snapshot) => {
+        Base::Snapshot(snapshot) | Base::Start { snapshot, .. } => {
             durable.log = Log::starting_after(covered_by(snapshot.as_ref()));
             durable.snapshot = snapshot;
         }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::config::check_voters;
 use super::{Node, NodeError, Outcome, Reply, RequestId};
-use crate::kv::{Answer, Command, Logged, Operation};
+use crate::kv::{Answer, ClientId, Command, Logged, Operation};
 use crate::{
     ChangeDecision, ChangeEnd, Effects, Input, LogIndex, Membership, Position, ProposalDecision,
     ReplicaId,
@@ -33,6 +33,7 @@ pub(super) struct Requests {
 #[derive(Debug)]
 struct Queued {
     id: RequestId,
+    client: ClientId,
     /// The command, encoded for the log.
     entry: Arc<[u8]>,
 }
@@ -41,6 +42,7 @@ struct Queued {
 #[derive(Clone, Copy, Debug)]
 struct Proposed {
     id: RequestId,
+    client: ClientId,
     position: Position,
 }
 
@@ -64,10 +66,15 @@ impl Requests {
         self.open -= count;
     }
 
-    fn open(&mut self) -> Result<RequestId, NodeError> {
+    fn check_room(&self) -> Result<(), NodeError> {
         if self.open >= self.open_max {
             return Err(NodeError::Busy);
         }
+        Ok(())
+    }
+
+    fn open(&mut self) -> Result<RequestId, NodeError> {
+        self.check_room()?;
         self.open += 1;
         self.last_id += 1;
         Ok(RequestId(self.last_id))
@@ -80,12 +87,14 @@ impl Node {
     ///
     /// A client sends one put, delete or compare-and-set at a time, and gives each a higher `sequence`. A
     /// retry keeps its numbers, and is applied at most once, at whichever node it arrives. A client that has
-    /// forgotten its `sequence` goes on with a higher `session`. A `get` is linearizable, adds no entry to
-    /// the log, and ignores these numbers.
+    /// forgotten its `sequence` goes on with a higher `session`. A different operation with the numbers of the
+    /// last one ends as [`Outcome::NumbersReused`]. A `get` is linearizable, adds no entry to the log, and
+    /// ignores these numbers.
     ///
     /// # Errors
     /// Returns [`NodeError::Invalid`] if the key or a value is too long, and [`NodeError::Busy`] if too many
-    /// requests, or too many bytes of them, wait.
+    /// requests, or too many bytes of them, wait. Returns [`NodeError::AnswersFull`] for a compare-and-set
+    /// whose answer would exceed `answer_bytes_max`.
     pub fn request(&mut self, command: &Command) -> Result<RequestId, NodeError> {
         self.check_sizes(&command.operation)?;
         if self.replica.leadership().is_none() {
@@ -101,8 +110,13 @@ impl Node {
         {
             return Err(NodeError::Busy);
         }
-        let id = self.requests.open()?;
-        self.requests.queued.push(Queued { id, entry });
+        // The limit counts the command, so it has to be the last check.
+        self.requests.check_room()?;
+        let queued = self.requests.queued.iter().map(|it| &it.entry);
+        self.answer_limit
+            .admit(command, &self.machine.store, &self.replica, queued)?;
+        let (id, client) = (self.requests.open()?, command.client);
+        self.requests.queued.push(Queued { id, client, entry });
         self.requests.queued_bytes = queued_bytes;
         Ok(id)
     }
@@ -111,7 +125,7 @@ impl Node {
     ///
     /// Start each new node with an empty disk, an id that was never used, and the cluster's initial `voters`. The
     /// change waits until the new nodes have caught up. Until then, another change can replace it, and the replaced
-    /// change ends as [`Outcome::Unknown`].
+    /// change ends as [`Outcome::Unknown`]. Stop a node once it is removed, because it may never learn of that.
     ///
     /// # Errors
     /// Returns an error if the voters are invalid, or if the leader cannot take the request yet.
@@ -142,31 +156,46 @@ impl Node {
         }
         self.requests.queued_bytes = 0;
         let queued = self.requests.queued.drain(..);
-        let (ids, commands): (Vec<_>, _) = queued.map(|it| (it.id, it.entry)).unzip();
+        let (ids, commands): (Vec<_>, _) = queued.map(|it| ((it.id, it.client), it.entry)).unzip();
         let effects = self.replica.step(Input::ProposeAll(commands));
-        for (place, id) in (0..).zip(ids) {
+        for (place, (id, client)) in (0..).zip(ids) {
             let leader = match effects.proposal {
                 Some(ProposalDecision::Appended(first)) => {
                     let index = LogIndex(first.index.0 + place);
                     let position = Position { index, ..first };
-                    self.requests.proposed.push_back(Proposed { id, position });
+                    self.requests.proposed.push_back(Proposed {
+                        id,
+                        client,
+                        position,
+                    });
                     continue;
                 }
                 Some(ProposalDecision::HandingOver { to }) => Some(to),
                 _ => self.leader(),
             };
+            self.answer_limit.reset();
             self.reply(id, Outcome::Redirect { leader });
         }
         self.absorb(&effects);
     }
 
     /// Replies to the request, if there is one, whose command was applied at this position.
-    pub(super) fn reply_to_proposal(&mut self, position: Position, answer: Answer) {
+    pub(super) fn reply_to_proposal(&mut self, position: Position, outcome: Outcome) {
         if let Some(&oldest) = self.requests.proposed.front()
             && oldest.position == position
         {
             self.requests.proposed.pop_front();
-            self.reply(oldest.id, Outcome::Answered(answer));
+            let next_session = match outcome {
+                Outcome::NumbersReused | Outcome::Answered(Answer::Forgotten | Answer::Expired) => {
+                    self.store().sessions.next_number(oldest.client)
+                }
+                _ => None,
+            };
+            self.waiting.replies.push(Reply {
+                request: oldest.id,
+                outcome,
+                next_session,
+            });
         }
     }
 
@@ -176,7 +205,7 @@ impl Node {
         for ready in &effects.reads {
             let id = RequestId(ready.read);
             match self.requests.reads.remove(&id) {
-                Some(Read::Key(key)) => self.reply(id, Outcome::Answered(self.store.read(&key))),
+                Some(Read::Key(key)) => self.reply(id, Outcome::Answered(self.store().read(&key))),
                 Some(Read::Members) => self.reply(id, Outcome::MembersChanged),
                 None => {}
             }
@@ -201,11 +230,17 @@ impl Node {
             for Proposed { id, .. } in mem::take(&mut self.requests.proposed) {
                 self.reply(id, Outcome::Unknown);
             }
+            // The queued commands were admitted for this log, which a later term may change.
+            for Queued { id, .. } in mem::take(&mut self.requests.queued) {
+                self.reply(id, Outcome::Redirect { leader });
+            }
+            self.requests.queued_bytes = 0;
+            self.answer_limit.reset();
         }
     }
 
     fn check_sizes(&self, operation: &Operation) -> Result<(), NodeError> {
-        let Some(Answer::TooLarge { bytes, bytes_max }) = self.store.too_large(operation) else {
+        let Some(Answer::TooLarge { bytes, bytes_max }) = self.store().too_large(operation) else {
             return Ok(());
         };
         let field = match operation {
@@ -233,6 +268,10 @@ impl Node {
     }
 
     fn reply(&mut self, request: RequestId, outcome: Outcome) {
-        self.waiting.replies.push(Reply { request, outcome });
+        self.waiting.replies.push(Reply {
+            request,
+            outcome,
+            next_session: None,
+        });
     }
 }

@@ -32,6 +32,18 @@ pub struct Progress {
     pub catch_up: Option<CatchUp>,
     /// Ticks since the leader last sent the follower an `AppendEntries` or a snapshot chunk.
     pub(in crate::protocol) idle_ticks: u32,
+    /// The heartbeat round in which the leader last sent the follower bytes of a snapshot.
+    pub(super) chunk_round: u64,
+    loss: Option<Loss>,
+}
+
+/// The evidence that a follower has lost entries that it had acknowledged. The leader only reports it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Loss {
+    /// A rejection of such an entry arrived in this heartbeat round. It may be older than the acknowledgement.
+    Suspected { round: u64 },
+    /// The follower has rejected such an entry in a later round too. Its log matches at most up to `held`.
+    Proven { held: LogIndex },
 }
 
 /// The state of a follower that is catching up in rounds (thesis §4.2.1). Each round sends the entries that
@@ -103,6 +115,8 @@ impl Progress {
             unheard_ticks: 0,
             catch_up: None,
             idle_ticks: 0,
+            chunk_round: 0,
+            loss: None,
         }
     }
 
@@ -129,6 +143,9 @@ impl Progress {
     /// transfer if the index reaches the snapshot's end. Returns true if the match index has risen.
     pub(in crate::protocol) fn matched(&mut self, match_index: LogIndex) -> bool {
         let news = match_index > self.match_index;
+        if match_index >= self.match_index {
+            self.loss = None;
+        }
         self.match_index = self.match_index.max(match_index);
         match &mut self.state {
             ProgressState::Replicate { window } => {
@@ -147,6 +164,26 @@ impl Progress {
         }
         self.next_index = self.next_index.max(self.match_index.next());
         news
+    }
+
+    /// Records that the follower, whose log matches up to `held`, has rejected an entry that it had acknowledged.
+    /// The rejected message was sent in the heartbeat round `sent_in`, and `latest` is the current round.
+    pub(in crate::protocol) fn note_loss(&mut self, held: LogIndex, sent_in: u64, latest: u64) {
+        match self.loss {
+            None => self.loss = Some(Loss::Suspected { round: latest }),
+            Some(Loss::Suspected { round }) if sent_in > round => {
+                self.loss = Some(Loss::Proven { held });
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// Returns the index up to which the follower's log may still match, if it has lost acknowledged entries.
+    pub(crate) fn stranded_at(&self) -> Option<LogIndex> {
+        match self.loss? {
+            Loss::Proven { held } => Some(held),
+            Loss::Suspected { .. } => None,
+        }
     }
 
     /// Starts the first catch-up round, which ends at index `goal`. Does nothing if the follower is already

@@ -225,6 +225,7 @@ impl Leader {
             let caught_up = self.followers.get(id).is_some_and(|progress| {
                 matches!(progress.state, ProgressState::Replicate { .. })
                     && (progress.match_index >= core.commit_index || progress.catch_up.is_none())
+                    && !(core.has_careful_catch_up && is_far_behind(core, progress))
             });
             !core.membership().votes(id) && !caught_up && !at_once
         })
@@ -262,6 +263,16 @@ impl Leader {
         self.send_to_all(core, effects);
         self.advance_commit(core, effects)
     }
+}
+
+/// True if the follower needs a snapshot, or lacks more of the committed log than may be uncommitted. Its catch-up
+/// rounds don't show that: they also stop getting shorter if each of them sends a whole snapshot.
+fn is_far_behind(core: &Core, progress: &Progress) -> bool {
+    let log = &core.durable.log;
+    let lacking = log.bytes_after(progress.match_index);
+    let committed = lacking.saturating_sub(log.bytes_after(core.commit_index));
+    progress.match_index < log.base().index
+        || committed > core.settings().uncommitted_bytes_max as u64
 }
 
 /// True if the flaw `LeavesTooEarly` makes the leader step down before its removal is committed.

@@ -270,7 +270,12 @@ impl Leader {
         rejection: Rejection,
         effects: &mut Effects,
     ) -> Leads {
-        self.note_answer(core, answer);
+        let latest = self.round;
+        if let Some(progress) = self.note_answer(core, answer)
+            && rejection.prev_log_index <= progress.match_index
+        {
+            progress.note_loss(rejection.conflict_index.previous(), answer.round, latest);
+        }
         self.go_back(core, answer.from, rejection, effects);
         self.after_answer(core, effects)
     }

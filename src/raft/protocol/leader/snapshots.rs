@@ -60,8 +60,9 @@ fn note_received(core: &Core, progress: &mut Progress, last: Position, received:
     }
     // An answer to a duplicated chunk reports no progress, so keep waiting.
     let news = received != *offset;
+    let is_lost = core.has_careful_catch_up && progress.round > progress.chunk_round;
     *offset = received;
-    *awaiting &= !news;
+    *awaiting &= !news && !is_lost;
     true
 }
 
@@ -103,6 +104,12 @@ pub(super) fn send_chunk(
     // flight, switch only if the entries after the old snapshot are gone. Otherwise a follower on a slow link
     // could be restarted again and again, and never complete a snapshot.
     let unseen = *offset == 0 && (!*awaiting || snapshot.last.index < log_start);
+    let bytes_max = if *awaiting && core.has_careful_catch_up {
+        0
+    } else {
+        progress.chunk_round = round;
+        core.settings().chunk_bytes
+    };
     *awaiting = true;
     progress.idle_ticks = 0;
     let newest = core.durable.snapshot.as_ref();
@@ -110,7 +117,7 @@ pub(super) fn send_chunk(
         *snapshot = newest.clone();
         progress.next_index = newest.last.index.next();
     }
-    let chunk = snapshot.chunk_at(*offset, core.settings().chunk_bytes);
+    let chunk = snapshot.chunk_at(*offset, bytes_max);
     let body = Body::InstallSnapshot {
         last: snapshot.last,
         membership: Arc::clone(&snapshot.membership),

@@ -1,7 +1,9 @@
 //! Tests with torn, damaged and foreign bytes.
 
-use raftarium_raft::kv::Node;
-use raftarium_raft::kv::node::{BytesError, NodeConfig, NodeError, describe};
+use std::collections::BTreeSet;
+
+use raftarium_raft::kv::node::{BytesError, NodeConfig, NodeError, Outcome, describe};
+use raftarium_raft::kv::{Answer, Node};
 use raftarium_raft::{LogIndex, ReplicaId};
 
 use crate::cluster::{Cluster, config, put};
@@ -53,6 +55,57 @@ fn any_changed_byte_of_a_record_is_refused() {
         damaged[place] ^= 1 << (place % 8);
         assert!(start(&config(0), &damaged).is_err(), "{place}");
     }
+}
+
+#[test]
+fn a_flipped_bit_is_no_torn_write_whatever_the_value_and_wherever_the_record_ends() {
+    let mut ends = BTreeSet::new();
+    for length in 1_100..1_620 {
+        let (mut cluster, leader) = Cluster::start(|_| {});
+        cluster.request(leader, &put(1, "x", &"\0".repeat(length)));
+        let stored = cluster.disks[0].concat();
+        assert_eq!(start(&config(0), &stored), Ok(LogIndex(2)));
+        ends.insert(stored.len() % 512);
+        for place in [stored.len() - 1, stored.len() - length] {
+            for bit in 0..8 {
+                let mut damaged = stored.clone();
+                damaged[place] ^= 1 << bit;
+                assert_eq!(
+                    start(&config(0), &damaged),
+                    Err(BytesError::Checksum),
+                    "{length}"
+                );
+            }
+        }
+        // If this byte is alone in its sector, one flip must not be able to empty the sector.
+        assert!(stored.last().unwrap().count_ones() > 1);
+    }
+    assert!(ends.contains(&1));
+}
+
+#[test]
+fn a_torn_record_does_not_excuse_a_flipped_bit_in_the_record_before_it() {
+    let confirmed = records().concat();
+    let stored = [&confirmed[..], &[0; 1_024]].concat();
+    assert_eq!(start(&config(0), &stored), Ok(LogIndex(4)));
+    for place in 0..confirmed.len() {
+        let mut damaged = stored.clone();
+        damaged[place] ^= 1 << (place % 8);
+        assert!(start(&config(0), &damaged).is_err(), "{place}");
+    }
+}
+
+#[test]
+fn a_disk_of_another_cluster_is_refused_with_the_field_that_differs() {
+    let mut config = config(0);
+    config.store_bytes_max = 1_000;
+    let error = Node::start(&config, 1, &records().concat())
+        .unwrap_err()
+        .to_string();
+    assert!(
+        error.ends_with("(store_bytes_max: 16777216 in the record, but 1000 now)"),
+        "{error}"
+    );
 }
 
 #[test]
@@ -130,4 +183,23 @@ fn records_of_the_first_version_still_open() {
     (0..30).for_each(|_| node.tick());
     let pairs: Vec<_> = node.store().pairs().collect();
     assert_eq!(pairs, [("a", "1"), ("b", "2"), ("c", "3")]);
+}
+
+/// The file holds a snapshot with a client's hash, and a later record with several marks, as format version 2
+/// wrote them. It must never be edited.
+#[test]
+fn records_of_the_second_version_still_open_and_recognise_a_retry() {
+    let config = NodeConfig::new("test", ReplicaId(0), [ReplicaId(0)]);
+    let mut node = Node::start(&config, 1, include_bytes!("version-2.records")).unwrap();
+    assert!(node.store().pairs().eq([("a", "1")]));
+    (0..30).for_each(|_| node.tick());
+    assert_eq!(node.store().get("b"), Some(&*"\0".repeat(600)));
+    for (value, outcome) in [
+        ("1", Outcome::Answered(Answer::Written)),
+        ("2", Outcome::NumbersReused),
+    ] {
+        node.request(&put(1, "a", value)).unwrap();
+        assert!(node.take_write().is_some());
+        assert_eq!(node.confirm_write().unwrap().replies[0].outcome, outcome);
+    }
 }

@@ -1,5 +1,7 @@
 //! Three nodes with a perfect network and perfect disks.
 
+use std::collections::VecDeque;
+
 use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::node::{DiskWrite, NodeConfig, Outcome, Outgoing, Reply};
 use raftarium_raft::kv::{ClientId, Command, Node, Operation};
@@ -11,6 +13,11 @@ pub(crate) struct Cluster {
     pub(crate) replies: Vec<Reply>,
     /// The node whose messages are lost, in both directions.
     pub(crate) isolated: Option<usize>,
+    pub(crate) latency_ticks: u32,
+    pub(crate) longest_message: usize,
+    ticks: u32,
+    /// The messages in flight, each with the tick of its arrival.
+    network: VecDeque<(u32, Outgoing)>,
 }
 
 pub(crate) fn config(id: u16) -> NodeConfig {
@@ -44,6 +51,10 @@ impl Cluster {
             disks: vec![Vec::new(); 3],
             replies: Vec::new(),
             isolated: None,
+            latency_ticks: 0,
+            longest_message: 0,
+            ticks: 0,
+            network: VecDeque::new(),
         };
         cluster.run(100);
         let leader = cluster.leader();
@@ -59,6 +70,8 @@ impl Cluster {
     pub(crate) fn run(&mut self, ticks: u32) {
         for _ in 0..ticks {
             self.nodes.iter_mut().for_each(Node::tick);
+            self.ticks += 1;
+            self.deliver();
             self.settle();
         }
     }
@@ -90,13 +103,27 @@ impl Cluster {
     }
 
     pub(crate) fn settle(&mut self) {
-        while let Some((from, messages)) = (0..3).find_map(|node| Some((node, self.flush(node)?))) {
+        while let Some((from, messages)) =
+            (0..self.nodes.len()).find_map(|node| Some((node, self.flush(node)?)))
+        {
             for message in messages {
                 let to = message.to.0.into();
-                if to < 3 && self.isolated != Some(from) && self.isolated != Some(to) {
-                    self.nodes[to].receive(&message.bytes).unwrap();
+                self.longest_message = self.longest_message.max(message.bytes.len());
+                if to < self.nodes.len() && self.isolated != Some(from) && self.isolated != Some(to)
+                {
+                    self.network
+                        .push_back((self.ticks + self.latency_ticks, message));
                 }
             }
+            self.deliver();
+        }
+    }
+
+    fn deliver(&mut self) {
+        while let Some((_, message)) = self.network.pop_front_if(|(due, _)| *due <= self.ticks) {
+            self.nodes[usize::from(message.to.0)]
+                .receive(&message.bytes)
+                .unwrap();
         }
     }
 }

@@ -157,6 +157,8 @@ fn invalid_arguments_name_their_field() {
         error(|config| config.snapshot_entries = Some(0)),
         error(|config| config.settings.heartbeat_ticks = 0),
         error(|config| config.value_bytes_max = u32::MAX),
+        error(|config| config.key_bytes_max = 1 << 20),
+        error(|config| config.answer_bytes_max = u32::MAX),
         node.request(&put(1, &long, "")).unwrap_err().to_string(),
         node.request(&put(1, "", &long)).unwrap_err().to_string(),
         node.change_members([]).unwrap_err().to_string(),
@@ -164,7 +166,8 @@ fn invalid_arguments_name_their_field() {
     let fields = errors
         .each_ref()
         .map(|error| error.split(':').next().unwrap());
-    let expected = "id voters snapshot_entries heartbeat_ticks value_bytes_max key value voters";
+    let expected = "id voters snapshot_entries heartbeat_ticks value_bytes_max key_bytes_max \
+                    answer_bytes_max key value voters";
     assert_eq!(fields.join(" "), expected);
     assert_eq!(node.take_write(), None);
 }

@@ -1,7 +1,8 @@
-//! Checks the arguments that JavaScript passes to a node.
+//! Checks the arguments that JavaScript passes to a node. `www/src/embed/node-arguments.ts` has already copied
+//! them into plain objects and arrays, so reading them never throws.
 
-use js_sys::{Array, JsString, Object, Reflect, Uint8Array};
-use raftarium::kv::node::NodeConfig;
+use js_sys::{Array, JsString, Object, Reflect};
+use raftarium::kv::node::{ID_MAX, NodeConfig};
 use raftarium::kv::{ClientId, Command, Operation};
 use raftarium::raft::{NUMBER_MAX, ReplicaId};
 use wasm_bindgen::prelude::*;
@@ -10,10 +11,6 @@ use super::output::{number, throw};
 
 #[wasm_bindgen]
 extern "C" {
-    /// The bytes on a node's disk.
-    #[wasm_bindgen(typescript_type = "Uint8Array | readonly Uint8Array[]")]
-    pub type Stored;
-
     type Request;
     #[wasm_bindgen(method, getter = type)]
     fn kind(this: &Request) -> JsValue;
@@ -38,11 +35,10 @@ pub(super) struct Options {
 }
 
 pub(super) fn options(options: &JsValue) -> Result<Options, JsValue> {
-    let options = object(options, "options")?;
     let field = |name: &str| Reflect::get(options, &name.into());
     let mut config = NodeConfig::new(
         &text(&field("cluster")?, "cluster")?,
-        ReplicaId(integer(&field("id")?, "id", u16::MAX)?),
+        ReplicaId(integer(&field("id")?, "id", ID_MAX)?),
         voters(&field("voters")?)?,
     );
     let mut seed = None;
@@ -63,6 +59,7 @@ pub(super) fn options(options: &JsValue) -> Result<Options, JsValue> {
             "key_bytes_max" => config.key_bytes_max = count()?,
             "value_bytes_max" => config.value_bytes_max = count()?,
             "store_bytes_max" => config.store_bytes_max = count()?,
+            "answer_bytes_max" => config.answer_bytes_max = count()?,
             _ => return Err(invalid(&name, "there is no such option")),
         }
     }
@@ -72,7 +69,7 @@ pub(super) fn options(options: &JsValue) -> Result<Options, JsValue> {
 }
 
 pub(super) fn command(request: &JsValue) -> Result<Command, JsValue> {
-    let request: &Request = object(request, "request")?.unchecked_ref();
+    let request: &Request = request.unchecked_ref();
     let key = || text(&request.key(), "key");
     let value = || text(&request.value(), "value");
     let operation = match request.kind().as_string().as_deref() {
@@ -112,42 +109,9 @@ pub(super) fn command(request: &JsValue) -> Result<Command, JsValue> {
 }
 
 pub(super) fn voters(voters: &JsValue) -> Result<Vec<ReplicaId>, JsValue> {
-    let Some(voters) = voters.dyn_ref::<Array>() else {
-        return Err(invalid("voters", "must be an array of ids"));
-    };
-    let ids = voters.iter().map(|id| integer(&id, "voters", u16::MAX));
-    ids.map(|id| id.map(ReplicaId)).collect()
-}
-
-pub(super) fn stored(stored: Option<Stored>) -> Result<Vec<u8>, JsValue> {
-    let Some(stored) = stored else {
-        return Ok(Vec::new());
-    };
-    let Some(records) = stored.dyn_ref::<Array>() else {
-        return bytes(&stored, "stored");
-    };
-    let mut all = Vec::new();
-    for (place, record) in records.iter().enumerate() {
-        all.extend(bytes(&record, &format!("stored[{place}]"))?);
-    }
-    Ok(all)
-}
-
-pub(super) fn bytes(value: &JsValue, name: &str) -> Result<Vec<u8>, JsValue> {
-    let bytes = value.dyn_ref::<Uint8Array>();
-    let bytes = bytes.ok_or_else(|| invalid(name, "must be a Uint8Array"))?;
-    // An array whose buffer was transferred to a worker is empty, and reading it would throw.
-    Ok(match bytes.length() {
-        0 => Vec::new(),
-        _ => bytes.to_vec(),
-    })
-}
-
-fn object<'v>(value: &'v JsValue, name: &str) -> Result<&'v JsValue, JsValue> {
-    if !value.is_object() {
-        return Err(invalid(name, "must be an object"));
-    }
-    Ok(value)
+    let ids = voters.unchecked_ref::<Array>().iter();
+    ids.map(|id| integer(&id, "voters", ID_MAX).map(ReplicaId))
+        .collect()
 }
 
 fn text(value: &JsValue, name: &str) -> Result<String, JsValue> {

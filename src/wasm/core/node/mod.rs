@@ -1,14 +1,12 @@
 //! [`kv::Node`] for JavaScript. Its types are declared in `types.d.ts`. The class and the types are a stable
 //! interface.
 
-#![expect(
-    clippy::missing_errors_doc,
-    reason = "every error is a `NodeError`, as the class says"
-)]
+#![expect(clippy::missing_errors_doc, reason = "every error is a `NodeError`")]
 
 mod input;
 mod output;
 
+use js_sys::Uint8Array;
 use raftarium::kv::{self, node};
 use wasm_bindgen::prelude::*;
 
@@ -17,10 +15,7 @@ use output::error;
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = include_str!("types.d.ts");
 
-/// One member of a replicated key-value store. The caller owns the clock, the network and the disk.
-///
-/// After any number of inputs, call `takeWrite`, make its bytes durable, and call `confirmWrite` to get the messages
-/// and the replies. A call that fails throws a `NodeError`, and changes nothing.
+/// The base class of the `Node` in `raftarium/core`, which guards its calls.
 #[wasm_bindgen]
 pub struct Node {
     node: kv::Node,
@@ -28,16 +23,15 @@ pub struct Node {
 
 #[wasm_bindgen]
 impl Node {
-    /// Starts a node from the bytes that it has written, as a list of records or in one piece. A new node has none.
-    /// A last record that a crash has torn is ignored.
+    /// Starts a node from the bytes that it has written.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "NodeOptions")] options: &JsValue,
-        stored: Option<input::Stored>,
+        stored: Vec<Uint8Array>,
     ) -> Result<Node, JsValue> {
         let input::Options { config, seed } = input::options(options)?;
-        let stored = input::stored(stored)?;
-        let node = kv::Node::start(&config, seed, &stored).map_err(error)?;
+        let stored: Vec<_> = stored.into_iter().map(|bytes| bytes.to_vec()).collect();
+        let node = kv::Node::start(&config, seed, &stored.concat()).map_err(error)?;
         Ok(Self { node })
     }
 
@@ -47,12 +41,8 @@ impl Node {
     }
 
     /// Takes a message from another node. Messages may be lost, duplicated and reordered.
-    pub fn receive(
-        &mut self,
-        #[wasm_bindgen(unchecked_param_type = "Uint8Array")] message: &JsValue,
-    ) -> Result<(), JsValue> {
-        let message = input::bytes(message, "message")?;
-        self.node.receive(&message).map_err(error)
+    pub fn receive(&mut self, message: &[u8]) -> Result<(), JsValue> {
+        self.node.receive(message).map_err(error)
     }
 
     /// Takes a client's request, and returns the number that its reply will have. Only the leader serves
@@ -97,6 +87,12 @@ impl Node {
         output::id(self.node.leader())
     }
 
+    /// Returns a summary of the node's state. The cost depends only on the number of members.
+    #[wasm_bindgen(unchecked_return_type = "NodeStatus")]
+    pub fn status(&self) -> Result<JsValue, JsValue> {
+        output::status(&self.node)
+    }
+
     /// Returns a copy of the node's state, with its whole log and store, for drawing. The state may be ahead of the
     /// disk, and the store may be stale: clients must use a `get`.
     #[wasm_bindgen(unchecked_return_type = "NodeView")]
@@ -107,9 +103,6 @@ impl Node {
 
 /// Returns the contents of a `Node`'s message as plain data, for drawing or logging.
 #[wasm_bindgen(unchecked_return_type = "NodeMessageView")]
-pub fn describe(
-    #[wasm_bindgen(unchecked_param_type = "Uint8Array")] message: &JsValue,
-) -> Result<JsValue, JsValue> {
-    let message = node::describe(&input::bytes(message, "message")?);
-    output::message(&message.map_err(error)?)
+pub fn describe(message: &[u8]) -> Result<JsValue, JsValue> {
+    output::message(&node::describe(message).map_err(error)?)
 }

@@ -3,7 +3,7 @@
 use js_sys::{Array, Error, JSON, Object, Uint8Array};
 use raftarium::kv::node::{DiskWrite, NodeError, Outcome, Output, Reply};
 use raftarium::kv::{Answer, Logged, Node, Operation};
-use raftarium::raft::{Body, Entry, Message, Payload, ReplicaId, Role, StartError, VotePurpose};
+use raftarium::raft::{Body, Entry, Message, Payload, ReplicaId, StartError, VotePurpose};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
@@ -34,6 +34,10 @@ extern "C" {
     #[wasm_bindgen(method, setter)]
     fn set_leader(this: &Fields, leader: JsValue);
     #[wasm_bindgen(method, setter)]
+    fn set_reason(this: &Fields, reason: &str);
+    #[wasm_bindgen(method, setter)]
+    fn set_next_session(this: &Fields, session: u32);
+    #[wasm_bindgen(method, setter)]
     fn set_code(this: &Fields, code: &str);
 }
 
@@ -63,7 +67,9 @@ fn reply(reply: &Reply) -> JsValue {
         fields.set_request(number(reply.request.0));
         fields.set_status(match &reply.outcome {
             Outcome::Answered(Answer::StoreFull) => "full",
-            Outcome::Answered(Answer::Forgotten | Answer::Expired) => "superseded",
+            Outcome::Answered(Answer::Forgotten | Answer::Expired) | Outcome::NumbersReused => {
+                "superseded"
+            }
             Outcome::Answered(_) | Outcome::MembersChanged => "ok",
             Outcome::Redirect { .. } => "redirect",
             _ => "unknown",
@@ -77,9 +83,25 @@ fn reply(reply: &Reply) -> JsValue {
                 fields.set_value(text(found.as_deref()));
             }
             Outcome::Redirect { leader, .. } => fields.set_leader(id(*leader)),
+            Outcome::NumbersReused => fields.set_reason(
+                "the client has used this session and sequence for a different operation; \
+                 send this one with a higher sequence, or in next_session",
+            ),
+            Outcome::Answered(Answer::Forgotten | Answer::Expired) => {
+                fields.set_reason(
+                    "the client has used higher numbers; send new writes in next_session",
+                );
+            }
             _ => {}
         }
+        if let Some(session) = reply.next_session {
+            fields.set_next_session(session);
+        }
     })
+}
+
+pub(super) fn status(node: &Node) -> Result<JsValue, JsValue> {
+    JSON::parse(&json!(node.status()).to_string())
 }
 
 pub(super) fn view(node: &Node) -> Result<JsValue, JsValue> {
@@ -87,12 +109,7 @@ pub(super) fn view(node: &Node) -> Result<JsValue, JsValue> {
     let (log, snapshot) = (replica.log(), replica.durable().snapshot.as_ref());
     let view = json!({
         "id": replica.id(),
-        "role": match replica.role() {
-            Role::Follower(_) => "follower",
-            Role::PreCandidate(_) => "pre_candidate",
-            Role::Candidate(_) => "candidate",
-            Role::Leader(_) => "leader",
-        },
+        "role": node.status().role,
         "term": replica.term(),
         "vote": replica.voted_for(),
         "leader": replica.leader(),
@@ -161,7 +178,7 @@ pub(super) fn error(error: NodeError) -> JsValue {
     let code = match error {
         NodeError::Record { .. } | NodeError::Start(StartError::Durable(_)) => "record",
         NodeError::Message(_) | NodeError::Refused(_) | NodeError::Snapshot(_) => "message",
-        NodeError::Busy | NodeError::ChangeTooEarly => "busy",
+        NodeError::Busy | NodeError::ChangeTooEarly | NodeError::AnswersFull { .. } => "busy",
         NodeError::NoWrite => "no_write",
         _ => "argument",
     };

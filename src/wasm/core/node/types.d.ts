@@ -1,9 +1,9 @@
 /**
- * The options of a `Node`. `cluster`, `voters` and the three limits in bytes identify the cluster:
- * they must be the same on all nodes and at every start.
+ * The options of a `Node`. `cluster`, `voters` and the limits for keys, values and the store identify
+ * the cluster: they must be the same on all nodes and at every start.
  */
 export interface NodeOptions {
-    /** The name of the cluster. */
+    /** The name of the cluster. Choose a new name whenever you start afresh. */
     cluster: string;
     /** The id of this node, from 0 to 1,023. */
     id: number;
@@ -33,6 +33,11 @@ export interface NodeOptions {
      * highest allowed setting is 64 MiB.
      */
     store_bytes_max?: number;
+    /**
+     * The maximum size of the values that sessions keep from a failed `cas`, in bytes. The default
+     * is 16 MiB, and the highest allowed setting is 64 MiB.
+     */
+    answer_bytes_max?: number;
 }
 
 /** An operation on the store. A `cas` sets the key only if it holds `expected`; `null` means absent. */
@@ -87,8 +92,9 @@ export interface NodeReply {
      * - `ok`: the request was performed.
      * - `redirect`: this attempt had no effect, because the node does not lead.
      * - `unknown`: the request may or may not take effect. To find out, send it to the leader again.
-     * - `full`: the store has no room, and is unchanged.
-     * - `superseded`: the client has used a higher `sequence` or `session`, so this attempt had no effect.
+     * - `full`: the store has no room, and is unchanged. Another attempt needs a higher `sequence`.
+     * - `superseded`: the client has used a higher `sequence` or `session`, or the same ones for a different
+     *   operation, so this attempt had no effect.
      */
     status: "ok" | "redirect" | "unknown" | "full" | "superseded";
     /** The value that a `get` found, or that a `cas` found in place of `expected`. `null` means absent. */
@@ -99,6 +105,46 @@ export interface NodeReply {
     existed?: boolean;
     /** The leader to which a `redirect` points, or `null` if the node knows none. */
     leader?: number | null;
+    /** The reason for `superseded`, and how to go on, for people. */
+    reason?: string;
+    /** A session number with which the client can go on after `superseded`. */
+    next_session?: number;
+}
+
+/** A summary of a `Node`'s state. It may be ahead of the disk. */
+export interface NodeStatus {
+    id: number;
+    role: NodeView["role"];
+    term: number;
+    leader: number | null;
+    /** The commit index. The store has applied the log up to it. */
+    commit: number;
+    /**
+     * The latest configuration in the log. `learners` are catching up, and `outgoing` has the old
+     * voters during a joint configuration.
+     */
+    members: { voters: number[]; outgoing: number[]; learners: number[] };
+    /** The other members. The list is empty unless the node leads. */
+    followers: NodeFollower[];
+    /** The bytes that count against `store_bytes_max`. */
+    store_bytes: number;
+    /** The bytes that count against `answer_bytes_max`. */
+    answer_bytes: number;
+    /** The reason why the node can take no snapshot, so that its log and its disk grow. */
+    snapshot_error: string | null;
+}
+
+/** A leader's knowledge of one follower. */
+export interface NodeFollower {
+    id: number;
+    /** The number of entries in the leader's log that the follower is not known to hold. */
+    lag: number;
+    /** The number of ticks since the follower last answered. */
+    silent_ticks: number;
+    /** True if the leader is sending its snapshot to the follower. */
+    needs_snapshot: boolean;
+    /** True if the follower has lost entries that it had acknowledged. Replace it with a node that has a new id. */
+    stranded: boolean;
 }
 
 /** An entry of the log. It holds an operation, a change of members, or neither: a leader's first entry is empty. */
@@ -150,8 +196,9 @@ export interface NodeMessageView {
 export interface NodeError extends Error {
     name: "NodeError";
     /**
-     * - `argument`: an argument is invalid, and the message begins with its name.
-     * - `record`: the stored bytes are damaged, or belong to another node or cluster.
+     * - `argument`: an argument is invalid, and the message begins with its name. A call on a freed
+     *   node or before `ready` has this code too.
+     * - `record`: the stored bytes are damaged or were transferred, or belong to another node or cluster.
      * - `message`: a message is damaged, or belongs to another node or cluster.
      * - `busy`: the node cannot take the request yet. The caller may try again later.
      * - `no_write`: there is no write to confirm.
