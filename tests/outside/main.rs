@@ -9,6 +9,7 @@ mod error_texts;
 mod example;
 mod export;
 mod grading;
+mod http_store;
 mod ignored;
 mod import;
 mod links;

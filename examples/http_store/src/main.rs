@@ -1,0 +1,161 @@
+//! A replicated key-value store that answers HTTP.
+//!
+//! ```text
+//! cargo run --example http_store
+//! ```
+//!
+//! This file starts the processes. In each of them, `http` turns requests into operations, and `driver` gives the
+//! `Node` a clock, a UDP socket and a `disk`.
+
+mod disk;
+mod driver;
+mod http;
+
+use std::io::{self, BufRead, BufReader};
+use std::net::{SocketAddr, TcpListener};
+use std::path::{self, PathBuf};
+use std::process::{self, Command, Stdio};
+use std::{env, thread};
+
+use anyhow::{Context, Result, ensure};
+use clap::Parser;
+use raftarium_raft::ReplicaId;
+use raftarium_raft::kv::node::NodeConfig;
+
+use disk::Disk;
+use driver::Driver;
+
+/// Runs a replicated key-value store that answers HTTP. It has no authentication, so keep it on a trusted network.
+#[derive(Parser)]
+#[command(name = "http_store")]
+struct Options {
+    /// Run only this node, instead of a process for each node. The first address in --peers is node 1
+    #[arg(long)]
+    id: Option<u16>,
+    /// The addresses of all nodes. Each uses TCP for clients, and UDP on the same port for the other nodes
+    #[arg(
+        long,
+        value_delimiter = ',',
+        default_value = "127.0.0.1:8401,127.0.0.1:8402,127.0.0.1:8403"
+    )]
+    peers: Vec<SocketAddr>,
+    /// The folder in which each node has a folder of its own
+    #[arg(long, default_value = "http-store-data")]
+    data: PathBuf,
+    /// The name of the cluster. Nodes refuse the disks and messages of a cluster with another name
+    #[arg(long, default_value = "http_store")]
+    cluster: String,
+    /// Exit when the standard input closes, which it does however the parent process ends
+    #[arg(long, hide = true)]
+    child: bool,
+}
+
+fn main() {
+    let options = Options::parse();
+    exit(match options.id {
+        Some(id) => run_node(&options, id).with_context(|| format!("node {id}")),
+        None => run_cluster(&options),
+    });
+}
+
+fn exit(result: Result<()>) -> ! {
+    let result = result.inspect_err(|error| eprintln!("error: {error:#}"));
+    process::exit(result.is_err().into())
+}
+
+fn run_node(options: &Options, id: u16) -> Result<()> {
+    let peers: driver::Peers = (1..).map(ReplicaId).zip(options.peers.clone()).collect();
+    let address = peers.get(&ReplicaId(id)).copied();
+    let address = address.with_context(|| format!("--id must be from 1 to {}", peers.len()))?;
+    let mut config = NodeConfig::new(&options.cluster, ReplicaId(id), peers.keys().copied());
+    // Heartbeats wait while a snapshot is written, so allow half a second for that.
+    config.settings.election_timeout_ticks_min = 50;
+    config.settings.election_timeout_ticks_max = 100;
+
+    let listener = TcpListener::bind(address).with_context(|| {
+        format!("cannot listen on {address} (choose other addresses with --peers)")
+    })?;
+    let folder = options.data.join(format!("node-{id}"));
+    let shown = folder.display();
+    let disk = Disk::open(&folder).with_context(|| format!("cannot use {shown}"))?;
+    let age = if disk.records.exists() {
+        "earlier"
+    } else {
+        "new"
+    };
+    let driver = Driver::start(&config, peers, disk)?;
+    println!(
+        "node {id}: process {}, http://{address}, {age} data in {shown}",
+        process::id()
+    );
+
+    if options.child {
+        thread::spawn(|| {
+            io::stdin().lines().map_while(Result::ok).for_each(drop);
+            exit(Ok(()))
+        });
+    }
+    let inputs = driver.inputs();
+    thread::spawn(move || exit(http::serve(listener, config, inputs)));
+    driver.run()
+}
+
+fn run_cluster(options: &Options) -> Result<()> {
+    let mut children = Vec::new();
+    for id in 1..=options.peers.len() {
+        let mut child = Command::new(env::current_exe()?)
+            .args(env::args_os().skip(1))
+            .args(["--child", "--id", &id.to_string()])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()?;
+        // A node prints one line when it is ready.
+        let mut line = String::new();
+        BufReader::new(child.stdout.take().expect("it is piped")).read_line(&mut line)?;
+        ensure!(!line.is_empty(), "node {id} did not start");
+        print!("{line}");
+        children.push((id, child));
+    }
+    let [a, b, c] = [0, 1, 2].map(|place| options.peers[place % options.peers.len()]);
+    println!(
+        "
+Try these commands in another terminal:
+
+    curl -X PUT -d hello http://{a}/kv/greeting
+    curl http://{b}/kv/greeting
+    curl -X DELETE http://{c}/kv/greeting
+    curl http://{a}/status
+
+The status names the leader. Kill its process with kill -9, and ask the others. Ctrl-C ends all nodes."
+    );
+    let restart = &restart_command(options)?;
+    thread::scope(|scope| {
+        for (id, mut child) in children {
+            scope.spawn(move || {
+                // `wait` would close the pipe, and so end the node.
+                let _open = child.stdin.take();
+                let _ = child.wait();
+                println!("node {id} has ended. To restart it:\n\n    {restart} --id {id}\n");
+            });
+        }
+    });
+    Ok(())
+}
+
+/// Returns a command with these options. Its path is absolute, because a node must never miss its folder.
+fn restart_command(options: &Options) -> Result<String> {
+    let peers: Vec<_> = options.peers.iter().map(ToString::to_string).collect();
+    let data = path::absolute(&options.data)?.display().to_string();
+    let words = [
+        "--peers",
+        &peers.join(","),
+        "--data",
+        &data,
+        "--cluster",
+        &options.cluster,
+    ];
+    Ok(format!(
+        "cargo run --example http_store -- {}",
+        shlex::try_join(words)?
+    ))
+}
