@@ -7,8 +7,12 @@ use super::progress::{Progress, ProgressState};
 use super::{Leader, Leads};
 use crate::protocol::core::Core;
 use crate::protocol::effects::Effects;
+use crate::protocol::types::durable::Snapshot;
 use crate::protocol::types::ids::{Position, ReplicaId};
 use crate::protocol::types::message::Body;
+
+/// A snapshot of at most this size is cheap enough to be repeated with each heartbeat, which saves a round trip.
+const SMALL_SNAPSHOT_BYTES: usize = 16 * 1024;
 
 impl Leader {
     /// Handles a follower's report that it has `received` bytes of the snapshot, and sends the next chunk.
@@ -60,7 +64,7 @@ fn note_received(core: &Core, progress: &mut Progress, last: Position, received:
     }
     // An answer to a duplicated chunk reports no progress, so keep waiting.
     let news = received != *offset;
-    let is_lost = core.has_careful_catch_up && progress.round > progress.chunk_round;
+    let is_lost = repeats_only_lost_chunks(core, snapshot) && progress.round > progress.chunk_round;
     *offset = received;
     *awaiting &= !news && !is_lost;
     true
@@ -104,7 +108,7 @@ pub(super) fn send_chunk(
     // flight, switch only if the entries after the old snapshot are gone. Otherwise a follower on a slow link
     // could be restarted again and again, and never complete a snapshot.
     let unseen = *offset == 0 && (!*awaiting || snapshot.last.index < log_start);
-    let bytes_max = if *awaiting && core.has_careful_catch_up {
+    let bytes_max = if *awaiting && repeats_only_lost_chunks(core, snapshot) {
         0
     } else {
         progress.chunk_round = round;
@@ -127,4 +131,9 @@ pub(super) fn send_chunk(
         round,
     };
     core.send(to, body, effects);
+}
+
+/// True if heartbeats carry an empty chunk, whose answer shows whether the last chunk was lost.
+fn repeats_only_lost_chunks(core: &Core, snapshot: &Snapshot) -> bool {
+    core.has_careful_catch_up && snapshot.data.len() > SMALL_SNAPSHOT_BYTES
 }
