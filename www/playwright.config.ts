@@ -46,6 +46,8 @@ export default defineConfig({
   reporter: "list",
   use: {
     baseURL: url,
+    // Otherwise a missing button holds up its worker for the whole timeout of a test.
+    actionTimeout: 120_000,
     viewport: { width: 1280, height: 800 },
     screenshot: "only-on-failure",
   },

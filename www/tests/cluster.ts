@@ -35,6 +35,24 @@ export async function ready(cluster: Locator): Promise<void> {
 }
 
 /**
+ * Waits until the stage has its final size, and its accessible buttons lie over what is drawn. The
+ * stage shrinks when the later parts arrive, so an earlier position may miss its target.
+ */
+export function laidOut(cluster: Locator): Promise<void> {
+  return call(cluster, async ({ controller }) => {
+    await customElements.whenDefined("raft-action-menu");
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    // The buttons move with the panels, which skip some frames of a playing world.
+    const { frame } = controller.state;
+    while (controller.state.frame === frame) {
+      controller.redraw();
+      await new Promise(requestAnimationFrame);
+    }
+  });
+}
+
+/**
  * Sets the speed. The default is fast enough that no test waits for an election, yet slow enough to
  * click.
  */
@@ -53,8 +71,8 @@ export async function goTo(cluster: Locator, us: number): Promise<void> {
     do {
       await new Promise(requestAnimationFrame);
     } while (controller.state.seeking);
-    await new Promise(requestAnimationFrame);
   }, us);
+  await laidOut(cluster);
 }
 
 /** Pauses, and seeks forward by this much virtual time. */
@@ -122,6 +140,7 @@ export async function clickOnStage(
   id: number,
   modifiers: "Shift"[] = [],
 ): Promise<void> {
+  await laidOut(cluster);
   // The replica's accessible button lets the click through to the canvas.
   await replica(cluster, id).click({ force: true, modifiers });
 }

@@ -9,7 +9,7 @@ import { planLesson } from "../../src/stage/paint/lesson/layout.js";
 import { choosePanes, columnOf } from "../../src/stage/paint/logs/window.js";
 import { Flashes } from "../../src/stage/paint/world/flashes.js";
 import { spotOnTrack, trackBetween } from "../../src/stage/paint/world/tracks.js";
-import { call, expect, openPage, replica, test } from "../cluster.js";
+import { call, expect, laidOut, openPage, replica, test } from "../cluster.js";
 import { boxOf, textsOf } from "../looks.js";
 
 test.use({ everyFrame: true, reducedMotion: "reduce" });
@@ -276,6 +276,7 @@ test("pointing at a name lights the thing, and pointing at the thing lights the 
     await expect.poll(() => boxesOf(cluster, "named"), name).toHaveLength(count);
   }
 
+  await laidOut(cluster);
   await replica(cluster, 3).hover({ force: true });
   await expect(text.locator("[data-lit]")).toHaveText(["x = 7", "term 1", "R3"]);
   await expect.poll(() => boxesOf(cluster, "named")).toEqual([]);
@@ -295,6 +296,7 @@ test.describe("on a phone", () => {
     expect(await textsOf(cluster)).toEqual(expect.arrayContaining(["no-op", "x=7", "x=1", "x=6"]));
     await cluster.locator("raft-guide .name", { hasText: "R2" }).tap();
     await expect.poll(() => boxesOf(cluster, "named")).toHaveLength(1);
+    await laidOut(cluster);
     await replica(cluster, 3).tap({ force: true });
     await expect(cluster.locator("raft-guide [data-lit]")).toHaveText("R3");
     await expect.poll(() => boxesOf(cluster, "named")).toEqual([]);

@@ -1,7 +1,18 @@
 /** Tests which files the page loads before its first election, and how it loads the rest. */
 import { readFile } from "node:fs/promises";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { call, expect, openPage, speedUp, test, view } from "../cluster.js";
+import {
+  call,
+  expect,
+  goTo,
+  laidOut,
+  nextFrames,
+  openPage,
+  replica,
+  speedUp,
+  test,
+  view,
+} from "../cluster.js";
 import { showTab, use } from "../menus.mjs";
 
 test.use({ freshContext: true });
@@ -56,6 +67,21 @@ test("a part that can't be loaded is told of, and the world goes on", async ({
   const { events } = await view(cluster);
   await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(events);
   complaints.splice(0);
+});
+
+test("the tests' click waits for the later parts, which move the replicas", async ({ page }) => {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(LATER, (route) => released.then(() => route.continue()));
+  const cluster = await openPage(page);
+  const before = await replica(cluster, 3).boundingBox();
+  const waited = laidOut(cluster).then(() => replica(cluster, 3).boundingBox());
+  await nextFrames(page, 10);
+  release();
+  const after = await waited;
+  expect(after).not.toEqual(before);
+  await goTo(cluster, 500_000);
+  expect(await replica(cluster, 3).boundingBox()).toEqual(after);
 });
 
 test("the attribute `instruments` can be removed and added again", async ({ page }) => {

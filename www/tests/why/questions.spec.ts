@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { expect, openPage, test } from "../cluster.js";
+import { expect, laidOut, openPage, test } from "../cluster.js";
 import { use } from "../menus.mjs";
 
 interface Raised {
@@ -69,6 +69,7 @@ async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void>
     if (raised.click === "Tools") {
       await use(cluster, raised.then ?? "");
     } else {
+      await laidOut(cluster);
       await thing(cluster, raised.click).click({ force: true });
       if (raised.then) {
         await why.getByRole("button", { name: raised.then, exact: true }).click();
