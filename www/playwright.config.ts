@@ -60,6 +60,9 @@ export default defineConfig({
           env: PINNED_FONTS,
           args: [
             "--disable-background-networking",
+            // Plain software drawing is cheaper than an emulated graphics card, and the same everywhere.
+            "--disable-gpu",
+            "--disable-software-rasterizer",
             // A new tab uses the process of the last one, which has compiled the page's code.
             "--renderer-process-limit=1",
             "--process-per-site",

@@ -646,7 +646,12 @@ async function inFirefox(address, name) {
 mkdirSync(work, { recursive: true });
 const browser = await chromium.launch({
   env: PINNED_FONTS,
-  args: ["--disable-background-networking", ...(getuid?.() === 0 ? ["--no-sandbox"] : [])],
+  args: [
+    "--disable-background-networking",
+    "--disable-gpu",
+    "--disable-software-rasterizer",
+    ...(getuid?.() === 0 ? ["--no-sandbox"] : []),
+  ],
   ...(env.RAFTARIUM_CHROMIUM === undefined ? {} : { executablePath: env.RAFTARIUM_CHROMIUM }),
 });
 const failed = [];
