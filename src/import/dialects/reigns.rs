@@ -89,6 +89,8 @@ struct Win {
     since_us: u64,
     /// The time at which the winner started, if that was shortly before the win.
     started_us: Option<u64>,
+    /// The time since which the member that reports the win has run without a restart.
+    witnessed_since_us: u64,
     node: usize,
     term: u64,
 }
@@ -100,12 +102,17 @@ struct Member {
     /// one.
     has_banner: bool,
     started_us: Option<u64>,
+    /// The time of the member's latest start, or else of its first event.
+    runs_since_us: u64,
     campaigns_since_us: Option<u64>,
     leaderless_since_us: Option<u64>,
 }
 
 impl Member {
     fn add(&mut self, at_us: u64, sign: Sign) {
+        if self.signs.is_empty() || matches!(sign, Sign::Banner | Sign::Starts { .. }) {
+            self.runs_since_us = at_us;
+        }
         self.signs.push(TimedSign { at_us, sign });
     }
 
@@ -187,6 +194,7 @@ impl Reigns {
             .started_us
             .filter(|&us| at_us < us + FIRST_ELECTION_US);
         member.add(at_us, sign);
+        let witnessed_since_us = member.runs_since_us;
         match statement.event {
             Event::Becomes(Role::Candidate | Role::PreCandidate) => {
                 member.campaigns_since_us.get_or_insert(at_us);
@@ -203,6 +211,7 @@ impl Reigns {
                 at_us,
                 since_us,
                 started_us,
+                witnessed_since_us,
                 node,
                 term,
             }),
@@ -213,6 +222,7 @@ impl Reigns {
                     at_us,
                     since_us,
                     started_us: None,
+                    witnessed_since_us,
                     node: leader,
                     term,
                 });
@@ -225,6 +235,7 @@ impl Reigns {
 
     /// Adds the states of all members to the draft. For a member with a log of its own, also adds two kinds
     /// of silence as faults: the gap before a restart, and the final silence of a leader that was replaced.
+    /// A leader's silence counts only from the end of its reign.
     pub(super) fn write(&self, draft: &mut Draft) {
         for (&node, member) in &self.members {
             self.write_member(draft, node, &with_failed_starts(&member.signs));
@@ -247,17 +258,18 @@ impl Reigns {
             };
             let restart =
                 matches!(sign, Sign::Starts { .. }).then(|| gap_before_start(&signs[..=index]));
-            if let Some(Some(gap)) = restart {
-                self.add_silence(draft, node, gap, "silent until it starts anew");
-            }
-            if let Some(first) = reign.take() {
+            let end_us = reign.take().and_then(|first| {
                 let signs = &signs[first..index];
-                let end_us = match (restart, sign) {
+                match (restart, sign) {
                     (Some(gap), _) => gap.map(|gap| self.end_by_restart(draft, node, signs, gap)),
                     (None, Sign::Named { .. }) => self.end_by_silence(draft, node, signs),
                     (None, _) => self.end_before_step_down(draft, node, signs, at_us),
-                };
-                end_reign(draft, node, end_us.filter(|&us| us < at_us));
+                }
+            });
+            end_reign(draft, node, end_us.filter(|&us| us < at_us));
+            if let Some(Some(gap)) = restart {
+                let silence = Span::new(end_us.unwrap_or(gap.from_us), gap.until_us);
+                self.add_silence(draft, node, silence, "silent until it starts anew");
             }
             draft.change(node, at_us, |state| {
                 let own_vote = (role == Role::Leader).then_some(node);
@@ -274,7 +286,7 @@ impl Reigns {
             end_reign(draft, node, Some(end_us));
             let last_us = last_time(signs);
             if last_us + BURST_US < self.line_times.last().copied().unwrap_or(0) {
-                self.add_silence(draft, node, Span::new(last_us, OPEN), "silent");
+                self.add_silence(draft, node, Span::new(end_us, OPEN), "silent");
             }
         }
     }
@@ -302,12 +314,14 @@ impl Reigns {
         let before = &self.line_times[..self
             .line_times
             .partition_point(|&us| us + BURST_US < gap.until_us)];
-        let replaced_us = self
-            .successor(draft, node, reign)
-            .map_or(OPEN, |win| win.since_us);
-        replaced_us
-            .min(before.last().copied().unwrap_or(0))
-            .max(gap.from_us)
+        let last_us = before.last().copied().unwrap_or(0);
+        let end_us = match self.successor(draft, node, reign) {
+            // This member ran throughout, so the cluster was only quiet.
+            Some(win) if win.witnessed_since_us <= last_us => win.since_us.min(gap.until_us),
+            Some(win) => win.since_us.min(last_us),
+            None => last_us,
+        };
+        end_us.max(gap.from_us)
     }
 
     /// Estimates when a leader that never logs a step-down stopped leading. Returns `None` if no other member

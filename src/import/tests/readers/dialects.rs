@@ -133,7 +133,7 @@ fn a_killed_leader_leads_until_the_next_election() {
         fault.text.as_deref(),
         Some("m1 silent until it starts anew")
     );
-    assert_eq!((fault.from_us, fault.until_us), (1_010_000, 20_000_000));
+    assert_eq!((fault.from_us, fault.until_us), (5_000_000, 20_000_000));
     assert!(has_note(&run, "the end of its reign is an estimate"));
 }
 
@@ -278,8 +278,17 @@ fn only_a_silent_leader_loses_its_reign_to_the_next_election() {
     let killed = etcd_with(&[(30_000, 2, "still serving")]);
     assert_eq!(reigns(&killed), ["a1 2 10..4000", "b2 3 4010.."]);
     assert_eq!(killed.faults[0].text.as_deref(), Some("a1 silent"));
+    assert_eq!(killed.faults[0].from_us, 4_000_000);
     let end = killed.states.iter().rfind(|state| state.guessed);
     assert_eq!(end.map(|state| state.role), Some(Role::Unknown));
+}
+
+#[test]
+fn a_quiet_leader_that_restarts_quickly_keeps_its_reign() {
+    let run = etcd_with(&[(4500, 1, "etcd Version: 3.5.0")]);
+    assert_eq!(reigns(&run), ["a1 2 10..4000", "b2 3 4010.."]);
+    let silence = &run.faults[0];
+    assert_eq!((silence.from_us, silence.until_us), (4_000_000, 4_500_000));
 }
 
 #[test]
