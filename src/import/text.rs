@@ -220,3 +220,14 @@ pub(super) fn listed(names: &[&str]) -> String {
         _ => names.join(", "),
     }
 }
+
+/// Returns the level of the nearest folder in which these paths differ. A file's own folder has level 1.
+pub(super) fn differing_level(paths: &[&str]) -> Option<usize> {
+    let mut folders = paths.first()?.rsplit('/').enumerate().skip(1);
+    let (level, _) = folders.find(|&(level, name)| {
+        paths
+            .iter()
+            .any(|path| path.rsplit('/').nth(level) != Some(name))
+    })?;
+    Some(level)
+}

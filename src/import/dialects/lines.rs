@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 use super::clock::{self, Stamp};
 use super::statement::Statement;
 use crate::ImportError;
-use crate::text::{Parsed, Text, number};
+use crate::text::{Parsed, Text, differing_level, number};
 use crate::time;
 
 /// The lines of all files, and the writers of those lines.
@@ -144,7 +144,7 @@ impl<'a> Log<'a> {
     }
 
     /// Returns the name of each writer: its container or host, or else its file name without the extension.
-    /// If several files share that name, the name of the file's folder is used instead.
+    /// If several files share that name, the nearest folder that differs is used instead.
     pub(super) fn writer_names(&self) -> Vec<String> {
         let mut paths: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for Writer { file, .. } in &self.writers {
@@ -153,9 +153,13 @@ impl<'a> Log<'a> {
                 same_stem.push(&file.name);
             }
         }
+        let shared = paths.into_iter().filter(|(_, paths)| paths.len() > 1);
+        let levels: BTreeMap<&str, usize> = shared
+            .map(|(stem, paths)| (stem, differing_level(&paths).unwrap_or(1)))
+            .collect();
         let name = |Writer { file, source }: &Writer| {
-            let folder = file.name.rsplit('/').nth(1);
-            let folder = folder.filter(|_| paths[file.stem()].len() > 1);
+            let level = levels.get(file.stem());
+            let folder = level.and_then(|&level| file.name.rsplit('/').nth(level));
             lane_name(source.as_deref().or(folder).unwrap_or(file.stem()))
         };
         self.writers.iter().map(name).collect()

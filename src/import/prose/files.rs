@@ -9,8 +9,9 @@ use super::log::{Log, Progress};
 use super::thresholds::TESTER_LINES_MAX;
 use super::{roles_and_messages, server_in};
 use crate::draft::Draft;
-use crate::text::{Text, short};
-use crate::time::{self, SECOND_US};
+use crate::finish::NODES_MAX;
+use crate::text::{Text, differing_level, short};
+use crate::time::{self, SECOND_US, Span};
 use crate::{Form, Reading};
 
 #[expect(clippy::unnecessary_wraps, reason = "all readers have one type")]
@@ -18,7 +19,16 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
     let logs = texts
         .iter()
         .map(|file| Log::new(vec![file], shown_test(file)));
-    let logs = one_run(logs.filter(Log::is_log).collect());
+    let mut logs: Vec<Log> = logs.filter(Log::is_log).collect();
+    let mut is_one_run = true;
+    if let Some(owners) = owners(&logs) {
+        is_one_run = owners.is_one_run;
+        for (log, name) in logs.iter_mut().zip(owners.names) {
+            log.set_owner(name);
+        }
+    } else {
+        logs = Vec::from_iter(one_test(logs));
+    }
     let Some(Log { test, .. }) = logs.first() else {
         return Ok(None);
     };
@@ -49,8 +59,10 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
     for (log, times) in logs.iter().zip(&times) {
         said.extend(log.add_at(&mut draft, times));
     }
-    said.retain(|_| has_one_clock);
-    if logs.len() > 1 {
+    said.retain(|_| has_one_clock && is_one_run);
+    if !is_one_run {
+        draft.note("The files were not seen to overlap in their times of day, so they may be of several runs. Each has a lane, but nothing is guessed from its wording.");
+    } else if logs.len() > 1 {
         draft.note("Each file is taken for the log of one server, and all for one run.");
     } else if !draft.lanes.is_empty() {
         draft.note("Lanes are guesses: a line is put on a lane if it seems to begin with that server's name or number. Another server or the test may have written it, and the cluster may have other servers.");
@@ -106,15 +118,8 @@ fn shown_test<'a>(file: &'a Text) -> Test<'a> {
     tests.swap_remove(failed.or_else(logged).unwrap_or(tests.len() - 1))
 }
 
-/// Selects the logs that form one run: all of them if each is the log of a different server, and otherwise a
-/// single test, preferably one that failed.
-fn one_run(mut logs: Vec<Log>) -> Vec<Log> {
-    if let Some(names) = owners(&logs) {
-        for (log, name) in logs.iter_mut().zip(names) {
-            log.set_owner(name);
-        }
-        return logs;
-    }
+/// Selects a single test, preferably one that failed.
+fn one_test(mut logs: Vec<Log>) -> Option<Log> {
     let rank = |log: &Log| {
         (
             log.test.failed_at.is_some(),
@@ -122,14 +127,11 @@ fn one_run(mut logs: Vec<Log>) -> Vec<Log> {
             log.named_lines() > 0,
         )
     };
-    let Some(place) = (0..logs.len())
+    let place = (0..logs.len())
         .rev()
-        .max_by_key(|&place| rank(&logs[place]))
-    else {
-        return logs;
-    };
+        .max_by_key(|&place| rank(&logs[place]))?;
     let log = logs.remove(place);
-    vec![with_own_file(log, logs)]
+    Some(with_own_file(log, logs))
 }
 
 /// Adds the servers' lines to the output of a single test, if the servers logged to exactly one of the other
@@ -148,13 +150,23 @@ pub(super) fn with_own_file<'a>(output: Log<'a>, mut others: Vec<Log<'a>>) -> Lo
     }
 }
 
-/// Returns the name of the server that wrote each log. Returns `None` unless there are several logs with
-/// timestamps, each written by a different server.
-fn owners(logs: &[Log]) -> Option<Vec<String>> {
+/// The lanes of logs that each have a single writer.
+struct Owners {
+    /// The name of each log's lane.
+    names: Vec<String>,
+    /// True if the logs name different servers, or overlap in time.
+    is_one_run: bool,
+}
+
+/// Names a lane for each log. Returns `None` unless there are several logs with timestamps, each written by
+/// one server.
+fn owners(logs: &[Log]) -> Option<Owners> {
     let is_one_server = |log: &Log| {
         log.test.name.is_none() && (!log.names_writers() || log.only_writer().is_some())
     };
-    if logs.len() < 2 || !logs.iter().all(is_one_server) {
+    // Without times, nothing shows how the lines of different files interleave.
+    let has_times = logs.iter().all(Log::has_stamps);
+    if !(2..=NODES_MAX).contains(&logs.len()) || !has_times || !logs.iter().all(is_one_server) {
         return None;
     }
     let distinct = |name: &dyn Fn(&Log) -> Option<String>| {
@@ -173,27 +185,33 @@ fn owners(logs: &[Log]) -> Option<Vec<String>> {
             Some(log.files[0].stem()).filter(|stem| stem.starts_with(char::is_alphabetic))?;
         server_in(stem).map(numbered)
     };
-    // Files with other names are one run if their names differ only in a number, and their times overlap.
-    let pattern = |log: &Log| {
-        log.files[0]
-            .name
-            .replace(|letter: char| letter.is_ascii_digit(), "")
-    };
-    let first_span = logs[0].wall_span();
-    let by_pattern = |log: &Log| {
-        let (span, first) = log.wall_span().zip(first_span)?;
-        let file = log.files[0];
-        let mut parts = [file.stem()]
-            .into_iter()
-            .chain(file.name.rsplit('/').skip(1));
-        let name = parts.find(|part| part.contains(|letter: char| letter.is_ascii_digit()))?;
-        (pattern(log) == pattern(&logs[0]) && span.overlaps(first)).then(|| name.to_owned())
-    };
-    // Without times, nothing shows how the lines of different files interleave.
-    let has_times = logs.iter().all(Log::has_stamps);
-    has_times.then(|| {
-        distinct(&by_lines)
-            .or_else(|| distinct(&by_file))
-            .or_else(|| distinct(&by_pattern))
-    })?
+    if let Some(names) = distinct(&by_lines).or_else(|| distinct(&by_file)) {
+        return Some(Owners {
+            names,
+            is_one_run: true,
+        });
+    }
+    let is_one_run = overlap(logs);
+    if !is_one_run && logs.iter().any(|log| log.named_lines() > 0) {
+        // These may be several runs, each with its own servers.
+        return None;
+    }
+    let paths: Vec<&str> = logs.iter().map(|log| &*log.files[0].name).collect();
+    let level = differing_level(&paths).unwrap_or(0);
+    let by_stem = |log: &Log| by_file(log).or_else(|| Some(log.files[0].stem().into()));
+    let by_folder = |log: &Log| log.files[0].name.rsplit('/').nth(level).map(String::from);
+    let names = distinct(&by_stem)
+        .or_else(|| distinct(&by_folder))
+        .or_else(|| distinct(&|log| Some(log.files[0].name.clone())))?;
+    Some(Owners { names, is_one_run })
+}
+
+/// True if the logs have times of day, and together cover one period without a gap.
+fn overlap(logs: &[Log]) -> bool {
+    let spans: Option<Vec<Span>> = logs.iter().map(Log::wall_span).collect();
+    spans.is_some_and(|mut spans| {
+        spans.sort_by_key(|span| span.from_us);
+        let join = |all: Span, &span: &Span| all.overlaps(span).then(|| all.joined(span));
+        spans.iter().try_fold(spans[0], join).is_some()
+    })
 }

@@ -272,3 +272,33 @@ fn lines_that_were_broken_to_fit_columns_are_joined() {
         [("S1", 3, 2), ("S0", 4, 3)]
     );
 }
+
+#[test]
+fn each_file_has_a_lane_whatever_its_name() {
+    let log = "2026/01/01 08:00:00.1 [INF] starting up\n2026/01/01 08:00:05.3 [WRN] route closed";
+    for (names, lanes) in [
+        (["store-a.log", "store-b.log"], ["store-a", "store-b"]),
+        (["node1.log", "zürich.txt"], ["S1", "zürich"]),
+        (["east/logs/out.log", "west/logs/out.log"], ["east", "west"]),
+        (["logs/raft.a", "logs/raft.b"], ["raft.a", "raft.b"]),
+    ] {
+        let run = read_all(Form::Lines, &names.map(|name| file(name, log)));
+        assert_eq!(run.nodes, lanes);
+        let owners: Vec<_> = run.lines.iter().filter_map(|line| line.lane).collect();
+        assert_eq!(owners, [0, 1, 0, 1]);
+    }
+    let report = r#"08:00:00.1 {"raft":{"term":1,"role":"follower"}}"#;
+    let files = ["east/logs/out.log", "west/logs/out.log"].map(|name| file(name, report));
+    assert_eq!(read_all(Form::StateReports, &files).nodes, ["east", "west"]);
+}
+
+#[test]
+fn files_that_may_be_several_runs_have_lanes_but_no_leaders() {
+    let files = [
+        file("early.log", "10:00:01.100 became leader in term 1"),
+        file("late.log", "11:00:01.100 became leader in term 2"),
+    ];
+    let run = read_all(Form::Lines, &files);
+    assert_eq!(run.nodes, ["early", "late"]);
+    assert_eq!(leaders(&run), []);
+}
