@@ -77,6 +77,12 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         write_json(&json, out)?;
     } else {
         print_verdict(&history, &verdict, out)?;
+        if matches!(verdict, Verdict::Linearizable) && history.successful_writes() == 0 {
+            writeln!(
+                out,
+                "note: no write succeeded, as far as the clients know, so the verdict says little about the service"
+            )?;
+        }
         if !matches!(verdict, Verdict::Undecided { .. }) {
             print_assumption(&history, fitting.as_ref(), out)?;
         }
@@ -292,6 +298,7 @@ fn in_json(history: &History, verdict: &Verdict) -> Json {
         Verdict::Undecided { key } => json!({ "verdict": "undecided", "key": key }),
     };
     said["operations"] = history.records().len().into();
+    said["successful_writes"] = history.successful_writes().into();
     said["keys"] = history.keys().len().into();
     said
 }

@@ -116,6 +116,15 @@ impl History {
         &self.records
     }
 
+    /// Returns the number of writes, appends, deletes and swaps that are known to their clients to have succeeded.
+    #[doc(hidden)]
+    pub fn successful_writes(&self) -> usize {
+        self.records()
+            .iter()
+            .filter(|record| record.is_successful_write())
+            .count()
+    }
+
     /// Returns the pending operation of a process, if any.
     pub fn open(&self, process: u64) -> Option<&Record> {
         self.open.get(&process).map(|&place| &self.records[place])

@@ -75,6 +75,19 @@ pub struct Record {
     pub ended: Option<(usize, Completion)>,
 }
 
+impl Record {
+    /// True if the client was told that this write, append, delete or swap took effect.
+    pub(super) fn is_successful_write(&self) -> bool {
+        matches!(
+            self.ended,
+            Some((
+                _,
+                Completion::Ok(Answer::Done | Answer::Swapped | Answer::Deleted { .. })
+            ))
+        )
+    }
+}
+
 impl Operation {
     /// True if `answer` is a possible answer to this kind of operation.
     pub(super) fn admits(&self, answer: &Answer) -> bool {

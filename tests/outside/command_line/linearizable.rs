@@ -85,10 +85,9 @@ fn an_assumed_initial_value_is_stated_and_can_be_replaced() {
         "{said}"
     );
     let (status, said, _) = judge(&["--initial", "-1"], text);
-    assert_eq!(
-        (status, &*said),
-        (Some(0), "linearizable: 1 operation on 1 key\n")
-    );
+    assert_eq!(status, Some(0));
+    assert!(said.starts_with("linearizable: 1 operation on 1 key\n"));
+    assert!(!said.contains("assumed"), "{said}");
 }
 
 /// An empty history must be an error, or a log that was never written would pass as linearizable.
@@ -396,4 +395,24 @@ fn what_is_no_history_is_refused_with_its_line() {
         error.to_string().starts_with("line 2: is not UTF-8"),
         "{error}"
     );
+}
+
+#[test]
+fn a_history_in_which_no_write_succeeded_gets_a_note() {
+    for (fields, writes) in [
+        (r#""op":"put","value":1,"status":"timeout""#, 0),
+        (r#""op":"put","value":1,"status":"refused""#, 0),
+        (r#""op":"get","status":"not_found""#, 0),
+        (r#""op":"cas","from":1,"to":2,"swapped":false"#, 0),
+        (r#""op":"put","value":1"#, 1),
+        (r#""op":"delete""#, 1),
+    ] {
+        let row = format!(r#"{{"client":"c","key":"x","start":0,"end":1,{fields}}}"#);
+        let (status, said, _) = judge(&[], &row);
+        assert_eq!(status, Some(0), "{row}");
+        assert_eq!(said.contains("no write succeeded"), writes == 0, "{row}");
+        let (_, said, _) = judge(&["--json"], &row);
+        let said: Json = serde_json::from_str(&said).expect("it is JSON");
+        assert_eq!(said["successful_writes"], writes, "{row}");
+    }
 }
