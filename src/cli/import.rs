@@ -54,8 +54,14 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     }
     signals::fail_without_memory()?;
     let initial = options.initial.clone();
-    let Recognised { form, run } =
-        import::recognise_with(&read(&paths)?, &import::Options { initial })?;
+    let Recognised {
+        form,
+        mut run,
+        assumes_initial,
+    } = import::recognise_with(&read(&paths)?, &import::Options { initial })?;
+    if assumes_initial {
+        run.note("--initial VALUE sets another initial value.");
+    }
     if let Some(file) = report {
         report::write(&run, file)?;
     }
@@ -138,6 +144,19 @@ fn is_log(form: Form) -> bool {
     matches!(form, Form::Lines | Form::EtcdLog | Form::HashicorpLog)
 }
 
+/// Formats a time, as a time of day if the log has those. The judge describes a failure in seconds, so a run
+/// that it has failed gets both.
+fn time(run: &Run, us: u64) -> String {
+    let Some(start_us) = run.time_of_day_us else {
+        return run.time(us);
+    };
+    let of_day = import::time_of_day(start_us + us);
+    match &run.failure {
+        Some(failure) if failure.kind != "test" => format!("{of_day} ({})", run.time(us)),
+        _ => of_day,
+    }
+}
+
 fn heading(form: Form, run: &Run) -> String {
     let counted = |count: usize, name: &str| {
         (count > 0).then(|| format!("{count} {name}{}", if count == 1 { "" } else { "s" }))
@@ -150,7 +169,7 @@ fn heading(form: Form, run: &Run) -> String {
             counted(run.nodes.len(), "lane"),
             operations,
             lines.map(|lines| lines + " shown"),
-            last.map(|line| format!("the last at {}", run.time(line.at_us))),
+            last.map(|line| format!("the last at {}", time(run, line.at_us))),
         ];
         ("read as ", Vec::from(parts))
     } else {
@@ -160,7 +179,7 @@ fn heading(form: Form, run: &Run) -> String {
             counted(run.messages.len(), "message").filter(|_| form != Form::Porcupine),
             operations,
             lines,
-            Some(format!("until {}", run.time(run.end_us))),
+            Some(format!("until {}", time(run, run.end_us))),
         ];
         ("", Vec::from(parts))
     };
@@ -170,23 +189,18 @@ fn heading(form: Form, run: &Run) -> String {
 
 fn summary(form: Form, run: &Run) -> Vec<String> {
     let mut lines = vec![heading(form, run)];
-    for (title, rows) in [
-        ("leaders", leaders(form, run)),
-        ("faults", faults(form, run)),
-        ("lost messages", losses(run)),
-    ] {
-        lines.push(match rows.len() {
-            0 => format!("{title}: none found"),
-            _ => format!("{title}:"),
-        });
-        let more = rows.len().saturating_sub(ROWS_MAX);
-        lines.extend((more > 0).then(|| format!("  ({more} more in the report)")));
-        lines.extend(rows[more..].iter().map(|it| format!("  {it}")));
+    lines.extend(section("leaders", &leaders(form, run)));
+    lines.extend(section("faults", &faults(form, run)));
+    lines.extend(section("lost messages", &losses(run)));
+    if !run.unanswered.is_empty() {
+        lines.extend(section("unanswered elections", &unanswered(run)));
     }
     lines.extend(outcomes(run));
+    let ongoing = run.unanswered.iter().filter(|series| series.is_ongoing);
+    let asking: Vec<&str> = ongoing.map(|series| run.name(series.node)).collect();
     match &run.failure {
         Some(failure) => {
-            let (at, rows) = (run.time(failure.at_us), &failure.operations);
+            let (at, rows) = (time(run, failure.at_us), &failure.operations);
             // The line with which a test reports its failure seldom has a time.
             lines.push(if failure.kind == "test" {
                 format!("FAILED: {}", failure.title)
@@ -204,20 +218,50 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
                 why.unwrap_or("the answers could not be judged")
             ));
         }
+        None if run.operations.is_empty() && !asking.is_empty() => {
+            lines.push(format!(
+                "still asking for votes when the log ends: {}",
+                asking.join(", ")
+            ));
+        }
         None if is_log(form) && run.operations.is_empty() => {
             lines.push("no failure was recognised".into());
         }
         None if run.operations.is_empty() => lines.push("the files show no failure".into()),
         None => lines.push("the files show no failure and no wrong answer".into()),
     }
-    let is_new = |note: &&String| run.why_undecided.as_deref() != Some(note.trim_end_matches('.'));
-    lines.extend(
-        run.notes
-            .iter()
-            .filter(is_new)
-            .map(|note| format!("note: {note}")),
-    );
+    lines.extend(run.notes.iter().map(|note| format!("note: {note}")));
     lines
+}
+
+/// Returns a title with the last rows of its list.
+fn section(title: &str, rows: &[String]) -> Vec<String> {
+    if rows.is_empty() {
+        return vec![format!("{title}: none found")];
+    }
+    let more = rows.len().saturating_sub(ROWS_MAX);
+    let mut lines = vec![format!("{title}:")];
+    lines.extend((more > 0).then(|| format!("  ({more} more in the report)")));
+    lines.extend(rows[more..].iter().map(|row| format!("  {row}")));
+    lines
+}
+
+fn unanswered(run: &Run) -> Vec<String> {
+    let rows = run.unanswered.iter().map(|series| {
+        let outcome = if series.unreachable.is_empty() {
+            "it logged no answer from another member".into()
+        } else {
+            format!("requests to {} failed", series.unreachable.join(", "))
+        };
+        format!(
+            "{} asked for votes {} times from {} to {}; {outcome}",
+            run.name(series.node),
+            series.elections,
+            time(run, series.from_us),
+            time(run, series.until_us)
+        )
+    });
+    rows.collect()
 }
 
 /// Returns a line that counts the operations by outcome. The counts reveal a store that has stopped serving
@@ -232,7 +276,7 @@ fn outcomes(run: &Run) -> Option<String> {
     let [done, refused, open] =
         [Outcome::Ok, Outcome::Fail, Outcome::Info].map(|it| with(it).count());
     let last = with(Outcome::Ok).filter_map(|it| it.ended_us).max();
-    let last = last.map(|us| format!(" (the last at {})", run.time(us)));
+    let last = last.map(|us| format!(" (the last at {})", time(run, us)));
     Some(format!(
         "operations: {done} succeeded{}, {refused} without effect, {open} with an unknown outcome",
         last.unwrap_or_default()
@@ -265,8 +309,8 @@ fn leaders(form: Form, run: &Run) -> Vec<String> {
         .map(|state| (state.node, Some(state.at_us)))
         .collect();
     let rows = run.reigns().into_iter().map(|Reign { state, until_us }| {
-        let (name, from) = (run.name(state.node), run.time(state.at_us));
-        let until = until_us.map_or("the end".into(), |us| run.time(us));
+        let (name, from) = (run.name(state.node), time(run, state.at_us));
+        let until = until_us.map_or("the end".into(), |us| time(run, us));
         let mark = match (state.guessed, stated.contains(&(state.node, state.term))) {
             (true, true) if state.term > 0 => GUESSED_TIMES,
             (false, _) if guessed_at.contains(&(state.node, until_us)) => " (the end is a guess)",
@@ -278,6 +322,8 @@ fn leaders(form: Form, run: &Run) -> Vec<String> {
             format!("from {from} to {until}")
         } else if from == until {
             format!("seen to lead at {from}")
+        } else if !state.guessed && guessed_at.contains(&(state.node, until_us)) {
+            format!("from {from} until about {until}")
         } else {
             format!("at least from {from} to {until}")
         };
@@ -299,12 +345,20 @@ fn faults(form: Form, run: &Run) -> Vec<String> {
             FaultKind::Cut => format!("{names} cut off"),
             FaultKind::Kill => format!("{names} down"),
             FaultKind::Pause => format!("{names} paused"),
+            // These readers describe the state of one member. Others describe the whole fault.
+            _ if matches!(
+                form,
+                Form::EtcdLog | Form::HashicorpLog | Form::StateReports
+            ) && !names.is_empty() =>
+            {
+                format!("{names} {}", fault.text.as_deref().unwrap_or_default())
+            }
             _ => fault.text.clone().unwrap_or(names),
         };
         format!(
             "{what}, from {} to {}{}",
-            run.time(fault.from_us),
-            run.time(fault.until_us),
+            time(run, fault.from_us),
+            time(run, fault.until_us),
             match form {
                 Form::Porcupine if fault.guessed => GUESSED_TIMES,
                 _ => guess_mark(fault.guessed),
@@ -346,7 +400,7 @@ fn losses(run: &Run) -> Vec<String> {
     let mut links: Vec<_> = links.into_iter().collect();
     links.sort_by_key(|(_, lost)| lost.last_us);
     let rows = links.into_iter().map(|((from, to, (why, mark)), lost)| {
-        let (first, last) = (run.time(lost.first_us), run.time(lost.last_us));
+        let (first, last) = (time(run, lost.first_us), time(run, lost.last_us));
         let when = if first == last {
             format!("at {first}")
         } else {

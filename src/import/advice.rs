@@ -42,6 +42,7 @@ const CHECKS: [(&[&str], &str); 9] = [
     ),
 ];
 
+/// Returns the advice for a complaint in the tester's own words.
 pub(super) fn on(complaint: &str) -> Option<&'static str> {
     let fits = |words: &[&str]| words.iter().any(|it| complaint.contains(it));
     let (_, advice) = CHECKS.iter().find(|(words, _)| fits(words))?;

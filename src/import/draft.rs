@@ -27,6 +27,8 @@ pub(super) struct Draft {
     pub(super) is_exact: bool,
     /// True if the results of Jepsen or Maelstrom call the run valid.
     pub(super) is_called_valid: bool,
+    /// If the times are times of day, the offset east of UTC in which the first log writes them.
+    pub(super) zone_us: Option<i64>,
     /// The paths of the files that were read.
     pub(super) files: BTreeSet<String>,
     states: BTreeMap<usize, State>,
@@ -73,6 +75,7 @@ impl Draft {
             reported: None,
             is_exact: false,
             is_called_valid: false,
+            zone_us: None,
             files: names.into_iter().map(String::from).collect(),
             states: BTreeMap::new(),
             open: BTreeMap::new(),
@@ -125,12 +128,6 @@ impl Draft {
         self.lanes.get(&key).copied()
     }
 
-    /// Returns the name of a lane.
-    pub(super) fn name(&self, lane: usize) -> &str {
-        let found = self.lanes.iter().find(|(_, number)| **number == lane);
-        found.map_or("", |(key, _)| &key.name)
-    }
-
     pub(super) fn client(&mut self, name: &str) -> usize {
         self.lane(true, name)
     }
@@ -158,6 +155,13 @@ impl Draft {
         if self.run.notes.len() < NOTES_MAX && !self.run.notes.contains(&note) {
             self.run.notes.push(note);
         }
+    }
+
+    /// Adds a note that qualifies the verdict. Such notes come before all others.
+    pub(super) fn caveat(&mut self, note: impl Into<String>) {
+        let count = self.run.caveat_count.get_or_insert(0);
+        self.run.notes.insert(*count, note.into());
+        *count += 1;
     }
 
     pub(super) fn name_unread(&mut self, texts: &[Text]) {

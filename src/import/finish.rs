@@ -7,8 +7,8 @@ use raftarium_judge::run::{Clock, Failure, Role, Run, State, Step};
 
 use super::draft::{Draft, OPEN};
 use super::text::natural;
-use super::time::{SECOND_US, Span};
-use super::{Form, ImportError, advice, dialects, etcd};
+use super::time::{DAY_US, SECOND_US, Span, time_of_day};
+use super::{Form, ImportError, dialects, etcd};
 
 pub(super) const NODES_MAX: usize = 256;
 /// The maximum number of lost messages that are kept. The same limit applies to other messages and to lines.
@@ -34,8 +34,17 @@ impl Draft {
             dialects::state_reports::judge(&mut self)?;
         }
         self.judge();
+        if self.is_called_valid && self.run.why_undecided.is_none() {
+            self.note("Jepsen's own checks call the run valid.");
+        }
         self.note_gaps();
         self.thin_out();
+        if let Some(us) = self.run.time_of_day_us {
+            self.run.note(&format!(
+                "The run begins at {} by the log's clock. Times in seconds count from then.",
+                time_of_day(us)
+            ));
+        }
         Ok(self.run)
     }
 
@@ -44,13 +53,13 @@ impl Draft {
         let needs_none = self.form == Form::Maelstrom
             && (self.run.operations.first()).is_some_and(|it| it.key.is_empty());
         if !needs_none && elections(&self.run).next().is_none() {
-            self.note(match self.form {
-                Form::History => "A history has no messages and no leaders. The logs of its replicas show more, and so does the complete folder of a Maelstrom run.",
-                Form::Porcupine => "The page names no leader. To see leaders, add calls such as tester.Annotate(\"Server 1\", \"became leader in term 2\", \"\").",
-                Form::Trace | Form::EtcdTrace | Form::StateReports => "No replica becomes leader in these files.",
-                Form::EtcdLog | Form::HashicorpLog => "No leader was recognised.",
-                _ => "No leader was recognised, so the lines are shown as text. To see leaders for certain, let each server print a line such as {\"raft\":{\"id\":\"S1\",\"term\":2,\"role\":\"leader\"}} whenever its role or term changes.",
-            });
+            match self.form {
+                Form::History => self.note("A history has no messages and no leaders. The logs of its replicas show more, and so does the complete folder of a Maelstrom run."),
+                Form::Porcupine => self.note("The page names no leader. To see leaders, add calls such as tester.Annotate(\"Server 1\", \"became leader in term 2\", \"\")."),
+                Form::Trace | Form::EtcdTrace | Form::StateReports => self.note("No replica becomes leader in these files."),
+                Form::EtcdLog | Form::HashicorpLog => self.caveat("No leader was recognised."),
+                _ => self.caveat("No leader was recognised, so the lines are shown as text. To see leaders for certain, let each server print a line such as {\"raft\":{\"id\":\"S1\",\"term\":2,\"role\":\"leader\"}} whenever its role or term changes."),
+            }
         }
         if self.run.operations.is_empty() {
             match self.form {
@@ -101,6 +110,9 @@ impl Draft {
             it.nodes.iter_mut().for_each(renumber);
             it.nodes.sort_unstable();
         }
+        for series in &mut run.unanswered {
+            renumber(&mut series.node);
+        }
         run.lines
             .iter_mut()
             .flat_map(|it| &mut it.lane)
@@ -126,6 +138,9 @@ impl Draft {
         }
         for it in &mut run.faults {
             times.extend([&mut it.from_us, &mut it.until_us]);
+        }
+        for series in &mut run.unanswered {
+            times.extend([&mut series.from_us, &mut series.until_us]);
         }
         if let Some(answers) = &mut self.answers {
             times.extend(answers.moments.values_mut().map(|it| &mut it.at_us));
@@ -155,6 +170,8 @@ impl Draft {
         }
         let run = &mut self.run;
         run.end_us = last - origin;
+        let zone_us = self.zone_us.filter(|_| is_late);
+        run.time_of_day_us = zone_us.map(|us| origin.saturating_add_signed(us) % DAY_US);
         for it in &mut run.faults {
             it.until_us = it.until_us.min(run.end_us);
         }
@@ -181,6 +198,12 @@ impl Draft {
                 self.run.operations = listed;
             }
             self.state_assumption(&it.history);
+            if self.run.failure.is_none()
+                && !self.run.undecided
+                && it.history.successful_writes() == 0
+            {
+                self.caveat("No write succeeded, as far as the clients know, so the answers say little about the service.");
+            }
         }
         // A member's wrong answer is reported in preference to the second leader that it causes.
         if self.form == Form::EtcdTrace
@@ -212,9 +235,6 @@ impl Draft {
             return;
         };
         if self.run.failure.is_none() {
-            if matches!(self.form, Form::Porcupine | Form::Lines) {
-                reported.check = reported.check.or_else(|| advice::on(&reported.what));
-            }
             reported.steps = steps_to(&self.run, &reported);
             if self.form == Form::Porcupine {
                 answers::surround(&self.run, &mut reported);

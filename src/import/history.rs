@@ -207,9 +207,10 @@ impl Call<'_> {
             called_us: self.called.at_us,
             ended_us: self.ended.map(|it| it.at_us),
             key: String::new(),
-            asked: short(
-                format!("{} {}", self.called.f, self.called.value).trim_end_matches(" nil"),
-            ),
+            asked: match self.called.value {
+                "nil" => short(self.called.f),
+                value => short(&format!("{} {value}", self.called.f)),
+            },
             outcome,
             answer: short(answer),
         }

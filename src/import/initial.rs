@@ -12,7 +12,7 @@ impl Draft {
     pub(super) fn set_initial(&mut self, initial: &Initial) {
         match &mut self.answers {
             Some(answers) => answers.history.set_initial(initial),
-            None => self.note("The initial value is not used, because no answers are judged."),
+            None => self.caveat("The initial value is not used, because no answers are judged."),
         }
     }
 
@@ -32,24 +32,22 @@ impl Draft {
             .then(|| history.fitting_initial(STEPS_MAX, || true))
             .flatten();
         let Some(fitting) = fitting else {
-            self.run.note(&format!("The history states no initial value, so it is assumed that {assumed}. --initial VALUE sets another."));
+            self.caveat(format!(
+                "The history states no initial value, so it is assumed that {assumed}."
+            ));
             return;
         };
         let sentence = format!(
-            "only the assumption that {assumed} fails this run. The history is linearizable if {}; --initial VALUE sets that",
+            "only the assumption that {assumed} fails this run. The history is linearizable if {}",
             fitting.condition()
         );
         if self.is_called_valid {
             let why = format!("Jepsen's own checks call the run valid, and {sentence}");
-            self.run
-                .notes
-                .retain(|note| !why.starts_with(note.trim_end_matches('.')));
-            self.run.notes.insert(0, format!("{why}."));
             (self.run.failure, self.run.undecided) = (None, true);
             self.run.why_undecided = Some(why);
         } else {
             let note = format!("The history states no initial value, and {sentence}.");
-            self.run.notes.insert(0, note);
+            self.caveat(note);
         }
     }
 }

@@ -39,6 +39,7 @@ pub use raftarium_history::Initial;
 use raftarium_judge::fields;
 use raftarium_judge::run::Run;
 use text::Text;
+pub use time::time_of_day;
 
 /// The maximum number of bytes in one import. Together with [`LINES_MAX`], this limit keeps an import within
 /// 2 GB of memory.
@@ -95,6 +96,8 @@ pub struct Recognised {
     pub form: Form,
     /// The run.
     pub run: Run,
+    /// True if the answers were judged with an assumed initial value, which [`Options::initial`] replaces.
+    pub assumes_initial: bool,
 }
 
 /// The reason why files could not be imported.
@@ -197,6 +200,10 @@ pub fn recognise_with(files: &[File], options: &Options) -> Result<Recognised, I
         }
         return Ok(Recognised {
             form: draft.form,
+            assumes_initial: draft
+                .answers
+                .as_ref()
+                .is_some_and(|answers| answers.history.assumes_initial()),
             run: draft.finish()?,
         });
     }

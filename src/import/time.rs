@@ -61,6 +61,31 @@ pub(super) fn past_wall(line: &str) -> &str {
         .unwrap_or(line)
 }
 
+/// Returns the offset east of UTC that the time of day in a line names, or 0 if it names none.
+pub(super) fn zone_us(line: &str) -> i64 {
+    let offset = || {
+        let utc = wall(line)?;
+        let (local, _) = line[..line.len() - utc.rest.len()].rsplit_once(['+', '-'])?;
+        Some(wall(local)?.value.cast_signed() - utc.value.cast_signed())
+    };
+    offset().unwrap_or(0)
+}
+
+/// Formats the microseconds since a midnight as a time of day, with the number of the day after the first.
+pub fn time_of_day(us: u64) -> String {
+    let (seconds, ms) = (us % DAY_US / SECOND_US, us % SECOND_US / 1000);
+    let time = format!(
+        "{:02}:{:02}:{:02}.{ms:03}",
+        seconds / 3600,
+        seconds / 60 % 60,
+        seconds % 60
+    );
+    match us / DAY_US {
+        0 => time,
+        days => format!("{time} on day {}", days + 1),
+    }
+}
+
 /// Parses a time since 1970, in the unit that its size suggests, or any number of seconds with decimals.
 /// Returns microseconds and the rest of the text.
 pub(super) fn epoch(text: &str) -> Option<Parsed<'_>> {

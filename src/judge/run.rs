@@ -33,6 +33,10 @@ pub struct Run {
     pub again: Option<String>,
     /// The meaning of the run's times.
     pub clock: Clock,
+    /// The time of day at the run's time 0, in microseconds since midnight, if an imported log has it. It is in
+    /// the log's own time zone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub time_of_day_us: Option<u64>,
     /// The time at which the run ended.
     pub end_us: u64,
     /// The names of the replicas.
@@ -49,6 +53,9 @@ pub struct Run {
     pub order: Vec<usize>,
     /// The faults that were injected into the cluster.
     pub faults: Vec<Fault>,
+    /// The periods in which a replica of an imported log asked for votes and got no answer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unanswered: Vec<Unanswered>,
     /// The log lines that the replicas printed.
     pub lines: Vec<Line>,
     /// The states that the replicas reported, or that were inferred.
@@ -64,6 +71,9 @@ pub struct Run {
     pub why_undecided: Option<String>,
     /// Remarks for the reader, one sentence each, such as what was omitted or could not be tested.
     pub notes: Vec<String>,
+    /// The number of notes, from the first on, that qualify the verdict and are shown next to it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub caveat_count: Option<usize>,
     /// The summaries of all runs in the same campaign (one invocation of the judge, with several seeds).
     pub campaign: Vec<Tried>,
     /// The counts behind `findings`, for this run alone. Only runs of the Maelstrom judge that pass have them.
@@ -312,6 +322,25 @@ pub enum FaultKind {
     Hold,
     /// Any other fault, which [`Fault::text`] describes.
     Other,
+}
+
+/// Consecutive elections or pre-votes of one replica, in which its log shows no answer from another replica.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Unanswered {
+    /// The replica that asked for votes.
+    pub node: usize,
+    /// The number of elections.
+    pub elections: usize,
+    /// The time at which the first election began.
+    pub from_us: u64,
+    /// The time at which the last election began.
+    pub until_us: u64,
+    /// The names of the replicas to which requests failed, if the log records failures instead of answers.
+    /// Other replicas may then have answered.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unreachable: Vec<String>,
+    /// True if the replica was still asking at the end of its log.
+    pub is_ongoing: bool,
 }
 
 /// A line of a log.

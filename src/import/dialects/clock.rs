@@ -19,6 +19,8 @@ const NEAR_US: u64 = 60 * SECOND_US;
 #[derive(Clone, Copy)]
 pub(super) struct Stamp {
     us: u64,
+    /// The offset east of UTC in which the time is written.
+    zone_us: i64,
     /// Identifies the format of the time, and so the logger that wrote it.
     format: u64,
 }
@@ -42,9 +44,13 @@ impl Stamp {
             .filter(|zone| {
                 zone.ends_with(']') && (zone.starts_with(" +") || zone.starts_with(" -"))
             })
-            .and_then(|zone| time::wall(&format!("{written}{}", &zone[1..])).map(|it| it.value));
+            .map(|zone| format!("{written}{}", &zone[1..]));
         let stamp = Self {
-            us: zoned.unwrap_or(us),
+            us: zoned
+                .as_deref()
+                .and_then(time::wall)
+                .map_or(us, |time| time.value),
+            zone_us: time::zone_us(zoned.as_deref().unwrap_or(written)),
             format: format.finish(),
         };
         Some(Parsed { value: stamp, rest })
@@ -52,24 +58,22 @@ impl Stamp {
 }
 
 /// Sets the times of the lines of one file. For each line, `stamps` holds two optional timestamps: the
-/// program's own, and that of a log collector such as Docker.
-pub(super) fn set_times(lines: &mut [Line], stamps: &[[Option<Stamp>; 2]]) {
+/// program's own, and that of a log collector such as Docker. Returns the offset of the file's time zone, if
+/// the file has times.
+pub(super) fn set_times(lines: &mut [Line], stamps: &[[Option<Stamp>; 2]]) -> Option<i64> {
     // A collector may have got the lines long after they were written, so the logger's time is preferred.
     let of_statement = |column: usize| {
         let mut pairs = lines.iter().zip(stamps);
         pairs.find_map(|(line, both)| Some((column, line.statement.as_ref().and(both[column])?)))
     };
     let of_any_line = || stamps.iter().find_map(|both| Some((0, both[0]?)));
-    let Some((column, anchor)) = of_statement(0)
+    let (column, anchor) = of_statement(0)
         .or_else(|| of_statement(1))
-        .or_else(of_any_line)
-    else {
-        return;
-    };
+        .or_else(of_any_line)?;
     let stamps = || stamps.iter().map(|both| both[column]);
     let shifts = shifts(stamps().flatten(), anchor.format);
     let own_time = |(line, stamp): (&Line, Option<Stamp>)| {
-        let Stamp { us, format } = stamp?;
+        let Stamp { us, format, .. } = stamp?;
         let shift = shifts.get(&format).copied();
         Some(us.saturating_add_signed(shift.or(line.statement.as_ref().map(|_| 0))?))
     };
@@ -89,6 +93,7 @@ pub(super) fn set_times(lines: &mut [Line], stamps: &[[Option<Stamp>; 2]]) {
         (line.at_us, line.is_timed) = (at_us, own.is_some());
         line.has_whole_second = own.is_some_and(|us| us % SECOND_US == 0);
     }
+    Some(anchor.zone_us)
 }
 
 /// Returns, for each timestamp format, the offset that converts its times to the time zone and year of the
@@ -133,6 +138,7 @@ pub(super) fn sort(log: &mut Log, draft: &mut Draft) {
     if !is_counter && log.statements().all(|it| has_times[it.line.writer]) {
         log.lines.retain(|line| has_times[line.writer]);
         log.lines.sort_by_key(|line| line.at_us);
+        draft.zone_us = log.zone_us;
         return;
     }
     draft.run.clock = Clock::Order;

@@ -14,6 +14,8 @@ use crate::ImportError;
 use crate::text::{between, number, short, start};
 use crate::time::SECOND_US;
 
+const FAILED_VOTE_REQUEST: &str = "failed to make requestvote rpc";
+
 /// The beginnings of the messages, in lower case.
 const MESSAGES: [(&str, Event); 14] = [
     ("entering follower state", Event::Becomes(Role::Follower)),
@@ -29,7 +31,7 @@ const MESSAGES: [(&str, Event); 14] = [
     ("heartbeat timeout", Event::Other),
     ("added peer", Event::Other),
     ("pipelining replication", Event::Other),
-    ("failed to make requestvote rpc", Event::Other),
+    (FAILED_VOTE_REQUEST, Event::Other),
     ("failed to appendentries to", Event::Other),
     ("failed to heartbeat to", Event::Other),
     ("rejecting vote", Event::Other),
@@ -75,6 +77,13 @@ pub(super) fn parse(line: &str) -> Option<Statement> {
         term: term.filter(|_| event != Event::Other),
         peers: peers.map(short).collect(),
     })
+}
+
+/// True if a statement says that a request for a vote failed. Its first peer is the receiver.
+pub(super) fn is_failed_vote_request(line: &str) -> bool {
+    start(line, 300)
+        .to_ascii_lowercase()
+        .contains(FAILED_VOTE_REQUEST)
 }
 
 fn is_address(word: &str) -> bool {

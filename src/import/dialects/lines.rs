@@ -16,6 +16,8 @@ use crate::time;
 pub(super) struct Log<'a> {
     pub(super) writers: Vec<Writer<'a>>,
     pub(super) lines: Vec<Line<'a>>,
+    /// The offset east of UTC in the first file that has times.
+    pub(super) zone_us: Option<i64>,
 }
 
 /// A source of lines: a file, or one container or process within a file. It may host several members.
@@ -93,7 +95,8 @@ impl<'a> Log<'a> {
                 text,
             });
         }
-        clock::set_times(&mut self.lines[first..], &stamps);
+        let zone_us = clock::set_times(&mut self.lines[first..], &stamps);
+        self.zone_us = self.zone_us.or(zone_us);
         self.split_concatenated(first);
         has_left_out
     }

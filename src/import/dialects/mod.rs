@@ -7,6 +7,7 @@
 //! | `state_reports` | reads Raftarium's own `{"raft":…}` line, and has the judge check it |
 //! | `groups` | keeps one Raft group of several |
 //! | `reigns` | turns statements into states, and ends the reigns of silent leaders |
+//! | `unanswered` | finds the members whose requests for votes get no answer |
 
 mod clock;
 mod etcd;
@@ -16,6 +17,7 @@ mod lines;
 mod reigns;
 pub(crate) mod state_reports;
 mod statement;
+mod unanswered;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -142,6 +144,7 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
         for fault in &mut draft.run.faults {
             fault.guessed = true;
         }
+        unanswered::add(&log, &mut draft);
         add_notes(&log, &mut draft);
     }
     add_lines(log, failure, &mut draft);

@@ -370,10 +370,12 @@ impl Reigns {
 
     fn add_silence(&self, draft: &mut Draft, node: usize, span: Span, text: &str) {
         if self.fully_known.contains(&node) {
-            let text = format!("{} {text}", draft.name(node));
-            draft
-                .run
-                .fault(FaultKind::Other, vec![node], span.range(), Some(text));
+            draft.run.fault(
+                FaultKind::Other,
+                vec![node],
+                span.range(),
+                Some(text.into()),
+            );
         }
     }
 }

@@ -10,17 +10,27 @@ use super::draft::Draft;
 use super::fields::Fields;
 use super::time;
 
-/// Returns the time of a line, from a JSON field or from the start of the line.
-fn stamp(line: &str) -> Option<u64> {
+/// Returns the text that has a line's time: a JSON field, or else the line itself.
+fn written_time(line: &str) -> Option<&str> {
     if !line.trim_start().starts_with('{') {
-        return time::wall(line)
-            .or_else(|| time::epoch(line))
-            .map(|it| it.value);
+        return Some(line);
     }
     let fields = Fields::of(line);
-    let written = ["ts", "time", "timestamp"]
+    ["ts", "time", "timestamp"]
         .iter()
-        .find_map(|it| fields.word(it))?;
+        .find_map(|it| fields.word(it))
+}
+
+/// Returns the offset of a line's time zone, if the line has a time of day or a time since 1970.
+fn zone_us(line: &str) -> Option<i64> {
+    let written = written_time(line)?;
+    let is_of_day = time::wall(written).is_some() || stamp(line)? > 365 * time::DAY_US;
+    is_of_day.then(|| time::zone_us(written))
+}
+
+/// Returns the time of a line.
+fn stamp(line: &str) -> Option<u64> {
+    let written = written_time(line)?;
     time::wall(written)
         .or_else(|| time::epoch(written))
         .map(|it| it.value)

@@ -42,6 +42,9 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
         members: Members::default(),
     };
     trace.draft.is_exact = true;
+    trace.draft.zone_us = files
+        .iter()
+        .find_map(|(_, records)| super::zone_us(records.first()?));
     let (mut all, mut latest_us) = (Vec::new(), BTreeMap::new());
     for (_, records) in &files {
         let stamps: Vec<_> = records.iter().map(|it| super::stamp(it)).collect();

@@ -26,7 +26,6 @@ pub(super) fn report(draft: &mut Draft, at_us: u64, results: &str, log: &str) {
         || log.contains("Everything looks good!")
     {
         (draft.run.undecided, draft.is_called_valid) = (false, true);
-        draft.note("Jepsen's own checks call the run valid.");
     } else if !results.is_empty() || !log.is_empty() {
         draft.note("Jepsen gives no verdict here: its checks could not decide, or the run or its files end early.");
     }

@@ -3,6 +3,7 @@
 use super::faults::Faults;
 use super::leaders::{self, Leaders};
 use super::{Item, Times};
+use crate::advice;
 use crate::draft::Draft;
 use crate::prose::{self, Said};
 
@@ -87,11 +88,12 @@ fn report(draft: &mut Draft, annotations: &[Item], time: impl Fn(i64) -> u64) {
     let testers = || annotations.iter().filter(|it| it.is_testers());
     let title = format!("{test} failed");
     if let Some(check) = failed_check(annotations) {
-        draft.report(
+        let failure = draft.report(
             time(check.end.max(check.start)),
             &title,
             &format!("The tester says: {}", check.text),
         );
+        failure.check = advice::on(&check.text);
     } else if let Some(end) = testers().find(|it| it.description == "test failed") {
         draft.report(
             time(end.start),

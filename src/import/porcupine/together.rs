@@ -19,6 +19,9 @@ pub(super) fn read(draft: &mut Draft, page: &mut Content, mut output: Output) {
     // check. Otherwise the output may come from another run.
     let gives_reason = output.names_page || annotations::failed_check(&page.annotations).is_none();
     let mut failure = output.failure.take().filter(|_| gives_reason);
+    // A test that ends in `log.Fatal` has not printed its name.
+    let only_page_names_test =
+        !output.names_failed_test && annotations::title(&page.annotations).is_some();
     let has_leaders = output.said.iter().any(Said::claims_to_lead);
     let has_events = has_leaders || output.said.iter().any(Said::has_request);
     let span = page
@@ -32,8 +35,10 @@ pub(super) fn read(draft: &mut Draft, page: &mut Content, mut output: Output) {
     } else if has_leaders && page.partitions.is_empty() {
         between_elections(draft, page, output);
     } else if has_events && !page.partitions.is_empty() {
+        draft.zone_us = None;
         after_the_lines(draft, page, output);
     } else {
+        draft.zone_us = None;
         let lines = std::mem::take(&mut draft.run.lines);
         draft.take_faults();
         page.read(draft);
@@ -55,9 +60,8 @@ pub(super) fn read(draft: &mut Draft, page: &mut Content, mut output: Output) {
         .is_none_or(|it| it.contradicting.is_empty())
     {
         if let (Some(failure), Some(own)) = (&mut failure, &draft.reported) {
-            failure.check = own.check.or(failure.check);
-            // A test that ends in `log.Fatal` has not printed its name.
-            if !failure.title.starts_with("Test") && own.title.starts_with("Test") {
+            failure.check = failure.check.or(own.check);
+            if only_page_names_test {
                 failure.title.clone_from(&own.title);
             }
         }

@@ -4,6 +4,7 @@
 //! They only choose the lines to show. A failure is quoted, and only Go's own `--- FAIL` line names a test.
 
 use super::thresholds::TESTER_LINES_MAX;
+use crate::advice;
 use crate::text::{Parsed, between, number, start};
 use crate::time;
 
@@ -31,7 +32,7 @@ pub(super) struct Test<'a> {
     /// The index of the first line that reports the test's failure.
     pub(super) failed_at: Option<usize>,
     /// The name in the line `--- FAIL: Name (1.00s)`.
-    failed_name: Option<&'a str>,
+    pub(super) failed_name: Option<&'a str>,
     /// The first panic or other fatal error.
     fatal: Option<&'a str>,
     /// The last message that the test printed through Go's `testing`.
@@ -44,6 +45,8 @@ pub(crate) struct TestFailure {
     pub(crate) number: usize,
     pub(crate) title: String,
     pub(crate) what: String,
+    /// The advice for the check that failed, if it is one of MIT's tester.
+    pub(crate) check: Option<&'static str>,
 }
 
 impl<'a> Test<'a> {
@@ -65,21 +68,23 @@ impl<'a> Test<'a> {
         let place = self.failed_at?;
         let line = self.lines[place].trim();
         let complaint = self.failed_name.and(self.complaint.as_deref());
-        let what = match (self.fatal.or(complaint), &self.lines[..place]) {
-            (Some(quote), _) => format!("The log says: {quote}"),
+        let (quote, what) = match (self.fatal.or(complaint), &self.lines[..place]) {
+            (Some(quote), _) => (quote, format!("The log says: {quote}")),
             // Any program may print the exit status of another.
             (None, _) if !self.has_tester() => return None,
             // The reason for a `log.Fatal` is in the line before.
-            (None, [.., last]) if self.failed_name.is_none() => {
-                format!("The log says “{line}” after “{}”", last.trim())
-            }
-            (None, _) => format!("The log says: {line}"),
+            (None, [.., last]) if self.failed_name.is_none() => (
+                *last,
+                format!("The log says “{line}” after “{}”", last.trim()),
+            ),
+            (None, _) => (line, format!("The log says: {line}")),
         };
         let title = self.failed_name.map(|name| format!("{name} failed"));
         Some(TestFailure {
             number: place,
             title: title.unwrap_or_else(|| "The log reports an error".into()),
             what,
+            check: advice::on(quote),
         })
     }
 }

@@ -21,6 +21,7 @@ pub(crate) struct Output<'a> {
     /// timestamp says.
     pub(crate) rounding_us: u64,
     pub(crate) names_page: bool,
+    pub(crate) names_failed_test: bool,
 }
 
 /// The evidence that a test's output belongs to a given Porcupine page, from weakest to strongest.
@@ -81,6 +82,7 @@ impl<'a> Output<'a> {
                 0
             },
             names_page: tie == Tie::NamesPage,
+            names_failed_test: log.test.failed_name.is_some(),
         })
     }
 }

@@ -32,6 +32,8 @@ pub(super) struct Stamp {
     pub(super) form: Form,
     /// The time in microseconds, or in an unknown unit for [`Form::Count`].
     pub(super) value: u64,
+    /// The offset east of UTC in which a time of day is written.
+    zone_us: i64,
 }
 
 /// A way to write times. Only stamps of one form can be compared.
@@ -78,7 +80,11 @@ pub(super) fn split(line: &str) -> Split<'_> {
     // timestamp, and is more precise.
     let is_padded = |stamp: Stamp| stamp.form == Form::Count { is_padded: true };
     let counter = elapsed(rest).filter(|counter| counter.stamp.is_some_and(is_padded));
-    let stamp = Some(Stamp { form, value: us });
+    let stamp = Some(Stamp {
+        form,
+        value: us,
+        zone_us: time::zone_us(line),
+    });
     counter.unwrap_or(Split { stamp, rest })
 }
 
@@ -129,7 +135,11 @@ fn elapsed(line: &str) -> Option<Split<'_>> {
         _ => return None,
     };
     let is_complete = rest.starts_with([' ', '\t', ']', ')', '|', '[']) || rest.starts_with(": ");
-    let stamp = Some(Stamp { form, value });
+    let stamp = Some(Stamp {
+        form,
+        value,
+        zone_us: 0,
+    });
     is_complete.then_some(Split { stamp, rest })
 }
 
@@ -190,6 +200,14 @@ fn clocked(
         draft.note(format!(
             "The numbers that begin the lines are taken for {unit}. That is a guess from the length of the test."
         ));
+    }
+    if is_wall && draft.zone_us.is_none() {
+        draft.zone_us = stamps
+            .iter()
+            .flatten()
+            .copied()
+            .find(fits)
+            .map(|stamp| stamp.zone_us);
     }
     if is_wall && time::spread(&mut times) {
         if let Some(took_us) = took_us {

@@ -64,3 +64,25 @@ fn the_report_does_not_replace_what_is_read() {
     );
     assert_eq!(fs::read_to_string(page).ok(), Some(text));
 }
+
+#[test]
+fn the_summary_of_a_lost_leader_has_times_of_day_and_unanswered_elections() {
+    let log = concat!(env!("CARGO_TARGET_TMPDIR"), "/lost-leader.log");
+    let text = "a | 08:00:01.010 a1 became leader at term 2
+b | 16:00:00.001 b2 became candidate at term 3
+b | 16:00:00.001 b2 [logterm: 2, index: 3] sent MsgVote request to a1 at term 3
+b | 16:00:02.001 b2 became candidate at term 4
+b | 16:00:02.001 b2 [logterm: 2, index: 3] sent MsgVote request to a1 at term 4";
+    fs::write(log, text).expect("a temporary file can be written");
+    let output = raftarium(&["import", log, "--report", &format!("{log}.html")]);
+    let said = String::from_utf8_lossy(&output.stdout);
+    assert_eq!(output.status.code(), Some(0), "{said}");
+    for line in [
+        "a1 in term 2, from 08:00:01.010 until about 16:00:00.001",
+        "a1 silent, from 16:00:00.001 to 16:00:02.001 (a guess)\n",
+        "b2 asked for votes 2 times from 16:00:00.001 to 16:00:02.001; it logged no answer",
+        "still asking for votes when the log ends: b2\n",
+    ] {
+        assert!(said.contains(line), "{said}");
+    }
+}

@@ -129,10 +129,7 @@ fn a_killed_leader_leads_until_the_next_election() {
     assert_eq!(run.nodes, ["m1", "m2", "m3"]);
     assert_eq!(reigns(&run), ["m1 2 1010..5000", "m2 3 5010.."]);
     let fault = &run.faults[0];
-    assert_eq!(
-        fault.text.as_deref(),
-        Some("m1 silent until it starts anew")
-    );
+    assert_eq!(fault.text.as_deref(), Some("silent until it starts anew"));
     assert_eq!((fault.from_us, fault.until_us), (5_000_000, 20_000_000));
     assert!(has_note(&run, "the end of its reign is an estimate"));
 }
@@ -277,7 +274,7 @@ fn only_a_silent_leader_loses_its_reign_to_the_next_election() {
     assert!(cut_off.states.iter().all(|state| !state.guessed));
     let killed = etcd_with(&[(30_000, 2, "still serving")]);
     assert_eq!(reigns(&killed), ["a1 2 10..4000", "b2 3 4010.."]);
-    assert_eq!(killed.faults[0].text.as_deref(), Some("a1 silent"));
+    assert_eq!(killed.faults[0].text.as_deref(), Some("silent"));
     assert_eq!(killed.faults[0].from_us, 4_000_000);
     let end = killed.states.iter().rfind(|state| state.guessed);
     assert_eq!(end.map(|state| state.role), Some(Role::Unknown));

@@ -14,8 +14,10 @@ mod state_reports;
 mod stores;
 mod styles;
 mod support;
+mod times_of_day;
 mod together;
 mod traces;
+mod unanswered;
 mod wording;
 
 use std::path::{Path, PathBuf};

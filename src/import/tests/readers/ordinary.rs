@@ -19,6 +19,7 @@ fn a_valid_run_that_only_the_assumption_fails_is_undecided() {
     ];
     let run = read_all(Form::History, &files);
     assert!(run.undecided && run.failure.is_none());
+    assert!(!has_note(&run, "call the run valid"), "{:?}", run.notes);
     assert!(
         run.why_undecided
             .is_some_and(|why| why.contains("linearizable if every key begins as 0"))
@@ -106,4 +107,16 @@ fn a_refusal_names_its_cause() {
         let error = import::read(&[file("some", bytes)]).expect_err(cause);
         assert!(error.to_string().contains(cause), "{error}");
     }
+}
+
+#[test]
+fn the_notes_that_qualify_a_verdict_come_first_and_name_no_flag() {
+    let run = read(
+        Form::History,
+        "client,op,key,value,start,end,status\na,put,x,1,1,2,timeout",
+    );
+    assert_eq!(run.caveat_count, Some(2));
+    assert!(run.notes[0].starts_with("The history states no initial value"));
+    assert!(run.notes[1].starts_with("No write succeeded"));
+    assert!(!has_note(&run, "--initial"));
 }

@@ -13,8 +13,8 @@ fn a_stale_read_is_found_and_the_fields_are_explained() {
     let run = read(Form::History, STALE);
     assert!(failure(&run).starts_with("b read 1 for key \"x\""));
     assert_eq!(run.end_us, 7250);
-    assert!(run.notes[0].contains("“result” as the value read"));
-    assert!(run.notes[0].contains("“host” as nothing"));
+    assert!(run.notes[1].contains("“result” as the value read"));
+    assert!(run.notes[1].contains("“host” as nothing"));
     assert_eq!(
         run,
         read(Form::History, &format!("[{}]", STALE.replace('\n', ",")))

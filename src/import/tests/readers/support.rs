@@ -12,7 +12,9 @@ pub(crate) fn file(name: &str, bytes: impl Into<Vec<u8>>) -> File {
 }
 
 pub(crate) fn read_all(form: Form, files: &[File]) -> Run {
-    let Recognised { form: found, run } = import::recognise(files).expect("it can be read");
+    let Recognised {
+        form: found, run, ..
+    } = import::recognise(files).expect("it can be read");
     assert_eq!(found, form);
     assert_sound(&run);
     run
