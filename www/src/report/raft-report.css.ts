@@ -130,7 +130,12 @@ export const style = css`
   .command button, .rows span, .head button {
     flex: none;
   }
+  .rows span {
+    max-width: 100%;
+  }
   .rows button {
+    flex-wrap: wrap;
+    row-gap: 0;
     justify-content: space-between;
     width: 100%;
     text-align: start;

@@ -16,6 +16,7 @@ export interface Run {
   seed?: number;
   again?: string;
   clock: (typeof CLOCKS)[number];
+  time_of_day_us?: number;
   end_us: number;
   nodes: string[];
   clients: string[];
@@ -23,12 +24,14 @@ export interface Run {
   operations: Operation[];
   order?: number[];
   faults: Fault[];
+  unanswered?: Unanswered[];
   lines: Line[];
   states: State[];
   failure?: Failure;
   undecided: boolean;
   why_undecided?: string;
   notes: string[];
+  caveat_count?: number;
   campaign: Tried[];
   findings?: Finding[];
   stage?: string;
@@ -65,6 +68,15 @@ export interface Fault {
   until_us: number;
   text?: string;
   guessed?: boolean;
+}
+
+export interface Unanswered {
+  node: number;
+  elections: number;
+  from_us: number;
+  until_us: number;
+  unreachable?: string[];
+  is_ongoing: boolean;
 }
 
 export interface Line {
@@ -251,6 +263,13 @@ function checked(run: Partial<Run>): Run {
     until_us: whole,
     text: maybe(text),
   });
+  const unanswered = fields({
+    node,
+    elections: whole,
+    from_us: whole,
+    until_us: whole,
+    unreachable: maybe(list(text)),
+  });
   const state = fields({
     node,
     at_us: whole,
@@ -280,6 +299,7 @@ function checked(run: Partial<Run>): Run {
     seed: maybe(whole),
     again: maybe(text),
     clock: oneOf(CLOCKS),
+    time_of_day_us: maybe(whole),
     end_us: whole,
     nodes: list(text),
     clients: list(text),
@@ -287,11 +307,13 @@ function checked(run: Partial<Run>): Run {
     operations: list(operation),
     order: maybe(operations),
     faults: list(fault),
+    unanswered: maybe(list(unanswered)),
     lines,
     states: list(state),
     failure: maybe(failure),
     why_undecided: maybe(text),
     notes: list(text),
+    caveat_count: maybe(whole),
     campaign: list(fields({ seed: whole, failure: maybe(text), again: maybe(text) })),
     findings: maybe(list(finding)),
     stage: maybe(text),

@@ -10,9 +10,8 @@ import { backIcon, copyIcon, nextIcon } from "../ui/icons.js";
 import { withCode } from "./code-spans.js";
 import type { LookAt } from "./drawn.js";
 import { costsTable, findingsTable } from "./findings.js";
-import { faultText, LOSSES, marked, thingText } from "./model/descriptions.js";
+import { faultText, LOSSES, marked, thingText, unansweredText } from "./model/descriptions.js";
 import { arrival, type Lanes } from "./model/lanes.js";
-import { isLeading } from "./model/notes.js";
 import { spanAt } from "./model/spans.js";
 import { stallOf } from "./model/stall.js";
 import { type Picked, pick } from "./model/things.js";
@@ -29,13 +28,14 @@ const ROWS_MAX = 100;
  * is a stage of the exercise. Any other such run passes only if an operation succeeded and the run
  * did not end in a stall.
  */
-export function verdictOf({ failure, undecided, why_undecided, operations, stage }: Run) {
+export function verdictOf(run: Run) {
+  const { failure, undecided, why_undecided, operations, stage } = run;
   if (failure) {
     return {
       look: "failed",
       word: words.failed,
       title: failure.title,
-      what: stopped(failure.what),
+      what: stopped(failure.what, run),
     };
   }
   if (undecided) {
@@ -43,7 +43,7 @@ export function verdictOf({ failure, undecided, why_undecided, operations, stage
       look: "",
       word: words.undecided,
       title: why_undecided ? words.no_verdict_title : words.undecided_title,
-      what: why_undecided ? stopped(why_undecided) : words.undecided_what,
+      what: why_undecided ? stopped(why_undecided, run) : words.undecided_what,
     };
   }
   // A stage of the programming exercise has its own pass criteria, and can pass without any client
@@ -57,9 +57,20 @@ export function verdictOf({ failure, undecided, why_undecided, operations, stage
     const what = say(words.stalled_what, { count: count(stall.unserved) });
     return { look: "", word: words.stalled, title: words.stalled_title, what };
   }
-  return operations.some(({ outcome }) => outcome === "ok")
-    ? { look: "passed", word: words.passed, title: words.passed_title, what: words.passed_what }
-    : { look: "", word: words.unjudged, title: words.unjudged_title, what: words.unjudged_what };
+  if (operations.some(({ outcome }) => outcome === "ok")) {
+    return {
+      look: "passed",
+      word: words.passed,
+      title: words.passed_title,
+      what: words.passed_what,
+    };
+  }
+  const series = run.unanswered?.find(({ is_ongoing }) => is_ongoing);
+  if (series) {
+    const title = say(words.unanswered_title, { name: run.nodes[series.node] ?? "" });
+    return { look: "", word: words.unjudged, title, what: unansweredText(run, series) };
+  }
+  return { look: "", word: words.unjudged, title: words.unjudged_title, what: words.unjudged_what };
 }
 
 export function verdict({ run }: Lanes) {
@@ -72,7 +83,7 @@ export function verdict({ run }: Lanes) {
     <h2>${withCode(title)}</h2>
     <p class="what">${withCode(what)}</p>
     ${findingsTable(run.findings)} ${costsTable(run.costs)}
-    ${run.notes.filter(isLeading).map((note) => html`<p class="card caveat">${stopped(note)}</p>`)}
+    ${run.notes.slice(0, run.caveat_count ?? 0).map((note) => html`<p class="card caveat">${stopped(note, run)}</p>`)}
     <slot></slot>
   </div>`;
 }
@@ -107,7 +118,7 @@ export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
         current &&
         html`<p class="card step">
         <b>${say(words.step_of, { step: now + 1, steps: all.length, time: lanes.time(current.at_us) })}</b>
-        ${stopped(current.text)}
+        ${stopped(current.text, lanes.run)}
       </p>`
       }
     </div>
@@ -119,14 +130,15 @@ export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
  * notes.
  */
 export function advice(lanes: Lanes, lookAt: LookAt) {
-  const { failure, again, why_undecided } = lanes.run;
-  const notes = lanes.run.notes.filter((note) => !isLeading(note) && note !== `${why_undecided}.`);
+  const { run } = lanes;
+  const { failure, again } = run;
+  const notes = run.notes.slice(run.caveat_count);
   return html`${contradiction(lanes, lookAt)}
     ${clues(failure)}
-    ${failure?.check && html`<div class="card check"><h3>${words.what_to_check}</h3>${withCode(stopped(failure.check))}</div>`}
+    ${failure?.check && html`<div class="card check"><h3>${words.what_to_check}</h3>${withCode(stopped(failure.check, run))}</div>`}
     ${again && command(again)}
-    <div class="summary">${leaders(lanes, lookAt)}${losses(lanes, lookAt)}${faults(lanes, lookAt)}${answers(lanes, lookAt)}</div>
-    ${notes.length > 0 ? html`<div class="notes"><h3>${words.notes}</h3>${notes.map((note) => html`<p class="muted">${stopped(note)}</p>`)}</div>` : nothing}`;
+    <div class="summary">${leaders(lanes, lookAt)}${unanswered(lanes, lookAt)}${losses(lanes, lookAt)}${faults(lanes, lookAt)}${answers(lanes, lookAt)}</div>
+    ${notes.length > 0 ? html`<div class="notes"><h3>${words.notes}</h3>${notes.map((note) => html`<p class="muted">${stopped(note, run)}</p>`)}</div>` : nothing}`;
 }
 
 /** Shows the hints of a failure. They may be wrong, so they are set apart from the verdict. */
@@ -216,8 +228,10 @@ function leaders(lanes: Lanes, lookAt: LookAt) {
     ({ node, term, from_us, to_us, guessed, endIsGuessed, endIsOpen }) => {
       const name = lanes.name(node);
       const [from, until] = [lanes.time(from_us), lanes.time(to_us)];
-      const open = from === until ? words.seen_to_lead : words.from_until_at_least;
       const closed = endIsGuessed && !guessed ? words.from_until_about : words.from_until;
+      // A guessed leader's band ends at its last line, but a logged leader's ends at an estimate.
+      const lasting = endIsGuessed && !guessed ? closed : words.from_until_at_least;
+      const open = from === until ? words.seen_to_lead : lasting;
       return {
         text: marked(term > 0 ? `${name}, ${say(words.term, { term })}` : name, guessed),
         aside: say(endIsOpen ? open : closed, { from, until }),
@@ -225,6 +239,21 @@ function leaders(lanes: Lanes, lookAt: LookAt) {
       };
     },
   );
+}
+
+function unanswered(lanes: Lanes, lookAt: LookAt) {
+  const { run } = lanes;
+  const all = run.unanswered ?? [];
+  return all.length > 0
+    ? fold(words.unanswered, all, lookAt, isUnfolded(run, all), (series) => ({
+        text: unansweredText(run, series),
+        aside: say(words.from_until, {
+          from: lanes.time(series.from_us),
+          until: lanes.time(series.until_us),
+        }),
+        picked: pick(lanes, { kind: "replica", at: series.node }, series.from_us),
+      }))
+    : nothing;
 }
 
 /**
@@ -236,9 +265,10 @@ function losses(lanes: Lanes, lookAt: LookAt) {
   for (const [at, { from, to, lost, guessed }] of messages.entries()) {
     if (lost) {
       const text = marked(`${lanes.name(from)} → ${lanes.name(to)}: ${LOSSES[lost]}`, guessed);
-      const link = links.get(text) ?? { text, at, many: 0 };
+      const key = [from, to, lost, Boolean(guessed)].join();
+      const link = links.get(key) ?? { text, at, many: 0 };
       link.many += 1;
-      links.set(text, link);
+      links.set(key, link);
     }
   }
   const all = [...links.values()].sort((a, b) => b.many - a.many);
@@ -349,12 +379,14 @@ function fold<T>(
 
 /**
  * Formats a text as a sentence. Adds a full stop, unless the text already ends a sentence or has
- * several lines. Prevents line breaks before "s" and "ms". Capitalises only a leading "the", "an"
- * or "no", since another word may be a name.
+ * several lines. Prevents line breaks before "s" and "ms". Capitalises a plain first word, unless
+ * it is the name of one of the run's lanes or of its program.
  */
-export function stopped(text: string): string {
+export function stopped(text: string, run?: Run): string {
+  const names = run ? [...run.nodes, ...run.clients, run.source] : [];
+  const isName = names.some((name) => text.startsWith(`${name} `));
   const said = text
-    .replace(/^(the|an|no) /, sentenceCase)
+    .replace(/^[a-z]+(?= )/, (word) => (isName ? word : sentenceCase(word)))
     .replaceAll(/(\d) (m?s)\b/g, "$1\u00a0$2");
   return /[.!?…]$|\n/.test(said) ? said : `${said}.`;
 }

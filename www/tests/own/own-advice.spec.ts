@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "@playwright/test";
 import { CHECKS, inOwnWords } from "../../src/own/judge/advice.js";
-import { LEADING_NOTES } from "../../src/report/model/notes.js";
 import type { Failure } from "../../src/report/run.js";
 import { longRun } from "../long-run.mjs";
 
@@ -18,9 +17,8 @@ function sourceOf(name: string): string {
 }
 
 test("each sentence that the page recognises by its first words exists", () => {
-  const [judge, importers] = [sourceOf("judge"), sourceOf("import")];
+  const judge = sourceOf("judge");
   expect(CHECKS.filter(([opening]) => !judge.includes(`"${opening}`))).toEqual([]);
-  expect(LEADING_NOTES.filter((opening) => !importers.includes(`"${opening}`))).toEqual([]);
 });
 
 test("no check of the judge names a flag or a folder in the editor", () => {

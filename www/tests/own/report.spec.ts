@@ -178,6 +178,39 @@ test("guesses are marked in the pictures and in words", async ({ page }) => {
   expect(await violations(page)).toEqual([]);
 });
 
+test("an imported log shows times of day, unanswered elections and its caveats", async ({
+  page,
+}) => {
+  const HOUR_US = 3600e6;
+  await open(page, {
+    ...longRun(80, 3),
+    nodes: ["ant", "bee", "cat"],
+    messages: [],
+    operations: [],
+    time_of_day_us: 20.25 * HOUR_US,
+    end_us: 6 * HOUR_US,
+    states: [
+      { node: 0, at_us: 10_000, term: 2, role: "leader" },
+      { node: 0, at_us: 5 * HOUR_US, term: 2, role: "unknown", guessed: true },
+    ],
+    unanswered: [
+      { node: 1, elections: 9, from_us: 5 * HOUR_US, until_us: 6 * HOUR_US, is_ongoing: true },
+    ],
+    notes: ["cat has no log", "a second note"],
+    caveat_count: 1,
+  });
+  await expect(page.getByRole("heading", { level: 2 })).toHaveText(/^bee is still asking/);
+  await expect(page.locator(".summary")).toContainText(
+    "20:15:00.010 until about 01:15:00.000 on day 2",
+  );
+  await seen(page, /^22:00:00$/);
+  await expect(page.locator(".caveat")).toHaveText(["cat has no log."]);
+  await expect(page.locator(".notes p")).toHaveText(["A second note."]);
+  await page.getByRole("button", { name: "bee asked for votes 9 times" }).click();
+  await expect(selected(page)).toContainText("bee at 01:15:00.000 on day 2");
+  expect(await violations(page)).toEqual([]);
+});
+
 test("a failover fails with its clues apart, and a held message shows its delay", async ({
   page,
 }) => {

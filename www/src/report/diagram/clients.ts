@@ -134,14 +134,18 @@ export function drawContradiction(pen: Pen): void {
     const spots = (
       it === wrong ? [...beside.map((text) => `${text}: ${words.wrong}`), words.wrong] : beside
     )
-      .flatMap((text) => {
+      .flatMap((text, at) => {
         const sides = [box.x - pen.width(text) - 7, box.x + box.w + 7];
-        return (it === wrong ? sides.reverse() : sides).map((x) => ({ text, x }));
+        return (it === wrong ? sides.reverse() : sides).map((x) => ({
+          text,
+          x,
+          hasName: at < beside.length,
+        }));
       })
       .filter(({ text, x }) => pen.isFree(text, x, y));
     // A label may cover neighbouring operations only if its own bar is too short for any text.
     const clear = spots.find(
-      ({ text, x }) => (isNamed || text !== words.wrong) && !pen.hidesOperation(text, x, y),
+      ({ text, x, hasName }) => (isNamed || hasName) && !pen.hidesOperation(text, x, y),
     );
     const free = clear ?? (isNamed ? undefined : spots[0]);
     if (free) {

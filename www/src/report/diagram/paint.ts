@@ -2,6 +2,7 @@
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { fit, fitEnds } from "../../canvas/canvas-text.js";
 import { count, say } from "../../text/say.js";
+import { type Tick, ticksOfDay } from "../model/clock.js";
 import { faultWords, signed } from "../model/descriptions.js";
 import { drawGround, drawStrip } from "./backdrop.js";
 import { drawContradiction, drawOperations } from "./clients.js";
@@ -22,7 +23,7 @@ export function paint(pen: Pen): void {
   ctx.clip();
   drawGround(pen);
   const nameFaults = look.clientsOnly ? undefined : drawFaults(pen);
-  for (const us of ticksOf(pen)) {
+  for (const { us } of ticksOf(pen)) {
     const x = Math.round(pen.x(us)) + 0.5;
     pen.line(x, pen.rows.top, x, bottom, pen.theme.faint);
   }
@@ -196,8 +197,20 @@ function drawNames(pen: Pen, rows: readonly Row[], every: number): void {
   }
 }
 
-function ticksOf(pen: Pen): number[] {
-  return pen.ticks().filter((us) => pen.lanes.run.clock !== "order" || us % 1000 === 0);
+/** The minimum distance between ticks with times of day, in pixels. */
+const CLOCK_PITCH = 95;
+
+function ticksOf(pen: Pen): Tick[] {
+  const { clock, time_of_day_us } = pen.lanes.run;
+  if (time_of_day_us !== undefined) {
+    return ticksOfDay(time_of_day_us, pen.span, Math.max(3, (pen.right - pen.left) / CLOCK_PITCH));
+  }
+  const all = pen.ticks().filter((us) => clock !== "order" || us % 1000 === 0);
+  const isFine = all.some((us) => us % 1000 !== 0);
+  return all.map((us) => ({
+    us,
+    text: isFine ? `${(us / 1e6).toFixed(4)} s` : pen.lanes.time(us),
+  }));
 }
 
 function drawAxis(pen: Pen, hint: string): void {
@@ -228,11 +241,11 @@ function drawAxis(pen: Pen, hint: string): void {
     pen.label(hint, free, y, theme.muted, theme.faint);
   }
   const all = pen.rows.all.length > 0 ? ticksOf(pen) : [];
-  const isFine = all.some((us) => us % 1000 !== 0);
-  for (const us of all) {
-    const text = isFine ? `${(us / 1e6).toFixed(4)} s` : lanes.time(us);
+  let reached = 0;
+  for (const { us, text } of all) {
     const x = pen.x(us) - pen.width(text) / 2;
-    if (pen.isFree(text, x, y)) {
+    if (x >= reached && pen.isFree(text, x, y)) {
+      reached = x + pen.width(text) + 8;
       pen.text(text, x, y, theme.muted);
     }
   }

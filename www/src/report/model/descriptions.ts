@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { duration, listed, roleName } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
-import type { Fault, Message, Operation, State } from "../run.js";
+import type { Fault, Message, Operation, Run, State, Unanswered } from "../run.js";
 import { type Lanes, lateness } from "./lanes.js";
 import type { Thing } from "./things.js";
 
@@ -54,6 +54,14 @@ function faultEffect(lanes: Lanes, { kind, nodes, text }: Fault): string {
     hold: words.fault_hold,
     other: words.fault,
   }[kind];
+}
+
+/** Describes a series of elections without an answer, as a sentence. */
+export function unansweredText(run: Run, { node, elections, unreachable }: Unanswered): string {
+  const values = { name: run.nodes[node] ?? "", count: count(elections) };
+  return unreachable
+    ? say(words.votes_failed, { ...values, others: listed(unreachable) })
+    : say(words.votes_unanswered, values);
 }
 
 /** Describes an operation, such as "x: read → 4". */

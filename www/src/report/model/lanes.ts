@@ -1,8 +1,8 @@
 /** Indexes a run by lane, for fast look-up of a lane's state at any moment. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import { listed, seconds } from "../../text/names.js";
-import { count, say } from "../../text/say.js";
+import { listed } from "../../text/names.js";
 import type { Fault, Message, Run, State } from "../run.js";
+import { timeText } from "./clock.js";
 import { Order } from "./order.js";
 import { countUntil } from "./sorted.js";
 
@@ -143,14 +143,8 @@ export class Lanes {
     return listed(lanes.map((lane) => this.name(lane)));
   }
 
-  /**
-   * Formats a time, or an event number if the run has no real clock. Rounds down, as the judge's
-   * messages do.
-   */
   time(us: number): string {
-    return this.run.clock === "order"
-      ? say(words.event, { number: count(Math.floor(us / 1000)) })
-      : seconds(us - (us % 1000));
+    return timeText(this.run, us);
   }
 
   /**

@@ -92,7 +92,9 @@ function ofOther(lanes: Lanes, band: Band, us: number): string[] {
   if (reign) {
     const sentence = reign.guessed || reign.endIsGuessed ? words.probably_led : words.led_until;
     const values = { term: reign.term, time: lanes.time(reign.to_us) };
-    reasons.push(say(reign.endIsOpen ? words.last_known_to_lead : sentence, values));
+    reasons.push(
+      say(reign.endIsOpen && reign.guessed ? words.last_known_to_lead : sentence, values),
+    );
   }
   const winner = winnerOf(lanes, band, us);
   if (winner) {
