@@ -21,6 +21,7 @@ mod import;
 mod judge;
 mod linearizable;
 mod link;
+mod maelstrom;
 mod new;
 mod notices;
 #[cfg(test)]
@@ -33,6 +34,7 @@ mod shrink;
 mod signals;
 mod source;
 mod swarm;
+mod usage;
 mod work;
 
 use std::error::Error;
@@ -67,7 +69,7 @@ enum Command {
     /// Write a starter in which to build your own Raft, stage by stage.
     New(new::Options),
     /// Run `judge` with Maelstrom's command line.
-    Test(judge::habits::maelstrom::Options),
+    Test(maelstrom::Options),
     /// Read the logs of a run that happened elsewhere, and write a report.
     Import(import::Options),
     /// Simulate a scenario, a recording or a link, and print what happens.
@@ -188,7 +190,7 @@ pub(crate) fn main() -> ExitCode {
     let matches = help::command().try_get_matches();
     let command = match matches.and_then(|matches| CommandLine::from_arg_matches(&matches)) {
         Ok(line) => line.command,
-        Err(usage) if usage.use_stderr() => judge::habits::usage::explain(usage).exit(),
+        Err(usage) if usage.use_stderr() => usage::explain(usage).exit(),
         // Clap returns the help and the version as errors too.
         Err(text) => return status(Ok(Exit::Clean), text.print()).into(),
     };
@@ -201,9 +203,10 @@ pub(crate) fn main() -> ExitCode {
         Command::Swarm(options) => swarm::run(&options, &mut out),
         Command::Course(options) => course::run(&options, &mut out),
         Command::Grade(options) => grade::run(&options, &mut out),
+        Command::Judge(options) if options.lacks_program() => usage::missing_program().exit(),
         Command::Judge(options) => judge::run(&options, &mut out),
         Command::New(options) => new::run(&options, &mut out),
-        Command::Test(options) => judge::habits::maelstrom::run(&options, &mut out),
+        Command::Test(options) => maelstrom::run(&options, &mut out),
         Command::Import(options) => import::run(&options, &mut out),
         Command::Replay(options) => replay::run(&options, &mut out),
         Command::Export(options) => export::run(&options, &mut out),

@@ -10,7 +10,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`maelstrom`] | the [`Judge`]: a faulty network and clients, for nodes that speak Maelstrom's protocol |
+//! | [`engine`] | the [`Judge`]: a faulty network and clients, for plain runs, the stages and MIT's lab |
 //! | [`lock_step`] | drives a judge in virtual time |
 //! | [`run`] | a run as data. A [`Recorder`] writes it, the importers produce it too, and a report shows it |
 //! | [`answers`] | checks the answers, and describes the wrong one in a sentence |
@@ -31,12 +31,12 @@
 
 pub mod answers;
 pub mod compare;
+pub mod engine;
 pub mod evidence;
 pub mod fields;
 pub mod inferred;
 mod keys;
 pub mod lock_step;
-pub mod maelstrom;
 pub mod mit;
 pub mod raft;
 mod recorder;
@@ -46,7 +46,7 @@ pub mod shrink;
 pub mod stages;
 pub mod traceback;
 
-pub use maelstrom::{Judge, Order};
+pub use engine::{Judge, Order};
 pub use recorder::Recorder;
 pub use run::Run;
 pub use settings::{Allowed, Required, Settings};

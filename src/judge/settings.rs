@@ -106,7 +106,7 @@ impl Allowed {
     /// Returns these kinds without `hold`, `stale_leader` and `figure_8`. Commands that earlier versions
     /// printed to repeat a run name no kinds, or `all`, and must still repeat that run without these three.
     #[must_use]
-    pub fn without_episodes(self) -> Self {
+    pub fn without_scripts(self) -> Self {
         Self {
             hold: false,
             stale_leader: false,

@@ -4,7 +4,7 @@
 //! Nothing is cut out of a recording, since a replica would respond differently to the remainder. Instead the
 //! settings are reduced, and the replicas run again. So the result can be repeated with an ordinary command.
 
-use super::maelstrom::plan;
+use super::engine::plan;
 use super::{Allowed, Run, Settings};
 
 /// The maximum number of smaller settings that are tried.
@@ -91,7 +91,7 @@ impl Shrunk {
 /// Proposes settings whose faults end at the failure. The time is rounded up to whole seconds, because the
 /// command line accepts no fractions.
 fn less_time(best: &Shrunk) -> Vec<Settings> {
-    // The length of a stage's run follows from its scripted acts, so there is no time setting to reduce.
+    // The length of a stage's run follows from its scripts, so there is no time setting to reduce.
     if best.settings.stage.is_some() {
         return Vec::new();
     }

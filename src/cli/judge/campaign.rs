@@ -2,6 +2,8 @@
 //! failure.
 
 use std::io::{self, Write};
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Instant;
 
 use raftarium::judge::compare::first_difference;
@@ -9,11 +11,14 @@ use raftarium::judge::run::Outcome;
 use raftarium::judge::shrink::{Shrunk, fails_alike, shrink};
 use raftarium::judge::{Run, Settings};
 
-use super::fairness::strain::Meter;
-use super::fairness::workplace::Workplace;
+use super::options::Options;
+use super::processes::load::Meter;
+use super::processes::system;
+use super::progress::bar;
 use super::runner::{Measured, Runner};
+use super::shared_files::SharedFiles;
 use super::summary::{Failing, Smaller, Summary, Twice};
-use super::{CliError, bar, system};
+use crate::cli::CliError;
 
 /// A campaign stops after this many failing runs, because more would show nothing new.
 const FAILURES_MAX: usize = 10;
@@ -62,16 +67,34 @@ impl Calibration {
     }
 }
 
+/// Makes the runs of one campaign.
+pub(super) fn judge(options: &Options, stop: &Arc<AtomicBool>) -> Result<Judged, CliError> {
+    let Judged {
+        mut summary,
+        mut shown,
+    } = run(&mut Runner {
+        options,
+        threads: options.threads(0.0),
+        stop: stop.clone(),
+        left_out: None,
+    })?;
+    if let Some(shown) = &mut shown {
+        shown.campaign = std::mem::take(&mut summary.campaign);
+        shown.findings.clone_from(&summary.findings);
+    }
+    Ok(Judged { summary, shown })
+}
+
 /// Runs the campaign.
-pub(super) fn run(runner: &mut Runner) -> Result<Judged, CliError> {
-    let mut workplace = Workplace::new();
+fn run(runner: &mut Runner) -> Result<Judged, CliError> {
+    let mut shared_files = SharedFiles::new();
     let Attempt {
         mut summary,
         mut shown,
-    } = attempt(runner, &mut workplace)?;
-    if let Some(left_out) = workplace.separate() {
+    } = attempt(runner, &mut shared_files)?;
+    if let Some(left_out) = shared_files.separate() {
         runner.left_out = Some(left_out);
-        Attempt { summary, shown } = attempt(runner, &mut workplace)?;
+        Attempt { summary, shown } = attempt(runner, &mut shared_files)?;
     }
     if !runner.goes_on() {
         summary.interrupt();
@@ -93,8 +116,8 @@ pub(super) fn run(runner: &mut Runner) -> Result<Judged, CliError> {
     if runner.options.shrink && run.failure.as_ref().is_some_and(|it| !it.is_at_start) {
         run = smaller(runner, &settings, run, &mut summary)?;
     }
-    summary.notes.extend(workplace.note());
-    run.notes.extend(workplace.note());
+    summary.notes.extend(shared_files.note());
+    run.notes.extend(shared_files.note());
     Ok(Judged {
         summary,
         shown: Some(run),
@@ -103,7 +126,7 @@ pub(super) fn run(runner: &mut Runner) -> Result<Judged, CliError> {
 
 /// Runs the seeds. Stops early after enough failures, after a failure at startup, or if files in the shared
 /// working directory may have disturbed the runs.
-fn attempt(runner: &mut Runner, workplace: &mut Workplace) -> Result<Attempt, CliError> {
+fn attempt(runner: &mut Runner, shared_files: &mut SharedFiles) -> Result<Attempt, CliError> {
     let options = runner.options;
     let seeds = options.seeds();
     let runs_asked = if options.twice {
@@ -132,7 +155,7 @@ fn attempt(runner: &mut Runner, workplace: &mut Workplace) -> Result<Attempt, Cl
     } = first_look(runner, &mut summary.notes)?;
     if let Some(mut run) = startup_failure {
         run.again = Some(options.again(&settings));
-        workplace.admits(runner, &settings, &mut run);
+        shared_files.admits(runner, &settings, &mut run);
         summary.add(&run);
         let shown = Some(Played { settings, run });
         return Ok(Attempt { summary, shown });
@@ -146,7 +169,7 @@ fn attempt(runner: &mut Runner, workplace: &mut Workplace) -> Result<Attempt, Cl
             ..options.settings_of(seed, settings.stretch)
         }),
         |settings, mut run| {
-            if !workplace.admits(runner, &settings, &mut run) {
+            if !shared_files.admits(runner, &settings, &mut run) {
                 return true;
             }
             summary.add(&run);
@@ -261,23 +284,23 @@ fn fitting_stretch(run: &Run, meter: &Meter, notes: &mut Vec<String>) -> u64 {
         1_200_000..2_000_000 => 2,
         _ => 3,
     };
-    let strain = meter.between(slower.start, slower.end);
+    let load = meter.between(slower.start, slower.end);
     let has_failed_over = run.operations.iter().any(|operation| {
         operation.called_us > cut_us
             && operation.outcome == Outcome::Ok
             && operation.asked != "read"
     });
-    let reason = if strain.is_too_busy() {
-        format!("the machine was too busy to time an election ({strain})")
+    let reason = if load.is_too_busy() {
+        format!("the machine was too busy to time an election ({load})")
     } else if slower.start == cut_us && !has_failed_over {
         "an election took more than a second, or did not happen: no write was acknowledged for 2 s after the leader was cut off".into()
     } else {
         "an election took more than a second".into()
     };
     notes.push(format!("{reason}, so faults last {stretch} times as long"));
-    if strain.is_busy() && !strain.is_too_busy() {
+    if load.is_busy() && !load.is_too_busy() {
         notes.push(format!(
-            "the machine was busy, which may have slowed that election down: {strain}"
+            "the machine was busy, which may have slowed that election down: {load}"
         ));
     }
     stretch

@@ -11,10 +11,13 @@ use raftarium::judge::mit::Watch;
 use raftarium::judge::run::Clock;
 use raftarium::judge::{Judge, Order, Run, Said, Settings};
 
-use super::cluster::{Cluster, Output};
-use super::fairness::strain::Meter;
-use super::fairness::workplace::Files;
-use super::{CliError, Options, system};
+use super::options::Options;
+use super::processes::cluster::{Cluster, Output};
+use super::processes::load::Meter;
+use super::processes::mirror::Files;
+use super::processes::system;
+use super::program::{quoted, unstartable};
+use crate::cli::CliError;
 use crate::cli::work::side_by_side;
 
 /// The interval at which to check whether a node has persisted anything.
@@ -57,7 +60,7 @@ impl Runner<'_> {
             }
             Ok(())
         });
-        made.map_err(|error| super::unstartable(&self.options.program, &error))
+        made.map_err(|error| unstartable(&self.options.program, &error))
     }
 
     /// Returns the runs for these settings, in any order. After Ctrl-C some runs are missing.
@@ -74,7 +77,7 @@ impl Runner<'_> {
     pub(super) fn measured(&self, settings: &Settings) -> Result<Option<Measured>, CliError> {
         let mut meter = Meter::default();
         let run = self.one(settings, &mut meter);
-        let run = run.map_err(|error| super::unstartable(&self.options.program, &error))?;
+        let run = run.map_err(|error| unstartable(&self.options.program, &error))?;
         Ok(run.map(|run| Measured { run, meter }))
     }
 
@@ -105,7 +108,7 @@ impl Runner<'_> {
             cluster.close(&mut run);
             run.source = match &self.options.adapter {
                 Some(adapter) => adapter.arguments(),
-                None => super::options::quoted(&self.options.program),
+                None => quoted(&self.options.program),
             };
             run.again = Some(self.options.again(settings));
             run

@@ -39,7 +39,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
         );
     }
     if stage == Stage::Elections || stage >= Stage::Repair {
-        // Failovers are counted in two ways, so use the larger count. Drills count the elections that they
+        // Failovers are counted in two ways, so use the larger count. Scripts count the elections that they
         // wait for, and the outages count those after which a write was served.
         let count = measures.leaderless_ms.count.max(evidence.failovers as u64);
         let text = format!("a majority replaced its leader {}", times(count));

@@ -2,20 +2,22 @@
 //! prints the table of grades.
 
 mod paths;
+mod sockets;
 
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use clap::{Args, ValueEnum};
 use raftarium::course::{Choice, FileRuns, Row, SEEDS_MAX, Standing, Table, formats};
 use raftarium::judge::course::{Simulator, Verdict};
 use raftarium::judge::short;
 use serde_json::json;
 
-use super::options::quoted;
+use super::options::Options;
+use super::program::{quoted, unstartable};
+use super::progress::bar;
+use super::report;
 use super::summary::Failing;
-use super::{Options, bar, report, sockets, unstartable};
 use crate::cli::course::{add, name_of};
 use crate::cli::work::side_by_side;
 use crate::cli::{CliError, Exit, write_json};
@@ -23,27 +25,6 @@ use crate::cli::{CliError, Exit, write_json};
 /// The maximum number of failing runs that are printed for each file. Once a file has this many notes, the
 /// notes of its later runs are dropped.
 const PRINTED_MAX: usize = 3;
-
-#[derive(Args, Clone)]
-#[group(id = "course")]
-pub(super) struct TestFiles {
-    /// The protocol that the program speaks.
-    #[arg(long, default_value = "maelstrom")]
-    pub(super) protocol: Protocol,
-    /// The test files, for --protocol course: files, folders, or `all` for the folder `configs`. Each file is run once, with its own seed or 1, unless seeds are given. For --protocol mit: the folder of the lab.
-    #[arg(required_if_eq_any([("protocol", "course"), ("protocol", "mit")]))]
-    pub(super) files: Vec<PathBuf>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(super) enum Protocol {
-    /// Lines of JSON on the standard input and output, with the workload lin-kv.
-    Maelstrom,
-    /// JSON over UDP. The program is started as `PROGRAM port id other-id…`.
-    Course,
-    /// A solution of the Raft lab of MIT 6.5840, in Go. The judge builds it, so no program is given.
-    Mit,
-}
 
 /// A test file and the results of its runs so far.
 struct Judged {

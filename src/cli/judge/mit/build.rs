@@ -12,8 +12,8 @@ use serde_json::json;
 
 use super::layout::{Layout, Version, version};
 use super::overlay::Overlay;
-use crate::cli::judge::cluster::make_folder;
-use crate::cli::judge::system;
+use crate::cli::judge::processes::cluster::make_folder;
+use crate::cli::judge::processes::system;
 
 const OLDEST_GO: Version = Version::new(1, 19);
 /// Since this Go version, each iteration of a loop has its own loop variable. An older compiler would change

@@ -21,8 +21,11 @@ use raftarium::judge::mit::{Lab, Tally, Watch};
 use raftarium::judge::stages::Stage;
 use raftarium::judge::{Run, Settings};
 
-use super::stages::{self, Adapter, Choice};
-use super::{Options, quoted, system};
+use super::adapter::Adapter;
+use super::options::{Choice, Options};
+use super::processes::system;
+use super::program::quoted;
+use super::stages;
 use crate::cli::{CliError, Exit};
 use build::Binary;
 use layout::Layout;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::ladder::{Ladder, Rung, Status};
-use crate::cli::judge::Options;
+use crate::cli::judge::options::Options;
 use crate::cli::{CliError, files};
 
 /// Writes the file that `--gradescope` names, if any.

@@ -1,54 +1,20 @@
 //! `raftarium judge --stage`: one campaign for each stage, until a stage fails.
 
-mod choice;
 mod gradescope;
 mod ladder;
 
-use std::ffi::OsString;
 use std::io::{self, Write};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use raftarium::judge::evidence::Finding;
-use raftarium::judge::mit::Watch;
 use raftarium::judge::stages::Stage;
-use raftarium::judge::{Run, Settings};
 
-use super::{Options, conclude, judge, write_report};
+use super::adapter::Adapter;
+use super::campaign::judge;
+use super::ending::{conclude, write_report};
+use super::options::{Choice, Options};
 use crate::cli::{CliError, Exit, write_json};
-pub(super) use choice::{Choice, check, parser};
 use ladder::{Ladder, Status};
-
-/// Runs code that is not a program of its own, such as a solution of MIT's lab, as a replica.
-pub(super) trait Adapter: Send + Sync {
-    /// Returns the command that starts one replica.
-    fn program(&self) -> Vec<OsString>;
-    /// Returns the arguments of `judge` that name the user's code, quoted for a shell.
-    fn arguments(&self) -> String;
-    /// Returns the default number of runs for a stage.
-    fn runs(&self, stage: Stage) -> u64;
-    /// Returns the number of cores that one run keeps busy.
-    fn cpu_load(&self) -> f64;
-    /// Changes the settings of a stage. The user's options are applied afterwards, and they alone set the stretch.
-    fn adjust(&self, settings: &mut Settings);
-    /// Returns the watch that receives the replicas' output in one run before the judge does.
-    fn watch(&self, settings: &Settings) -> Watch;
-    /// Adds the verdict of the watch to a finished run.
-    fn review(&self, settings: &Settings, watch: Watch, run: &mut Run);
-    /// Changes the table of what the runs of a stage have shown, after they have all passed.
-    fn amend(&self, stage: Stage, findings: &mut Vec<Finding>);
-}
-
-/// Returns the default number of runs for a stage, chosen so that a replica in Python gets its verdict within
-/// a minute.
-pub(super) fn runs(stage: Stage, is_lock_step: bool) -> u64 {
-    match (stage, is_lock_step) {
-        (Stage::Store, _) => 4,
-        (Stage::Replication, true) => 12,
-        (_, true) => 30,
-        (_, false) => 8,
-    }
-}
 
 /// Judges the user's program in the chosen stages.
 pub(super) fn run(
@@ -68,7 +34,7 @@ pub(super) fn run_with(
     stop: &Arc<AtomicBool>,
     out: &mut impl Write,
 ) -> Result<Exit, CliError> {
-    let mut ladder = Ladder::new(&choice::chosen(options, offered)?);
+    let mut ladder = Ladder::new(&chosen(options, offered)?);
     // A result of an earlier submission must not survive, however this process ends.
     gradescope::write(&ladder, options)?;
     let mut options = options.clone();
@@ -161,4 +127,32 @@ fn print_next(
         out,
         "the next stage: raftarium judge --stage {name}{clock} {subject}"
     )
+}
+
+/// Returns the stages to judge, in their order.
+fn chosen(options: &Options, offered: &[Stage]) -> Result<Vec<Stage>, CliError> {
+    let is_named = |stage: &Stage| options.stages.contains(&Choice::One(*stage));
+    let mut asked = Stage::ALL.into_iter().filter(is_named);
+    if let Some(missing) = asked.find(|stage| !offered.contains(stage)) {
+        let names: Vec<&str> = offered.iter().map(|stage| stage.name()).collect();
+        let (missing, names) = (missing.name(), names.join(", "));
+        let cause = format!("this protocol has no stage {missing}; its stages are {names}");
+        return Err(CliError::option("--stage", cause));
+    }
+    let wants_all = options.stages.is_empty() || options.stages.contains(&Choice::All);
+    let stages = offered.iter().copied();
+    let stages: Vec<Stage> = stages
+        .filter(|stage| wants_all || is_named(stage))
+        .collect();
+    match options.change_to_stage() {
+        Some(option) if options.gradescope.is_some() => Err(CliError::option(
+            option,
+            "it changes what a stage tests, so it cannot be used with --gradescope",
+        )),
+        Some(option) if stages.len() > 1 => Err(CliError::option(
+            option,
+            "it changes what a stage tests, so it needs a single stage, such as --stage repair",
+        )),
+        _ => Ok(stages),
+    }
 }

@@ -179,12 +179,12 @@ fn costs_distinguish_designs_and_only_measured_ones_are_shown() {
             .map(|cost| (cost.name, cost.is_met))
             .collect::<Vec<_>>()
     };
-    // Runs one act alone, with the first seed for which it measures the named cost. Returns true if that cost
+    // Runs one script alone, with the first seed for which it measures the named cost. Returns true if that cost
     // meets or misses its target as `is_met` expects.
-    let has = |stage: Stage, design, act, (name, is_met)| {
+    let has = |stage: Stage, design, script, (name, is_met)| {
         let mut costs = (1..=9).flat_map(|seed| {
             let settings = Settings {
-                only: Some(vec![act]),
+                only: Some(vec![script]),
                 ..stage.settings(seed)
             };
             judge(&settings, design)
@@ -223,7 +223,7 @@ fn costs_distinguish_designs_and_only_measured_ones_are_shown() {
 }
 
 #[test]
-fn a_failing_run_shrinks_to_one_act() {
+fn a_failing_run_shrinks_to_one_script() {
     let (settings, design) = (Disk.settings(1), solution(Disk, "forgets-vote"));
     let make = |all: &[Settings]| all.iter().map(|settings| judge(settings, design)).collect();
     let small = shrink(&settings, judge(&settings, design), 1, make);

@@ -1,0 +1,28 @@
+//! The interface of code that the judge has to wrap before it can run.
+
+use std::ffi::OsString;
+
+use raftarium::judge::evidence::Finding;
+use raftarium::judge::mit::Watch;
+use raftarium::judge::stages::Stage;
+use raftarium::judge::{Run, Settings};
+
+/// Runs code that is not a program of its own, such as a solution of MIT's lab, as a replica.
+pub(super) trait Adapter: Send + Sync {
+    /// Returns the command that starts one replica.
+    fn program(&self) -> Vec<OsString>;
+    /// Returns the arguments of `judge` that name the user's code, quoted for a shell.
+    fn arguments(&self) -> String;
+    /// Returns the default number of runs for a stage.
+    fn runs(&self, stage: Stage) -> u64;
+    /// Returns the number of cores that one run keeps busy.
+    fn cpu_load(&self) -> f64;
+    /// Changes the settings of a stage. The user's options are applied afterwards, and they alone set the stretch.
+    fn adjust(&self, settings: &mut Settings);
+    /// Returns the watch that receives the replicas' output in one run before the judge does.
+    fn watch(&self, settings: &Settings) -> Watch;
+    /// Adds the verdict of the watch to a finished run.
+    fn review(&self, settings: &Settings, watch: Watch, run: &mut Run);
+    /// Changes the table of what the runs of a stage have shown, after they have all passed.
+    fn amend(&self, stage: Stage, findings: &mut Vec<Finding>);
+}

@@ -1,0 +1,140 @@
+//! Runs one test file of the networks course with real processes, each with a UDP port on the loopback
+//! interface.
+//!
+//! Each port has a thread that steps the simulator itself. Latencies are graded in fractions of a
+//! millisecond, and handing a datagram to another thread would add to them.
+
+use std::ffi::OsString;
+use std::io;
+use std::net::{Ipv4Addr, UdpSocket};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, MutexGuard};
+use std::thread;
+use std::time::Duration;
+use std::time::Instant;
+
+use raftarium::judge::course::{Command, Input, Simulator, Verdict};
+
+use crate::cli::judge::processes::cluster::{Cluster, Output};
+
+/// The longest time that a thread blocks before it checks whether the run is over.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+
+struct Switch<'a> {
+    simulator: Simulator,
+    sockets: &'a [UdpSocket],
+    /// The port of each replica, once the replica has said hello.
+    ports: Vec<Option<u16>>,
+    /// The replicas that the thread which owns the processes still has to kill.
+    doomed: Vec<usize>,
+    begin: Instant,
+}
+
+/// Runs the program against the simulator, and returns the verdict, or `None` if the run was interrupted.
+pub(super) fn run(
+    simulator: Simulator,
+    program: &[OsString],
+    stop: &AtomicBool,
+) -> io::Result<Option<Verdict>> {
+    let mut cluster = Cluster::new(simulator.replicas())?;
+    cluster.needs_output = false;
+    let sockets = start(&mut cluster, simulator.replicas(), program)?;
+    let switch = Mutex::new(Switch {
+        simulator,
+        sockets: &sockets,
+        ports: vec![None; sockets.len()],
+        doomed: Vec::new(),
+        begin: Instant::now(),
+    });
+    let goes_on = || !stop.load(Ordering::Relaxed) && !lock(&switch).simulator.is_over();
+    thread::scope(|scope| {
+        for (node, socket) in sockets.iter().enumerate() {
+            let switch = &switch;
+            scope.spawn(move || {
+                let mut room = vec![0; 65_536];
+                while goes_on() {
+                    // An error means a timeout, or that a killed replica no longer listens.
+                    if let Ok((bytes, from)) = socket.recv_from(&mut room) {
+                        lock(switch).step(Input::Datagram(node, &room[..bytes]), Some(from.port()));
+                    }
+                }
+            });
+        }
+        while goes_on() {
+            attend(&mut cluster, &switch);
+        }
+    });
+    // Collect the lines that a replica printed just before it failed.
+    for Output { node, said } in cluster.listen(POLL_INTERVAL) {
+        lock(&switch).step(Input::Said(node, &said), None);
+    }
+    let Switch { simulator, .. } = switch.into_inner().expect("no thread has panicked");
+    Ok(simulator.is_over().then(|| {
+        let mut verdict = simulator.verdict();
+        cluster.close(&mut verdict.run);
+        verdict
+    }))
+}
+
+/// Starts each replica as `PROGRAM port id other-id…`.
+fn start(
+    cluster: &mut Cluster,
+    ids: &[String],
+    program: &[OsString],
+) -> io::Result<Vec<UdpSocket>> {
+    let start = |(node, id)| {
+        let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
+        socket.set_read_timeout(Some(POLL_INTERVAL))?;
+        let port = socket.local_addr()?.port().to_string();
+        let others = ids.iter().filter(|&other| other != id);
+        let mut command = program.to_vec();
+        command.extend([&port, id].into_iter().chain(others).map(OsString::from));
+        cluster.start(node, &command)?;
+        Ok(socket)
+    };
+    ids.iter().enumerate().map(start).collect()
+}
+
+/// Waits for output of the processes, at most until the simulator's next timer is due. Then passes that
+/// output and the time to the simulator, and performs the kills that the simulator has requested.
+fn attend(cluster: &mut Cluster, switch: &Mutex<Switch>) {
+    let wait = lock(switch).rest().min(POLL_INTERVAL);
+    for Output { node, said } in cluster.listen(wait) {
+        lock(switch).step(Input::Said(node, &said), None);
+    }
+    lock(switch).step(Input::Clock, None);
+    let doomed = std::mem::take(&mut lock(switch).doomed);
+    for node in doomed {
+        cluster.kill(node);
+    }
+}
+
+fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
+    shared.lock().expect("no thread has panicked")
+}
+
+impl Switch<'_> {
+    /// Returns the time until the simulator's next timer is due.
+    fn rest(&self) -> Duration {
+        Duration::from_micros(self.simulator.wakes_at_us()).saturating_sub(self.begin.elapsed())
+    }
+
+    /// Passes an input to the simulator, and executes the resulting commands, except that kills are only
+    /// queued in `doomed`. `port` is the sender's port if the input is a datagram.
+    fn step(&mut self, input: Input, port: Option<u16>) {
+        let now_us = u64::try_from(self.begin.elapsed().as_micros()).unwrap_or(u64::MAX);
+        for order in self.simulator.step(now_us, input) {
+            match order {
+                Command::Connect(node) => self.ports[node] = port,
+                Command::Kill(node) => self.doomed.push(node),
+                Command::Send(node, text) => {
+                    if let Some(port) = self.ports[node] {
+                        // A datagram that can't be sent is lost, as in any network.
+                        let _ = self.sockets[node]
+                            .send_to(text.as_bytes(), (Ipv4Addr::LOCALHOST, port));
+                    }
+                }
+            }
+        }
+    }
+}

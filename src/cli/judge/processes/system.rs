@@ -1,0 +1,191 @@
+//! The platform-specific code that groups, kills, pauses and measures processes.
+
+use std::time::Duration;
+
+pub(in crate::cli::judge) use this::*;
+
+/// Returns the processor time used by child processes that have ended. Only Linux reports it without unsafe
+/// code; elsewhere the result is zero.
+pub(in crate::cli::judge) fn processor_time_of_children() -> Duration {
+    let stat = std::fs::read_to_string("/proc/self/stat").unwrap_or_default();
+    let fields = stat
+        .rsplit(')')
+        .next()
+        .unwrap_or_default()
+        .split_whitespace();
+    // `cutime` and `cstime` of proc(5), in hundredths of a second.
+    let ticks = fields
+        .skip(13)
+        .take(2)
+        .filter_map(|it| it.parse::<u64>().ok());
+    Duration::from_millis(10 * ticks.sum::<u64>())
+}
+
+/// The times of one thread since its start.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::cli::judge) struct ThreadTimes {
+    pub(in crate::cli::judge) id: u32,
+    /// The thread's process group, which identifies the replica.
+    pub(in crate::cli::judge) group: u32,
+    pub(in crate::cli::judge) running_us: u64,
+    /// The time for which the thread was runnable but had no processor.
+    pub(in crate::cli::judge) waiting_us: u64,
+}
+
+/// Returns the times of all threads in these process groups. Only Linux reports them.
+pub(in crate::cli::judge) fn thread_times(groups: &[u32]) -> Vec<ThreadTimes> {
+    let numbered = |folder: &str| {
+        let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
+        entries.filter_map(|entry| entry.file_name().to_str()?.parse::<u32>().ok())
+    };
+    let mut threads = Vec::new();
+    for process in numbered("/proc") {
+        let Some(group) = group_of(process).filter(|group| groups.contains(group)) else {
+            continue;
+        };
+        let folder = format!("/proc/{process}/task");
+        threads.extend(numbered(&folder).filter_map(|id| {
+            let text = std::fs::read_to_string(format!("{folder}/{id}/schedstat")).ok()?;
+            let mut nanoseconds = text.split_whitespace().map(str::parse::<u64>);
+            Some(ThreadTimes {
+                id,
+                group,
+                running_us: nanoseconds.next()?.ok()? / 1_000,
+                waiting_us: nanoseconds.next()?.ok()? / 1_000,
+            })
+        }));
+    }
+    threads
+}
+
+/// Returns the group of a process.
+fn group_of(process: u32) -> Option<u32> {
+    let stat = std::fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
+    stat.rsplit(')')
+        .next()?
+        .split_whitespace()
+        .nth(2)?
+        .parse()
+        .ok()
+}
+
+/// Returns the load average of the last minute, as Linux prints it.
+pub(in crate::cli::judge) fn load_average() -> Option<String> {
+    let text = std::fs::read_to_string("/proc/loadavg").ok()?;
+    text.split_whitespace().next().map(str::to_owned)
+}
+
+#[cfg(unix)]
+mod this {
+    use std::fs;
+    use std::io::{self, PipeWriter};
+    use std::os::unix::process::CommandExt as _;
+    use std::path::Path;
+    use std::process::{Child, ChildStdin, Command};
+
+    use rustix::io::{ioctl_fionbio, ioctl_fionread};
+    use rustix::process::{Pid, Signal, getpgid, kill_process, kill_process_group};
+
+    /// A note for the report about the limits of this platform, if it has any.
+    pub(crate) const LIMITS: Option<&str> = None;
+
+    /// Starts the process in a new process group, so that signals reach its children too.
+    pub(crate) fn group(command: &mut Command) {
+        command.process_group(0);
+    }
+
+    /// True if [`link`] works.
+    pub(crate) const HAS_LINKS: bool = true;
+
+    pub(crate) fn link(original: &Path, link: &Path) -> io::Result<()> {
+        std::os::unix::fs::symlink(original, link)
+    }
+
+    pub(crate) fn kill(child: &mut Child) {
+        signal(child, Signal::KILL);
+        // The process may have left its group, so kill it directly too.
+        let _ = child.kill();
+    }
+
+    pub(crate) fn pause(child: &Child, pauses: bool) {
+        signal(child, if pauses { Signal::STOP } else { Signal::CONT });
+    }
+
+    pub(crate) fn has_unread(pipe: &ChildStdin) -> bool {
+        ioctl_fionread(pipe).is_ok_and(|bytes| bytes > 0)
+    }
+
+    pub(crate) fn let_block(pipe: &PipeWriter) {
+        let _ = ioctl_fionbio(pipe, false);
+    }
+
+    /// Kills the processes that have an environment entry starting with `variable` and are in none of
+    /// `groups`. Returns their command lines. This works only on Linux.
+    pub(crate) fn kill_strays(variable: &[u8], groups: &[u32]) -> Vec<String> {
+        let stray = |entry: fs::DirEntry| {
+            let pid = Pid::from_raw(entry.file_name().to_str()?.parse().ok()?)?;
+            let variables = fs::read(entry.path().join("environ")).ok()?;
+            variables
+                .split(|&it| it == 0)
+                .find(|it| it.starts_with(variable))?;
+            if groups.contains(&getpgid(Some(pid)).ok()?.as_raw_pid().cast_unsigned()) {
+                return None;
+            }
+            let command = fs::read(entry.path().join("cmdline")).ok()?;
+            kill_process(pid, Signal::KILL).ok()?;
+            Some(
+                String::from_utf8_lossy(&command)
+                    .replace('\0', " ")
+                    .trim()
+                    .to_owned(),
+            )
+        };
+        fs::read_dir("/proc")
+            .into_iter()
+            .flatten()
+            .flatten()
+            .filter_map(stray)
+            .collect()
+    }
+
+    fn signal(child: &Child, signal: Signal) {
+        // Ignore errors, because the process may have ended.
+        let _ = kill_process_group(Pid::from_child(child), signal);
+    }
+}
+
+#[cfg(not(unix))]
+mod this {
+    use std::process::{Child, ChildStdin, Command};
+
+    pub(crate) const LIMITS: Option<&str> = Some(
+        "On Windows, processes can be paused only in lock-step, and a process whose parent has ended is not killed.",
+    );
+
+    pub(crate) fn group(_: &mut Command) {}
+
+    pub(crate) fn kill(child: &mut Child) {
+        let tree = ["/F", "/T", "/PID", &child.id().to_string()];
+        let _ = Command::new("taskkill").args(tree).output();
+        let _ = child.kill();
+    }
+
+    /// True if [`link`] works.
+    pub(crate) const HAS_LINKS: bool = false;
+
+    pub(crate) fn link(_: &std::path::Path, _: &std::path::Path) -> std::io::Result<()> {
+        Err(std::io::ErrorKind::Unsupported.into())
+    }
+
+    pub(crate) fn let_block(_: &std::io::PipeWriter) {}
+
+    pub(crate) fn pause(_: &Child, _: bool) {}
+
+    pub(crate) fn has_unread(_: &ChildStdin) -> bool {
+        false
+    }
+
+    pub(crate) fn kill_strays(_: &[u8], _: &[u32]) -> Vec<String> {
+        Vec::new()
+    }
+}

@@ -1,0 +1,434 @@
+//! The clients, which each make one request at a time, and the interpretation of the answers.
+
+use std::collections::BTreeSet;
+
+use raftarium_history::{Answer, Completion, Operation, Value};
+use raftarium_raft::rng::Pcg32;
+use serde_json::Value as Json;
+
+use super::faults::index;
+use super::node::Init;
+use super::resends::Attempts;
+use super::{Judge, Message, Moment, Phase, Settings, Status};
+use crate::{seconds, short, whole_number};
+
+/// A client's timeout for an answer, as in Maelstrom. It is multiplied by the `stretch` setting, and raised
+/// to at least ten times the added latency.
+const ANSWER_US_MAX: u64 = 1_000_000;
+/// A client's timeout while an election is being timed. It is short, so that a client is free to ask the new
+/// leader.
+const ELECTION_ANSWER_US_MAX: u64 = 200_000;
+
+const CHECK_ANSWER: &str = "Send the answer to the request's `src`, with the request's `msg_id` as `in_reply_to`. The answer's `type` is the request's type followed by `_ok`, or `error`.";
+
+/// A client request that a fault script prescribes, instead of the client's random
+/// choice.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Directed {
+    pub(super) node: usize,
+    /// The key. By default the client chooses it.
+    pub(super) key: Option<u32>,
+    pub(super) writes: bool,
+}
+
+/// The request that a client has chosen at random.
+struct RandomRequest {
+    node: usize,
+    key: u32,
+    operation: Operation,
+}
+
+/// A request that awaits an answer.
+#[derive(Clone, Debug)]
+pub(super) struct OpenRequest {
+    key: u32,
+    pub(super) operation: Operation,
+}
+
+#[derive(Debug)]
+pub(super) struct Client {
+    /// The number in the client's name: 1 for `c1`.
+    pub(super) number: u64,
+    pub(super) rng: Pcg32,
+    /// The number of requests that the client has made, which is also the `msg_id` of the last one.
+    pub(super) requests: u64,
+    pub(super) open: Option<OpenRequest>,
+    /// The time of the client's last request.
+    pub(super) called_us: u64,
+    pub(super) attempts: Attempts,
+    /// The client's next request, if a script has chosen it.
+    next: Option<Directed>,
+    /// The `msg_id`s of the requests that ended without an answer.
+    given_up: BTreeSet<u64>,
+    /// The node that successfully answered the client's last request.
+    served_by: Option<usize>,
+    /// The time of the client's next request, or of the timeout of its open request.
+    pub(super) wakes_at_us: u64,
+}
+
+impl Client {
+    pub(super) fn new(seed: u64, number: u64) -> Self {
+        Self {
+            number,
+            rng: Pcg32::fork(seed, "judge: client", number),
+            requests: 0,
+            open: None,
+            called_us: 0,
+            attempts: Attempts::default(),
+            next: None,
+            given_up: BTreeSet::new(),
+            served_by: None,
+            wakes_at_us: 0,
+        }
+    }
+
+    /// Returns the value that the client's current request may write. Each value is written once, so that an
+    /// answer identifies the write. All values are above 127, because some languages intern smaller integers.
+    pub(super) fn value(&self) -> i64 {
+        i64::try_from(self.requests * 100 + self.number).expect("there are few") + 900
+    }
+
+    /// True if the client waits for the answer to a write or a compare-and-set.
+    pub(super) fn is_writing(&self) -> bool {
+        matches!(&self.open, Some(open) if open.operation != Operation::Read)
+    }
+
+    /// Schedules this request as the client's next one, to be sent at once. Returns false if the client
+    /// already has an open or scheduled request.
+    pub(super) fn direct(&mut self, request: Directed, now_us: u64) -> bool {
+        let is_free = self.open.is_none() && self.next.is_none();
+        if is_free {
+            (self.next, self.wakes_at_us) = (Some(request), now_us);
+        }
+        is_free
+    }
+
+    /// Draws a random request. `known` holds the last value of each key that any client has seen, because a
+    /// compare-and-set from that value may succeed.
+    ///
+    /// If all clients sent any request to any node, all would soon be waiting for a leader that is cut off,
+    /// and none would see that leader's stale values. So half of the clients mostly stay with the node that
+    /// serves them, and some only read.
+    fn draw(&mut self, settings: &Settings, known: &[Option<i64>], reads: bool) -> RandomRequest {
+        let any = index(&mut self.rng, settings.nodes);
+        let stays = self.rng.below(20) > 0 && matches!(self.number % 4, 1 | 2);
+        let (key, kind) = (self.rng.below(settings.keys), self.rng.below(10));
+        self.requests += 1;
+        let value = self.value();
+        let operation = match (kind, known[key as usize]) {
+            _ if reads && (kind < 4 || self.number % 4 == 2) => Operation::Read,
+            // Without reads, only a compare-and-set shows the value of a key.
+            (..6, Some(from)) => Operation::Cas {
+                expected: from.into(),
+                new: value.into(),
+            },
+            _ => Operation::Write(value.into()),
+        };
+        RandomRequest {
+            node: self.served_by.filter(|_| stays).unwrap_or(any),
+            key,
+            operation,
+        }
+    }
+}
+
+impl Judge {
+    pub(super) fn wake_clients(&mut self) {
+        for place in 0..self.clients.len() {
+            let client = &self.clients[place];
+            if self.phase == Phase::Starting || client.wakes_at_us > self.now_us {
+                continue;
+            }
+            match client.open {
+                Some(_) => self.time_out(place),
+                None if self.staged.are_clients_idle => self.rest(place),
+                None => self.ask(place),
+            }
+        }
+    }
+
+    /// Schedules a client's next request after a random pause.
+    fn rest(&mut self, place: usize) {
+        let (client, think_us) = (&mut self.clients[place], self.settings.think_us);
+        client.wakes_at_us = self.now_us + client.rng.between(think_us / 20, think_us);
+    }
+
+    fn ask(&mut self, place: usize) {
+        let reads = self.has_reads();
+        let client = &mut self.clients[place];
+        let RandomRequest {
+            mut node,
+            mut key,
+            mut operation,
+        } = client.draw(&self.settings, &self.known, reads);
+        let (next, turn, writes) = (
+            client.next.take(),
+            client.requests,
+            operation != Operation::Read,
+        );
+        let in_script = next.or_else(|| self.direct_in_script(node, writes, turn));
+        let directed = in_script.or_else(|| self.direct_in_requirement(place, turn));
+        if directed.is_some_and(|directed| !directed.writes && !reads) {
+            return self.rest(place);
+        }
+        let client = &mut self.clients[place];
+        if let Some(directed) = directed {
+            (node, key) = (directed.node, directed.key.unwrap_or(key));
+            operation = if directed.writes {
+                Operation::Write(client.value().into())
+            } else {
+                Operation::Read
+            };
+        }
+        if self.settings.stage.is_some() && in_script.is_none() {
+            node = self.aim(place, node);
+        }
+        self.call(place, node, key, operation);
+        self.disturb(place, node);
+    }
+
+    /// Sends a client's request. The caller must already have incremented the client's `requests`.
+    pub(super) fn call(&mut self, place: usize, node: usize, key: u32, operation: Operation) {
+        let resend_us = self.resend_us();
+        let client = &mut self.clients[place];
+        client.called_us = self.now_us;
+        let more = match &operation {
+            Operation::Write(value) => format!(r#","value":{value}"#),
+            Operation::Cas { expected, new } => format!(r#","from":{expected},"to":{new}"#),
+            _ => String::new(),
+        };
+        let (kind, msg_id) = (operation.name(), client.requests);
+        let body = format!(r#"{{"type":"{kind}","msg_id":{msg_id},"key":{key}{more}}}"#);
+        client.open = Some(OpenRequest {
+            key,
+            operation: operation.clone(),
+        });
+        client.attempts = Attempts {
+            client: place,
+            kind,
+            body: body.clone(),
+            count: 1,
+            ..Attempts::default()
+        };
+        client.wakes_at_us = self.now_us
+            + match (self.phase, resend_us) {
+                (Phase::Deposed, _) => ELECTION_ANSWER_US_MAX,
+                (_, Some(resend_us)) => resend_us,
+                _ => (ANSWER_US_MAX * self.settings.stretch).max(10 * self.settings.latency_us),
+            };
+        let called = self
+            .history
+            .invoke(client.number, i64::from(key).into(), operation);
+        called.expect("it had nothing open");
+        self.moments.push(Moment {
+            at_us: self.now_us,
+            node: Some(node),
+        });
+        if self.nodes[node].status == Status::Down || self.nodes[node].init.is_some() {
+            // The node is down or still starting, so the request fails without being sent.
+            return self.end(place, None, Completion::Fail);
+        }
+        self.nodes[node].asked += 1;
+        self.send(self.nodes.len() + place, node, kind, body);
+    }
+
+    /// Handles a node's message to a client or to the judge.
+    pub(super) fn answer(&mut self, from: usize, lane: usize, message: &Message) {
+        if let Err(did) = self.take_answer(from, lane, message) {
+            let did = format!("{did}: {}", short(&message.text));
+            self.blame("form", from, "sent a malformed answer", &did, CHECK_ANSWER);
+        }
+    }
+
+    /// Processes an answer. The error says what the node did wrong, and is printed after the node's name.
+    fn take_answer(&mut self, from: usize, lane: usize, message: &Message) -> Result<(), String> {
+        let body: Json = serde_json::from_str(&message.body).unwrap_or_default();
+        let asker = &message.dest;
+        if !body["in_reply_to"].is_number() {
+            return Err(format!("answered {asker} without the number `in_reply_to`"));
+        }
+        let in_reply_to = whole_number(&body["in_reply_to"]);
+        let place = lane - self.nodes.len();
+        let Some(client) = self.clients.get(place) else {
+            match self.nodes[from].init {
+                None => {}
+                Some(Init { msg_id, .. }) if in_reply_to != Some(msg_id) => {
+                    return Err(format!(
+                        "answered `init`, whose `msg_id` was {msg_id}, with a different `in_reply_to`"
+                    ));
+                }
+                Some(_) if message.kind != "init_ok" => {
+                    return Err("answered `init` with something other than `init_ok`".into());
+                }
+                Some(_) => {
+                    self.nodes[from].init = None;
+                    self.network.release(from);
+                }
+            }
+            return Ok(());
+        };
+        // A late, duplicate or unsolicited answer does not enter the history.
+        let Some(OpenRequest { key, operation }) = client
+            .open
+            .clone()
+            .filter(|_| in_reply_to == Some(client.requests))
+        else {
+            self.note_refusal(from, message, ", for which no client was waiting");
+            let is_late = in_reply_to.is_some_and(|it| self.clients[place].given_up.remove(&it));
+            self.progress.late += u64::from(is_late && message.kind == "write_ok");
+            return Ok(());
+        };
+        if let Some(field) = misnamed(&body, self.known[key as usize]) {
+            let field = short(field);
+            return Err(format!(
+                "answered a `read` from {asker} with `{field}` in place of `value`"
+            ));
+        }
+        let kind = operation.name();
+        let completion = completion(&operation, &body).ok_or_else(|| {
+            format!("answered a `{kind}` from {asker} with a message of the wrong type")
+        })?;
+        let called_us = client.called_us;
+        let has_written = matches!(completion, Completion::Ok(Answer::Done | Answer::Swapped));
+        if let Completion::Ok(answer) = &completion {
+            self.progress.answered += 1;
+            self.progress.written += u64::from(has_written);
+            self.network.idle_messages = 0;
+            self.requirements.note_answer(key, called_us);
+            if let (
+                Operation::Write(value) | Operation::Cas { new: value, .. },
+                Answer::Done | Answer::Swapped,
+            )
+            | (_, Answer::Value(value)) = (&operation, answer)
+            {
+                self.known[key as usize] = value.to_string().parse().ok();
+            }
+        } else {
+            self.note_refusal(from, message, "");
+            if matches!(operation, Operation::Write(_)) {
+                self.check_workload(from, &body);
+            }
+            if self.retry(place) {
+                return Ok(());
+            }
+        }
+        self.end(place, Some(from), completion);
+        if has_written {
+            self.roles.last_writer = from;
+            self.staged.writes += 1;
+            self.check_replicated(from, place, called_us);
+            self.outages.note_write(from, called_us, self.now_us);
+            self.note_write_in_script(from, key, called_us);
+        }
+        Ok(())
+    }
+
+    fn note_refusal(&mut self, from: usize, message: &Message, remark: &str) {
+        let (body, name, at) = (short(&message.body), self.name(from), seconds(self.now_us));
+        self.progress.refused = Some(format!("{body} from {name} at {at}{remark}"));
+    }
+
+    /// Ends a client's request, and schedules its next one after a pause.
+    pub(super) fn end(&mut self, place: usize, node: Option<usize>, completion: Completion) {
+        let client = &mut self.clients[place];
+        client.open = None;
+        client.attempts.is_answered = matches!(completion, Completion::Ok(_));
+        client
+            .given_up
+            .extend(node.is_none().then_some(client.requests));
+        client.served_by = node.filter(|_| matches!(completion, Completion::Ok(_)));
+        let ended = self.history.end(client.number, completion);
+        self.rest(place);
+        ended.expect("it answers what the client has open");
+        self.moments.push(Moment {
+            at_us: self.now_us,
+            node,
+        });
+    }
+}
+
+/// Detects a `read_ok` that has no `value`, but holds the key's `known` value in another field, and returns
+/// that field's name. Otherwise the answer would mean that the key does not exist, and Raft would be blamed
+/// for a typo.
+fn misnamed(body: &Json, known: Option<i64>) -> Option<&str> {
+    let (known, fields) = (known?, body.as_object()?);
+    if body["type"] != "read_ok" || fields.contains_key("value") {
+        return None;
+    }
+    let mut others = fields
+        .iter()
+        .filter(|(name, _)| !matches!(name.as_str(), "msg_id" | "in_reply_to"));
+    others
+        .find(|(_, value)| **value == known)
+        .map(|(name, _)| name.as_str())
+}
+
+/// Returns the outcome that an answer gives to an operation, or `None` if the answer's type does not fit the
+/// operation.
+pub(super) fn completion(operation: &Operation, body: &Json) -> Option<Completion> {
+    let kind = body["type"].as_str()?;
+    Some(Completion::Ok(match (operation, kind) {
+        // A missing `value` counts as null, because JavaScript omits undefined fields.
+        (Operation::Read, "read_ok") => Answer::Value(value(&body["value"])),
+        (Operation::Write(_), "write_ok") => Answer::Done,
+        (Operation::Cas { .. }, "cas_ok") => Answer::Swapped,
+        (_, "error") => return Some(refusal(operation, whole_number(&body["code"]))),
+        _ => return None,
+    }))
+}
+
+/// Returns the outcome for an error code. Codes 20 and 22 reveal something about the key's value; treating
+/// them as mere failures would hide lost writes.
+fn refusal(operation: &Operation, code: Option<u64>) -> Completion {
+    match (operation, code) {
+        (Operation::Read, Some(20)) => Completion::Ok(Answer::Value(Value::Null)),
+        (Operation::Cas { .. }, Some(20)) => Completion::Ok(Answer::NotSwapped {
+            found: Some(Value::Null),
+        }),
+        (Operation::Cas { .. }, Some(22)) => Completion::Ok(Answer::NotSwapped { found: None }),
+        (_, Some(1 | 10 | 11 | 12 | 14 | 20 | 21 | 22 | 30)) => Completion::Fail,
+        // With any other code, or none, it is unknown whether the request took effect.
+        _ => Completion::Info,
+    }
+}
+
+fn value(json: &Json) -> Value {
+    match json {
+        Json::Null => Value::Null,
+        Json::Bool(truth) => (*truth).into(),
+        Json::String(text) => short(text).as_str().into(),
+        // Some languages have only floating-point numbers.
+        other => match other.to_string().trim_end_matches(".0").parse::<i64>() {
+            Ok(whole) => whole.into(),
+            Err(_) => Value::Word(short(&other.to_string()).into()),
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_missing_key_and_another_value_are_answers() {
+        let error = |code: u64| json!({ "type": "error", "code": code });
+        let cas = Operation::Cas {
+            expected: 1.into(),
+            new: 2.into(),
+        };
+        let ok = |answer| Some(Completion::Ok(answer));
+        assert_eq!(
+            completion(&Operation::Read, &error(20)),
+            ok(Answer::Value(Value::Null))
+        );
+        let not_swapped = Answer::NotSwapped { found: None };
+        assert_eq!(completion(&cas, &error(22)), ok(not_swapped));
+        assert_eq!(completion(&cas, &error(11)), Some(Completion::Fail));
+        for unknown in [error(0), error(13), error(1000), json!({ "type": "error" })] {
+            assert_eq!(completion(&cas, &unknown), Some(Completion::Info));
+        }
+        assert_eq!(completion(&cas, &json!({ "type": "read_ok" })), None);
+    }
+}

@@ -1,0 +1,463 @@
+//! The engine of a run: the network, the clients and the faults. It serves plain runs, the stages and MIT's lab. Its
+//! lines are those of [Maelstrom's](https://github.com/jepsen-io/maelstrom) protocol, workload `lin-kv`.
+//!
+//! The caller runs the nodes. It passes their output to the [`Judge`] with [`hear`](Judge::hear), advances
+//! the time with [`Judge::proceed`], and executes the [`Order`]s that this returns.
+//!
+//! A run has four phases: each node answers `init`; clients send requests until the cluster first
+//! acknowledges a write; faults are injected; all faults end, and the cluster has to answer once more. The
+//! tests of any requirements follow. Every random choice comes from the seed, in separate streams for each
+//! link, each client, the faults, each script and the tests. In a run of a stage, scripts take the place
+//! of the random faults and the tests.
+
+mod clients;
+mod disk;
+mod faults;
+mod kill_voters;
+mod message;
+mod network;
+mod node;
+mod outages;
+mod phases;
+mod requirements;
+mod resends;
+mod roles;
+mod scripts;
+mod services;
+mod steps;
+#[cfg(test)]
+mod tests;
+mod workload;
+
+use std::collections::VecDeque;
+
+use clients::Client;
+pub(super) use faults::plan;
+use faults::{Active, Planned};
+use kill_voters::KillVoters;
+use message::{Lines, Message, Written};
+use network::Network;
+use node::{Busy, Init, Node, Status};
+use outages::Outages;
+use phases::{Phase, Progress};
+use raftarium_history::{History, Value};
+use raftarium_raft::rng::Pcg32;
+use requirements::Requirements;
+use roles::Roles;
+use scripts::Running;
+use serde_json::json;
+use services::Services;
+use steps::Staged;
+
+use super::answers::{self, Moment};
+use super::recorder::GRACE_US;
+use super::run::{Clock, Failure};
+use super::stages::{self, LOG_MAX, Stage};
+use super::{Recorder, Run, Said, Settings, short};
+
+/// The sender name of the judge's own messages.
+const JUDGE: &str = "c0";
+/// The delay for a node that asks to be woken at once. Without it, a node that keeps asking would stop
+/// virtual time.
+const SLEEP_US_MIN: u64 = 1_000;
+
+const CHECK_FORM: &str = "Standard output is for messages only, one JSON object per line. Print everything else on standard error.";
+const CHECK_DONE: &str = "In lock-step a replica writes {\"done\": true} after each input, and flushes. If it does that, look for an endless loop.";
+
+/// A command that the caller must execute on a node. Nodes count from 0.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// Start the node.
+    Start(usize),
+    /// Kill the node without warning.
+    Kill(usize),
+    /// Suspend the node.
+    Pause(usize),
+    /// Resume the suspended node.
+    Resume(usize),
+    /// Write a line to the node's standard input.
+    Send(usize, String),
+}
+
+/// The judge of one run.
+#[derive(Debug)]
+pub struct Judge {
+    settings: Settings,
+    now_us: u64,
+    phase: Phase,
+    /// The time at which the current phase began.
+    since_us: u64,
+    nodes: Vec<Node>,
+    inits: u64,
+    /// The last time at which any node was down, paused or starting.
+    unready_us: u64,
+    busy: Option<Busy>,
+    clients: Vec<Client>,
+    /// The last value of each key that a client knows of.
+    known: Vec<Option<i64>>,
+    network: Network,
+    services: Services,
+    plan: VecDeque<Planned>,
+    faults: Vec<Active>,
+    voter_kills: Option<KillVoters>,
+    script: Option<Running>,
+    requirements: Requirements,
+    outages: Outages,
+    roles: Roles,
+    staged: Staged,
+    history: History,
+    /// The time and the replica of each event in the history.
+    moments: Vec<Moment>,
+    progress: Progress,
+    recorder: Recorder,
+    orders: Vec<Order>,
+}
+
+impl Judge {
+    /// Begins a run. With a virtual clock, the run is in lock-step.
+    pub fn new(settings: Settings, clock: Clock) -> Self {
+        let Settings {
+            seed,
+            nodes,
+            clients,
+            ..
+        } = settings;
+        let names = (1..=clients)
+            .map(|it| format!("c{it}"))
+            .chain([JUDGE.into()]);
+        let mut recorder = Recorder::new(settings.names(), names.collect());
+        recorder.run.seed = Some(seed);
+        recorder.run.clock = clock;
+        recorder.run.stage = settings.stage;
+        recorder.checker.stage = settings.stage;
+        recorder.checker.is_sampled = settings.is_sampled;
+        let mut judge = Self {
+            now_us: 0,
+            phase: Phase::Starting,
+            since_us: 0,
+            nodes: (0..nodes).map(|_| Node::default()).collect(),
+            inits: 0,
+            unready_us: 0,
+            busy: None,
+            clients: (1..=clients as u64)
+                .map(|it| Client::new(seed, it))
+                .collect(),
+            known: vec![None; settings.keys as usize],
+            network: Network::new(seed, nodes),
+            services: Services::default(),
+            plan: plan(&settings),
+            faults: Vec::new(),
+            voter_kills: None,
+            script: None,
+            requirements: Requirements::new(&settings),
+            outages: Outages::default(),
+            roles: Roles::new(nodes),
+            staged: Staged::default(),
+            history: History::new(Value::Null),
+            moments: Vec::new(),
+            progress: Progress::default(),
+            recorder,
+            orders: Vec::new(),
+            settings,
+        };
+        (0..nodes).for_each(|node| judge.start(node));
+        judge
+    }
+
+    /// Performs everything that is due at this time, and returns the commands to execute on the nodes. The
+    /// caller must pass in all output of a killed node before the next call.
+    pub fn proceed(&mut self, now_us: u64) -> Vec<Order> {
+        self.advance(now_us);
+        self.settle();
+        if !self.is_over() {
+            // Faults come first, so that nothing is handed to a node that is killed or paused in this moment.
+            self.end_faults();
+            self.begin_faults();
+            self.kill_voters();
+            self.run_script();
+            self.begin_requirement();
+            self.watch_outages();
+            self.wake_clients();
+            self.deliver();
+            self.tick();
+            self.change_phase();
+        }
+        std::mem::take(&mut self.orders)
+    }
+
+    /// Processes a node's output. Lines of standard error are recorded even after the run is over.
+    pub fn hear(&mut self, now_us: u64, node: usize, said: &Said) {
+        self.advance(now_us);
+        match said {
+            Said::Log(text) => self.recorder.line(node, self.now_us, text),
+            _ if self.is_over() => {}
+            Said::Out(text) => match self.nodes[node]
+                .lines
+                .read(text, &self.recorder.run.nodes[node])
+            {
+                Ok(written) => written.into_iter().for_each(|it| self.take(node, it)),
+                Err(wrong) => {
+                    let did =
+                        format!("wrote on standard output, where only messages belong, {wrong}");
+                    self.blame(
+                        "form",
+                        node,
+                        "wrote something that is not a message",
+                        &did,
+                        CHECK_FORM,
+                    );
+                }
+            },
+            Said::Ended(how) => {
+                let did = format!("{how}, though the judge had not killed it");
+                let check = "A replica must run until it is killed. Its last lines on standard error, and the last message that it received, may show why it ended.";
+                self.blame("ended", node, "ended by itself", &did, check);
+            }
+        }
+    }
+
+    /// Records which nodes have stored data that survives a kill. Only those nodes are killed, unless
+    /// durability is required.
+    pub fn look(&mut self, keeps: impl Fn(usize) -> bool) {
+        for (place, node) in self.nodes.iter_mut().enumerate() {
+            // A node without storage would forget its vote in a kill, and Raft does not promise to survive that.
+            node.keeps = node.keeps || keeps(place);
+        }
+    }
+
+    /// True if a node is expected to survive a kill: it has persisted something, or the settings require
+    /// durability.
+    fn is_durable(&self, node: usize) -> bool {
+        self.nodes[node].keeps || self.settings.required.durability
+    }
+
+    /// Returns the run so far, without its operations and its lines.
+    pub fn run(&self) -> &Run {
+        &self.recorder.run
+    }
+
+    /// Keeps a run of a stage going after its last script, without faults, for as long as `lingers` is
+    /// true.
+    pub fn linger(&mut self, lingers: bool) {
+        self.staged.lingers = lingers;
+    }
+
+    /// True if the run has ended.
+    pub fn is_over(&self) -> bool {
+        self.phase == Phase::Over || self.recorder.run.failure.is_some()
+    }
+
+    /// Returns the latest time at which the caller must call `proceed` again.
+    pub fn wakes_at_us(&self) -> u64 {
+        // Ignore the clients until all nodes have started, and the ticks of paused nodes. Their wake times
+        // can be in the past, which would make the caller spin.
+        let clients = self
+            .clients
+            .iter()
+            .filter(|_| self.phase != Phase::Starting);
+        let running = self.nodes.iter().filter(|it| it.status == Status::Running);
+        let soon = clients
+            .map(|client| client.wakes_at_us)
+            .chain(running.filter_map(|node| node.wake_us))
+            .chain(self.network.next_us())
+            .chain(self.next_fault_us())
+            .chain(self.script.as_ref().map(Running::wakes_at_us));
+        // All other checks can wait for 50 ms.
+        soon.fold(self.now_us + 50_000, u64::min)
+    }
+
+    /// Ends the run and judges it. `go_on` is called periodically, and stops the linearizability check by
+    /// returning false.
+    pub fn finish(self, go_on: impl FnMut() -> bool) -> Run {
+        let mut run = self.recorder.finish(self.now_us);
+        if let Some(failure) = &mut run.failure {
+            failure.is_at_start = matches!(self.phase, Phase::Starting | Phase::Waking);
+        }
+        crate::inferred::read_since(&mut run, self.staged.failed_since_us);
+        let lane =
+            |client| self.nodes.len() + self.clients.partition_point(|it| it.number < client);
+        answers::judge(
+            &mut run,
+            &self.history,
+            |place| self.moments[place - 1],
+            lane,
+            go_on,
+        );
+        if run.stage.is_none() {
+            phases::check_served(&mut run);
+        }
+        requirements::mention_unsaved(&mut run, |node| self.nodes[node].keeps);
+        crate::traceback::mention(&mut run);
+        workload::mention(&mut run);
+        stages::fit(&mut run);
+        // A run that has failed in another way has its verdict, whatever the answers were.
+        run.undecided &= run.failure.is_none();
+        if run.failure.is_none() && !run.undecided {
+            let mut evidence = self.outages.evidence(&run, &self.settings);
+            evidence.measures = self.staged.measures;
+            run.findings = evidence.findings();
+            run.evidence = Some(evidence);
+        }
+        run
+    }
+
+    /// In lock-step, returns the node whose `done` the judge is waiting for.
+    pub(super) fn busy(&self) -> Option<usize> {
+        self.busy
+            .as_ref()
+            .map(|busy| busy.node)
+            .filter(|_| !self.is_over())
+    }
+
+    /// Fails the run because the busy node has not written `done`.
+    pub(super) fn give_up(&mut self) {
+        if let Some(Busy { node, input }) = self.busy.take() {
+            let did = format!("did not say `done` after this input: {}", short(&input));
+            self.blame("silent", node, "hangs", &did, CHECK_DONE);
+        }
+    }
+
+    /// Advances the clock. The fault plan is suspended during a script, and while a process starts, because
+    /// a slow process would otherwise miss all of the faults.
+    fn advance(&mut self, now_us: u64) {
+        let passed_us = now_us.saturating_sub(self.now_us);
+        self.now_us += passed_us;
+        let waits = self.script.is_some() || self.nodes.iter().any(|it| it.init.is_some());
+        if self.phase == Phase::Faults && waits {
+            self.since_us += passed_us;
+        }
+    }
+
+    fn is_lock_step(&self) -> bool {
+        self.recorder.run.clock == Clock::Virtual
+    }
+
+    fn name(&self, lane: usize) -> &str {
+        self.recorder.run.name(lane)
+    }
+
+    fn own_lane(&self) -> usize {
+        self.nodes.len() + self.clients.len()
+    }
+
+    fn is_ready(&self) -> bool {
+        self.nodes
+            .iter()
+            .all(|it| it.status == Status::Running && it.init.is_none())
+    }
+
+    /// Fails the run and blames a node. `title` and `did` are each printed after the node's name.
+    fn blame(
+        &mut self,
+        kind: &'static str,
+        node: usize,
+        title: &str,
+        did: &str,
+        check: &'static str,
+    ) {
+        let name = self.name(node);
+        let mut failure = Failure::new(kind, format!("{name} {title}"), format!("{name} {did}"));
+        failure.check = Some(check);
+        self.recorder.fail(Some(node), self.now_us, failure);
+    }
+
+    /// Runs the deferred checks that need other replicas' state reports, such as whether a new leader had a
+    /// majority. A process may be paused between a step and its report, so in real time these checks wait
+    /// until all nodes have been running for a while.
+    fn settle(&mut self) {
+        if self.is_lock_step() {
+            // A node reports a step before its `done`, so all reports that a claim may depend on have
+            // arrived.
+            self.recorder.settle(self.now_us);
+        } else if !self.is_ready() {
+            self.unready_us = self.now_us;
+        } else if self.now_us > self.unready_us + GRACE_US {
+            self.recorder.settle(self.now_us - GRACE_US);
+        }
+    }
+
+    fn start(&mut self, place: usize) {
+        self.inits += 1;
+        let mut body = json!({
+            "type": "init", "msg_id": self.inits, "node_id": self.name(place), "node_ids": self.recorder.run.nodes,
+        }).to_string();
+        if self.settings.stage == Some(Stage::Snapshots) {
+            body.insert_str(body.len() - 1, &format!(r#","log_max":{LOG_MAX}"#));
+        }
+        if self.is_lock_step() {
+            // Each start has its own random stream, so a restarted node does not draw the same timeouts
+            // again.
+            let mut rng = Pcg32::fork(self.settings.seed, "judge: start", self.inits);
+            let (seed, disk) = (rng.next_u32(), self.nodes[place].disk.recover(&mut rng));
+            body.insert_str(body.len() - 1, &format!(r#","seed":{seed},"disk":{disk}"#));
+        }
+        let node = &mut self.nodes[place];
+        node.status = Status::Running;
+        node.init = Some(Init {
+            msg_id: self.inits,
+            sent_us: self.now_us,
+        });
+        // A kill may have cut a line short, and the new process must not be blamed for that piece.
+        node.lines = Lines::default();
+        node.wake_us = None;
+        self.recorder.restarted(place, self.now_us);
+        self.roles.restart(place);
+        self.orders.push(Order::Start(place));
+        self.send(self.own_lane(), place, "init", body);
+    }
+
+    /// In lock-step, sends a `tick` to one node whose requested wake time has come, unless another node is
+    /// still busy.
+    fn tick(&mut self) {
+        let is_due = |it: &Node| {
+            it.status == Status::Running && it.wake_us.is_some_and(|us| us <= self.now_us)
+        };
+        // Only one node works at a time. Otherwise the system's scheduler would order their output, and no run would repeat.
+        if self.busy.is_none()
+            && let Some(node) = self.nodes.iter().position(is_due)
+        {
+            let tick = Message::new(JUDGE, self.name(node), "tick", r#"{"type":"tick"}"#.into());
+            self.hand_over(node, &tick.text);
+        }
+    }
+
+    fn take(&mut self, place: usize, written: Written) {
+        let is_lock_step = self.is_lock_step();
+        let node = &mut self.nodes[place];
+        match written {
+            Written::Message(message) => self.route(place, &message),
+            // A replica may write `done` in real time too, where it is ignored.
+            Written::Done { .. } if !is_lock_step => {}
+            Written::Done { wake_us } => {
+                // A time in the past, or within 10 µs from now, counts as a request to be woken at once.
+                let soonest = |us| {
+                    if us > self.now_us + 10 {
+                        us
+                    } else {
+                        self.now_us + SLEEP_US_MIN
+                    }
+                };
+                node.wake_us = wake_us.map(soonest);
+                self.busy = None;
+            }
+            Written::Disk(order) => {
+                node.keeps = true;
+                let done = if is_lock_step {
+                    node.disk.take(&order)
+                } else {
+                    Err("which exists only with --lock-step".into())
+                };
+                if let Err(wrong) = done {
+                    let check = "In lock-step the disk takes {\"disk\": {\"append\": …}}, {\"disk\": {\"replace\": …}} and {\"disk\": \"sync\"}. In real time a replica keeps files in RAFTARIUM_FOLDER.";
+                    self.blame(
+                        "form",
+                        place,
+                        "misused the disk",
+                        &format!("wrote to the disk, {wrong}"),
+                        check,
+                    );
+                }
+            }
+        }
+    }
+}

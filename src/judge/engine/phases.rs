@@ -1,0 +1,274 @@
+//! The phases of a run, and the verdicts for clusters that never complete a phase.
+
+use std::collections::BTreeSet;
+
+use super::{Failure, Judge, Settings, Status};
+use crate::run::{FaultKind, Outcome, Role, Run, Step};
+use crate::{inferred, seconds};
+
+/// The minimum length of a run's final phase, so that all keys are requested once more.
+const END_US: u64 = 1_000_000;
+/// The average number of requests per client that must succeed in the final phase, unless that takes too
+/// long.
+const END_ANSWERS: u64 = 3;
+/// The minimum number of requests that a node must have ignored before it counts as silent.
+const UNHEARD_MIN: u64 = 3;
+/// The number of successful writes after which a lack of successful reads can't be chance, since clients read
+/// more often than they write.
+const WRITES_MIN: usize = 24;
+/// While an election is timed, writes that are acknowledged this soon after the cut are ignored, because they
+/// may come from the old leader. `ELECTION_US_MAX` limits the election itself.
+const ECHO_US: u64 = 120_000;
+const ELECTION_US_MAX: u64 = 2_000_000;
+
+const CHECK_ELECTION: &str = "Is a leader ever elected? Election timeouts must be random, and restart only for a granted vote or a message from the leader. If there is a leader, does it resend lost messages, commit, and answer? Raft paper, §5.2 and §5.3";
+const CHECK_COMMIT: &str = "A leader puts each request into its log, and resends any entries that a follower lacks. It commits an entry from its own term once a majority has it, and then applies it and answers. Raft paper, §5.3";
+const CHECK_READS: &str = "Answer a `read` with `read_ok`. The simplest correct way is to treat it like a write: put it into the log, and answer when it is committed. Raft paper, §8";
+
+/// The answers that clients have received in the current phase.
+#[derive(Debug, Default)]
+pub(super) struct Progress {
+    pub(super) answered: u64,
+    /// The number of acknowledged writes. Only writes show that a cluster works, since a lone node can answer
+    /// reads.
+    pub(super) written: u64,
+    /// The number of writes that were acknowledged after their client had given up.
+    pub(super) late: u64,
+    /// The last refusal or late answer, with its sender and time.
+    pub(super) refused: Option<String>,
+    /// The replicas that have said that they don't know the request `write`.
+    pub(super) unsupporting: BTreeSet<usize>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    Starting,
+    /// The judge waits for the cluster's first acknowledged write.
+    Waking,
+    /// In a calibration run, which only times elections, the leader is cut off until another replica
+    /// acknowledges a write.
+    Deposed,
+    Faults,
+    /// All faults are over.
+    Whole,
+    /// A test of failover or durability is about to begin.
+    RequirementDue,
+    /// A required test: a minority is cut off, paused or killed until the majority acknowledges a write.
+    Failover,
+    /// The cluster recovers after a test. This phase includes the kill of all replicas that tests
+    /// durability.
+    Recovering,
+    Over,
+}
+
+impl Judge {
+    pub(super) fn change_phase(&mut self) {
+        let Settings {
+            wait_us, time_us, ..
+        } = self.settings;
+        self.check_inits();
+        let passed_us = self.now_us - self.since_us;
+        let (is_late, writes) = (passed_us >= wait_us, self.progress.written > 0);
+        self.judge_failover();
+        if let Some(stage) = self.settings.stage {
+            return self.change_stage_phase(stage);
+        }
+        match self.phase {
+            Phase::Starting if self.is_ready() => self.enter(Phase::Waking),
+            Phase::Waking if writes && time_us > 0 => self.enter(Phase::Faults),
+            Phase::Waking if writes && self.nodes.len() > 2 && self.settings.allowed.partition => {
+                self.begin(FaultKind::Cut, vec![self.first_leader()], u64::MAX);
+                self.enter(Phase::Deposed);
+            }
+            // The old leader may still acknowledge what it had committed before the cut.
+            Phase::Deposed if passed_us < ECHO_US => self.progress.written = 0,
+            Phase::Waking | Phase::Deposed if writes => self.enter(Phase::Over),
+            Phase::Deposed if passed_us >= ELECTION_US_MAX => self.enter(Phase::Over),
+            Phase::Faults if passed_us >= time_us && self.script.is_none() => {
+                self.heal();
+                self.enter(Phase::Whole);
+            }
+            Phase::Failover if self.is_failover_done() => {
+                self.heal();
+                self.enter(Phase::Recovering);
+            }
+            Phase::Recovering if self.has_recovered() => self.next_requirement(),
+            Phase::Waking | Phase::Whole | Phase::Recovering if is_late && !writes => {
+                self.fail_silent();
+            }
+            Phase::Whole if self.is_ready() && is_late => {
+                self.check_deaf();
+                self.next_requirement();
+            }
+            Phase::Whole if self.is_ready() && writes && passed_us >= END_US => {
+                // If a node is silent, the run continues until `check_deaf` can determine whether it hangs.
+                let all_speak = self
+                    .nodes
+                    .iter()
+                    .all(|it| it.spoke_us > self.since_us + END_US / 2);
+                if all_speak && self.progress.answered >= END_ANSWERS * self.clients.len() as u64 {
+                    self.next_requirement();
+                }
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn enter(&mut self, phase: Phase) {
+        self.phase = phase;
+        self.since_us = self.now_us;
+        self.progress = Progress::default();
+    }
+
+    /// Returns the replica that probably leads when the first write is acknowledged. The usual signs are
+    /// unreliable this early: a candidate that lost may have sent more messages than the leader, and a
+    /// follower may have passed the acknowledgement on.
+    fn first_leader(&self) -> usize {
+        let (run, replicas) = (&self.recorder.run, self.nodes.len());
+        let guesses = inferred::states(run);
+        let states = if run.states.is_empty() {
+            &guesses
+        } else {
+            &run.states
+        };
+        let leaders = states.iter().filter(|state| state.role == Role::Leader);
+        // If no leader is known, assume that it is the replica that most recently sent messages to all
+        // others, whatever their types.
+        let broadcast_us = |&node: &usize| {
+            let others = (0..replicas).filter(|&other| other != node);
+            let last = |to| {
+                run.messages
+                    .iter()
+                    .rfind(|it| (it.from, it.to) == (node, to))
+            };
+            others.map(|to| last(to).map(|it| it.sent_us)).min()
+        };
+        let leader = leaders
+            .max_by_key(|state| state.term)
+            .map(|state| state.node);
+        leader
+            .or((0..replicas).max_by_key(broadcast_us))
+            .unwrap_or(0)
+    }
+
+    fn check_inits(&mut self) {
+        let wait_us = self.settings.wait_us;
+        let late = self.nodes.iter().position(|node| {
+            node.status == Status::Running
+                && node
+                    .init
+                    .is_some_and(|init| self.now_us > init.sent_us + wait_us)
+        });
+        if let Some(node) = late {
+            let did = format!("has not answered `init` for {}", seconds(wait_us));
+            let check = "Answer `init` with `init_ok`, end the line, and flush standard output: most languages buffer output to a pipe. If the program needs longer to start, raise --wait.";
+            self.blame("silent", node, "does not answer `init`", &did, check);
+        }
+    }
+
+    /// Fails the run if a node has sent nothing for half of `wait_us`, although clients have sent it several
+    /// requests. A majority can answer without a node whose reading thread has died, so the clients' answers
+    /// alone don't reveal such a node.
+    fn check_deaf(&mut self) {
+        let long_us = self.settings.wait_us / 2;
+        let deaf = self
+            .nodes
+            .iter()
+            .position(|it| it.spoke_us + long_us < self.now_us && it.asked >= UNHEARD_MIN);
+        if let Some(node) = deaf {
+            let (since, asked) = (seconds(self.nodes[node].spoke_us), self.nodes[node].asked);
+            let did = format!(
+                "has sent nothing since {since}, though it is running and was sent {asked} requests"
+            );
+            let check =
+                "Look for a deadlock, or for a thread that died while the process lives on.";
+            self.blame("silent", node, "has gone silent", &did, check);
+        }
+    }
+
+    /// Describes the replica that has reported to be the leader for at least the last second, with its term
+    /// and commit index.
+    fn steady_leader(&self) -> Option<String> {
+        let states = &self.recorder.run.states;
+        let term = states.iter().map(|it| it.term).max()?;
+        let first = states
+            .iter()
+            .find(|it| it.term == term && it.role == Role::Leader)?;
+        let last = states.iter().rfind(|it| it.node == first.node)?;
+        let commit = last
+            .commit
+            .map_or_else(String::new, |it| format!(", and its commit index is {it}"));
+        let (name, since) = (self.name(first.node), seconds(first.at_us));
+        (last.role == Role::Leader && first.at_us + END_US < self.now_us)
+            .then(|| format!("{name} has led term {term} since {since}{commit}"))
+    }
+
+    /// Ends a real-time run as undecided if several writes were acknowledged after their clients had given
+    /// up, because a busy machine can cause that. Returns true if it ended the run.
+    pub(super) fn excuse_late_writes(&mut self) -> bool {
+        let is_excused = self.progress.late > 1 && !self.is_lock_step();
+        if is_excused {
+            self.recorder.run.undecided = true;
+            self.recorder.run.note("This run is undecided: writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch.");
+            self.enter(Phase::Over);
+        }
+        is_excused
+    }
+
+    pub(super) fn fail_silent(&mut self) {
+        if self.excuse_late_writes() {
+            return;
+        }
+        let begun = match self.phase {
+            Phase::Waking => "all nodes had answered `init`",
+            _ => "the last fault had ended",
+        };
+        let Progress {
+            answered, refused, ..
+        } = &self.progress;
+        let (sign, check) = match (self.steady_leader(), refused) {
+            (Some(leader), _) => (leader, CHECK_COMMIT),
+            (None, Some(last)) if *answered > 0 => (
+                format!("the last refusal or late answer was {last}"),
+                CHECK_ELECTION,
+            ),
+            (None, Some(last)) => (format!("the last answer was {last}"), CHECK_ELECTION),
+            (None, None) if *answered > 0 => {
+                ("writes were not answered at all".into(), CHECK_COMMIT)
+            }
+            (None, None) => ("no request was answered at all".into(), CHECK_ELECTION),
+        };
+        let request = if *answered > 0 { "write" } else { "request" };
+        let wait = seconds(self.settings.wait_us);
+        let failure = Failure {
+            kind: "silent",
+            title: format!("The cluster serves no {request}"),
+            what: format!("the cluster served no {request} for {wait} after {begun}: {sign}"),
+            check: Some(check),
+            ..Failure::default()
+        };
+        self.recorder.fail(None, self.now_us, failure);
+    }
+}
+
+/// Fails a run in which many writes but no read succeeded. A store that answers no read can hardly give a
+/// wrong answer, and must not pass for that reason.
+pub(super) fn check_served(run: &mut Run) {
+    let served = |kind: &str| {
+        let all = run.operations.iter().filter(|it| it.outcome == Outcome::Ok);
+        all.filter(|it| it.asked.starts_with(kind)).count()
+    };
+    let writes = served("write");
+    if run.failure.is_none() && writes >= WRITES_MIN && served("read") == 0 {
+        let what = format!("the cluster served {writes} writes, but not one read");
+        run.failure = Some(Failure {
+            kind: "silent",
+            title: "The cluster serves no read".into(),
+            steps: vec![Step::new(run.end_us, None, what.clone())],
+            what,
+            at_us: run.end_us,
+            check: Some(CHECK_READS),
+            ..Failure::default()
+        });
+    }
+}

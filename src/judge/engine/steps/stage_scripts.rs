@@ -1,0 +1,424 @@
+//! The scripts of each stage, and the steps of each script.
+//!
+//! Every run has the script that tests what its stage introduces. The seed chooses the others, so that runs stay short
+//! and many of them together cover the earlier stages too.
+
+use raftarium_raft::rng::Pcg32;
+
+use super::{Moment, Request, Step, Target};
+use crate::Settings;
+use crate::engine::faults::index;
+use crate::engine::scripts::Script;
+use crate::run::FaultKind;
+use crate::stages::{LOG_MAX, Stage};
+
+/// The number of entries that a script writes to get a long log. It exceeds [`LOG_MAX`], so a log that
+/// respects that limit must have discarded the first of them.
+pub(super) const LONG: u64 = LOG_MAX + 4;
+
+/// The kind of a script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::engine) enum Kind {
+    /// Waits for the first leader. The stage `elections` needs this, because it has no writes that would
+    /// prove that a leader exists.
+    FirstLeader,
+    /// Makes reads, writes and compare-and-sets so that each possible answer occurs, including the errors.
+    Requests,
+    /// Clients keep the cluster busy, without faults.
+    Load,
+    /// The leader must remain the leader while there are no faults.
+    StableLeader,
+    /// The leader is cut off from the majority, alone or with some followers, and is reconnected after its
+    /// successor is elected.
+    CutLeader,
+    /// A candidate is cut off right after it has asked for votes.
+    CutCandidate,
+    /// For longer than an election takes, either a minority of followers is cut off from the majority, or
+    /// each replica is cut off from all others.
+    Split,
+    /// Messages are lost, at random or in one direction.
+    LoseMessages,
+    /// A leader that is cut off appends many uncommitted entries. The leader after its successor must then
+    /// repair that log.
+    Diverge,
+    /// Replicas are killed right after a vote.
+    KillVoters,
+    /// Single replicas are killed after an election, and while they store entries.
+    KillSome,
+    /// All replicas are killed at once.
+    KillAll,
+    /// A request is repeated after another has overwritten its value, perhaps at another leader.
+    Repeat,
+    /// Two copies of a request are in flight at once, and an old copy arrives after a newer request.
+    Copies,
+    /// A follower falls so far behind that it needs a snapshot. Then it is made the leader, and gets a
+    /// duplicate of a request that it missed.
+    FallBehind,
+    /// All replicas restart from their snapshots, and get a repeated request.
+    RestartFromSnapshots,
+    /// All faults are over, and the cluster must recover fully.
+    Recovery,
+}
+
+/// Returns the scripts that the seed chooses for a run of this stage, in order. A script is
+/// `None` if the settings rule it out, for example by forbidding a fault that it needs.
+pub(in crate::engine) fn scripts_of(stage: Stage, settings: &Settings) -> Vec<Option<Script>> {
+    use Kind::{
+        Copies, CutCandidate, CutLeader, Diverge, FallBehind, KillAll, KillSome, KillVoters, Load,
+        LoseMessages, Repeat, Requests, RestartFromSnapshots, Split, StableLeader,
+    };
+    let script = Script::Steps;
+    let [figure_8, held_figure_8] = [false, true].map(|holds| Script::Figure8 { holds });
+    let [lone_reads, held_reads] = [false, true].map(|holds| Script::StaleLeader { holds });
+    // Polled states don't reveal candidates, so use `CutLeader` instead of `CutCandidate`, which waits for a
+    // candidate.
+    let cut_candidate = if settings.is_sampled {
+        CutLeader
+    } else {
+        CutCandidate
+    };
+    let choices: &[&[Script]] = match stage {
+        Stage::Store | Stage::Replication => &[&[script(Requests)], &[script(Load)]],
+        Stage::Elections => &[
+            &[script(StableLeader)],
+            &[
+                script(CutLeader),
+                script(CutLeader),
+                script(CutLeader),
+                script(cut_candidate),
+            ],
+            &[
+                held_figure_8,
+                held_figure_8,
+                script(Split),
+                script(Split),
+                script(LoseMessages),
+            ],
+        ],
+        Stage::Repair => &[
+            &[
+                script(Load),
+                script(LoseMessages),
+                script(LoseMessages),
+                script(CutLeader),
+            ],
+            &[figure_8, figure_8, held_figure_8],
+            &[script(Diverge), script(Diverge), figure_8, held_figure_8],
+        ],
+        Stage::Disk => &[
+            &[figure_8, figure_8, script(Diverge), script(Load)],
+            &[script(KillVoters), script(KillSome)],
+            &[script(KillAll)],
+        ],
+        Stage::Clients => &[
+            &[
+                script(Requests),
+                script(Copies),
+                script(Copies),
+                script(Load),
+            ],
+            &[script(Repeat)],
+            &[lone_reads, held_reads],
+            &[
+                figure_8,
+                figure_8,
+                script(KillAll),
+                script(LoseMessages),
+                script(Diverge),
+            ],
+        ],
+        Stage::Snapshots => &[
+            &[script(Requests), script(Copies), script(Load)],
+            &[script(FallBehind)],
+            &[
+                script(RestartFromSnapshots),
+                script(RestartFromSnapshots),
+                script(Diverge),
+                script(KillSome),
+                figure_8,
+                held_figure_8,
+            ],
+        ],
+    };
+    let mut rng = Pcg32::fork(settings.seed, "judge: acts", stage as u64);
+    let choose = |scripts: &&[Script]| {
+        Some(scripts[index(&mut rng, scripts.len())])
+            .filter(|&script| is_possible(script, settings))
+    };
+    choices.iter().map(choose).collect()
+}
+
+fn is_possible(script: Script, settings: &Settings) -> bool {
+    let (allowed, has_minority) = (settings.allowed, settings.nodes > 2);
+    let cuts = allowed.partition && has_minority;
+    // Scripts with repeated requests need message loss and two clients: one keeps a request open while the
+    // other continues.
+    let repeats = allowed.loss && settings.clients > 1;
+    match script {
+        Script::Figure8 { holds: true } | Script::StaleLeader { holds: true } => {
+            allowed.hold && has_minority
+        }
+        Script::Figure8 { .. } => allowed.figure_8 && has_minority,
+        Script::StaleLeader { .. } => allowed.stale_leader && has_minority,
+        Script::Steps(kind) => match kind {
+            Kind::FirstLeader
+            | Kind::Requests
+            | Kind::Load
+            | Kind::StableLeader
+            | Kind::Recovery => true,
+            Kind::CutLeader | Kind::CutCandidate | Kind::Split | Kind::Diverge => cuts,
+            Kind::LoseMessages => cuts && allowed.loss,
+            Kind::KillVoters | Kind::KillSome => cuts && allowed.kill,
+            Kind::KillAll => allowed.kill,
+            Kind::Copies => allowed.loss && allowed.delay && !settings.is_sampled,
+            Kind::Repeat | Kind::FallBehind => repeats && cuts,
+            Kind::RestartFromSnapshots => repeats && allowed.kill,
+        },
+    }
+}
+
+/// Returns the steps of a script.
+#[expect(clippy::too_many_lines, reason = "it is a table")]
+pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg32) -> Vec<Step> {
+    use FaultKind::{Cut, Deaf, Hold, Kill, Loss, Mute};
+    use Request::{Cas, Read, Write, WrongCas};
+    use Step::{
+        Ask, Await, AwaitEqualLogs, AwaitLeader, CommitEntries, Count, Fault, Heal, KeepLeader,
+        MeasureReads, MeasureRepair, NewKey, PromoteRemembered, RandomRequests, Release, Remember,
+        RepeatUnanswered, ResendRemembered, SendTwice, SendWrites, Wait, WriteUnanswered,
+    };
+    let kills = settings.allowed.kill;
+    let (choice, coin) = (rng.below(3), rng.below(2) == 0);
+    let serve: &[Step] = match stage {
+        // A replica whose state is polled (MIT's lab) may block for seconds in a call to a peer that was cut
+        // off, so don't require a stable leader.
+        Stage::Elections if settings.is_sampled => &[RandomRequests(500_000), AwaitLeader],
+        Stage::Elections => &[KeepLeader(1_000_000)],
+        _ => &[NewKey, Ask(Write)],
+    };
+    // A write is applied, but its client gets no answer and keeps waiting. Meanwhile a `cas` replaces the
+    // written value. With polled states, the write is answered normally.
+    let unanswered: &[Step] = &[
+        NewKey,
+        if settings.is_sampled {
+            Ask(Write)
+        } else {
+            WriteUnanswered
+        },
+        Ask(Cas),
+    ];
+    let blackout: &[Step] = &[Fault(Target::All, Kill), Wait(100_000), Heal, AwaitLeader];
+    let parts: &[&[Step]] = match kind {
+        Kind::FirstLeader => &[&[AwaitLeader]],
+        Kind::Requests => &[
+            &[NewKey, Ask(Read), Ask(WrongCas), Ask(Write), Ask(Read)],
+            &[Ask(WrongCas), Ask(Cas), Ask(Read), Ask(Cas), MeasureReads],
+        ],
+        Kind::Load if stage == Stage::Store => &[&[RandomRequests(2_000_000)]],
+        Kind::Load if stage == Stage::Replication => {
+            &[&[RandomRequests(1_500_000), AwaitLeader, CommitEntries(LONG)]]
+        }
+        Kind::Load => &[&[AwaitLeader, CommitEntries(10)]],
+        Kind::StableLeader => &[&[KeepLeader(2_200_000)]],
+        Kind::CutLeader => &[
+            &[
+                AwaitLeader,
+                Fault(
+                    if coin {
+                        Target::Leader
+                    } else {
+                        Target::Minority
+                    },
+                    Cut,
+                ),
+                RandomRequests(100_000),
+                AwaitLeader,
+            ],
+            serve,
+            &[Heal, RandomRequests(200_000)],
+            serve,
+        ],
+        Kind::CutCandidate => &[
+            &[
+                AwaitLeader,
+                Fault(Target::Leader, Mute),
+                Await(Moment::Candidate),
+                Heal,
+            ],
+            &[Fault(Target::Remembered, Cut), RandomRequests(100_000)],
+            serve,
+            &[Heal],
+        ],
+        Kind::Split => &[&[
+            AwaitLeader,
+            Fault(if coin { Target::All } else { Target::Followers }, Cut),
+            RandomRequests(1_200_000),
+            Heal,
+        ]],
+        Kind::LoseMessages => match choice {
+            0 => &[&[
+                AwaitLeader,
+                Fault(Target::Leader, if coin { Mute } else { Deaf }),
+                RandomRequests(900_000),
+                Heal,
+            ]],
+            _ => &[&[
+                AwaitLeader,
+                Fault(Target::All, Loss),
+                RandomRequests(600_000),
+                Fault(Target::Leader, Cut),
+                RandomRequests(600_000),
+                Heal,
+            ]],
+        },
+        Kind::Diverge => &[
+            &[
+                AwaitEqualLogs,
+                Fault(Target::Leader, Cut),
+                Remember,
+                SendWrites(LONG),
+                AwaitLeader,
+            ],
+            serve,
+            &[
+                CommitEntries(LONG),
+                Heal,
+                Fault(Target::Minority, Cut),
+                AwaitLeader,
+                MeasureRepair,
+            ],
+            serve,
+            &[Heal],
+        ],
+        Kind::KillVoters => &[&[
+            Step::KillVoters {
+                expects_pre_vote: choice == 0,
+            },
+            Heal,
+        ]],
+        Kind::KillSome => &[
+            &[
+                AwaitLeader,
+                CommitEntries(3),
+                Fault(Target::Leader, Kill),
+                AwaitLeader,
+                Fault(Target::Follower, Kill),
+                Wait(20_000),
+                Heal,
+            ],
+            &[
+                AwaitLeader,
+                CommitEntries(3),
+                Fault(Target::Follower, Kill),
+                RandomRequests(200_000),
+                Heal,
+                Fault(Target::Minority, Cut),
+                AwaitLeader,
+            ],
+            serve,
+            &[Heal],
+        ],
+        Kind::KillAll => &[
+            &[AwaitLeader, NewKey, Ask(Write), CommitEntries(3)],
+            blackout,
+            &[Ask(Read), Ask(Cas), Count(kind)],
+        ],
+        Kind::Repeat => &[
+            &[AwaitLeader],
+            unanswered,
+            match choice {
+                0 => &[],
+                1 if kills => blackout,
+                _ => &[Fault(Target::Leader, Cut), AwaitLeader],
+            },
+            &[RepeatUnanswered, Ask(Read), Heal],
+        ],
+        Kind::Copies => &[
+            &[AwaitLeader, NewKey, Ask(Write), SendTwice, Ask(Read)],
+            &[
+                NewKey,
+                Ask(Write),
+                Remember,
+                Ask(Write),
+                ResendRemembered,
+                Wait(10_000),
+                Ask(Cas),
+                Ask(Read),
+                MeasureReads,
+            ],
+        ],
+        Kind::FallBehind => {
+            let fault = match choice {
+                0 if kills => Kill,
+                1 if settings.allowed.hold => Hold,
+                _ => Cut,
+            };
+            let holds_snapshot = settings.allowed.hold && !settings.is_sampled && rng.below(3) > 0;
+            &[
+                &[AwaitLeader, Fault(Target::Follower, fault), Remember],
+                // While messages to the follower are held back, mute it too. Otherwise its elections would
+                // depose every leader.
+                if fault == Hold {
+                    &[Fault(Target::Remembered, Mute), AwaitLeader]
+                } else {
+                    &[AwaitLeader]
+                },
+                unanswered,
+                &[CommitEntries(LONG), Wait(150_000), Heal],
+                // The leader's first snapshot is held back, and arrives after newer entries.
+                if holds_snapshot {
+                    &[
+                        Await(Moment::Reply),
+                        Fault(Target::Remembered, Hold),
+                        Wait(60_000),
+                        Heal,
+                    ]
+                } else {
+                    &[]
+                },
+                &[
+                    AwaitEqualLogs,
+                    Ask(Cas),
+                    CommitEntries(3),
+                    AwaitEqualLogs,
+                    Release,
+                    Wait(10_000),
+                ],
+                if coin && kills {
+                    &[
+                        Fault(Target::Remembered, Kill),
+                        Wait(20_000),
+                        Heal,
+                        AwaitEqualLogs,
+                    ]
+                } else {
+                    &[]
+                },
+                // Cut off other replicas so that every majority includes the follower. Serving requests then
+                // proves that it has caught up, even without state reports.
+                &[
+                    PromoteRemembered,
+                    Heal,
+                    AwaitLeader,
+                    Fault(Target::Others, Cut),
+                    AwaitLeader,
+                    RepeatUnanswered,
+                    Ask(Read),
+                    Ask(Cas),
+                    Count(kind),
+                    Heal,
+                ],
+            ]
+        }
+        Kind::RestartFromSnapshots => &[
+            &[AwaitLeader],
+            unanswered,
+            &[CommitEntries(LONG)],
+            blackout,
+            &[RepeatUnanswered, Ask(Read), Count(Kind::KillAll)],
+        ],
+        Kind::Recovery if stage <= Stage::Elections => &[serve],
+        Kind::Recovery => &[serve, &[AwaitEqualLogs]],
+    };
+    parts.concat()
+}
