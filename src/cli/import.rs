@@ -7,6 +7,7 @@ use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
 use raftarium::judge::Run;
+use raftarium::judge::failure;
 use raftarium::judge::import::{self, BYTES_MAX, File, Form, ImportError, Initial, Recognised};
 use raftarium::judge::run::{Clock, FaultKind, Lost, Outcome, Reign, Role};
 
@@ -152,7 +153,9 @@ fn time(run: &Run, us: u64) -> String {
     };
     let of_day = import::time_of_day(start_us + us);
     match &run.failure {
-        Some(failure) if failure.kind != "test" => format!("{of_day} ({})", run.time(us)),
+        Some(failure) if failure.kind != failure::Kind::Test => {
+            format!("{of_day} ({})", run.time(us))
+        }
         _ => of_day,
     }
 }
@@ -202,7 +205,7 @@ fn summary(form: Form, run: &Run) -> Vec<String> {
         Some(failure) => {
             let (at, rows) = (time(run, failure.at_us), &failure.operations);
             // The line with which a test reports its failure seldom has a time.
-            lines.push(if failure.kind == "test" {
+            lines.push(if failure.kind == failure::Kind::Test {
                 format!("FAILED: {}", failure.title)
             } else {
                 format!("FAILED at {at}: {}", failure.title)

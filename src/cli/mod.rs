@@ -34,6 +34,7 @@ mod shrink;
 mod signals;
 mod source;
 mod swarm;
+mod terminal;
 mod usage;
 mod work;
 

@@ -1,5 +1,7 @@
 //! Advice for the checks of MIT 6.5840's tester, shown when one of them has failed.
 
+use raftarium_judge::failure::Cause;
+
 /// For each check of the tester, the phrases that identify its failure, and the advice to show. There are
 /// several phrases because Porcupine's page and the test's output use different words. The first matching row
 /// is used.
@@ -43,8 +45,8 @@ const CHECKS: [(&[&str], &str); 9] = [
 ];
 
 /// Returns the advice for a complaint in the tester's own words.
-pub(super) fn on(complaint: &str) -> Option<&'static str> {
+pub(super) fn on(complaint: &str) -> Option<Cause> {
     let fits = |words: &[&str]| words.iter().any(|it| complaint.contains(it));
     let (_, advice) = CHECKS.iter().find(|(words, _)| fits(words))?;
-    Some(*advice)
+    Some(Cause::Imported(advice))
 }

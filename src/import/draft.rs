@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use raftarium_history::History;
 use raftarium_judge::answers::Moment;
+use raftarium_judge::failure;
 use raftarium_judge::run::{Failure, Fault, FaultKind, Line, Role, Run, State};
 
 use super::Form;
@@ -180,7 +181,7 @@ impl Draft {
     /// Records a failure that the user's own test reported, and returns it for further changes.
     pub(super) fn report(&mut self, at_us: u64, title: &str, what: &str) -> &mut Failure {
         let what = short(what.trim_end().trim_end_matches('.'));
-        let failure = Failure::new("test", short(title), what);
+        let failure = Failure::new(failure::Kind::Test, short(title), what);
         self.reported.insert(Failure { at_us, ..failure })
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use raftarium_judge::answers;
+use raftarium_judge::failure::{self, Cause};
 use raftarium_judge::run::{Clock, Failure, Role, Run, State, Step};
 
 use super::draft::{Draft, OPEN};
@@ -307,15 +308,13 @@ fn two_leaders(run: &Run) -> Option<Failure> {
     })?;
     let (one, other, term) = (&run.nodes[first.node], &run.nodes[second.node], first.term);
     Some(Failure {
-        kind: "raft",
+        kind: failure::Kind::Raft,
         title: format!("Two leaders in term {term}"),
         what: format!("{one} and {other} both led in term {term}"),
         at_us: second.at_us,
         node: Some(other.clone()),
         steps: vec![elected(run, first), elected(run, second)],
-        check: Some(
-            "A replica votes once in a term and saves its vote before it answers, and a leader needs a majority (§5.2).",
-        ),
+        causes: vec![Cause::VotesTwice, Cause::VotesMiscounted, Cause::Unsaved],
         ..Failure::default()
     })
 }

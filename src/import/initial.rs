@@ -1,6 +1,7 @@
 //! The value that keys hold at first. Few histories state it, so a verdict may rest on an assumption.
 
 use raftarium_history::{History, Initial};
+use raftarium_judge::failure;
 
 use super::draft::Draft;
 
@@ -27,7 +28,8 @@ impl Draft {
         }
         let assumed = format!("every key begins as {:#}", history.initial());
         let failure = self.run.failure.as_ref();
-        let is_wrong = failure.is_some_and(|failure| failure.kind == "linearizability");
+        let is_wrong =
+            failure.is_some_and(|failure| failure.kind == failure::Kind::Linearizability);
         let fitting = is_wrong
             .then(|| history.fitting_initial(STEPS_MAX, || true))
             .flatten();

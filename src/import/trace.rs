@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use raftarium_history::{self as history, Completion};
+use raftarium_judge::failure;
 use raftarium_judge::run::{Clock, Entry, FaultKind, LogChange, Lost, Message, Role};
 use raftarium_raft::kv;
 use raftarium_sim::violation::Violation;
@@ -183,7 +184,9 @@ impl Trace {
                 let property = violation.property();
                 let title = format!("A property is broken: {}", property.name);
                 let failure = self.draft.report(at_us, &title, &violation.to_string());
-                failure.check = Some(property.statement.trim_end_matches('.'));
+                failure.causes = vec![failure::Cause::Imported(
+                    property.statement.trim_end_matches('.'),
+                )];
                 failure
             }
             // A newer Raftarium may know more properties.
@@ -191,7 +194,7 @@ impl Trace {
                 .draft
                 .report(at_us, "A property is broken", &noted.to_string()),
         };
-        failure.kind = "raft";
+        failure.kind = failure::Kind::Raft;
     }
 
     /// Returns the message in flight with the envelope's number, which then no longer counts as in flight. If

@@ -80,7 +80,7 @@ pub struct Reported {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Finding {
     /// The subject: `answers`, `failover`, `one-way cuts`, `restarts`, `Raft's rules` or `messages`. A stage
-    /// may also have `logs`, `repeats`, `snapshots` and `other rules`, and MIT's lab has further subjects,
+    /// may also have `logs`, `repeats` and `snapshots`, and MIT's lab has further subjects,
     /// such as `commits`.
     pub topic: &'static str,
     /// The verdict on the topic: shown, not shown, not tested, or only measured.
@@ -106,10 +106,11 @@ pub enum Status {
     Measured,
 }
 
-const REQUIRE_FAILOVER: &str = "With --require failover, each fault lasts until the majority serves, and the run fails if it does not.";
-const SAVE_STATE: &str = "Save the term, the vote and the log in the folder that RAFTARIUM_FOLDER names. With --require durability, every replica is killed, whether it saves anything or not.";
+const REQUIRE_FAILOVER: &str = "--require failover tests it.";
+const SAVE_STATE: &str =
+    "Save the state in the folder that RAFTARIUM_FOLDER names, or use --require durability.";
 const REQUIRE_DURABILITY: &str = "With --require durability, every run kills all replicas at once.";
-const REPORT_STATE: &str = "Print a line such as {\"raft\":{\"term\":1,\"role\":\"leader\",\"vote\":\"n1\",\"commit\":0,\"log\":[1]}} on standard error at each change of state.";
+const REPORT_STATE: &str = "Print {\"raft\":{\"term\":1,\"role\":\"leader\",\"vote\":\"n1\",\"commit\":0,\"log\":[1]}} on standard error at each change.";
 const CHECK_QUORUM: &str = "The paper's Raft has such outages, so they fail no run. With CheckQuorum, a leader that hears no majority steps down. With PreVote, a replica that can't win does not depose the leader. Raft thesis, §6.2 and §9.6";
 
 impl Reported {
@@ -241,8 +242,8 @@ impl Evidence {
         if self.is_failover_required {
             row(Status::Shown, &facts, None)
         } else if self.failovers > 0 && self.reported.states == 0 {
-            let text = format!("a majority seems to have replaced its leader: {facts}");
-            row(Status::NotShown, &text, Some(REQUIRE_FAILOVER))
+            let text = "only the messages suggest that a leader was replaced";
+            row(Status::NotShown, text, Some(REQUIRE_FAILOVER))
         } else if self.failovers > 0 {
             row(
                 Status::Shown,
@@ -250,8 +251,8 @@ impl Evidence {
                 (self.unserved > 0).then_some(REQUIRE_FAILOVER),
             )
         } else {
-            let text = format!("no majority was seen to replace its leader: {facts}");
-            row(Status::NotShown, &text, Some(REQUIRE_FAILOVER))
+            let text = "no majority was seen to replace its leader";
+            row(Status::NotShown, text, Some(REQUIRE_FAILOVER))
         }
     }
 
@@ -278,8 +279,7 @@ impl Evidence {
             );
             row(Status::NotShown, &text, Some(REQUIRE_DURABILITY))
         } else if self.may_kill {
-            let text =
-                "no replica was killed; the judge kills only replicas that have saved something";
+            let text = "no replica saved anything, so none was killed";
             row(Status::NotTested, text, Some(SAVE_STATE))
         } else {
             row(

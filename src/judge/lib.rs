@@ -13,13 +13,15 @@
 //! | [`engine`] | the [`Judge`]: a faulty network and clients, for plain runs, the stages and MIT's lab |
 //! | [`lock_step`] | drives a judge in virtual time |
 //! | [`run`] | a run as data. A [`Recorder`] writes it, the importers produce it too, and a report shows it |
+//! | [`failure`], [`wording`] | a failure as data; its sentences for each audience |
+//! | `diagnosis` | narrows the causes of a failure down by the reported states |
 //! | [`answers`] | checks the answers, and describes the wrong one in a sentence |
 //! | [`raft`] | checks reported terms, votes and logs against the paper |
 //! | [`inferred`] | reads terms and leaders from the messages, and explains why a cluster serves nothing |
 //! | [`traceback`] | finds the traceback that a replica printed |
 //! | [`fields`] | finds the fields of a map that may be cut short, however a language prints it |
 //! | [`evidence`] | sums up what passing runs have shown, and what they have not |
-//! | [`stages`] | the seven stages in which a learner builds Raft, with their advice and costs |
+//! | [`stages`] | the seven stages in which a learner builds Raft, with their costs |
 //! | [`shrink`], [`compare`] | finds a smaller run that fails too; finds where two runs diverge |
 //!
 //! Replicas that speak the networks course's protocol are judged by `raftarium::course::processes`, beside that
@@ -31,8 +33,10 @@
 
 pub mod answers;
 pub mod compare;
+mod diagnosis;
 pub mod engine;
 pub mod evidence;
+pub mod failure;
 pub mod fields;
 pub mod inferred;
 mod keys;
@@ -45,11 +49,12 @@ mod settings;
 pub mod shrink;
 pub mod stages;
 pub mod traceback;
+pub mod wording;
 
 pub use engine::{Judge, Order};
 pub use recorder::Recorder;
 pub use run::Run;
-pub use settings::{Allowed, Required, Settings};
+pub use settings::{Allowed, Profile, Required, Settings};
 
 /// The longest line that a replica may write, in bytes.
 pub const LINE_BYTES_MAX: usize = 4 << 20;

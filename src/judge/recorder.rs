@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use super::raft::{self, Checker, Observation};
 use super::run::{Failure, Line, Message, Run, Step};
 use super::{cut, short, without_colours};
+use crate::failure::Kind;
 
 pub(super) const MESSAGES_MAX: usize = 300_000;
 /// The maximum number of bytes that are kept of each message and each line.
@@ -100,7 +101,7 @@ impl Recorder {
                 let name = self.run.name(node);
                 let title = format!("{name} printed a malformed state report");
                 let what = format!("{name} reported its state, but {wrong}: {}", short(text));
-                self.fail(Some(node), at_us, Failure::new("form", title, what));
+                self.fail(Some(node), at_us, Failure::new(Kind::Form, title, what));
             }
         }
     }
@@ -123,7 +124,8 @@ impl Recorder {
     /// Runs the deferred checks for the steps reported up to `until_us`, such as whether each election and
     /// commit had a majority. All replicas must have reported their steps up to that time.
     pub fn settle(&mut self, until_us: u64) {
-        if let Err(failure) = self.checker.settle(until_us) {
+        if let Err(mut failure) = self.checker.settle(until_us) {
+            failure.misses_deadline = true;
             self.run.failure.get_or_insert(*failure);
         }
     }
@@ -137,7 +139,9 @@ impl Recorder {
         for (node, log) in self.logs.into_iter().enumerate() {
             if log.has_dropped {
                 let name = run.name(node);
-                run.note(&format!("{name} wrote more on standard error than the judge keeps, so its first lines are omitted."));
+                run.note(&format!(
+                    "{name} logged more than the judge keeps, so its first lines are omitted."
+                ));
             }
             run.lines.extend(log.lines);
         }

@@ -13,6 +13,8 @@ use std::ops::Range;
 use serde::Serialize;
 
 use crate::evidence::{Evidence, Finding};
+use crate::failure::Doubt;
+pub use crate::failure::Failure;
 use crate::stages::Stage;
 
 /// The record of one run: its messages, operations, faults, states and verdict.
@@ -65,10 +67,13 @@ pub struct Run {
     pub failure: Option<Failure>,
     /// True if the run neither passed nor failed, for example because the answers were too many to check.
     pub undecided: bool,
-    /// The reason why an imported run is undecided, as a sentence without its full stop. It is set only if
-    /// the verdict depends on an assumed initial value, and is `None` for any other undecided run.
+    /// The reason why the run is undecided, as sentences without the last full stop. It is `None` if the answers were
+    /// too many to check.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why_undecided: Option<String>,
+    /// The reason behind `why_undecided`, for a run of the judge.
+    #[serde(skip)]
+    pub doubt: Option<Doubt>,
     /// Remarks for the reader, one sentence each, such as what was omitted or could not be tested.
     pub notes: Vec<String>,
     /// The number of notes, from the first on, that qualify the verdict and are shown next to it.
@@ -76,7 +81,7 @@ pub struct Run {
     pub caveat_count: Option<usize>,
     /// The summaries of all runs in the same campaign (one invocation of the judge, with several seeds).
     pub campaign: Vec<Tried>,
-    /// The counts behind `findings`, for this run alone. Only runs of the Maelstrom judge that pass have them.
+    /// The counts behind `findings`, for this run alone. Only runs of the engine that pass have them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub evidence: Option<Evidence>,
     /// The table of the abilities that the runs of `campaign` did and did not demonstrate. It is empty unless
@@ -141,6 +146,20 @@ impl Run {
             text,
             guessed: false,
         });
+    }
+
+    /// Makes the run undecided. If it had failed, the failure is only quoted.
+    pub fn leave_undecided(&mut self, doubt: Doubt) {
+        let failure = self.failure.take();
+        self.why_undecided = Some(doubt.explanation(failure.as_ref()));
+        (self.undecided, self.doubt) = (true, Some(doubt));
+    }
+
+    /// Makes the run decided, if it has a failure. A wrong answer counts whatever else was in doubt.
+    pub(crate) fn prefer_failure(&mut self) {
+        if self.failure.is_some() {
+            (self.undecided, self.why_undecided, self.doubt) = (false, None, None);
+        }
     }
 
     /// Adds a note, unless the run already has it.
@@ -418,48 +437,6 @@ pub struct Entry {
     /// The entry's command, abbreviated.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
-}
-
-/// The description of why a run failed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Failure {
-    /// The kind of failure: `form`, `ended`, `silent`, `failover`, `linearizability`, `raft`, `hang` for a
-    /// blocked call in MIT's lab, or `test` for a requirement of an external test suite.
-    pub kind: &'static str,
-    /// The failure in a few words: “n3 gave an old answer”.
-    pub title: String,
-    /// The failure in a sentence, without its full stop.
-    pub what: String,
-    /// The time at which the failure became visible.
-    pub at_us: u64,
-    /// The name of the replica to blame, if any.
-    pub node: Option<String>,
-    /// The operations that contradict each other, a line each.
-    pub operations: Vec<String>,
-    /// The indices of the contradicting operations in [`Run::operations`]. The wrong answer is the last.
-    pub contradicting: Vec<usize>,
-    /// The few events that lead to the failure, in order. The last is the failure itself.
-    pub steps: Vec<Step>,
-    /// Further evidence that may lead to the cause, as complete sentences. It is advice, and not part of the verdict.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub hints: Vec<String>,
-    /// The advice on what to check in the code, with the source of the rule.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub check: Option<&'static str>,
-    /// True if the cluster had not begun to serve yet, so that every seed will show the failure.
-    pub is_at_start: bool,
-}
-
-impl Failure {
-    /// Returns a failure without a time, a replica or steps.
-    pub fn new(kind: &'static str, title: String, what: String) -> Self {
-        Self {
-            kind,
-            title,
-            what,
-            ..Self::default()
-        }
-    }
 }
 
 /// An event that leads to a failure.

@@ -1,6 +1,7 @@
 //! The settings that determine a run, apart from the replicas themselves.
 
 use crate::stages::Stage;
+use crate::wording::Setup;
 
 /// The settings of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,9 +42,38 @@ pub struct Settings {
     pub only: Option<Vec<usize>>,
     /// The stage whose requests and requirements apply, if any.
     pub stage: Option<Stage>,
-    /// True if the replicas' states are polled from outside, as for MIT's lab. Such a state has only the term
-    /// and whether the replica leads.
-    pub is_sampled: bool,
+    /// The abilities of the replicas.
+    pub profile: Profile,
+    /// The surroundings of the replicas' code. They decide only the words of the advice.
+    pub setup: Setup,
+}
+
+/// The abilities of the replicas that a run can rely on. [`mit::adjust`](crate::mit::adjust) lowers them for MIT's lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+
+pub struct Profile {
+    /// The fields of a state report that a stage may require.
+    pub fields: &'static [&'static str],
+    /// True if every change of term and role is reported.
+    pub reports_each_step: bool,
+    /// True if the store recognises a repeated request, from the stage `clients` on.
+    pub has_sessions: bool,
+    /// True if a message that is lost or held back does not delay its sender's other messages.
+    pub never_blocks: bool,
+    /// The factor by which the fault `delay` is lengthened.
+    pub delay_factor: u64,
+}
+
+impl Default for Profile {
+    fn default() -> Self {
+        Self {
+            fields: &["term", "role", "vote", "commit", "log"],
+            reports_each_step: true,
+            has_sessions: true,
+            never_blocks: true,
+            delay_factor: 1,
+        }
+    }
 }
 
 /// The kinds of faults that may occur.
@@ -172,7 +202,8 @@ impl Settings {
             required: Required::default(),
             only: None,
             stage: None,
-            is_sampled: false,
+            profile: Profile::default(),
+            setup: Setup::Program,
         }
     }
 

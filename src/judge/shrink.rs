@@ -70,13 +70,10 @@ pub fn shrink(
     }
 }
 
-/// True if two runs have the same kind of failure and, unless that is a wrong answer, the same advice. For
-/// Raft's rules, that means the same broken rule.
+/// True if both runs have failed, and [alike](crate::failure::Failure::is_like).
 pub fn fails_alike(one: &Run, other: &Run) -> bool {
     let failures = one.failure.as_ref().zip(other.failure.as_ref());
-    failures.is_some_and(|(a, b)| {
-        a.kind == b.kind && (a.kind == "linearizability" || a.check == b.check)
-    })
+    failures.is_some_and(|(one, other)| one.is_like(other))
 }
 
 impl Shrunk {

@@ -2,6 +2,7 @@
 //!
 //! An exception often ends only one thread. The process lives on, and buries the traceback under its heartbeats.
 
+use crate::failure::{Cause, Clue, Kind};
 use crate::run::{Line, Run};
 use crate::short;
 
@@ -10,6 +11,10 @@ use crate::short;
 const SPAN_LINES: usize = 200;
 /// The maximum number of lines of a traceback that are shown.
 const SHOWN_LINES: usize = 12;
+/// A traceback that is older than this when the process ends is not the reason for that end.
+const CRASH_US: u64 = 3_000_000;
+/// The number of lines of other threads that may lie between Python's last frame and its error.
+const INTERLEAVED_LINES: usize = 5;
 /// Words with which a runtime reports that an exception has ended a thread or a task.
 const UNCAUGHT_WORDS: [&str; 5] = [
     "Exception in thread",
@@ -18,9 +23,6 @@ const UNCAUGHT_WORDS: [&str; 5] = [
     "terminated with exception",
     "Unhandled",
 ];
-
-/// The advice for a cluster that went silent after a traceback.
-pub const CHECK_TRACEBACK: &str = "Start with the traceback. An exception can end a thread, or the handling of a message, while the process lives on.";
 
 /// A traceback in a replica's log.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +56,27 @@ pub fn all(run: &Run) -> Vec<Traceback> {
 
 /// Returns the first uncaught traceback that a replica printed until this time, or else its first traceback.
 fn first(run: &Run, node: usize, until_us: u64) -> Option<Traceback> {
+    printed(run, node, until_us)
+        .into_iter()
+        .min_by_key(|traceback| !traceback.is_uncaught)
+}
+
+/// Returns the last traceback of the process whose end has failed the run.
+pub fn of_crash(run: &Run) -> Option<Traceback> {
+    let failure = run
+        .failure
+        .as_ref()
+        .filter(|failure| failure.kind == Kind::Ended)?;
+    let node = run
+        .nodes
+        .iter()
+        .position(|name| Some(name) == failure.node.as_ref())?;
+    let last = printed(run, node, u64::MAX).pop();
+    last.filter(|traceback| traceback.at_us + CRASH_US >= failure.at_us)
+}
+
+/// Returns all tracebacks that a replica printed until this time.
+fn printed(run: &Run, node: usize, until_us: u64) -> Vec<Traceback> {
     let is_own = |line: &&Line| line.lane == Some(node);
     let lines: Vec<&Line> = run.lines.iter().filter(is_own).collect();
     let texts: Vec<&str> = lines.iter().map(|line| &*line.text).collect();
@@ -72,12 +95,15 @@ fn first(run: &Run, node: usize, until_us: u64) -> Option<Traceback> {
             is_uncaught: heading.iter().any(says_uncaught),
         })
     });
-    all.min_by_key(|traceback| !traceback.is_uncaught)
+    all.collect()
 }
 
 /// Mentions the first traceback that `all` returns in the hints of a failure, and counts the others. If the
 /// run did not fail, adds a note instead, but only for an uncaught error.
 pub fn mention(run: &mut Run) {
+    if let Some((crash, failure)) = of_crash(run).zip(run.failure.as_mut()) {
+        return failure.clues.push(Clue::Crashed { error: crash.error });
+    }
     let found = all(run);
     let Some(traceback) = found.first() else {
         return;
@@ -103,13 +129,13 @@ pub fn mention(run: &mut Run) {
             ));
         }
         // Add no hint if a process has ended, because its last lines are shown anyway.
-        Some(failure) if failure.kind != "ended" => {
-            let is_outage = matches!(failure.kind, "silent" | "failover" | "test");
+        Some(failure) if failure.kind != Kind::Ended => {
+            let is_outage = matches!(failure.kind, Kind::Silent | Kind::Failover | Kind::Test);
             if is_outage && (traceback.is_uncaught || !answers_again) {
-                failure.check = Some(CHECK_TRACEBACK);
-                failure.hints.insert(0, hint);
+                failure.causes = vec![Cause::Traceback];
+                failure.clues.insert(0, Clue::Text(hint));
             } else {
-                failure.hints.push(hint);
+                failure.clues.push(Clue::Text(hint));
             }
         }
         _ => {}
@@ -139,7 +165,8 @@ fn read<'a>(lines: &[&'a str]) -> Option<Excerpt<'a>> {
         })
     } else if let Some(start) = rest.iter().take(3).position(|line| is_goroutine(line))
         && (start == 0 && !head.is_empty() && !head.starts_with("[signal")
-            || head.contains("panic"))
+            || head.contains("panic")
+            || head.starts_with("fatal error"))
     {
         with_frames(&rest[start..], |line| {
             is_goroutine(line) || line.starts_with('\t') || line.ends_with(')')
@@ -170,7 +197,17 @@ fn python<'a>(head: &'a str, rest: &[&'a str]) -> Option<Excerpt<'a>> {
         // for the error's class.
         is_name && class.starts_with(char::is_uppercase) && class.contains(char::is_lowercase)
     };
-    let end = rest.iter().position(names_error)?;
+    // A line of another thread, such as `Leader: n1`, may look like an error too. Most errors are named as such.
+    let first = rest.iter().position(names_error)?;
+    let is_named = |line: &&str| {
+        let name = line.split(':').next().unwrap_or_default();
+        names_error(line) && (name.ends_with("Error") || name.ends_with("Exception"))
+    };
+    let near = (first..rest.len()).filter(|&place| !is_indented(rest[place]));
+    let end = near
+        .take(INTERLEAVED_LINES)
+        .find(|&place| is_named(&rest[place]))
+        .unwrap_or(first);
     let frames = rest[..end].iter().copied().filter(|line| is_indented(line));
     let frames: Vec<&str> = frames.collect();
     let inner = &frames[frames.len().saturating_sub(SHOWN_LINES - 2)..];
@@ -216,7 +253,7 @@ mod tests {
     fn each_language_has_its_error_found() {
         for (text, error, lines, is_uncaught) in [
             (
-                "Exception in thread Thread-1 (read):\nTraceback (most recent call last):\n  File \"a.py\", line 3, in read\nINFO:root:heartbeat\n    {}[\"acked\"]\nKeyError: 'acked'",
+                "Exception in thread Thread-1 (read):\nTraceback (most recent call last):\n  File \"a.py\", line 3, in read\nINFO:root:heartbeat\nLeader: n1\n    {}[\"acked\"]\nKeyError: 'acked'",
                 "KeyError: 'acked'",
                 4,
                 true,

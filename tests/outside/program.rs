@@ -29,3 +29,12 @@ pub(crate) fn stdout(output: &Output) -> &str {
 pub(crate) fn stderr(output: &Output) -> &str {
     std::str::from_utf8(&output.stderr).expect("it prints UTF-8")
 }
+
+/// Returns the standard output on one line, so that a test does not depend on where its sentences are wrapped.
+#[allow(dead_code, reason = "the tests of the promises share this file")]
+pub(crate) fn unwrapped(output: &Output) -> String {
+    stdout(output)
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ")
+}

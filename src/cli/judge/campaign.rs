@@ -1,27 +1,31 @@
 //! Runs a campaign against a Maelstrom node: a calibration run, one run for each seed, and shrinking of a
 //! failure.
 
-use std::io::{self, Write};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Instant;
 
 use raftarium::judge::compare::first_difference;
+use raftarium::judge::failure::{Cause, Kind};
 use raftarium::judge::run::Outcome;
 use raftarium::judge::shrink::{Shrunk, fails_alike, shrink};
+use raftarium::judge::stages::Stage;
 use raftarium::judge::{Run, Settings};
 
+use super::failing::{Failing, rank};
 use super::options::Options;
-use super::processes::load::Meter;
+use super::processes::load::{self, Meter};
 use super::processes::system;
-use super::progress::bar;
+use super::progress::Progress;
 use super::runner::{Measured, Runner};
 use super::shared_files::SharedFiles;
-use super::summary::{Failing, Smaller, Summary, Twice};
+use super::summary::{Smaller, Summary, Twice};
 use crate::cli::CliError;
 
 /// A campaign stops after this many failing runs, because more would show nothing new.
 const FAILURES_MAX: usize = 10;
+/// Unless the user has chosen the seeds, a campaign in lock-step makes this many runs from its first failure on.
+const FURTHER_RUNS: u64 = 10;
 /// A stage stops after this many failing runs. A learner runs a stage often, and reads only its first
 /// failure.
 const STAGE_FAILURES_MAX: usize = 3;
@@ -32,9 +36,8 @@ const TRIES: usize = 4;
 /// The result of a campaign.
 pub(super) struct Judged {
     pub(super) summary: Summary,
-    /// The run for the report. That is a failing run (shrunk, with `--shrink`), or else an undecided run, or
-    /// else a passing run, in each case the one with the lowest seed. There is no such run if Ctrl-C was
-    /// pressed before any run ended.
+    /// The run for the report: the failing run that is explained first (shrunk, with `--shrink`), or else the first
+    /// undecided run, or else the first. There is none if Ctrl-C was pressed before any run ended.
     pub(super) shown: Option<Run>,
 }
 
@@ -110,14 +113,19 @@ fn run(runner: &mut Runner) -> Result<Judged, CliError> {
             shown: None,
         });
     };
-    if summary.clean && summary.kills > 0 && !runner.options.lock_step && !settings.is_sampled {
+    if summary.clean
+        && summary.kills > 0
+        && !runner.options.lock_step
+        && runner.options.adapter.is_none()
+    {
         summary.notes.push("killing a process loses no written data, so a missing fsync goes unnoticed; the simulated disk of --lock-step detects it".into());
     }
     if runner.options.shrink && run.failure.as_ref().is_some_and(|it| !it.is_at_start) {
         run = smaller(runner, &settings, run, &mut summary)?;
     }
-    summary.notes.extend(shared_files.note());
-    run.notes.extend(shared_files.note());
+    let note = shared_files.note(run.failure.is_some());
+    summary.notes.extend(note.clone());
+    run.notes.extend(note);
     Ok(Judged {
         summary,
         shown: Some(run),
@@ -135,13 +143,13 @@ fn attempt(runner: &mut Runner, shared_files: &mut SharedFiles) -> Result<Attemp
         seeds.end - seeds.start
     };
     let mut summary = Summary::of(runs_asked);
-    let progress = bar(
-        "{prefix}{wide_bar} {pos}/{len} runs, {eta} left",
+    let progress = Progress::new(
+        options,
+        options.stage.map_or("judging", Stage::name),
         runs_asked,
     );
     let mut failures_max = FAILURES_MAX;
-    if let Some(stage) = options.stage {
-        progress.set_prefix(format!("{} ", stage.name()));
+    if options.stage.is_some() {
         // With an adapter (MIT's lab), each run takes many seconds, so stop at the first failure.
         failures_max = if options.adapter.is_some() {
             1
@@ -161,6 +169,12 @@ fn attempt(runner: &mut Runner, shared_files: &mut SharedFiles) -> Result<Attemp
         return Ok(Attempt { summary, shown });
     }
     let runner = &*runner;
+    // In real time, the runs that are under way take seconds already.
+    let mut further_runs = match options.given_seeds() {
+        Some(_) => u64::MAX,
+        None if options.lock_step => FURTHER_RUNS,
+        None => 1,
+    };
     let mut shown: Option<Played> = None;
     let seeds = seeds.chain(options.seed.filter(|_| options.twice));
     runner.each(
@@ -174,26 +188,28 @@ fn attempt(runner: &mut Runner, shared_files: &mut SharedFiles) -> Result<Attemp
             }
             summary.add(&run);
             progress.inc(1);
-            if let Some(failure) = run
-                .failure
-                .as_ref()
-                .filter(|_| runs_asked > 1 && options.stage.is_none())
-            {
-                let line = format!("seed {} fails: {}", settings.seed, failure.title);
-                // The standard error may be a closed pipe, and `eprintln!` would panic.
-                let _ = progress.suspend(|| writeln!(io::stderr(), "{line}"));
+            if !summary.failures.is_empty() {
+                progress.set_message(format!("; {} failed", summary.failures.len()));
+                further_runs = further_runs.saturating_sub(1);
             }
             // A failure at startup, before any fault is injected, would recur with every seed.
             let is_enough = run.failure.as_ref().is_some_and(|it| it.is_at_start)
-                || summary.failures.len() >= failures_max;
+                || summary.failures.len() >= failures_max
+                || further_runs == 0;
             if let Some(first) = shown.as_ref().filter(|_| options.twice) {
                 summary.twice = Some(Twice {
                     first_difference: first_difference(&first.run, &run),
                 });
             }
             let both = shown.take().into_iter().chain([Played { settings, run }]);
-            shown = both
-                .min_by_key(|Played { run, .. }| (run.failure.is_none(), !run.undecided, run.seed));
+            shown = both.min_by_key(|Played { run, .. }| {
+                (
+                    run.failure.is_none(),
+                    run.failure.as_ref().map(rank),
+                    !run.undecided,
+                    run.seed,
+                )
+            });
             is_enough
         },
     )?;
@@ -235,10 +251,9 @@ fn first_look(runner: &mut Runner, notes: &mut Vec<String>) -> Result<Calibratio
         return Ok(Calibration::without_failure(settings));
     };
     // Some nodes use their number as a list index, or make `n0` the leader, so they need names from `n0` on.
-    let may_be_names = run
-        .failure
-        .as_ref()
-        .is_some_and(|it| it.kind == "ended" || it.node.is_none() || it.what.contains("\"n0\""));
+    let may_be_names = run.failure.as_ref().is_some_and(|it| {
+        it.kind == Kind::Ended || it.node.is_none() || it.may_be(Cause::UnknownDestination)
+    });
     if may_be_names
         && options.first_node.is_none()
         && let Some(other) = look(0)?.filter(|it| it.run.failure.is_none() && !it.run.undecided)
@@ -290,7 +305,7 @@ fn fitting_stretch(run: &Run, meter: &Meter, notes: &mut Vec<String>) -> u64 {
             && operation.outcome == Outcome::Ok
             && operation.asked != "read"
     });
-    let reason = if load.is_too_busy() {
+    let reason = if load::is_overloaded(load) {
         format!("the machine was too busy to time an election ({load})")
     } else if slower.start == cut_us && !has_failed_over {
         "an election took more than a second, or did not happen: no write was acknowledged for 2 s after the leader was cut off".into()
@@ -298,7 +313,7 @@ fn fitting_stretch(run: &Run, meter: &Meter, notes: &mut Vec<String>) -> u64 {
         "an election took more than a second".into()
     };
     notes.push(format!("{reason}, so faults last {stretch} times as long"));
-    if load.is_busy() && !load.is_too_busy() {
+    if load::is_busy(load) && !load::is_overloaded(load) {
         notes.push(format!(
             "the machine was busy, which may have slowed that election down: {load}"
         ));
@@ -313,10 +328,8 @@ fn smaller(
     run: Run,
     summary: &mut Summary,
 ) -> Result<Run, CliError> {
-    let progress = bar(
-        "{spinner} shrinking: {pos} smaller runs tried; Ctrl-C keeps the smallest so far",
-        0,
-    );
+    let progress = Progress::new(runner.options, "shrinking", 0);
+    progress.set_message("; Ctrl-C keeps the smallest so far");
     let (faults, requests) = (run.faults.len(), run.operations.len());
     let tries = if runner.options.lock_step { 1 } else { TRIES };
     let Shrunk { settings, mut run } = shrink(first, run, tries, |all| {

@@ -1,58 +1,55 @@
 //! Prints the tables of findings (the abilities that passing runs did and did not demonstrate) and of costs.
 
-use std::io::{self, Write};
-
 use raftarium::judge::evidence::{Finding, Status};
 use raftarium::judge::stages::Cost;
 
-/// Prints a row for each finding, with its advice below it. "NOT SHOWN" and "NOT TESTED" are in capitals, so
-/// that they stand out.
-pub(super) fn print(findings: &[Finding], out: &mut impl Write) -> io::Result<()> {
-    if findings.is_empty() {
-        return Ok(());
-    }
-    writeln!(out)?;
+use crate::cli::terminal::{GOOD, LABEL, Text, UNSURE};
+
+/// Prints a row for each finding. A gap comes with the way to close it.
+pub(super) fn print(findings: &[Finding], text: &mut Text) {
     for finding in findings {
-        let status = match finding.status {
-            Status::Shown => "shown",
-            Status::NotShown => "NOT SHOWN",
-            Status::NotTested => "NOT TESTED",
-            Status::Measured => "measured",
+        let (style, status) = match finding.status {
+            Status::Shown => (GOOD, "shown"),
+            Status::NotShown => (UNSURE, "not shown"),
+            Status::NotTested => (UNSURE, "not tested"),
+            Status::Measured => (LABEL, "measured"),
         };
-        writeln!(
-            out,
-            "  {status:<10}  {:<12}  {}",
-            finding.topic, finding.text
-        )?;
-        if let Some(advice) = finding.advice {
-            writeln!(out, "{:28}{advice}", "")?;
-        }
+        let advice = finding
+            .advice
+            .filter(|_| style == UNSURE)
+            .map_or_else(String::new, |advice| format!(". {advice}"));
+        let status = text.paint(style, &format!("{status:<10}"));
+        text.wrap(
+            14,
+            &format!("  {status}  {}: {}{advice}", finding.topic, finding.text),
+        );
     }
-    writeln!(out)
 }
 
 /// Prints a row for each cost of a stage, beside its target.
-pub(super) fn print_costs(costs: &[&Cost], out: &mut impl Write) -> io::Result<()> {
-    if costs.is_empty() {
-        return Ok(());
+pub(super) fn print_costs(costs: &[&Cost], text: &mut Text) {
+    for Cost {
+        label,
+        value,
+        target,
+        unit,
+        is_met,
+        ..
+    } in costs
+    {
+        let verdict = if *is_met {
+            format!("meets the target of {target}")
+        } else {
+            format!("is above the target of {target} but fails no stage")
+        };
+        text.wrap(
+            14,
+            &format!(
+                "  {}        {label}: {value} {unit}, which {verdict}",
+                text.paint(LABEL, "cost")
+            ),
+        );
     }
-    writeln!(out, "\n  costs, which never fail a stage:")?;
-    for cost in costs {
-        let Cost {
-            label,
-            value,
-            target,
-            unit,
-            ..
-        } = cost;
-        let measured = format!("{value} {unit}");
-        let status = if cost.is_met { "meets" } else { "is above" };
-        writeln!(
-            out,
-            "    {label:<22}  {measured:<18}  {status} the target of {target}"
-        )?;
-    }
-    Ok(())
 }
 
 /// Returns the end of the verdict's line, such as `. Not tested: restarts`. It is empty if everything was shown.

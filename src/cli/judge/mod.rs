@@ -7,6 +7,7 @@ mod adapter;
 mod campaign;
 mod course;
 mod ending;
+mod failing;
 mod findings;
 mod mit;
 mod options;
@@ -21,6 +22,7 @@ mod summary;
 
 use std::io::Write;
 
+use super::terminal::Text;
 use super::{CliError, Exit, files, signals, write_json};
 use campaign::{Judged, judge};
 use ending::{conclude, write_report};
@@ -43,7 +45,9 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let printed = if options.json {
         write_json(&summary, out)
     } else {
-        summary.print(out).map_err(CliError::from)
+        let mut text = Text::for_stdout();
+        summary.print(&mut text);
+        text.print(out).map_err(CliError::from)
     };
     let exit = match summary.failures[..] {
         [] if summary.clean => Exit::Clean,

@@ -4,6 +4,8 @@ use std::ffi::OsString;
 use std::io::{self, ErrorKind};
 use std::path::Path;
 
+use raftarium::judge::wording::{Language, Setup};
+
 use crate::cli::{CliError, files};
 
 /// Returns a command as a line for a shell, with quotes where they are needed.
@@ -58,4 +60,19 @@ pub(super) fn unstartable(program: &[OsString], error: &io::Error) -> CliError {
         _ => return CliError::file(file, files::unread(error)),
     };
     CliError::file(file, cause)
+}
+
+/// Returns the setup of a program. A starter is recognised by its harness, which lies beside the program's file.
+pub(super) fn setup(program: &[OsString]) -> Setup {
+    let starter = |word: &OsString| {
+        let path = Path::new(word);
+        let (language, harness) = match path.extension().and_then(|extension| extension.to_str()) {
+            Some("py") => (Language::Python, "harness.py"),
+            Some("js" | "cjs") => (Language::JavaScript, "harness.cjs"),
+            _ => (Language::Go, "harness.go"),
+        };
+        let folder = if path.is_dir() { path } else { path.parent()? };
+        (path.exists() && folder.join(harness).is_file()).then_some(Setup::Starter(language))
+    };
+    program.iter().find_map(starter).unwrap_or_default()
 }

@@ -1,11 +1,12 @@
 //! Performs runs with real processes, in real time or in lock-step, and several runs in parallel.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use raftarium::judge::failure::{Doubt, Failure};
 use raftarium::judge::lock_step::{self, Nodes};
 use raftarium::judge::mit::Watch;
 use raftarium::judge::run::Clock;
@@ -13,6 +14,7 @@ use raftarium::judge::{Judge, Order, Run, Said, Settings};
 
 use super::options::Options;
 use super::processes::cluster::{Cluster, Output};
+use super::processes::deadline::{Deadline, Expiry};
 use super::processes::load::Meter;
 use super::processes::mirror::Files;
 use super::processes::system;
@@ -43,7 +45,8 @@ pub(super) struct Measured {
 
 impl Runner<'_> {
     /// Makes a run for each of the settings, and passes each finished run to `take`. No more runs start once
-    /// `take` returns true.
+    /// `take` returns true. In lock-step, `take` gets the runs in order and none after that, so that the result does not
+    /// depend on which thread is faster.
     pub(super) fn each(
         &self,
         all: impl Iterator<Item = Settings> + Send,
@@ -51,11 +54,19 @@ impl Runner<'_> {
     ) -> Result<(), CliError> {
         let enough = AtomicBool::new(false);
         let all = all.take_while(|_| !enough.load(Ordering::Relaxed) && self.goes_on());
-        let play = |settings| (self.one(&settings, &mut Meter::default()), settings);
-        let made = side_by_side(self.threads, all, play, |results| {
-            for (run, settings) in results {
-                if run?.is_some_and(|run| take(settings, run)) {
-                    enough.store(true, Ordering::Relaxed);
+        let play =
+            |(place, settings)| (place, self.one(&settings, &mut Meter::default()), settings);
+        let is_ordered = self.options.lock_step;
+        let made = side_by_side(self.threads, all.enumerate(), play, |results| {
+            let (mut waiting, mut next) = (BTreeMap::new(), 0);
+            for (place, run, settings) in results {
+                waiting.insert(if is_ordered { place } else { next }, (run?, settings));
+                while let Some((run, settings)) = waiting.remove(&next) {
+                    next += 1;
+                    let is_wanted = !(is_ordered && enough.load(Ordering::Relaxed));
+                    if is_wanted && run.is_some_and(|run| take(settings, run)) {
+                        enough.store(true, Ordering::Relaxed);
+                    }
                 }
             }
             Ok(())
@@ -178,11 +189,18 @@ impl Runner<'_> {
             cluster,
             runner: self,
             unheard: (0..settings.nodes).map(|_| Unheard::default()).collect(),
-            wait: Duration::from_micros(settings.wait_us),
+            wait_us: settings.wait_us,
+            deadline: Deadline::default(),
+            expiry: None,
             asked: Instant::now(),
             error: None,
         };
-        let run = lock_step::run(settings, &mut nodes);
+        let mut run = lock_step::run(settings, &mut nodes);
+        if let (Some(run), Some(Expiry::Starved(load))) = (&mut run, nodes.expiry)
+            && run.failure.as_ref().is_some_and(Failure::is_outage)
+        {
+            run.leave_undecided(Doubt::Overload(load));
+        }
         nodes.error.map_or(Ok(run), Err)
     }
 }
@@ -204,9 +222,12 @@ struct Processes<'a> {
     cluster: &'a mut Cluster,
     runner: &'a Runner<'a>,
     unheard: Vec<Unheard>,
-    /// The timeout for `done`, counted from the time at which the last input was sent.
-    wait: Duration,
+    /// The timeout for `done`.
+    wait_us: u64,
+    /// The time at which the last input was sent.
     asked: Instant,
+    deadline: Deadline,
+    expiry: Option<Expiry>,
     error: Option<io::Error>,
 }
 
@@ -249,13 +270,20 @@ impl Nodes for Processes<'_> {
     }
 
     fn send(&mut self, node: usize, line: &str) {
-        self.asked = Instant::now();
+        (self.asked, self.deadline) = (Instant::now(), Deadline::default());
         self.cluster.send(node, line);
     }
 
     fn hear(&mut self, node: usize) -> Option<Said> {
         while self.unheard[node].said.is_empty() && self.go_on() {
-            self.listen(self.wait.checked_sub(self.asked.elapsed())?);
+            let passed_us = u64::try_from(self.asked.elapsed().as_micros()).unwrap_or(u64::MAX);
+            self.expiry = self.deadline.check(passed_us, self.wait_us, || {
+                self.cluster.thread_times_of(node)
+            });
+            if self.expiry.is_some() {
+                return None;
+            }
+            self.listen(Duration::from_micros(POLL_INTERVAL_US));
         }
         self.unheard[node].said.pop_front()
     }

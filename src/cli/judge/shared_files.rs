@@ -10,13 +10,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use raftarium::judge::answers::CHECK_FOREIGN;
+use raftarium::judge::failure::{Cause, Doubt, Kind};
+
 use raftarium::judge::{Allowed, Required, Run, Settings, short};
 
 use super::processes::mirror::Files;
 use super::processes::system;
 use super::runner::Runner;
-use super::summary::leave_undecided;
 
 /// The maximum number of files and folders that are examined, in breadth-first order.
 const ENTRIES_MAX: usize = 20_000;
@@ -69,7 +69,7 @@ impl SharedFiles {
         let Some(failure) = run
             .failure
             .as_ref()
-            .filter(|failure| failure.kind != "form")
+            .filter(|failure| failure.kind != Kind::Form)
         else {
             return self.finding != Finding::Suspect;
         };
@@ -84,8 +84,7 @@ impl SharedFiles {
                 // The program may find the real directory by an absolute path, or need a file that was left out.
                 let still_shares = self.has_foreign_values && !changed_since(self.since).is_empty();
                 if still_shares || is_at_start && self.has_served {
-                    let doubt = "the replicas keep files in the working directory, and the runs could not be kept apart";
-                    leave_undecided(run, doubt);
+                    run.leave_undecided(Doubt::SharedFiles);
                 }
             }
             _ => {}
@@ -110,7 +109,7 @@ impl SharedFiles {
         self.files = changed_since(begin);
         let runs = probes.iter().chain([failing]);
         let mut failures = runs.clone().filter_map(|run| run.failure.as_ref());
-        self.has_foreign_values = failures.any(|failure| failure.check == Some(CHECK_FOREIGN));
+        self.has_foreign_values = failures.any(|failure| failure.may_be(Cause::ForeignValue));
         self.has_served = runs.into_iter().any(|run| {
             run.failure
                 .as_ref()
@@ -136,24 +135,22 @@ impl SharedFiles {
         Some(left_out)
     }
 
-    /// Returns the note for the user, if files have changed.
-    pub(super) fn note(&self) -> Option<String> {
+    /// Returns the note for the user, if the changed files made a difference. Otherwise a compiler or an editor may
+    /// have written them.
+    pub(super) fn note(&self, still_fails: bool) -> Option<String> {
+        if self.finding != Finding::Separated || still_fails && !self.has_foreign_values {
+            return None;
+        }
         let first = short(&self.files.first()?.to_string_lossy());
         let files = match self.files.len() - 1 {
             0 => first,
             1 => format!("{first} and one other file"),
             others => format!("{first} and {others} other files"),
         };
-        let outcome = match self.finding {
-            Finding::Separated if !system::HAS_LINKS => {
-                "Files there outlive a run and reach the next one"
-            }
-            Finding::Separated => {
-                "Files there outlive a run and reach the next one, so the judge started again, and gave each run a working directory of its own"
-            }
-            _ => {
-                "Two further runs without faults passed, so that does not seem to cause the failure"
-            }
+        let outcome = if system::HAS_LINKS {
+            "Files there outlive a run and reach the next one, so the judge started again, and gave each run a working directory of its own"
+        } else {
+            "Files there outlive a run and reach the next one"
         };
         Some(format!(
             "{files} changed in the working directory, which all runs share. {outcome}. {ADVICE}."

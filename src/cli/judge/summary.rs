@@ -1,38 +1,24 @@
 //! Summarises the runs of a campaign, as text and as JSON.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, Write};
+use std::mem::{Discriminant, discriminant};
 
+use raftarium::judge::Run;
 use raftarium::judge::evidence::{Evidence, Finding};
-use raftarium::judge::run::{Failure, FaultKind, Outcome, Tried};
+use raftarium::judge::failure::Doubt;
+use raftarium::judge::run::{FaultKind, Outcome, Tried};
 use raftarium::judge::stages::Cost;
-use raftarium::judge::{Run, seconds, short, traceback};
 use raftarium_input::plain::counted;
 use serde::Serialize;
 
-/// The number of lines of a node's standard error that are shown for a failure.
-const LOG_LINES: usize = 8;
-const REASONS: [&str; 5] = [
-    "panic:",
-    "panicked at",
-    "fatal error:",
-    "Exception",
-    "Error:",
-];
-const NOTES_MAX: usize = 10;
-/// The beginning of the note that says why a run is undecided.
-const UNDECIDED: &str = "This run is undecided: ";
+use super::failing::{self, Failing};
+use super::findings;
+use crate::cli::terminal::{BAD, GOOD, Text, UNSURE};
 
-/// Turns a failing run into an undecided one, because `doubt` suggests that the replicas are not to blame.
-pub(super) fn leave_undecided(run: &mut Run, doubt: &str) {
-    if let Some(failure) = run.failure.take() {
-        run.undecided = true;
-        run.note(&format!(
-            "{UNDECIDED}{doubt}. The judge saw that {}.",
-            failure.what
-        ));
-    }
-}
+/// The lines that the details of two kinds of failure may take, so that they fit into 40 with progress and verdict.
+pub(super) const SCREEN_LINES: usize = 37;
+
+const NOTES_MAX: usize = 10;
 
 #[derive(Default, Serialize)]
 pub(super) struct Summary {
@@ -46,6 +32,9 @@ pub(super) struct Summary {
     undecided: Vec<u64>,
     /// The reason why each undecided seed is undecided.
     undecided_because: BTreeMap<u64, String>,
+    /// The undecided seeds, by the kind of their reason.
+    #[serde(skip)]
+    doubts: Vec<(Option<Discriminant<Doubt>>, BTreeSet<u64>)>,
     /// True if Ctrl-C or another signal ended the campaign.
     pub(super) interrupted: bool,
     /// The number of requests that succeeded.
@@ -71,23 +60,6 @@ pub(super) struct Summary {
     pub(super) report: Option<String>,
     #[serde(skip)]
     pub(super) campaign: Vec<Tried>,
-}
-
-/// A run that failed.
-#[derive(Serialize)]
-pub(super) struct Failing {
-    seed: u64,
-    #[serde(flatten)]
-    failure: Failure,
-    /// The last lines on standard error before the failure, by node: for the node to blame, or else for every
-    /// node.
-    stderr: BTreeMap<String, Vec<String>>,
-    /// One traceback for each replica that printed one, omitting those that repeat another replica's error.
-    /// The map is empty if the failure is that a process ended.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    tracebacks: BTreeMap<String, Vec<String>>,
-    /// The command that repeats the run.
-    again: String,
 }
 
 /// The result of shrinking a failing run.
@@ -135,11 +107,18 @@ impl Summary {
             }
         }
         if run.undecided {
-            let mut reasons = run.notes.iter().filter_map(|it| it.strip_prefix(UNDECIDED));
-            let reason = reasons.next().unwrap_or("too many requests had no answer");
+            let kind = run.doubt.as_ref().map(discriminant);
+            match self.doubts.iter_mut().find(|(known, _)| *known == kind) {
+                Some((_, seeds)) => _ = seeds.insert(seed),
+                None => self.doubts.push((kind, [seed].into())),
+            }
+            let reason = run
+                .why_undecided
+                .as_deref()
+                .unwrap_or("too many requests had no answer");
             self.undecided_because.insert(seed, reason.into());
         }
-        for note in run.notes.iter().filter(|note| !note.starts_with(UNDECIDED)) {
+        for note in &run.notes {
             if self.notes.len() < NOTES_MAX && !self.notes.contains(note) {
                 self.notes.push(note.clone());
             }
@@ -182,53 +161,68 @@ impl Summary {
         self.costs.clear();
     }
 
-    pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
-        // One bug usually causes many failures, so only the first is printed in full.
-        for (place, failing) in self.failures.iter().enumerate() {
-            failing.print(place == 0, out)?;
-        }
-        if self.failures.len() > 1 {
-            writeln!(out)?;
-        }
-        if let Some(smaller) = &self.shrunk {
-            writeln!(out, "{}", smaller.sentence())?;
-            smaller.failing.print(true, out)?;
-        }
+    /// Prints the failures, the doubts and the findings, and last the verdict.
+    pub(super) fn print(&self, text: &mut Text) {
+        self.print_details(SCREEN_LINES, text);
+        let style = match self.failures[..] {
+            [] if self.clean => GOOD,
+            [] => UNSURE,
+            _ => BAD,
+        };
+        text.wrap(2, &text.paint(style, &self.verdict()));
+    }
+
+    /// Returns the line that names the report, if one was written.
+    pub(super) fn report_line(&self) -> Option<String> {
+        Some(format!("to see the run, open {}", self.report.as_ref()?))
+    }
+
+    /// Prints everything but the verdict, in about `lines` lines at most.
+    pub(super) fn print_details(&self, lines: usize, text: &mut Text) {
+        let mut end = text.part();
         match self.twice.as_ref().map(|it| &it.first_difference) {
-            Some(Some(difference)) => writeln!(out, "the two runs differ: {difference}")?,
-            Some(None) => writeln!(out, "each replica sent the same messages in both runs")?,
+            Some(Some(difference)) => end.wrap(2, &format!("the two runs differ: {difference}")),
+            Some(None) => end.wrap(2, "each replica sent the same messages in both runs"),
             None => {}
         }
-        for (place, (seed, reason)) in self.undecided_because.iter().enumerate() {
-            // Print only the first reason in full. For the others, omit the measurements and the advice.
-            let brief = reason
-                .split(['(', '.'])
-                .next()
-                .unwrap_or_default()
-                .trim_end();
-            let reason = if place == 0 { reason } else { brief };
-            writeln!(out, "seed {seed} is undecided: {reason}")?;
+        for (_, seeds) in &self.doubts {
+            let names: Vec<String> = seeds.iter().map(u64::to_string).collect();
+            let heading = match &names[..] {
+                [one] => format!("seed {one} is undecided"),
+                _ => format!("seeds {} are undecided", names.join(", ")),
+            };
+            let reason = seeds
+                .first()
+                .map_or("", |seed| &self.undecided_because[seed]);
+            end.wrap(2, &format!("{}: {reason}", end.paint(UNSURE, &heading)));
         }
-        writeln!(
-            out,
-            "{} succeeded; replicas were cut off {}, paused {}, killed {}",
-            counted(self.answered, "request"),
-            counted(self.partitions, "time"),
-            counted(self.pauses, "time"),
-            counted(self.kills, "time"),
-        )?;
-        super::findings::print(&self.findings, out)?;
-        if self.states > 0 && self.findings.is_empty() {
-            let states = counted(self.states, "state report");
-            writeln!(out, "{states} checked against Raft's rules")?;
+        if self.clean && self.evidence.stage.is_none() {
+            end.wrap(
+                2,
+                &format!(
+                    "{} succeeded; replicas were cut off {}, paused {}, killed {}",
+                    counted(self.answered, "request"),
+                    counted(self.partitions, "time"),
+                    counted(self.pauses, "time"),
+                    counted(self.kills, "time")
+                ),
+            );
         }
-        self.notes
-            .iter()
-            .try_for_each(|note| writeln!(out, "{note}"))?;
-        if let Some(report) = &self.report {
-            writeln!(out, "to see the run, open {report}")?;
+        findings::print(&self.findings, &mut end);
+        findings::print_costs(&Vec::from_iter(&self.costs), &mut end);
+        for note in &self.notes {
+            end.wrap(2, note);
         }
-        writeln!(out, "{}", self.verdict())
+        if let Some(line) = self.report_line() {
+            end.line(&line);
+        }
+        let lines = lines.saturating_sub(end.height());
+        failing::print_all(&self.failures, "", lines, text);
+        if let Some(smaller) = &self.shrunk {
+            text.wrap(2, &smaller.sentence());
+            failing::print_all(std::slice::from_ref(&smaller.failing), "", lines, text);
+        }
+        text.append(end);
     }
 
     /// Returns the verdict in one line, such as "all 20 runs pass". It is the last line of the printed
@@ -246,7 +240,7 @@ impl Summary {
             (1, _) => format!("1 of {runs} runs fails"),
             (failures, _) => format!("{failures} of {runs} runs fail"),
         }];
-        parts[0] += &super::findings::gaps(&self.findings);
+        parts[0] += &findings::gaps(&self.findings);
         match undecided {
             1 if runs > 1 => parts.push("1 is undecided".into()),
             2.. => parts.push(format!("{undecided} are undecided")),
@@ -274,89 +268,5 @@ impl Smaller {
         format!(
             "Shrunk: faults {faults}, clients {clients}, requests {requests}. It failed in {fails} of {tries}."
         )
-    }
-}
-
-impl Failing {
-    pub(super) fn of(run: &Run) -> Option<Self> {
-        let failure = run.failure.clone()?;
-        // A wrong answer is detected only at the end of the run, so skip the lines that were logged after
-        // that answer.
-        let until_us = if failure.kind == "linearizability" {
-            failure.at_us
-        } else {
-            u64::MAX
-        };
-        let stderr = run.nodes.iter().enumerate().filter_map(|(node, name)| {
-            let lines = run
-                .lines
-                .iter()
-                .rev()
-                .filter(|it| it.lane == Some(node) && it.at_us <= until_us);
-            let mut lines = lines.map(|it| short(&it.text));
-            let mut last: Vec<String> = lines.by_ref().take(LOG_LINES).collect();
-            // Go, Java and Rust print the reason for a crash above a long stack trace.
-            let is_reason = |line: &String| REASONS.iter().any(|it| line.contains(it));
-            if failure.kind == "ended"
-                && !last.iter().any(is_reason)
-                && let Some(reason) = lines.take(500).find(is_reason)
-            {
-                last.extend(["…".into(), reason]);
-            }
-            last.reverse();
-            (!last.is_empty() && failure.node.as_ref().is_none_or(|it| it == name))
-                .then(|| (name.clone(), last))
-        });
-        let (mut tracebacks, mut errors) = (BTreeMap::new(), BTreeSet::new());
-        for traceback in traceback::all(run) {
-            if failure.kind != "ended" && errors.insert(traceback.error) {
-                tracebacks.insert(run.nodes[traceback.node].clone(), traceback.lines);
-            }
-        }
-        Some(Self {
-            tracebacks,
-            seed: run.seed.unwrap_or_default(),
-            stderr: stderr.collect(),
-            again: run.again.clone().unwrap_or_default(),
-            failure,
-        })
-    }
-
-    /// Prints the failure with all its advice, or in one line.
-    pub(super) fn print(&self, in_full: bool, out: &mut impl Write) -> io::Result<()> {
-        let Self {
-            seed,
-            failure,
-            again,
-            ..
-        } = self;
-        write!(out, "seed {seed} fails after {}: ", seconds(failure.at_us))?;
-        if !in_full {
-            return writeln!(out, "{}; to run it again: {again}", failure.title);
-        }
-        writeln!(out, "{}", failure.what)?;
-        for line in &failure.operations {
-            writeln!(out, "    {line}")?;
-        }
-        for hint in &failure.hints {
-            writeln!(out, "  {hint}")?;
-        }
-        // Prefer the tracebacks to the last lines of the log, which are mostly heartbeats if the process kept
-        // running.
-        let (heading, logs) = if self.tracebacks.is_empty() {
-            ("the last lines", &self.stderr)
-        } else {
-            ("the traceback", &self.tracebacks)
-        };
-        for (node, lines) in logs {
-            writeln!(out, "  {heading} of {node} on standard error:")?;
-            for line in lines {
-                writeln!(out, "    {line}")?;
-            }
-        }
-        if let Some(check) = failure.check {
-            writeln!(out, "  what to check: {check}")?;
-        }
-        writeln!(out, "  to run it again: {again}\n")
     }
 }

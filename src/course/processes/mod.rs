@@ -27,6 +27,7 @@ use std::mem;
 use crate::course::clients::{Clients, choose};
 use crate::course::plan::{Plan, Planned, Scheduled, majority, plan};
 use crate::course::{CLIENTS, EventKind, Tally, TestFile};
+use crate::judge::failure::{Cause, Kind};
 use crate::judge::run::{Failure, FaultKind, Lost, Message};
 use crate::judge::{Recorder, Said, seconds, short};
 use crate::rng::Pcg32;
@@ -36,10 +37,6 @@ pub use verdict::Verdict;
 
 /// The course's simulator sleeps this long if no replica wakes it.
 const SLEEP_US: u64 = 100_000;
-
-const CHECK_HELLO: &str = "A replica first sends {\"src\": its id, \"dst\": \"FFFF\", \"leader\": \"FFFF\", \"type\": \"hello\"} over UDP to the port in its first argument. If the program needs longer to start, raise --wait.";
-const CHECK_FORM: &str = "Each datagram is one JSON object with `src`, `dst`, `leader` and `type`, and an unknown leader is \"FFFF\". Answer each request once, with `ok`, `fail` or `redirect`, to the client that sent it and with its `MID`.";
-const CHECK_ENDED: &str = "A replica runs until it is killed. Its last lines, and the last message that it received, may show why it ended. A datagram holds at most 65,507 bytes, so send a long log in parts.";
 
 /// An input to the simulator. Replicas are numbered from 0.
 #[derive(Clone, Copy)]
@@ -177,7 +174,7 @@ impl Simulator {
             Input::Datagram(node, _) | Input::Said(node, _) if self.lives[node] == Life::Killed => {
             }
             Input::Said(node, Said::Ended(how)) => {
-                self.blame(node, "ended", "ended", how, CHECK_ENDED);
+                self.blame(node, Kind::Ended, "ended", how, Cause::Ended);
             }
             Input::Datagram(node, bytes) => {
                 let text = String::from_utf8_lossy(bytes);
@@ -187,7 +184,13 @@ impl Simulator {
                         [] => "sent an empty datagram".to_owned(),
                         _ => format!("sent {reason}: {}", short(&text)),
                     };
-                    self.blame(node, "form", "broke the protocol", &what, CHECK_FORM);
+                    self.blame(
+                        node,
+                        Kind::Form,
+                        "broke the protocol",
+                        &what,
+                        Cause::NotAMessage,
+                    );
                 }
             }
             Input::Clock => {}
@@ -210,7 +213,13 @@ impl Simulator {
             if self.now_us >= self.wait_us {
                 let waited = seconds(self.wait_us);
                 let what = format!("has sent no `hello` to its UDP port on 127.0.0.1 for {waited}");
-                self.blame(node, "silent", "never said hello", &what, CHECK_HELLO);
+                self.blame(
+                    node,
+                    Kind::Silent,
+                    "never said hello",
+                    &what,
+                    Cause::InitUnanswered,
+                );
             }
             return;
         }
@@ -225,17 +234,10 @@ impl Simulator {
 
     /// Ends the run with a failure of this replica. `title` and `what` continue a sentence that begins with
     /// the replica's id.
-    fn blame(
-        &mut self,
-        node: usize,
-        kind: &'static str,
-        title: &str,
-        what: &str,
-        check: &'static str,
-    ) {
+    fn blame(&mut self, node: usize, kind: Kind, title: &str, what: &str, cause: Cause) {
         let id = &self.ids[node];
         let mut failure = Failure::new(kind, format!("{id} {title}"), format!("{id} {what}"));
-        failure.check = Some(check);
+        failure.causes = vec![cause];
         failure.is_at_start = self.began_us.is_none();
         self.recorder.fail(Some(node), self.now_us, failure);
     }

@@ -153,7 +153,7 @@ fn a_malformed_answer_is_reported_with_the_field_and_the_datagram() {
         ("MID", json!(7), "that no client sent"),
     ] {
         let Failure { kind, what, .. } = failure(|_, it| vec![with(it, name, value.clone()); 2]);
-        assert!(kind == "form" && what.contains(said), "{what}");
+        assert!(kind == Kind::Form && what.contains(said), "{what}");
     }
 }
 
@@ -165,7 +165,7 @@ fn a_datagram_is_what_python_reads_as_one_object() {
     for bytes in [&b""[..], b"[]", b"{}{}", b"\xff", &vec![b'['; 65_000]] {
         let mut simulator = simulator(&json!({}));
         simulator.step(0, Input::Datagram(0, bytes));
-        assert_eq!(simulator.verdict().run.failure.unwrap().kind, "form");
+        assert_eq!(simulator.verdict().run.failure.unwrap().kind, Kind::Form);
     }
 }
 
@@ -174,7 +174,7 @@ fn silence_leads_to_the_first_request() {
     let failure = failure(|_, _| Vec::new());
     assert_eq!(failure.what, "nothing was stored");
     assert!(failure.operations[0].ends_with("did not answer"));
-    assert!(failure.hints[1].starts_with("No election started"));
+    assert!(failure.hints()[1].starts_with("No election started"));
 }
 
 #[test]
@@ -186,10 +186,10 @@ fn a_request_that_is_now_and_then_ignored_is_not_blamed_on_elections() {
         Vec::from_iter((count % 3 > 0 || request["type"] == "put").then_some(answer))
     });
     let failure = verdict.run.failure.unwrap();
-    assert!(failure.hints.is_empty(), "{:?}", failure.hints);
+    assert!(failure.hints().is_empty(), "{:?}", failure.hints());
     assert!(
         failure
-            .check
+            .check()
             .unwrap()
             .starts_with("Every request needs an answer")
     );

@@ -6,17 +6,10 @@ use std::ops::Range;
 use super::clients::{SENDINGS_SHOWN, brief};
 use super::{Life, Simulator};
 use crate::course::outcome::{Fault, Outcome, exceeds};
+use crate::judge::failure::{Cause, Kind};
 use crate::judge::run::{Failure, FaultKind, Role, Run, State, Step};
+use crate::judge::wording::Setup;
 use crate::judge::{inferred, seconds, short};
-
-const OLD: &str = "gave an old answer";
-
-const CHECK_ANSWERS: &str = "Every request needs an answer, because a client never sends it again by \
- itself. A replica that is not the leader answers `redirect` and names the leader. If it knows no leader, \
- it keeps the request until it does. A leader that steps down redirects the requests that still wait.";
-const CHECK_FIRST_PUTS: &str = "A client can get only a key that it has put. Elect a leader before the first request, and answer every put, including one that arrives during an election.";
-const CHECK_MESSAGES: &str = "The course expects each put to be replicated before its `ok`. Does the leader send its entries to the followers, and does it batch more of them than the test file allows?";
-const CHECK_STORM: &str = "The run ended early, at the file's `max_packets`. Look for a loop that sends without waiting, a message that is answered with two, or a timer in the wrong unit.";
 
 /// The result of running a test file against real processes.
 #[derive(Clone, Debug)]
@@ -56,6 +49,9 @@ impl Simulator {
             inferred::diagnose(&mut run, outage_us.start, outage_us.end);
         }
         crate::judge::traceback::mention(&mut run);
+        if let Some(failure) = &mut run.failure {
+            failure.audience.setup = Setup::NetworksCourse;
+        }
         Verdict { run, outcome }
     }
 
@@ -96,15 +92,16 @@ impl Simulator {
     /// Builds the failure for counts that fall short of the file's criteria. If answers are missing, it
     /// points to the first unanswered request.
     fn too_little(&self, faults: &[Fault]) -> Failure {
-        let (title, check) = match faults[0] {
-            Fault::NothingStored => ("Nothing was stored", CHECK_ANSWERS),
-            Fault::TooFewMessages { .. } => {
-                ("Too few messages between the replicas", CHECK_MESSAGES)
-            }
-            Fault::GetsNotMade { .. } => ("The first puts took too long", CHECK_FIRST_PUTS),
-            _ => ("Too few requests were answered", CHECK_ANSWERS),
+        let (title, cause) = match faults[0] {
+            Fault::NothingStored => ("Nothing was stored", Cause::RequestsUnanswered),
+            Fault::TooFewMessages { .. } => (
+                "Too few messages between the replicas",
+                Cause::TooFewMessages,
+            ),
+            Fault::GetsNotMade { .. } => ("The first puts took too long", Cause::FirstPutsLate),
+            _ => ("Too few requests were answered", Cause::RequestsUnanswered),
         };
-        let lacks_answers = check != CHECK_MESSAGES;
+        let lacks_answers = cause != Cause::TooFewMessages;
         let is_storm = self.file.is_storm(self.tally.total_msgs);
         let mut operations = self.recorder.run.operations.iter();
         // Skip requests to a replica that was later killed, because they explain little.
@@ -116,12 +113,13 @@ impl Simulator {
         });
         let steps = Vec::from_iter(first.filter(|_| lacks_answers).map(|it| self.step_of(it)));
         Failure {
-            kind: "test",
+            kind: Kind::Test,
             title: title.into(),
+            misses_deadline: !is_storm,
             what: faults[0].to_string(),
             operations: steps.iter().map(line).collect(),
             steps,
-            check: Some(if is_storm { CHECK_STORM } else { check }),
+            causes: vec![if is_storm { Cause::Flood } else { cause }],
             ..Failure::default()
         }
     }
@@ -135,25 +133,20 @@ impl Simulator {
         };
         let source = (0..requests.len()).rfind(is_source);
         let acknowledged_us = run.operations[put].ended_us.unwrap_or_default();
-        let (title, check) = match source {
+        let (title, cause) = match source {
             Some(it) if run.operations[it].ended_us.is_none() => (
                 "gave a value before its put was answered",
-                "That may be linearizable, but the course requires a put's `ok` before any get sees it. \
-                 Does a new leader answer the old leader's puts when it commits them?",
+                Cause::GetBeforePutAnswered,
             ),
             Some(_) if acknowledged_us > requests[get].sent_us => (
                 "gave a value that had been overwritten",
-                "That may be linearizable, but the course requires the value of the last put that got an \
-                 `ok`. Is the value read at the moment when the get is answered?",
+                Cause::GetAnsweredLate,
             ),
             None if !value.is_empty() => (
                 "gave a value that was never put under that key",
-                "Is a get answered with exactly the string that was put under its key?",
+                Cause::ValueChanged,
             ),
-            _ => (
-                OLD,
-                "Is a put answered only once a majority has it (§5.3)? Is a get answered only by a leader that has committed an entry of its term, and knows that it still leads (§8)?",
-            ),
+            _ => ("gave an old answer", Cause::OldValue),
         };
         let mut what = format!(
             "Client {} got {} for key {} from {id} at {}, though {} was the last value to be acknowledged, \
@@ -176,7 +169,7 @@ impl Simulator {
         let operations = steps.iter().map(line).collect();
         // Find a fault that may explain the old value: the replica that answered the get was cut off from the
         // majority, or the replica that acknowledged the put was killed.
-        let cause = run.faults.iter().rev().find_map(|fault| {
+        let fault = run.faults.iter().rev().find_map(|fault| {
             let (node, how) = match fault.kind {
                 FaultKind::Cut => (by, "cut off"),
                 _ => (run.operations[put].answered_by?, "killed"),
@@ -189,12 +182,12 @@ impl Simulator {
                 )
             })
         });
-        if let Some(cause) = cause.filter(|_| title == OLD) {
-            let _ = write!(what, "; {} at {}", cause.text, seconds(cause.at_us));
-            steps.insert(steps.partition_point(|it| it.at_us < cause.at_us), cause);
+        if let Some(fault) = fault.filter(|_| cause == Cause::OldValue) {
+            let _ = write!(what, "; {} at {}", fault.text, seconds(fault.at_us));
+            steps.insert(steps.partition_point(|it| it.at_us < fault.at_us), fault);
         }
         Failure {
-            kind: "test",
+            kind: Kind::Test,
             title: format!("{id} {title}"),
             what,
             at_us: self.now_us,
@@ -202,7 +195,7 @@ impl Simulator {
             operations,
             contradicting,
             steps,
-            check: Some(check),
+            causes: vec![cause],
             ..Failure::default()
         }
     }

@@ -8,6 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use raftarium_judge::Recorder;
+use raftarium_judge::failure;
 use raftarium_judge::run::{Clock, FaultKind, Role, Run, State};
 use serde_json::{Deserializer, Value};
 
@@ -247,14 +248,14 @@ pub(crate) fn judge(draft: &mut Draft) -> Result<(), ImportError> {
         })
     };
     let broken = match recorder.run.failure.take() {
-        Some(failure) if failure.kind == "form" && draft.form == Form::Maelstrom => {
+        Some(failure) if failure.kind == failure::Kind::Form && draft.form == Form::Maelstrom => {
             draft.run.note(&format!(
                 "The state reports are not judged: {}.",
                 failure.what
             ));
             None
         }
-        Some(failure) if failure.kind == "form" => return refuse(failure.what),
+        Some(failure) if failure.kind == failure::Kind::Form => return refuse(failure.what),
         Some(failure) if reporting.len() == 1 && !is_named && draft.form == Form::StateReports => {
             return refuse(format!(
                 "read as the log of one replica, it breaks a rule: {}. But its lines may come from several replicas; add \"id\" to each, or give one file for each replica",

@@ -93,7 +93,7 @@ fn report(draft: &mut Draft, annotations: &[Item], time: impl Fn(i64) -> u64) {
             &title,
             &format!("The tester says: {}", check.text),
         );
-        failure.check = advice::on(&check.text);
+        failure.causes.extend(advice::on(&check.text));
     } else if let Some(end) = testers().find(|it| it.description == "test failed") {
         draft.report(
             time(end.start),

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 use raftarium_history::{Completion, History};
 use raftarium_judge::cut;
+use raftarium_judge::failure;
 use raftarium_judge::run::{self, Outcome};
 
 use super::call::{Call, Labels};
@@ -72,7 +73,10 @@ pub(super) fn read(draft: &mut Draft, page: &Content) {
         draft.note("The page looks the same if Porcupine only ran out of time. The test's output shows which it was.");
     }
     let failure = draft.report(page.times.at_us(at), &finding.title, &finding.what);
-    (failure.kind, failure.check) = ("linearizability", finding.check);
+    failure.kind = failure::Kind::Linearizability;
+    failure
+        .causes
+        .extend(finding.check.map(failure::Cause::Imported));
     failure.contradicting = finding.places.iter().map(|&it| places[it]).collect();
 }
 

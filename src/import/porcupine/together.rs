@@ -60,7 +60,9 @@ pub(super) fn read(draft: &mut Draft, page: &mut Content, mut output: Output) {
         .is_none_or(|it| it.contradicting.is_empty())
     {
         if let (Some(failure), Some(own)) = (&mut failure, &draft.reported) {
-            failure.check = failure.check.or(own.check);
+            if failure.causes.is_empty() {
+                failure.causes.clone_from(&own.causes);
+            }
             if only_page_names_test {
                 failure.title.clone_from(&own.title);
             }

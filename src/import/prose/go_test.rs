@@ -7,6 +7,7 @@ use super::thresholds::TESTER_LINES_MAX;
 use crate::advice;
 use crate::text::{Parsed, between, number, start};
 use crate::time;
+use raftarium_judge::failure::Cause;
 
 /// The titles of the second and third part of `TestOnePartition`, which don't begin a new test. That test
 /// prints a title and “Passed” for each part, but keeps its servers.
@@ -46,7 +47,7 @@ pub(crate) struct TestFailure {
     pub(crate) title: String,
     pub(crate) what: String,
     /// The advice for the check that failed, if it is one of MIT's tester.
-    pub(crate) check: Option<&'static str>,
+    pub(crate) cause: Option<Cause>,
 }
 
 impl<'a> Test<'a> {
@@ -84,7 +85,7 @@ impl<'a> Test<'a> {
             number: place,
             title: title.unwrap_or_else(|| "The log reports an error".into()),
             what,
-            check: advice::on(quote),
+            cause: advice::on(quote),
         })
     }
 }

@@ -263,7 +263,10 @@ impl<'a> Log<'a> {
         }
         if let Some(failure) = self.test.failure() {
             let at_us = times[failure.number];
-            draft.report(at_us, &failure.title, &failure.what).check = failure.check;
+            draft
+                .report(at_us, &failure.title, &failure.what)
+                .causes
+                .extend(failure.cause);
         }
         said
     }

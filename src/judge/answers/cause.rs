@@ -2,14 +2,12 @@
 
 use raftarium_history::{Answer, Completion, Record, Value};
 
-use super::checks::{
-    CHECK_DISK, CHECK_EITHER, CHECK_FOREIGN, CHECK_ONCE, CHECK_ORDER, CHECK_REFUSAL,
-};
 use super::leaders::{AFTERMATH_US, Leaders};
-use super::reason::{OLD, REFUSED, Reason, TWICE, answer, proposed, seen};
+use super::reason::{OLD, REFUSED, Reason, TWICE, answer, is_before, proposed, seen, written};
 use super::trace::{self, Delivery, Service};
 use super::wording::Parties;
 use super::{Case, end_us};
+use crate::failure::{Cause, Clue};
 use crate::run::{Clock, Fault, FaultKind, Operation, Step};
 use crate::short;
 
@@ -26,17 +24,19 @@ pub(super) struct Diagnosis<'a> {
     /// fault.
     pub(super) event: Option<Step>,
     pub(super) hints: Vec<String>,
-    pub(super) check: &'static str,
+    pub(super) clue: Option<Clue>,
+    pub(super) causes: &'static [Cause],
 }
 
 impl<'a> Diagnosis<'a> {
-    pub(super) fn new(check: &'static str, fault: Option<&'a Fault>) -> Self {
+    pub(super) fn new(causes: &'static [Cause], fault: Option<&'a Fault>) -> Self {
         Self {
             title: None,
             fault,
             event: None,
             hints: Vec::new(),
-            check,
+            clue: None,
+            causes,
         }
     }
 }
@@ -63,19 +63,44 @@ impl<'a> Case<'a> {
         if let Some(refused) = self.refused_write(last, reason) {
             return self.blame_refusal(refused, wrong, fault);
         }
+        if let Some(values) = reason
+            .overlooked
+            .and_then(|it| self.unordered_values(it, last))
+        {
+            return Diagnosis {
+                title: Some("Two answers contradict each other".into()),
+                clue: Some(Clue::WritesOverlap {
+                    values: values.map(|value| format!("{value:#}")),
+                }),
+                ..Diagnosis::new(
+                    &[
+                        Cause::ReadWithoutMajority,
+                        Cause::ReadBeforeApply,
+                        Cause::LostWrite,
+                    ],
+                    fault,
+                )
+            };
+        }
         if let Some(oversight) = reason.overlooked.and_then(|it| self.oversight(last, it)) {
             return oversight.diagnose(self.run, fault);
         }
         let is_judges_own = self.run.seed.is_some() && self.run.clock == Clock::Real;
-        let check = match reason.title {
-            REFUSED => CHECK_REFUSAL,
-            TWICE => CHECK_ONCE,
-            _ if is_judges_own && self.part.operations.len() == 1 => CHECK_FOREIGN,
-            _ if fault.is_some_and(|it| it.kind == FaultKind::Kill) => CHECK_DISK,
-            OLD => CHECK_EITHER,
-            _ => CHECK_ORDER,
+        let causes: &[Cause] = match reason.title {
+            REFUSED => &[Cause::RefusesLoggedWrite],
+            TWICE => &[Cause::AppliedTwice],
+            _ if is_judges_own && self.part.operations.len() == 1 => &[Cause::ForeignValue],
+            _ if fault.is_some_and(|it| it.kind == FaultKind::Kill) => {
+                &[Cause::Unsaved, Cause::LogRules, Cause::Apply]
+            }
+            OLD => &[
+                Cause::ReadWithoutMajority,
+                Cause::ReadBeforeApply,
+                Cause::LostWrite,
+            ],
+            _ => &[Cause::AnswersBeforeApply],
         };
-        Diagnosis::new(check, fault)
+        Diagnosis::new(causes, fault)
     }
 
     /// Looks for a write that was refused but seems to have taken effect, which would explain the wrong
@@ -139,7 +164,7 @@ impl<'a> Case<'a> {
         let words = answer.map_or_else(String::new, |it| {
             format!(" The refusal was {}.", short(&it.text))
         });
-        let mut diagnosis = Diagnosis::new(CHECK_REFUSAL, fault);
+        let mut diagnosis = Diagnosis::new(&[Cause::RefusesLoggedWrite], fault);
         diagnosis.hints.push(format!(
             "{node} refused {client}'s “{}” at {at}, but {effect}.{words}",
             write.asked
@@ -153,6 +178,22 @@ impl<'a> Case<'a> {
             diagnosis.hints.push(change.sentence);
         }
         diagnosis
+    }
+
+    /// Returns the values that two answers show, if their writes overlapped. The order of the writes is then unknown,
+    /// and so the earlier answer may be the stale one.
+    pub(super) fn unordered_values<'r>(
+        &self,
+        earlier: &'r Record,
+        last: &'r Record,
+    ) -> Option<[&'r Value; 2]> {
+        let values = [
+            seen(earlier).filter(|_| written(earlier).is_none())?,
+            seen(last)?,
+        ];
+        let (one, other) = (self.only_source(values[0])?, self.only_source(values[1])?);
+        let is_ordered = is_before(other, one) || seen(one) == Some(values[1]);
+        (!is_ordered).then_some(values)
     }
 
     /// Returns the request that asked to write this value to the failing key, if exactly one did.

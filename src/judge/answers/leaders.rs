@@ -34,6 +34,8 @@ pub(super) struct Change<'a> {
     pub(super) fault: Option<&'a Fault>,
     /// A sentence for the user that describes the change of leader and the fault that caused it.
     pub(super) sentence: String,
+    /// True if the run shows the election. Otherwise the change is assumed, because two replicas served.
+    pub(super) is_seen: bool,
 }
 
 impl<'a> Leaders<'a> {
@@ -116,7 +118,11 @@ impl<'a> Leaders<'a> {
                 "{old_name} served the earlier request and {heir_name} the later one, so the leader has probably changed{after}."
             ),
         };
-        Some(Change { fault, sentence })
+        Some(Change {
+            fault,
+            sentence,
+            is_seen: successor.is_some(),
+        })
     }
 
     /// Returns the fault that best explains why `heir` replaced `old` at some time in this interval.

@@ -5,7 +5,7 @@
 //! evidence from the run. `wording` writes the [`Failure`](crate::run::Failure).
 
 mod cause;
-mod checks;
+
 mod leaders;
 mod old_value;
 mod oversight;
@@ -17,12 +17,12 @@ mod tests;
 mod trace;
 mod wording;
 
-pub use checks::CHECK_FOREIGN;
 use raftarium_history::{Completion, Explanation, FailingPart, History, Record, Verdict};
 pub use wording::surround;
 
 use super::run::{self, Outcome, Run};
 use super::short;
+use crate::failure::Kind;
 
 /// The maximum number of steps in the search for a linearization of one key's operations.
 const STEPS_MAX: u64 = 5_000_000;
@@ -77,7 +77,7 @@ pub fn judge(
     if run
         .failure
         .as_ref()
-        .is_some_and(|it| matches!(it.kind, "form" | "raft"))
+        .is_some_and(|it| matches!(it.kind, Kind::Form | Kind::Raft))
     {
         return;
     }

@@ -2,14 +2,11 @@
 //! distinguish a stale read from a lost write, the advice names both.
 
 use super::cause::Diagnosis;
-use super::checks::{
-    CHECK_APPLIED, CHECK_DISK, CHECK_EITHER, CHECK_ELECTED, CHECK_LEADS, CHECK_LOST,
-    CHECK_MAJORITY, CHECK_OLD_LEADER, CHECK_ONE_LEADER, CHECK_REPLACED, CHECK_UNDONE,
-};
 use super::end_us;
 use super::leaders::{Change, Leaders, Position, hedged};
-use super::oversight::{Cause, Oversight};
+use super::oversight::{Conclusion, Oversight};
 use super::trace::Delivery;
+use crate::failure::Cause;
 use crate::run::{Fault, FaultKind, Run};
 
 impl<'a> Oversight<'a> {
@@ -24,7 +21,7 @@ impl<'a> Oversight<'a> {
                 && fault.from_us <= end_us(self.earlier)
                 && old != new
         });
-        let cause = self.cause(is_cut_off);
+        let conclusion = self.conclusion(is_cut_off);
         let change = leaders.change(old, new, end_us(self.earlier), until_us);
         // A kill counts only if the replica restarted before the wrong answer: a replica that stays down
         // can't spread its loss of state to others.
@@ -33,27 +30,43 @@ impl<'a> Oversight<'a> {
         });
         let restart = restarts.max_by_key(|fault| (fault.nodes.contains(&new), fault.nodes.len()));
 
-        let mut diagnosis = match cause {
-            Cause::StaleReplica => Diagnosis::new(CHECK_LEADS, nearest),
-            Cause::NotYetApplied => Diagnosis::new(CHECK_APPLIED, nearest),
-            Cause::Unreplicated => Diagnosis::new(CHECK_MAJORITY, nearest),
-            Cause::OldLeaderCommits => Diagnosis::new(CHECK_OLD_LEADER, nearest),
-            Cause::Undecided => Diagnosis::new(CHECK_EITHER, nearest),
-            Cause::Lost => self.loss(restart, change.is_some()),
+        let mut diagnosis = match conclusion {
+            Conclusion::StaleReplica => Diagnosis::new(&[Cause::ReadWithoutMajority], nearest),
+            Conclusion::NotYetApplied => Diagnosis::new(&[Cause::ReadBeforeApply], nearest),
+            Conclusion::Unreplicated => Diagnosis::new(&[Cause::AnswersWithoutMajority], nearest),
+            Conclusion::OldLeaderCommits => Diagnosis::new(&[Cause::OldLeaderCommits], nearest),
+            Conclusion::Undecided => Diagnosis::new(
+                &[
+                    Cause::ReadWithoutMajority,
+                    Cause::ReadBeforeApply,
+                    Cause::LostWrite,
+                ],
+                nearest,
+            ),
+            Conclusion::Lost => self.loss(restart, change.is_some()),
         };
-        let is_stale = matches!(cause, Cause::StaleReplica | Cause::NotYetApplied);
+        let is_stale = matches!(
+            conclusion,
+            Conclusion::StaleReplica | Conclusion::NotYetApplied
+        );
         if let Some(rivals) = leaders.rivals(from_us, until_us).filter(|_| !is_stale) {
             diagnosis.hints.push(rivals);
-            diagnosis.check = CHECK_ONE_LEADER;
+            diagnosis.causes = &[Cause::VotesTwice, Cause::VotesMiscounted, Cause::Unsaved];
             diagnosis.fault = diagnosis.fault.or(nearest);
             return diagnosis;
         }
-        diagnosis.hints.extend(self.observations(run, cause));
-        let is_about_change = !matches!(cause, Cause::StaleReplica | Cause::OldLeaderCommits);
+        diagnosis.hints.extend(self.observations(run, conclusion));
+        let is_about_change = !matches!(
+            conclusion,
+            Conclusion::StaleReplica | Conclusion::OldLeaderCommits
+        );
         // Mention the change of leader only if the answering replica heard from a majority, or if the run
         // shows leaders. Otherwise two different replicas may have answered without any election.
-        if let Some(Change { fault, sentence }) = change.filter(|_| is_about_change)
-            && (self.service.has_majority == Some(true) || !run.states.is_empty())
+        if let Some(Change {
+            fault, sentence, ..
+        }) = change.filter(|change| {
+            is_about_change && (change.is_seen || !matches!(self.position, Position::Behind(_)))
+        }) && (self.service.has_majority == Some(true) || !run.states.is_empty())
         {
             diagnosis.hints.push(sentence);
             diagnosis.fault = restart.or(fault).or(diagnosis.fault);
@@ -67,31 +80,51 @@ impl<'a> Oversight<'a> {
                 run.name(old)
             );
             diagnosis.hints.push(hedged(state, &statement));
-            if matches!(cause, Cause::Lost | Cause::Unreplicated) {
-                diagnosis.check = CHECK_REPLACED;
+            if matches!(conclusion, Conclusion::Lost | Conclusion::Unreplicated) {
+                diagnosis.causes = &[
+                    Cause::AnswersByIndex,
+                    Cause::FollowerCommit,
+                    Cause::LogRules,
+                ];
             }
         }
         diagnosis
     }
 
     fn loss(&self, restart: Option<&'a Fault>, has_new_leader: bool) -> Diagnosis<'a> {
-        let (loss, check, when) = match restart {
-            _ if self.delivery == Delivery::Never => {
-                ("was lost", CHECK_ELECTED, "when the leader changed")
-            }
+        let (loss, causes, when): (_, &[Cause], _) = match restart {
+            _ if self.delivery == Delivery::Never => (
+                "was lost",
+                &[
+                    Cause::VotesForOlderLog,
+                    Cause::TooFewCopies,
+                    Cause::ConfirmedEntryLost,
+                ],
+                "when the leader changed",
+            ),
             Some(_) if has_new_leader => (
                 "was lost",
-                CHECK_DISK,
+                &[Cause::Unsaved, Cause::LogRules, Cause::Apply],
                 "across a restart and a change of leader",
             ),
-            Some(_) => ("was lost", CHECK_DISK, "across a restart"),
-            None if has_new_leader => ("was lost", CHECK_LOST, "when the leader changed"),
+            Some(_) => (
+                "was lost",
+                &[Cause::Unsaved, Cause::LogRules, Cause::Apply],
+                "across a restart",
+            ),
+            None if has_new_leader => (
+                "was lost",
+                &[Cause::LogRules, Cause::Apply],
+                "when the leader changed",
+            ),
             // Both compare-and-sets may have been checked against the same old value. The first write was
             // then overlooked, not undone.
-            None if self.wrong.asked.starts_with("cas") => {
-                ("was overlooked", CHECK_UNDONE, "by the same replica")
-            }
-            None => ("was undone", CHECK_UNDONE, "by the same replica"),
+            None if self.wrong.asked.starts_with("cas") => (
+                "was overlooked",
+                &[Cause::WriteUndone],
+                "by the same replica",
+            ),
+            None => ("was undone", &[Cause::WriteUndone], "by the same replica"),
         };
         let subject = if self.is_acknowledged {
             "An acknowledged write"
@@ -100,15 +133,13 @@ impl<'a> Oversight<'a> {
         };
         Diagnosis {
             title: Some(format!("{subject} {loss}")),
-            hints: vec![format!(
-                "{subject} {loss} {when}. This is not a stale read."
-            )],
-            ..Diagnosis::new(check, restart)
+            hints: vec![format!("{subject} {loss} {when}.")],
+            ..Diagnosis::new(causes, restart)
         }
     }
 
     /// Returns the evidence that speaks for a cause, as sentences.
-    fn observations(&self, run: &Run, cause: Cause) -> Vec<String> {
+    fn observations(&self, run: &Run, conclusion: Conclusion) -> Vec<String> {
         let (node, value) = (run.name(self.service.node), self.value);
         let mut hints = Vec::new();
         if self.earlier_service.has_majority == Some(false) {
@@ -144,7 +175,10 @@ impl<'a> Oversight<'a> {
             hints.push(hedged(state, &statement));
         }
         if let Position::Leader(state) = self.position
-            && matches!(cause, Cause::NotYetApplied | Cause::Undecided)
+            && matches!(
+                conclusion,
+                Conclusion::NotYetApplied | Conclusion::Undecided
+            )
             && self.later_write.is_none()
             && state.at_us > self.earlier.called_us
         {
@@ -160,10 +194,10 @@ impl<'a> Oversight<'a> {
                 "The value {value:#} came back: {finder} showed it at {at}."
             ));
         }
-        if !self.is_acknowledged && matches!(cause, Cause::Lost | Cause::Undecided) {
+        if !self.is_acknowledged && matches!(conclusion, Conclusion::Lost | Conclusion::Undecided) {
             hints.push(format!("The write of {value:#} had not been acknowledged, so the earlier answer may have shown an entry that was not committed."));
         }
-        if cause == Cause::Lost {
+        if conclusion == Conclusion::Lost {
             hints.extend(self.later_write.map(|write| {
                 let at = run.time(end_us(write));
                 format!("{node} still gave the old value after it had acknowledged a later write at {at}.")

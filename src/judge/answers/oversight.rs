@@ -52,7 +52,7 @@ pub(super) struct Comeback<'a> {
 
 /// The kind of bug that the evidence shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Cause {
+pub(super) enum Conclusion {
     /// A replica that did not lead answered a read.
     StaleReplica,
     /// The replica had the write, but had not applied it yet.
@@ -68,7 +68,7 @@ pub(super) enum Cause {
 impl Oversight<'_> {
     /// Returns the cause. `is_cut_off` is true if the replica that gave the wrong answer was under a fault,
     /// such as a cut or a pause, that had begun by the time another replica served the earlier operation.
-    pub(super) fn cause(&self, is_cut_off: bool) -> Cause {
+    pub(super) fn conclusion(&self, is_cut_off: bool) -> Conclusion {
         let has_majority = self.service.has_majority;
         // The answering replica counts as the leader only if it served the write too, or was elected after
         // the write was requested. Otherwise an election must have gone unnoticed.
@@ -80,23 +80,23 @@ impl Oversight<'_> {
             self.has_written || has_majority == Some(true) && self.service.is_replicated;
         let was_alone = self.is_acknowledged && self.earlier_service.has_majority == Some(false);
         if was_alone || has_majority == Some(false) && self.has_written {
-            return Cause::Unreplicated;
+            return Conclusion::Unreplicated;
         }
         match has_majority {
-            Some(_) if is_logged && is_behind => Cause::OldLeaderCommits,
-            Some(_) if is_logged => Cause::Lost,
-            None if is_logged => Cause::Undecided,
-            _ if is_behind => Cause::StaleReplica,
+            Some(_) if is_logged && is_behind => Conclusion::OldLeaderCommits,
+            Some(_) if is_logged => Conclusion::Lost,
+            None if is_logged => Conclusion::Undecided,
+            _ if is_behind => Conclusion::StaleReplica,
             _ if !speaks_for_cluster && (is_cut_off || self.comeback.is_some()) => {
-                Cause::StaleReplica
+                Conclusion::StaleReplica
             }
-            _ if !speaks_for_cluster => Cause::Undecided,
-            _ if self.comeback.is_some_and(|it| it.is_same_reign) => Cause::NotYetApplied,
-            _ if self.later_write.is_some() => Cause::Lost,
+            _ if !speaks_for_cluster => Conclusion::Undecided,
+            _ if self.comeback.is_some_and(|it| it.is_same_reign) => Conclusion::NotYetApplied,
+            _ if self.later_write.is_some() => Conclusion::Lost,
             // A write that never arrived proves a loss only at a leader. A follower may have asked the leader
             // for a read index, and then failed to wait for the entries.
-            _ if self.delivery == Delivery::Never && is_leader => Cause::Lost,
-            _ => Cause::Undecided,
+            _ if self.delivery == Delivery::Never && is_leader => Conclusion::Lost,
+            _ => Conclusion::Undecided,
         }
     }
 }

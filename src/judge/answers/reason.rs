@@ -119,6 +119,9 @@ impl Case<'_> {
                 format!("though {node} had acknowledged the value {new:#} at {at}")
             }
             Some(_) => format!("though {node} had acknowledged the newer value {new:#} at {at}"),
+            None if self.unordered_values(newer, last).is_some() => format!(
+                "though {client} had seen {new:#} at {at}, after {value:#} had been written"
+            ),
             None => format!("though {client} had already seen the newer value {new:#} at {at}"),
         };
         Some(Reason::new(OLD, words, Some(newer)))

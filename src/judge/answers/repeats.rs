@@ -6,15 +6,13 @@ use super::cause::Diagnosis;
 use super::reason::{REFUSED, Reason, proposed, seen, written};
 use super::trace::{self, Service};
 use super::{Case, end_us};
+use crate::failure::Cause;
 use crate::run::{Message, Operation, Step};
 
 /// A replica may apply a request this long after its arrival, and serve reads of the previous value meanwhile.
 const APPLY_US: u64 = 150_000;
 /// The number of recent writes that are examined.
 const SUSPECTS_MAX: usize = 50;
-
-const CHECK_DOUBLED: &str = "The fault `duplicate` also doubles a client's request that one replica forwards to another. Maelstrom never does that, so a node that is correct there can fail here. To survive it, remember each client's last `msg_id` in the state machine, and apply a request only once. Otherwise leave `duplicate` out, or use --strict, which never doubles a request. Raft thesis, §6.3";
-const CHECK_RESENT: &str = "A request that is forwarded again can enter the log twice. Either forward it only once, or remember each client's last `msg_id` in the state machine, and apply a request only once. Raft thesis, §6.3";
 
 impl Case<'_> {
     /// Returns the diagnosis if a write that arrived twice can explain the wrong answer.
@@ -93,17 +91,17 @@ impl Case<'_> {
         let request = format!("{client}'s “{}”", write.asked);
         let arrived_us = copy.arrived_us.unwrap_or(copy.sent_us);
         let at = run.time(arrived_us);
-        let (title, happened, check) = if copy.is_copy {
+        let (title, happened, causes): (_, _, &[Cause]) = if copy.is_copy {
             (
                 format!("{to} applied a forwarded request that the judge had doubled"),
                 format!("the judge had delivered {request} twice when {from} forwarded it to {to}"),
-                CHECK_DOUBLED,
+                &[Cause::DuplicatedByJudge],
             )
         } else {
             (
                 format!("{to} applied a request that was forwarded twice"),
                 format!("{from} had forwarded {request} twice"),
-                CHECK_RESENT,
+                &[Cause::ForwardedTwice],
             )
         };
         let hint = format!(
@@ -113,7 +111,7 @@ impl Case<'_> {
             title: Some(title),
             event: Some(Step::new(arrived_us, Some(copy.to), happened)),
             hints: vec![hint],
-            ..Diagnosis::new(check, None)
+            ..Diagnosis::new(causes, None)
         }
     }
 }

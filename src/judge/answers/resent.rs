@@ -5,11 +5,9 @@ use raftarium_history::Record;
 use super::cause::Diagnosis;
 use super::reason::{REFUSED, Reason, proposed, seen};
 use super::{Case, end_us};
+use crate::failure::Cause;
 use crate::run::{Message, Operation, Step};
 use crate::stages::Stage;
-
-const CHECK_SESSIONS: &str = "Give each client a session in the state machine: its last `msg_id`, and the answer to it. When an entry is applied, execute its request only if the `msg_id` is higher; if it is the same, send the stored answer again. Do that on every replica, and not when the request arrives, since both copies may be in the log. Raft paper, §8, and thesis, §6.3";
-const CHECK_SNAPSHOT_SESSIONS: &str = "The sessions (each client's last `msg_id`, and the answer to it) are part of the state machine. Put the sessions into the snapshot, and restore them when a snapshot is installed or loaded. When an entry is applied, execute its request only if the `msg_id` is higher than the session's. Raft paper, §7 and §8";
 
 /// A copy of a client's request that reached a replica.
 struct Arrival<'a> {
@@ -45,10 +43,10 @@ impl Case<'_> {
         let has_snapshot = |state: &crate::run::State| {
             state.at_us <= arrived_us && state.log.as_ref().is_some_and(|log| log.snapshot)
         };
-        let check = if run.stage == Some(Stage::Snapshots) && run.states.iter().any(has_snapshot) {
-            CHECK_SNAPSHOT_SESSIONS
+        let causes = if run.stage == Some(Stage::Snapshots) && run.states.iter().any(has_snapshot) {
+            &[Cause::SessionsNotInSnapshot]
         } else {
-            CHECK_SESSIONS
+            &[Cause::Sessions]
         };
         let happened = format!(
             "a second copy of {client}'s “{}” had reached {to} at {at}",
@@ -62,7 +60,7 @@ impl Case<'_> {
             title: Some("A request seems to have been applied twice".into()),
             event: Some(Step::new(arrived_us, Some(copy.to), happened)),
             hints: vec![hint],
-            ..Diagnosis::new(check, None)
+            ..Diagnosis::new(causes, None)
         })
     }
 

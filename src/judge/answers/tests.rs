@@ -3,6 +3,7 @@
 use raftarium_history::{Answer, Completion, History, Operation, Value};
 
 use super::{Moment, judge};
+use crate::failure::{Cause, Clue};
 use crate::run::{Failure, FaultKind, Message, Role, Run, State};
 
 const CLIENT: usize = 3;
@@ -132,8 +133,8 @@ impl Script {
         let failure = self.run.failure.clone().expect("an answer is wrong");
         let advice = format!(
             "{} {}",
-            failure.hints.join(" "),
-            failure.check.unwrap_or_default()
+            failure.hints().join(" "),
+            failure.check().unwrap_or_default()
         );
         (failure, advice)
     }
@@ -166,7 +167,7 @@ fn an_old_value_from_the_log_is_a_lost_write_and_names_the_fault_that_changed_th
         &advice,
         "A message with the value 1002 reached n2 at 0.103 s",
     );
-    assert_says(&advice, "Look at replication, commit and apply");
+    assert_says(&advice, "The log may have lost a committed entry");
 }
 
 #[test]
@@ -176,7 +177,7 @@ fn a_lost_write_after_a_restart_points_to_the_disk() {
         .read(1_000, (0, 0), 1001, Way::Log)
         .verdict();
     assert_says(&advice, "was lost across a restart");
-    assert_says(&advice, "what survives a kill");
+    assert_says(&advice, "on the disk");
 }
 
 #[test]
@@ -244,10 +245,7 @@ fn a_leader_that_never_got_the_write_points_to_the_election() {
         .read(1_100, (0, 0), 1002, Way::Heartbeats)
         .verdict();
     assert_says(&advice, "No message with the value 1002 had reached n2.");
-    assert_says(
-        &advice,
-        "A replica that lacks a committed entry must not be elected",
-    );
+    assert_says(&advice, "A voter refuses a candidate whose log is older");
 }
 
 #[test]
@@ -270,7 +268,8 @@ fn without_enough_evidence_both_causes_are_named() {
         .read(1_000, (1, 1), 1001, Way::Heartbeats)
         .verdict();
     assert_eq!(failure.title, "n2 gave an old answer");
-    assert_says(&advice, "either a stale read or a lost write");
+    assert_says(&advice, "Before a replica answers a read");
+    assert_says(&advice, "The write may have been lost");
 }
 
 #[test]
@@ -337,4 +336,46 @@ fn a_refused_write_is_found_behind_a_failed_compare_and_set() {
         );
         assert_says(&advice, "Refuse a request only if it can never take effect");
     }
+}
+
+#[test]
+fn after_overlapping_writes_either_read_may_be_the_wrong_one() {
+    let mut script = Script::new(Way::Log);
+    for (client, value) in [(1, 1403), (2, 1407)] {
+        script
+            .history
+            .invoke(client, 0.into(), Operation::Write(value.into()))
+            .unwrap();
+    }
+    for client in [1, 2] {
+        script
+            .history
+            .end(client, Completion::Ok(Answer::Done))
+            .unwrap();
+    }
+    script.moments.extend([200, 201, 210, 211].map(|ms| Moment {
+        at_us: ms * 1_000,
+        node: Some(0),
+    }));
+    script
+        .read(300, (0, 0), 1403, Way::Alone)
+        .read(400, (0, 0), 1407, Way::Log);
+    let Script {
+        run,
+        history,
+        moments,
+    } = &mut script;
+    judge(
+        run,
+        history,
+        |place| moments[place - 1],
+        |_| CLIENT,
+        || true,
+    );
+    let failure = script.run.failure.unwrap();
+    assert!(
+        failure.may_be(Cause::ReadBeforeApply) && failure.may_be(Cause::LostWrite),
+        "{failure:?}"
+    );
+    assert!(matches!(failure.clues[..], [Clue::WritesOverlap { .. }]));
 }

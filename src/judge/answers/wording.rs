@@ -4,6 +4,7 @@ use raftarium_history::{Answer, Operation, Record, Value};
 
 use super::reason::{IMPOSSIBLE, Reason, answer};
 use super::{Case, end_us};
+use crate::failure::{Clue, Kind};
 use crate::run::{Failure, Fault, FaultKind, Role, Run, Step};
 use crate::{listed, short};
 
@@ -58,7 +59,7 @@ impl Case<'_> {
         steps.push(Step::new(at_us, Some(wrong.client), sentence));
         let culprit = node.map_or("The store", |it| run.name(it));
         Failure {
-            kind: "linearizability",
+            kind: Kind::Linearizability,
             title: diagnosis
                 .title
                 .unwrap_or_else(|| format!("{culprit} {}", reason.title)),
@@ -68,9 +69,13 @@ impl Case<'_> {
             operations: records.iter().map(|it| self.line(it)).collect(),
             contradicting: others.chain([last]).map(|it| self.place(it)).collect(),
             steps,
-            hints: diagnosis.hints,
-            check: Some(diagnosis.check),
-            is_at_start: false,
+            clues: diagnosis
+                .clue
+                .into_iter()
+                .chain(diagnosis.hints.into_iter().map(Clue::Text))
+                .collect(),
+            causes: diagnosis.causes.to_vec(),
+            ..Failure::default()
         }
     }
 

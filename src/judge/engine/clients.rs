@@ -10,6 +10,7 @@ use super::faults::index;
 use super::node::Init;
 use super::resends::Attempts;
 use super::{Judge, Message, Moment, Phase, Settings, Status};
+use crate::failure::{Cause, Kind};
 use crate::{seconds, short, whole_number};
 
 /// A client's timeout for an answer, as in Maelstrom. It is multiplied by the `stretch` setting, and raised
@@ -18,8 +19,6 @@ const ANSWER_US_MAX: u64 = 1_000_000;
 /// A client's timeout while an election is being timed. It is short, so that a client is free to ask the new
 /// leader.
 const ELECTION_ANSWER_US_MAX: u64 = 200_000;
-
-const CHECK_ANSWER: &str = "Send the answer to the request's `src`, with the request's `msg_id` as `in_reply_to`. The answer's `type` is the request's type followed by `_ok`, or `error`.";
 
 /// A client request that a fault script prescribes, instead of the client's random
 /// choice.
@@ -236,7 +235,13 @@ impl Judge {
     pub(super) fn answer(&mut self, from: usize, lane: usize, message: &Message) {
         if let Err(did) = self.take_answer(from, lane, message) {
             let did = format!("{did}: {}", short(&message.text));
-            self.blame("form", from, "sent a malformed answer", &did, CHECK_ANSWER);
+            self.blame(
+                Kind::Form,
+                from,
+                "sent a malformed answer",
+                &did,
+                Cause::MalformedAnswer,
+            );
         }
     }
 
@@ -316,6 +321,9 @@ impl Judge {
         if has_written {
             self.roles.last_writer = from;
             self.staged.writes += 1;
+            if self.is_connected(from) {
+                self.repairs.note_write(self.now_us);
+            }
             self.check_replicated(from, place, called_us);
             self.outages.note_write(from, called_us, self.now_us);
             self.note_write_in_script(from, key, called_us);

@@ -19,6 +19,7 @@ mod network;
 mod node;
 mod outages;
 mod phases;
+mod repairs;
 mod requirements;
 mod resends;
 mod roles;
@@ -42,6 +43,7 @@ use outages::Outages;
 use phases::{Phase, Progress};
 use raftarium_history::{History, Value};
 use raftarium_raft::rng::Pcg32;
+use repairs::Repairs;
 use requirements::Requirements;
 use roles::Roles;
 use scripts::Running;
@@ -52,17 +54,16 @@ use steps::Staged;
 use super::answers::{self, Moment};
 use super::recorder::GRACE_US;
 use super::run::{Clock, Failure};
-use super::stages::{self, LOG_MAX, Stage};
-use super::{Recorder, Run, Said, Settings, short};
+use super::stages::{LOG_MAX, Stage};
+use super::{Recorder, Run, Said, Settings, diagnosis, short};
+use crate::failure::{Cause, Kind};
+use crate::wording::Audience;
 
 /// The sender name of the judge's own messages.
 const JUDGE: &str = "c0";
 /// The delay for a node that asks to be woken at once. Without it, a node that keeps asking would stop
 /// virtual time.
 const SLEEP_US_MIN: u64 = 1_000;
-
-const CHECK_FORM: &str = "Standard output is for messages only, one JSON object per line. Print everything else on standard error.";
-const CHECK_DONE: &str = "In lock-step a replica writes {\"done\": true} after each input, and flushes. If it does that, look for an endless loop.";
 
 /// A command that the caller must execute on a node. Nodes count from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,6 +105,7 @@ pub struct Judge {
     requirements: Requirements,
     outages: Outages,
     roles: Roles,
+    repairs: Repairs,
     staged: Staged,
     history: History,
     /// The time and the replica of each event in the history.
@@ -130,7 +132,8 @@ impl Judge {
         recorder.run.clock = clock;
         recorder.run.stage = settings.stage;
         recorder.checker.stage = settings.stage;
-        recorder.checker.is_sampled = settings.is_sampled;
+        recorder.checker.misses_steps = !settings.profile.reports_each_step;
+        recorder.checker.sees_messages = true;
         let mut judge = Self {
             now_us: 0,
             phase: Phase::Starting,
@@ -153,6 +156,7 @@ impl Judge {
             outages: Outages::default(),
             roles: Roles::new(nodes),
             staged: Staged::default(),
+            repairs: Repairs::default(),
             history: History::new(Value::Null),
             moments: Vec::new(),
             progress: Progress::default(),
@@ -200,18 +204,18 @@ impl Judge {
                     let did =
                         format!("wrote on standard output, where only messages belong, {wrong}");
                     self.blame(
-                        "form",
+                        Kind::Form,
                         node,
                         "wrote something that is not a message",
                         &did,
-                        CHECK_FORM,
+                        Cause::NotAMessage,
                     );
                 }
             },
             Said::Ended(how) => {
                 let did = format!("{how}, though the judge had not killed it");
-                let check = "A replica must run until it is killed. Its last lines on standard error, and the last message that it received, may show why it ended.";
-                self.blame("ended", node, "ended by itself", &did, check);
+                let cause = Cause::Ended;
+                self.blame(Kind::Ended, node, "ended by itself", &did, cause);
             }
         }
     }
@@ -269,6 +273,7 @@ impl Judge {
     /// Ends the run and judges it. `go_on` is called periodically, and stops the linearizability check by
     /// returning false.
     pub fn finish(self, go_on: impl FnMut() -> bool) -> Run {
+        let excused = self.recorder.checker.excused_loss();
         let mut run = self.recorder.finish(self.now_us);
         if let Some(failure) = &mut run.failure {
             failure.is_at_start = matches!(self.phase, Phase::Starting | Phase::Waking);
@@ -286,12 +291,20 @@ impl Judge {
         if run.stage.is_none() {
             phases::check_served(&mut run);
         }
-        requirements::mention_unsaved(&mut run, |node| self.nodes[node].keeps);
+        if self.settings.profile.reports_each_step {
+            diagnosis::narrow(&mut run);
+        }
+        diagnosis::mention_excused(&mut run, excused);
+        diagnosis::mention_unsaved(&mut run, |node| self.nodes[node].keeps);
         crate::traceback::mention(&mut run);
         workload::mention(&mut run);
-        stages::fit(&mut run);
-        // A run that has failed in another way has its verdict, whatever the answers were.
-        run.undecided &= run.failure.is_none();
+        if let Some(failure) = &mut run.failure {
+            failure.audience = Audience {
+                setup: self.settings.setup,
+                stage: run.stage,
+            };
+        }
+        run.prefer_failure();
         if run.failure.is_none() && !run.undecided {
             let mut evidence = self.outages.evidence(&run, &self.settings);
             evidence.measures = self.staged.measures;
@@ -311,9 +324,9 @@ impl Judge {
 
     /// Fails the run because the busy node has not written `done`.
     pub(super) fn give_up(&mut self) {
-        if let Some(Busy { node, input }) = self.busy.take() {
-            let did = format!("did not say `done` after this input: {}", short(&input));
-            self.blame("silent", node, "hangs", &did, CHECK_DONE);
+        if let Some(Busy { node, input, .. }) = self.busy.take() {
+            let did = format!("did not finish handling this input: {}", short(&input));
+            self.blame(Kind::Silent, node, "hangs", &did, Cause::NeverDone);
         }
     }
 
@@ -347,17 +360,11 @@ impl Judge {
     }
 
     /// Fails the run and blames a node. `title` and `did` are each printed after the node's name.
-    fn blame(
-        &mut self,
-        kind: &'static str,
-        node: usize,
-        title: &str,
-        did: &str,
-        check: &'static str,
-    ) {
+    fn blame(&mut self, kind: Kind, node: usize, title: &str, did: &str, cause: Cause) {
         let name = self.name(node);
         let mut failure = Failure::new(kind, format!("{name} {title}"), format!("{name} {did}"));
-        failure.check = Some(check);
+        failure.causes = vec![cause];
+        failure.misses_deadline = matches!(cause, Cause::ElectionUnreported | Cause::LogUnreported);
         self.recorder.fail(Some(node), self.now_us, failure);
     }
 
@@ -417,6 +424,7 @@ impl Judge {
             && let Some(node) = self.nodes.iter().position(is_due)
         {
             let tick = Message::new(JUDGE, self.name(node), "tick", r#"{"type":"tick"}"#.into());
+            self.nodes[node].wake_us = None;
             self.hand_over(node, &tick.text);
         }
     }
@@ -448,13 +456,13 @@ impl Judge {
                     Err("which exists only with --lock-step".into())
                 };
                 if let Err(wrong) = done {
-                    let check = "In lock-step the disk takes {\"disk\": {\"append\": …}}, {\"disk\": {\"replace\": …}} and {\"disk\": \"sync\"}. In real time a replica keeps files in RAFTARIUM_FOLDER.";
+                    let cause = Cause::DiskMisused;
                     self.blame(
-                        "form",
+                        Kind::Form,
                         place,
                         "misused the disk",
                         &format!("wrote to the disk, {wrong}"),
-                        check,
+                        cause,
                     );
                 }
             }

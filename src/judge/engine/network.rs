@@ -7,6 +7,7 @@ use raftarium_raft::rng::Pcg32;
 use super::faults::Active;
 use super::node::Busy;
 use super::{Judge, Message, Order, Status, services};
+use crate::failure::{Cause, Kind};
 use crate::run::{self, FaultKind, Lost, Role};
 use crate::short;
 
@@ -23,6 +24,8 @@ const IDLE_MESSAGES_MAX: u64 = 200_000;
 const WAITING_MAX: usize = 2_000;
 /// The delay of a message from a client or a service to a node, or from a node to itself.
 const NEAR_US: u64 = 500;
+/// In real time, a state report may be heard this long before a message that was written earlier.
+const OVERTAKING_US: u64 = 5_000;
 
 /// A packet's place in the order of delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -99,32 +102,45 @@ impl Judge {
     pub(super) fn route(&mut self, from: usize, message: &Message) {
         self.nodes[from].spoke_us = self.now_us;
         self.nodes[from].asked = 0;
+        self.note_sent(from);
         if self.settings.stage.is_some() && services::NAMES.contains(&&*message.dest) {
             let did = format!(
                 "sent a request to the service {}, which is not available in the stages",
                 message.dest
             );
-            let check = "The service would do the work in place of your program. Keep the data in the replicas.";
-            return self.blame("form", from, "relies on a built-in service", &did, check);
+            let cause = Cause::UsesService;
+            return self.blame(
+                Kind::Form,
+                from,
+                "relies on a built-in service",
+                &did,
+                cause,
+            );
         }
         if self.settings.required.any() && services::NAMES.contains(&&*message.dest) {
             let did = format!(
                 "sent a request to the judge's service {}, which --require and --strict switch off",
                 message.dest
             );
-            let check = "The service would do the replication in place of your program. Keep the data in the replicas, or run without --require and --strict.";
-            return self.blame("form", from, "relies on a built-in service", &did, check);
+            let cause = Cause::UsesService;
+            return self.blame(
+                Kind::Form,
+                from,
+                "relies on a built-in service",
+                &did,
+                cause,
+            );
         }
         let Some(to) = self.lane(&message.dest) else {
             let (dest, text) = (short(&message.dest), short(&message.text));
             let did = format!("sent a message to {dest:?}, which does not exist: {text}");
-            let check = "Take the names of the replicas from `node_ids` in `init`, and answer a client at the `src` of its request.";
+            let cause = Cause::UnknownDestination;
             return self.blame(
-                "form",
+                Kind::Form,
                 from,
                 "sent a message to an unknown destination",
                 &did,
-                check,
+                cause,
             );
         };
         if to == from {
@@ -151,6 +167,18 @@ impl Judge {
             }
         }
         self.check_flood(from, message);
+    }
+
+    /// Informs the checker that a node has sent a message, so that its reported changes must now survive a kill.
+    fn note_sent(&mut self, node: usize) {
+        // Reports and messages come through two pipes, so a report may overtake the messages of the step before it.
+        let unordered_us = match &self.busy {
+            Some(busy) => u64::from(busy.is_double),
+            None => OVERTAKING_US,
+        };
+        self.recorder
+            .checker
+            .note_sent(node, self.now_us.saturating_sub(unordered_us));
     }
 
     /// Sends a message from a client, a service or the judge. Network faults do not affect such messages.
@@ -208,7 +236,12 @@ impl Judge {
         let (id, rest) = (self.network.delivered, &text[1..]);
         let line = if self.is_lock_step() {
             let input = text.into();
-            self.busy = Some(Busy { node, input });
+            let is_double = self.nodes[node].wake_us.is_some_and(|us| us <= self.now_us);
+            self.busy = Some(Busy {
+                node,
+                input,
+                is_double,
+            });
             format!(r#"{{"id":{id},"now_us":{},{rest}"#, self.now_us)
         } else {
             format!(r#"{{"id":{id},{rest}"#)
@@ -246,7 +279,7 @@ impl Judge {
         self.staged.messages += 1;
         let mut allowed = self.settings.allowed;
         allowed.delay &= !self.staged.is_calm;
-        allowed.duplicate &= !self.staged.is_calm && !self.settings.is_sampled;
+        allowed.duplicate &= !self.staged.is_calm;
         let is_stage = self.settings.stage.is_some();
         // A run of a stage has few elections, so duplicate the messages to a candidate more often: 7 in 20
         // instead of 1 in 20.
@@ -279,10 +312,7 @@ impl Judge {
                 (false, _) if is_stage && (from + to) % self.nodes.len() == 1 => 1_000,
                 (false, _) if is_stage => 5_000,
                 (false, _) => 2_000,
-                // Triple the long delays for MIT's lab. Many solutions send only every 100 ms, and would
-                // otherwise never see one request overtake another.
-                (true, 0) if self.settings.is_sampled => 3 * late_us,
-                (true, 0) => late_us,
+                (true, 0) => self.settings.profile.delay_factor * late_us,
                 (true, _) => some_us,
             };
         self.network.schedule(self.now_us + takes_us, packet);
@@ -365,7 +395,7 @@ impl Judge {
             "floods the network: {flood}, and the last is {}",
             short(&message.text)
         );
-        let check = "Look for a loop that sends without waiting, or for a message that is answered with two.";
-        self.blame("form", from, "floods the network", &did, check);
+        let cause = Cause::Flood;
+        self.blame(Kind::Form, from, "floods the network", &did, cause);
     }
 }

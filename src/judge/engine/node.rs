@@ -56,4 +56,6 @@ pub(super) struct LongLog {
 pub(super) struct Busy {
     pub(super) node: usize,
     pub(super) input: String,
+    /// True if the input is a message, and a timer of the node was due too. The node may then handle both.
+    pub(super) is_double: bool,
 }

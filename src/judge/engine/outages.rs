@@ -107,7 +107,7 @@ impl Outages {
                 .count(),
             reported: Reported::of(run),
             stage: settings.stage,
-            is_sampled: settings.is_sampled,
+
             ..Evidence::default()
         };
         let fair_us = FAIR_US * settings.stretch;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Failure, Judge, Settings, Status};
+use crate::failure::{Cause, Doubt, Kind};
 use crate::run::{FaultKind, Outcome, Role, Run, Step};
 use crate::{inferred, seconds};
 
@@ -20,10 +21,6 @@ const WRITES_MIN: usize = 24;
 /// may come from the old leader. `ELECTION_US_MAX` limits the election itself.
 const ECHO_US: u64 = 120_000;
 const ELECTION_US_MAX: u64 = 2_000_000;
-
-const CHECK_ELECTION: &str = "Is a leader ever elected? Election timeouts must be random, and restart only for a granted vote or a message from the leader. If there is a leader, does it resend lost messages, commit, and answer? Raft paper, §5.2 and §5.3";
-const CHECK_COMMIT: &str = "A leader puts each request into its log, and resends any entries that a follower lacks. It commits an entry from its own term once a majority has it, and then applies it and answers. Raft paper, §5.3";
-const CHECK_READS: &str = "Answer a `read` with `read_ok`. The simplest correct way is to treat it like a write: put it into the log, and answer when it is committed. Raft paper, §8";
 
 /// The answers that clients have received in the current phase.
 #[derive(Debug, Default)]
@@ -161,8 +158,8 @@ impl Judge {
         });
         if let Some(node) = late {
             let did = format!("has not answered `init` for {}", seconds(wait_us));
-            let check = "Answer `init` with `init_ok`, end the line, and flush standard output: most languages buffer output to a pipe. If the program needs longer to start, raise --wait.";
-            self.blame("silent", node, "does not answer `init`", &did, check);
+            let cause = Cause::InitUnanswered;
+            self.blame(Kind::Silent, node, "does not answer `init`", &did, cause);
         }
     }
 
@@ -180,9 +177,8 @@ impl Judge {
             let did = format!(
                 "has sent nothing since {since}, though it is running and was sent {asked} requests"
             );
-            let check =
-                "Look for a deadlock, or for a thread that died while the process lives on.";
-            self.blame("silent", node, "has gone silent", &did, check);
+            let cause = Cause::Deadlock;
+            self.blame(Kind::Silent, node, "has gone silent", &did, cause);
         }
     }
 
@@ -208,15 +204,14 @@ impl Judge {
     pub(super) fn excuse_late_writes(&mut self) -> bool {
         let is_excused = self.progress.late > 1 && !self.is_lock_step();
         if is_excused {
-            self.recorder.run.undecided = true;
-            self.recorder.run.note("This run is undecided: writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch.");
-            self.enter(Phase::Over);
+            self.end_undecided(Doubt::LateAnswers);
         }
         is_excused
     }
 
+    /// Fails the run because the phase has seen no write, unless the cluster is only slow.
     pub(super) fn fail_silent(&mut self) {
-        if self.excuse_late_writes() {
+        if !self.has_waited(self.since_us) || self.excuse_late_writes() {
             return;
         }
         let begun = match self.phase {
@@ -226,25 +221,26 @@ impl Judge {
         let Progress {
             answered, refused, ..
         } = &self.progress;
-        let (sign, check) = match (self.steady_leader(), refused) {
-            (Some(leader), _) => (leader, CHECK_COMMIT),
+        let (sign, cause) = match (self.steady_leader(), refused) {
+            (Some(leader), _) => (leader, Cause::NotCommitted),
             (None, Some(last)) if *answered > 0 => (
                 format!("the last refusal or late answer was {last}"),
-                CHECK_ELECTION,
+                Cause::NoService,
             ),
-            (None, Some(last)) => (format!("the last answer was {last}"), CHECK_ELECTION),
-            (None, None) if *answered > 0 => {
-                ("writes were not answered at all".into(), CHECK_COMMIT)
-            }
-            (None, None) => ("no request was answered at all".into(), CHECK_ELECTION),
+            (None, Some(last)) => (format!("the last answer was {last}"), Cause::NoService),
+            (None, None) if *answered > 0 => (
+                "writes were not answered at all".into(),
+                Cause::NotCommitted,
+            ),
+            (None, None) => ("no request was answered at all".into(), Cause::NoService),
         };
         let request = if *answered > 0 { "write" } else { "request" };
         let wait = seconds(self.settings.wait_us);
         let failure = Failure {
-            kind: "silent",
+            kind: Kind::Silent,
             title: format!("The cluster serves no {request}"),
             what: format!("the cluster served no {request} for {wait} after {begun}: {sign}"),
-            check: Some(check),
+            causes: vec![cause],
             ..Failure::default()
         };
         self.recorder.fail(None, self.now_us, failure);
@@ -262,12 +258,12 @@ pub(super) fn check_served(run: &mut Run) {
     if run.failure.is_none() && writes >= WRITES_MIN && served("read") == 0 {
         let what = format!("the cluster served {writes} writes, but not one read");
         run.failure = Some(Failure {
-            kind: "silent",
+            kind: Kind::Silent,
             title: "The cluster serves no read".into(),
             steps: vec![Step::new(run.end_us, None, what.clone())],
             what,
             at_us: run.end_us,
-            check: Some(CHECK_READS),
+            causes: vec![Cause::ReadUnanswered],
             ..Failure::default()
         });
     }

@@ -6,15 +6,14 @@
 //! replica is hit by at least one such test. Finally, if durability is required, all replicas are killed at
 //! once, and the clients' reads show whether the data has survived.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use raftarium_raft::rng::Pcg32;
 
 use super::clients::Directed;
 use super::faults::index;
-use super::{Failure, Judge, Message, Phase, Settings};
-use crate::inferred::{RpcKind, classify, previous_index};
-use crate::run::{FaultKind, Run, Step};
+use super::{Failure, Judge, Phase, Settings};
+use crate::failure::{Cause, Kind};
+
+use crate::run::{FaultKind, Step};
 use crate::{listed, seconds};
 
 /// A test lasts at least this long, so that the replicas that are out fall behind.
@@ -24,15 +23,6 @@ const BLACKOUT_US: u64 = 100_000;
 
 /// The maximum number of keys that are read back after all replicas were killed, before clients write again.
 const KEYS_READ_MAX: usize = 16;
-
-/// A test is extended to this many times [`Settings::wait_us`] at most, while a leader is repairing a log.
-const EXTENSION_MAX: u64 = 6;
-
-const SLOW_REPAIR: &str = "This run is undecided: the leader was still stepping back through a follower's log when the time for failover ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3), or raise --wait.";
-const CHECK_SAVE: &str = "Save the term, the vote and the log before replying, and read them back at the start. In real time, use the folder that the environment variable RAFTARIUM_FOLDER names; in lock-step, that folder or the judge's disk. To test a Raft without a disk, use --require failover alone. Raft paper, Figure 2";
-const CHECK_STAGE_SAVE: &str = "Save the term, the vote and the log whenever one of them changes, before sending anything, and load them at the start. The page and the starters have `save` and `load` for that. Any other program uses the folder that RAFTARIUM_FOLDER names, or in lock-step the judge's disk. Raft paper, Figure 2";
-const CHECK_LEADER_OUT: &str = "When the leader is gone, a follower must time out and win an election, and a majority must be enough to elect it and to commit. Restart the election timer only for a granted vote or a message from the current leader. A new leader must bring its followers' logs up to date. If your elections are slow on purpose, raise --wait. Raft paper, §5.2 and §5.3";
-const CHECK_FOLLOWER_OUT: &str = "A leader must commit as soon as a majority has an entry, without waiting for the other replicas. It must also repair the log of every follower that has fallen behind or restarted, because the majority may need that follower. Raft paper, §5.3";
 
 /// The tests that a run still has to make.
 #[derive(Debug)]
@@ -62,18 +52,6 @@ struct FailoverWait {
     since_us: u64,
     /// True if the leader seemed to be in `out`.
     is_leader_out: bool,
-    /// For each pair of leader and follower, the first `prevLogIndex` that the leader sent during the test,
-    /// and all lower ones that it has tried since.
-    probed: BTreeMap<Link, BTreeSet<u64>>,
-    /// The last time at which a leader tried a new, lower `prevLogIndex`.
-    repaired_us: u64,
-}
-
-/// The direction from one replica to another.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Link {
-    from: usize,
-    to: usize,
 }
 
 impl Requirements {
@@ -214,32 +192,7 @@ impl Judge {
                 out,
                 since_us: self.now_us,
                 is_leader_out,
-                probed: BTreeMap::new(),
-                repaired_us: 0,
             });
-        }
-    }
-
-    /// Notes the progress of a leader that repairs a follower's log. The paper's leader steps back one entry at a time,
-    /// which may take longer than any election, and is no mistake.
-    pub(super) fn watch_repair(&mut self, from: usize, to: usize, message: &Message) {
-        let is_between_majority =
-            |test: &&mut FailoverWait| !test.out.contains(&from) && !test.out.contains(&to);
-        if let Some(test) = self
-            .requirements
-            .current
-            .as_mut()
-            .filter(is_between_majority)
-            && classify(&message.kind, &message.text).kind == RpcKind::Append
-            && let Some(index) = previous_index(&message.text)
-        {
-            let probed = test
-                .probed
-                .entry(Link { from, to })
-                .or_insert_with(|| [index].into());
-            if probed.last().is_some_and(|&first| index < first) && probed.insert(index) {
-                test.repaired_us = self.now_us;
-            }
         }
     }
 
@@ -256,23 +209,16 @@ impl Judge {
         let Some(test) = &self.requirements.current else {
             return;
         };
-        let (passed_us, wait_us) = (self.now_us - test.since_us, self.settings.wait_us);
+        let (since_us, passed_us) = (test.since_us, self.now_us - test.since_us);
         if self.outages.is_served() {
             self.requirements
                 .current
                 .take_if(|_| passed_us >= FAILOVER_US_MIN);
             return;
         }
-        if passed_us < wait_us {
-            return;
-        }
-        if test.repaired_us > 0 && self.now_us < test.repaired_us + wait_us / 2 {
-            if passed_us >= EXTENSION_MAX * wait_us {
-                self.recorder.run.undecided = true;
-                self.recorder.run.note(SLOW_REPAIR);
-                self.enter(Phase::Over);
-            }
-        } else {
+        if self.has_waited(since_us)
+            && let Some(test) = &self.requirements.current
+        {
             let failure = self.failover_failure(test);
             if !self.excuse_late_writes() {
                 self.recorder.fail(None, self.now_us, failure);
@@ -319,59 +265,16 @@ impl Judge {
                 test.out.first().copied(),
                 state.clone(),
             )],
-            check: Some(if test.is_leader_out {
-                CHECK_LEADER_OUT
+            causes: vec![if test.is_leader_out {
+                Cause::NoFailover
             } else {
-                CHECK_FOLLOWER_OUT
-            }),
+                Cause::WaitsForAll
+            }],
             ..Failure::new(
-                "failover",
+                Kind::Failover,
                 format!("The majority served no write while {state}"),
                 what,
             )
-        }
-    }
-}
-
-/// Adds a hint to a failure if a replica that never persisted anything was killed and restarted earlier. Such
-/// a replica forgets its votes and its log, after which any rule may break, so the hint replaces all other
-/// advice.
-///
-/// An outage usually has another cause, so it keeps its advice and only gains the hint. A failure for
-/// malformed output or for a process that ended is left unchanged.
-pub(super) fn mention_unsaved(run: &mut Run, has_saved: impl Fn(usize) -> bool) {
-    let Some(failure) = run
-        .failure
-        .as_mut()
-        .filter(|failure| failure.kind != "form" && failure.kind != "ended")
-    else {
-        return;
-    };
-    let mut kills = run
-        .faults
-        .iter()
-        .filter(|fault| fault.kind == FaultKind::Kill && fault.until_us < failure.at_us);
-    let unsaved = kills.find_map(|kill| {
-        Some((
-            *kill.nodes.iter().find(|&&node| !has_saved(node))?,
-            kill.from_us,
-        ))
-    });
-    if let Some((node, at_us)) = unsaved {
-        let (place, check) = match run.stage {
-            Some(_) => ("", CHECK_STAGE_SAVE),
-            None => (" in RAFTARIUM_FOLDER or on the judge's disk", CHECK_SAVE),
-        };
-        let hint = format!(
-            "{} was killed at {}, and has saved nothing{place}. Raft is not safe if a replica forgets its state.",
-            run.nodes[node],
-            seconds(at_us)
-        );
-        if ["failover", "silent"].contains(&failure.kind) {
-            failure.hints.push(hint);
-        } else {
-            failure.hints = vec![hint];
-            failure.check = Some(check);
         }
     }
 }

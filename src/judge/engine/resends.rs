@@ -44,9 +44,9 @@ pub(super) struct Attempts {
 
 impl Judge {
     /// True if clients resend unanswered requests, which requires the store to have sessions. That is the
-    /// case from the stage `clients` on, but not for MIT's lab, whose state is polled.
+    /// case from the stage `clients` on.
     pub(super) fn has_sessions(&self) -> bool {
-        self.settings.stage >= Some(Stage::Clients) && !self.settings.is_sampled
+        self.settings.stage >= Some(Stage::Clients) && self.settings.profile.has_sessions
     }
 
     /// True if clients send `read`.
@@ -170,7 +170,7 @@ impl Judge {
 
     /// Checks that a write which a replica has just acknowledged can have reached a majority. Fails the run
     /// unless a majority has received some message that was sent since the request. Otherwise queues a later
-    /// check of the write against the reported logs, unless states are polled.
+    /// check of the write against the reported logs.
     pub(super) fn check_replicated(&mut self, from: usize, place: usize, called_us: u64) {
         let (count, number) = (self.nodes.len(), self.clients[place].number);
         if self.settings.stage < Some(Stage::Replication) || count == 1 {
@@ -192,7 +192,7 @@ impl Judge {
             // this stage.
             self.check_reports(self.is_lock_step());
             self.recorder.run.failure.get_or_insert(failure);
-        } else if !self.settings.is_sampled {
+        } else {
             self.recorder
                 .checker
                 .acknowledge(from, self.now_us, number, called_us);

@@ -55,7 +55,8 @@ impl Judge {
         for state in &states[roles.states_read..] {
             // Polled states are late and never show a candidate, so with them the roles are still inferred
             // from the messages too.
-            roles.reports[state.node] |= state.role != Role::Follower && !self.settings.is_sampled;
+            roles.reports[state.node] |=
+                state.role != Role::Follower && self.settings.profile.reports_each_step;
             roles.latest[state.node] = RoleInTerm {
                 role: state.role,
                 term: state.term,

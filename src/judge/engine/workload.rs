@@ -3,6 +3,7 @@
 use serde_json::Value as Json;
 
 use super::{Judge, Phase};
+use crate::failure::{Cause, Clue, Kind};
 use crate::run::Run;
 use crate::{short, whole_number};
 
@@ -20,8 +21,6 @@ const UNKNOWN_WORDS: [&str; 6] = [
     "type",
 ];
 const RAFT_WORDS: [&str; 5] = ["lead", "follower", "candidate", "elect", "yet"];
-
-const CHECK_WORKLOAD: &str = "Is this a node for another workload? Only Maelstrom's workload lin-kv is judged, and a node must handle all of its requests: `read`, `write` and `cas`. A replica that merely can't serve a request at the moment answers with code 11.";
 
 impl Judge {
     /// Examines the refusal of a write while the judge waits for the cluster to begin serving. Fails the run
@@ -47,7 +46,7 @@ impl Judge {
                 short(&refusal.to_string())
             );
             let title = "seems to be a node for another workload";
-            self.blame("form", from, title, &did, CHECK_WORKLOAD);
+            self.blame(Kind::Form, from, title, &did, Cause::OtherWorkload);
         }
     }
 }
@@ -75,7 +74,7 @@ pub(super) fn mention(run: &mut Run) {
             "A replica does not know one of the clients' requests: “{}”.",
             short(text)
         );
-        failure.hints.insert(0, hint);
-        failure.check = Some(CHECK_WORKLOAD);
+        failure.clues.insert(0, Clue::Text(hint));
+        failure.causes = vec![Cause::OtherWorkload];
     }
 }

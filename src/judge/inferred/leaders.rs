@@ -5,17 +5,12 @@ use std::collections::BTreeMap;
 use super::outage::{Classified, Diagnosis, Outage, Reign, duration};
 use super::rpc::RpcKind;
 use crate::counted;
+use crate::failure::Cause;
 use crate::run::Step;
 
 /// The tolerance for comparing times: a state report may be seen this much earlier than a message that the
 /// replica sent at the same moment.
 const SLACK_US: u64 = 20_000;
-
-const CHECK_HEARTBEATS: &str = "A leader sends AppendEntries to every follower as soon as it is elected, and then at intervals that are much shorter than the election timeout. It steps down only for a higher term. Raft paper, §5.2 and §5.6";
-const CHECK_TIMER: &str = "A follower restarts its election timer on every AppendEntries from the current leader, even one that it rejects. A leader has no election timer, and steps down only for a higher term. Raft paper, §5.2 and Figure 2";
-const CHECK_REPLIES: &str = "A follower replies to every AppendEntries, and sends the reply to the leader. Does its handler match the type that the leader sends? Raft paper, Figure 2";
-const CHECK_REJECTIONS: &str = "A follower accepts entries if its log has the entry before them, which is always true at the start of the log. After a rejection the leader lowers nextIndex and tries again. Look for an index that is off by one. Raft paper, §5.3";
-const CHECK_COMMIT: &str = "A leader puts each request into its log and sends it to the followers. It raises matchIndex on each success, and commits an entry of its own term once a majority has it, counting itself. Entries from earlier terms are committed along with it. Then it applies the entry and answers the client. Raft paper, §5.3 and Figure 2";
 
 /// Describes a replica that remained the leader but acknowledged no write.
 pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
@@ -47,13 +42,13 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
         .into_values()
         .filter(|&balance| balance > 0)
         .collect();
-    let (evidence, check) = if let Some(last_us) = outage.fell_silent(reign) {
+    let (evidence, cause) = if let Some(last_us) = outage.fell_silent(reign) {
         let last = run.time(last_us);
         (
             format!(
                 "{name} sent nothing to its followers after {last}. Does it keep sending entries and heartbeats?"
             ),
-            CHECK_HEARTBEATS,
+            Cause::RareHeartbeats,
         )
     } else if replies.clone().count() == 0 {
         let sent = counted(sent.count(), "message", "messages");
@@ -61,7 +56,7 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
             format!(
                 "{name} sent {sent} to its followers, and got no reply. Do followers reply to AppendEntries?"
             ),
-            CHECK_REPLIES,
+            Cause::AppendUnanswered,
         )
     } else if rejected > accepted
         && 2 * (accepting.len() + 1) <= run.nodes.len()
@@ -72,7 +67,7 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
             format!(
                 "The followers rejected AppendEntries in {rejected} of their {all} replies. Do the logs ever match?"
             ),
-            CHECK_REJECTIONS,
+            Cause::AppendRejected,
         )
     } else {
         let did = match accepted {
@@ -84,7 +79,7 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
         };
         (
             format!("Its followers {did}. Does the leader commit entries, apply them and answer?"),
-            CHECK_COMMIT,
+            Cause::NotCommitted,
         )
     };
     let (from, until) = (run.time(reign.from_us), run.time(reign.until_us));
@@ -103,7 +98,7 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
             evidence,
         ],
         steps: vec![elected(outage, reign)],
-        check,
+        causes: vec![cause],
     }
 }
 
@@ -130,7 +125,7 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
             duration(median_us),
         )],
         steps: vec![elected(outage, reign)],
-        check: CHECK_TIMER,
+        causes: vec![Cause::TimerNotRestarted],
     };
     let is_newer = |term: Option<u64>| term.is_none_or(|term| term > reign.term);
     let challenge = outage.messages.iter().find(|Classified { message, rpc }| {
@@ -162,7 +157,7 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
             "{leader} led{term}, and stepped down before any other election began. Does it step down for a term that is not higher?"
         )
     } else if silence_us * 4 > (at_us - reign.from_us) * 3 {
-        diagnosis.check = CHECK_HEARTBEATS;
+        diagnosis.causes = vec![Cause::RareHeartbeats];
         format!(
             "{leader} led{term}, but was silent for {silence} before {rival} started an election. Does it send heartbeats often enough, or does it step down without a reason?"
         )

@@ -19,8 +19,10 @@ pub use outage::diagnose;
 pub use roles::Evidence;
 use roles::Named;
 use rpc::Body;
-pub use rpc::{Rpc, RpcKind, classify, previous_index};
+pub(crate) use rpc::numbers;
+pub use rpc::{Rpc, RpcKind, classify};
 
+use crate::failure::Kind;
 use crate::recorder::MESSAGES_MAX;
 use crate::run::{Message, Role, Run, State};
 
@@ -45,7 +47,7 @@ pub(crate) fn read_since(run: &mut Run, since_us: Option<u64>) {
     };
     let until_us = failure.at_us;
     match failure.kind {
-        "silent" => {
+        Kind::Silent => {
             let is_acknowledgement = |message: &&Message| {
                 matches!(&*message.kind, "write_ok" | "cas_ok") && message.to >= run.nodes.len()
             };
@@ -53,7 +55,7 @@ pub(crate) fn read_since(run: &mut Run, since_us: Option<u64>) {
             let last_us = last.map_or(0, |message| message.sent_us);
             diagnose(run, since_us.unwrap_or(last_us), until_us);
         }
-        "failover" => diagnose(
+        Kind::Failover => diagnose(
             run,
             failure.steps.first().map_or(0, |fault| fault.at_us),
             until_us,
@@ -104,6 +106,6 @@ pub fn states(run: &Run) -> Vec<State> {
 }
 
 /// True for a client's request, also when a replica passes it on.
-fn is_client_request(message: &Message) -> bool {
+pub(crate) fn is_client_request(message: &Message) -> bool {
     matches!(&*message.kind, "read" | "write" | "cas" | "get" | "put")
 }

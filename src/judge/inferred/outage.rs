@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::elections::Elections;
 use super::rpc::{Body, Rpc, RpcKind, classify};
 use super::{is_client_request, leaders};
+use crate::failure::{Cause, Clue, Kind};
 use crate::recorder::MESSAGES_MAX;
 use crate::run::{FaultKind, Message, Role, Run, Step};
 use crate::seconds;
@@ -16,14 +17,11 @@ const STEADY_US: u64 = 1_500_000;
 /// The minimum number of short reigns that show a problem. Fewer may occur by chance.
 const REIGNS_MIN: usize = 3;
 
-const CHECK_START: &str = "A follower or candidate that hears from no leader for its election timeout starts an election. Does the timer fire while the replica waits for input? Only a granted vote or a message from the current leader may restart it, and a client's request may not. Raft paper, §5.2";
-const CHECK_SENDING: &str = "A candidate sends RequestVote to every other replica, and leads once a majority has granted its vote. Raft paper, §5.2";
-
 /// The likely cause of an outage.
 pub(super) struct Diagnosis {
     pub(super) hints: Vec<String>,
     pub(super) steps: Vec<Step>,
-    pub(super) check: &'static str,
+    pub(super) causes: Vec<Cause>,
 }
 
 /// A period in which no write was acknowledged, although a majority of the replicas was unaffected by faults.
@@ -64,16 +62,18 @@ pub fn diagnose(run: &mut Run, from_us: u64, until_us: u64) {
     };
     // Drop the failure's steps that precede the first step of the diagnosis, except for a failed failover,
     // whose report must begin with its fault.
-    if failure.kind != "failover" {
+    if failure.kind != Kind::Failover {
         let first_us = diagnosis.steps.first().map_or(0, |step| step.at_us);
         failure.steps.retain(|step| step.at_us >= first_us);
     }
-    failure.check = Some(diagnosis.check);
+    failure.causes = diagnosis.causes;
     let last = failure.steps.pop();
     failure.steps.append(&mut diagnosis.steps);
     failure.steps.sort_by_key(|step| step.at_us);
     failure.steps.extend(last);
-    failure.hints.append(&mut diagnosis.hints);
+    failure
+        .clues
+        .extend(diagnosis.hints.into_iter().map(Clue::Text));
 }
 
 impl<'a> Outage<'a> {
@@ -189,7 +189,7 @@ impl<'a> Outage<'a> {
             return never_named.then(|| Diagnosis {
                 hints: vec!["No replica ever named a leader in the field `leader`.".into()],
                 steps: Vec::new(),
-                check: CHECK_SENDING,
+                causes: vec![Cause::VotesNotRequested],
             });
         }
         let who = if self.harmed.is_empty() {
@@ -231,7 +231,7 @@ impl<'a> Outage<'a> {
                     "No election started in {waited} without a leader. Does the election timer fire?"
                 )],
                 steps: vec![Step::new(from_us, None, text)],
-                check: CHECK_START,
+                causes: vec![Cause::NoElection],
             };
         };
         let text = format!(
@@ -247,7 +247,7 @@ impl<'a> Outage<'a> {
         Diagnosis {
             hints: vec![format!("{text}, but {then}.")],
             steps: vec![Step::new(state.at_us, Some(state.node), text)],
-            check: CHECK_SENDING,
+            causes: vec![Cause::VotesNotRequested],
         }
     }
 

@@ -1,5 +1,6 @@
 use super::read;
 use super::tests::run;
+use crate::failure::Kind;
 use crate::run::{Failure, FaultKind, Role, Run, State, Step};
 
 /// Returns a run that failed at 5 s for serving nothing. It has the messages `once`, and then the messages
@@ -10,14 +11,14 @@ fn silent(once: &str, round: &str) -> Run {
     run.failure = Some(Failure {
         at_us: 5_000_000,
         steps: vec![Step::new(5_000_000, None, "silence".into())],
-        ..Failure::new("silent", String::new(), String::new())
+        ..Failure::new(Kind::Silent, String::new(), String::new())
     });
     run
 }
 
 fn hints(mut run: Run) -> String {
     read(&mut run);
-    run.failure.unwrap().hints.join(" ")
+    run.failure.unwrap().hints().join(" ")
 }
 
 #[test]
@@ -29,7 +30,7 @@ fn a_majority_of_votes_without_a_leader_is_shown_step_by_step() {
     read(&mut run);
     let failure = run.failure.unwrap();
     assert_eq!(
-        failure.hints,
+        failure.hints(),
         [
             "No replica ever led, as far as the messages show.",
             "n1 asked for votes in term 1 and got 1 reply within 2 ms, then started another election. With its own vote it had 2 of 3, a majority. Are votes counted?",
@@ -46,7 +47,7 @@ fn a_majority_of_votes_without_a_leader_is_shown_step_by_step() {
             "silence"
         ]
     );
-    assert!(failure.check.unwrap().starts_with("A candidate counts"));
+    assert!(failure.check().unwrap().starts_with("A candidate counts"));
 }
 
 #[test]
@@ -184,4 +185,21 @@ fn candidates_that_never_try_again_are_named() {
     let split = "1000 n1 n2 request_vote term: 1\n1000 n2 n1 request_vote term: 1";
     let hints = hints(silent(split, ""));
     assert!(hints.contains("no election started for 4.000 s"), "{hints}");
+}
+
+#[test]
+fn a_few_won_elections_outweigh_many_later_ones_without_a_reply() {
+    let election = |term: u64| {
+        let request = format!("{} n1 n2 request_vote term: {term}", term * 200);
+        let vote = format!(
+            "\n{} n2 n1 vote term: {term}, granted: true",
+            term * 200 + 1
+        );
+        if term <= 3 { request + &vote } else { request }
+    };
+    let hints = hints(silent(
+        &(1..=22).map(election).collect::<Vec<_>>().join("\n"),
+        "",
+    ));
+    assert!(hints.contains("Are votes counted?"), "{hints}");
 }

@@ -52,17 +52,14 @@ pub fn classify(kind: &str, text: &str) -> Rpc {
     Body::of(text).classify(kind)
 }
 
-/// Returns the `prevLogIndex` of an `AppendEntries` message, if that field has a recognisable name.
-pub fn previous_index(text: &str) -> Option<u64> {
-    let is_previous = |field: &&Field| {
-        (field.letters.starts_with("prev") || field.letters.starts_with("before"))
-            && !field.letters.contains("term")
-    };
+/// Returns the whole numbers of a message with their fields' names, without those of its log entries. A reply has none.
+pub(crate) fn numbers(text: &str) -> impl Iterator<Item = (String, u64)> {
     let body = Body::of(text);
-    body.0
-        .iter()
-        .filter(is_previous)
-        .find_map(|field| whole_number(field.value))
+    let is_reply = body
+        .values("inreplyto")
+        .any(|id| whole_number(id) > Some(0));
+    let fields = body.0.into_iter().filter(move |_| !is_reply);
+    fields.filter_map(|field| Some((field.letters, whole_number(field.value)?)))
 }
 
 /// The fields of a message, outermost first, without those of its log entries.

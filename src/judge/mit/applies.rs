@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::event::Command;
 use super::rpc::Request;
 use super::{Verdict, Watch, When, advice};
+use crate::failure::{Cause, Clue};
 use crate::seconds;
 
 /// The limit on the size of the persisted Raft state that MIT's lab sets, in bytes.
@@ -78,7 +79,7 @@ struct Place {
 struct Conflict {
     /// A sentence on where both commands came from, if that is known.
     hint: Option<String>,
-    check: &'static str,
+    causes: &'static [Cause],
 }
 
 impl Applies {
@@ -125,6 +126,12 @@ impl Applies {
 
 impl Watch {
     pub(super) fn check_boot(&mut self, when: When, snapshot: i64) -> Verdict {
+        // The store starts empty if it does not know the bytes, and waits for a snapshot on `applyCh`.
+        let snapshot = if self.lab.ignores_saved_snapshot {
+            snapshot.max(0)
+        } else {
+            snapshot
+        };
         let replica = &mut self.applies.replicas[when.node];
         (replica.index, replica.restored) = (snapshot.max(0), snapshot);
         replica.source = Source::Boot;
@@ -136,7 +143,7 @@ impl Watch {
             when,
             "saved a damaged snapshot",
             did,
-            advice::SNAPSHOT_BYTES,
+            &[Cause::SnapshotBytes],
         ))
     }
 
@@ -153,7 +160,7 @@ impl Watch {
         self.applies.started_max = index.max(self.applies.started_max);
         if index < 1 {
             let did = format!("accepted a command as the leader, but Start returned index {index}");
-            return Err(self.blame(when, "returned no valid index", &did, advice::START_INDEX));
+            return Err(self.blame(when, "returned no valid index", &did, &[Cause::StartIndex]));
         }
         self.check_place(when, command)
     }
@@ -180,9 +187,9 @@ impl Watch {
                 return Ok(());
             }
             let did = format!("applied {command} at index {index}");
-            let Conflict { hint, check } = self.explain_conflict(when.node, index, command, first);
-            let mut failure = self.blame(when, "applied a different command", &did, check);
-            failure.hints.extend(hint);
+            let Conflict { hint, causes } = self.explain_conflict(when.node, index, command, first);
+            let mut failure = self.blame(when, "applied a different command", &did, causes);
+            failure.clues.extend(hint.map(Clue::Text));
             return Err(self.though(failure, earlier.when, &format!("applied {first} there")));
         }
         self.applies.log.insert(
@@ -204,7 +211,7 @@ impl Watch {
                     when,
                     "applied one command at two indices",
                     &did,
-                    advice::TWO_INDICES,
+                    &[Cause::EntryMisplaced],
                 );
                 let done = format!("applied it at index {}", first.index);
                 return Err(self.though(failure, first.when, &done));
@@ -229,7 +236,7 @@ impl Watch {
                 when,
                 "delivered a wrong snapshot",
                 &did,
-                advice::SNAPSHOT_BYTES,
+                &[Cause::SnapshotBytes],
             ));
         }
         let replica = &mut self.applies.replicas[when.node];
@@ -265,7 +272,12 @@ impl Watch {
         let did = format!(
             "has {bytes} bytes of persisted Raft state at index {index}, though Snapshot was called every 10 entries; the lab allows less than {STATE_BYTES_MAX}"
         );
-        Err(self.blame(when, "does not trim its log", &did, advice::TRIM))
+        Err(self.blame(
+            when,
+            "does not trim its log",
+            &did,
+            &[Cause::LogNotCompacted],
+        ))
     }
 
     fn check_order(&self, when: When, index: i64) -> Verdict {
@@ -275,38 +287,38 @@ impl Watch {
             return Ok(());
         }
         let has_lost_snapshot = replica.restored == 0 && replica.compacted > 0;
-        let (after, check) = match replica.source {
+        let (after, causes) = match replica.source {
             Source::Boot if last > 0 => (
                 format!("after a restart with a snapshot through index {last}"),
-                advice::RESUME_AFTER_SNAPSHOT,
+                &[Cause::CommitBehindSnapshot],
             ),
             Source::Boot if has_lost_snapshot => (
                 "first after a restart, and its persister had no snapshot".into(),
-                advice::KEEP_SNAPSHOT,
+                &[Cause::SnapshotUnsaved],
             ),
             Source::Boot if self.restart_since(when.node, 0).is_some() => {
-                ("first after a restart".into(), advice::APPLY_AGAIN)
+                ("first after a restart".into(), &[Cause::NotAppliedAgain])
             }
-            Source::Boot => ("first".into(), advice::FIRST_INDEX),
+            Source::Boot => ("first".into(), &[Cause::FirstIndex]),
             Source::Resume => (
                 format!("after a restart, though it had applied only through index {last}"),
-                advice::APPLY_AGAIN,
+                &[Cause::NotAppliedAgain],
             ),
             Source::Snapshot => (
                 format!("after a snapshot through index {last}"),
-                advice::ORDER_WITH_SNAPSHOT,
+                &[Cause::SnapshotOrder],
             ),
             Source::Command if index > last && self.applies.may_be_compacted(index - 1) => {
-                (format!("after index {last}"), advice::ORDER_WITH_SNAPSHOT)
+                (format!("after index {last}"), &[Cause::SnapshotOrder])
             }
-            Source::Command if index == last => ("twice in a row".into(), advice::ORDER),
-            Source::Command => (format!("after index {last}"), advice::ORDER),
+            Source::Command if index == last => ("twice in a row".into(), &[Cause::ApplyOrder]),
+            Source::Command => (format!("after index {last}"), &[Cause::ApplyOrder]),
         };
         let did = format!(
             "applied index {index} {after}, where index {} was due",
             last + 1
         );
-        Err(self.blame(when, "applied out of order", &did, check))
+        Err(self.blame(when, "applied out of order", &did, causes))
     }
 
     /// Checks that a command is applied at the index that `Start` returned for it. The two events may be
@@ -332,7 +344,7 @@ impl Watch {
             node: started.when.node,
             ..when
         };
-        Err(self.blame(when, "promised another index", &did, advice::START_INDEX))
+        Err(self.blame(when, "promised another index", &did, &[Cause::StartIndex]))
     }
 
     /// Returns a hint and the advice for a replica that applied `command` where another had applied `first`.
@@ -347,7 +359,7 @@ impl Watch {
         else {
             return Conflict {
                 hint: None,
-                check: advice::CONFLICT,
+                causes: &[],
             };
         };
         let origin = |started: Started| {
@@ -366,20 +378,20 @@ impl Watch {
         let reaches = |request: &Request| matches!(request, Request::Append(append) if append.term > own.term && append.end >= index);
         let was_checked = self.replication.matched_after(node, own.term) >= Some(index)
             || self.calls.unanswered(node).any(reaches);
-        let check = if own.index != index {
-            advice::TWO_INDICES
+        let causes: &[Cause] = if own.index != index {
+            &[Cause::EntryMisplaced]
         } else if own.term > other.term {
-            advice::OVERWRITTEN
+            &[Cause::IncompleteLeader, Cause::LogUnsaved]
         } else if own.term == other.term || !self.replication.is_understood() {
-            advice::CONFLICT
+            &[]
         } else if was_checked {
-            advice::STALE_ENTRY
+            &[Cause::LogUnchecked]
         } else {
-            advice::FOLLOWER_COMMIT
+            &[Cause::FollowerCommit]
         };
         Conflict {
             hint: Some(hint),
-            check,
+            causes,
         }
     }
 }

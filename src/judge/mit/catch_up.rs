@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{Verdict, Watch, When, advice};
+use super::{Verdict, Watch, When};
+use crate::failure::{Cause, Doubt, Kind};
 use crate::{Run, seconds};
 
 /// The run becomes undecided if a lagging replica still makes progress, but has not reached the goal this
@@ -29,8 +30,8 @@ struct Goal {
     since_us: u64,
     /// By replica: the time of its last progress.
     progress_us: BTreeMap<usize, u64>,
-    /// For each replica, the lowest `prevLogIndex` that it has been sent since the goal was set.
-    probed: BTreeMap<usize, i64>,
+    /// For each replica and term, the lowest `prevLogIndex` that it has been sent since the goal was set.
+    probed: BTreeMap<(usize, i64), i64>,
 }
 
 impl CatchUp {
@@ -57,9 +58,9 @@ impl CatchUp {
 
     /// Records the `prevLogIndex` that a follower was sent. A new lowest value counts as progress, because
     /// the leader is searching backwards for a matching entry.
-    pub(super) fn note_probe(&mut self, node: usize, previous: i64, at_us: u64) {
+    pub(super) fn note_probe(&mut self, node: usize, term: i64, previous: i64, at_us: u64) {
         if let Some(goal) = &mut self.goal {
-            let lowest = goal.probed.entry(node).or_insert(previous);
+            let lowest = goal.probed.entry((node, term)).or_insert(previous);
             if previous < *lowest {
                 *lowest = previous;
                 goal.progress_us.insert(node, at_us);
@@ -92,7 +93,7 @@ impl Watch {
         };
         if now_us < last_us + self.wait_us {
             if now_us > goal.since_us + EXTENSION_MAX * self.wait_us {
-                self.doubt = Some(format!("{} {}", self.names[node], advice::SLOW_CATCH_UP));
+                self.doubt = Some(Doubt::SlowRepair);
             }
             return Ok(());
         }
@@ -102,12 +103,12 @@ impl Watch {
             seconds(self.wait_us),
             seconds(goal.since_us)
         );
-        let check = if self.replication.has_stored(node, index) {
-            advice::FOLLOWER_APPLIES
+        let causes = if self.replication.has_stored(node, index) {
+            &[Cause::CommitNotLearned]
         } else if self.applies.may_be_compacted(reached + 1) {
-            advice::INSTALL_SNAPSHOT
+            &[Cause::SnapshotNotSent]
         } else {
-            advice::REPAIR
+            &[Cause::LogNotRepaired]
         };
         let mut failure = self.blame(
             When {
@@ -116,9 +117,9 @@ impl Watch {
             },
             "does not catch up",
             &did,
-            check,
+            causes,
         );
-        failure.kind = "silent";
+        failure.kind = Kind::Silent;
         Err(failure)
     }
 }

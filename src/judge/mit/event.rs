@@ -105,7 +105,10 @@ pub(super) fn read(line: &str) -> Option<Written> {
 /// True if a number's absolute value is large enough for a client's command, so that it can't be a term or an
 /// index. The command of a read is negative.
 pub(super) fn is_command(number: i64) -> bool {
-    number.unsigned_abs() >= 100_000
+    // `isRequest` in `store.go` has the same rule, and explains the digits.
+    let number = number.unsigned_abs();
+    let (key, value) = (number % 10_000, number / 10_000 % 10_000_000);
+    value > 100 && value % 100 > 0 && key < 2_000 && number < 10_u64.pow(18)
 }
 
 impl Event {

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::event::Blocked;
-use super::{STAND_INS, Verdict, Watch, When, advice};
+use super::{STAND_INS, Verdict, Watch, When};
+use crate::failure::{Cause, Clue, Kind};
 use crate::run::Line;
 use crate::{counted, seconds, short};
 
@@ -20,7 +21,7 @@ pub(super) struct Stuck {
     pub(super) call: String,
     /// A sentence for each place in the student's code at which goroutines wait or run.
     pub(super) places: Vec<String>,
-    pub(super) check: &'static str,
+    pub(super) causes: &'static [Cause],
 }
 
 /// A goroutine that is inside the student's code.
@@ -117,18 +118,18 @@ impl Watch {
     pub(super) fn check_stuck(&mut self, when: When, blocked: &Blocked) -> Verdict {
         let goroutines = read(blocked.goroutines.lines(), &self.lab.root);
         let is_any = |wait| goroutines.iter().any(|goroutine| goroutine.wait == wait);
-        let check = if is_any(Wait::Send) {
-            advice::SEND_UNDER_LOCK
+        let causes = if is_any(Wait::Send) {
+            &[Cause::SendUnderLock]
         } else if is_any(Wait::Call) {
-            advice::CALL_UNDER_LOCK
+            &[Cause::CallUnderLock]
         } else {
-            advice::DEADLOCK
+            &[Cause::Deadlock]
         };
         let stuck = Stuck {
             when,
             call: short(&blocked.call),
             places: places(&goroutines),
-            check,
+            causes,
         };
         if !blocked.is_final {
             self.stuck = Some(stuck);
@@ -139,8 +140,9 @@ impl Watch {
             stuck.call,
             seconds(blocked.waited_us)
         );
-        let mut failure = self.blame(when, "hangs", &did, check);
-        (failure.kind, failure.hints) = ("hang", stuck.places);
+        let mut failure = self.blame(when, "hangs", &did, causes);
+        failure.kind = Kind::Hang;
+        failure.clues = stuck.places.into_iter().map(Clue::Text).collect();
         Err(failure)
     }
 }

@@ -13,6 +13,7 @@ mod event;
 mod goroutines;
 mod replication;
 mod rpc;
+mod settings;
 mod tally;
 #[cfg(test)]
 mod tests;
@@ -27,9 +28,11 @@ use event::{Event, Written};
 use goroutines::Stuck;
 use replication::Replication;
 use rpc::Request;
+pub use settings::adjust;
 pub use tally::Tally;
 use votes::Votes;
 
+use crate::failure::{Cause, Doubt, Kind};
 use crate::keys::NodeInTerm;
 use crate::run::{Failure, Step};
 use crate::{Order, Run, Said, Settings, short};
@@ -52,6 +55,8 @@ pub struct Lab {
     pub root: String,
     /// True if the lab's tester ignores a command that a snapshot has overtaken, as the tester of 2021 does.
     pub ignores_old_commands: bool,
+    /// True if the lab's tester never reads the saved snapshot, as in 2021. A solution may then save it in any form.
+    pub ignores_saved_snapshot: bool,
 }
 
 /// A replica and a moment.
@@ -91,7 +96,7 @@ pub struct Watch {
     warnings: BTreeSet<String>,
     failure: Option<Failure>,
     /// The reason why the run can have no verdict.
-    doubt: Option<String>,
+    doubt: Option<Doubt>,
     tally: Tally,
 }
 
@@ -166,20 +171,23 @@ impl Watch {
         // consequence.
         let is_first = |own: &Failure| {
             let other = run.failure.as_ref();
-            other.is_none_or(|other| other.kind == "linearizability" || own.at_us <= other.at_us)
+            other
+                .is_none_or(|other| other.kind == Kind::Linearizability || own.at_us <= other.at_us)
         };
         if let Some(failure) = self.failure.take().filter(is_first) {
-            (run.failure, run.undecided) = (Some(failure), false);
+            run.failure = Some(failure);
+            run.prefer_failure();
         } else if let Some(doubt) = self.doubt.take() {
             // Discard the judge's failure: for example, a process that can't use its files exits, which is
             // not the solution's fault.
-            (run.failure, run.undecided) = (None, true);
-            run.note(&format!("This run is undecided: {doubt}."));
-        } else if let Some(failure) = &mut run.failure {
-            advice::translate(failure);
+            run.failure = None;
+            run.leave_undecided(doubt);
         }
         if run.failure.is_some() || run.undecided {
             (run.evidence, run.findings) = (None, Vec::new());
+        }
+        if let Some(evidence) = &mut run.evidence {
+            evidence.is_sampled = true;
         }
         self.advise(run);
         self.tally.understands_entries = self.replication.is_understood();
@@ -236,7 +244,7 @@ impl Watch {
             }
             Event::Stuck(stuck) => return self.check_stuck(when, &stuck),
             Event::Warning { text } => self.warn(&text),
-            Event::Unusable { text } => self.doubt = Some(short(&text)),
+            Event::Unusable { text } => self.doubt = Some(Doubt::Unusable(short(&text))),
             Event::Decoded { .. } => {}
         }
         Ok(())
@@ -288,15 +296,15 @@ impl Watch {
         clippy::unnecessary_box_returns,
         reason = "a `Verdict` needs the box; only in wasm is a `Failure` small enough for this lint"
     )]
-    fn blame(&self, when: When, title: &str, did: &str, check: &'static str) -> Box<Failure> {
+    fn blame(&self, when: When, title: &str, did: &str, causes: &'static [Cause]) -> Box<Failure> {
         let name = &self.names[when.node];
         let what = format!("{name} {did}");
         Box::new(Failure {
             at_us: when.at_us,
             node: Some(name.clone()),
             steps: vec![Step::new(when.at_us, Some(when.node), what.clone())],
-            check: Some(check),
-            ..Failure::new("raft", format!("{name} {title}"), what)
+            causes: causes.to_vec(),
+            ..Failure::new(Kind::Raft, format!("{name} {title}"), what)
         })
     }
 

@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 
 use super::event::Command;
 use super::rpc::{Answer, Append, Request, Vote};
-use super::{Verdict, Watch, When, advice};
+use super::{Verdict, Watch, When};
 use crate::counted;
+use crate::failure::Cause;
 use crate::keys::EntryId;
 
 #[derive(Debug, Default)]
@@ -144,7 +145,7 @@ impl Watch {
             }
         }
         self.catch_up
-            .note_probe(follower, append.previous, when.at_us);
+            .note_probe(follower, append.term, append.previous, when.at_us);
         self.check_leader(when, append.term, "AppendEntries")
     }
 
@@ -214,13 +215,13 @@ impl Watch {
                 when,
                 "forgot an entry that it had accepted",
                 &did,
-                advice::PERSIST_LOG,
+                &[Cause::LogUnsaved],
             ),
             None => self.blame(
                 when,
                 "lost an entry that it had accepted",
                 &did,
-                advice::LOST_ENTRY,
+                &[Cause::LogCut],
             ),
         };
         let done = format!("accepted entry {end} from the same leader");
@@ -253,18 +254,18 @@ impl Watch {
                 when,
                 "committed an entry from an earlier term",
                 &did,
-                advice::OWN_TERM,
+                &[Cause::OlderTermCommitted],
             )
         } else {
             let copies = counted(copies, "replica", "replicas");
             let did =
                 format!("applied index {index}, though only {copies} of {nodes} had accepted it");
-            let check = if leads == Some(when.node) {
-                advice::MAJORITY
+            let causes = if leads == Some(when.node) {
+                &[Cause::TooFewCopies]
             } else {
-                advice::EARLY_COMMIT
+                &[Cause::AppliesUncommitted]
             };
-            self.blame(when, "committed too early", &did, check)
+            self.blame(when, "committed too early", &did, causes)
         })
     }
 

@@ -44,7 +44,10 @@ impl Tally {
     /// about the checked votes, applied commands, commits and snapshots.
     pub fn amend(&self, stage: Stage, findings: &mut Vec<Finding>) {
         findings.retain(|finding| {
-            !matches!(finding.topic, "Raft's rules" | "other rules" | "snapshots")
+            !matches!(
+                finding.topic,
+                "Raft's rules" | "logs" | "repeats" | "snapshots"
+            )
         });
         let mut rows = vec![self.votes_row()];
         if stage >= Stage::Repair {

@@ -2,7 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::{Lab, Watch, advice};
+use super::{Lab, Watch};
+use crate::failure::{Cause, Kind};
 use crate::run::{Failure, FaultKind, Line, Lost, Message};
 use crate::{Order, Run, Said, Settings};
 
@@ -25,6 +26,7 @@ impl Scene {
         let lab = Lab {
             root: "/lab".into(),
             ignores_old_commands: false,
+            ignores_saved_snapshot: false,
         };
         let mut scene = Self {
             watch: Watch::new(&settings, lab),
@@ -131,11 +133,11 @@ impl Scene {
     }
 
     #[track_caller]
-    fn fails(self, title: &str, check: &str) -> Failure {
+    fn fails(self, title: &str, causes: &[Cause]) -> Failure {
         let failure = self.finish().expect("the run fails");
         assert_eq!(
-            (&*failure.title, failure.check),
-            (title, Some(check)),
+            (&*failure.title, &failure.causes[..]),
+            (title, causes),
             "{failure:?}"
         );
         failure
@@ -159,10 +161,10 @@ fn a_correct_cluster_passes_through_a_restart_and_a_new_leader() {
 #[test]
 fn a_gap_or_a_repeat_is_out_of_order_with_advice_for_its_circumstances() {
     for (snapshot, index, check) in [
-        (None, 3, advice::ORDER),
-        (None, 1, advice::ORDER),
-        (Some(0), 2, advice::APPLY_AGAIN),
-        (Some(9), 1, advice::RESUME_AFTER_SNAPSHOT),
+        (None, 3, &[Cause::ApplyOrder]),
+        (None, 1, &[Cause::ApplyOrder]),
+        (Some(0), 2, &[Cause::NotAppliedAgain]),
+        (Some(9), 1, &[Cause::CommitBehindSnapshot]),
     ] {
         let mut scene = Scene::with_commit();
         if let Some(snapshot) = snapshot {
@@ -176,8 +178,8 @@ fn a_gap_or_a_repeat_is_out_of_order_with_advice_for_its_circumstances() {
 #[test]
 fn an_entry_of_a_deposed_leader_that_is_applied_shows_which_rule_is_missing() {
     for (previous, check) in [
-        ((0, 0), advice::FOLLOWER_COMMIT),
-        ((2, 1), advice::STALE_ENTRY),
+        ((0, 0), &[Cause::FollowerCommit]),
+        ((2, 1), &[Cause::LogUnchecked]),
     ] {
         let mut scene = Scene::new();
         scene.start(0, X, 1, 1);
@@ -200,12 +202,19 @@ fn two_leaders_in_a_term_fail_even_if_the_rpcs_are_not_understood() {
     let mut scene = Scene::new();
     scene.state(0, 4, true);
     scene.state(1, 4, true);
-    scene.fails("n1 is a second leader in one term", advice::TWO_LEADERS);
+    scene.fails(
+        "n1 is a second leader in one term",
+        &[
+            Cause::VotesTwice,
+            Cause::VotesMiscounted,
+            Cause::GetStateUnlocked,
+        ],
+    );
 }
 
 #[test]
 fn a_leader_without_votes_has_miscounted_or_not_stepped_down() {
-    for (node, check) in [(2, advice::COUNT_VOTES), (0, advice::STEP_DOWN)] {
+    for (node, check) in [(2, &[Cause::VotesMiscounted]), (0, &[Cause::KeepsLeading])] {
         let mut scene = Scene::with_commit();
         scene.state(node, 2, true);
         scene.fails(&format!("n{node} leads without a majority"), check);
@@ -215,8 +224,8 @@ fn a_leader_without_votes_has_miscounted_or_not_stepped_down() {
 #[test]
 fn a_second_vote_is_blamed_on_the_persister_only_after_a_restart() {
     for (restarts, title, check) in [
-        (false, "n2 voted twice in one term", advice::ONE_VOTE),
-        (true, "n2 forgot its vote", advice::PERSIST_VOTE),
+        (false, "n2 voted twice in one term", &[Cause::VotesTwice]),
+        (true, "n2 forgot its vote", &[Cause::VoteUnsaved]),
     ] {
         let mut scene = Scene::new();
         scene.vote(0, 2, 1, (0, 0));
@@ -253,21 +262,21 @@ fn a_term_must_survive_a_kill_only_once_a_vote_rests_on_it() {
     assert_eq!(scene.state(1, 1, false), None);
     assert!(!scene.watch.is_over());
     scene.state(1, 0, false);
-    scene.fails("n1 forgot its term", advice::PERSIST_TERM);
+    scene.fails("n1 forgot its term", &[Cause::Unsaved]);
 }
 
 #[test]
 fn a_voter_with_a_committed_entry_must_refuse_a_log_without_it() {
     let mut scene = Scene::with_commit();
     scene.vote(2, 1, 2, (0, 5));
-    scene.fails("n1 voted for an older log", advice::UP_TO_DATE);
+    scene.fails("n1 voted for an older log", &[Cause::VotesForOlderLog]);
 }
 
 #[test]
 fn a_commit_needs_a_majority_in_the_leaders_own_term() {
     let mut scene = Scene::with_commit();
     scene.apply(0, 2, Y);
-    scene.fails("n0 committed too early", advice::MAJORITY);
+    scene.fails("n0 committed too early", &[Cause::TooFewCopies]);
 
     let figure_8 = |followers: &[usize]| {
         let mut scene = Scene::with_commit();
@@ -280,7 +289,7 @@ fn a_commit_needs_a_majority_in_the_leaders_own_term() {
     };
     figure_8(&[1]).fails(
         "n0 committed an entry from an earlier term",
-        advice::OWN_TERM,
+        &[Cause::OlderTermCommitted],
     );
     assert_eq!(figure_8(&[1, 2]).finish(), None);
 }
@@ -319,7 +328,7 @@ fn a_reply_with_a_second_flag_is_not_understood() {
 fn a_follower_must_keep_what_it_has_accepted() {
     let mut scene = Scene::with_commit();
     scene.append(0, 1, 1, (1, 1), &[(1, Y)], false);
-    scene.fails("n1 lost an entry that it had accepted", advice::LOST_ENTRY);
+    scene.fails("n1 lost an entry that it had accepted", &[Cause::LogCut]);
 }
 
 #[test]
@@ -336,7 +345,7 @@ fn a_large_state_fails_only_if_it_stays_without_a_backlog() {
         }
         scene
     };
-    grown(140).fails("n1 does not trim its log", advice::TRIM);
+    grown(140).fails("n1 does not trim its log", &[Cause::LogNotCompacted]);
     assert_eq!(grown(160).finish(), None);
 }
 
@@ -349,8 +358,8 @@ fn a_follower_that_never_applies_prolongs_the_run_and_then_fails_it() {
     scene.watch.proceed(9_000_000, &scene.run);
     assert!(scene.watch.is_waiting(9_000_000) && !scene.watch.is_over());
     scene.watch.proceed(11_000_000, &scene.run);
-    let failure = scene.fails("n1 does not catch up", advice::FOLLOWER_APPLIES);
-    assert_eq!(failure.kind, "silent");
+    let failure = scene.fails("n1 does not catch up", &[Cause::CommitNotLearned]);
+    assert_eq!(failure.kind, Kind::Silent);
 }
 
 #[test]
@@ -408,7 +417,7 @@ fn a_hang_names_the_students_lines() {
         "1 goroutine waits for a lock in Snapshot (/lab/raft/raft.go:40).",
     ];
     assert_eq!(
-        scene.fails("n2 hangs", advice::SEND_UNDER_LOCK).hints,
+        scene.fails("n2 hangs", &[Cause::SendUnderLock]).hints(),
         expected
     );
 }
@@ -428,7 +437,7 @@ fn a_panic_names_the_students_line() {
         .collect();
     scene.run.failure = Some(Failure {
         node: Some("n1".into()),
-        ..Failure::new("ended", String::new(), String::new())
+        ..Failure::new(Kind::Ended, String::new(), String::new())
     });
     scene.watch.finish(&mut scene.run);
     assert!(

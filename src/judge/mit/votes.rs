@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::replication::Shortfall;
 use super::rpc::{Answer, Vote};
-use super::{Verdict, Watch, When, advice};
+use super::{Verdict, Watch, When};
+use crate::failure::{Cause, Clue};
 use crate::keys::{EntryId, NodeInTerm};
 use crate::{listed, seconds};
 
@@ -100,7 +101,7 @@ impl Watch {
         } = self.votes.promises[when.node];
         if term < promised && self.restart_since(when.node, at_us).is_some() {
             let did = format!("came back from a kill in term {term}");
-            let failure = self.blame(when, "forgot its term", &did, advice::PERSIST_TERM);
+            let failure = self.blame(when, "forgot its term", &did, &[Cause::Unsaved]);
             let done = format!("voted in term {promised}");
             return Err(self.though(failure, When { at_us, ..when }, &done));
         }
@@ -118,8 +119,8 @@ impl Watch {
                 return Ok(());
             }
             let did = format!("acted as the leader of term {term} (in {source})");
-            let check = self.second_leader_advice(when.node, term);
-            let failure = self.blame(when, "is a second leader in one term", &did, check);
+            let causes = self.second_leader_advice(when.node, term);
+            let failure = self.blame(when, "is a second leader in one term", &did, causes);
             let done = format!("done the same (in {})", first.source);
             return Err(self.though(failure, first.when, &done));
         }
@@ -133,8 +134,8 @@ impl Watch {
             "acted as the leader of term {term} (in {source}), though in that term it had only {voters}, among {} replicas",
             self.names.len()
         );
-        let check = self.second_leader_advice(when.node, term);
-        Err(self.blame(when, "leads without a majority", &did, check))
+        let causes = self.second_leader_advice(when.node, term);
+        Err(self.blame(when, "leads without a majority", &did, causes))
     }
 
     pub(super) fn check_candidate(&mut self, when: When, vote: &Vote) -> Verdict {
@@ -148,15 +149,19 @@ impl Watch {
         };
         let EntryId { term, index } = log_end;
         let did = format!("asked for votes with a log that ends at index {index} in term {term}");
-        let (title, check) = match self.restart_since(when.node, floor.since_us) {
-            Some(_) => ("forgot a committed entry", advice::PERSIST_LOG),
-            None => ("lost a committed entry", advice::LOST_ENTRY),
+        let (title, causes) = match self.restart_since(when.node, floor.since_us) {
+            Some(_) => ("forgot a committed entry", &[Cause::LogUnsaved]),
+            None => ("lost a committed entry", &[Cause::LogCut]),
         };
         let earlier = When {
             at_us: floor.since_us,
             ..when
         };
-        Err(self.though(self.blame(when, title, &did, check), earlier, &floor.held()))
+        Err(self.though(
+            self.blame(when, title, &did, causes),
+            earlier,
+            &floor.held(),
+        ))
     }
 
     pub(super) fn check_vote(
@@ -211,8 +216,8 @@ impl Watch {
         let did = format!("granted {} its vote in term {term}", self.names[candidate]);
         let restart_us = self.restart_since(when.node, at_us);
         let mut failure = match restart_us {
-            Some(_) => self.blame(when, "forgot its vote", &did, advice::PERSIST_VOTE),
-            None => self.blame(when, "voted twice in one term", &did, advice::ONE_VOTE),
+            Some(_) => self.blame(when, "forgot its vote", &did, &[Cause::VoteUnsaved]),
+            None => self.blame(when, "voted twice in one term", &did, &[Cause::VotesTwice]),
         };
         let restart = |us| {
             format!(
@@ -220,7 +225,9 @@ impl Watch {
                 seconds(us)
             )
         };
-        failure.hints.extend(restart_us.map(restart));
+        failure
+            .clues
+            .extend(restart_us.map(restart).map(Clue::Text));
         let first = if first == when.node {
             "itself"
         } else {
@@ -239,15 +246,15 @@ impl Watch {
             "voted for {}, whose log ends at index {index} in term {term}",
             self.names[candidate]
         );
-        let check = match self.restart_since(when.node, floor.since_us) {
-            Some(_) => advice::UP_TO_DATE_OR_PERSIST,
-            None => advice::UP_TO_DATE,
+        let causes: &[Cause] = match self.restart_since(when.node, floor.since_us) {
+            Some(_) => &[Cause::LogUnsaved, Cause::VotesForOlderLog],
+            None => &[Cause::VotesForOlderLog],
         };
         let earlier = When {
             at_us: floor.since_us,
             ..when
         };
-        let failure = self.blame(when, "voted for an older log", &did, check);
+        let failure = self.blame(when, "voted for an older log", &did, causes);
         Err(self.though(failure, earlier, &floor.held()))
     }
 
@@ -270,18 +277,22 @@ impl Watch {
         })
     }
 
-    fn second_leader_advice(&self, node: usize, term: i64) -> &'static str {
+    fn second_leader_advice(&self, node: usize, term: i64) -> &'static [Cause] {
         let has_campaigned = self
             .votes
             .campaigns
             .contains_key(&NodeInTerm { term, node });
         let mut earlier = self.votes.leaders.range(..term);
         match self.lacking_majority(node, term) {
-            None => advice::TWO_LEADERS,
+            None => &[
+                Cause::VotesTwice,
+                Cause::VotesMiscounted,
+                Cause::GetStateUnlocked,
+            ],
             Some(_) if !has_campaigned && earlier.any(|(_, it)| it.when.node == node) => {
-                advice::STEP_DOWN
+                &[Cause::KeepsLeading]
             }
-            Some(_) => advice::COUNT_VOTES,
+            Some(_) => &[Cause::VotesMiscounted],
         }
     }
 }

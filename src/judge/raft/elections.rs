@@ -2,48 +2,47 @@
 
 use super::log::Log;
 use super::{Candidacy, Change, Checker, Claim, Deferred, Role, Rule, Verdict, Vote, When};
+use crate::failure::Cause;
 use crate::keys::NodeInTerm;
 use crate::stages::Stage;
 
-pub(super) const PERSIST: &str = "A replica must have its term, its vote and its log on the disk before it answers, and read all three back when it starts. Raft paper, Figure 2";
-
 const FORGETS_TERM: Rule = Rule {
     title: "forgot its term",
-    check: PERSIST,
+    cause: Cause::Unsaved,
 };
 /// A replica must remember its vote across a restart.
 pub const FORGETS_VOTE: Rule = Rule {
     title: "forgot its vote",
-    check: PERSIST,
+    cause: Cause::Unsaved,
 };
 const TERM_FALLS: Rule = Rule {
     title: "went back to an older term",
-    check: "A replica takes a term from a message only if that term is higher than its own. Raft paper, §5.1",
+    cause: Cause::TermLowered,
 };
 /// A replica votes for at most one candidate in a term.
 pub const VOTES_TWICE: Rule = Rule {
     title: "voted twice in one term",
-    check: "A replica has one vote in each term. Clear the vote only when the term rises, not whenever the replica becomes a follower. Raft paper, §5.2",
+    cause: Cause::VotesTwice,
 };
 const WITHDRAWS_VOTE: Rule = Rule {
     title: "took back its vote",
-    check: "A replica keeps its vote until the term ends, or it could vote for a second candidate. Clear the vote only when the term rises, not whenever the replica becomes a follower or hears from a leader. Raft paper, §5.2",
+    cause: Cause::VoteCleared,
 };
 const VOTES_FOR_OLDER_LOG: Rule = Rule {
     title: "voted for an older log",
-    check: "A voter refuses a candidate whose log is older than its own: compare the terms of the last entries first, then the lengths. Raft paper, §5.4.1",
+    cause: Cause::VotesForOlderLog,
 };
 const ELECTION_SAFETY: Rule = Rule {
     title: "is a second leader in one term",
-    check: "Election Safety: a term has at most one leader. Count each voter once, count only votes from this term, and require more than half of all replicas. Raft paper, §5.2",
+    cause: Cause::VotesMiscounted,
 };
 const KEEPS_LEADING: Rule = Rule {
     title: ELECTION_SAFETY.title,
-    check: "This replica led an earlier term, and reported no election since. A leader that sees a higher term in any message adopts it and becomes a follower. Raft paper, §5.1",
+    cause: Cause::KeepsLeading,
 };
 const NOT_ELECTED: Rule = Rule {
     title: "leads without a majority",
-    check: "Count each voter once, count only votes from this term, and require more than half of all replicas. If the votes were granted, make sure that each voter reports its vote before sending it. Raft paper, §5.2",
+    cause: Cause::VotesMiscounted,
 };
 
 impl Checker {
@@ -54,7 +53,7 @@ impl Checker {
         // fall after a restart. But a term in which the replica led must have been persisted.
         let mut later = self.leaders.range(term + 1..);
         let may_be_unsaved =
-            self.is_sampled && change.is_back && !later.any(|(_, first)| first.node == when.node);
+            self.misses_steps && change.is_back && !later.any(|(_, first)| first.node == when.node);
         if term < old.term && !may_be_unsaved {
             let (rule, did) = if change.is_back {
                 (
@@ -86,8 +85,7 @@ impl Checker {
             if first.node != when.node {
                 let did = format!("became the leader of term {term}");
                 let done = format!("become the leader of term {term}");
-                let has_stayed =
-                    old.role == Role::Leader && self.stage.is_some() && !self.is_sampled;
+                let has_stayed = old.role == Role::Leader && !self.misses_steps;
                 let rule = if has_stayed {
                     KEEPS_LEADING
                 } else {
@@ -103,7 +101,11 @@ impl Checker {
 
     fn check_vote(&mut self, change: &Change) -> Verdict {
         let (when, term) = (change.when, change.new.term);
-        let earlier = self.votes.get(&when.in_term(term)).copied();
+        let earlier = self
+            .votes
+            .get(&when.in_term(term))
+            .copied()
+            .filter(|vote| !vote.is_lost);
         let name = |node: usize| {
             if node == when.node {
                 "itself"
@@ -157,6 +159,7 @@ impl Checker {
             && candidacy.log_end < own
             && self.has_reached(Stage::Repair)
             && !has_won
+            && !change.is_back
         {
             let (did, theirs) = (voted(candidate), candidacy.log_end);
             let done = if theirs.term < own.term {
@@ -172,9 +175,16 @@ impl Checker {
             };
             return self.contradicts(&VOTES_FOR_OLDER_LOG, when, &did, candidacy.when, &done);
         }
-        self.votes
-            .entry(when.in_term(term))
-            .or_insert(Vote { candidate, when });
+        if earlier.is_none() {
+            self.votes.insert(
+                when.in_term(term),
+                Vote {
+                    candidate,
+                    when,
+                    is_lost: false,
+                },
+            );
+        }
         Ok(())
     }
 

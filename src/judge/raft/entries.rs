@@ -2,60 +2,60 @@
 
 use std::collections::BTreeSet;
 
-use super::elections::PERSIST;
 use super::log::is_same;
 use super::{
     Change, Checker, Claim, Committed, Deferred, Entry, Role, Rule, Stored, Verdict, When,
 };
+use crate::failure::Cause;
 use crate::keys::EntryId;
 use crate::short;
 
 /// A replica must remember its log across a restart.
 pub const FORGETS_ENTRY: Rule = Rule {
     title: "forgot a part of its log",
-    check: PERSIST,
+    cause: Cause::Unsaved,
 };
 const APPEND_ONLY: Rule = Rule {
     title: "changed its log while it led",
-    check: "Leader Append-Only: a leader never overwrites or deletes an entry of its own log. Raft paper, §5.3",
+    cause: Cause::LeaderChangesLog,
 };
 /// A replica removes an entry only if it conflicts with one of the leader.
 pub const DROPS_ENTRY: Rule = Rule {
     title: "dropped an entry that it must keep",
-    check: "A follower cuts its log only where an entry has another term than the leader's. An AppendEntries may come late, and be shorter than the log. Raft paper, Figure 2",
+    cause: Cause::LogCut,
 };
 const TERMS_OUT_OF_ORDER: Rule = Rule {
     title: "has a log that can't exist",
-    check: "Terms never decrease along a log, and none is above the replica's own. Check prevLogIndex and prevLogTerm before appending. Raft paper, §5.3",
+    cause: Cause::LogUnchecked,
 };
 const LOG_MATCHING: Rule = Rule {
     title: "has a log that does not match",
-    check: "Log Matching: logs that share an entry are the same up to it. Check prevLogIndex and prevLogTerm in every AppendEntries, and put each entry at its own index. Raft paper, §5.3",
+    cause: Cause::LogUnchecked,
 };
 const COMMIT_FALLS: Rule = Rule {
     title: "took back a commit",
-    check: "The commit index only rises. A late message, or a new leader, may carry a lower one. Raft paper, Figure 2",
+    cause: Cause::CommitLowered,
 };
 const COMMITS_NOTHING: Rule = Rule {
     title: "committed beyond its log",
-    check: "A follower commits up to the leader's commit index, but not beyond the last entry that this message confirms. Raft paper, Figure 2",
+    cause: Cause::FollowerCommit,
 };
 const COMMITS_OLDER_TERM: Rule = Rule {
     title: "committed an entry from an older term",
-    check: "A leader counts copies only of entries from its own term. Older ones are committed along with such an entry. Raft paper, §5.4.2",
+    cause: Cause::OlderTermCommitted,
 };
 const TOO_FEW_COPIES: Rule = Rule {
     title: "committed too early",
-    check: "An entry is committed only when more than half of all replicas have stored it. Set matchIndex by what the answered request carried. Raft paper, §5.3",
+    cause: Cause::TooFewCopies,
 };
 const STATE_MACHINE_SAFETY: Rule = Rule {
     title: "committed another entry at the same index",
-    check: "State Machine Safety: all replicas apply the same entry at an index. A follower commits only as far as its log is known to match the leader's. Raft paper, §5.4.3",
+    cause: Cause::FollowerCommit,
 };
 /// A leader has every entry that was committed in an earlier term (§5.4).
 pub const LEADER_COMPLETENESS: Rule = Rule {
     title: "leads without a committed entry",
-    check: "Leader Completeness: a leader has all entries that were committed in earlier terms. Check how voters compare logs, and when a leader commits. Raft paper, §5.4",
+    cause: Cause::IncompleteLeader,
 };
 
 impl Checker {

@@ -14,6 +14,7 @@ mod report;
 mod snapshots;
 #[cfg(test)]
 mod tests;
+mod unsent;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -24,12 +25,14 @@ use log::{Applied, Log};
 use report::StateUpdate;
 pub(super) use report::read;
 use snapshots::Snapshot;
+use unsent::Unsent;
 pub(crate) use view::{ANSWERS_EARLY, View};
 
 use super::keys::{EntryId, NodeInTerm};
 use super::run::{Entry, Failure, Role, State, Step};
 use super::seconds;
 use super::stages::Stage;
+use crate::failure::{Cause, Kind};
 
 /// The maximum number of states and entries that are kept.
 const FACTS_MAX: usize = 500_000;
@@ -61,7 +64,11 @@ pub(super) struct Checker {
     pub(super) stage: Option<Stage>,
     /// True if the states are polled from outside the replicas, and so may show a term that is not persisted
     /// yet.
-    pub(super) is_sampled: bool,
+    pub(super) misses_steps: bool,
+    /// True if the caller passes on each message that a replica sends.
+    pub(super) sees_messages: bool,
+    /// The last report that showed an excused loss.
+    excused: Option<When>,
 }
 
 #[derive(Debug, Default)]
@@ -77,6 +84,10 @@ struct Replica {
     is_back: bool,
     /// The time of the replica's last restart.
     restarted_us: u64,
+    /// The changes that no message of the replica has followed yet.
+    unsent: VecDeque<Unsent>,
+    /// The changes that the last kill may have taken, until the replica has reported what survived.
+    may_lose: Option<Unsent>,
 }
 
 /// The replica that made a report, and the time of the report.
@@ -98,6 +109,8 @@ impl When {
 struct Vote {
     candidate: usize,
     when: When,
+    /// True if a kill took the vote before it was sent, so that the replica may vote again.
+    is_lost: bool,
 }
 
 /// A replica's report that it is a candidate.
@@ -190,21 +203,21 @@ struct Change {
 pub struct Rule {
     /// The title of the rule's failure, which follows the replica's name.
     title: &'static str,
-    /// The advice on what to check.
-    check: &'static str,
+    /// The usual cause.
+    cause: Cause,
 }
 
 impl Rule {
     /// Returns the failure for a replica that broke this rule.
     pub fn broken_by(&self, name: &str, node: usize, at_us: u64, what: String) -> Failure {
         Failure {
-            kind: "raft",
+            kind: Kind::Raft,
             title: format!("{name} {}", self.title),
             steps: vec![Step::new(at_us, Some(node), what.clone())],
             what,
             at_us,
             node: Some(name.into()),
-            check: Some(self.check),
+            causes: vec![self.cause],
             ..Failure::default()
         }
     }
@@ -293,6 +306,11 @@ impl Checker {
         replica.reports_votes |= update.vote.is_some();
         replica.state = Some(new.clone());
         let is_back = std::mem::take(&mut replica.is_back);
+        let may_lose = replica.may_lose;
+        // The term and the log may be reported in separate lines.
+        if update.log.is_some() || replica.log.is_none() {
+            replica.may_lose = None;
+        }
         let old_end = replica.log.as_ref().and_then(Log::end);
         let old_snapshot = replica
             .log
@@ -337,7 +355,7 @@ impl Checker {
             };
         }
         self.facts += 1 + new.log.as_ref().map_or(0, |log| log.entries.len());
-        let change = Change {
+        let mut change = Change {
             when: When { node, at_us },
             old,
             new,
@@ -347,6 +365,10 @@ impl Checker {
             gone,
             is_back,
         };
+        if let Some(unsent) = may_lose {
+            self.excuse(&mut change, unsent);
+        }
+        self.note_unsent(&change);
         let mut verdict = self.check_election(&change);
         if self.has_reached(Stage::Replication) {
             verdict = verdict
@@ -360,6 +382,7 @@ impl Checker {
     /// Records a restart, and returns the replica's new state: a follower whose commit index is reset.
     /// Returns `None` if the replica has never reported a state.
     pub(super) fn restart(&mut self, node: usize, at_us: u64) -> Option<State> {
+        self.note_kill(node);
         let replica = &mut self.replicas[node];
         let state = replica.state.as_mut()?;
         replica.is_back = true;

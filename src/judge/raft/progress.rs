@@ -5,15 +5,16 @@
 
 use super::report::PeerIndex;
 use super::{Checker, Claim, Deferred, Role, Rule, Verdict, When};
+use crate::failure::Cause;
 use crate::keys::EntryId;
 
 const WRONG_MATCH: Rule = Rule {
     title: "has a wrong matchIndex",
-    check: "matchIndex starts at 0 in every term. Raise it only for a successful reply of the current term, and only to the last index that the answered request carried, not to the length of either log. A follower must reply with success only if prevLogIndex and prevLogTerm match its log. Raft paper, Figure 2",
+    cause: Cause::MatchIndex,
 };
 const WRONG_NEXT: Rule = Rule {
     title: "has a wrong nextIndex",
-    check: "nextIndex starts at the leader's last index plus 1 in every term, and never goes beyond that. Set it from the answered request, and do not add to it: a reply may arrive late or twice. Raft paper, Figure 2",
+    cause: Cause::NextIndex,
 };
 
 impl Checker {

@@ -1,30 +1,31 @@
 //! The rules of snapshots (§7). The contents of a snapshot are not reported, so only the clients' answers test them.
 
 use super::{Change, Checker, Claim, Deferred, Role, Rule, Verdict, When};
+use crate::failure::Cause;
 
 const SNAPSHOT_FALLS: Rule = Rule {
     title: "went back to an older snapshot",
-    check: "Ignore a snapshot that ends at or before the commit index: an InstallSnapshot may arrive late, or twice. Raft paper, §7",
+    cause: Cause::OldSnapshotInstalled,
 };
 const FORGETS_SNAPSHOT: Rule = Rule {
     title: "forgot its snapshot",
-    check: "Save the snapshot, with its last index and term, together with the shortened log, and before replying to an InstallSnapshot. Load it at the start. Raft paper, §7",
+    cause: Cause::SnapshotUnsaved,
 };
 const WRONG_TERM: Rule = Rule {
     title: "has a snapshot with the wrong term",
-    check: "The term of a snapshot is that of the last entry in it, not the current term. Take it before the entry is removed from the log, and send it in InstallSnapshot. A follower whose own entry at that index has another term discards its whole log. Raft paper, §7",
+    cause: Cause::SnapshotTerm,
 };
 const UNCOMMITTED: Rule = Rule {
     title: "put an uncommitted entry into a snapshot",
-    check: "A snapshot ends at the last applied entry, not at the end of the log. Later entries may still be overwritten, and stay in the log. Raft paper, §7",
+    cause: Cause::SnapshotUncommitted,
 };
 const COMMIT_LAGS: Rule = Rule {
     title: "left its commit index behind its snapshot",
-    check: "All entries in a snapshot are committed and applied. When a replica installs a snapshot, raise the commit index and the last applied index to its last index. Raft paper, §7",
+    cause: Cause::CommitBehindSnapshot,
 };
 const DROPS_SUFFIX: Rule = Rule {
     title: "dropped entries that follow its snapshot",
-    check: "If the log has the snapshot's last entry, with the same term, keep the entries after it: the leader may count on those copies. Raft paper, Figure 13",
+    cause: Cause::SuffixDropped,
 };
 
 /// The end of a snapshot, as a replica reports it.

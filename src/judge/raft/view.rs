@@ -2,13 +2,14 @@
 //! early.
 
 use super::{Checker, Claim, Deferred, Role, Rule, Verdict, When};
+use crate::failure::Cause;
 use crate::keys::EntryId;
 use crate::seconds;
 
 /// A write is acknowledged only when a majority has it.
 pub(crate) const ANSWERS_EARLY: Rule = Rule {
     title: "answered a write too early",
-    check: "Put each `write` and `cas` into the log, and send the entry to the followers. Answer the client only when the entry is committed, which is when more than half of all replicas have stored it. Raft paper, §5.3",
+    cause: Cause::AnswersEarly,
 };
 
 /// The last reported state of a replica. A term or index that it has not reported is 0, and an unreported

@@ -50,6 +50,11 @@ pub struct Measures {
 }
 
 impl Mean {
+    /// Returns the mean in tenths, rounded, if anything was measured.
+    fn tenths(self) -> Option<u64> {
+        (10 * self.sum + self.count / 2).checked_div(self.count)
+    }
+
     pub(crate) fn add(&mut self, sum: u64, count: u64) {
         self.sum += sum;
         self.count += count;
@@ -78,7 +83,7 @@ impl Measures {
     /// Returns the costs that were measured.
     pub(crate) fn costs(&self) -> Vec<Cost> {
         let cost = |mean: Mean, name, label, target, unit| {
-            let tenths = (10 * mean.sum + mean.count / 2).checked_div(mean.count)?;
+            let tenths = mean.tenths()?;
             let value = f64::from(u32::try_from(tenths).unwrap_or(u32::MAX)) / 10.0;
             Some(Cost {
                 name,
@@ -109,7 +114,11 @@ impl Measures {
                 "repair_round_trips",
                 "repair of a long log",
                 5.0,
-                "round trips",
+                if self.repair_trips.tenths() == Some(10) {
+                    "round trip"
+                } else {
+                    "round trips"
+                },
             ),
             cost(
                 self.read_entries,

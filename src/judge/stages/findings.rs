@@ -27,9 +27,9 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
         let requests = counted(evidence.answered, "request", "requests");
         // The earlier stages have not introduced this term.
         let text = if stage >= Stage::Clients {
-            format!("correct (linearizable), in {requests}")
+            format!("{requests} got correct (linearizable) answers")
         } else {
-            format!("correct, in {requests}")
+            format!("{requests} got correct answers")
         };
         row(
             "answers",
@@ -50,7 +50,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
             "no run waited for a majority to replace its leader",
         );
     }
-    if stage >= Stage::Replication && !evidence.is_sampled {
+    if stage >= Stage::Replication {
         let text = "a majority had each write before its answer, and all logs became equal";
         row(
             "logs",
@@ -71,7 +71,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
             "no write was looked up after a kill of all replicas; only some seeds do that, so run more",
         );
     }
-    if stage >= Stage::Clients && !evidence.is_sampled {
+    if stage >= Stage::Clients {
         let text = format!(
             "clients sent a request again {}, and no answer showed it applied twice",
             times(measures.resent)
@@ -84,13 +84,10 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
         );
     }
     if stage >= Stage::Snapshots {
-        let mut text = format!(
-            "a replica that was far behind caught up {}",
+        let text = format!(
+            "logs kept at most {LOG_MAX} committed entries; a lagging replica caught up {}",
             times(measures.catch_ups)
         );
-        if !evidence.is_sampled {
-            text = format!("logs kept at most {LOG_MAX} committed entries; {text}");
-        }
         row(
             "snapshots",
             measures.catch_ups,
@@ -99,35 +96,18 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
         );
     }
     if stage >= Stage::Elections {
-        rows.extend(rules(stage, evidence));
+        rows.push(rules(stage, evidence));
     }
     rows
 }
 
-fn rules(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
+fn rules(stage: Stage, evidence: &Evidence) -> Finding {
     let states = counted(evidence.reported.states, "state", "states");
-    if !evidence.is_sampled {
-        let rules = match stage {
-            Stage::Elections => "terms and votes",
-            Stage::Snapshots => "terms, votes, logs, commits and snapshots",
-            _ => "terms, votes, logs and commits",
-        };
-        let text = format!("the rules for {rules} held in {states}");
-        return vec![Finding::new("Raft's rules", Status::Shown, text, None)];
-    }
-    let unchecked = match stage {
-        Stage::Elections => "one vote in a term, and a majority of votes for each leader",
-        Stage::Snapshots => {
-            "the rules for votes, logs, commits and snapshots, and the length of the log"
-        }
-        _ => "the rules for votes, logs and commits",
+    let rules = match stage {
+        Stage::Elections => "terms and votes",
+        Stage::Snapshots => "terms, votes, logs, commits and snapshots",
+        _ => "terms, votes, logs and commits",
     };
-    let sampled = format!(
-        "no term had two leaders in {states}; they are samples, so a short reign may be missed"
-    );
-    let hidden = format!("{unchecked}: they can't be seen from outside");
-    vec![
-        Finding::new("Raft's rules", Status::Shown, sampled, None),
-        Finding::new("other rules", Status::NotTested, hidden, None),
-    ]
+    let text = format!("the rules for {rules} held in {states}");
+    Finding::new("Raft's rules", Status::Shown, text, None)
 }

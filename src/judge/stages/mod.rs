@@ -1,13 +1,11 @@
 //! The seven stages in which a learner builds Raft. A stage is a choice of faults, requests and requirements for
 //! the one judge.
 
-mod advice;
 mod costs;
 mod findings;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use advice::fit;
 pub use costs::{Cost, Mean, Measures};
 pub(crate) use findings::findings;
 use serde::{Deserialize, Serialize};

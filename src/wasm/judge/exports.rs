@@ -3,6 +3,7 @@
 use raftarium_import as import;
 use raftarium_judge::evidence::Evidence;
 use raftarium_judge::stages::Stage;
+use raftarium_judge::wording::Setup;
 use raftarium_judge::{Allowed, Settings, lock_step, shrink};
 use wasm_bindgen::prelude::*;
 
@@ -39,6 +40,10 @@ pub fn judge(
         settings.nodes = nodes;
         settings.allowed = Allowed::by_name(has);
         settings
+    };
+    let settings = Settings {
+        setup: Setup::Page,
+        ..settings
     };
     let once = |settings: &Settings| lock_step::run(settings, &mut replicas.fresh(settings.nodes));
     let mut run = once(&settings)?;

@@ -3,22 +3,14 @@
 use std::collections::BTreeSet;
 
 use bugs::{Bug, Variant};
+use raftarium_judge::failure::Cause;
 use raftarium_judge::stages::Stage;
 
 /// The judge finds these bugs, but its advice does not lead to them.
-const UNEXPLAINED: [&str; 3] = [
-    "leader-adopts-term",
-    "cas-ignores-batch",
-    "short-append-crashes",
-];
+const UNEXPLAINED: [&str; 2] = ["cas-ignores-batch", "short-append-crashes"];
 
 /// The same, for the bugs' stages.
-const UNEXPLAINED_IN_STAGE: [&str; 4] = [
-    "append-skips-check",
-    "short-append-crashes",
-    "answers-by-index",
-    "cas-ignores-batch",
-];
+const UNEXPLAINED_IN_STAGE: [&str; 1] = ["short-append-crashes"];
 
 /// Returns the bugs whose pinned run passes, or fails with other advice than expected.
 fn missed(
@@ -115,5 +107,60 @@ fn each_bug_has_its_own_name_a_source_and_right_verdicts() {
     for bug in Bug::all() {
         assert!(bug.source.starts_with("http"), "{}", bug.name);
         assert!(!bug.right.is_empty(), "{}", bug.name);
+    }
+}
+
+#[test]
+fn the_advice_names_the_step_that_failed() {
+    for (name, cause, words) in [
+        (
+            "old-vote-counts",
+            Cause::OldVoteCounted,
+            "counted an answer from term",
+        ),
+        (
+            "votes-not-voters",
+            Cause::VoteCountedTwice,
+            "a second answer from",
+        ),
+        (
+            "own-vote-not-recorded",
+            Cause::OwnVoteUnrecorded,
+            "without a vote for itself",
+        ),
+        (
+            "vote-needs-term-and-length",
+            Cause::LogComparison,
+            "although it had not voted and",
+        ),
+        (
+            "candidate-never-retries",
+            Cause::NoSecondElection,
+            "never started another election",
+        ),
+        (
+            "stale-leader-appends",
+            Cause::OldMessageAccepted,
+            "obeyed a message",
+        ),
+        ("match-from-own-log", Cause::MatchIndex, ""),
+        (
+            "answers-by-index",
+            Cause::AnswersByIndex,
+            "had replaced its entries",
+        ),
+    ] {
+        let bug = Bug::named(name).unwrap();
+        let variant = Variant {
+            bug: Some(bug),
+            ..Variant::default()
+        };
+        let failure = bugs::run(variant, Some(bug.stage), bug.stage_seed.unwrap())
+            .failure
+            .unwrap();
+        assert!(
+            failure.may_be(cause) && failure.hints().concat().contains(words),
+            "{name}: {failure:?}"
+        );
     }
 }

@@ -7,7 +7,7 @@ use std::process::Output;
 use serde_json::Value as Json;
 
 use super::{file, stderr, stdout};
-use crate::program::raftarium_in;
+use crate::program::{raftarium_in, unwrapped};
 
 fn judge(options: &[&str], program: &[&str]) -> Output {
     let arguments = [&["judge"], options, &["--"], program].concat();
@@ -21,7 +21,7 @@ fn judge(options: &[&str], program: &[&str]) -> Output {
 fn wrong(options: &[&str], program: &[&str]) -> String {
     let judged = judge(options, program);
     assert_eq!(judged.status.code(), Some(1), "{}", stderr(&judged));
-    stdout(&judged).to_owned()
+    unwrapped(&judged)
 }
 
 #[test]
@@ -49,6 +49,64 @@ fn a_process_that_ends_is_told_with_its_last_words() {
 }
 
 #[test]
+fn a_crash_shows_its_error_above_a_long_trace() {
+    for (head, frame, error) in [
+        (
+            "thread 'main' (7) panicked at src/log.rs:12:5:\nthe len is 3",
+            "   0: node::step",
+            "the len is 3",
+        ),
+        (
+            "a.rb:2:in `down': outside the log (IndexError)",
+            "\tfrom a.rb:2:in `each'",
+            "outside the log",
+        ),
+    ] {
+        let script = r#"{ echo "$0"; for n in $(seq 30); do echo "$1$n"; done; } >&2; exit 1"#;
+        let said = wrong(&["--lock-step"], &["sh", "-c", script, head, frame]);
+        let (verdict, _command) = said
+            .split_once("to run it again")
+            .expect("it has a command");
+        assert!(verdict.contains(error), "{said}");
+    }
+}
+
+#[test]
+fn equal_lines_are_folded_and_a_changed_file_that_does_no_harm_is_not_named() {
+    let script = "yes redirecting | head -40 >&2; date > built; exit 1";
+    let said = wrong(&["--lock-step"], &["sh", "-c", script]);
+    assert!(
+        said.contains("redirecting [40 times]") && !said.contains("built changed"),
+        "{said}"
+    );
+}
+
+/// Checks that the output has at most this many lines, no colours, and no long line but a command.
+#[track_caller]
+fn assert_fits(judged: &Output, lines: usize) {
+    let text = stdout(judged);
+    let fits = |line: &str| line.chars().count() <= 100 || line.contains("raftarium judge");
+    assert!(
+        text.lines().count() <= lines && text.lines().all(fits) && !text.contains('\x1b'),
+        "{text}"
+    );
+}
+
+#[test]
+fn a_pass_fits_into_fifteen_lines() {
+    let node = crate::example::example("maelstrom_node");
+    let program = [
+        "sh",
+        "-c",
+        r#"exec "$0" 2>/dev/null"#,
+        node.to_str().unwrap(),
+    ];
+    let judged = judge(&["--lock-step", "--seeds", "3"], &program);
+    assert_fits(&judged, 15);
+    assert!(judged.status.success() && !unwrapped(&judged).contains("a majority served"));
+}
+
+#[test]
 fn a_program_that_is_not_there_is_no_verdict() {
     let judged = judge(&[], &["./no-such-program"]);
     assert_eq!(judged.status.code(), Some(2));
@@ -66,7 +124,7 @@ fn a_replica_that_knows_no_lock_step_is_told_so() {
         &["sh", "-c", "yes busy >&2"],
     );
     assert!(
-        said.contains("n1 did not say `done` after this input: {"),
+        said.contains("n1 did not finish handling this input: {"),
         "{said}"
     );
 }
@@ -137,6 +195,28 @@ for line in sys.stdin:
     if "now_us" in message:
         print('{"done": true}', flush=True)
 "#;
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn two_kinds_of_failure_are_explained_once_each_within_forty_lines() {
+        let crashes = "    if asked['type'] == 'init':\n        crashes = asked['seed'] % 2\n    assert not (crashes and len(held) > 1), 'full'\n    print('handling', line, file=sys.stderr)\n    body =";
+        let script = file("two_kinds.py", &OLD_VALUES.replace("    body =", crashes));
+        let judged = judge(
+            &["--lock-step", "--nodes", "1"],
+            &["python3", script.to_str().unwrap()],
+        );
+        assert_fits(&judged, 40);
+        let said = unwrapped(&judged);
+        assert_eq!(said.matches("to run it again").count(), 2, "{said}");
+        assert!(
+            said.contains("AssertionError: full") && said.contains("of simulated time"),
+            "{said}"
+        );
+        assert!(
+            said.ends_with("10 of 10 runs fail; the other 190 were skipped"),
+            "{said}"
+        );
+    }
 
     /// Judges the example replica in lock-step with `flaw` planted and `redirection` appended to its shell
     /// command. Returns the JSON summary.

@@ -86,6 +86,33 @@ mod real_time {
 
     #[test]
     #[ignore = "needs Go and real time"]
+    fn a_no_op_of_zero_and_a_snapshot_with_a_header_pass_in_2021() {
+        let edits = [
+            (
+                "\trf.broadcast()\n}\n\nfunc (rf *Raft) broadcast",
+                "\trf.Log = append(rf.Log, Entry{rf.Term, 0})\n\trf.persist()\n\trf.broadcast()\n}\n\nfunc (rf *Raft) broadcast",
+            ),
+            (
+                "Save(state.Bytes(), rf.snapshot)",
+                r#"Save(state.Bytes(), append([]byte("v1"), rf.snapshot...))"#,
+            ),
+            (
+                "snapshot: persister.ReadSnapshot()}",
+                r#"snapshot: bytes.TrimPrefix(persister.ReadSnapshot(), []byte("v1"))}"#,
+            ),
+            ("applyCh, rf.First)", "applyCh, 0)"),
+            (
+                "func (rf *Raft) last()",
+                "func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { return true }\n\nfunc (rf *Raft) last()",
+            ),
+        ];
+        let result = result(&Lab::new("2021", Layout::New, &edits), "3D");
+        assert_eq!(result["status"], "passed", "{result:#}");
+        assert!(result["kills"].as_u64() > Some(0), "{result:#}");
+    }
+
+    #[test]
+    #[ignore = "needs Go and real time"]
     fn a_commit_without_a_majority_fails() {
         let bug = (
             "rf.broadcast()\n\t}\n\treturn",

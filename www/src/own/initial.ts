@@ -7,18 +7,13 @@ import words from "../../../src/text/en/own.json" with { type: "json" };
 import type { Run } from "../report/run.js";
 import { say } from "../text/say.js";
 
-/**
- * Removes mentions of the flag `--initial` from the importer's notes, and adds a note with the
- * value that the user has set.
- */
+/** Adds a note with the value that the user has set. */
 export function withInitial(run: Run, initial: string): Run {
-  const withoutFlag = (text: string) => text.replace(/[.;] --initial VALUE sets \w+/, "");
-  const { why_undecided } = run;
+  
   const chosen = initial ? [say(words.initial_chosen, { initial })] : [];
   return {
     ...run,
-    notes: [...chosen, ...run.notes.map(withoutFlag)],
-    ...(why_undecided && { why_undecided: withoutFlag(why_undecided) }),
+    notes: [...chosen, ...run.notes], caveat_count: chosen.length + (run.caveat_count ?? 0),
   };
 }
 

@@ -4,7 +4,8 @@
 mod paths;
 mod sockets;
 
-use std::io::{self, ErrorKind, Write};
+use std::collections::BTreeMap;
+use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -13,18 +14,21 @@ use raftarium::judge::course::{Simulator, Verdict};
 use raftarium::judge::short;
 use serde_json::json;
 
+use super::failing::{self, Failing};
 use super::options::Options;
 use super::program::{quoted, unstartable};
-use super::progress::bar;
+use super::progress::Progress;
 use super::report;
-use super::summary::Failing;
+use super::summary::SCREEN_LINES;
 use crate::cli::course::{add, name_of};
+use crate::cli::terminal::Text;
 use crate::cli::work::side_by_side;
 use crate::cli::{CliError, Exit, write_json};
 
-/// The maximum number of failing runs that are printed for each file. Once a file has this many notes, the
-/// notes of its later runs are dropped.
-const PRINTED_MAX: usize = 3;
+/// Once a file has this many notes, the notes of its later runs are dropped.
+const NOTES_MAX: usize = 3;
+/// The lines that are kept free for the table of one file.
+const TABLE_LINES: usize = 8;
 
 /// A test file and the results of its runs so far.
 struct Judged {
@@ -34,6 +38,8 @@ struct Judged {
     /// The path to which this test file's report is written, if it gets one.
     report_path: PathBuf,
     runs: u64,
+    /// The reason why each undecided seed is undecided.
+    undecided: BTreeMap<u64, String>,
     failures: Vec<Failing>,
     notes: Vec<String>,
     report: Option<PathBuf>,
@@ -104,7 +110,7 @@ fn judge_all(
     });
     let runs = runs.take_while(|_| !stop.load(Ordering::Relaxed));
     let count = lines.iter().map(|it| it.runs).sum();
-    let progress = bar("{wide_bar} {pos}/{len} runs, {elapsed}", count);
+    let progress = Progress::new(options, "judging", count);
     let mut done = Ok(());
     let judge = |(place, simulator)| (place, sockets::run(simulator, &options.program, stop));
     // Run one cluster at a time by default, as the course does: latencies are graded, and many replicas
@@ -116,9 +122,7 @@ fn judge_all(
                     progress.inc(1);
                     if let Some(failure) = verdict.run.failure.as_ref().filter(|_| count > 1) {
                         let name = short(&lines[place].name);
-                        // The standard error may be a closed pipe, and `eprintln!` would panic.
-                        let _ = progress
-                            .suspend(|| writeln!(io::stderr(), "{name} fails: {}", failure.what));
+                        progress.set_message(format!("; {name} failed"));
                         // A failure at startup would recur with every file, so stop.
                         stop.fetch_or(failure.is_at_start, Ordering::Relaxed);
                     }
@@ -145,6 +149,7 @@ impl Judged {
             report_path,
             line: line.clone(),
             runs: 0,
+            undecided: BTreeMap::new(),
             failures: Vec::new(),
             notes: Vec::new(),
             report: None,
@@ -152,7 +157,10 @@ impl Judged {
     }
 
     fn passed(&self) -> bool {
-        self.line.file.is_ok() && self.failures.is_empty() && self.runs == self.line.runs
+        self.line.file.is_ok()
+            && self.failures.is_empty()
+            && self.undecided.is_empty()
+            && self.runs == self.line.runs
     }
 
     /// Records a run. Writes a report of the file's first failing run. With `--report`, also writes a report
@@ -168,8 +176,10 @@ impl Judged {
         let is_wanted = run.failure.is_some() || (options.report.is_some() && self.runs == 0);
         let is_reported = is_wanted && self.failures.is_empty();
         self.runs += 1;
+        self.undecided
+            .extend(run.why_undecided.clone().map(|why| (seed, why)));
         self.line.outcomes.extend(verdict.outcome);
-        if self.notes.len() < PRINTED_MAX {
+        if self.notes.len() < NOTES_MAX {
             self.notes
                 .extend(run.notes.iter().map(|note| format!("seed {seed}: {note}")));
         }
@@ -186,13 +196,16 @@ impl Judged {
     fn row(&self) -> Row {
         let mut row = self.line.row();
         row.remarks.extend_from_slice(&self.notes);
+        if !self.undecided.is_empty() {
+            row.passed = "undecided".into();
+        }
         if !self.failures.is_empty() {
             row.standing = Standing::Failed;
             row.passed = match self.line.runs {
                 1 => "NO".into(),
                 _ => format!(
                     "{} of {}",
-                    self.runs - self.failures.len() as u64,
+                    self.runs - (self.failures.len() + self.undecided.len()) as u64,
                     self.runs
                 ),
             };
@@ -228,6 +241,7 @@ fn print(files: &[Judged], options: &Options, out: &mut impl Write) -> Result<()
             "malformed": file.line.file.as_ref().err(),
             "passed": file.passed(),
             "runs": file.runs,
+            "undecided_because": file.undecided,
             "medians": file.line.medians(),
             "outcomes": file.line.outcomes,
             "unlucky": row.unlucky,
@@ -244,17 +258,21 @@ fn print(files: &[Judged], options: &Options, out: &mut impl Write) -> Result<()
 }
 
 fn print_failures(file: &Judged, out: &mut impl Write) -> Result<(), CliError> {
-    let name = short(&file.line.name);
-    for (place, failing) in file.failures.iter().take(PRINTED_MAX).enumerate() {
-        write!(out, "{name}, ")?;
-        failing.print(place == 0, out)?;
+    let (name, mut text) = (short(&file.line.name), Text::for_stdout());
+    failing::print_all(
+        &file.failures,
+        &format!("{name}, "),
+        SCREEN_LINES - TABLE_LINES,
+        &mut text,
+    );
+    if let Some((seed, why)) = file.undecided.first_key_value() {
+        text.wrap(2, &format!("{name}, seed {seed} is undecided: {why}"));
     }
     if let Some(path) = &file.report {
-        writeln!(
-            out,
+        text.line(&format!(
             "the report of {name}: {}\n",
             short(&path.to_string_lossy())
-        )?;
+        ));
     }
-    Ok(())
+    Ok(text.print(out)?)
 }

@@ -16,6 +16,7 @@ use std::time::Instant;
 use raftarium::judge::course::{Command, Input, Simulator, Verdict};
 
 use crate::cli::judge::processes::cluster::{Cluster, Output};
+use crate::cli::judge::processes::load::Meter;
 
 /// The longest time that a thread blocks before it checks whether the run is over.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -47,6 +48,8 @@ pub(super) fn run(
         begin: Instant::now(),
     });
     let goes_on = || !stop.load(Ordering::Relaxed) && !lock(&switch).simulator.is_over();
+    let (mut meter, begin) = (Meter::default(), lock(&switch).begin);
+    let now_us = || microseconds(begin.elapsed());
     thread::scope(|scope| {
         for (node, socket) in sockets.iter().enumerate() {
             let switch = &switch;
@@ -61,7 +64,12 @@ pub(super) fn run(
             });
         }
         while goes_on() {
+            let due_us = now_us() + microseconds(POLL_INTERVAL);
             attend(&mut cluster, &switch);
+            meter.woke(due_us, now_us());
+            if meter.is_due(now_us()) {
+                meter.sample(now_us(), cluster.thread_times());
+            }
         }
     });
     // Collect the lines that a replica printed just before it failed.
@@ -71,6 +79,8 @@ pub(super) fn run(
     let Switch { simulator, .. } = switch.into_inner().expect("no thread has panicked");
     Ok(simulator.is_over().then(|| {
         let mut verdict = simulator.verdict();
+        meter.review(&mut verdict.run, u64::MAX);
+        verdict.outcome.take_if(|_| verdict.run.undecided);
         cluster.close(&mut verdict.run);
         verdict
     }))
@@ -109,6 +119,10 @@ fn attend(cluster: &mut Cluster, switch: &Mutex<Switch>) {
     }
 }
 
+fn microseconds(time: Duration) -> u64 {
+    u64::try_from(time.as_micros()).unwrap_or(u64::MAX)
+}
+
 fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().expect("no thread has panicked")
 }
@@ -122,7 +136,7 @@ impl Switch<'_> {
     /// Passes an input to the simulator, and executes the resulting commands, except that kills are only
     /// queued in `doomed`. `port` is the sender's port if the input is a datagram.
     fn step(&mut self, input: Input, port: Option<u16>) {
-        let now_us = u64::try_from(self.begin.elapsed().as_micros()).unwrap_or(u64::MAX);
+        let now_us = microseconds(self.begin.elapsed());
         for order in self.simulator.step(now_us, input) {
             match order {
                 Command::Connect(node) => self.ports[node] = port,

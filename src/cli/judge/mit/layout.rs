@@ -142,8 +142,8 @@ impl Layout {
         self.is_called("CondInstallSnapshot") && self.solution.contains(") CondInstallSnapshot(")
     }
 
-    /// True if the lab's tester ignores commands that a snapshot has overtaken, as it did in 2021.
-    pub(super) fn ignores_old_commands(&self) -> bool {
+    /// True if the lab's tester is that of 2021, which asks before it installs a snapshot, and never loads a saved one.
+    pub(super) fn is_of_2021(&self) -> bool {
         self.asks_before_installing() && !self.tester.contains("ingestSnap")
     }
 

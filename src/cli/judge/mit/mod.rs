@@ -84,7 +84,8 @@ impl Solution {
             binary,
             lab: Lab {
                 root: source::with_slashes(&layout.root),
-                ignores_old_commands: layout.ignores_old_commands(),
+                ignores_old_commands: layout.is_of_2021(),
+                ignores_saved_snapshot: layout.is_of_2021(),
             },
             tallies: Mutex::default(),
         })
@@ -126,14 +127,7 @@ impl Adapter for Solution {
     }
 
     fn adjust(&self, settings: &mut Settings) {
-        settings.is_sampled = true;
-        // The lab numbers its peers from 0, and so do the student's prints.
-        settings.first_node = 0;
-        // The lab's tests submit commands in quick succession, and many bugs need several commands in one
-        // RPC.
-        settings.think_us = 80_000;
-        // The lab's network has neither of these faults.
-        (settings.allowed.pause, settings.allowed.duplicate) = (false, false);
+        raftarium::judge::mit::adjust(settings);
     }
 
     fn watch(&self, settings: &Settings) -> Watch {

@@ -15,7 +15,7 @@ use raftarium::judge::stages::Stage;
 use raftarium::judge::{Allowed, Required, Settings};
 
 use super::adapter::Adapter;
-use super::program::quoted;
+use super::program::{quoted, setup};
 use crate::cli::{CliError, SEED_MAX, number_in, seeds};
 pub(super) use protocol::Protocol;
 pub(super) use stage::Choice;
@@ -55,7 +55,7 @@ pub(in crate::cli) struct Options {
     /// Fail the runs that do not show these abilities. This switches the built-in services off.
     #[arg(long, value_name = "ABILITIES", value_delimiter = ',')]
     require: Vec<Ability>,
-    /// Make the first failing run smaller: fewer faults, clients and requests.
+    /// Make a failing run smaller: fewer faults, clients and requests.
     #[arg(long)]
     pub(super) shrink: bool,
     /// Run the seed twice, and print the first difference between the replicas' messages.
@@ -324,8 +324,9 @@ impl Options {
             None if self.strict => Settings::strict(seed),
             None => Settings::new(seed),
         };
-        if let Some(adapter) = &self.adapter {
-            adapter.adjust(&mut usual);
+        match &self.adapter {
+            Some(adapter) => adapter.adjust(&mut usual),
+            None => usual.setup = setup(&self.program),
         }
         Settings {
             time_us: usual.time_us * stretch,

@@ -126,6 +126,16 @@ impl Cluster {
         system::thread_times(&self.started)
     }
 
+    /// Returns the same for the process of one node.
+    pub(in crate::cli::judge) fn thread_times_of(&self, node: usize) -> Vec<system::ThreadTimes> {
+        system::thread_times(
+            self.nodes[node]
+                .as_ref()
+                .map(|process| process.child.id())
+                .as_slice(),
+        )
+    }
+
     /// True if the node has written anything into its folder.
     pub(in crate::cli::judge) fn keeps(&self, node: usize) -> bool {
         fs::read_dir(self.folder_of(node)).is_ok_and(|mut files| files.next().is_some())

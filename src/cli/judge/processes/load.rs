@@ -4,42 +4,28 @@
 //! how late its own timers fire, and how long the replicas could have run but had no processor (Linux only).
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
-use std::thread;
 
-use raftarium::judge::traceback::CHECK_TRACEBACK;
-use raftarium::judge::{Run, seconds};
+use raftarium::judge::Run;
+use raftarium::judge::failure::{Clue, Doubt, Load};
 
-use crate::cli::judge::processes::system;
-use crate::cli::judge::summary::leave_undecided;
+use super::system;
 
 /// The time between two samples.
 const SAMPLE_US: u64 = 250_000;
 /// A timer that fires up to this much too late counts as punctual.
 const JITTER_US: u64 = 30_000;
-/// The thresholds at which the machine counts as busy, and as too busy for a verdict, in percent of elapsed
-/// time. `WAITING_PERCENT` is for the time that replicas waited for a processor, and `LATE_PERCENT` for the
-/// lateness of the judge's timers.
-const WAITING_PERCENT: [u64; 2] = [30, 50];
-const LATE_PERCENT: [u64; 2] = [5, 20];
+// These thresholds are percentages of the elapsed time.
+/// A replica that waits this long for a processor makes the machine count as busy.
+const BUSY_PERCENT: u64 = 30;
+/// The machine is overloaded if a replica waits this long for any reason.
+const STARVED_PERCENT: u64 = 50;
+/// The machine is overloaded if a replica waits this long for other programs.
+const CROWDED_PERCENT: u64 = 10;
+/// The machine is overloaded if the judge's timers are this late.
+const LATE_PERCENT: u64 = 5;
 
 const NOTE_BUSY: &str =
     "The machine was very busy during some runs, so the measured times are probably too long.";
-
-/// Measurements of how busy the machine was during a part of a run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[expect(clippy::struct_field_names, reason = "units come last")]
-pub(in crate::cli::judge) struct Load {
-    /// The elapsed time of the measured part of the run.
-    passed_us: u64,
-    /// The total lateness of the judge's timers, counting only those that were more than `JITTER_US` late.
-    late_us: u64,
-    /// The time that replicas waited for a processor. Each interval between samples counts only the replica
-    /// that waited longest in it.
-    waiting_us: u64,
-    /// The processor time of all replicas.
-    running_us: u64,
-}
 
 /// Records how busy the machine is during one real-time run.
 #[derive(Debug, Default)]
@@ -101,84 +87,47 @@ impl Meter {
     /// the `wait_us` before the failure: a very busy machine makes the run undecided, and a busy one adds a
     /// hint. A run without a failure gets a note if the machine was very busy.
     pub(in crate::cli::judge) fn review(&self, run: &mut Run, wait_us: u64) {
-        let rests_on_timing =
-            |kind, check| matches!(kind, "silent" | "failover") && check != Some(CHECK_TRACEBACK);
         match &mut run.failure {
-            Some(failure) if rests_on_timing(failure.kind, failure.check) => {
+            Some(failure) if failure.is_timeout() => {
                 let load = self.between(failure.at_us.saturating_sub(wait_us), failure.at_us);
-                if load.is_too_busy() {
-                    let doubt = format!(
-                        "the machine was too busy to judge timing ({load}). Try again when it is idle, or with --threads 1, a longer --wait or a greater --stretch"
-                    );
-                    leave_undecided(run, &doubt);
-                } else if load.is_busy() {
-                    let hint = format!(
-                        "The machine was busy, which may have slowed the replicas down: {load}."
-                    );
-                    failure.hints.push(hint);
+                if is_overloaded(load) {
+                    run.leave_undecided(Doubt::Overload(load));
+                } else if is_busy(load) {
+                    failure.clues.push(Clue::Busy(load));
                 }
             }
-            None if self.between(0, run.end_us).is_too_busy() => run.note(NOTE_BUSY),
+            None if is_overloaded(self.between(0, run.end_us)) => run.note(NOTE_BUSY),
             _ => {}
         }
     }
 }
 
-impl Load {
-    /// True if the machine was busy enough to mention it to the user.
-    pub(in crate::cli::judge) fn is_busy(self) -> bool {
-        self.reaches(0)
-    }
-
-    /// True if the machine was so busy that the measured times say little about the replicas.
-    pub(in crate::cli::judge) fn is_too_busy(self) -> bool {
-        self.reaches(1)
-    }
-
-    fn reaches(self, level: usize) -> bool {
-        100 * self.waiting_us > WAITING_PERCENT[level] * self.passed_us
-            || 100 * self.late_us > LATE_PERCENT[level] * self.passed_us
-    }
+/// True if the machine was busy enough to mention it to the user.
+pub(in crate::cli::judge) fn is_busy(load: Load) -> bool {
+    100 * load.waiting_us > BUSY_PERCENT * load.passed_us
 }
 
-impl std::fmt::Display for Load {
-    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let mut facts = Vec::new();
-        if self.waiting_us > 0 {
-            let (waiting, running) = (seconds(self.waiting_us), seconds(self.running_us));
-            facts.push(format!(
-                "a replica waited {waiting} for a processor, and all together ran for {running}"
-            ));
-        }
-        if self.late_us > 0 {
-            facts.push(format!(
-                "the judge's own timers were {} late",
-                seconds(self.late_us)
-            ));
-        }
-        let mut text = format!(
-            "within {}, {}",
-            seconds(self.passed_us),
-            facts.join(", and ")
-        );
-        if let Some(load) = system::load_average() {
-            let cores = thread::available_parallelism().map_or(1, usize::from);
-            let noun = if cores == 1 { "core" } else { "cores" };
-            write!(text, "; the load is {load} on {cores} {noun}")?;
-        }
-        out.write_str(&text)
-    }
+/// True if the machine was so busy that the measured times say little about the replicas.
+pub(in crate::cli::judge) fn is_overloaded(load: Load) -> bool {
+    // Replicas that spin make each other wait. If they wait longer than they all run, other programs are to blame.
+    let waiting_percent = if load.waiting_us > load.running_us {
+        CROWDED_PERCENT
+    } else {
+        STARVED_PERCENT
+    };
+    100 * load.waiting_us > waiting_percent * load.passed_us
+        || 100 * load.late_us > LATE_PERCENT * load.passed_us
 }
 
 #[cfg(test)]
 mod tests {
-    use raftarium::judge::run::Failure;
+    use raftarium::judge::failure::{Failure, Kind};
 
     use super::*;
 
     /// Reviews a failure at 10 s. In each of the last four seconds, every replica waited `waiting_ms` for a
     /// processor, and the judge's timer was `late_ms` late.
-    fn reviewed(kind: &'static str, waiting_ms: u64, late_ms: u64) -> Run {
+    fn reviewed(kind: Kind, waiting_ms: u64, late_ms: u64) -> Run {
         let mut meter = Meter::default();
         for second in 1..=10_u64 {
             let now_us = second * 1_000_000;
@@ -186,6 +135,7 @@ mod tests {
             let thread = |id| system::ThreadTimes {
                 id,
                 group: id,
+                is_runnable: false,
                 running_us: second * 1_000,
                 waiting_us: second.saturating_sub(6) * waiting_ms * 1_000,
             };
@@ -205,24 +155,33 @@ mod tests {
     fn a_failure_of_timing_is_undecided_on_a_machine_that_is_too_busy() {
         for (run, fact) in [
             (
-                reviewed("silent", 700, 0),
-                "within 4.000 s, a replica waited 2.800 s",
+                reviewed(Kind::Silent, 280, 0),
+                "within 4.000 s, a replica waited 1.120 s",
             ),
             (
-                reviewed("failover", 0, 300),
+                reviewed(Kind::Failover, 0, 300),
                 "the judge's own timers were 1.200 s late",
             ),
         ] {
             assert!(run.undecided && run.failure.is_none());
-            assert!(run.notes[0].contains(fact), "{:?}", run.notes);
+            assert!(
+                run.why_undecided.is_some_and(|why| why.contains(fact)),
+                "{fact}"
+            );
         }
     }
 
     #[test]
     fn other_failures_remain_and_a_somewhat_busy_machine_only_adds_a_hint() {
-        let hints = |run: Run| run.failure.expect("the failure stands").hints.len();
-        assert_eq!(hints(reviewed("silent", 100, 20)), 0);
-        assert_eq!(hints(reviewed("silent", 400, 0)), 1);
-        assert_eq!(hints(reviewed("linearizability", 900, 900)), 0);
+        let hints = |run: Run| run.failure.expect("the failure stands").clues.len();
+        assert_eq!(hints(reviewed(Kind::Silent, 100, 20)), 0);
+        let spinning = Load {
+            passed_us: 100,
+            late_us: 0,
+            waiting_us: 40,
+            running_us: 200,
+        };
+        assert!(is_busy(spinning) && !is_overloaded(spinning));
+        assert_eq!(hints(reviewed(Kind::Linearizability, 900, 900)), 0);
     }
 }

@@ -30,6 +30,8 @@ pub(in crate::cli::judge) struct ThreadTimes {
     pub(in crate::cli::judge) running_us: u64,
     /// The time for which the thread was runnable but had no processor.
     pub(in crate::cli::judge) waiting_us: u64,
+    /// True if the thread runs, or waits for a processor or a disk. Such a wait is counted only once it ends.
+    pub(in crate::cli::judge) is_runnable: bool,
 }
 
 /// Returns the times of all threads in these process groups. Only Linux reports them.
@@ -47,8 +49,14 @@ pub(in crate::cli::judge) fn thread_times(groups: &[u32]) -> Vec<ThreadTimes> {
         threads.extend(numbered(&folder).filter_map(|id| {
             let text = std::fs::read_to_string(format!("{folder}/{id}/schedstat")).ok()?;
             let mut nanoseconds = text.split_whitespace().map(str::parse::<u64>);
+            let stat = std::fs::read_to_string(format!("{folder}/{id}/stat")).ok()?;
             Some(ThreadTimes {
                 id,
+                is_runnable: stat
+                    .rsplit(')')
+                    .next()?
+                    .trim_start()
+                    .starts_with(['R', 'D']),
                 group,
                 running_us: nanoseconds.next()?.ok()? / 1_000,
                 waiting_us: nanoseconds.next()?.ok()? / 1_000,

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::ladder::{Ladder, Rung, Status};
 use crate::cli::judge::options::Options;
+use crate::cli::terminal::Text;
 use crate::cli::{CliError, files};
 
 /// Writes the file that `--gradescope` names, if any.
@@ -33,13 +34,13 @@ fn results(ladder: &Ladder) -> Value {
 
 /// Returns the test for a stage. `overall` explains why a stage was not tried.
 fn test(rung: &Rung, overall: &str) -> Value {
-    let mut output = Vec::new();
-    rung.print(&mut output).expect("it is written to memory");
+    let mut output = Text::plain();
+    rung.print(&mut output);
     let name = rung.stage.name();
     let mut test = json!({
         "name": name,
         "max_score": 1,
-        "output": String::from_utf8_lossy(&output),
+        "output": output.to_string(),
     });
     match rung.status {
         Status::Passed => (test["score"], test["status"]) = (1.into(), "passed".into()),

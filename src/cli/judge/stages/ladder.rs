@@ -1,13 +1,14 @@
 //! The result of each stage, as text and as JSON.
 
-use std::io::{self, Write};
+use std::collections::BTreeSet;
 
 use raftarium::judge::stages::{Cost, Stage};
 use serde::Serialize;
 
 use crate::cli::Exit;
 use crate::cli::judge::findings::print_costs;
-use crate::cli::judge::summary::Summary;
+use crate::cli::judge::summary::{SCREEN_LINES, Summary};
+use crate::cli::terminal::{BAD, GOOD, Text, UNSURE};
 
 /// The results of the chosen stages, in their order.
 #[derive(Serialize)]
@@ -43,6 +44,14 @@ pub(super) enum Status {
 }
 
 impl Status {
+    fn style(self) -> anstyle::Style {
+        match self {
+            Self::Passed => GOOD,
+            Self::Failed => BAD,
+            _ => UNSURE,
+        }
+    }
+
     pub(super) fn label(self) -> &'static str {
         match self {
             Self::Passed => "passed",
@@ -94,16 +103,15 @@ impl Ladder {
         }
     }
 
-    /// Prints the row of the stage at index `place`. Prints nothing if only one stage was chosen.
-    pub(super) fn print_row(&self, place: usize, out: &mut impl Write) -> io::Result<()> {
-        if self.stages.len() == 1 {
-            return Ok(());
-        }
+    /// Prints the row of the stage at index `place`. Prints nothing if only one stage was chosen, or this one was not tried.
+    pub(super) fn print_row(&self, place: usize, text: &mut Text) {
         let rung = &self.stages[place];
-        let (name, status) = (rung.stage.name(), rung.status.label());
-        match &rung.summary {
-            Some(summary) => writeln!(out, "  {name:<12} {status:<12} {}", summary.verdict()),
-            None => writeln!(out, "  {name:<12} {status}"),
+        if let Some(summary) = rung.summary.as_ref().filter(|_| self.stages.len() > 1) {
+            let status = text.paint(rung.status.style(), &format!("{:<10}", rung.status.label()));
+            text.wrap(
+                14,
+                &format!("  {status}  {}: {}", rung.stage.name(), summary.verdict()),
+            );
         }
     }
 
@@ -118,23 +126,37 @@ impl Ladder {
         costs
     }
 
-    /// Prints the costs and the verdict. Also prints the summary of the last stage that was tried, and of
-    /// each stage that was tried and did not pass.
-    pub(super) fn print_details(&self, out: &mut impl Write) -> io::Result<()> {
+    /// Prints the details of a single stage, or of those that did not pass, and last the verdict.
+    pub(super) fn print_details(&self, text: &mut Text) {
         if let [rung] = &self.stages[..] {
-            rung.print(out)?;
-            return writeln!(out, "\n{}", self.verdict());
-        }
-        let last = self.stages.iter().rposition(|rung| rung.summary.is_some());
-        print_costs(&self.costs(), out)?;
-        for (place, rung) in self.stages.iter().enumerate() {
-            let is_shown = rung.status != Status::Passed || Some(place) == last;
-            if let Some(summary) = rung.summary.as_ref().filter(|_| is_shown) {
-                writeln!(out, "\nstage {}:", rung.stage.name())?;
-                summary.print(out)?;
+            rung.print(text);
+        } else {
+            let mut notes = BTreeSet::new();
+            for (rung, summary) in self
+                .stages
+                .iter()
+                .filter_map(|rung| Some((rung, rung.summary.as_ref()?)))
+            {
+                if rung.status == Status::Passed {
+                    notes.extend(summary.notes.iter().cloned().chain(summary.report_line()));
+                } else {
+                    text.line("");
+                    summary.print_details(SCREEN_LINES - self.passed() - 2, text);
+                }
+            }
+            if self.clean {
+                print_costs(&self.costs(), text);
+            }
+            for note in notes {
+                text.wrap(2, &note);
             }
         }
-        writeln!(out, "{}", self.verdict())
+        let style = match self.exit() {
+            Exit::Clean => GOOD,
+            Exit::Violated => BAD,
+            _ => UNSURE,
+        };
+        text.wrap(2, &text.paint(style, &self.verdict()));
     }
 
     /// Returns a sentence that names the stage that failed, or else the first stage that did not pass, or
@@ -174,12 +196,10 @@ impl Ladder {
 }
 
 impl Rung {
-    /// Prints the summary and the costs of the stage's runs, if it was tried.
-    pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
-        let Some(summary) = &self.summary else {
-            return Ok(());
-        };
-        summary.print(out)?;
-        print_costs(&summary.costs.iter().collect::<Vec<_>>(), out)
+    /// Prints the summary of the stage's runs, if it was tried.
+    pub(super) fn print(&self, text: &mut Text) {
+        if let Some(summary) = &self.summary {
+            summary.print(text);
+        }
     }
 }

@@ -13,6 +13,7 @@ use super::adapter::Adapter;
 use super::campaign::judge;
 use super::ending::{conclude, write_report};
 use super::options::{Choice, Options};
+use crate::cli::terminal::Text;
 use crate::cli::{CliError, Exit, write_json};
 use ladder::{Ladder, Status};
 
@@ -46,7 +47,9 @@ pub(super) fn run_with(
         options.adapter = adapter;
         climb(&mut ladder, &options, stop, |ladder, place| {
             if !options.json && printed.is_ok() {
-                printed = ladder.print_row(place, out).and_then(|()| out.flush());
+                let mut text = Text::for_stdout();
+                ladder.print_row(place, &mut text);
+                printed = text.print(out);
             }
         })
     });
@@ -57,7 +60,9 @@ pub(super) fn run_with(
         if options.json {
             return write_json(&ladder, out);
         }
-        ladder.print_details(out)?;
+        let mut text = Text::for_stdout();
+        ladder.print_details(&mut text);
+        text.print(out)?;
         Ok(print_next(&ladder, &options, offered, out)?)
     });
     graded?;

@@ -163,7 +163,10 @@ fn a_testers_complaint_gets_the_advice_that_fits_it() {
         ("my own check", "nothing"),
     ] {
         let run = read(Form::Lines, &LOG.replace(COMPLAINT, complaint));
-        let check = run.failure.expect("the test failed").check;
-        assert!(check.unwrap_or("nothing").contains(advice), "{check:?}");
+        let check = run.failure.expect("the test failed").check();
+        assert!(
+            check.as_deref().unwrap_or("nothing").contains(advice),
+            "{check:?}"
+        );
     }
 }

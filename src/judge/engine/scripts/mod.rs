@@ -31,7 +31,7 @@ use super::{Judge, Settings};
 pub(super) enum Script {
     StaleLeader { holds: bool },
     Figure8 { holds: bool },
-    Steps(steps::Kind),
+    Steps(steps::StageScript),
 }
 
 impl Script {

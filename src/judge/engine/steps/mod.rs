@@ -21,7 +21,7 @@ use std::collections::VecDeque;
 
 use moments::Moment;
 use raftarium_raft::rng::Pcg32;
-pub(super) use stage_scripts::{Kind, scripts_of};
+pub(super) use stage_scripts::{StageScript, scripts_of};
 
 use super::faults::{BRIDGE, index};
 use super::resends::Attempts;
@@ -94,7 +94,7 @@ enum Step {
     ResendRemembered,
     /// Counts a success for the table of findings. `FallBehind` counts as a follower that caught up, provided that
     /// the last `CommitEntries` got all its entries. Any other kind counts as a survived kill of all replicas.
-    Count(Kind),
+    Count(StageScript),
 }
 
 /// The replicas that a fault hits.
@@ -174,7 +174,7 @@ pub(super) struct Steps {
 }
 
 impl Steps {
-    pub(super) fn new(judge: &Judge, mut rng: Pcg32, kind: Kind) -> Self {
+    pub(super) fn new(judge: &Judge, mut rng: Pcg32, kind: StageScript) -> Self {
         let stage = judge.settings.stage.expect("only stages have scripts");
         Self {
             wakes_at_us: judge.now_us,
@@ -254,7 +254,7 @@ impl Steps {
             Step::RepeatUnanswered => return self.repeat_unanswered(judge),
             Step::SendTwice => return self.send_twice(judge),
             Step::ResendRemembered => self.resend_remembered(judge),
-            Step::Count(Kind::FallBehind) => {
+            Step::Count(StageScript::FallBehind) => {
                 judge.staged.measures.catch_ups += u64::from(self.requests.has_filled);
             }
             Step::Count(_) => judge.staged.measures.blackouts += 1,
@@ -325,7 +325,7 @@ impl Judge {
             Phase::Starting if self.is_ready() => {
                 self.enter(Phase::Waking);
                 if stage == Stage::Elections {
-                    self.begin_script(Script::Steps(Kind::FirstLeader), 0);
+                    self.begin_script(Script::Steps(StageScript::FirstLeader), 0);
                 }
             }
             Phase::Waking
@@ -338,7 +338,7 @@ impl Judge {
             }
             Phase::Faults if is_idle && self.plan.is_empty() => {
                 self.enter(Phase::Whole);
-                self.begin_script(Script::Steps(Kind::Recovery), 0);
+                self.begin_script(Script::Steps(StageScript::Recovery), 0);
             }
             Phase::Whole if is_idle && !self.staged.lingers => {
                 self.check_reports(true);

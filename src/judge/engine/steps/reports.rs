@@ -2,16 +2,13 @@
 
 use crate::engine::node::LongLog;
 use crate::engine::{Judge, Phase, Status};
+use crate::failure::{Cause, Kind};
 use crate::seconds;
 use crate::stages::{LOG_MAX, Stage};
 
 /// The time for which a replica's log may exceed the limit on committed entries before the run fails. It is
 /// multiplied by the `stretch` setting.
 const LOG_GRACE_US: u64 = 1_000_000;
-
-const CHECK_ELECTION_STATE: &str = "Report the state at the start and after each change. With a starter, return it from `onShow` (in Python, as a dict from `on_show`): `return { term, role, vote }`. Any other program prints a line on standard error: {\"raft\":{\"term\":1,\"role\":\"leader\",\"vote\":\"n1\"}}. The role is \"follower\", \"candidate\" or \"leader\", and the vote is a name or null.";
-const CHECK_LOG_STATE: &str = "Report the state at the start and after each change. With a starter, return it from `onShow` (in Python, as a dict from `on_show`): `return { term, role, vote, commit, log }`. Any other program prints a line on standard error: {\"raft\":{\"term\":1,\"role\":\"leader\",\"vote\":\"n1\",\"commit\":0,\"log\":[{\"term\":1}]}}. Each entry has its `term`, and `commit` counts entries from 1.";
-const CHECK_COMPACT: &str = "When the log has more than `log_max` committed entries, replace the applied ones with a snapshot of the state machine. Followers do that too. Report the snapshot's last index as `snapshot`, and only the entries after it as `log`: `return { term, role, vote, commit, snapshot, log }`, or {\"raft\":{\"snapshot\":20,\"log\":[]}}. Raft paper, §7";
 
 impl Judge {
     /// Checks, once per run, that every replica has reported a state, and that each field that the stage
@@ -32,11 +29,12 @@ impl Judge {
             return;
         }
         self.staged.has_checked_reports = true;
-        let (fields, check): (&[&str], _) = match stage {
-            _ if self.settings.is_sampled => (&["term"], CHECK_ELECTION_STATE),
-            Stage::Elections => (&["term", "role", "vote"], CHECK_ELECTION_STATE),
-            _ => (&["term", "role", "vote", "commit", "log"], CHECK_LOG_STATE),
+        let (count, cause) = match stage {
+            Stage::Elections => (3, Cause::ElectionUnreported),
+            _ => (5, Cause::LogUnreported),
         };
+        let fields = self.settings.profile.fields;
+        let fields = &fields[..count.min(fields.len())];
         let checker = &self.recorder.checker;
         let quoted = |field: &&str| format!("`{field}`");
         let (node, missing, title): (_, Vec<String>, _) = if let Some(node) = checker.unreported() {
@@ -57,7 +55,7 @@ impl Judge {
                 "has not reported {missing}, which the stage `{}` needs",
                 stage.name()
             );
-            self.blame("form", node, &title, &did, check);
+            self.blame(Kind::Form, node, &title, &did, cause);
         }
     }
 
@@ -65,7 +63,6 @@ impl Judge {
     pub(super) fn is_log_long(&self, node: usize) -> bool {
         let view = self.recorder.checker.view(node);
         self.settings.stage == Some(Stage::Snapshots)
-            && !self.settings.is_sampled
             && view.commit.saturating_sub(view.snapshot) > LOG_MAX
     }
 
@@ -92,7 +89,13 @@ impl Judge {
                         index => format!("its snapshot ends at entry {index}"),
                     }
                 );
-                self.blame("silent", node, "keeps too long a log", &did, CHECK_COMPACT);
+                self.blame(
+                    Kind::Silent,
+                    node,
+                    "keeps too long a log",
+                    &did,
+                    Cause::LogNotCompacted,
+                );
             }
         }
     }

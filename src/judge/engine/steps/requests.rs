@@ -5,6 +5,7 @@ use raftarium_history::Operation;
 use super::{Request, Steps};
 use crate::engine::Judge;
 use crate::engine::resends::Attempts;
+use crate::failure::{Cause, Kind};
 use crate::raft::View;
 use crate::run::Role;
 use crate::seconds;
@@ -21,11 +22,6 @@ const BURST_US: u64 = 4_000;
 const READS: u64 = 4;
 /// A value that no client writes, so that a `cas` from it must fail.
 const FOREIGN: i64 = 500;
-
-const CHECK_SERVE: &str = "A leader puts each request into its log, and resends any entries that a follower lacks. It commits an entry from its own term once a majority has it, without waiting for the others. Then it applies the entry and answers. Raft paper, §5.3";
-const CHECK_CAS: &str = "Answer a `cas` when its entry is applied: with `cas_ok`, with error 20 if the key does not exist, or with error 22 if it holds a value other than `from`.";
-const CHECK_READ: &str = "Answer a `read` with `read_ok`, or with error 20 if the key does not exist. The simplest correct way is to treat it like a write: put it into the log, and answer when it is applied. Raft paper, §8";
-const CHECK_REPEATED: &str = "Answer a repeated request too, because its client never got the first answer. Keep each client's last `msg_id` and its answer in the state machine, and send that answer again. Raft paper, §8";
 
 /// The state of the steps that make requests.
 #[derive(Debug, Default)]
@@ -160,25 +156,25 @@ impl Steps {
             return true;
         }
         self.try_request(judge, request);
-        if judge.now_us >= self.since_us + judge.settings.wait_us && self.requests.count > 0 {
-            let (kind, check) = match request {
-                Request::Read => ("read", CHECK_READ),
-                Request::Write => ("write", CHECK_SERVE),
-                Request::Cas | Request::WrongCas => ("cas", CHECK_CAS),
+        if self.requests.count > 0 && judge.has_waited(self.since_us) {
+            let (kind, cause) = match request {
+                Request::Read => ("read", Cause::ReadUnanswered),
+                Request::Write => ("write", Cause::NotCommitted),
+                Request::Cas | Request::WrongCas => ("cas", Cause::CasUnanswered),
             };
             let sign = match &judge.progress.refused {
                 Some(last) => format!("the last refusal or late answer was {last}"),
                 None => "the requests were not answered at all".into(),
             };
             if !judge.excuse_late_writes() {
-                self.fail_waiting(judge, &format!("served no `{kind}`"), &sign, check);
+                self.fail_waiting(judge, &format!("served no `{kind}`"), &sign, cause);
             }
         }
         false
     }
 
     pub(super) fn measure_reads(&mut self, judge: &mut Judge) -> bool {
-        if !judge.has_sessions() || judge.settings.is_sampled {
+        if !judge.has_sessions() {
             return true;
         }
         // Skip the measurement if a client has an open request, because that request could add a log entry
@@ -219,10 +215,10 @@ impl Steps {
         let writes = judge.staged.writes - before.writes;
         // An entry may hold several writes, so count the newly committed entries, up to the number of writes.
         // Polled states have no log, so only the writes are counted then.
-        let entries = if judge.settings.is_sampled {
-            writes
-        } else {
+        let entries = if judge.has_logs() {
             now.commit.saturating_sub(before.leader.last).min(writes)
+        } else {
+            writes
         };
         if entries > self.requests.count {
             (self.requests.count, self.requests.last_us) = (entries, judge.now_us);
@@ -309,7 +305,7 @@ impl Steps {
             self.requests.count += 1;
         }
         judge.clients[place].wakes_at_us = u64::MAX;
-        if judge.now_us >= self.since_us + judge.settings.wait_us {
+        if judge.has_waited(self.since_us) {
             let client = &judge.clients[place];
             let sign = format!(
                 "c{} first sent it at {}, got no answer, and sent it {} more times",
@@ -322,21 +318,21 @@ impl Steps {
             // Otherwise the cluster may be unable to serve any write.
             if judge.connected_leader().is_some_and(|leader| {
                 let view = judge.recorder.checker.view(leader);
-                view.commit == view.last && !judge.settings.is_sampled
+                view.commit == view.last
             }) {
                 let did = format!(
                     "has not answered a repeated `write` for {}: {sign}",
                     seconds(judge.settings.wait_us)
                 );
                 judge.blame(
-                    "silent",
+                    Kind::Silent,
                     node,
                     "does not answer a repeated request",
                     &did,
-                    CHECK_REPEATED,
+                    Cause::RepeatUnanswered,
                 );
             } else {
-                self.fail_waiting(judge, "served no `write`", &sign, CHECK_SERVE);
+                self.fail_waiting(judge, "served no `write`", &sign, Cause::NotCommitted);
             }
         }
         false

@@ -18,7 +18,7 @@ pub(super) const LONG: u64 = LOG_MAX + 4;
 
 /// The kind of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::engine) enum Kind {
+pub(in crate::engine) enum StageScript {
     /// Waits for the first leader. The stage `elections` needs this, because it has no writes that would
     /// prove that a leader exists.
     FirstLeader,
@@ -63,7 +63,7 @@ pub(in crate::engine) enum Kind {
 /// Returns the scripts that the seed chooses for a run of this stage, in order. A script is
 /// `None` if the settings rule it out, for example by forbidding a fault that it needs.
 pub(in crate::engine) fn scripts_of(stage: Stage, settings: &Settings) -> Vec<Option<Script>> {
-    use Kind::{
+    use StageScript::{
         Copies, CutCandidate, CutLeader, Diverge, FallBehind, KillAll, KillSome, KillVoters, Load,
         LoseMessages, Repeat, Requests, RestartFromSnapshots, Split, StableLeader,
     };
@@ -72,10 +72,10 @@ pub(in crate::engine) fn scripts_of(stage: Stage, settings: &Settings) -> Vec<Op
     let [lone_reads, held_reads] = [false, true].map(|holds| Script::StaleLeader { holds });
     // Polled states don't reveal candidates, so use `CutLeader` instead of `CutCandidate`, which waits for a
     // candidate.
-    let cut_candidate = if settings.is_sampled {
-        CutLeader
-    } else {
+    let cut_candidate = if settings.profile.reports_each_step {
         CutCandidate
+    } else {
+        CutLeader
     };
     let choices: &[&[Script]] = match stage {
         Stage::Store | Stage::Replication => &[&[script(Requests)], &[script(Load)]],
@@ -161,25 +161,33 @@ fn is_possible(script: Script, settings: &Settings) -> bool {
         Script::Figure8 { .. } => allowed.figure_8 && has_minority,
         Script::StaleLeader { .. } => allowed.stale_leader && has_minority,
         Script::Steps(kind) => match kind {
-            Kind::FirstLeader
-            | Kind::Requests
-            | Kind::Load
-            | Kind::StableLeader
-            | Kind::Recovery => true,
-            Kind::CutLeader | Kind::CutCandidate | Kind::Split | Kind::Diverge => cuts,
-            Kind::LoseMessages => cuts && allowed.loss,
-            Kind::KillVoters | Kind::KillSome => cuts && allowed.kill,
-            Kind::KillAll => allowed.kill,
-            Kind::Copies => allowed.loss && allowed.delay && !settings.is_sampled,
-            Kind::Repeat | Kind::FallBehind => repeats && cuts,
-            Kind::RestartFromSnapshots => repeats && allowed.kill,
+            StageScript::FirstLeader
+            | StageScript::Requests
+            | StageScript::Load
+            | StageScript::StableLeader
+            | StageScript::Recovery => true,
+            StageScript::CutLeader
+            | StageScript::CutCandidate
+            | StageScript::Split
+            | StageScript::Diverge => cuts,
+            StageScript::LoseMessages => cuts && allowed.loss,
+            StageScript::KillVoters | StageScript::KillSome => cuts && allowed.kill,
+            StageScript::KillAll => allowed.kill,
+            StageScript::Copies => allowed.loss && allowed.delay && settings.profile.has_sessions,
+            StageScript::Repeat | StageScript::FallBehind => repeats && cuts,
+            StageScript::RestartFromSnapshots => repeats && allowed.kill,
         },
     }
 }
 
 /// Returns the steps of a script.
 #[expect(clippy::too_many_lines, reason = "it is a table")]
-pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg32) -> Vec<Step> {
+pub(super) fn steps(
+    kind: StageScript,
+    stage: Stage,
+    settings: &Settings,
+    rng: &mut Pcg32,
+) -> Vec<Step> {
     use FaultKind::{Cut, Deaf, Hold, Kill, Loss, Mute};
     use Request::{Cas, Read, Write, WrongCas};
     use Step::{
@@ -190,37 +198,37 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
     let kills = settings.allowed.kill;
     let (choice, coin) = (rng.below(3), rng.below(2) == 0);
     let serve: &[Step] = match stage {
-        // A replica whose state is polled (MIT's lab) may block for seconds in a call to a peer that was cut
-        // off, so don't require a stable leader.
-        Stage::Elections if settings.is_sampled => &[RandomRequests(500_000), AwaitLeader],
+        Stage::Elections if !settings.profile.never_blocks => {
+            &[RandomRequests(500_000), AwaitLeader]
+        }
         Stage::Elections => &[KeepLeader(1_000_000)],
         _ => &[NewKey, Ask(Write)],
     };
     // A write is applied, but its client gets no answer and keeps waiting. Meanwhile a `cas` replaces the
-    // written value. With polled states, the write is answered normally.
+    // written value. Without sessions, the write is answered normally.
     let unanswered: &[Step] = &[
         NewKey,
-        if settings.is_sampled {
-            Ask(Write)
-        } else {
+        if settings.profile.has_sessions {
             WriteUnanswered
+        } else {
+            Ask(Write)
         },
         Ask(Cas),
     ];
     let blackout: &[Step] = &[Fault(Target::All, Kill), Wait(100_000), Heal, AwaitLeader];
     let parts: &[&[Step]] = match kind {
-        Kind::FirstLeader => &[&[AwaitLeader]],
-        Kind::Requests => &[
+        StageScript::FirstLeader => &[&[AwaitLeader]],
+        StageScript::Requests => &[
             &[NewKey, Ask(Read), Ask(WrongCas), Ask(Write), Ask(Read)],
             &[Ask(WrongCas), Ask(Cas), Ask(Read), Ask(Cas), MeasureReads],
         ],
-        Kind::Load if stage == Stage::Store => &[&[RandomRequests(2_000_000)]],
-        Kind::Load if stage == Stage::Replication => {
+        StageScript::Load if stage == Stage::Store => &[&[RandomRequests(2_000_000)]],
+        StageScript::Load if stage == Stage::Replication => {
             &[&[RandomRequests(1_500_000), AwaitLeader, CommitEntries(LONG)]]
         }
-        Kind::Load => &[&[AwaitLeader, CommitEntries(10)]],
-        Kind::StableLeader => &[&[KeepLeader(2_200_000)]],
-        Kind::CutLeader => &[
+        StageScript::Load => &[&[AwaitLeader, CommitEntries(10)]],
+        StageScript::StableLeader => &[&[KeepLeader(2_200_000)]],
+        StageScript::CutLeader => &[
             &[
                 AwaitLeader,
                 Fault(
@@ -238,7 +246,7 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
             &[Heal, RandomRequests(200_000)],
             serve,
         ],
-        Kind::CutCandidate => &[
+        StageScript::CutCandidate => &[
             &[
                 AwaitLeader,
                 Fault(Target::Leader, Mute),
@@ -249,13 +257,13 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
             serve,
             &[Heal],
         ],
-        Kind::Split => &[&[
+        StageScript::Split => &[&[
             AwaitLeader,
             Fault(if coin { Target::All } else { Target::Followers }, Cut),
             RandomRequests(1_200_000),
             Heal,
         ]],
-        Kind::LoseMessages => match choice {
+        StageScript::LoseMessages => match choice {
             0 => &[&[
                 AwaitLeader,
                 Fault(Target::Leader, if coin { Mute } else { Deaf }),
@@ -271,7 +279,7 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
                 Heal,
             ]],
         },
-        Kind::Diverge => &[
+        StageScript::Diverge => &[
             &[
                 AwaitEqualLogs,
                 Fault(Target::Leader, Cut),
@@ -290,13 +298,13 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
             serve,
             &[Heal],
         ],
-        Kind::KillVoters => &[&[
+        StageScript::KillVoters => &[&[
             Step::KillVoters {
                 expects_pre_vote: choice == 0,
             },
             Heal,
         ]],
-        Kind::KillSome => &[
+        StageScript::KillSome => &[
             &[
                 AwaitLeader,
                 CommitEntries(3),
@@ -318,12 +326,12 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
             serve,
             &[Heal],
         ],
-        Kind::KillAll => &[
+        StageScript::KillAll => &[
             &[AwaitLeader, NewKey, Ask(Write), CommitEntries(3)],
             blackout,
             &[Ask(Read), Ask(Cas), Count(kind)],
         ],
-        Kind::Repeat => &[
+        StageScript::Repeat => &[
             &[AwaitLeader],
             unanswered,
             match choice {
@@ -333,7 +341,7 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
             },
             &[RepeatUnanswered, Ask(Read), Heal],
         ],
-        Kind::Copies => &[
+        StageScript::Copies => &[
             &[AwaitLeader, NewKey, Ask(Write), SendTwice, Ask(Read)],
             &[
                 NewKey,
@@ -347,13 +355,14 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
                 MeasureReads,
             ],
         ],
-        Kind::FallBehind => {
+        StageScript::FallBehind => {
             let fault = match choice {
                 0 if kills => Kill,
                 1 if settings.allowed.hold => Hold,
                 _ => Cut,
             };
-            let holds_snapshot = settings.allowed.hold && !settings.is_sampled && rng.below(3) > 0;
+            let holds_snapshot =
+                settings.allowed.hold && settings.profile.never_blocks && rng.below(3) > 0;
             &[
                 &[AwaitLeader, Fault(Target::Follower, fault), Remember],
                 // While messages to the follower are held back, mute it too. Otherwise its elections would
@@ -410,15 +419,15 @@ pub(super) fn steps(kind: Kind, stage: Stage, settings: &Settings, rng: &mut Pcg
                 ],
             ]
         }
-        Kind::RestartFromSnapshots => &[
+        StageScript::RestartFromSnapshots => &[
             &[AwaitLeader],
             unanswered,
             &[CommitEntries(LONG)],
             blackout,
-            &[RepeatUnanswered, Ask(Read), Count(Kind::KillAll)],
+            &[RepeatUnanswered, Ask(Read), Count(StageScript::KillAll)],
         ],
-        Kind::Recovery if stage <= Stage::Elections => &[serve],
-        Kind::Recovery => &[serve, &[AwaitEqualLogs]],
+        StageScript::Recovery if stage <= Stage::Elections => &[serve],
+        StageScript::Recovery => &[serve, &[AwaitEqualLogs]],
     };
     parts.concat()
 }

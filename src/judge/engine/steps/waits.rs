@@ -2,7 +2,8 @@
 
 use super::stage_scripts::LONG;
 use super::{Step, Steps};
-use crate::engine::{Failure, Judge, Phase};
+use crate::engine::{Failure, Judge};
+use crate::failure::{Cause, Kind};
 use crate::raft::View;
 use crate::run::{self, FaultKind, Role};
 use crate::stages::Stage;
@@ -15,19 +16,6 @@ const SETTLED_US: u64 = 600_000;
 /// If the logs are equal but the commit indices still differ after this long, the script makes a write. Some
 /// leaders send their commit index only with entries.
 const NUDGE_US: u64 = 700_000;
-
-/// The wait for equal logs is extended to this many times [`Settings::wait_us`](crate::Settings::wait_us) at most.
-const EXTENSION_MAX: u64 = 6;
-
-const CHECK_ELECT: &str = "A follower or candidate that hears no leader for its election timeout starts an election in the next term. Draw that timeout at random each time. The votes of a majority are enough, counting the candidate's own. Raft paper, §5.2";
-const CHECK_STAY: &str = "A leader sends heartbeats to all others, several times within the shortest election timeout, and starts no election itself. A follower restarts its election timer on each heartbeat of the current term, and a candidate becomes a follower then. Raft paper, §5.2";
-const CHECK_FOLLOW: &str = "Every message has its sender's term. A replica that sees a higher term adopts it and becomes a follower, even if it leads. A candidate becomes a follower on a heartbeat of its own term. Raft paper, §5.1 and §5.2";
-const CHECK_SEND: &str = "A leader sends its entries to every follower, also after a majority has them. Keep a nextIndex for each follower, and send the entries from there on with every heartbeat. Raft paper, §5.3";
-const CHECK_REPAIR: &str = "A follower rejects entries unless its log has the entry before them, with the same term. The leader then lowers that follower's nextIndex and tries again, even if no new request arrives. The follower removes an entry that conflicts, and all after it. Raft paper, §5.3";
-const CHECK_INSTALL: &str = "If a follower needs entries that are only in the leader's snapshot, send it the snapshot. The follower replaces its state machine with it, and replies. The leader then sets matchIndex and nextIndex by the snapshot's last index, and sends the later entries. If no reply comes, it sends the snapshot again, since it may be lost. Raft paper, §7";
-const CHECK_CONFIRM: &str = "A follower replies to every snapshot, even if it has those entries and installs nothing. Without a reply, the leader keeps sending that snapshot instead of the later entries. Check also that the leader lowers nextIndex after a rejection, and that the follower removes an entry that conflicts, and all after it. Raft paper, §5.3 and §7";
-const CHECK_LEARN: &str = "Send the leader's commit index in every AppendEntries, also in heartbeats. A follower raises its own to that, but not beyond the last entry that the message confirms, and applies the entries. Raft paper, Figure 2";
-const SLOW_REPAIR: &str = "This run is undecided: the leader may still have been repairing a follower's log when the time ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3), or raise --wait.";
 
 /// The state of the steps that wait.
 #[derive(Debug, Default)]
@@ -75,7 +63,12 @@ struct Repair {
 }
 
 impl Judge {
-    fn connected(&self) -> impl Iterator<Item = usize> + Clone {
+    /// True if the replicas can report their logs.
+    pub(super) fn has_logs(&self) -> bool {
+        self.settings.profile.fields.contains(&"log")
+    }
+
+    pub(super) fn connected(&self) -> impl Iterator<Item = usize> + Clone {
         (0..self.nodes.len()).filter(|&node| self.is_connected(node))
     }
 
@@ -93,7 +86,7 @@ impl Judge {
         let view = self.recorder.checker.view(node);
         let role = match view.role {
             Role::Leader => "the leader",
-            _ if self.settings.is_sampled => "not the leader",
+            _ if !self.settings.profile.reports_each_step => "not the leader",
             Role::Candidate => "a candidate",
             Role::PreCandidate => "a pre-candidate",
             Role::Follower | Role::Unknown => "a follower",
@@ -115,14 +108,8 @@ impl Judge {
 
 impl Steps {
     /// Fails the run because a waiting step timed out. `did` says what the connected replicas failed to do,
-    /// such as "elected no leader", `sign` gives the evidence, and `check` is the advice.
-    pub(super) fn fail_waiting(
-        &self,
-        judge: &mut Judge,
-        did: &str,
-        sign: &str,
-        check: &'static str,
-    ) {
+    /// such as "elected no leader", `sign` gives the evidence, and `cause` is the likely mistake.
+    pub(super) fn fail_waiting(&self, judge: &mut Judge, did: &str, sign: &str, cause: Cause) {
         judge.check_reports(true);
         let names = |is_connected: bool| {
             let nodes =
@@ -154,7 +141,7 @@ impl Steps {
                     state.clone(),
                 )],
                 ..Failure::new(
-                    "failover",
+                    Kind::Failover,
                     format!("The majority {did} while {state}"),
                     what,
                 )
@@ -162,9 +149,9 @@ impl Steps {
         } else {
             let what =
                 format!("the cluster {did} {time}, though there was no fault in that time: {sign}");
-            Failure::new("silent", format!("The cluster {did}"), what)
+            Failure::new(Kind::Silent, format!("The cluster {did}"), what)
         };
-        failure.check = Some(check);
+        failure.causes = vec![cause];
         judge.staged.failed_since_us = Some(self.since_us);
         judge.recorder.fail(None, judge.now_us, failure);
     }
@@ -204,7 +191,7 @@ impl Steps {
                 judge,
                 "elected no leader",
                 &judge.describe_roles(),
-                CHECK_ELECT,
+                Cause::NoLeader,
             );
         }
         has_leader
@@ -247,8 +234,8 @@ impl Steps {
             if judge.is_lock_step() && is_settled {
                 let title = format!("{name} did not stay the leader");
                 let what = format!("{end}, though no message between them was lost or late");
-                let mut failure = Failure::new("silent", title, what);
-                failure.check = Some(CHECK_STAY);
+                let mut failure = Failure::new(Kind::Silent, title, what);
+                failure.causes = vec![Cause::UnstableLeader];
                 judge.recorder.fail(Some(node), now_us, failure);
                 return false;
             }
@@ -265,20 +252,20 @@ impl Steps {
             since_us: now_us,
         });
         if followed.is_none() && now_us >= self.since_us + judge.settings.wait_us {
-            let (did, sign, check) = match (self.wait.breaks, leader) {
+            let (did, sign, cause) = match (self.wait.breaks, leader) {
                 (count @ 2.., _) => (
                     "kept no leader",
                     format!("{count} leaders were deposed; {}", self.wait.last_break),
-                    CHECK_STAY,
+                    Cause::UnstableLeader,
                 ),
                 (_, Some(_)) => (
                     "did not agree on its leader",
                     judge.describe_roles(),
-                    CHECK_FOLLOW,
+                    Cause::DoesNotFollow,
                 ),
-                (_, None) => ("elected no leader", judge.describe_roles(), CHECK_ELECT),
+                (_, None) => ("elected no leader", judge.describe_roles(), Cause::NoLeader),
             };
-            self.fail_waiting(judge, did, &sign, check);
+            self.fail_waiting(judge, did, &sign, cause);
         }
         false
     }
@@ -291,7 +278,7 @@ impl Steps {
     /// a while, and queues a `SendWrite` and another `AwaitEqualLogs`. Polled states have no logs, so with them the
     /// step only waits for a leader and for a fixed time.
     pub(super) fn await_equal_logs(&mut self, judge: &mut Judge, is_measured: bool) -> bool {
-        if judge.settings.is_sampled {
+        if !judge.has_logs() {
             return self.await_leader(judge)
                 && judge.now_us >= self.since_us + NUDGE_US * judge.settings.stretch;
         }
@@ -302,7 +289,12 @@ impl Steps {
         let passed_us = judge.now_us - self.wait.nudged_us.unwrap_or(self.since_us);
         if !self.note_leader(judge) {
             if judge.now_us >= self.since_us + 2 * wait_us {
-                self.fail_waiting(judge, "kept no leader", &judge.describe_roles(), CHECK_STAY);
+                self.fail_waiting(
+                    judge,
+                    "kept no leader",
+                    &judge.describe_roles(),
+                    Cause::UnstableLeader,
+                );
             }
             return false;
         }
@@ -341,11 +333,11 @@ impl Steps {
                     seconds(2 * wait_us)
                 );
                 judge.blame(
-                    "silent",
+                    Kind::Silent,
                     node,
                     "does not learn what is committed",
                     &did,
-                    CHECK_LEARN,
+                    Cause::CommitNotLearned,
                 );
             } else if judge.now_us >= self.since_us + NUDGE_US * judge.settings.stretch {
                 self.wait.nudged_us.get_or_insert(self.since_us);
@@ -401,18 +393,12 @@ impl Steps {
         // trips than the leader's log has entries.
         let received = judge.nodes[node].received - self.wait.ends[node].received;
         let is_contacted = judge.nodes[node].news_us + judge.settings.wait_us / 2 > judge.now_us;
-        if is_contacted && received <= lead.last + 10 {
-            if passed_us >= EXTENSION_MAX * judge.settings.wait_us {
-                judge.recorder.run.undecided = true;
-                judge.recorder.run.note(SLOW_REPAIR);
-                judge.enter(Phase::Over);
-            }
-            return;
+        if is_contacted && received <= lead.last + 10 || judge.is_repairing() {
+            return judge.extend_wait(passed_us);
         }
-        let end = |view: View| match view.last_term {
-            _ if view.last == 0 => "is empty".into(),
-            Some(term) => format!("ends with entry {} from term {term}", view.last),
-            None => format!("ends with entry {}", view.last),
+        let end = |view: View| crate::failure::LogEnd {
+            term: view.last_term,
+            index: view.last,
         };
         let needs_snapshot = own.commit < lead.snapshot;
         let snapshot = if needs_snapshot {
@@ -427,12 +413,12 @@ impl Steps {
             end(own),
             end(lead)
         );
-        let check = match judge.settings.stage {
-            Some(Stage::Replication) => CHECK_SEND,
-            Some(Stage::Snapshots) if needs_snapshot => CHECK_INSTALL,
-            Some(Stage::Snapshots) if lead.snapshot > 0 => CHECK_CONFIRM,
-            _ => CHECK_REPAIR,
+        let cause = match judge.settings.stage {
+            Some(Stage::Replication) => Cause::EntriesNotSent,
+            Some(Stage::Snapshots) if needs_snapshot => Cause::SnapshotNotSent,
+            Some(Stage::Snapshots) if lead.snapshot > 0 => Cause::SnapshotUnanswered,
+            _ => Cause::LogNotRepaired,
         };
-        judge.blame("silent", node, "does not catch up", &did, check);
+        judge.blame(Kind::Silent, node, "does not catch up", &did, cause);
     }
 }

@@ -9,6 +9,7 @@ use serde_json::{Value as Json, json};
 
 use super::services::Services;
 use crate::compare::first_difference;
+use crate::failure::Kind;
 use crate::lock_step::{self, Nodes};
 use crate::run::{Failure, FaultKind, Lost};
 use crate::shrink::shrink;
@@ -68,7 +69,7 @@ fn tampered(kind: &str, change: impl Fn(&mut Json)) -> Failure {
 }
 
 #[track_caller]
-fn assert_fails_with(failure: &Failure, kind: &str, words: &str) {
+fn assert_fails_with(failure: &Failure, kind: Kind, words: &str) {
     assert!(
         failure.kind == kind && failure.what.contains(words),
         "{failure:?}"
@@ -94,7 +95,7 @@ fn a_lost_write_is_reported_and_shrinks_to_one_key_without_faults() {
     };
     let (settings, first) = (Settings::new(1), apart(&Settings::new(1)));
     let failure = first.failure.clone().expect("the stores differ");
-    assert_fails_with(&failure, "linearizability", ", though n");
+    assert_fails_with(&failure, Kind::Linearizability, ", though n");
     let [.., newer, wrong] = failure.contradicting[..] else {
         panic!("{failure:?}");
     };
@@ -123,7 +124,7 @@ fn wrong_answers_are_described_by_what_is_wrong_with_them() {
         (tampered("read", error(20)), "does not exist, though"),
         (tampered("cas", error(22)), "had been refused"),
     ] {
-        assert_fails_with(&failure, "linearizability", words);
+        assert_fails_with(&failure, Kind::Linearizability, words);
     }
 }
 
@@ -147,7 +148,7 @@ fn a_bad_form_is_reported_with_the_message() {
             "but not \"flush\"",
         ),
     ] {
-        assert_fails_with(&failure, "form", words);
+        assert_fails_with(&failure, Kind::Form, words);
     }
 }
 
@@ -160,13 +161,13 @@ fn silence_and_floods_fail() {
     };
     assert_fails_with(
         &fails(&mut |_, _| Vec::new()),
-        "silent",
+        Kind::Silent,
         "no request was answered at all",
     );
     let refusal = json!({ "type": "error", "code": 11, "text": "no leader" });
     assert_fails_with(
         &fails(&mut |_, it| vec![reply(it, refusal.clone())]),
-        "silent",
+        Kind::Silent,
         "no leader",
     );
     let mut store = store();
@@ -185,11 +186,11 @@ fn silence_and_floods_fail() {
             Vec::new()
         }
     });
-    assert_fails_with(&reads_only, "silent", "served no write for 10.000 s");
-    assert_fails_with(&deaf, "silent", "n2 has sent nothing since 0.000 s");
+    assert_fails_with(&reads_only, Kind::Silent, "served no write for 10.000 s");
+    assert_fails_with(&deaf, Kind::Silent, "n2 has sent nothing since 0.000 s");
     assert_fails_with(
         &fails(&mut |_, _| vec![json!({ "dest": "n2", "body": {} }); 100]),
-        "form",
+        Kind::Form,
         "floods the network",
     );
 }
@@ -225,7 +226,7 @@ fn a_kill_loses_what_was_not_synced() {
     assert_eq!(failure(true), None);
     assert_fails_with(
         &failure(false).expect("writes are lost"),
-        "linearizability",
+        Kind::Linearizability,
         "; n1 had been killed at",
     );
 }
@@ -290,7 +291,7 @@ fn a_store_that_serves_no_read_does_not_pass() {
     let failure = tampered("read", |it| {
         (it["body"]["type"], it["body"]["code"]) = ("error".into(), 11.into());
     });
-    assert_fails_with(&failure, "silent", "but not one read");
+    assert_fails_with(&failure, Kind::Silent, "but not one read");
 }
 
 #[test]
@@ -299,7 +300,7 @@ fn a_value_under_another_name_is_no_old_answer() {
         let value = it["body"].as_object_mut().and_then(|it| it.remove("value"));
         it["body"]["val"] = value.unwrap_or_default();
     });
-    assert_fails_with(&failure, "form", "with `val` in place of `value`");
+    assert_fails_with(&failure, Kind::Form, "with `val` in place of `value`");
 }
 
 #[test]
@@ -313,7 +314,10 @@ fn a_node_for_another_workload_is_recognised_within_two_seconds() {
     };
     let other = failure("unsupported request type write");
     assert!(other.title.ends_with("another workload") && other.at_us < 2_000_000);
-    assert_eq!(failure("not supported: I am not the leader").kind, "silent");
+    assert_eq!(
+        failure("not supported: I am not the leader").kind,
+        Kind::Silent
+    );
 }
 
 #[test]
@@ -326,7 +330,11 @@ fn the_last_answer_is_the_last_even_if_no_client_waited_for_it() {
     let last = run.messages.iter().rfind(|it| it.kind == "write_ok");
     let at = crate::seconds(last.expect("there were answers").sent_us);
     let words = format!("at {at}, for which no client was waiting");
-    assert_fails_with(&run.failure.expect("it serves nothing"), "silent", &words);
+    assert_fails_with(
+        &run.failure.expect("it serves nothing"),
+        Kind::Silent,
+        &words,
+    );
 }
 
 #[test]

@@ -4,6 +4,7 @@ use serde_json::{Value as Json, json};
 
 use super::{Services, assert_fails_with, reply, run, store};
 use crate::evidence::Status;
+use crate::failure::Kind;
 use crate::run::FaultKind;
 use crate::{Required, Run, Settings};
 
@@ -60,7 +61,11 @@ fn failover_is_required_of_whichever_replica_serves() {
     for server in 0..3 {
         let run = run(&requiring(true, false), one_server(server));
         let failure = run.failure.expect("the others never serve");
-        assert_fails_with(&failure, "failover", &format!("while n{} was", server + 1));
+        assert_fails_with(
+            &failure,
+            Kind::Failover,
+            &format!("while n{} was", server + 1),
+        );
         assert_eq!(run.findings, []);
     }
 }
@@ -70,9 +75,9 @@ fn durability_kills_replicas_that_save_nothing() {
     let failure = run(&requiring(false, true), one_server(0))
         .failure
         .expect("the data is lost");
-    assert_fails_with(&failure, "linearizability", "had been killed at");
+    assert_fails_with(&failure, Kind::Linearizability, "had been killed at");
     assert!(
-        failure.hints[0].contains("has saved nothing in RAFTARIUM_FOLDER"),
+        failure.hints()[0].contains("has saved nothing in RAFTARIUM_FOLDER"),
         "{failure:?}"
     );
 }
@@ -93,7 +98,7 @@ fn a_leader_that_steps_back_through_a_log_gets_more_time() {
         });
         (run.failure.map(|failure| failure.kind), run.undecided)
     };
-    assert_eq!(verdict(0), (Some("failover"), false));
+    assert_eq!(verdict(0), (Some(Kind::Failover), false));
     assert_eq!(verdict(1), (None, true));
 }
 
@@ -117,7 +122,7 @@ fn each_requirement_switches_the_services_off() {
         });
         assert_fails_with(
             &run.failure.expect("it has no service"),
-            "form",
+            Kind::Form,
             "lin-kv, which --require",
         );
     }

@@ -258,12 +258,16 @@ impl<'a> Elections<'a> {
             }
         }
         by_result.retain(|&result, elections| result != Ending::Unclear && !elections.is_empty());
+        // Replicas that have answered one election in full do handle requests, whatever kept them from it later.
+        if by_result.contains_key(&Ending::Won) || by_result.contains_key(&Ending::Answered) {
+            by_result.remove(&Ending::Unanswered);
+        }
         let has_replies = self.all.iter().any(|election| !election.replies.is_empty());
         let rank = |(result, elections): &(Ending, Vec<_>)| {
             let is_proof = match result {
                 // No correct candidate ignores a majority, so this ending outranks more frequent ones. It needs
-                // a quarter of the elections for that, because a rare case may be a race with a timer.
-                Ending::Won => elections.len() * 4 >= self.all.len(),
+                // three elections, or a quarter of all, because a rare case may be a race with a timer.
+                Ending::Won => elections.len() >= 3 || elections.len() * 4 >= self.all.len(),
                 Ending::Unanswered => !has_replies,
                 _ => false,
             };

@@ -2,21 +2,15 @@
 
 use super::{Election, Elections, Ending};
 use crate::counted;
+use crate::failure::Cause;
 use crate::inferred::outage::{Diagnosis, duration};
 use crate::listed;
 use crate::run::Step;
 
-const CHECK_REPLIES: &str = "A replica replies to every RequestVote, and sends the reply to the candidate. Does the handler match the type that the candidate sends? Does it accept a request from a higher term? Raft paper, Figure 2";
-const CHECK_ADDRESS: &str = "Send the reply to the `src` of the RequestVote, not to the last known leader or the previous vote. Raft paper, §5.2";
-const CHECK_COUNTING: &str = "A candidate counts its own vote and each vote granted in its current term. It leads once it has more than half of all replicas, and then sends AppendEntries at once. Check the type and fields that the handler of replies reads, and the size of the majority. Raft paper, §5.2";
-const CHECK_REFUSALS: &str = "A voter adopts a higher term and clears its vote before it decides. It grants its vote if it has not voted for another in this term and the candidate's log is at least as up to date, which includes an equal log. Raft paper, §5.2 and §5.4.1";
-const CHECK_IDLE_VOTER: &str = "A replica that refuses a candidate must soon start an election itself. Restart the election timer only for a granted vote or a message from the current leader, not for every higher term. A leader or candidate that steps down must have a running timer. If the timers are correct, check how voters compare logs. Raft paper, §5.2 and Figure 2";
-const CHECK_TIMEOUTS: &str = "Draw a new random election timeout for each election, from a range that is much longer than a round trip. Restart the timer when an election begins and when a vote is granted. Raft paper, §5.2 and §5.6";
-
 /// A hint that explains an election's result, and the advice on what to check in the code.
 struct Explanation {
     hint: String,
-    check: &'static str,
+    cause: Cause,
 }
 
 impl Elections<'_> {
@@ -31,12 +25,15 @@ impl Elections<'_> {
         let term = election.term.map(|term| format!("in term {term}"));
         let when = term.unwrap_or_else(|| format!("at {}", run.time(election.at_us)));
         let asked = format!("{name} asked for {votes} {when}");
-        let Explanation { hint, check } = self.explain(election, result, &asked);
+        let Explanation { hint, cause } = self.explain(election, result, &asked);
         let mut diagnosis = Diagnosis {
             hints: vec![hint],
             steps: vec![Step::new(election.at_us, lane, asked)],
-            check,
+            causes: vec![cause],
         };
+        if result == Ending::Answered {
+            diagnosis.causes.push(Cause::VoteRefused);
+        }
         self.add_replies(election, &mut diagnosis);
         if let Some(ended_us) = election.ended_us.filter(|_| election.is_repeated) {
             let text = format!("{name} started another election");
@@ -69,14 +66,14 @@ impl Elections<'_> {
                     hint: format!(
                         "{asked} and {got}, {then}. With its own vote it had {count} of {all}, a majority. Are votes counted?"
                     ),
-                    check: CHECK_COUNTING,
+                    cause: Cause::VotesNotCounted,
                 }
             }
             Ending::Answered => Explanation {
                 hint: format!(
                     "{asked} and {got}, {then}. The replies do not show whether they grant the vote. Are votes counted, and are they granted?"
                 ),
-                check: CHECK_COUNTING,
+                cause: Cause::VotesNotCounted,
             },
             Ending::Refused => self.explain_refusal(election, &format!("{asked} and {got}")),
             Ending::Split => {
@@ -86,7 +83,7 @@ impl Elections<'_> {
                     hint: format!(
                         "{asked}, and so did {others} at the same time, which split the vote. Are election timeouts random?"
                     ),
-                    check: CHECK_TIMEOUTS,
+                    cause: Cause::TimeoutRange,
                 }
             }
             Ending::Misdirected => {
@@ -103,18 +100,18 @@ impl Elections<'_> {
                         "{asked}, but {} sent its reply to {to}. Do replies go to the wrong replica?",
                         run.name(voter)
                     ),
-                    check: CHECK_ADDRESS,
+                    cause: Cause::VoteMisaddressed,
                 }
             }
             Ending::Late => Explanation {
                 hint: format!(
                     "{asked}, but its election had ended before the replies arrived. Is the election timeout too short?"
                 ),
-                check: CHECK_TIMEOUTS,
+                cause: Cause::TimeoutRange,
             },
             _ if election.reached.is_empty() => Explanation {
                 hint: format!("{asked}, but sent the request only to itself."),
-                check: CHECK_REPLIES,
+                cause: Cause::VoteUnanswered,
             },
             _ => {
                 let reached = counted(election.reached.len(), "replica", "replicas");
@@ -126,7 +123,7 @@ impl Elections<'_> {
                     hint: format!(
                         "{asked}. The request reached {reached}, but {replied}. Are vote requests handled?"
                     ),
-                    check: CHECK_REPLIES,
+                    cause: Cause::VoteUnanswered,
                 }
             }
         }
@@ -153,7 +150,7 @@ impl Elections<'_> {
             );
             return Explanation {
                 hint,
-                check: CHECK_REFUSALS,
+                cause: Cause::VoteRefused,
             };
         }
         let hint = format!(
@@ -162,7 +159,7 @@ impl Elections<'_> {
         );
         Explanation {
             hint,
-            check: CHECK_IDLE_VOTER,
+            cause: Cause::IdleVoter,
         }
     }
 

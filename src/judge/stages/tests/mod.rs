@@ -6,8 +6,8 @@ use replica::{Cluster, Design};
 
 use super::Stage;
 use super::Stage::{Clients, Disk, Elections, Repair, Replication, Snapshots, Store};
-use super::advice::is_early;
-use crate::evidence::{Evidence, Status};
+
+use crate::evidence::Evidence;
 use crate::shrink::shrink;
 use crate::{Run, Settings, lock_step};
 
@@ -39,10 +39,10 @@ const CLEVER: Design = Design {
 };
 
 fn judge(settings: &Settings, design: Design) -> Run {
-    let settings = Settings {
-        is_sampled: design.traits.contains("sampled"),
-        ..settings.clone()
-    };
+    let mut settings = settings.clone();
+    if design.traits.contains("sampled") {
+        crate::mit::adjust(&mut settings);
+    }
     lock_step::run(&settings, &mut Cluster::new(design)).expect("nothing stops it")
 }
 
@@ -59,6 +59,20 @@ fn passes(stage: Stage, design: Design, seeds: u64) -> Evidence {
     sum
 }
 
+/// True if a text names a subject that only a later stage introduces.
+fn is_early(text: &str, stage: Stage) -> bool {
+    let subjects = [
+        (Replication, " log"),
+        (Disk, "kill"),
+        (Clients, "a read"),
+        (Clients, "session"),
+        (Snapshots, "snapshot"),
+    ];
+    subjects
+        .iter()
+        .any(|&(first, word)| first > stage && text.contains(word))
+}
+
 /// Asserts that a run fails with these words, and that its advice fits the stage.
 #[track_caller]
 fn fails(stage: Stage, design: Design, seed: u64, words: &str) {
@@ -66,8 +80,8 @@ fn fails(stage: Stage, design: Design, seed: u64, words: &str) {
     let failure = failure.unwrap_or_else(|| panic!("{design:?} passes {stage:?}"));
     let advice = format!(
         "{} {}",
-        failure.hints.join(" "),
-        failure.check.unwrap_or_default()
+        failure.hints().join(" "),
+        failure.check().unwrap_or_default()
     );
     assert!(stage == Store || !is_early(&advice, stage), "{advice}");
     let text = format!("{}: {}. {advice}", failure.title, failure.what);
@@ -128,6 +142,7 @@ fn each_row_of_a_stage_is_checked() {
     };
     fails(Store, bug("ignores-from"), 1, "error 22");
     fails(Elections, sleepy, 1, "leader");
+    fails(Elections, bug("keeps-vote"), 4, "with its old vote");
     fails(
         Replication,
         bug("answers-early"),
@@ -158,15 +173,10 @@ fn each_row_of_a_stage_is_checked() {
 }
 
 #[test]
-fn sampled_reports_are_enough_and_the_findings_say_what_was_not_checked() {
+fn sampled_reports_are_enough() {
     for stage in [Elections, Repair, Disk, Snapshots] {
         let evidence = passes(stage, solution(Disk, "sampled"), 1);
         assert_eq!(evidence.measures.resent, 0);
-        let last = evidence.findings().pop().expect("it has rows");
-        assert_eq!(
-            (last.topic, last.status),
-            ("other rules", Status::NotTested)
-        );
     }
     fails(Disk, solution(Repair, "sampled"), 1, "has saved nothing");
 }
@@ -235,4 +245,53 @@ fn a_failing_run_shrinks_to_one_script() {
             .failure
             .is_some_and(|failure| failure.title.ends_with("forgot its vote"))
     );
+}
+
+#[test]
+fn group_commit_passes_unless_a_message_leaves_before_the_save() {
+    passes(Disk, solution(Disk, "group-commit"), 12);
+    passes(Snapshots, solution(Snapshots, "group-commit no-op"), 4);
+    fails(
+        Disk,
+        solution(Disk, "group-commit sends-unsaved"),
+        1,
+        "came back from a kill",
+    );
+}
+
+#[test]
+fn a_slow_repair_is_waited_for_and_then_undecided_in_every_mode() {
+    // Each step back takes a heartbeat, so that a long log takes several times `wait_us`.
+    let design = Design {
+        timeout_ms: 700,
+        heartbeat_ms: 600,
+        ..solution(Clients, "no-op one-step beats-only")
+    };
+    let modes: [fn(u64) -> Settings; 3] = [Settings::new, Settings::strict, |seed| {
+        Repair.settings(seed)
+    }];
+    let mut doubts = Vec::new();
+    for (mode, seed) in modes
+        .into_iter()
+        .flat_map(|mode| [1, 5, 7].map(|seed| (mode, seed)))
+    {
+        let run = judge(
+            &Settings {
+                think_us: 20_000,
+                ..mode(seed)
+            },
+            design,
+        );
+        assert_eq!(run.failure, None, "seed {seed}");
+        doubts.extend(run.doubt);
+    }
+    assert!(doubts.contains(&crate::failure::Doubt::SlowRepair));
+}
+
+#[test]
+fn a_replica_without_a_disk_hears_that_first() {
+    let failure = judge(&Settings::strict(1), solution(Clients, "no-op never-saves"))
+        .failure
+        .unwrap();
+    assert_eq!(failure.causes[0], crate::failure::Cause::NothingSaved);
 }

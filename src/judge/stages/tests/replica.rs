@@ -50,6 +50,8 @@ struct Replica {
     /// The reads that wait for a majority, each with its round and the replicas that have confirmed it.
     reads: Vec<(u64, BTreeSet<String>, Json)>,
     out: Vec<String>,
+    /// With `group-commit`, the time of the next save. All output waits for it.
+    save_us: Option<u64>,
 }
 
 /// The replicas of a run.
@@ -111,8 +113,25 @@ impl Nodes for Cluster {
         let timeout_us = self.design.timeout_ms * 1_000;
         replica.timeout_us.0 = rng.between(timeout_us, 2 * timeout_us);
         let before = (replica.durable(), replica.role, replica.commit);
-        replica.take(&message);
-        if replica.solves(Stage::Disk) && replica.durable() != before.0 {
+        if message["body"]["type"] != "tick" || replica.now_us >= replica.wake_us {
+            replica.take(&message);
+        }
+        if replica.solves(Stage::Disk)
+            && !replica.has("never-saves")
+            && replica.durable() != before.0
+        {
+            let delay_us = if replica.has("group-commit") {
+                8_000
+            } else {
+                0
+            };
+            replica.save_us.get_or_insert(replica.now_us + delay_us);
+        }
+        if replica
+            .save_us
+            .take_if(|us| *us <= replica.now_us)
+            .is_some()
+        {
             replica
                 .out
                 .extend([replica.save(), r#"{"disk":"sync"}"#.into()]);
@@ -122,10 +141,12 @@ impl Nodes for Cluster {
         {
             self.said.extend(replica.report().map(Said::Log));
         }
-        replica
-            .out
-            .push(format!(r#"{{"done":true,"wake_us":{}}}"#, replica.wake_us));
-        self.said.extend(replica.out.drain(..).map(Said::Out));
+        if replica.save_us.is_none() || replica.has("sends-unsaved") {
+            self.said.extend(replica.out.drain(..).map(Said::Out));
+        }
+        let wake_us = replica.wake_us.min(replica.save_us.unwrap_or(u64::MAX));
+        self.said
+            .push_back(Said::Out(format!(r#"{{"done":true,"wake_us":{wake_us}}}"#)));
     }
 
     fn hear(&mut self, _: usize) -> Option<Said> {
@@ -241,8 +262,13 @@ impl Replica {
             if self.role == "leader" {
                 self.wait();
             }
+            let vote = if self.has("keeps-vote") {
+                self.vote.take()
+            } else {
+                Json::Null
+            };
             (self.term, self.vote, self.role, self.leader) =
-                (number(&body["term"]), Json::Null, "follower", None);
+                (number(&body["term"]), vote, "follower", None);
             (self.batch, self.reads) = (Vec::new(), Vec::new());
         }
         let is_current = number(&body["term"]) == self.term;
@@ -333,9 +359,7 @@ impl Replica {
         self.broadcast();
     }
 
-    fn broadcast(&mut self) {
-        self.wake_us = self.now_us + self.timeout_us.1;
-        self.round += 1;
+    fn append_batch(&mut self) {
         if !self.batch.is_empty() {
             self.log.push(format!(
                 "{} {}",
@@ -343,6 +367,12 @@ impl Replica {
                 Json::from(std::mem::take(&mut self.batch))
             ));
         }
+    }
+
+    fn broadcast(&mut self) {
+        self.wake_us = self.now_us + self.timeout_us.1;
+        self.round += 1;
+        self.append_batch();
         for other in self.others.clone() {
             let previous = self.next[&other] - 1;
             if previous >= self.base() {
@@ -467,7 +497,9 @@ impl Replica {
             } else {
                 self.batch.push(request.clone());
             }
-            if !self.has("batches") {
+            if self.has("beats-only") {
+                self.append_batch();
+            } else if !self.has("batches") {
                 self.broadcast();
             }
         } else if let Some(leader) = self.leader.as_ref().filter(|_| self.has("forwards")) {

@@ -136,8 +136,11 @@ fn judge(
     let mark = if is_right(&failure) { "right" } else { "wrong" };
     println!("    seed {seed}, {mark}: {}", failure.title);
     println!("    what: {}", failure.what);
-    println!("    check: {}", failure.check.unwrap_or("nothing"));
-    for hint in &failure.hints {
+    println!(
+        "    check: {}",
+        failure.check().as_deref().unwrap_or("nothing")
+    );
+    for hint in failure.hints() {
         println!("    hint: {hint}");
     }
     Some(failure)

@@ -78,9 +78,8 @@ impl Bug {
 
     /// True if the failure names the rule that this bug breaks, or gives advice that leads to the bug.
     pub fn is_explained_by(&self, failure: &Failure) -> bool {
-        let hints = failure.hints.iter().map(String::as_str);
-        let mut texts = hints.chain(failure.check).chain([failure.title.as_str()]);
-        texts.any(|text| self.is_named_in(text))
+        let mut texts = failure.hints().into_iter().chain(failure.check());
+        self.is_named_in(&failure.title) || texts.any(|text| self.is_named_in(&text))
     }
 
     /// True if the text has one of the fragments that count as right.

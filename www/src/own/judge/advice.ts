@@ -1,32 +1,10 @@
-/**
- * Rewords the judge's failures, which refer to processes and their output, for users of the editor.
- */
+/** Adds what only the editor knows to the judge's results: the cause of a crash, and its settings. */
 import words from "../../../../src/text/en/own.json" with { type: "json" };
-import type { Failure, Finding, Run } from "../../report/run.js";
+import type { Finding, Run } from "../../report/run.js";
 import { say } from "../../text/say.js";
 import type { Crash, Evidence, Settings } from "./protocol.js";
 
-/**
- * The judge's advice texts that mention flags, files or threads. Each pair has a text's first words
- * and the editor's replacement.
- */
-export const CHECKS = [
-  ["Where does the value come from?", words.check_foreign],
-  ["The fault `duplicate` also doubles", words.check_doubled],
-  ["Is this a node for another workload?", words.check_requests],
-  ["Look for a deadlock", words.check_deaf],
-  ["Save the term, the vote and the log whenever", words.check_save],
-  ["Start with the traceback.", words.check_printed_error],
-] as const;
 
-export function inOwnWords(judged: Run, crash: Crash | undefined): Run {
-  const notes = judged.notes.map((note) => note.replace("on standard error", "with console.log"));
-  const run = { ...judged, notes };
-  if (crash) {
-    return withCrash(run, crash);
-  }
-  return run.failure ? { ...run, failure: failureInOwnWords(run.failure) } : run;
-}
 
 /**
  * Replaces a finding's advice, which names flags and files, by advice on the editor's functions and
@@ -41,7 +19,7 @@ export function findingInOwnWords(
   const advise = (advice: string) => ({ ...finding, advice });
   if (stage) {
     // A stage of the programming exercise has fixed settings, so don't advise changing them.
-    return advice === undefined ? finding : advise(forEditor(advice));
+    return finding;
   }
   if (topic === "failover" && nodes < 3) {
     return advise(words.choose_replicas);
@@ -66,41 +44,17 @@ export function findingInOwnWords(
     case "Raft's rules":
       return advise(words.report_state);
     default:
-      return advise(forEditor(advice));
+      return finding;
   }
 }
 
-function failureInOwnWords(failure: Failure): Failure {
-  const { kind, what, check } = failure;
-  if (kind === "form" && what.includes("`in_reply_to`")) {
-    return { ...failure, check: words.use_reply };
-  }
-  const own = CHECKS.find(([opening]) => check?.startsWith(opening));
-  return check === undefined ? failure : { ...failure, check: own?.[1] ?? forEditor(check) };
-}
 
-/**
- * Rewrites advice for the editor: uses the JavaScript names, and drops sentences about flags, the
- * environment or other programs.
- */
-function forEditor(advice: string): string {
-  const sentences = advice
-    .replaceAll("`log_max`", "`logMax`")
-    .replace(
-      "With a starter, return it from `onShow` (in Python, as a dict from `on_show`)",
-      "Return it from a function `onShow`",
-    )
-    .split(/(?<=[.?]) /);
-  return sentences
-    .filter((sentence) => !/--[a-z]|RAFTARIUM_|^Any other program/.test(sentence))
-    .join(" ");
-}
 
 /**
  * Rewrites the run's failure so that it states the cause of the crash, and removes the judge's
  * advice. The judge itself knows only that a replica ended.
  */
-function withCrash(run: Run, { kind, message, lines: [line] }: Crash): Run {
+export function withCrash(run: Run, { kind, message, lines: [line] }: Crash): Run {
   const { failure } = run;
   if (!failure) {
     return run;

@@ -1,7 +1,7 @@
 /** Runs one replica's code with many seeds, counting from 1, and provides the run to display. */
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import type { Run } from "../../report/run.js";
-import { findingInOwnWords, inOwnWords } from "./advice.js";
+import { findingInOwnWords, withCrash } from "./advice.js";
 import type { Crash, Evidence, Settings, Summary } from "./protocol.js";
 import { runReplicas, sumUp } from "./workers.js";
 
@@ -132,7 +132,7 @@ export class Campaign {
     }
     const run = { ...judged, notes, source: this.#name };
     const crash = run.failure?.kind === "ended" ? done.crash : undefined;
-    return { run: inOwnWords(run, crash), crash };
+    return { run: crash ? withCrash(run, crash) : run, crash };
   }
 }
 

@@ -21,7 +21,20 @@ const snapshotInterval = 10
 const (
 	keyRange   = 10000
 	valueRange = 10000000
+	// No run has this many keys.
+	keysMax = 2000
 )
+
+// isRequest is true if a store can have submitted this command. A solution may add commands of its own, such as a no-op
+// that is 0, -1 or the largest int. The last two digits of a value or a request's number name a client.
+func isRequest(command int) bool {
+	number := int64(command)
+	if number < 0 {
+		number = -number
+	}
+	key, value := number%keyRange, number/keyRange%valueRange
+	return value > 100 && value%100 > 0 && key < keysMax && number < keyRange*valueRange*valueRange
+}
 
 type request struct {
 	Key, Value, From, To int64
@@ -131,14 +144,15 @@ func (s *store) applyAll(channel reflect.Value) {
 			s.install(applied)
 		} else if isSet("CommandValid") || !hasFlag && !isSet("UseSnapshot") {
 			s.apply(index, command)
-		} else if _, isOurs := command.(int); isOurs && !isSet("SnapshotValid") {
+		} else if number, _ := command.(int); isRequest(number) && !isSet("SnapshotValid") {
 			wire.Warn("A command was sent on applyCh without CommandValid: true, so the service has ignored it.")
 		}
 	}
 }
 
 func (s *store) apply(index int, command interface{}) {
-	number, isOurs := command.(int)
+	number, isNumber := command.(int)
+	isOurs := isRequest(number)
 	if !s.takesSnapshots {
 		if s.Index == 0 && index > 1 {
 			s.resume(index - 1)
@@ -146,7 +160,7 @@ func (s *store) apply(index int, command interface{}) {
 		_, err := fmt.Fprintln(s.journal, index, number)
 		wire.Must(err)
 	}
-	if isOurs {
+	if isNumber {
 		wire.Report("apply", wire.Fields{"index": index, "command": number})
 	} else {
 		wire.Report("apply", wire.Fields{"index": index, "command": fmt.Sprintf("%.100s", fmt.Sprint(command))})
@@ -174,7 +188,7 @@ func (s *store) resume(through int) {
 		}
 		if index == s.Index+1 {
 			s.Index = index
-			if command != 0 {
+			if isRequest(command) {
 				s.execute(int64(command))
 			}
 		}

@@ -1,0 +1,242 @@
+//! Explains failing runs: each kind of failure once, by its shortest run.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raftarium::judge::failure::{Cause, Failure, Kind};
+use raftarium::judge::run::Clock;
+use raftarium::judge::wording::possibilities;
+use raftarium::judge::{Run, seconds, short, traceback};
+use serde::Serialize;
+
+use crate::cli::terminal::{BAD, LABEL, Text};
+
+/// The number of different lines of a replica's standard error that are kept for a failure.
+const LOG_LINES: usize = 8;
+/// The number of lines that are searched for them, from the end.
+const SEARCHED_LINES: usize = 500;
+/// The words with which runtimes announce a crash.
+const REASONS: [&str; 4] = ["panic", "fatal error:", "Exception", "Error:"];
+/// The most further seeds that are named beside an explained one.
+const SEEDS_MAX: usize = 4;
+
+/// A run that failed.
+#[derive(Serialize)]
+pub(super) struct Failing {
+    pub(super) seed: u64,
+    #[serde(flatten)]
+    pub(super) failure: Failure,
+    /// The last lines on standard error before the failure, by node: for the node to blame, or else for every
+    /// node. Equal lines in a row are folded into one.
+    stderr: BTreeMap<String, Vec<String>>,
+    /// One traceback for each replica that printed one, omitting those that repeat another replica's error.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    tracebacks: BTreeMap<String, Vec<String>>,
+    /// The command that repeats the run.
+    again: String,
+    #[serde(skip)]
+    clock: Clock,
+}
+
+/// Returns the key by which failures are explained: those nearest to their cause first, and then the shortest.
+pub(super) fn rank(failure: &Failure) -> impl Ord + use<> {
+    (
+        !failure.may_be(Cause::NothingSaved),
+        failure.kind,
+        failure.at_us,
+    )
+}
+
+/// Explains each kind of failure once. Details are left to the report if two kinds would exceed `lines` lines.
+pub(super) fn print_all(failures: &[Failing], subject: &str, lines: usize, text: &mut Text) {
+    let mut ranked: Vec<&Failing> = failures.iter().collect();
+    ranked.sort_by_key(|failing| (rank(&failing.failure), failing.seed));
+    let mut kinds: Vec<(&Failing, BTreeSet<u64>)> = Vec::new();
+    for failing in ranked {
+        match kinds
+            .iter_mut()
+            .find(|(first, _)| first.failure.is_like(&failing.failure))
+        {
+            Some((first, others)) => {
+                others.extend((failing.seed != first.seed).then_some(failing.seed))
+            }
+            None => kinds.push((failing, BTreeSet::new())),
+        }
+    }
+    for (failing, others) in &kinds {
+        failing.print(
+            &failing.heading(subject, others, text),
+            lines / kinds.len().min(2),
+            text,
+        );
+    }
+}
+
+impl Failing {
+    pub(super) fn of(run: &Run) -> Option<Self> {
+        let failure = run.failure.clone()?;
+        let blamed = run
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, name)| failure.node.as_ref().is_none_or(|it| it == *name));
+        let stderr = blamed.map(|(node, name)| (name.clone(), last_lines(run, &failure, node)));
+        let found = match failure.kind {
+            Kind::Ended => Vec::from_iter(traceback::of_crash(run)),
+            _ => traceback::all(run),
+        };
+        let mut errors = BTreeSet::new();
+        let different = found
+            .into_iter()
+            .filter(|traceback| errors.insert(traceback.error.clone()));
+        Some(Self {
+            tracebacks: different
+                .map(|it| (run.nodes[it.node].clone(), it.lines))
+                .collect(),
+            seed: run.seed.unwrap_or_default(),
+            stderr: stderr.filter(|(_, lines)| !lines.is_empty()).collect(),
+            again: run.again.clone().unwrap_or_default(),
+            clock: run.clock,
+            failure,
+        })
+    }
+
+    fn heading(&self, subject: &str, others: &BTreeSet<u64>, text: &Text) -> String {
+        let fails = text.paint(BAD, &format!("{subject}seed {} fails", self.seed));
+        let clock = if self.clock == Clock::Virtual {
+            " of simulated time"
+        } else {
+            ""
+        };
+        let seeds: Vec<String> = others.iter().take(SEEDS_MAX).map(u64::to_string).collect();
+        let alike = match others.len() {
+            0 => String::new(),
+            1 => format!(" (also seed {})", seeds[0]),
+            2..=SEEDS_MAX => format!(" (also seeds {})", seeds.join(", ")),
+            count => format!(" (also {count} other seeds)"),
+        };
+        format!(
+            "{fails} after {}{clock}: {}{alike}",
+            seconds(self.failure.at_us),
+            self.failure.title
+        )
+    }
+
+    /// Prints the facts, the advice and the command, and as much of the evidence as fits into `lines` lines.
+    pub(super) fn print(&self, heading: &str, lines: usize, text: &mut Text) {
+        let (failure, last_line) = (&self.failure, text.height() + lines);
+        text.wrap(2, heading);
+        text.wrap(2, &format!("  {}", failure.what));
+        let end = self.advice(text);
+        let note = |hint: &String| {
+            let mut part = text.part();
+            part.wrap(4, &format!("  {} {hint}", text.paint(LABEL, "note:")));
+            part
+        };
+        let mut operations = text.part();
+        for line in &failure.operations {
+            operations.wrap(6, &format!("    {line}"));
+        }
+        let hints = failure.hints();
+        let evidence: Vec<Text> = [operations]
+            .into_iter()
+            .chain(hints.iter().map(note))
+            .collect();
+        for (place, part) in evidence.into_iter().enumerate() {
+            // The first hint is the most telling, so it is always shown.
+            if place == 1 || text.height() + part.height() + end.height() <= last_line {
+                text.append(part);
+            }
+        }
+        self.print_logs(last_line.saturating_sub(end.height()), text);
+        text.append(end);
+    }
+
+    fn advice(&self, text: &Text) -> Text {
+        let (mut part, label) = (text.part(), text.paint(LABEL, "what to check:"));
+        match &self.failure.advice()[..] {
+            [] => {}
+            [one] => part.wrap(4, &format!("  {label} {one}")),
+            several => {
+                part.wrap(4, &format!("  {label} {}", possibilities(several.len())));
+                for (number, advice) in (1..).zip(several) {
+                    part.wrap(7, &format!("    {number}. {advice}"));
+                }
+            }
+        }
+        part.line(&format!(
+            "  {} {}",
+            text.paint(LABEL, "to run it again:"),
+            self.again
+        ));
+        part.line("");
+        part
+    }
+
+    /// Prints each different log once, with the replicas that printed it, until the text has `last_line` lines.
+    fn print_logs(&self, last_line: usize, text: &mut Text) {
+        // The last lines are mostly heartbeats if the process kept running after a traceback.
+        let (heading, logs) = if self.tracebacks.is_empty() {
+            ("the last lines", &self.stderr)
+        } else {
+            ("the traceback", &self.tracebacks)
+        };
+        let mut seen = BTreeSet::new();
+        for lines in logs.values().filter(|&lines| seen.insert(lines)) {
+            let nodes: Vec<&str> = logs
+                .iter()
+                .filter(|(_, other)| *other == lines)
+                .map(|(node, _)| &**node)
+                .collect();
+            let mut endings = (0..lines.len()).map(|skipped| {
+                let mut part = text.part();
+                part.wrap(
+                    4,
+                    &format!("  {heading} of {} on standard error:", nodes.join(", ")),
+                );
+                for line in &lines[skipped..] {
+                    part.wrap(6, &format!("    {line}"));
+                }
+                part
+            });
+            let is_crash = self.failure.kind == Kind::Ended;
+            if let Some(part) =
+                endings.find(|part| is_crash || text.height() + part.height() <= last_line)
+            {
+                text.append(part);
+            }
+        }
+    }
+}
+
+/// Returns the last lines of a replica's standard error, with equal ones folded.
+fn last_lines(run: &Run, failure: &Failure, node: usize) -> Vec<String> {
+    // A wrong answer is detected only at the end of the run, so skip the lines that were logged after it.
+    let until_us = if failure.kind == Kind::Linearizability {
+        failure.at_us
+    } else {
+        u64::MAX
+    };
+    let own = run
+        .lines
+        .iter()
+        .rev()
+        .filter(|line| line.lane == Some(node) && line.at_us <= until_us);
+    let texts: Vec<&str> = own.map(|line| &*line.text).collect();
+    let mut folded = texts
+        .chunk_by(|one, other| one == other)
+        .map(|equal| match equal.len() {
+            1 => short(equal[0]),
+            count => format!("{} [{count} times]", short(equal[0])),
+        });
+    let mut last: Vec<String> = folded.by_ref().take(LOG_LINES).collect();
+    // The reason for a crash may lie above a stack trace of an unknown form.
+    let is_reason = |line: &String| REASONS.iter().any(|reason| line.contains(reason));
+    if failure.kind == Kind::Ended
+        && !last.iter().any(is_reason)
+        && let Some(reason) = folded.take(SEARCHED_LINES).find(is_reason)
+    {
+        last.extend(["…".into(), reason]);
+    }
+    last.reverse();
+    last
+}

@@ -1,0 +1,154 @@
+//! Notices a leader that is stepping back through a follower's log, so that no deadline fails it.
+//!
+//! The paper's leader steps back one entry for each round trip. That may take longer than any election, and is no
+//! mistake. Field names differ from program to program, so any number that keeps falling counts as that index.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Judge, Message, Phase};
+use crate::failure::Doubt;
+use crate::inferred::{classify, numbers};
+use crate::run::Role;
+
+/// A wait is extended to this many times [`Settings::wait_us`](crate::Settings::wait_us) at most.
+const EXTENSION_MAX: u64 = 6;
+/// A number that falls by more is not taken for an index. It may be a random id.
+const STEP_MAX: u64 = 1_000;
+/// A number that has fallen this many times shows a search. Every leader may step back once.
+const STEPS_MIN: u32 = 2;
+/// The most numbers that are examined in one message.
+const NUMBERS_MAX: usize = 32;
+
+/// The numbers that leaders have sent, while no write was acknowledged.
+#[derive(Debug, Default)]
+pub(super) struct Repairs {
+    /// The values of each field, by leader, follower and field name.
+    fields: BTreeMap<(usize, usize, String), Tried>,
+    /// The time of the last acknowledged write.
+    served_us: u64,
+    /// The time of the last step back.
+    stepped_us: Option<u64>,
+}
+
+#[derive(Debug, Default)]
+struct Tried {
+    term: u64,
+    values: BTreeSet<u64>,
+    steps: u32,
+}
+
+impl Repairs {
+    pub(super) fn note_write(&mut self, now_us: u64) {
+        self.fields.clear();
+        self.served_us = now_us;
+    }
+
+    fn note_message(&mut self, leader: usize, term: u64, follower: usize, body: &str, now_us: u64) {
+        for (name, value) in numbers(body).take(NUMBERS_MAX) {
+            let tried = self.fields.entry((leader, follower, name)).or_default();
+            if tried.term != term {
+                *tried = Tried {
+                    term,
+                    ..Tried::default()
+                };
+            }
+            let above = tried.values.range(value..).next();
+            if above.is_some_and(|above| (1..=STEP_MAX).contains(&(above - value))) {
+                tried.steps += 1;
+                if tried.steps >= STEPS_MIN {
+                    self.stepped_us = Some(now_us);
+                }
+            }
+            tried.values.insert(value);
+        }
+    }
+}
+
+impl Judge {
+    /// Examines a message between replicas, if the cluster has served no write for a while.
+    pub(super) fn watch_repair(&mut self, from: usize, to: usize, message: &Message) {
+        let is_stalled = self.now_us >= self.repairs.served_us + self.settings.wait_us / 4;
+        let leads = || self.roles.of(from).role == Role::Leader || from == self.leader();
+        if is_stalled
+            && !self.clients.is_empty()
+            && self.is_connected(from)
+            && self.is_connected(to)
+            && leads()
+        {
+            let term = classify(&message.kind, &message.text).term;
+            let term = term.unwrap_or(self.roles.of(from).term);
+            self.repairs
+                .note_message(from, term, to, &message.body, self.now_us);
+        }
+    }
+
+    /// True if a leader has recently stepped back.
+    pub(super) fn is_repairing(&self) -> bool {
+        self.repairs
+            .stepped_us
+            .is_some_and(|us| self.now_us < us + self.settings.wait_us / 2)
+    }
+
+    /// Lets a wait go on beyond its deadline. Once it has lasted too long, ends the run as undecided.
+    pub(super) fn extend_wait(&mut self, passed_us: u64) {
+        if passed_us >= EXTENSION_MAX * self.settings.wait_us {
+            self.end_undecided(Doubt::SlowRepair);
+        }
+    }
+
+    /// True if a wait for service that began at `since_us` has timed out. A repair extends the wait.
+    pub(super) fn has_waited(&mut self, since_us: u64) -> bool {
+        let passed_us = self.now_us - since_us;
+        if self.is_repairing() {
+            self.extend_wait(passed_us);
+            return false;
+        }
+        passed_us >= self.settings.wait_us
+    }
+
+    /// Ends the run without a verdict, unless it has failed already.
+    pub(super) fn end_undecided(&mut self, doubt: Doubt) {
+        if !self.is_over() {
+            self.recorder.run.leave_undecided(doubt);
+            self.enter(Phase::Over);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the position of the last message that counts as a step back. Each has a term and an index.
+    fn last_step(messages: &[(u64, u64)]) -> Option<u64> {
+        let mut repairs = Repairs::default();
+        for (at, (term, index)) in (0..).zip(messages) {
+            repairs.note_message(
+                0,
+                *term,
+                1,
+                &format!(r#"{{"serial":{at},"after":{index}}}"#),
+                at,
+            );
+        }
+        repairs.stepped_us
+    }
+
+    #[test]
+    fn a_falling_number_of_any_name_counts_anew_in_each_term() {
+        assert_eq!(last_step(&[(2, 17), (14, 67), (14, 66), (14, 65)]), Some(3));
+        assert_eq!(
+            last_step(&[(2, 9), (2, 8), (2, 7), (3, 9), (3, 8), (3, 7)]),
+            Some(5)
+        );
+    }
+
+    #[test]
+    fn a_number_that_stays_rises_or_circles_is_no_progress() {
+        assert_eq!(last_step(&[(2, 9), (2, 9), (2, 10), (2, 11)]), None);
+        assert_eq!(
+            last_step(&[(2, 9), (2, 8), (2, 7), (2, 9), (2, 8), (2, 7)]),
+            Some(2)
+        );
+    }
+}

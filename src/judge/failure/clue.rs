@@ -1,0 +1,129 @@
+//! The evidence that accompanies a failure, and the reasons for giving no verdict.
+
+/// A fact that helps to find the cause of a failure. Replicas and clients are given by name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "each variant's sentence explains its fields")]
+pub enum Clue {
+    /// A fact that reads the same for every audience.
+    Text(String),
+    /// A replica that had never saved anything was killed.
+    SavedNothing { node: String, at_us: u64 },
+    /// A kill took a change that the replica had reported, but seemed not to have sent yet.
+    LostUnsent { node: String, at_us: u64 },
+    /// A process printed this error before it ended.
+    Crashed { error: String },
+    /// The machine was busy, but not too busy for a verdict.
+    Busy(Load),
+    /// A replica started no election for this long, although there was no leader.
+    StartedNoElection {
+        node: String,
+        for_us: u64,
+        led_term: Option<u64>,
+    },
+    /// A candidate remained one for this long.
+    StayedCandidate {
+        node: String,
+        term: u64,
+        for_us: u64,
+    },
+    /// A voter that had not voted refused a candidate whose log was newer or equal. `is_newer` is `None` without logs.
+    RefusedVote {
+        voter: String,
+        candidate: String,
+        term: u64,
+        is_newer: Option<bool>,
+    },
+    /// A voter took its vote for `candidate` into a term in which that replica was no candidate.
+    KeptVote {
+        voter: String,
+        candidate: String,
+        term: u64,
+    },
+    /// A candidate heard from a majority that had voted for it, and did not lead.
+    IgnoredMajority {
+        node: String,
+        term: u64,
+        voters: Vec<String>,
+    },
+    /// A candidate reported no vote.
+    LackedOwnVote { node: String, term: u64 },
+    /// An answer from an earlier term made a candidate lead, or a leader commit.
+    CountedOldAnswer {
+        node: String,
+        from: String,
+        old_term: u64,
+        term: u64,
+    },
+    /// A second message from one voter made a candidate lead.
+    CountedAgain { node: String, from: String },
+    /// A message from a replica that had not voted for the candidate made it lead.
+    CountedNonVoter { node: String, from: String },
+    /// A message from an earlier term changed a replica's log or role.
+    ObeyedOldMessage {
+        node: String,
+        from: String,
+        old_term: u64,
+        term: u64,
+        at_us: u64,
+    },
+    /// A leader's commit index rose, after a message from `from`, whose log ended at the given entry.
+    Committed {
+        node: String,
+        commit: u64,
+        from: Option<(String, LogEnd)>,
+    },
+    /// A follower never got the leader's entries.
+    LogBehind {
+        node: String,
+        end: LogEnd,
+        leader: String,
+        leader_end: LogEnd,
+    },
+    /// A follower kept entries after a snapshot that it installed.
+    KeptSuffix { node: String, index: u64 },
+    /// A former leader answered a request after its entries from `index` on had been replaced.
+    AnsweredReplaced {
+        node: String,
+        client: String,
+        index: u64,
+    },
+    /// The writes of two values overlapped, so that either may have come last.
+    WritesOverlap { values: [String; 2] },
+}
+
+/// The last entry of a log. The order of the values is that of §5.4.1, if both terms are known.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct LogEnd {
+    /// The entry's term, if it is known.
+    pub term: Option<u64>,
+    /// The entry's index, or 0 for an empty log.
+    pub index: u64,
+}
+
+/// Measurements of how busy the machine was during a part of a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Load {
+    /// The elapsed time.
+    pub passed_us: u64,
+    /// The total lateness of the judge's timers.
+    pub late_us: u64,
+    /// The time that a replica waited for a processor.
+    pub waiting_us: u64,
+    /// The processor time of the replicas.
+    pub running_us: u64,
+}
+
+/// The reason why a run neither passes nor fails.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Doubt {
+    /// A leader was still repairing a log when the time ran out.
+    SlowRepair,
+    /// Writes were acknowledged only after their clients had given up.
+    LateAnswers,
+    /// A deadline passed on an overloaded machine.
+    Overload(Load),
+    /// Files in the working directory may have carried state from one run to another.
+    SharedFiles,
+    /// The wrapper of a solution could not do its work, for the reason that it gave.
+    Unusable(String),
+}

@@ -1,0 +1,140 @@
+//! A failure as data: its [`Kind`], its possible [`Cause`]s, and the [`Clue`]s that speak for them.
+//!
+//! Code decides by these values only. [`wording`](crate::wording) makes the sentences last, for one audience.
+
+pub(crate) mod cause;
+mod clue;
+
+pub use cause::Cause;
+pub use clue::{Clue, Doubt, Load, LogEnd};
+use serde::{Serialize, Serializer};
+
+use crate::run::Step;
+use crate::wording::Audience;
+
+/// The kind of a failure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Kind {
+    /// A replica did not keep to the protocol.
+    Form,
+    /// A process ended by itself.
+    Ended,
+    /// A replica broke a rule of Raft.
+    Raft,
+    /// The clients' answers contradict each other.
+    Linearizability,
+    /// A call into a solution of MIT's lab did not return.
+    Hang,
+    /// A connected majority did not serve.
+    Failover,
+    /// A replica or the cluster made no progress, although there was no fault.
+    Silent,
+    /// A requirement of an external test suite was not met.
+    #[default]
+    Test,
+}
+
+/// The description of why a run failed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Failure {
+    /// The kind of failure.
+    pub kind: Kind,
+    /// The failure in a few words: “n3 gave an old answer”.
+    pub title: String,
+    /// The failure in a sentence, without its full stop.
+    pub what: String,
+    /// The time at which the failure became visible.
+    pub at_us: u64,
+    /// The name of the replica to blame, if any.
+    pub node: Option<String>,
+    /// The operations that contradict each other, a line each.
+    pub operations: Vec<String>,
+    /// The indices of the contradicting operations in the run's `operations`. The wrong answer is the last.
+    pub contradicting: Vec<usize>,
+    /// The few events that lead to the failure, in order. The last is the failure itself.
+    pub steps: Vec<Step>,
+    /// Further evidence, most telling first. It is not part of the verdict.
+    pub clues: Vec<Clue>,
+    /// The causes that fit the evidence, most likely first.
+    pub causes: Vec<Cause>,
+    /// The reader for whom the clues and causes are put into words.
+    pub audience: Audience,
+    /// True if the failure rests on a state report or an answer that had not arrived by a deadline.
+    pub misses_deadline: bool,
+    /// True if the cluster had not begun to serve yet, so that every seed will show the failure.
+    pub is_at_start: bool,
+}
+
+impl Failure {
+    /// Returns a failure without a time, a replica or steps.
+    pub fn new(kind: Kind, title: String, what: String) -> Self {
+        Self {
+            kind,
+            title,
+            what,
+            ..Self::default()
+        }
+    }
+
+    /// True if this is among the possible causes.
+    pub fn may_be(&self, cause: Cause) -> bool {
+        self.causes.contains(&cause)
+    }
+
+    /// True if the cluster, or one of its replicas, stopped making progress.
+    pub fn is_outage(&self) -> bool {
+        matches!(self.kind, Kind::Silent | Kind::Failover)
+    }
+
+    /// True if a correct program on a slow machine could fail in this way.
+    pub fn is_timeout(&self) -> bool {
+        (self.is_outage() || self.kind == Kind::Hang || self.misses_deadline)
+            && !self.may_be(Cause::Traceback)
+    }
+
+    /// True if both failures are wrong answers, or are of one kind and may have the same cause.
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.kind == other.kind
+            && (self.kind == Kind::Linearizability
+                || self.causes == other.causes
+                || self.causes.iter().any(|&cause| other.may_be(cause)))
+    }
+}
+
+/// A failure as reports and `--json` have it.
+#[derive(Serialize)]
+struct Worded<'a> {
+    kind: Kind,
+    title: &'a str,
+    what: &'a str,
+    at_us: u64,
+    node: Option<&'a str>,
+    operations: &'a [String],
+    contradicting: &'a [usize],
+    steps: &'a [Step],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    hints: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    check: Option<String>,
+    is_at_start: bool,
+}
+
+impl Serialize for Failure {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let worded = Worded {
+            kind: self.kind,
+            title: &self.title,
+            what: &self.what,
+            at_us: self.at_us,
+            node: self.node.as_deref(),
+            operations: &self.operations,
+            contradicting: &self.contradicting,
+            steps: &self.steps,
+            hints: self.hints(),
+            check: self.check(),
+            is_at_start: self.is_at_start,
+        };
+        worded.serialize(serializer)
+    }
+}
