@@ -16,6 +16,7 @@ use crate::evidence::{Evidence, Finding};
 use crate::failure::Doubt;
 pub use crate::failure::Failure;
 use crate::stages::Stage;
+use crate::stages::named::{self, TestResult};
 
 /// The record of one run: its messages, operations, faults, states and verdict.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -30,6 +31,9 @@ pub struct Run {
     /// The stage that was judged, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stage: Option<Stage>,
+    /// The named test that this run performed, with its result.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub test: Option<TestResult>,
     /// The command that repeats the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub again: Option<String>,
@@ -153,6 +157,9 @@ impl Run {
         let failure = self.failure.take();
         self.why_undecided = Some(doubt.explanation(failure.as_ref()));
         (self.undecided, self.doubt) = (true, Some(doubt));
+        if let Some(test) = &mut self.test {
+            (test.status, test.reason) = (named::Status::NotReached, self.why_undecided.clone());
+        }
     }
 
     /// Makes the run decided, if it has a failure. A wrong answer counts whatever else was in doubt.

@@ -1,6 +1,7 @@
 //! The settings that determine a run, apart from the replicas themselves.
 
 use crate::stages::Stage;
+use crate::stages::named::Test;
 use crate::wording::Setup;
 
 /// The settings of a run.
@@ -42,6 +43,8 @@ pub struct Settings {
     pub only: Option<Vec<usize>>,
     /// The stage whose requests and requirements apply, if any.
     pub stage: Option<Stage>,
+    /// The named test that takes the place of the stage's scripts, if any. It needs lock-step.
+    pub test: Option<&'static Test>,
     /// The abilities of the replicas.
     pub profile: Profile,
     /// The surroundings of the replicas' code. They decide only the words of the advice.
@@ -202,6 +205,7 @@ impl Settings {
             required: Required::default(),
             only: None,
             stage: None,
+            test: None,
             profile: Profile::default(),
             setup: Setup::Program,
         }

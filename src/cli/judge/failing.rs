@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use raftarium::judge::failure::{Cause, Failure, Kind};
 use raftarium::judge::run::Clock;
+use raftarium::judge::stages::named::Test;
 use raftarium::judge::wording::possibilities;
 use raftarium::judge::{Run, seconds, short, traceback};
 use serde::Serialize;
@@ -33,6 +34,9 @@ pub(super) struct Failing {
     tracebacks: BTreeMap<String, Vec<String>>,
     /// The command that repeats the run.
     again: String,
+    /// The name of the test, if the run is that of a named test.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    test: Option<&'static str>,
     #[serde(skip)]
     clock: Clock,
 }
@@ -48,6 +52,12 @@ pub(super) fn rank(failure: &Failure) -> impl Ord + use<> {
 
 /// Explains each kind of failure once. Details are left to the report if two kinds would exceed `lines` lines.
 pub(super) fn print_all(failures: &[Failing], subject: &str, lines: usize, text: &mut Text) {
+    // Later tests rely on the rules of earlier ones, so the first failure is the one to fix.
+    if let Some(first) = failures.first()
+        && let Some(test) = first.test.and_then(Test::named)
+    {
+        return first.print_test(test, lines, text);
+    }
     let mut ranked: Vec<&Failing> = failures.iter().collect();
     ranked.sort_by_key(|failing| (rank(&failing.failure), failing.seed));
     let mut kinds: Vec<(&Failing, BTreeSet<u64>)> = Vec::new();
@@ -63,11 +73,9 @@ pub(super) fn print_all(failures: &[Failing], subject: &str, lines: usize, text:
         }
     }
     for (failing, others) in &kinds {
-        failing.print(
-            &failing.heading(subject, others, text),
-            lines / kinds.len().min(2),
-            text,
-        );
+        let last_line = text.height() + lines / kinds.len().min(2);
+        text.wrap(2, &failing.heading(subject, others, text));
+        failing.print(last_line, text);
     }
 }
 
@@ -96,6 +104,7 @@ impl Failing {
             stderr: stderr.filter(|(_, lines)| !lines.is_empty()).collect(),
             again: run.again.clone().unwrap_or_default(),
             clock: run.clock,
+            test: run.test.as_ref().map(|test| test.name),
             failure,
         })
     }
@@ -121,10 +130,35 @@ impl Failing {
         )
     }
 
-    /// Prints the facts, the advice and the command, and as much of the evidence as fits into `lines` lines.
-    pub(super) fn print(&self, heading: &str, lines: usize, text: &mut Text) {
-        let (failure, last_line) = (&self.failure, text.height() + lines);
-        text.wrap(2, heading);
+    /// Prints the failure of a named test, with its rule and its story.
+    fn print_test(&self, test: &Test, lines: usize, text: &mut Text) {
+        let last_line = text.height() + lines;
+        text.line("");
+        text.wrap(
+            2,
+            &format!(
+                "{}: {}",
+                text.paint(BAD, &format!("test {} fails", test.name)),
+                self.failure.title
+            ),
+        );
+        text.wrap(
+            4,
+            &format!(
+                "  {} {}",
+                text.paint(LABEL, &format!("rule {}:", test.rule)),
+                test.rule_text()
+            ),
+        );
+        for step in self.failure.steps.iter().rev().skip(1).rev() {
+            text.wrap(13, &format!("  {:>9}  {}", seconds(step.at_us), step.text));
+        }
+        self.print(last_line, text);
+    }
+
+    /// Prints the facts, the advice and the command, and more of the evidence until the text has `last_line` lines.
+    fn print(&self, last_line: usize, text: &mut Text) {
+        let failure = &self.failure;
         text.wrap(2, &format!("  {}", failure.what));
         let end = self.advice(text);
         let note = |hint: &String| {

@@ -100,7 +100,14 @@ impl SharedFiles {
             only: None,
             ..settings.clone()
         };
-        let probes = [1, 2].map(|step| runner.options.for_seed(&calm, settings.seed ^ step));
+        // A named test needs its own cluster and its kills, so it is repeated as it is.
+        let probes = [1, 2].map(|step| {
+            if settings.test.is_some() {
+                settings.clone()
+            } else {
+                runner.options.for_seed(&calm, settings.seed ^ step)
+            }
+        });
         let begin = SystemTime::now();
         // If the program can't be started any more, the next run of the campaign reports that.
         let probes = runner.all(&probes).unwrap_or_default();

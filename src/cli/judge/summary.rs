@@ -154,6 +154,18 @@ impl Summary {
         );
     }
 
+    /// Adds the run of a named test that has failed or is undecided.
+    pub(super) fn add_test(&mut self, run: &Run) {
+        self.failures.extend(Failing::of(run));
+        // A slow repair only keeps a test from its situation. Any other doubt may hide a failure.
+        self.clean &= run.doubt == Some(Doubt::SlowRepair);
+    }
+
+    /// True if the random runs were begun.
+    pub(super) fn has_runs(&self) -> bool {
+        self.runs_asked > 0
+    }
+
     /// Records that the campaign was interrupted, so that it does not count as a pass.
     pub(super) fn interrupt(&mut self) {
         (self.interrupted, self.clean) = (true, false);
@@ -196,7 +208,7 @@ impl Summary {
                 .map_or("", |seed| &self.undecided_because[seed]);
             end.wrap(2, &format!("{}: {reason}", end.paint(UNSURE, &heading)));
         }
-        if self.clean && self.evidence.stage.is_none() {
+        if self.clean && self.has_runs() && self.evidence.stage.is_none() {
             end.wrap(
                 2,
                 &format!(

@@ -127,7 +127,9 @@ impl Starter {
         write!(readme, "\n{}", self.api).expect("it is a string");
         for (number, stage) in (1..).zip(Stage::ALL) {
             let (name, command) = (stage.name(), self.command(stage.name()));
-            let task = task(stage).replace("### Hint", "### Hint (try without it first)");
+            let task = stage
+                .text()
+                .replace("### Hint", "### Hint (try without it first)");
             write!(
                 readme,
                 "\n## Stage {number}: {name}\n\n```sh\n{command}\n```\n\n{task}"
@@ -135,19 +137,6 @@ impl Starter {
             .expect("it is a string");
         }
         readme
-    }
-}
-
-/// Returns the task description of a stage in Markdown. The page and the manual show the same text.
-fn task(stage: Stage) -> &'static str {
-    match stage {
-        Stage::Store => include_str!("../../text/en/stages/store.md"),
-        Stage::Elections => include_str!("../../text/en/stages/elections.md"),
-        Stage::Replication => include_str!("../../text/en/stages/replication.md"),
-        Stage::Repair => include_str!("../../text/en/stages/repair.md"),
-        Stage::Disk => include_str!("../../text/en/stages/disk.md"),
-        Stage::Clients => include_str!("../../text/en/stages/clients.md"),
-        Stage::Snapshots => include_str!("../../text/en/stages/snapshots.md"),
     }
 }
 

@@ -59,6 +59,11 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
                 None,
             )
         }
+        Cause::CommitLowered | Cause::LogCut
+            if after.snapshot > 0 && after.commit == after.snapshot =>
+        {
+            Diagnosis::among([(Cause::OldSnapshotInstalled, true), (usual, true)], None)
+        }
         Cause::MatchIndex => either(Cause::LogUnchecked, checks_logs),
         Cause::LogNotRepaired => Diagnosis::among(
             [

@@ -48,6 +48,11 @@ impl Disk {
         Ok(())
     }
 
+    /// Discards all unsynced records.
+    pub(super) fn lose_unsynced(&mut self) {
+        self.records.truncate(self.synced);
+    }
+
     /// Discards the records that a kill loses, and returns the others as a JSON list. All synced records
     /// survive, and at random the first few unsynced ones, unless a surviving record replaces them.
     pub(super) fn recover(&mut self, rng: &mut Pcg32) -> String {

@@ -147,7 +147,7 @@ fn plan_stage(stage: Stage, settings: &Settings) -> VecDeque<Planned> {
             .only
             .as_ref()
             .is_none_or(|only| only.contains(&number));
-        (is_chosen && script.is_some()).then_some(Planned {
+        (is_chosen && script.is_some() && settings.test.is_none()).then_some(Planned {
             number,
             at_us: 0,
             for_us: 0,

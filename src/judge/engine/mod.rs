@@ -11,6 +11,7 @@
 //! of the random faults and the tests.
 
 mod clients;
+mod control;
 mod disk;
 mod faults;
 mod kill_voters;
@@ -25,7 +26,7 @@ mod resends;
 mod roles;
 mod scripts;
 mod services;
-mod steps;
+pub(crate) mod steps;
 #[cfg(test)]
 mod tests;
 mod workload;
@@ -33,6 +34,7 @@ mod workload;
 use std::collections::VecDeque;
 
 use clients::Client;
+use control::Control;
 pub(super) use faults::plan;
 use faults::{Active, Planned};
 use kill_voters::KillVoters;
@@ -106,6 +108,7 @@ pub struct Judge {
     outages: Outages,
     roles: Roles,
     repairs: Repairs,
+    control: Control,
     staged: Staged,
     history: History,
     /// The time and the replica of each event in the history.
@@ -134,6 +137,7 @@ impl Judge {
         recorder.checker.stage = settings.stage;
         recorder.checker.misses_steps = !settings.profile.reports_each_step;
         recorder.checker.sees_messages = true;
+        recorder.checker.is_exact = clock == Clock::Virtual;
         let mut judge = Self {
             now_us: 0,
             phase: Phase::Starting,
@@ -157,6 +161,10 @@ impl Judge {
             roles: Roles::new(nodes),
             staged: Staged::default(),
             repairs: Repairs::default(),
+            control: Control {
+                stops_clocks: settings.test.is_some(),
+                ..Control::default()
+            },
             history: History::new(Value::Null),
             moments: Vec::new(),
             progress: Progress::default(),
@@ -259,10 +267,17 @@ impl Judge {
             .clients
             .iter()
             .filter(|_| self.phase != Phase::Starting);
-        let running = self.nodes.iter().filter(|it| it.status == Status::Running);
+        let running = self
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, it)| it.status == Status::Running);
         let soon = clients
             .map(|client| client.wakes_at_us)
-            .chain(running.filter_map(|node| node.wake_us))
+            .chain(running.filter_map(|(place, node)| {
+                node.wake_us
+                    .filter(|&us| us <= self.clock_stops_us(place).max(self.now_us))
+            }))
             .chain(self.network.next_us())
             .chain(self.next_fault_us())
             .chain(self.script.as_ref().map(Running::wakes_at_us));
@@ -278,7 +293,11 @@ impl Judge {
         if let Some(failure) = &mut run.failure {
             failure.is_at_start = matches!(self.phase, Phase::Starting | Phase::Waking);
         }
-        crate::inferred::read_since(&mut run, self.staged.failed_since_us);
+        // A named test knows why its own expectation matters.
+        let needs_diagnosis = !self.staged.story.is_unmet;
+        if needs_diagnosis {
+            crate::inferred::read_since(&mut run, self.staged.failed_since_us);
+        }
         let lane =
             |client| self.nodes.len() + self.clients.partition_point(|it| it.number < client);
         answers::judge(
@@ -291,7 +310,7 @@ impl Judge {
         if run.stage.is_none() {
             phases::check_served(&mut run);
         }
-        if self.settings.profile.reports_each_step {
+        if needs_diagnosis && self.settings.profile.reports_each_step {
             diagnosis::narrow(&mut run);
         }
         diagnosis::mention_excused(&mut run, excused);
@@ -305,6 +324,9 @@ impl Judge {
             };
         }
         run.prefer_failure();
+        if let Some(test) = self.settings.test {
+            test.conclude(&mut run, self.staged.story);
+        }
         if run.failure.is_none() && !run.undecided {
             let mut evidence = self.outages.evidence(&run, &self.settings);
             evidence.measures = self.staged.measures;
@@ -335,6 +357,7 @@ impl Judge {
     fn advance(&mut self, now_us: u64) {
         let passed_us = now_us.saturating_sub(self.now_us);
         self.now_us += passed_us;
+        self.stop_clocks(passed_us);
         let waits = self.script.is_some() || self.nodes.iter().any(|it| it.init.is_some());
         if self.phase == Phase::Faults && waits {
             self.since_us += passed_us;
@@ -445,7 +468,7 @@ impl Judge {
                         self.now_us + SLEEP_US_MIN
                     }
                 };
-                node.wake_us = wake_us.map(soonest);
+                node.wake_us = wake_us.map(|us| soonest(us.saturating_add(node.lag_us)));
                 self.busy = None;
             }
             Written::Disk(order) => {

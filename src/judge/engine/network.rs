@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use raftarium_raft::rng::Pcg32;
 
+use super::control::Fate;
 use super::faults::Active;
 use super::node::Busy;
 use super::{Judge, Message, Order, Status, services};
@@ -24,6 +25,8 @@ const IDLE_MESSAGES_MAX: u64 = 200_000;
 const WAITING_MAX: usize = 2_000;
 /// The delay of a message from a client or a service to a node, or from a node to itself.
 const NEAR_US: u64 = 500;
+/// The delay of a message between replicas in a named test.
+const TEST_DELAY_US: u64 = 2_000;
 /// In real time, a state report may be heard this long before a message that was written earlier.
 const OVERTAKING_US: u64 = 5_000;
 
@@ -53,8 +56,10 @@ pub(super) struct Network {
 }
 
 /// A message in flight to a node.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Packet {
+    /// True if a named test has yet to decide the fate of the message.
+    is_controlled: bool,
     from: usize,
     to: usize,
     text: String,
@@ -206,6 +211,9 @@ impl Judge {
             && first.key().at_us <= self.now_us
         {
             let (due, packet) = first.remove_entry();
+            let Some(packet) = self.pass(packet) else {
+                continue;
+            };
             let node = &self.nodes[packet.to];
             // Until a node answers `init`, only the messages from nodes and clients wait. Those from the
             // judge and the services pass, because a node may ask a service before it answers `init`.
@@ -225,6 +233,12 @@ impl Judge {
                 let node = &mut self.nodes[packet.to];
                 node.news_us = node.news_us.max(packet.sent_us);
                 node.received += u64::from(is_from_node);
+                node.handled_us = self.now_us;
+                if is_from_node {
+                    self.recorder
+                        .checker
+                        .note_heard(packet.to, packet.from, self.now_us);
+                }
                 self.hand_over(packet.to, &packet.text);
             }
         }
@@ -242,7 +256,10 @@ impl Judge {
                 input,
                 is_double,
             });
-            format!(r#"{{"id":{id},"now_us":{},{rest}"#, self.now_us)
+            format!(
+                r#"{{"id":{id},"now_us":{},{rest}"#,
+                self.now_us - self.nodes[node].lag_us
+            )
         } else {
             format!(r#"{{"id":{id},{rest}"#)
         };
@@ -277,6 +294,13 @@ impl Judge {
         self.watch_script(from, to);
         self.nodes[from].sent_total += 1;
         self.staged.messages += 1;
+        if self.settings.test.is_some() {
+            let packet = Packet {
+                is_controlled: true,
+                ..self.pack(from, to, message)
+            };
+            return self.network.schedule(self.now_us + TEST_DELAY_US, packet);
+        }
         let mut allowed = self.settings.allowed;
         allowed.delay &= !self.staged.is_calm;
         allowed.duplicate &= !self.staged.is_calm;
@@ -334,6 +358,58 @@ impl Judge {
         }
     }
 
+    /// Applies the rules of a named test to a packet that is due. Returns the packet if it is to be delivered.
+    fn pass(&mut self, mut packet: Packet) -> Option<Packet> {
+        if !std::mem::take(&mut packet.is_controlled) {
+            return Some(packet);
+        }
+        match self.fate(packet.from, packet.to) {
+            Fate::Deliver => return Some(packet),
+            Fate::Copy => {
+                self.network.bytes += packet.text.len();
+                let original = packet
+                    .recorded
+                    .map(|place| self.recorder.run.messages[place].clone());
+                let copy = original.map(|message| run::Message {
+                    sent_us: self.now_us,
+                    is_copy: true,
+                    ..message
+                });
+                let recorded = copy.and_then(|copy| self.recorder.message(copy));
+                self.network.held.push(Packet {
+                    recorded,
+                    ..packet.clone()
+                });
+                return Some(packet);
+            }
+            Fate::Hold => self.network.held.push(packet),
+            Fate::Lose(lost) => {
+                self.network.bytes -= packet.text.len();
+                self.arrive(packet.recorded, Some(lost));
+            }
+        }
+        None
+    }
+
+    /// True if a message from one node to another is held back.
+    pub(super) fn has_held(&self, from: usize, to: usize) -> bool {
+        self.network
+            .held
+            .iter()
+            .any(|packet| (packet.from, packet.to) == (from, to))
+    }
+
+    /// Delivers the held messages of one link, in their order, and before any later message.
+    pub(super) fn release_link(&mut self, from: usize, to: usize) {
+        let held = self
+            .network
+            .held
+            .extract_if(.., |packet| (packet.from, packet.to) == (from, to));
+        for packet in held.collect::<Vec<_>>() {
+            self.network.schedule(0, packet);
+        }
+    }
+
     /// Drops the held messages from and to a killed node, as a broken connection would. A restarted node may number
     /// its requests from 1 again, and could mistake an old reply for a new one.
     pub(super) fn drop_held(&mut self, node: usize) {
@@ -358,6 +434,7 @@ impl Judge {
     fn pack(&mut self, from: usize, to: usize, message: &Message) -> Packet {
         self.network.bytes += message.text.len();
         Packet {
+            is_controlled: false,
             from,
             to,
             text: message.text.clone(),

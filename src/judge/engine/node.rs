@@ -21,6 +21,10 @@ pub(super) struct Node {
     pub(super) disk: Disk,
     /// In lock-step, the time at which the node wants a tick.
     pub(super) wake_us: Option<u64>,
+    /// The time by which the node's clock is behind, because a named test has stopped it.
+    pub(super) lag_us: u64,
+    /// The time at which the node last got a message.
+    pub(super) handled_us: u64,
     /// A decaying count of the node's messages to other nodes, in which older messages weigh less.
     pub(super) sent: u64,
     /// The time at which the node last sent a message.

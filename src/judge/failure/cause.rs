@@ -94,6 +94,8 @@ causes! {
     OwnVoteUnrecorded,
     /// A candidate does not notice its majority.
     VotesNotCounted,
+    /// A candidate counts only when a reply arrives.
+    OwnVoteNotCounted,
     /// A candidate counts more votes than it has.
     VotesMiscounted,
     /// A reply from an earlier election is counted.
@@ -146,6 +148,8 @@ causes! {
     NotCommitted,
     /// A leader needs more than a majority.
     WaitsForAll,
+    /// A leader counts copies only when a reply arrives.
+    OwnCopyNotCounted,
     /// A leader commits an entry that a majority lacks.
     TooFewCopies,
     /// A leader needs too few copies.
@@ -172,6 +176,8 @@ causes! {
     Unsaved,
     /// The store is rebuilt wrongly after a restart.
     ApplyAfterRestart,
+    /// The role survives a kill.
+    RestartsAsLeader,
 
     // The store and its clients.
     /// The state machine executes a request wrongly.
@@ -186,6 +192,8 @@ causes! {
     AnswersBeforeApply,
     /// A client gets the result of another entry.
     AnswersByIndex,
+    /// A replica that does not lead executes a request.
+    FollowerServes,
     /// A write that may still be committed is refused.
     RefusesLoggedWrite,
     /// A read gets no answer.
@@ -212,6 +220,8 @@ causes! {
     DuplicatedByJudge,
     /// The sessions do not stop a repeated request.
     Sessions,
+    /// A request that fails leaves its session unchanged.
+    ErrorNotInSession,
 
     // Snapshots.
     /// The log is not shortened.
@@ -230,6 +240,8 @@ causes! {
     SnapshotUncommitted,
     /// The store differs from what its snapshot should hold.
     SnapshotContents,
+    /// A snapshot shares its data with the live store.
+    SnapshotShared,
     /// A snapshot loses the sessions.
     SessionsNotInSnapshot,
     /// A late snapshot takes the replica back.
@@ -240,6 +252,8 @@ causes! {
     SuffixDropped,
     /// Conflicting entries after a snapshot are kept.
     SuffixKept,
+    /// An index before the snapshot is looked up in the log.
+    EntriesInSnapshot,
 
     // MIT's lab.
     /// The vote is not persisted.

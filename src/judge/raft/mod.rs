@@ -8,6 +8,7 @@
 
 mod elections;
 mod entries;
+mod heard;
 mod log;
 mod progress;
 mod report;
@@ -67,6 +68,8 @@ pub(super) struct Checker {
     pub(super) misses_steps: bool,
     /// True if the caller passes on each message that a replica sends.
     pub(super) sees_messages: bool,
+    /// True if each report is heard in the moment of its step, as in lock-step.
+    pub(super) is_exact: bool,
     /// The last report that showed an excused loss.
     excused: Option<When>,
 }
@@ -84,6 +87,10 @@ struct Replica {
     is_back: bool,
     /// The time of the replica's last restart.
     restarted_us: u64,
+    /// The time at which a message from each other replica last arrived.
+    heard_us: BTreeMap<usize, u64>,
+    /// The time at which the replica first reported its current term as a candidate, or 0.
+    candidate_us: u64,
     /// The changes that no message of the replica has followed yet.
     unsent: VecDeque<Unsent>,
     /// The changes that the last kill may have taken, until the replica has reported what survived.
@@ -369,7 +376,9 @@ impl Checker {
             self.excuse(&mut change, unsent);
         }
         self.note_unsent(&change);
-        let mut verdict = self.check_election(&change);
+        let mut verdict = self
+            .check_election(&change)
+            .and_then(|()| self.check_heard(&change));
         if self.has_reached(Stage::Replication) {
             verdict = verdict
                 .and_then(|()| self.check_snapshot(&change))

@@ -340,3 +340,27 @@ fn a_snapshot_may_be_reported_in_parts_and_need_not_be_saved_before_the_log_is_c
         allowed(&[&BEFORE_SNAPSHOT, steps].concat());
     }
 }
+
+#[test]
+fn in_a_stage_votes_and_leaders_need_messages() {
+    let title = |report: &str, is_heard: bool| {
+        let mut recorder = Recorder::new(Settings::new(1).names(), Vec::new());
+        (recorder.checker.stage, recorder.checker.sees_messages) =
+            (Some(crate::stages::Stage::Elections), true);
+        if is_heard {
+            recorder.checker.note_heard(0, 1, 5);
+        }
+        recorder.line(0, 9, &format!(r#"{{"raft":{{"term":1,{report}}}}}"#));
+        recorder
+            .finish(1_000_000)
+            .failure
+            .map(|failure| failure.title)
+    };
+    for (report, expected) in [
+        (r#""vote":"n2""#, "n1 voted without being asked"),
+        (r#""role":"leader""#, "n1 leads without a majority"),
+    ] {
+        assert_eq!(title(report, false).as_deref(), Some(expected));
+        assert_eq!(title(report, true), None);
+    }
+}

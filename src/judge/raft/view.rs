@@ -18,6 +18,7 @@ pub(crate) const ANSWERS_EARLY: Rule = Rule {
 pub(crate) struct View {
     pub(crate) term: u64,
     pub(crate) role: Role,
+    pub(crate) vote: Option<usize>,
     pub(crate) commit: u64,
     /// The index of the last entry.
     pub(crate) last: u64,
@@ -36,6 +37,7 @@ impl Checker {
         View {
             term: state.map_or(0, |state| state.term),
             role: state.map_or(Role::Follower, |state| state.role),
+            vote: state.and_then(|state| state.vote),
             commit: state.and_then(|state| state.commit).unwrap_or(0),
             last: log.map_or(0, |log| log.last),
             last_term: log.and_then(|log| log.term(log.last)),

@@ -3,6 +3,7 @@
 
 mod costs;
 mod findings;
+pub mod named;
 #[cfg(test)]
 mod tests;
 

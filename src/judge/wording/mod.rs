@@ -3,6 +3,7 @@
 mod advice;
 mod audiences;
 mod clues;
+pub(crate) mod story;
 #[cfg(test)]
 mod tests;
 

@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use clap::{Args, ValueEnum};
 use raftarium::judge::stages::Stage;
+use raftarium::judge::stages::named::Test;
 use raftarium::judge::{Allowed, Required, Settings};
 
 use super::adapter::Adapter;
@@ -29,6 +30,9 @@ pub(in crate::cli) struct Options {
     /// Judge one stage of building a Raft, or several in turn until one fails.
     #[arg(long = "stage", value_name = "STAGES", value_delimiter = ',', ignore_case = true, value_parser = stage::parser(), conflicts_with_all = ["strict", "require"])]
     pub(super) stages: Vec<Choice>,
+    /// Run one named test of a stage, in lock-step, and no random runs.
+    #[arg(long, value_name = "NAME", value_parser = stage::test, conflicts_with_all = ["strict", "require", "seed", "seeds", "shrink", "gradescope"])]
+    pub(super) test: Option<&'static Test>,
     /// Write the result of each stage to this file, in the format of Gradescope's results.json.
     #[arg(long, value_name = "FILE")]
     pub(super) gradescope: Option<PathBuf>,
@@ -155,6 +159,42 @@ enum Ability {
 }
 
 impl Options {
+    /// Returns these options with the stage and the clock that `--test` implies.
+    pub(super) fn for_test(&self, test: &Test) -> Result<Self, CliError> {
+        let own = Choice::One(test.stage());
+        let cause = if self.course.protocol != Protocol::Maelstrom {
+            "this protocol has no named tests".into()
+        } else if let Some(option) = self.change_to_stage() {
+            format!("a named test makes its own situation, so it cannot be used with {option}")
+        } else if !self.stages.is_empty()
+            && !self.stages.contains(&own)
+            && !self.stages.contains(&Choice::All)
+        {
+            format!("{} belongs to the stage {}", test.name, test.stage().name())
+        } else {
+            return Ok(Self {
+                stages: vec![own],
+                lock_step: true,
+                ..self.clone()
+            });
+        };
+        Err(CliError::option("--test", cause))
+    }
+
+    /// True if the user asks for a whole stage of ours, which begins with its named tests.
+    pub(super) fn wants_tests(&self) -> bool {
+        self.seed.is_none() && self.adapter.is_none() && self.change_to_stage().is_none()
+    }
+
+    /// Returns the named tests to run for the stage that is being judged.
+    pub(super) fn tests(&self) -> Vec<&'static Test> {
+        let stage = self.stage.filter(|_| self.lock_step && self.wants_tests());
+        let tests = stage.into_iter().flat_map(Stage::tests);
+        tests
+            .filter(|test| self.test.is_none_or(|only| only.name == test.name))
+            .collect()
+    }
+
     pub(super) fn given_seeds(&self) -> Option<Range<u64>> {
         self.seed.map(|it| it..it + 1).or(self.seeds.clone())
     }
@@ -356,6 +396,23 @@ impl Options {
     /// Returns the command that repeats a run with these settings. It lists the kinds of fault, unless they are
     /// those of a stage.
     pub(super) fn again(&self, settings: &Settings) -> String {
+        if let Some(test) = settings.test {
+            let given = [
+                ("--stretch", self.stretch),
+                ("--wait", self.wait),
+                ("--first-node", self.first_node.map(|it| it as u64)),
+            ];
+            let given: Vec<String> = given
+                .iter()
+                .filter_map(|&(name, value)| Some(format!("{name} {} ", value?)))
+                .collect();
+            return format!(
+                "raftarium judge --test {} {}{}",
+                test.name,
+                given.concat(),
+                self.subject()
+            );
+        }
         let mut words = vec![format!("raftarium judge --seed {}", settings.seed)];
         words.extend(self.stage.map(|stage| format!("--stage {}", stage.name())));
         words.extend(self.lock_step.then(|| "--lock-step".into()));

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use raftarium::judge::stages::named::Checklist;
 use raftarium::judge::stages::{Cost, Stage};
 use serde::Serialize;
 
+use super::checklist;
 use crate::cli::Exit;
 use crate::cli::judge::findings::print_costs;
 use crate::cli::judge::summary::{SCREEN_LINES, Summary};
@@ -26,6 +28,8 @@ pub(super) struct Ladder {
 pub(super) struct Rung {
     pub(super) stage: Stage,
     pub(super) status: Status,
+    /// The results of the named tests that were run.
+    pub(super) tests: Checklist,
     /// The summary of the stage's runs, unless the stage was not tried.
     #[serde(flatten)]
     pub(super) summary: Option<Summary>,
@@ -69,6 +73,7 @@ impl Ladder {
         let untried = |&stage| Rung {
             stage,
             status: Status::NotTried,
+            tests: Checklist::default(),
             summary: None,
         };
         Self {
@@ -106,12 +111,24 @@ impl Ladder {
     /// Prints the row of the stage at index `place`. Prints nothing if only one stage was chosen, or this one was not tried.
     pub(super) fn print_row(&self, place: usize, text: &mut Text) {
         let rung = &self.stages[place];
-        if let Some(summary) = rung.summary.as_ref().filter(|_| self.stages.len() > 1) {
+        if rung.summary.is_some() && self.stages.len() > 1 {
             let status = text.paint(rung.status.style(), &format!("{:<10}", rung.status.label()));
             text.wrap(
                 14,
-                &format!("  {status}  {}: {}", rung.stage.name(), summary.verdict()),
+                &format!("  {status}  {}: {}", rung.stage.name(), rung.verdict()),
             );
+        }
+    }
+
+    /// Prints the checklist of the stage at index `place`, if it is the only stage or its tests have failed.
+    pub(super) fn print_tests(&self, place: usize, text: &mut Text) {
+        let rung = &self.stages[place];
+        if self.stages.len() > 1 && rung.status == Status::Failed {
+            text.line(&format!("stage {}:", rung.stage.name()));
+            rung.print_tests(text);
+            text.line("");
+        } else if self.stages.len() == 1 {
+            rung.print_tests(text);
         }
     }
 
@@ -129,7 +146,10 @@ impl Ladder {
     /// Prints the details of a single stage, or of those that did not pass, and last the verdict.
     pub(super) fn print_details(&self, text: &mut Text) {
         if let [rung] = &self.stages[..] {
-            rung.print(text);
+            rung.print_runs(text);
+            if rung.tests.rows.len() == 1 {
+                return;
+            }
         } else {
             let mut notes = BTreeSet::new();
             for (rung, summary) in self
@@ -139,7 +159,7 @@ impl Ladder {
             {
                 if rung.status == Status::Passed {
                     notes.extend(summary.notes.iter().cloned().chain(summary.report_line()));
-                } else {
+                } else if summary.has_runs() {
                     text.line("");
                     summary.print_details(SCREEN_LINES - self.passed() - 2, text);
                 }
@@ -196,10 +216,42 @@ impl Ladder {
 }
 
 impl Rung {
-    /// Prints the summary of the stage's runs, if it was tried.
+    /// Prints all results of the stage.
     pub(super) fn print(&self, text: &mut Text) {
-        if let Some(summary) = &self.summary {
-            summary.print(text);
+        self.print_tests(text);
+        self.print_runs(text);
+    }
+
+    /// Prints the checklist, and the first failure in it.
+    fn print_tests(&self, text: &mut Text) {
+        checklist::print(&self.tests, text);
+        if let Some(summary) = self.summary.as_ref().filter(|summary| !summary.has_runs()) {
+            summary.print_details(SCREEN_LINES, text);
         }
+    }
+
+    /// Prints the results of the random runs, if there were any, and the verdict.
+    fn print_runs(&self, text: &mut Text) {
+        let Some(summary) = &self.summary else {
+            return;
+        };
+        if summary.has_runs() {
+            summary.print_details(SCREEN_LINES, text);
+        }
+        text.wrap(2, &self.verdict());
+    }
+
+    /// Returns the results of the tests and of the runs in one line.
+    fn verdict(&self) -> String {
+        let runs = self
+            .summary
+            .as_ref()
+            .filter(|summary| summary.has_runs())
+            .map(Summary::verdict);
+        checklist::verdict(&self.tests)
+            .into_iter()
+            .chain(runs)
+            .collect::<Vec<_>>()
+            .join("; ")
     }
 }

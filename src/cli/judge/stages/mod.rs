@@ -1,5 +1,6 @@
 //! `raftarium judge --stage`: one campaign for each stage, until a stage fails.
 
+mod checklist;
 mod gradescope;
 mod ladder;
 
@@ -10,12 +11,13 @@ use std::sync::atomic::AtomicBool;
 use raftarium::judge::stages::Stage;
 
 use super::adapter::Adapter;
-use super::campaign::judge;
+use super::campaign::{Judged, judge};
 use super::ending::{conclude, write_report};
 use super::options::{Choice, Options};
 use crate::cli::terminal::Text;
 use crate::cli::{CliError, Exit, write_json};
-use ladder::{Ladder, Status};
+use checklist::Tested;
+use ladder::{Ladder, Rung, Status};
 
 /// Judges the user's program in the chosen stages.
 pub(super) fn run(
@@ -45,10 +47,10 @@ pub(super) fn run_with(
             options.program = adapter.program();
         }
         options.adapter = adapter;
-        climb(&mut ladder, &options, stop, |ladder, place| {
+        climb(&mut ladder, &options, stop, |print| {
             if !options.json && printed.is_ok() {
                 let mut text = Text::for_stdout();
-                ladder.print_row(place, &mut text);
+                print(&mut text);
                 printed = text.print(out);
             }
         })
@@ -73,40 +75,73 @@ pub(super) fn run_with(
     )
 }
 
-/// Judges one stage after another, until one fails or is interrupted. Calls `on_result` for every stage,
-/// including those that are then not tried. Returns true if a report was written.
+/// Runs the named tests of one stage after another until one fails, and then the random runs of the stages before it.
+/// Passes each result to `show` as soon as it is known. Returns true if a report was written.
 fn climb(
     ladder: &mut Ladder,
     options: &Options,
     stop: &Arc<AtomicBool>,
-    mut on_result: impl FnMut(&Ladder, usize),
+    mut show: impl FnMut(&dyn Fn(&mut Text)),
 ) -> Result<bool, CliError> {
-    let mut last_shown = None;
-    let mut goes_on = true;
-    for place in 0..ladder.stages.len() {
-        if goes_on {
-            let mut options = options.clone();
-            options.stage = Some(ladder.stages[place].stage);
-            options.check()?;
-            let judged = judge(&options, stop)?;
-            ladder.record(place, judged.summary, options.change_to_stage().is_some());
-            last_shown = judged.shown.map(|run| (place, run)).or(last_shown);
-            // An undecided stage is no evidence against the program, so the later stages are still judged.
-            goes_on = !matches!(
-                ladder.stages[place].status,
-                Status::Failed | Status::Interrupted
-            );
-        }
-        on_result(ladder, place);
-    }
-    let Some((place, run)) = last_shown else {
-        return Ok(false);
+    let for_stage = |rung: &Rung| {
+        let mut options = options.clone();
+        options.stage = Some(rung.stage);
+        options.check().map(|()| options)
     };
-    let report = write_report(&run, options);
-    if let Some(summary) = &mut ladder.stages[place].summary {
-        summary.report.clone_from(&report);
+    let (mut has_report, mut doubtful) = (false, Vec::new());
+    let mut end = ladder.stages.len();
+    for place in 0..ladder.stages.len() {
+        let Tested {
+            checklist,
+            judged: Judged { mut summary, shown },
+        } = checklist::run(&for_stage(&ladder.stages[place])?, stop)?;
+        ladder.stages[place].tests = checklist;
+        doubtful.push(!summary.clean);
+        let is_last = !summary.failures.is_empty() || summary.interrupted || options.test.is_some();
+        if is_last {
+            summary.report = shown.and_then(|run| write_report(&run, options));
+            has_report = summary.report.is_some();
+            ladder.record(place, summary, options.test.is_some());
+        }
+        show(&|text| ladder.print_tests(place, text));
+        if is_last {
+            end = place;
+            break;
+        }
     }
-    Ok(report.is_some())
+    let mut last_shown = None;
+    for (place, is_doubtful) in doubtful.into_iter().enumerate().take(end) {
+        let Judged { mut summary, shown } = judge(&for_stage(&ladder.stages[place])?, stop)?;
+        if options.wants_tests() && !options.lock_step {
+            summary
+                .notes
+                .push("the named tests were left out, because they need --lock-step".into());
+        }
+        summary.clean &= !is_doubtful;
+        ladder.record(place, summary, options.change_to_stage().is_some());
+        last_shown = shown
+            .filter(|run| !has_report || run.failure.is_some())
+            .map(|run| (place, run))
+            .or(last_shown);
+        show(&|text| ladder.print_row(place, text));
+        // An undecided stage is no evidence against the program, so the later stages are still judged.
+        if matches!(
+            ladder.stages[place].status,
+            Status::Failed | Status::Interrupted
+        ) {
+            break;
+        }
+    }
+    if end < ladder.stages.len() {
+        show(&|text| ladder.print_row(end, text));
+    }
+    if let Some((place, run)) = last_shown
+        && let Some(summary) = &mut ladder.stages[place].summary
+    {
+        summary.report = write_report(&run, options);
+        has_report = summary.report.is_some();
+    }
+    Ok(has_report)
 }
 
 /// Prints the command for the next stage, if there is one, all chosen stages have passed, and the user did

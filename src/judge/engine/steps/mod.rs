@@ -6,28 +6,38 @@
 //! | module | job |
 //! |---|---|
 //! | [`stage_scripts`] | the scripts of each stage, and the steps of each script |
+//! | [`step`] | the steps as data |
+//! | [`named`], [`conditions`] | the steps of named tests, and the states that they wait for |
 //! | [`requests`] | the steps that make requests |
 //! | [`waits`] | the steps that wait for a leader or for equal logs |
 //! | [`moments`] | the steps that wait for the right moment for a fault, and require nothing |
 //! | [`reports`] | the requirements that hold all the time: state reports, and short logs |
 
+mod conditions;
 mod moments;
+mod named;
 mod reports;
 mod requests;
 mod stage_scripts;
+mod step;
 mod waits;
 
 use std::collections::VecDeque;
 
+pub(crate) use conditions::Condition;
 use moments::Moment;
 use raftarium_raft::rng::Pcg32;
+pub(crate) use stage_scripts::LONG;
 pub(super) use stage_scripts::{StageScript, scripts_of};
+use step::Target;
+pub(crate) use step::{Request, Step};
 
 use super::faults::{BRIDGE, index};
 use super::resends::Attempts;
 use super::scripts::{Running, Script};
 use super::{Judge, Phase};
 use crate::run::{FaultKind, Role};
+use crate::stages::named::Story;
 use crate::stages::{Measures, Stage};
 
 /// A waiting step checks the cluster at least this often.
@@ -38,92 +48,6 @@ const PROMOTION_US_MAX: u64 = 2_100_000;
 /// The length of the script that kills voters. It is multiplied by the
 /// `stretch` setting.
 const KILL_VOTERS_US: u64 = 1_800_000;
-
-/// A step of a script. Times are multiplied by the `stretch` setting.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Step {
-    /// Lets the clients make random requests for this many microseconds. In nearly all other steps they make
-    /// none.
-    RandomRequests(u64),
-    /// Waits for this many microseconds, without new requests.
-    Wait(u64),
-    /// Begins a fault of this kind on the selected replicas. The fault lasts until the step `Heal`.
-    Fault(Target, FaultKind),
-    /// Remembers the first replica that the last fault hit (the "kept" replica) and the last request, for
-    /// later steps.
-    Remember,
-    /// Ends all faults, and waits until all replicas are running and have answered `init`.
-    Heal,
-    /// Delivers the messages that were held back.
-    Release,
-    /// Cuts the link between the leader and the kept replica (the one that `Remember` remembered), so that this
-    /// replica is likely to be elected.
-    PromoteRemembered,
-    /// Runs the script that [kills voters](super::kill_voters).
-    KillVoters { expects_pre_vote: bool },
-    /// Waits for a state of the cluster. If that state does not occur, the script continues anyway.
-    Await(Moment),
-    /// Requires a leader among the connected replicas.
-    AwaitLeader,
-    /// Requires that one leader stays for this long.
-    KeepLeader(u64),
-    /// Requires that all connected replicas get the leader's log and commit index.
-    AwaitEqualLogs,
-    /// Like `AwaitEqualLogs`, requires equal logs. Also counts the round trips that it takes to repair the log of
-    /// the replica that `Remember` remembered.
-    MeasureRepair,
-    /// Sends one write to the leader if a client is free, and does not wait for the answer.
-    SendWrite,
-    /// Chooses a key that no request has used.
-    NewKey,
-    /// Requires a definite answer to a request for the key that `NewKey` chose.
-    Ask(Request),
-    /// Makes a few reads, and counts the log entries that they add.
-    MeasureReads,
-    /// Writes until this many more entries are committed. If the commits stall, the script continues anyway.
-    CommitEntries(u64),
-    /// Sends this many writes to the first replica that the last fault hit, without waiting for answers.
-    SendWrites(u64),
-    /// Makes a write and drops all answers to it, so that its client keeps waiting until the step `RepeatUnanswered`.
-    WriteUnanswered,
-    /// Lets the client that waits since `WriteUnanswered` repeat its write.
-    RepeatUnanswered,
-    /// Sends a `cas` twice at once, and drops the first answer.
-    SendTwice,
-    /// Sends a copy of the request that `Remember` remembered, if that request had got a definite answer.
-    ResendRemembered,
-    /// Counts a success for the table of findings. `FallBehind` counts as a follower that caught up, provided that
-    /// the last `CommitEntries` got all its entries. Any other kind counts as a survived kill of all replicas.
-    Count(StageScript),
-}
-
-/// The replicas that a fault hits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Target {
-    Leader,
-    Follower,
-    Remembered,
-    /// The largest possible minority that includes the leader. It excludes the replica that `Remember`
-    /// remembered, unless that is the leader.
-    Minority,
-    /// The largest possible minority that excludes both the leader and the replica that `Remember` remembered.
-    Followers,
-    /// The largest possible minority that excludes the replica that `Remember` remembered. It includes the
-    /// leader, unless that is the remembered replica.
-    Others,
-    All,
-}
-
-/// A request of a script.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Request {
-    Read,
-    Write,
-    /// A `cas` from the last known value.
-    Cas,
-    /// A `cas` from a value that the key never had.
-    WrongCas,
-}
 
 /// The state of a stage's run that outlasts its scripts.
 #[derive(Debug, Default)]
@@ -146,6 +70,8 @@ pub(super) struct Staged {
     /// The start of the wait whose timeout failed the run.
     pub(super) failed_since_us: Option<u64>,
     has_checked_reports: bool,
+    /// The course of a named test.
+    pub(super) story: Story,
 }
 
 /// A script that is running.
@@ -171,6 +97,7 @@ pub(super) struct Steps {
     kept_sent_total: Option<u64>,
     requests: requests::Progress,
     wait: waits::Progress,
+    named: named::Progress,
 }
 
 impl Steps {
@@ -190,6 +117,7 @@ impl Steps {
             kept_sent_total: None,
             requests: requests::Progress::default(),
             wait: waits::Progress::default(),
+            named: named::Progress::default(),
         }
     }
 
@@ -203,13 +131,17 @@ impl Steps {
             judge.staged.are_clients_idle =
                 !matches!(step, Step::RandomRequests(_) | Step::KillVoters { .. });
             judge.staged.is_calm = matches!(step, Step::KeepLeader(_) | Step::MeasureRepair);
-            self.is_new = self.take(judge, step);
+            self.is_new = match judge.settings.test {
+                Some(test) => self.take_in_test(judge, test, step),
+                None => self.take(judge, step),
+            };
             if !self.is_new || judge.is_over() {
                 return true;
             }
             self.steps.pop_front();
         }
-        (judge.staged.are_clients_idle, judge.staged.is_calm) = (false, false);
+        (judge.staged.are_clients_idle, judge.staged.is_calm) =
+            (judge.settings.test.is_some(), false);
         false
     }
 
@@ -250,7 +182,7 @@ impl Steps {
             Step::MeasureReads => return self.measure_reads(judge),
             Step::CommitEntries(count) => return self.commit_entries(judge, count),
             Step::SendWrites(count) => return self.send_writes(judge, count),
-            Step::WriteUnanswered => return self.write_unanswered(judge),
+            Step::AskUnanswered(request) => return self.ask_unanswered(judge, request),
             Step::RepeatUnanswered => return self.repeat_unanswered(judge),
             Step::SendTwice => return self.send_twice(judge),
             Step::ResendRemembered => self.resend_remembered(judge),
@@ -258,6 +190,7 @@ impl Steps {
                 judge.staged.measures.catch_ups += u64::from(self.requests.has_filled);
             }
             Step::Count(_) => judge.staged.measures.blackouts += 1,
+            _ => return self.direct(judge, step),
         }
         true
     }
@@ -318,6 +251,9 @@ impl Judge {
     /// Advances the phase of a stage's run, and checks the state reports and log lengths. In such a run, the
     /// stage's scripts replace the random faults and the tests.
     pub(super) fn change_stage_phase(&mut self, stage: Stage) {
+        if self.settings.test.is_some() {
+            return self.change_test_phase();
+        }
         self.check_reports(false);
         self.check_log_lengths();
         let is_idle = self.script.is_none();

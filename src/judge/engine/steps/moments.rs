@@ -9,7 +9,7 @@ const WAIT_US_MAX: u64 = 1_500_000;
 
 /// A state of the cluster that a script waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Moment {
+pub(crate) enum Moment {
     /// A replica has started an election. The script remembers it as `kept` for later steps.
     Candidate,
     /// The kept replica has reached the leader's term, and has sent a message since. That message is probably

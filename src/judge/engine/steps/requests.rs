@@ -30,7 +30,7 @@ pub(super) struct Progress {
     /// True if the last [`Step::CommitEntries`](super::Step::CommitEntries) got all its entries.
     pub(super) has_filled: bool,
     /// The client of the last request.
-    client: usize,
+    pub(super) client: usize,
     /// True while the step waits for the answer to its last request.
     is_open: bool,
     /// The client that waits with a write whose answers are dropped.
@@ -77,7 +77,7 @@ impl Judge {
 
     /// Makes the client at index `place`, which must be idle, send a request to `node`. Returns the unique
     /// value that the request writes if it is a write or a `cas`.
-    fn request(&mut self, place: usize, node: usize, key: u32, request: Request) -> i64 {
+    pub(super) fn request(&mut self, place: usize, node: usize, key: u32, request: Request) -> i64 {
         self.clients[place].requests += 1;
         let value = self.clients[place].value();
         let cas = |expected: i64| Operation::Cas {
@@ -89,6 +89,11 @@ impl Judge {
             Request::Write => Operation::Write(value.into()),
             Request::Cas => cas(self.known[key as usize].unwrap_or(FOREIGN)),
             Request::WrongCas => cas(FOREIGN),
+            Request::Put(value) => Operation::Write(value.into()),
+            Request::Swap(from, to) => Operation::Cas {
+                expected: from.into(),
+                new: to.into(),
+            },
         };
         self.call(place, node, key, operation);
         value
@@ -159,8 +164,10 @@ impl Steps {
         if self.requests.count > 0 && judge.has_waited(self.since_us) {
             let (kind, cause) = match request {
                 Request::Read => ("read", Cause::ReadUnanswered),
-                Request::Write => ("write", Cause::NotCommitted),
-                Request::Cas | Request::WrongCas => ("cas", Cause::CasUnanswered),
+                Request::Write | Request::Put(_) => ("write", Cause::NotCommitted),
+                Request::Cas | Request::WrongCas | Request::Swap(..) => {
+                    ("cas", Cause::CasUnanswered)
+                }
             };
             let sign = match &judge.progress.refused {
                 Some(last) => format!("the last refusal or late answer was {last}"),
@@ -269,9 +276,9 @@ impl Steps {
         self.requests.count == count || self.is_stalled(judge)
     }
 
-    pub(super) fn write_unanswered(&mut self, judge: &mut Judge) -> bool {
+    pub(super) fn ask_unanswered(&mut self, judge: &mut Judge, request: Request) -> bool {
         self.begin_requests(judge);
-        if let Some(value) = self.try_request(judge, Request::Write) {
+        if let Some(value) = self.try_request(judge, request) {
             judge.known[self.requests.key as usize] = Some(value);
             let client = &mut judge.clients[self.requests.client];
             if client.open.is_some() {
@@ -285,7 +292,7 @@ impl Steps {
             || judge.now_us >= self.since_us + STALL_US * judge.settings.stretch
     }
 
-    /// Resends the write whose answers the step `WriteUnanswered` dropped, until it is answered. Fails the run if no
+    /// Resends the write whose answers the step `AskUnanswered` dropped, until it is answered. Fails the run if no
     /// answer arrives in time. Returns true once the step is complete.
     pub(super) fn repeat_unanswered(&mut self, judge: &mut Judge) -> bool {
         self.begin_requests(judge);

@@ -10,15 +10,18 @@ use crate::Settings;
 use crate::engine::faults::index;
 use crate::engine::scripts::Script;
 use crate::run::FaultKind;
+use crate::stages::named::Test;
 use crate::stages::{LOG_MAX, Stage};
 
 /// The number of entries that a script writes to get a long log. It exceeds [`LOG_MAX`], so a log that
 /// respects that limit must have discarded the first of them.
-pub(super) const LONG: u64 = LOG_MAX + 4;
+pub(crate) const LONG: u64 = LOG_MAX + 4;
 
 /// The kind of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::engine) enum StageScript {
+pub(crate) enum StageScript {
+    /// The named test of the settings.
+    Named,
     /// Waits for the first leader. The stage `elections` needs this, because it has no writes that would
     /// prove that a leader exists.
     FirstLeader,
@@ -161,7 +164,8 @@ fn is_possible(script: Script, settings: &Settings) -> bool {
         Script::Figure8 { .. } => allowed.figure_8 && has_minority,
         Script::StaleLeader { .. } => allowed.stale_leader && has_minority,
         Script::Steps(kind) => match kind {
-            StageScript::FirstLeader
+            StageScript::Named
+            | StageScript::FirstLeader
             | StageScript::Requests
             | StageScript::Load
             | StageScript::StableLeader
@@ -191,9 +195,9 @@ pub(super) fn steps(
     use FaultKind::{Cut, Deaf, Hold, Kill, Loss, Mute};
     use Request::{Cas, Read, Write, WrongCas};
     use Step::{
-        Ask, Await, AwaitEqualLogs, AwaitLeader, CommitEntries, Count, Fault, Heal, KeepLeader,
-        MeasureReads, MeasureRepair, NewKey, PromoteRemembered, RandomRequests, Release, Remember,
-        RepeatUnanswered, ResendRemembered, SendTwice, SendWrites, Wait, WriteUnanswered,
+        Ask, AskUnanswered, Await, AwaitEqualLogs, AwaitLeader, CommitEntries, Count, Fault, Heal,
+        KeepLeader, MeasureReads, MeasureRepair, NewKey, PromoteRemembered, RandomRequests,
+        Release, Remember, RepeatUnanswered, ResendRemembered, SendTwice, SendWrites, Wait,
     };
     let kills = settings.allowed.kill;
     let (choice, coin) = (rng.below(3), rng.below(2) == 0);
@@ -209,7 +213,7 @@ pub(super) fn steps(
     let unanswered: &[Step] = &[
         NewKey,
         if settings.profile.has_sessions {
-            WriteUnanswered
+            AskUnanswered(Write)
         } else {
             Ask(Write)
         },
@@ -217,6 +221,7 @@ pub(super) fn steps(
     ];
     let blackout: &[Step] = &[Fault(Target::All, Kill), Wait(100_000), Heal, AwaitLeader];
     let parts: &[&[Step]] = match kind {
+        StageScript::Named => return settings.test.map(Test::steps).unwrap_or_default(),
         StageScript::FirstLeader => &[&[AwaitLeader]],
         StageScript::Requests => &[
             &[NewKey, Ask(Read), Ask(WrongCas), Ask(Write), Ask(Read)],

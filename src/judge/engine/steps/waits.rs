@@ -119,7 +119,7 @@ impl Steps {
         let wait = seconds((judge.now_us - self.since_us) / 100_000 * 100_000);
         let time = format!("for {wait} from {} on", seconds(self.since_us));
         let mut failure = if let Some(fault) = judge.faults.first() {
-            let verb = if fault.nodes.len() == 1 {
+            let verb = if judge.connected().count() + 1 == judge.nodes.len() {
                 "was"
             } else {
                 "were"

@@ -1,0 +1,118 @@
+//! The states of a cluster that a named test waits for. They rest on reports and answers, never on a message's contents.
+
+use raftarium_history::{Answer, Completion, Value};
+
+use super::Steps;
+use super::named::SENDER;
+use crate::engine::Judge;
+use crate::run::Role;
+
+/// A voter that has been asked for this long, and has kept its term, has refused a pre-vote.
+const REFUSING_US: u64 = 4_000_000;
+/// Some leaders send their commit index only with entries, so `InStep` waits for it no longer than this.
+const COMMIT_US: u64 = 700_000;
+
+/// A state of the cluster. The first replica is the subject.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Condition {
+    /// The replica is a candidate, in a term that began during this step.
+    Campaigns(usize),
+    /// Any replica is a candidate or a leader.
+    AnyCampaigns,
+    /// The replica has started an election during this step, or has sent a message, which may ask for a pre-vote.
+    SeeksVotes(usize),
+    /// The candidate's request has reached the voter, whatever the voter decided.
+    HasAsked(usize, usize),
+    /// The voter has voted for the candidate, in the candidate's term.
+    VotedFor(usize, usize),
+    /// The voter reports a vote for the other replica, in any term.
+    HasVoteFor(usize, usize),
+    SameTerm(usize, usize),
+    /// The replica leads, and no connected replica has a higher term.
+    Leads(usize),
+    /// The replica does not report that it leads.
+    SteppedDown(usize),
+    /// The replica is a follower in the leader's term.
+    Follows(usize, usize),
+    /// The replica has the last entry of the other's log.
+    HasLogOf(usize, usize),
+    /// All connected replicas have the leader's log and commit index.
+    InStep,
+    HasSnapshot(usize),
+    /// A message from the replica to the other is held back.
+    Held(usize, usize),
+    /// The request of the last `Send` has an answer.
+    Answered,
+    /// The last request was answered with error 20.
+    KeyIsMissing,
+}
+
+impl Steps {
+    pub(super) fn holds(&self, judge: &Judge, condition: Condition) -> bool {
+        let checker = &judge.recorder.checker;
+        let view = |node| checker.view(node);
+        let (before, passed_us) = (&self.named.before, judge.now_us - self.since_us);
+        let has_new_term = |node: usize| view(node).term > before[node].view.term;
+        let is_same_term = |one, other| view(one).term == view(other).term;
+        match condition {
+            Condition::Campaigns(node) => view(node).role == Role::Candidate && has_new_term(node),
+            Condition::AnyCampaigns => judge
+                .connected()
+                .any(|node| view(node).role != Role::Follower),
+            Condition::SeeksVotes(node) => {
+                has_new_term(node) || judge.nodes[node].sent_total > before[node].sent
+            }
+            Condition::HasAsked(node, voter) => {
+                self.holds(judge, Condition::Campaigns(node))
+                    && is_same_term(node, voter)
+                    && has_new_term(voter)
+                    && view(voter).role == Role::Follower
+                    || passed_us >= REFUSING_US
+                        && view(node).role != Role::Leader
+                        && judge.nodes[voter].received > before[voter].received
+            }
+            Condition::VotedFor(voter, node) => {
+                view(voter).vote == Some(node) && is_same_term(voter, node)
+            }
+            Condition::HasVoteFor(voter, node) => view(voter).vote == Some(node),
+            Condition::SameTerm(one, other) => is_same_term(one, other),
+            Condition::Leads(node) => {
+                view(node).role == Role::Leader
+                    && judge
+                        .connected()
+                        .all(|other| view(other).term <= view(node).term)
+            }
+            Condition::SteppedDown(node) => view(node).role != Role::Leader,
+            Condition::Follows(node, leader) => {
+                view(node).role == Role::Follower && is_same_term(node, leader)
+            }
+            Condition::HasLogOf(node, other) => checker.has_end_of(node, view(other)),
+            Condition::InStep => judge.connected_leader().map(view).is_some_and(|lead| {
+                judge.connected().all(|node| {
+                    view(node).term == lead.term
+                        && checker.has_end_of(node, lead)
+                        && (view(node).commit >= lead.last || passed_us >= COMMIT_US)
+                })
+            }),
+            Condition::HasSnapshot(node) => view(node).snapshot > 0,
+            Condition::Held(from, to) => judge.has_held(from, to),
+            Condition::Answered => judge.clients[SENDER].open.is_none(),
+            Condition::KeyIsMissing => {
+                let ended = judge
+                    .history
+                    .records()
+                    .last()
+                    .and_then(|record| record.ended.as_ref());
+                matches!(
+                    ended,
+                    Some((
+                        _,
+                        Completion::Ok(Answer::NotSwapped {
+                            found: Some(Value::Null)
+                        })
+                    ))
+                )
+            }
+        }
+    }
+}
