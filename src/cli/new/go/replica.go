@@ -16,6 +16,10 @@ type Replica struct {
 	others []string
 	logMax int
 	store  map[int]int
+	term   int
+	role   string
+	vote   string
+	timer  Timer
 }
 
 // OnInit is called at the start, and again after each kill.
@@ -27,6 +31,8 @@ func (r *Replica) OnInit(me string, ids []string, logMax int) {
 		}
 	}
 	r.store = map[int]int{}
+	r.role = "follower"
+	// From the stage "elections" on: r.restartElectionTimer()
 }
 
 // OnMessage is called for each message from a client ("c1") or a replica ("n2").
@@ -38,8 +44,21 @@ func (r *Replica) OnMessage(from string, message Message) {
 	}
 }
 
-// OnShow returns the state report. The stage "elections" needs Term, Role and Vote.
+// restartElectionTimer cancels the election timeout, and starts a new one.
+func (r *Replica) restartElectionTimer() {
+	ClearTimer(r.timer)
+	r.timer = SetTimer(300+Random.Intn(300), r.onElectionTimeout)
+}
+
+// onElectionTimeout is called when the election timeout expires.
+func (r *Replica) onElectionTimeout() {
+	// Start an election here. Each of r.others gets your message in OnMessage,
+	// if you call Send(other, "vote", struct{ Term int }{r.term}).
+}
+
+// OnShow returns the state report, which the judge reads after each message and timer.
 func (r *Replica) OnShow() State {
+	// From the stage "elections" on: return State{Term: r.term, Role: r.role, Vote: r.vote}
 	return State{}
 }
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from typing import Any
 
 import harness
@@ -15,14 +16,30 @@ class Replica:
         self.others = [name for name in ids if name != me]
         self.log_max = log_max
         self.store: dict[str, Any] = {}
+        self.term = 0
+        self.role = "follower"
+        self.vote: str | None = None
+        self.timer: int | None = None
+        # From the stage "elections" on: self.restart_election_timer()
 
     def on_message(self, sender: str, body: Body) -> None:
         """Called for each message from a client ("c1") or a replica ("n2")."""
         if sender.startswith("c"):
             harness.reply(sender, body, self.apply(body))
 
+    def restart_election_timer(self) -> None:
+        """Cancels the election timeout, and starts a new one."""
+        harness.clear_timer(self.timer)
+        self.timer = harness.set_timer(random.uniform(300, 600), self.on_election_timeout)
+
+    def on_election_timeout(self) -> None:
+        """Called when the election timeout expires."""
+        # Start an election here. Each of self.others gets your message in on_message,
+        # if you call harness.send(other, {"type": "vote", "term": self.term}).
+
     def on_show(self) -> Body:
-        """Returns the state report. The stage "elections" needs term, role and vote."""
+        """Returns the state report, which the judge reads after each message and timer."""
+        # From "elections" on: return {"term": self.term, "role": self.role, "vote": self.vote}
         return {}
 
     def apply(self, request: Body) -> Body:

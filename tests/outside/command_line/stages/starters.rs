@@ -98,7 +98,7 @@ mod with_python {
         assert_points_at(
             &folder,
             "python3 replica.py",
-            "replica.py\", line 22, in on_message",
+            "replica.py\", line 28, in on_message",
         );
     }
 
