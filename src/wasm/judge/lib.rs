@@ -4,6 +4,7 @@
 #![cfg(target_family = "wasm")]
 
 pub mod exports;
+pub mod named;
 pub mod replicas;
 
 use wasm_bindgen::prelude::*;

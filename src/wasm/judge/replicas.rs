@@ -20,6 +20,10 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn keeps(this: &Replicas, node: usize) -> bool;
 
+    /// True if a replica was ended because it looped endlessly or filled the memory.
+    #[wasm_bindgen(method)]
+    pub(crate) fn hangs(this: &Replicas) -> bool;
+
     /// Sends a line to a node, and returns its output. Each output line begins with `>` for standard output,
     /// `#` for standard error, or `!` if the node has ended.
     #[wasm_bindgen(method)]

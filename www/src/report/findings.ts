@@ -67,6 +67,16 @@ export const findingsStyle = css`
   .costs, .costs + .findings {
     margin-block-start: 0.5rem;
   }
+  .verdict .test {
+    display: grid;
+    gap: 0.25rem;
+    margin-block: 0.5rem;
+    padding-inline-start: 0.75rem;
+    border-inline-start: 3px solid var(--_edge);
+  }
+  .check {
+    white-space: pre-line;
+  }
   .clues {
     padding: 0.75rem 1rem;
     border: 1px dashed var(--_edge);

@@ -82,7 +82,8 @@ export class RaftReport extends LitElement {
     }
     try {
       const viewer = await import("../../../src/cli/judge/viewer.html?raw");
-      const name = `raftarium-report${run.seed === undefined ? "" : `-${run.seed}`}.html`;
+      const suffix = run.test?.name ?? run.seed;
+      const name = `raftarium-report${suffix === undefined ? "" : `-${suffix}`}.html`;
       this.status = download(name, "text/html", withRun(viewer.default, run));
     } catch (error) {
       this.status = say(words.not_saved, { error: String(error) });

@@ -9,6 +9,7 @@ const OUTCOMES = ["ok", "fail", "info"] as const;
 const FAULTS = ["cut", "mute", "deaf", "loss", "pause", "kill", "hold", "other"] as const;
 const ROLES = ["follower", "pre_candidate", "candidate", "leader", "unknown"] as const;
 const STATUSES = ["shown", "not_shown", "not_tested", "measured"] as const;
+const TEST_STATUSES = ["passed", "failed", "not_reached"] as const;
 
 export interface Run {
   judged_run: number;
@@ -35,7 +36,16 @@ export interface Run {
   campaign: Tried[];
   findings?: Finding[];
   stage?: string;
+  test?: TestResult;
   costs?: Cost[];
+}
+
+export interface TestResult {
+  name: string;
+  claim: string;
+  rule: string;
+  status: (typeof TEST_STATUSES)[number];
+  reason?: string;
 }
 
 export interface Message {
@@ -317,6 +327,15 @@ function checked(run: Partial<Run>): Run {
     campaign: list(fields({ seed: whole, failure: maybe(text), again: maybe(text) })),
     findings: maybe(list(finding)),
     stage: maybe(text),
+    test: maybe(
+      fields({
+        name: text,
+        claim: text,
+        rule: text,
+        status: oneOf(TEST_STATUSES),
+        reason: maybe(text),
+      }),
+    ),
     costs: maybe(list(cost)),
   })(run);
   if (wrong) {

@@ -15,7 +15,7 @@ import { arrival, type Lanes } from "./model/lanes.js";
 import { spanAt } from "./model/spans.js";
 import { stallOf } from "./model/stall.js";
 import { type Picked, pick } from "./model/things.js";
-import type { Failure, Operation, Run } from "./run.js";
+import type { Failure, Operation, Run, TestResult } from "./run.js";
 
 /**
  * The maximum number of rows in each list of the run's summary. The diagram is not affected by this
@@ -29,7 +29,7 @@ const ROWS_MAX = 100;
  * did not end in a stall.
  */
 export function verdictOf(run: Run) {
-  const { failure, undecided, why_undecided, operations, stage } = run;
+  const { failure, undecided, why_undecided, operations, stage, test } = run;
   if (failure) {
     return {
       look: "failed",
@@ -46,10 +46,14 @@ export function verdictOf(run: Run) {
       what: why_undecided ? stopped(why_undecided, run) : words.undecided_what,
     };
   }
+  if (test?.status === "not_reached") {
+    const what = test.reason ? stopped(test.reason, run) : "";
+    return { look: "", word: words.not_reached, title: words.not_reached_title, what };
+  }
   // A stage of the programming exercise has its own pass criteria, and can pass without any client
   // request.
   if (stage) {
-    const title = say(words.stage_passed_title, { stage });
+    const title = test ? words.test_passed_title : say(words.stage_passed_title, { stage });
     return { look: "passed", word: words.passed, title, what: words.stage_passed_what };
   }
   const stall = stallOf(operations);
@@ -75,16 +79,29 @@ export function verdictOf(run: Run) {
 
 export function verdict({ run }: Lanes) {
   const { look, word, title, what } = verdictOf(run);
+  const { test, seed } = run;
+  const name = test
+    ? say(words.test_named, { name: test.name })
+    : seed !== undefined && say(words.seed, { seed });
   return html`<div class="verdict">
     <p class="source">
-      <span class="muted">${run.source}${run.seed === undefined ? "" : ` · ${say(words.seed, { seed: run.seed })}`}</span>
+      <span class="muted">${run.source}${name ? ` · ${name}` : ""}</span>
       <b class=${look}>${word}</b>
     </p>
     <h2>${withCode(title)}</h2>
     <p class="what">${withCode(what)}</p>
+    ${test && testAndRule(test)}
     ${findingsTable(run.findings)} ${costsTable(run.costs)}
     ${run.notes.slice(0, run.caveat_count ?? 0).map((note) => html`<p class="card caveat">${stopped(note, run)}</p>`)}
     <slot></slot>
+  </div>`;
+}
+
+/** States what a named test checks, and the rule that it is for. */
+export function testAndRule({ claim, rule }: TestResult) {
+  return html`<div class="test">
+    <p><b>${words.test}</b> ${stopped(claim)}</p>
+    <p><b>${words.rule}</b> ${withCode(rule)}</p>
   </div>`;
 }
 

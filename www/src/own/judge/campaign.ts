@@ -1,9 +1,12 @@
-/** Runs one replica's code with many seeds, counting from 1, and provides the run to display. */
+/**
+ * Runs one replica's code through its stage's named tests, if it has a stage, and then with many
+ * seeds, counting from 1. Provides the run to display.
+ */
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import type { Run } from "../../report/run.js";
 import { findingInOwnWords, withCrash } from "./advice.js";
-import type { Crash, Evidence, Settings, Summary } from "./protocol.js";
-import { runReplicas, sumUp } from "./workers.js";
+import type { Checklist, Crash, Evidence, Settings, Summary } from "./protocol.js";
+import { runReplicas, runTests, sumUp } from "./workers.js";
 
 /**
  * A campaign (a series of runs with different seeds) stops after this many failures. More would add
@@ -30,6 +33,9 @@ export class Campaign {
    * answers to check.
    */
   undecided = 0;
+  /** The results of the named tests, as soon as the first has finished. */
+  checklist: Checklist | undefined;
+  readonly failedTests: Result[] = [];
 
   readonly #name: string;
   readonly #results = new Map<number, Result | undefined>();
@@ -54,12 +60,30 @@ export class Campaign {
     return tried.length === settings.runs && failed.length === 0 && undecided === 0;
   }
 
+  /** Runs the named tests, and then the seeds unless a test has failed. */
+  async run(signal: AbortSignal, progress: () => void): Promise<void> {
+    const { stage } = this.settings;
+    if (stage) {
+      const tests = runTests({ code: this.code, stage }, signal, ({ checklist, run, crash }) => {
+        this.checklist = checklist;
+        if (run !== undefined) {
+          this.failedTests.push(this.#resultOf(JSON.parse(run), crash));
+        }
+        progress();
+      });
+      await unlessStopped(tests, signal);
+    }
+    if (this.failedTests.length === 0) {
+      await this.#runSeeds(signal, progress);
+    }
+  }
+
   /**
    * Runs until all seeds are tried, `FAILURES_MAX` runs have failed, one run crashes or fails at
    * startup, or `signal` aborts. Then computes the findings and the costs if all finished runs
    * passed.
    */
-  async run(signal: AbortSignal, progress: () => void): Promise<void> {
+  async #runSeeds(signal: AbortSignal, progress: () => void): Promise<void> {
     let next = 1;
     let isOver = false;
     const work = async () => {
@@ -130,8 +154,12 @@ export class Campaign {
     if (judged.failure && wanted === "shrunk") {
       notes.push(words.shrunk);
     }
-    const run = { ...judged, notes, source: this.#name };
-    const crash = run.failure?.kind === "ended" ? done.crash : undefined;
+    return this.#resultOf({ ...judged, notes }, done.crash);
+  }
+
+  #resultOf(judged: Run, lastCrash: Crash | undefined): Result {
+    const run = { ...judged, source: this.#name };
+    const crash = run.failure?.kind === "ended" ? lastCrash : undefined;
     return { run: crash ? withCrash(run, crash) : run, crash };
   }
 }

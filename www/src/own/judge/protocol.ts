@@ -1,5 +1,5 @@
 /** The requests and results of the judge's jobs. */
-import type { Cost, Finding } from "../../report/run.js";
+import type { Cost, Finding, TestResult } from "../../report/run.js";
 import type { Stage } from "../stage-names.js";
 
 /**
@@ -64,6 +64,26 @@ export interface RunRequest {
    * statistics if the run passes. `shrunk` returns the full run, minimised if it fails.
    */
   readonly wanted: "verdict" | "run" | "shrunk";
+}
+
+export interface TestRequest {
+  readonly code: string;
+  readonly stage: Stage;
+}
+
+/** The results of a stage's named tests so far. */
+export interface Checklist {
+  readonly rows: readonly TestResult[];
+  /** The number of tests that have no result yet. */
+  readonly remaining: number;
+}
+
+/** The worker's report after each named test. */
+export interface TestProgress {
+  readonly checklist: Checklist;
+  /** The test's run as JSON, if the test failed. */
+  readonly run: string | undefined;
+  readonly crash: Crash | undefined;
 }
 
 /** A file, named by its path within the folder that the user chose. */

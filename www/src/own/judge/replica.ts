@@ -149,6 +149,10 @@ export class Replicas {
     this.crash = undefined;
   }
 
+  hangs(): boolean {
+    return this.crash?.kind === "endless" || this.crash?.kind === "memory";
+  }
+
   keeps(node: number): boolean {
     const keeps = this.#disks.get(node) || this.#guard(() => this.#living.get(node)?.call("keeps"));
     return Boolean(keeps);

@@ -5,9 +5,17 @@ import {
   newVariant,
   type QuickJSWASMModule,
 } from "quickjs-emscripten-core";
-import init, { Logs, judge as runJudged, summary } from "../../../pkg/judge.js";
+import init, { Logs, NamedTests, judge as runJudged, summary } from "../../../pkg/judge.js";
 import { serve } from "../../jobs/serve.js";
-import type { Evidence, ReadRequest, RunRequest, RunResult, Summary } from "./protocol.js";
+import type {
+  Evidence,
+  ReadRequest,
+  RunRequest,
+  RunResult,
+  Summary,
+  TestProgress,
+  TestRequest,
+} from "./protocol.js";
 import { Replicas } from "./replica.js";
 import { CallCounter, type Pulse, type Watch } from "./watchdog.js";
 
@@ -19,14 +27,14 @@ const MEMORY = { initial: 256, maximum: 4096 };
 
 interface Modules {
   readonly judge: WebAssembly.Module;
-  /** Only the job `run` needs the interpreter. */
+  /** Only the jobs `run` and `test` need the interpreter. */
   readonly interpreter?: WebAssembly.Module;
 }
 
 let interpreter: WebAssembly.Module | undefined;
 let quickJs: QuickJSWASMModule | undefined;
 
-const JOBS = { load, read, run: runReplicas, sumUp };
+const JOBS = { load, read, run: runReplicas, test: runTests, sumUp };
 export type JudgeJobs = typeof JOBS;
 serve(JOBS);
 
@@ -39,23 +47,51 @@ async function runReplicas(
   { code, seed, settings, wanted, watch }: RunRequest & { watch: Watch },
   report: (pulse: Pulse) => void,
 ): Promise<RunResult> {
+  const { nodes, faults, stage = "" } = settings;
+  const { result, crash } = await withReplicas(code, new CallCounter(watch, report), (replicas) =>
+    runJudged(replicas, seed, nodes, faults.join(), stage, wanted),
+  );
+  const { run, evidence } = result ?? {};
+  result?.free();
+  return { run, crash, evidence: evidence === undefined ? undefined : JSON.parse(evidence) };
+}
+
+async function runTests(
+  { code, stage, watch }: TestRequest & { watch: Watch },
+  report: (progress: Pulse | TestProgress) => void,
+): Promise<void> {
+  const calls = new CallCounter(watch, report);
+  const tests = new NamedTests(stage);
+  while (tests.remaining() > 0) {
+    const { result, crash } = await withReplicas(code, calls, (replicas) =>
+      tests.runNext(replicas),
+    );
+    const checklist = { rows: JSON.parse(tests.rows()), remaining: tests.remaining() };
+    report({ checklist, run: result, crash });
+  }
+  tests.free();
+}
+
+/** Calls `judge` with replicas that run the code. Returns its result, and their crash if any. */
+async function withReplicas<Result>(
+  code: string,
+  calls: CallCounter,
+  judge: (replicas: Replicas) => Result,
+) {
   if (!interpreter) {
     throw new Error("This worker was started without the interpreter.");
   }
   quickJs ??= await newQuickJSWASMModuleFromVariant(
     newVariant(variant, { wasmModule: interpreter, wasmMemory: new WebAssembly.Memory(MEMORY) }),
   );
-  const replicas = new Replicas(quickJs, code, new CallCounter(watch, report));
-  const { nodes, faults, stage = "" } = settings;
-  const judged = runJudged(replicas, seed, nodes, faults.join(), stage, wanted);
-  const { run, evidence } = judged ?? {};
-  judged?.free();
+  const replicas = new Replicas(quickJs, code, calls);
+  const result = judge(replicas);
   const { crash, isTorn } = replicas;
   replicas.clear();
   if (isTorn) {
     quickJs = undefined;
   }
-  return { run, crash, evidence: evidence === undefined ? undefined : JSON.parse(evidence) };
+  return { result, crash };
 }
 
 function sumUp(evidence: readonly Evidence[]): Summary {

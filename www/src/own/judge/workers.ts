@@ -6,8 +6,16 @@ import { say } from "../../text/say.js";
 import { compile } from "../../wasm/compile.js";
 import { errorText } from "../../wasm/errors.js";
 import { fetchModule, type ModuleName } from "./module-source.js";
-import type { Evidence, ReadRequest, RunRequest, RunResult, Summary } from "./protocol.js";
-import { watched } from "./watchdog.js";
+import type {
+  Evidence,
+  ReadRequest,
+  RunRequest,
+  RunResult,
+  Summary,
+  TestProgress,
+  TestRequest,
+} from "./protocol.js";
+import { type Pulse, type Watch, watched } from "./watchdog.js";
 import type { JudgeJobs } from "./worker.js";
 import JudgeFile from "./worker.js?worker";
 
@@ -46,12 +54,44 @@ export async function readLogs(request: ReadRequest, signal: AbortSignal): Promi
 }
 
 /** Runs a replica's code with one seed, in an idle worker or a new one. The signal ends that worker. */
-export async function runReplicas(request: RunRequest, signal: AbortSignal): Promise<RunResult> {
+export function runReplicas(request: RunRequest, signal: AbortSignal): Promise<RunResult> {
+  return inWatchedWorker(signal, (worker, watch, onPulse) =>
+    worker.run("run", { ...request, watch }, onPulse),
+  );
+}
+
+/** Runs a stage's named tests, and calls `onTest` once after each. The signal ends the worker. */
+export function runTests(
+  request: TestRequest,
+  signal: AbortSignal,
+  onTest: (progress: TestProgress) => void,
+): Promise<void> {
+  // The watchdog may repeat the job, which then reports its first tests again.
+  let reported = 0;
+  return inWatchedWorker(signal, (worker, watch, onPulse) =>
+    worker.run("test", { ...request, watch }, (progress) => {
+      if (typeof progress !== "object") {
+        onPulse(progress);
+      } else if (progress.checklist.rows.length > reported) {
+        reported = progress.checklist.rows.length;
+        onTest(progress);
+      }
+    }),
+  );
+}
+
+async function inWatchedWorker<Result>(
+  signal: AbortSignal,
+  job: (
+    worker: JobWorker<JudgeJobs>,
+    watch: Watch,
+    onPulse: (pulse: Pulse) => void,
+  ) => Promise<Result>,
+): Promise<Result> {
   const worker = idle.pop() ?? new JobWorker(RUNNER);
   try {
     return await watched(
-      (watch, onPulse) =>
-        stoppedBy(signal, worker, () => worker.run("run", { ...request, watch }, onPulse)),
+      (watch, onPulse) => stoppedBy(signal, worker, () => job(worker, watch, onPulse)),
       () => worker.stop(),
     );
   } finally {

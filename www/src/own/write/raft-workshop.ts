@@ -22,11 +22,13 @@ import { common } from "../own.css.js";
 import { AFTER, EXAMPLES, exampleOf } from "../replicas/examples.js";
 import { isFromSolution, solutionId } from "../replicas/solutions.js";
 import { addressOf, STAGES, type Stage, stageNamed } from "../stage-names.js";
+import { checklist, checklistStyle } from "./checklist.js";
 import { type Draft, Drafts } from "./drafts.js";
 import { Editor } from "./editor.js";
 import { ladder, type Tick, Ticks } from "./ladder.js";
 import { CODE_BYTES_MAX, fragmentOf, linkedIn, SETTINGS, settingsFor } from "./link.js";
 import { isForStages, type Opened, openedExample, startOf, takenTo } from "./opened.js";
+import { progress } from "./progress.js";
 import { reference } from "./reference.js";
 import { settingsFields } from "./settings.js";
 import { task } from "./task.js";
@@ -71,7 +73,7 @@ export class RaftWorkshop extends LitElement {
    */
   #fragment: string;
 
-  static override styles = [shared, common, layout, findingsStyle];
+  static override styles = [shared, common, layout, findingsStyle, checklistStyle];
 
   static define(): void {
     if (!customElements.get("raft-workshop")) {
@@ -180,11 +182,12 @@ export class RaftWorkshop extends LitElement {
             >
               ${work ? words.stop : [playIcon, words.run]}
             </button>
-            ${this.#progress()}
+            ${work && this.#campaign ? progress(this.#campaign, work) : nothing}
           </div>
-          <div class="outcome" role="status">${result ? this.#verdict(result) : nothing}</div>
+          <div class="outcome" role="status" tabindex="-1">${result ? this.#verdict(result) : nothing}</div>
           ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
           ${this.#drafts.areKept ? nothing : html`<p class="problem" role="alert">${words.not_kept}</p>`}
+          ${checklist(this.#campaign, result, (failure) => this.#chooseTest(failure))}
           ${this.#hints()}
           ${settingsFields(this.settings, (settings) => this.#choose(settings))}
         </div>
@@ -252,19 +255,6 @@ export class RaftWorkshop extends LitElement {
         ${Object.entries(EXAMPLES).map(([id, { name }]) => option("example", id, name))}
       </optgroup>
     </select>`;
-  }
-
-  #progress() {
-    if (!this.work || !this.#campaign) {
-      return nothing;
-    }
-    const { tried, failed, settings } = this.#campaign;
-    return this.work === "shows"
-      ? html`<label class="progress"><progress></progress>${words.shrinking}</label>`
-      : html`<label class="progress">
-          <progress max=${settings.runs} value=${tried.length}></progress>
-          ${say(words.progress, { done: tried.length, all: settings.runs, failed: failed.length })}
-        </label>`;
   }
 
   #verdict(result: Result) {
@@ -417,7 +407,7 @@ export class RaftWorkshop extends LitElement {
     // During any `await`, the user may start another run or open other code.
     const isWanted = () => this.#campaign === campaign;
     await this.#showingErrors(async () => {
-      await campaign.run(stop.signal, () => this.requestUpdate());
+      await campaign.run(stop.signal, () => this.#showProgress());
       if (isWanted()) {
         this.work = "shows";
         if (stage && campaign.hasPassed) {
@@ -425,18 +415,40 @@ export class RaftWorkshop extends LitElement {
           this.#ticks.earn(stage, this.#earned);
         }
       }
-      const result = await campaign.show(campaign.failed[0] ?? 1, stop.signal);
-      if (isWanted() && result) {
-        this.result = result;
-        this.#report();
-        if (this.#isCurrent) {
-          this.#editor?.mark(result.crash?.lines[0], result.run.failure?.what);
-        }
+      const result =
+        campaign.failedTests[0] ?? (await campaign.show(campaign.failed[0] ?? 1, stop.signal));
+      // The user may have chosen a failed test already.
+      if (isWanted() && result && !this.result) {
+        this.#show(result);
       }
     });
     stop.abort();
     if (isWanted()) {
       this.work = undefined;
+    }
+  }
+
+  /** Renders the progress, and scrolls to the checklist when it appears beneath the task. */
+  #showProgress(): void {
+    const find = () => this.renderRoot.querySelector(".checklist");
+    this.requestUpdate();
+    if (!find()) {
+      void this.updateComplete.then(() => find()?.scrollIntoView());
+    }
+  }
+
+  #chooseTest(failure: Result): void {
+    this.#show(failure);
+    const outcome = this.renderRoot.querySelector<HTMLElement>(".outcome");
+    outcome?.focus();
+    void this.updateComplete.then(() => outcome?.scrollIntoView());
+  }
+
+  #show(result: Result): void {
+    this.result = result;
+    this.#report();
+    if (this.#isCurrent) {
+      this.#editor?.mark(result.crash?.lines[0], result.run.failure?.what);
     }
   }
 

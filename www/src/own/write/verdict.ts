@@ -4,8 +4,9 @@ import words from "../../../../src/text/en/own.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
 import { withCode } from "../../report/code-spans.js";
 import { costsTable, findingsTable } from "../../report/findings.js";
+import type { Run } from "../../report/run.js";
 import { hasStage as hasRing } from "../../report/stage.js";
-import { clues, stopped } from "../../report/verdict.js";
+import { clues, stopped, testAndRule } from "../../report/verdict.js";
 import { counted, say } from "../../text/say.js";
 import type { Campaign, Result } from "../judge/campaign.js";
 import { AFTER } from "../replicas/examples.js";
@@ -34,14 +35,17 @@ export interface Verdict {
 export function verdict(given: Verdict) {
   const { campaign, result, isCurrent, isPuzzle } = given;
   const { tried, failed, settings } = campaign;
-  const { failure, findings, costs } = result.run;
+  const { failure, findings, costs, test } = result.run;
+  // Code that cannot start has broken no rule.
+  const tellsTest = test && !failure?.is_at_start;
   const [title, ...sentences] = failure ? [failure.title, sentence(failure.what)] : passText(given);
   return html`<div class="verdict ${failure ? "failed" : campaign.hasPassed ? "passed" : ""}">
     <h2>${withCode(title ?? "")}</h2>
     ${sentences.map((text) => html`<p>${withCode(text)}</p>`)}
+    ${tellsTest ? [testAndRule(test), story(result.run)] : nothing}
     ${failure?.check && !isPuzzle ? html`<p class="check">${withCode(failure.check)}</p>` : nothing}
     ${
-      failure && !result.crash
+      failure && !result.crash && !test
         ? html`<p class="muted">
             ${say(words.failed, { failed: failed.length, count: tried.length })}
             ${tried.length < settings.runs ? words.ended_early : nothing}
@@ -52,6 +56,14 @@ export function verdict(given: Verdict) {
     ${actions(given)} ${findingsTable(findings)} ${costsTable(costs)}
     ${isPuzzle ? nothing : clues(failure)}
   </div>`;
+}
+
+/** Lists a test's steps. The last is the failure itself, which the verdict has stated. */
+function story({ failure }: Run) {
+  const steps = failure?.steps.slice(0, -1) ?? [];
+  return steps.length > 0
+    ? html`<ol class="story" aria-label=${stageWords.steps}>${steps.map(({ text }) => html`<li>${sentence(text)}</li>`)}</ol>`
+    : nothing;
 }
 
 /** Returns the title and the sentences for runs without a failure. */

@@ -80,11 +80,11 @@ export const layout = css`
     font-size: 1rem;
     font-weight: 700;
   }
-  .task ul {
+  .task ol, .story {
     display: grid;
     gap: 0.375rem;
-    padding-inline-start: 1.125rem;
-    list-style: disc;
+    padding-inline-start: 1.75rem;
+    list-style: decimal;
   }
   .task button.link {
     min-height: 0;
@@ -110,6 +110,7 @@ export const layout = css`
     scroll-margin-block-end: 6rem;
   }
   .outcome {
+    outline: none;
     scroll-margin-block: 4.5rem 1rem;
   }
   .next {

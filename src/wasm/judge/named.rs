@@ -1,0 +1,74 @@
+//! The named tests of a stage, for JavaScript.
+
+use raftarium_judge::failure::Cause;
+use raftarium_judge::stages::Stage;
+use raftarium_judge::stages::named::{Checklist, Status, Test};
+use raftarium_judge::wording::Setup;
+use raftarium_judge::{Settings, lock_step};
+use wasm_bindgen::prelude::*;
+
+use crate::replicas::Replicas;
+
+/// A stage's named tests, which run one after another, and their results so far.
+#[wasm_bindgen]
+pub struct NamedTests {
+    tests: Vec<&'static Test>,
+    checklist: Checklist,
+}
+
+#[wasm_bindgen]
+impl NamedTests {
+    /// Prepares the tests of the stage with this name.
+    ///
+    /// # Errors
+    /// If there is no such stage.
+    #[wasm_bindgen(constructor)]
+    pub fn new(stage: &str) -> Result<Self, JsError> {
+        let stage = Stage::from_name(stage).ok_or_else(|| JsError::new("no such stage"))?;
+        Ok(Self {
+            tests: stage.tests().iter().collect(),
+            checklist: Checklist::default(),
+        })
+    }
+
+    /// Returns the number of tests that have no result yet.
+    pub fn remaining(&self) -> usize {
+        self.tests.len() - self.checklist.rows.len()
+    }
+
+    /// Returns the results so far, as JSON.
+    ///
+    /// # Errors
+    /// If they cannot be written as JSON.
+    pub fn rows(&self) -> Result<String, JsError> {
+        Ok(serde_json::to_string(&self.checklist)?)
+    }
+
+    /// Runs the next test. If the test fails, returns its run as JSON.
+    ///
+    /// # Errors
+    /// If no test remains, or its run does not finish.
+    #[wasm_bindgen(js_name = runNext)]
+    pub fn run_next(&mut self, replicas: &Replicas) -> Result<Option<String>, JsError> {
+        let place = self.checklist.rows.len();
+        let [test, later @ ..] = &self.tests[place..] else {
+            return Err(JsError::new("no test remains"));
+        };
+        let settings = Settings {
+            setup: Setup::Page,
+            ..test.settings()
+        };
+        let mut run = lock_step::run(&settings, &mut replicas.fresh(settings.nodes))
+            .filter(|run| run.test.is_some())
+            .ok_or_else(|| JsError::new("the test did not finish"))?;
+        // The judge has seen only that a replica ended. Each later test would wait for the same loop.
+        if let Some(failure) = run.failure.as_mut().filter(|_| replicas.hangs()) {
+            failure.causes = vec![Cause::NeverDone];
+        }
+        self.checklist.add(&run, later);
+        let has_failed = self.checklist.rows[place].status == Status::Failed;
+        Ok(has_failed
+            .then(|| serde_json::to_string(&run))
+            .transpose()?)
+    }
+}
