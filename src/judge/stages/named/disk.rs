@@ -54,6 +54,19 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[N1_LEADS],
         then: &[Connect(&[]), Restart(&[N1]), SETTLE, Forbid(Leads(N1))],
     },
+    // A kill drops the messages that are held already, so in these two tests the answer is still under way.
+    Test {
+        name: "vote-after-restart", rule: 3, cause: Cause::RestartsAsLeader, nodes: 3,
+        claim: "a restarted candidate does not count a late vote",
+        setup: &[&[TimeOut(N1, VotedFor(N2, N1)), Hold(N2, N1), Connect(&[]), Restart(&[N1])]],
+        then: &[Deliver(N2, N1), SETTLE, Forbid(Leads(N1))],
+    },
+    Test {
+        name: "answer-after-restart", rule: 3, cause: Cause::RestartsAsLeader, nodes: 3,
+        claim: "a late answer to its entries does a restarted leader no harm",
+        setup: &[N1_LEADS, &[Append(N1, 1), Until(HasLogOf(N2, N1)), Hold(N2, N1), Connect(&[]), Restart(&[N1])]],
+        then: &[Deliver(N2, N1), SETTLE],
+    },
     Test {
         name: "store-is-rebuilt", rule: 4, cause: Cause::ApplyAfterRestart, nodes: 3,
         claim: "the store is rebuilt after all replicas were killed",

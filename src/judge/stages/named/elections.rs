@@ -42,6 +42,12 @@ pub(super) const TESTS: &[Test] = &[
         then: &[SETTLE, Forbid(Leads(N1))],
     },
     Test {
+        name: "half-of-votes", rule: 6, cause: Cause::MinorityElects, nodes: 4,
+        claim: "two votes of four elect no leader",
+        setup: &[&[TimeOut(N1, VotedFor(N2, N1)), Connect(&[N1, N2])]],
+        then: &[SETTLE, Forbid(Leads(N1))],
+    },
+    Test {
         name: "majority-of-votes", rule: 6, cause: Cause::VotesNotCounted, nodes: 5,
         claim: "three votes of five elect a leader",
         setup: &[&[Connect(&[N1, N2, N3]), campaign(N1)]],
@@ -151,6 +157,17 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[
             &[campaign(N1), Hold(N1, N5), Connect(&[N2, N3, N4]), campaign(N2), campaign(N2), elect(N2)],
             &[Connect(&[N2, N3, N4, N5]), Until(Follows(N5, N2))],
+        ],
+        then: &[Deliver(N1, N5), SETTLE, Forbid(HasVoteFor(N5, N1))],
+    },
+    // n5 learns the higher term from a refusal, so neither a vote nor a leader's entry gives it another reason to refuse.
+    Test {
+        name: "old-request-free-vote", rule: 2, cause: Cause::OldMessageAccepted, nodes: 5,
+        claim: "a candidate of an earlier term gets no vote, also while there is no leader",
+        setup: &[
+            &[campaign(N1), Hold(N1, N5), Connect(&[N3, N4, N5]), campaign(N5), Hold(N5, N2)],
+            &[Connect(&[N2, N3, N4]), campaign(N2), campaign(N2), Connect(&[]), SETTLE],
+            &[Connect(&[N2, N5]), Deliver(N5, N2), Until(Follows(N5, N2))],
         ],
         then: &[Deliver(N1, N5), SETTLE, Forbid(HasVoteFor(N5, N1))],
     },

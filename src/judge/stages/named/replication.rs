@@ -19,6 +19,12 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Append(N1, 1), Until(HasLogOf(N2, N1)), SETTLE],
     },
     Test {
+        name: "half-of-copies", rule: 5, cause: Cause::MinorityCommits, nodes: 4,
+        claim: "two copies of four commit nothing",
+        setup: &[&[elect(N1), SETTLE, Hold(N1, N3), Hold(N1, N4)]],
+        then: &[Append(N1, 1), Until(HasLogOf(N2, N1)), SETTLE],
+    },
+    Test {
         name: "write-is-served", rule: 2, cause: Cause::NotCommitted, nodes: 3,
         claim: "the leader logs, commits and answers a write and a cas",
         setup: &[&[elect(N1), SETTLE]],

@@ -34,6 +34,12 @@ pub(super) const TESTS: &[Test] = &[
         then: &[RunTimers, CommitEntries(2 * LONG), AwaitEqualLogs, Ask(Read)],
     },
     Test {
+        name: "many-commits-at-once", rule: 1, cause: Cause::LogNotCompacted, nodes: 3,
+        claim: "the log stays short if the commit index jumps over the limit",
+        setup: &[N1_LEADS, &[Block(N2, N1), Block(N3, N1), Append(N1, LONG), SETTLE]],
+        then: &[Open(N2, N1), Open(N3, N1), HEARTBEATS, RunTimers, CommitEntries(LONG), AwaitEqualLogs],
+    },
+    Test {
         name: "snapshot-ends-at-applied", rule: 1, cause: Cause::SnapshotUncommitted, nodes: 3,
         claim: "a snapshot covers only applied entries, and later ones stay",
         setup: &[
