@@ -16,6 +16,6 @@ mod list;
 mod message;
 mod node;
 
-pub use cluster::run;
+pub use cluster::{first_failed_test, run, run_test};
 pub use list::Bug;
 pub use node::{Node, Variant};

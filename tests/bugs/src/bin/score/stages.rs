@@ -24,20 +24,29 @@ struct Summary {
     failures: Vec<IgnoredAny>,
 }
 
-/// Prints how many runs of its stage each bug fails, and whether the first failure has the right advice.
+/// Prints the named test, or else the random run, in which each bug first fails its stage, and whether that failure has
+/// the right advice.
 pub(crate) fn print_finds(bugs: &[&'static Bug]) {
     let mut bugs = bugs.to_vec();
     bugs.sort_by_key(|bug| bug.stage);
-    println!("| stage | bug | failing runs | advice |\n|---|---|--:|---|");
-    let (mut found, mut right) = (0, 0);
+    println!("| stage | bug | first failure | advice |\n|---|---|---|---|");
+    let (mut found, mut by_test, mut right) = (0, 0, 0);
     for &bug in &bugs {
         let variant = Variant {
             bug: Some(bug),
             ..Variant::default()
         };
-        let runs = SEEDS.map(|seed| bugs::run(variant, Some(bug.stage), seed));
-        let failures: Vec<_> = runs.filter_map(|run| run.failure).collect();
-        let is_right = failures.first().map(|failure| bug.is_explained_by(failure));
+        let tested = bugs::first_failed_test(variant, bug.stage)
+            .map(|(test, failure)| (format!("`{}`", test.name), failure));
+        by_test += usize::from(tested.is_some());
+        let random = |seed| {
+            let failure = bugs::run(variant, Some(bug.stage), seed).failure?;
+            Some((format!("seed {seed}"), failure))
+        };
+        let (place, failure) = tested
+            .or_else(|| SEEDS.into_iter().find_map(random))
+            .unzip();
+        let is_right = failure.map(|failure| bug.is_explained_by(&failure));
         let advice = match is_right {
             Some(true) => "right",
             Some(false) => "**cause not named**",
@@ -48,11 +57,11 @@ pub(crate) fn print_finds(bugs: &[&'static Bug]) {
         let (stage, name, source) = (bug.stage.name(), bug.name, bug.source);
         println!(
             "| {stage} | [{name}]({source}) | {} | {advice} |",
-            failures.len()
+            place.unwrap_or_default()
         );
     }
     println!(
-        "| | **all {}** | {found} found | {right} right |",
+        "| | **all {}** | {found} found, {by_test} by a named test | {right} right |",
         bugs.len()
     );
 }
@@ -62,14 +71,20 @@ pub(crate) fn print_alarms(arguments: &Arguments) -> Result<(), String> {
     let runs = arguments.runs;
     let seeds = 1..u64::from(runs) + 1;
     println!(
-        "Alarms in {runs} runs:\n\n| stage | the node without a bug | `Node` |\n|---|--:|--:|"
+        "Alarms in the named tests and {runs} runs:\n\n| stage | the node without a bug | `Node` |\n|---|--:|--:|"
     );
     for stage in Stage::ALL {
-        let is_alarm = |&seed: &u64| {
-            let run = bugs::run(Variant::default(), Some(stage), seed);
-            run.failure.is_some() || run.undecided
-        };
-        let alarms = seeds.clone().filter(is_alarm).count();
+        let tests = stage
+            .tests()
+            .iter()
+            .map(|test| bugs::run_test(Variant::default(), test));
+        let random = seeds
+            .clone()
+            .map(|seed| bugs::run(Variant::default(), Some(stage), seed));
+        let alarms = tests
+            .chain(random)
+            .filter(|run| run.failure.is_some() || run.undecided)
+            .count();
 
         let mut command = arguments.judge(seeds.clone())?;
         command.args(["--stage", stage.name(), "--"]);

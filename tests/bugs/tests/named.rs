@@ -1,0 +1,39 @@
+//! The named tests pass the correct node, and catch most bugs in their stages.
+
+use bugs::{Bug, Variant};
+use raftarium_judge::stages::named::Test;
+
+/// Only the random runs of their stages find these bugs.
+const UNCAUGHT: &[&str] = &[
+    "term-falls",
+    "voter-has-no-timer",
+    "commit-by-most-common-index",
+    "cas-ignores-batch",
+    "session-expires-early",
+    "snapshot-drops-later-entries",
+    "snapshot-never-resent",
+];
+
+#[test]
+fn the_correct_node_fails_no_test_and_reaches_nine_in_ten() {
+    let mut missed = Vec::new();
+    for test in Test::all() {
+        let run = bugs::run_test(Variant::default(), test);
+        assert_eq!((run.failure, run.undecided), (None, false), "{}", test.name);
+        missed.extend(run.test.unwrap().reason.map(|reason| (test.name, reason)));
+    }
+    assert!(10 * missed.len() <= Test::all().count(), "{missed:?}");
+}
+
+#[test]
+fn each_bug_fails_a_test_of_its_stage_unless_it_is_listed() {
+    let passes = |&bug: &&'static Bug| {
+        let variant = Variant {
+            bug: Some(bug),
+            ..Variant::default()
+        };
+        bugs::first_failed_test(variant, bug.stage).is_none()
+    };
+    let uncaught: Vec<&str> = Bug::all().filter(passes).map(|bug| bug.name).collect();
+    assert_eq!(uncaught, UNCAUGHT);
+}
