@@ -1,8 +1,9 @@
-//! Builds the judge and the node with planted bugs, and runs `bugs-score` on them.
+//! Builds the judge and the node with planted bugs, and runs `bugs-score` on them. The mutants run in Node.
 
 use std::env::consts::EXE_SUFFIX;
 use std::path::{self, PathBuf};
 
+use crate::build;
 use crate::package::program::PROFILE;
 use crate::process::{self, Failure, Outcome};
 
@@ -11,16 +12,18 @@ pub(crate) struct Options {
     /// Score this `raftarium` instead of building one
     #[arg(long, value_name = "FILE")]
     program: Option<PathBuf>,
-    /// The parts to run: `stages` (each bug in its stage), `alarms` (correct replicas in every stage), `strict`
-    #[arg(long, value_name = "PARTS", default_value = "stages,alarms,strict")]
-    only: String,
-    /// The runs of each stage for each correct replica
-    #[arg(long, default_value_t = 1000)]
-    runs: u32,
+    /// The parts to run: `stages` (each bug in its stage), `alarms` (correct replicas in every stage), `strict`,
+    /// `mutants` (mechanical changes to the published solution)
+    #[arg(long, value_name = "PARTS", value_delimiter = ',', value_parser = ["stages", "alarms", "strict", "mutants"])]
+    #[arg(default_value = "stages,alarms,strict")]
+    only: Vec<String>,
+    /// The random runs of each stage [default: 1000 for a correct replica, 30 for a mutant]
+    #[arg(long)]
+    runs: Option<u32>,
     /// The seconds after which a bug counts as not found by `--strict`
     #[arg(long, value_name = "SECONDS", default_value_t = 60)]
     limit: u64,
-    /// The bugs to score [default: all]
+    /// The bugs to score, or parts of the names of mutants [default: all]
     bugs: Vec<String>,
     /// The judge's options that choose the faults, in place of `--strict`
     #[arg(last = true, default_value = "--strict")]
@@ -28,6 +31,31 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Outcome {
+    let (mutants, parts): (Vec<&str>, Vec<&str>) = options
+        .only
+        .iter()
+        .map(String::as_str)
+        .partition(|&part| part == "mutants");
+    if !parts.is_empty() {
+        score_bugs(options, &parts)?;
+    }
+    if !mutants.is_empty() {
+        score_mutants(options)?;
+    }
+    Ok(())
+}
+
+fn score_mutants(options: &Options) -> Outcome {
+    build::wasm()?;
+    process::run(
+        process::command("node")
+            .arg("www/tests/mutants/score.mjs")
+            .args(options.runs.map(|runs| format!("--runs={runs}")))
+            .args(&options.bugs),
+    )
+}
+
+fn score_bugs(options: &Options, parts: &[&str]) -> Outcome {
     let artifact = |name: &str| process::target().join(format!("{PROFILE}/{name}{EXE_SUFFIX}"));
     let mut build = process::cargo();
     build.args([
@@ -51,7 +79,8 @@ pub(crate) fn run(options: &Options) -> Outcome {
         process::command(artifact("bugs-score"))
             .arg("--program")
             .arg(program)
-            .args(["--only", &options.only, "--runs", &options.runs.to_string()])
+            .args(["--only", &parts.join(",")])
+            .args(options.runs.map(|runs| format!("--runs={runs}")))
             .args(["--limit", &options.limit.to_string()])
             .args(&options.bugs)
             .arg("--")
