@@ -325,3 +325,15 @@ test("the page opens a report, and saves the same file", async ({ page }) => {
   ]);
   expect(readFileSync(await saved.path()).equals(buffer)).toBe(true);
 });
+
+test("a named test has its claim and its rule, and has not passed if it was not reached", async ({
+  page,
+}) => {
+  const run = { ...longRun(80, 3), seed: 1, stage: "elections" };
+  const named = { name: "own-vote", claim: "a candidate votes", rule: "Set `vote`." };
+  await open(page, { ...run, test: { ...named, status: "passed" } });
+  await expect(page.locator(".source")).toHaveText(/· test own-vote\s+Passed/);
+  await expect(page.locator(".test p")).toHaveText(["Test: A candidate votes.", "Rule: Set vote."]);
+  await open(page, { ...run, test: { ...named, status: "not_reached", reason: "n1 slept" } });
+  await expect(page.locator(".verdict")).toContainText(/Not reached.*n1 slept\./s);
+});
