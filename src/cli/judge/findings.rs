@@ -6,7 +6,7 @@ use raftarium::judge::stages::Cost;
 use crate::cli::terminal::{GOOD, LABEL, Text, UNSURE};
 
 /// Prints a row for each finding. A gap comes with the way to close it.
-pub(super) fn print(findings: &[Finding], text: &mut Text) {
+pub(super) fn print<'a>(findings: impl Iterator<Item = &'a Finding>, text: &mut Text) {
     for finding in findings {
         let (style, status) = match finding.status {
             Status::Shown => (GOOD, "shown"),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 
 use raftarium::judge::Run;
-use raftarium::judge::evidence::{Evidence, Finding};
+use raftarium::judge::evidence::{Evidence, Finding, Status};
 use raftarium::judge::failure::Doubt;
 use raftarium::judge::run::{FaultKind, Outcome, Tried};
 use raftarium::judge::stages::Cost;
@@ -220,7 +220,14 @@ impl Summary {
                 ),
             );
         }
-        findings::print(&self.findings, &mut end);
+        // The rules of a stage say what its pass shows, so only the gaps are news. MIT's lab has no such text.
+        let has_rules = self.evidence.stage.is_some() && !self.evidence.is_sampled;
+        findings::print(
+            self.findings
+                .iter()
+                .filter(|finding| !has_rules || finding.status != Status::Shown),
+            &mut end,
+        );
         findings::print_costs(&Vec::from_iter(&self.costs), &mut end);
         for note in &self.notes {
             end.wrap(2, note);

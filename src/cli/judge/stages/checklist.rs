@@ -89,6 +89,24 @@ fn attempt(runner: &Runner, shared_files: &mut SharedFiles) -> Result<Tested, Cl
     })
 }
 
+/// Prints the tests that have passed by their names alone, so that a pass stays short, and a row for each other test.
+pub(super) fn print_briefly(checklist: &Checklist, text: &mut Text) {
+    let (passed, rows): (Vec<_>, _) = checklist
+        .rows
+        .iter()
+        .cloned()
+        .partition(|row| row.status == Status::Passed);
+    // The no-break space keeps a sign with its name.
+    let names: Vec<String> = passed
+        .iter()
+        .map(|row| format!("  {}\u{a0}{}", text.paint(GOOD, "✓"), row.name))
+        .collect();
+    if !names.is_empty() {
+        text.wrap(2, &names.concat());
+    }
+    print(&Checklist { rows }, text);
+}
+
 /// Prints a row for each test. Tests in a row that were not reached for one reason give it once.
 pub(super) fn print(checklist: &Checklist, text: &mut Text) {
     for rows in checklist

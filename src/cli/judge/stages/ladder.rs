@@ -127,6 +127,8 @@ impl Ladder {
             text.line(&format!("stage {}:", rung.stage.name()));
             rung.print_tests(text);
             text.line("");
+        } else if self.stages.len() == 1 && rung.summary.is_none() {
+            checklist::print_briefly(&rung.tests, text);
         } else if self.stages.len() == 1 {
             rung.print_tests(text);
         }

@@ -68,6 +68,12 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Send(N1, Read), HEARTBEATS],
     },
     Test {
+        name: "earlier-read", rule: 5, cause: Cause::ReadWithoutMajority, nodes: 3,
+        claim: "the confirmation of one read does not serve a later one",
+        setup: &[N1_LEADS, &[Hold(N2, N1), Hold(N3, N1), Send(N1, Read), SETTLE], N2_TAKES_OVER, &[Ask(Put(502))]],
+        then: &[Send(N1, Read), SETTLE, Deliver(N3, N1), HEARTBEATS],
+    },
+    Test {
         name: "old-confirmation", rule: 5, cause: Cause::ReadWithoutMajority, nodes: 3,
         claim: "answers to earlier heartbeats confirm no read",
         setup: &[N1_LEADS, &[Hold(N3, N1), Until(Held(N3, N1))], N2_TAKES_OVER, &[Ask(Put(502))]],

@@ -272,7 +272,11 @@ impl Test {
                 || matches!(failure.kind, Kind::Linearizability | Kind::Ended)
                     && failure.causes.len() < 3)
         {
-            failure.causes.retain(|&cause| cause != self.cause);
+            let is_covered =
+                |cause| self.cause == Cause::SnapshotShared && cause == Cause::SnapshotContents;
+            failure
+                .causes
+                .retain(|&cause| cause != self.cause && !is_covered(cause));
             failure.causes.insert(0, self.cause);
         }
         let earlier = begun

@@ -47,6 +47,16 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N1, N2), SETTLE],
     },
     Test {
+        name: "late-uncommitted-append", rule: 2, cause: Cause::LogCut, nodes: 5,
+        claim: "a late AppendEntries removes no uncommitted entry either",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Duplicate(N1, N2), Append(N1, 1), Until(HasLogOf(N2, N1)), Open(N1, N2)],
+            &[Append(N1, 1), Until(HasLogOf(N2, N1))],
+        ],
+        then: &[Deliver(N1, N2), SETTLE],
+    },
+    Test {
         name: "late-answer", rule: 7, cause: Cause::MatchIndex, nodes: 3,
         claim: "a late answer confirms only the entries that it was for",
         setup: &[N1_LEADS, &[Duplicate(N2, N1), Ask(Put(502)), Until(InStep), Connect(&[]), Append(N1, 2)]],

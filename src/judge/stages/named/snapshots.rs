@@ -89,6 +89,17 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1), CommitEntries(2), HEARTBEATS]],
         then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs],
     },
+    // A leader that sends without waiting learns only from an answer that n3 needs the snapshot.
+    Test {
+        name: "lost-snapshot", rule: 5, cause: Cause::SnapshotNotSent, nodes: 3,
+        claim: "a snapshot that was lost is sent again",
+        setup: &[
+            N1_LEADS,
+            N3_IS_AWAY,
+            &[WriteUntilSnapshot(N1), SETTLE, Hold(N3, N1), Connect(ALL_THREE), HEARTBEATS],
+        ],
+        then: &[Block(N1, N3), Deliver(N3, N1), HEARTBEATS, Open(N1, N3), Open(N3, N1), RunTimers, AwaitEqualLogs],
+    },
     Test {
         name: "loaded-snapshot-is-sent", rule: 5, cause: Cause::SnapshotNotSent, nodes: 3,
         claim: "a restarted leader sends the snapshot that it has loaded",
@@ -154,6 +165,18 @@ pub(super) const TESTS: &[Test] = &[
             &[Block(N1, N3), Deliver(N2, N1), Until(HasSnapshot(N1)), SETTLE],
         ],
         then: &[Open(N1, N3), Until(HasSnapshot(N3)), SETTLE],
+    },
+    // The same for a leader that sends without waiting: n3 asks for a snapshot while the entries are still under way.
+    Test {
+        name: "overtaken-snapshot", rule: 8, cause: Cause::SuffixDropped, nodes: 3,
+        claim: "entries that arrive just before a snapshot are kept",
+        setup: &[
+            N1_LEADS,
+            &[Hold(N1, N3), Hold(N2, N1), Append(N1, LONG), SETTLE, Hold(N1, N2), Append(N1, 2), SETTLE],
+            &[Block(N1, N3), Deliver(N2, N1), Until(HasSnapshot(N1)), SETTLE],
+            &[Hold(N3, N1), Open(N1, N3), Until(Held(N3, N1)), Hold(N1, N3), Deliver(N3, N1), HEARTBEATS],
+        ],
+        then: &[Deliver(N1, N3), SETTLE],
     },
     Test {
         name: "conflicting-suffix", rule: 8, cause: Cause::SuffixKept, nodes: 3,

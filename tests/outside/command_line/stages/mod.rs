@@ -1,5 +1,6 @@
 //! `raftarium judge --stage`: the ladder, the results for graders, and options that contradict a stage.
 
+mod named;
 mod starters;
 
 use std::fs;
@@ -98,6 +99,15 @@ fn options_that_contradict_a_stage_or_a_protocol_are_refused() {
             "--stage store --nodes 3 -- x",
             "the stage store has one replica",
         ),
+        ("--test old-vot -- x", "the nearest is old-vote"),
+        (
+            "--test old-vote --stage disk -- x",
+            "belongs to the stage elections",
+        ),
+        (
+            "--test old-vote --nodes 5 -- x",
+            "cannot be used with --nodes",
+        ),
         ("--stage all --time 1 -- x", "it needs a single stage"),
         (
             "--stage disk --time 1 --gradescope r.json -- x",
@@ -137,9 +147,9 @@ mod with_python {
         let printed = stdout(&judged);
         assert_eq!(judged.status.code(), Some(1), "{judged:?}");
         for part in [
-            "  store        passed ",
-            "  elections    FAILED ",
-            "  snapshots    not tried\n",
+            "  passed      store: ",
+            "  FAILED      elections: ",
+            "`on_show`",
             "raftarium judge --seed 1 --stage elections --lock-step --wait 60 -- python3 replica.py\n",
             "stage elections fails; 1 of 7 stages passed\n",
         ] {
