@@ -207,6 +207,7 @@ impl Call<'_> {
             called_us: self.called.at_us,
             ended_us: self.ended.map(|it| it.at_us),
             key: String::new(),
+            request: None,
             asked: match self.called.value {
                 "nil" => short(self.called.f),
                 value => short(&format!("{} {value}", self.called.f)),

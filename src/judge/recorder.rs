@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use super::raft::{self, Checker, Observation};
 use super::run::{Failure, Line, Message, Run, Step};
 use super::{cut, short, without_colours};
-use crate::failure::Kind;
+use crate::failure::{Kind, Problem, Symptom};
 
 pub(super) const MESSAGES_MAX: usize = 300_000;
 /// The maximum number of bytes that are kept of each message and each line.
@@ -96,12 +96,11 @@ impl Recorder {
                     self.run.failure.get_or_insert(*failure);
                 }
             }
-            Err(wrong) => {
+            Err(error) => {
                 self.log(node, at_us, text);
-                let name = self.run.name(node);
-                let title = format!("{name} printed a malformed state report");
-                let what = format!("{name} reported its state, but {wrong}: {}", short(text));
-                self.fail(Some(node), at_us, Failure::new(Kind::Form, title, what));
+                let problem = Problem::MalformedReport { error, text: short(text) };
+                let symptom = Symptom::Replica { node: self.run.name(node).into(), problem };
+                self.fail(Some(node), at_us, Failure::of(Kind::Form, symptom));
             }
         }
     }

@@ -10,11 +10,12 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use raftarium_history::Operation as Request;
 use serde::Serialize;
 
 use crate::evidence::{Evidence, Finding};
-use crate::failure::Doubt;
 pub use crate::failure::Failure;
+use crate::failure::{Doubt, Time};
 use crate::stages::Stage;
 
 /// The record of one run: its messages, operations, faults, states and verdict.
@@ -102,10 +103,12 @@ impl Run {
 
     /// Formats a time in seconds, or as the number of its event if only the order is known.
     pub fn time(&self, us: u64) -> String {
-        match self.clock {
-            Clock::Order => format!("event {}", us / 1_000),
-            _ => super::seconds(us),
-        }
+        self.at(us).to_string()
+    }
+
+    /// Returns a time together with the run's clock.
+    pub(crate) fn at(&self, us: u64) -> Time {
+        Time(self.clock, us)
     }
 
     /// Returns the periods in which a replica led a term, in the order in which they began.
@@ -145,6 +148,7 @@ impl Run {
             until_us: span_us.end,
             text,
             guessed: false,
+            names_cut_links: false,
         });
     }
 
@@ -284,10 +288,20 @@ pub struct Operation {
     pub key: String,
     /// The request in a few words: `read`, `write 5`, `cas [4, 5]`.
     pub asked: String,
+    /// The request as data, unless only an imported description of it is known.
+    #[serde(skip)]
+    pub request: Option<Request>,
     /// The outcome of the request.
     pub outcome: Outcome,
     /// The answer in a few words: `4`, `done`, `not swapped`, `refused`, `no answer`.
     pub answer: String,
+}
+
+impl Operation {
+    /// True if the request is known to be a read.
+    pub fn is_read(&self) -> bool {
+        self.request == Some(Request::Read)
+    }
 }
 
 /// The outcome of a request, in Jepsen's terms.
@@ -319,6 +333,9 @@ pub struct Fault {
     /// True if the fault was inferred from the wording of a log, or if its times are estimates.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub guessed: bool,
+    /// True if `text` says which links are cut, as in “no link between n1 and n2”.
+    #[serde(skip)]
+    pub names_cut_links: bool,
 }
 
 /// A kind of fault.

@@ -109,13 +109,12 @@ pub fn mention(run: &mut Run) {
         return;
     };
     let error = &traceback.error;
-    let others = match found.len() - 1 {
-        0 => String::new(),
-        1 => " One other replica printed a traceback too.".into(),
-        count => format!(" {count} other replicas printed tracebacks too."),
+    let clue = Clue::Traceback {
+        node: run.name(traceback.node).into(),
+        at: run.at(traceback.at_us),
+        error: error.clone(),
+        others: found.len() - 1,
     };
-    let (name, at) = (run.name(traceback.node), run.time(traceback.at_us));
-    let hint = format!("{name} printed a traceback at {at} and kept running: “{error}”.{others}");
     let answers_again = run.messages.iter().any(|message| {
         message.from == traceback.node
             && message.sent_us > traceback.at_us
@@ -133,9 +132,9 @@ pub fn mention(run: &mut Run) {
             let is_outage = matches!(failure.kind, Kind::Silent | Kind::Failover | Kind::Test);
             if is_outage && (traceback.is_uncaught || !answers_again) {
                 failure.causes = vec![Cause::Traceback];
-                failure.clues.insert(0, Clue::Text(hint));
+                failure.clues.insert(0, clue);
             } else {
-                failure.clues.push(Clue::Text(hint));
+                failure.clues.push(clue);
             }
         }
         _ => {}

@@ -301,9 +301,7 @@ fn fitting_stretch(run: &Run, meter: &Meter, notes: &mut Vec<String>) -> u64 {
     };
     let load = meter.between(slower.start, slower.end);
     let has_failed_over = run.operations.iter().any(|operation| {
-        operation.called_us > cut_us
-            && operation.outcome == Outcome::Ok
-            && operation.asked != "read"
+        operation.called_us > cut_us && operation.outcome == Outcome::Ok && !operation.is_read()
     });
     let reason = if load::is_overloaded(load) {
         format!("the machine was too busy to time an election ({load})")

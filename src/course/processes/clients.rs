@@ -7,6 +7,7 @@ use xxhash_rust::xxh64::xxh64;
 
 use super::datagram::{BROADCAST, Datagram};
 use super::{Command, Simulator};
+use crate::history;
 use crate::judge::run::{Operation, Outcome};
 use crate::judge::short;
 use crate::kv;
@@ -83,6 +84,9 @@ impl Simulator {
             called_us: self.now_us,
             ended_us: None,
             key: brief(&key),
+            request: Some(value.as_deref().map_or(history::Operation::Read, |value| {
+                history::Operation::Write(history::Value::Text(value.into()))
+            })),
             asked: value
                 .as_ref()
                 .map_or("get".into(), |it| format!("put {}", brief(it))),

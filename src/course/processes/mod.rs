@@ -27,7 +27,7 @@ use std::mem;
 use crate::course::clients::{Clients, choose};
 use crate::course::plan::{Plan, Planned, Scheduled, majority, plan};
 use crate::course::{CLIENTS, EventKind, Tally, TestFile};
-use crate::judge::failure::{Cause, Kind};
+use crate::judge::failure::{Cause, Kind, Problem, Seconds, Symptom};
 use crate::judge::run::{Failure, FaultKind, Lost, Message};
 use crate::judge::{Recorder, Said, seconds, short};
 use crate::rng::Pcg32;
@@ -174,23 +174,25 @@ impl Simulator {
             Input::Datagram(node, _) | Input::Said(node, _) if self.lives[node] == Life::Killed => {
             }
             Input::Said(node, Said::Ended(how)) => {
-                self.blame(node, Kind::Ended, "ended", how, Cause::Ended);
+                self.blame(
+                    node,
+                    Kind::Ended,
+                    Problem::EndedInCourse { how: how.clone() },
+                    Cause::Ended,
+                );
             }
             Input::Datagram(node, bytes) => {
                 let text = String::from_utf8_lossy(bytes);
                 let routed = Datagram::read(bytes).and_then(|it| self.route(node, &it, &text));
-                if let Err(reason) = routed {
-                    let what = match bytes {
-                        [] => "sent an empty datagram".to_owned(),
-                        _ => format!("sent {reason}: {}", short(&text)),
+                if let Err(error) = routed {
+                    let problem = match bytes {
+                        [] => Problem::EmptyDatagram,
+                        _ => Problem::MalformedDatagram {
+                            error,
+                            text: short(&text),
+                        },
                     };
-                    self.blame(
-                        node,
-                        Kind::Form,
-                        "broke the protocol",
-                        &what,
-                        Cause::NotAMessage,
-                    );
+                    self.blame(node, Kind::Form, problem, Cause::NotAMessage);
                 }
             }
             Input::Clock => {}
@@ -211,15 +213,8 @@ impl Simulator {
         self.woke_us = self.now_us;
         if let Some(node) = self.lives.iter().position(|&it| it == Life::Starting) {
             if self.now_us >= self.wait_us {
-                let waited = seconds(self.wait_us);
-                let what = format!("has sent no `hello` to its UDP port on 127.0.0.1 for {waited}");
-                self.blame(
-                    node,
-                    Kind::Silent,
-                    "never said hello",
-                    &what,
-                    Cause::InitUnanswered,
-                );
+                let problem = Problem::NoHello(Seconds(self.wait_us));
+                self.blame(node, Kind::Silent, problem, Cause::InitUnanswered);
             }
             return;
         }
@@ -232,11 +227,15 @@ impl Simulator {
         }
     }
 
-    /// Ends the run with a failure of this replica. `title` and `what` continue a sentence that begins with
-    /// the replica's id.
-    fn blame(&mut self, node: usize, kind: Kind, title: &str, what: &str, cause: Cause) {
-        let id = &self.ids[node];
-        let mut failure = Failure::new(kind, format!("{id} {title}"), format!("{id} {what}"));
+    /// Ends the run with a failure of this replica.
+    fn blame(&mut self, node: usize, kind: Kind, problem: Problem, cause: Cause) {
+        let mut failure = Failure::of(
+            kind,
+            Symptom::Replica {
+                node: self.ids[node].clone(),
+                problem,
+            },
+        );
         failure.causes = vec![cause];
         failure.is_at_start = self.began_us.is_none();
         self.recorder.fail(Some(node), self.now_us, failure);

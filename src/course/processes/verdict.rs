@@ -1,12 +1,13 @@
 //! The verdict on a run: its figures, and a sentence that describes any failure.
 
-use std::fmt::Write as _;
 use std::ops::Range;
 
 use super::clients::{SENDINGS_SHOWN, brief};
 use super::{Life, Simulator};
 use crate::course::outcome::{Fault, Outcome, exceeds};
-use crate::judge::failure::{Cause, Kind};
+use crate::judge::failure::{
+    Absent, Cause, Criterion, Incident, Kind, Mismatch, Names, Seconds, Symptom,
+};
 use crate::judge::run::{Failure, FaultKind, Role, Run, State, Step};
 use crate::judge::wording::Setup;
 use crate::judge::{inferred, seconds, short};
@@ -92,14 +93,11 @@ impl Simulator {
     /// Builds the failure for counts that fall short of the file's criteria. If answers are missing, it
     /// points to the first unanswered request.
     fn too_little(&self, faults: &[Fault]) -> Failure {
-        let (title, cause) = match faults[0] {
-            Fault::NothingStored => ("Nothing was stored", Cause::RequestsUnanswered),
-            Fault::TooFewMessages { .. } => (
-                "Too few messages between the replicas",
-                Cause::TooFewMessages,
-            ),
-            Fault::GetsNotMade { .. } => ("The first puts took too long", Cause::FirstPutsLate),
-            _ => ("Too few requests were answered", Cause::RequestsUnanswered),
+        let (criterion, cause) = match faults[0] {
+            Fault::NothingStored => (Criterion::Stored, Cause::RequestsUnanswered),
+            Fault::TooFewMessages { .. } => (Criterion::Messages, Cause::TooFewMessages),
+            Fault::GetsNotMade { .. } => (Criterion::FirstPuts, Cause::FirstPutsLate),
+            _ => (Criterion::Answers, Cause::RequestsUnanswered),
         };
         let lacks_answers = cause != Cause::TooFewMessages;
         let is_storm = self.file.is_storm(self.tally.total_msgs);
@@ -112,15 +110,13 @@ impl Simulator {
                     .is_some_and(|node| self.lives[node] == Life::Running)
         });
         let steps = Vec::from_iter(first.filter(|_| lacks_answers).map(|it| self.step_of(it)));
+        let figures = faults[0].to_string();
         Failure {
-            kind: Kind::Test,
-            title: title.into(),
             misses_deadline: !is_storm,
-            what: faults[0].to_string(),
             operations: steps.iter().map(line).collect(),
             steps,
             causes: vec![if is_storm { Cause::Flood } else { cause }],
-            ..Failure::default()
+            ..Failure::of(Kind::Test, Symptom::MissedCriterion { criterion, figures })
         }
     }
 
@@ -133,36 +129,16 @@ impl Simulator {
         };
         let source = (0..requests.len()).rfind(is_source);
         let acknowledged_us = run.operations[put].ended_us.unwrap_or_default();
-        let (title, cause) = match source {
-            Some(it) if run.operations[it].ended_us.is_none() => (
-                "gave a value before its put was answered",
-                Cause::GetBeforePutAnswered,
-            ),
-            Some(_) if acknowledged_us > requests[get].sent_us => (
-                "gave a value that had been overwritten",
-                Cause::GetAnsweredLate,
-            ),
-            None if !value.is_empty() => (
-                "gave a value that was never put under that key",
-                Cause::ValueChanged,
-            ),
-            _ => ("gave an old answer", Cause::OldValue),
+        let (mismatch, cause) = match source {
+            Some(it) if run.operations[it].ended_us.is_none() => {
+                (Mismatch::Unanswered, Cause::GetBeforePutAnswered)
+            }
+            Some(_) if acknowledged_us > requests[get].sent_us => {
+                (Mismatch::Overwritten, Cause::GetAnsweredLate)
+            }
+            None if !value.is_empty() => (Mismatch::NeverPut, Cause::ValueChanged),
+            _ => (Mismatch::Old, Cause::OldValue),
         };
-        let mut what = format!(
-            "Client {} got {} for key {} from {id} at {}, though {} was the last value to be acknowledged, \
-             at {}",
-            self.ids[run.operations[get].client],
-            // A value that was never put may differ from the correct one at any position, so show more of it.
-            if source.is_none() && !value.is_empty() {
-                short(value)
-            } else {
-                brief(value)
-            },
-            run.operations[get].key,
-            seconds(self.now_us),
-            brief(requests[put].value.as_deref().unwrap_or_default()),
-            seconds(acknowledged_us),
-        );
         let mut contradicting: Vec<usize> = source.into_iter().chain([put, get]).collect();
         contradicting.sort_by_key(|&it| self.step_of(it).at_us);
         let mut steps: Vec<Step> = contradicting.iter().map(|&it| self.step_of(it)).collect();
@@ -170,56 +146,69 @@ impl Simulator {
         // Find a fault that may explain the old value: the replica that answered the get was cut off from the
         // majority, or the replica that acknowledged the put was killed.
         let fault = run.faults.iter().rev().find_map(|fault| {
-            let (node, how) = match fault.kind {
-                FaultKind::Cut => (by, "cut off"),
-                _ => (run.operations[put].answered_by?, "killed"),
+            let (node, kind) = match fault.kind {
+                FaultKind::Cut => (by, FaultKind::Cut),
+                _ => (run.operations[put].answered_by?, FaultKind::Kill),
             };
             (fault.nodes.contains(&node) && fault.until_us >= acknowledged_us).then(|| {
-                Step::new(
-                    fault.from_us,
-                    Some(node),
-                    format!("{} was {how}", self.ids[node]),
-                )
+                let names = Names(vec![self.ids[node].clone()]);
+                (node, Absent(vec![(kind, names)]), fault.from_us)
             })
         });
-        if let Some(fault) = fault.filter(|_| cause == Cause::OldValue) {
-            let _ = write!(what, "; {} at {}", fault.text, seconds(fault.at_us));
-            steps.insert(steps.partition_point(|it| it.at_us < fault.at_us), fault);
+        let fault = fault.filter(|_| cause == Cause::OldValue);
+        if let Some((node, absent, at_us)) = &fault {
+            let place = steps.partition_point(|it| it.at_us < *at_us);
+            steps.insert(place, Step::of(*at_us, Some(*node), absent));
         }
+        let symptom = Symptom::WrongGet {
+            node: id.clone(),
+            client: self.ids[run.operations[get].client].clone(),
+            key: run.operations[get].key.clone(),
+            // A value that was never put may differ from the correct one at any position, so show more of it.
+            value: if mismatch == Mismatch::NeverPut {
+                short(value)
+            } else {
+                brief(value)
+            },
+            mismatch,
+            at: Seconds(self.now_us),
+            last: brief(requests[put].value.as_deref().unwrap_or_default()),
+            acknowledged: Seconds(acknowledged_us),
+            fault: fault.map(|(_, absent, at_us)| (absent, Seconds(at_us))),
+        };
         Failure {
-            kind: Kind::Test,
-            title: format!("{id} {title}"),
-            what,
             at_us: self.now_us,
             node: Some(id.clone()),
             operations,
             contradicting,
             steps,
             causes: vec![cause],
-            ..Failure::default()
+            ..Failure::of(Kind::Test, symptom)
         }
     }
 
     /// Describes an operation as a step at the time of its answer, or of its call if it has no answer.
     fn step_of(&self, place: usize) -> Step {
         let it = &self.recorder.run.operations[place];
-        let id = |node: Option<usize>| node.map_or("nobody", |node| &self.ids[node]);
-        let end = match (it.answered_by, self.requests.all[place].sendings) {
-            (Some(_), _) => format!("{} answered {}", id(it.answered_by), it.answer),
-            (None, 0 | 1) => format!("{} did not answer", id(it.node)),
-            (None, sendings) => format!(
-                "sent {sendings} times without an `ok`, last to {}",
-                id(it.node)
-            ),
+        let id = |lane: usize| self.ids[lane].clone();
+        let (client, key, asked) = (id(it.client), it.key.clone(), it.asked.clone());
+        let event = match it.answered_by {
+            Some(node) => Incident::CourseAnswer {
+                client,
+                key,
+                asked,
+                node: id(node),
+                answer: it.answer.clone(),
+            },
+            None => Incident::CourseRequest {
+                client,
+                key,
+                asked,
+                node: it.node.map(id),
+                sendings: self.requests.all[place].sendings.into(),
+            },
         };
-        Step::new(
-            it.ended_us.unwrap_or(it.called_us),
-            Some(it.client),
-            format!(
-                "Client {}, key {}, {}: {end}",
-                self.ids[it.client], it.key, it.asked
-            ),
-        )
+        Step::of(it.ended_us.unwrap_or(it.called_us), Some(it.client), &event)
     }
 }
 
@@ -257,7 +246,7 @@ fn outage(run: &Run) -> Option<Range<u64>> {
     let puts = run
         .operations
         .iter()
-        .filter(|operation| operation.asked != "get");
+        .filter(|operation| !operation.is_read());
     let acknowledged = puts.filter_map(|operation| operation.ended_us);
     let mut times: Vec<u64> = acknowledged.chain([0, run.end_us + 1]).collect();
     times.sort_unstable();

@@ -147,6 +147,7 @@ fn listed(draft: &mut Draft, item: &Item, key: &str, times: &Times) -> run::Oper
         ended_us: Some(span.until_us),
         key: short(key),
         asked: short(&asked),
+        request: None,
         outcome: if is_unknown {
             Outcome::Info
         } else {

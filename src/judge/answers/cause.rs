@@ -3,12 +3,11 @@
 use raftarium_history::{Answer, Completion, Record, Value};
 
 use super::leaders::{AFTERMATH_US, Leaders};
-use super::reason::{OLD, REFUSED, Reason, TWICE, answer, is_before, proposed, seen, written};
+use super::reason::{Reason, answer, is_before, proposed, seen, written};
 use super::trace::{self, Delivery, Service};
-use super::wording::Parties;
 use super::{Case, end_us};
-use crate::failure::{Cause, Clue};
-use crate::run::{Clock, Fault, FaultKind, Operation, Step};
+use crate::failure::{Anomaly, AnswerClue, Cause, Clue, Contradiction, Incident};
+use crate::run::{Clock, Fault, FaultKind, Message, Operation};
 use crate::short;
 
 /// The maximum number of recently refused requests that are examined as the cause of a wrong answer.
@@ -16,14 +15,13 @@ const SUSPECTS_MAX: usize = 20;
 
 /// The likely cause of a wrong answer.
 pub(super) struct Diagnosis<'a> {
-    /// A title that is more specific than the title of the [`Reason`].
-    pub(super) title: Option<String>,
+    /// A finding that is more specific than the [`Reason`].
+    pub(super) anomaly: Option<Anomaly>,
     /// The injected fault that the failure message mentions as the likely trigger.
     pub(super) fault: Option<&'a Fault>,
-    /// An event, such as the arrival of a duplicate request, that the failure message mentions instead of a
-    /// fault.
-    pub(super) event: Option<Step>,
-    pub(super) hints: Vec<String>,
+    /// The second copy of a request, and its arrival, which the failure mentions instead of a fault.
+    pub(super) copy: Option<(&'a Message, Incident)>,
+    pub(super) hints: Vec<AnswerClue>,
     pub(super) clue: Option<Clue>,
     pub(super) causes: &'static [Cause],
 }
@@ -31,9 +29,9 @@ pub(super) struct Diagnosis<'a> {
 impl<'a> Diagnosis<'a> {
     pub(super) fn new(causes: &'static [Cause], fault: Option<&'a Fault>) -> Self {
         Self {
-            title: None,
+            anomaly: None,
             fault,
-            event: None,
+            copy: None,
             hints: Vec::new(),
             clue: None,
             causes,
@@ -45,8 +43,8 @@ impl<'a> Diagnosis<'a> {
 #[derive(Clone, Copy)]
 struct RefusedWrite<'a> {
     record: &'a Record,
-    /// A phrase that describes the evidence, such as "the request took effect".
-    effect: &'static str,
+    /// True if an answer shows the value. Otherwise it was only replicated.
+    is_certain: bool,
 }
 
 impl<'a> Case<'a> {
@@ -68,7 +66,7 @@ impl<'a> Case<'a> {
             .and_then(|it| self.unordered_values(it, last))
         {
             return Diagnosis {
-                title: Some("Two answers contradict each other".into()),
+                anomaly: Some(Anomaly::Unordered),
                 clue: Some(Clue::WritesOverlap {
                     values: values.map(|value| format!("{value:#}")),
                 }),
@@ -86,14 +84,14 @@ impl<'a> Case<'a> {
             return oversight.diagnose(self.run, fault);
         }
         let is_judges_own = self.run.seed.is_some() && self.run.clock == Clock::Real;
-        let causes: &[Cause] = match reason.title {
-            REFUSED => &[Cause::RefusesLoggedWrite],
-            TWICE => &[Cause::AppliedTwice],
+        let causes: &[Cause] = match reason.contradiction {
+            Contradiction::Refused(_) => &[Cause::RefusesLoggedWrite],
+            Contradiction::AppendedTwice(_) => &[Cause::AppliedTwice],
             _ if is_judges_own && self.part.operations.len() == 1 => &[Cause::ForeignValue],
             _ if fault.is_some_and(|it| it.kind == FaultKind::Kill) => {
                 &[Cause::Unsaved, Cause::LogRules, Cause::Apply]
             }
-            OLD => &[
+            Contradiction::Old(_) => &[
                 Cause::ReadWithoutMajority,
                 Cause::ReadBeforeApply,
                 Cause::LostWrite,
@@ -108,9 +106,9 @@ impl<'a> Case<'a> {
     fn refused_write(&self, last: &Record, reason: &Reason) -> Option<RefusedWrite<'a>> {
         let took_effect = |record| RefusedWrite {
             record,
-            effect: "the request took effect",
+            is_certain: true,
         };
-        if reason.title == REFUSED {
+        if reason.is_refused() {
             return self.part.source(self.history).map(took_effect);
         }
         // A failed compare-and-set does not say which value it found. A later answer may show it.
@@ -147,35 +145,33 @@ impl<'a> Case<'a> {
         let suspect = recent.find(is_replicated)?;
         Some(RefusedWrite {
             record: suspect,
-            effect: "its value was replicated, so the request may have taken effect",
+            is_certain: false,
         })
     }
 
     fn blame_refusal(
         &self,
-        RefusedWrite { record, effect }: RefusedWrite,
+        RefusedWrite { record, is_certain }: RefusedWrite,
         wrong: &Operation,
         fault: Option<&'a Fault>,
     ) -> Diagnosis<'a> {
         let (run, write) = (self.run, self.shown(record));
-        let Parties { client, node, at } = self.parties(record);
         let answers = trace::sent_during(run, end_us(write), end_us(write));
         let answer = answers.iter().find(|it| it.to == write.client);
-        let words = answer.map_or_else(String::new, |it| {
-            format!(" The refusal was {}.", short(&it.text))
-        });
         let mut diagnosis = Diagnosis::new(&[Cause::RefusesLoggedWrite], fault);
-        diagnosis.hints.push(format!(
-            "{node} refused {client}'s “{}” at {at}, but {effect}.{words}",
-            write.asked
-        ));
+        diagnosis.hints.push(AnswerClue::Refused {
+            by: self.parties(record),
+            asked: write.asked.clone(),
+            is_certain,
+            text: answer.map(|it| short(&it.text)),
+        });
         if let (Some(old), Some(new)) = (Service::of(run, write), Service::of(run, wrong))
             && !run.states.is_empty()
             && let Some(change) =
                 Leaders::of(run).change(old.node, new.node, write.called_us, end_us(wrong))
         {
             diagnosis.fault = change.fault.or(fault);
-            diagnosis.hints.push(change.sentence);
+            diagnosis.hints.push(change.clue);
         }
         diagnosis
     }

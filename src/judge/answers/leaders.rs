@@ -1,6 +1,6 @@
 //! Finds the leaders around a wrong answer, and the fault that made one replace another.
 
-use super::wording::trouble;
+use crate::failure::{AnswerClue, Circumstance, Leadership};
 use crate::run::{Fault, FaultKind, Reign, Run, State};
 
 /// A fault that ended this long before an event may still be its cause.
@@ -32,8 +32,7 @@ pub(super) enum Position<'a> {
 pub(super) struct Change<'a> {
     /// The fault that is most likely to have caused the change.
     pub(super) fault: Option<&'a Fault>,
-    /// A sentence for the user that describes the change of leader and the fault that caused it.
-    pub(super) sentence: String,
+    pub(super) clue: AnswerClue,
     /// True if the run shows the election. Otherwise the change is assumed, because two replicas served.
     pub(super) is_seen: bool,
 }
@@ -65,9 +64,9 @@ impl<'a> Leaders<'a> {
         self.begun_by(until_us).any(|state| state.at_us > from_us)
     }
 
-    /// Returns a sentence that names two replicas which led the same term, if at least one of them led at
+    /// Returns a clue that names two replicas which led the same term, if at least one of them led at
     /// some time between `from_us` and `until_us`.
-    pub(super) fn rivals(&self, from_us: u64, until_us: u64) -> Option<String> {
+    pub(super) fn rivals(&self, from_us: u64, until_us: u64) -> Option<AnswerClue> {
         let recent = self.reigns.iter().filter(|reign| {
             reign.state.term > 0
                 && reign.state.at_us <= until_us
@@ -76,9 +75,12 @@ impl<'a> Leaders<'a> {
         recent.into_iter().find_map(|&Reign { state: one, .. }| {
             let mut all = self.begun_by(until_us);
             let other = all.find(|it| it.term == one.term && it.node != one.node)?;
-            let (first, second) = (self.run.name(one.node), self.run.name(other.node));
-            let both = format!("{first} and {second} both led term {}", one.term);
-            Some(hedged(one, &both))
+            let both = Leadership::Rivals {
+                first: self.run.name(one.node).into(),
+                second: self.run.name(other.node).into(),
+                term: one.term,
+            };
+            Some(hedged(one, both))
         })
     }
 
@@ -99,28 +101,36 @@ impl<'a> Leaders<'a> {
         let (heir, at_us) = successor.map_or((new, until_us), |it| (it.node, it.at_us));
         // The old leader may have been replaced before it served the request, without knowing it.
         let fault = self.fault_before(old, heir, from_us.min(at_us), at_us);
-        let after = fault.map_or_else(String::new, |fault| {
-            format!(", after {}", trouble(run, fault, at_us))
-        });
-        let (old_name, heir_name) = (run.name(old), run.name(heir));
-        let sentence = match successor {
+        let after = fault.map(|fault| Circumstance::of(run, fault, at_us));
+        let is_same = old == heir;
+        let (old, new) = (run.name(old).into(), run.name(heir).into());
+        let clue = match successor {
             Some(state) => {
-                let (term, at) = (state.term, run.time(at_us));
-                let changed = if heir == old {
-                    format!("{old_name} was elected again for term {term} at {at}")
+                let (term, at) = (state.term, run.at(at_us));
+                let changed = if is_same {
+                    Leadership::ElectedAgain {
+                        node: old,
+                        term,
+                        at,
+                        after,
+                    }
                 } else {
-                    format!("{heir_name} replaced {old_name} as the leader in term {term} at {at}")
+                    Leadership::Changed {
+                        old,
+                        new,
+                        term,
+                        at,
+                        after,
+                    }
                 };
-                hedged(state, &(changed + &after))
+                hedged(state, changed)
             }
-            None if old == new => return None,
-            None => format!(
-                "{old_name} served the earlier request and {heir_name} the later one, so the leader has probably changed{after}."
-            ),
+            None if is_same => return None,
+            None => AnswerClue::OtherServer { old, new, after },
         };
         Some(Change {
             fault,
-            sentence,
+            clue,
             is_seen: successor.is_some(),
         })
     }
@@ -165,12 +175,8 @@ impl<'a> Leaders<'a> {
     }
 }
 
-/// Turns a statement about a state into a sentence, which begins with "The messages suggest" if the state is
-/// a guess.
-pub(super) fn hedged(state: &State, statement: &str) -> String {
-    if state.guessed {
-        format!("The messages suggest that {statement}.")
-    } else {
-        format!("{statement}.")
-    }
+/// Returns the clue for a fact that rests on this state, which may be a guess.
+pub(super) fn hedged(state: &State, fact: Leadership) -> AnswerClue {
+    let is_guess = state.guessed;
+    AnswerClue::Leaders { fact, is_guess }
 }

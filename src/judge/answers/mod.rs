@@ -2,27 +2,26 @@
 //!
 //! `reason` finds the operation that the answer contradicts. `cause` chooses the advice, with `repeats` and `resent` for doubled
 //! requests, and with `oversight` and `old_value` for stale reads and lost writes. `trace` and `leaders` take the
-//! evidence from the run. `wording` writes the [`Failure`](crate::run::Failure).
+//! evidence from the run. `symptom` assembles the [`Failure`](crate::run::Failure).
 
 mod cause;
-
 mod leaders;
 mod old_value;
 mod oversight;
 mod reason;
 mod repeats;
 mod resent;
+mod symptom;
 #[cfg(test)]
 mod tests;
 mod trace;
-mod wording;
 
 use raftarium_history::{Completion, Explanation, FailingPart, History, Record, Verdict};
-pub use wording::surround;
 
 use super::run::{self, Outcome, Run};
 use super::short;
 use crate::failure::Kind;
+pub use crate::wording::surround;
 
 /// The maximum number of steps in the search for a linearization of one key's operations.
 const STEPS_MAX: u64 = 5_000_000;
@@ -67,6 +66,7 @@ pub fn judge(
             ended_us: ended.map(|it| it.at_us),
             key: format!("{:#}", record.key),
             asked: format!("{:#}", record.operation),
+            request: Some(record.operation.clone()),
             outcome,
             answer,
         }
@@ -122,6 +122,6 @@ impl<'a> Case<'a> {
     }
 }
 
-fn end_us(operation: &run::Operation) -> u64 {
+pub(crate) fn end_us(operation: &run::Operation) -> u64 {
     operation.ended_us.unwrap_or(operation.called_us)
 }

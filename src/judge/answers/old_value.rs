@@ -1,12 +1,14 @@
 //! Turns the evidence about an answer that overlooks an earlier write into advice. If the evidence can't
 //! distinguish a stale read from a lost write, the advice names both.
 
+use raftarium_history::Operation;
+
 use super::cause::Diagnosis;
 use super::end_us;
 use super::leaders::{Change, Leaders, Position, hedged};
 use super::oversight::{Conclusion, Oversight};
 use super::trace::Delivery;
-use crate::failure::Cause;
+use crate::failure::{Anomaly, AnswerClue, Cause, Leadership, Loss, Server};
 use crate::run::{Fault, FaultKind, Run};
 
 impl<'a> Oversight<'a> {
@@ -62,24 +64,21 @@ impl<'a> Oversight<'a> {
         );
         // Mention the change of leader only if the answering replica heard from a majority, or if the run
         // shows leaders. Otherwise two different replicas may have answered without any election.
-        if let Some(Change {
-            fault, sentence, ..
-        }) = change.filter(|change| {
+        if let Some(Change { fault, clue, .. }) = change.filter(|change| {
             is_about_change && (change.is_seen || !matches!(self.position, Position::Behind(_)))
         }) && (self.service.has_majority == Some(true) || !run.states.is_empty())
         {
-            diagnosis.hints.push(sentence);
+            diagnosis.hints.push(clue);
             diagnosis.fault = restart.or(fault).or(diagnosis.fault);
         }
         if let Some(state) = self
             .successor
             .filter(|_| !is_stale && self.comeback.is_none())
         {
-            let statement = format!(
-                "{} had been replaced before it acknowledged the write",
-                run.name(old)
-            );
-            diagnosis.hints.push(hedged(state, &statement));
+            let fact = Leadership::ReplacedBeforeWrite {
+                node: run.name(old).into(),
+            };
+            diagnosis.hints.push(hedged(state, fact));
             if matches!(conclusion, Conclusion::Lost | Conclusion::Unreplicated) {
                 diagnosis.causes = &[
                     Cause::AnswersByIndex,
@@ -92,87 +91,73 @@ impl<'a> Oversight<'a> {
     }
 
     fn loss(&self, restart: Option<&'a Fault>, has_new_leader: bool) -> Diagnosis<'a> {
-        let (loss, causes, when): (_, &[Cause], _) = match restart {
+        let (causes, loss): (&[Cause], _) = match restart {
             _ if self.delivery == Delivery::Never => (
-                "was lost",
                 &[
                     Cause::VotesForOlderLog,
                     Cause::TooFewCopies,
                     Cause::ConfirmedEntryLost,
                 ],
-                "when the leader changed",
+                Loss::NewLeader,
             ),
             Some(_) if has_new_leader => (
-                "was lost",
                 &[Cause::Unsaved, Cause::LogRules, Cause::Apply],
-                "across a restart and a change of leader",
+                Loss::RestartAndNewLeader,
             ),
             Some(_) => (
-                "was lost",
                 &[Cause::Unsaved, Cause::LogRules, Cause::Apply],
-                "across a restart",
+                Loss::Restart,
             ),
-            None if has_new_leader => (
-                "was lost",
-                &[Cause::LogRules, Cause::Apply],
-                "when the leader changed",
-            ),
+            None if has_new_leader => (&[Cause::LogRules, Cause::Apply], Loss::NewLeader),
             // Both compare-and-sets may have been checked against the same old value. The first write was
             // then overlooked, not undone.
-            None if self.wrong.asked.starts_with("cas") => (
-                "was overlooked",
-                &[Cause::WriteUndone],
-                "by the same replica",
-            ),
-            None => ("was undone", &[Cause::WriteUndone], "by the same replica"),
+            None if matches!(self.wrong.request, Some(Operation::Cas { .. })) => {
+                (&[Cause::WriteUndone], Loss::Overlooked)
+            }
+            None => (&[Cause::WriteUndone], Loss::Undone),
         };
-        let subject = if self.is_acknowledged {
-            "An acknowledged write"
-        } else {
-            "A write that a client had seen"
-        };
+        let is_acknowledged = self.is_acknowledged;
         Diagnosis {
-            title: Some(format!("{subject} {loss}")),
-            hints: vec![format!("{subject} {loss} {when}.")],
+            anomaly: Some(Anomaly::Lost {
+                loss,
+                is_acknowledged,
+            }),
+            hints: vec![AnswerClue::Lost {
+                loss,
+                is_acknowledged,
+            }],
             ..Diagnosis::new(causes, restart)
         }
     }
 
-    /// Returns the evidence that speaks for a cause, as sentences.
-    fn observations(&self, run: &Run, conclusion: Conclusion) -> Vec<String> {
+    /// Returns the evidence that speaks for a cause.
+    fn observations(&self, run: &Run, conclusion: Conclusion) -> Vec<AnswerClue> {
         let (node, value) = (run.name(self.service.node), self.value);
         let mut hints = Vec::new();
         if self.earlier_service.has_majority == Some(false) {
-            let other = run.name(self.earlier_service.node);
-            let did = if self.is_acknowledged {
-                "acknowledged"
-            } else {
-                "returned"
-            };
-            hints.push(format!(
-                "{other} {did} the value {value:#} without hearing from a majority after the request arrived."
-            ));
+            hints.push(AnswerClue::EarlierWithoutMajority {
+                node: run.name(self.earlier_service.node).into(),
+                value: value.clone(),
+                is_acknowledged: self.is_acknowledged,
+            });
         }
         match self.service.has_majority {
             _ if run.nodes.len() == 1 => {}
-            Some(false) => hints.push(format!(
-                "{node} gave the wrong answer without hearing from a majority after the request arrived."
-            )),
-            Some(true) if self.service.is_replicated => {
-                hints.push(format!(
-                    "{node} sent the request to the other replicas like any log entry, and heard from a majority before it answered."
-                ));
-            }
-            Some(true) => hints.push(format!("{node} heard from a majority before it answered.")),
+            Some(false) => hints.push(AnswerClue::WithoutMajority { node: node.into() }),
+            Some(true) => hints.push(AnswerClue::WithMajority {
+                node: node.into(),
+                is_replicated: self.service.is_replicated,
+            }),
             None => {}
         }
         if let Position::Behind(state) = self.position {
-            let (leader, at) = (run.name(state.node), run.time(state.at_us));
-            let statement = format!(
-                "{node} was not the current leader: {leader} had been elected for term {} at {at}",
-                state.term
-            );
-            hints.push(hedged(state, &statement));
+            let fact = Leadership::Behind {
+                node: node.into(),
+                leader: run.name(state.node).into(),
+                term: state.term,
+                at: run.at(state.at_us),
+            };
+            hints.push(hedged(state, fact));
         }
         if let Position::Leader(state) = self.position
             && matches!(
@@ -182,33 +167,35 @@ impl<'a> Oversight<'a> {
             && self.later_write.is_none()
             && state.at_us > self.earlier.called_us
         {
-            let statement = format!(
-                "{node} was a new leader that had acknowledged no later write before this request, so it may not have known which entries were committed"
-            );
-            hints.push(hedged(state, &statement));
+            let fact = Leadership::New { node: node.into() };
+            hints.push(hedged(state, fact));
         }
         if let Some(later) = self.comeback.map(|comeback| comeback.operation) {
-            let finder = later.answered_by.map_or("the store", |it| run.name(it));
-            let at = run.time(end_us(later));
-            hints.push(format!(
-                "The value {value:#} came back: {finder} showed it at {at}."
-            ));
+            hints.push(AnswerClue::CameBack {
+                value: value.clone(),
+                node: Server(later.answered_by.map(|it| run.name(it).into())),
+                at: run.at(end_us(later)),
+            });
         }
         if !self.is_acknowledged && matches!(conclusion, Conclusion::Lost | Conclusion::Undecided) {
-            hints.push(format!("The write of {value:#} had not been acknowledged, so the earlier answer may have shown an entry that was not committed."));
+            hints.push(AnswerClue::Unacknowledged(value.clone()));
         }
         if conclusion == Conclusion::Lost {
-            hints.extend(self.later_write.map(|write| {
-                let at = run.time(end_us(write));
-                format!("{node} still gave the old value after it had acknowledged a later write at {at}.")
+            hints.extend(self.later_write.map(|write| AnswerClue::LaterWrite {
+                node: node.into(),
+                at: run.at(end_us(write)),
             }));
             match self.delivery {
                 Delivery::Unknown => {}
-                Delivery::Never => hints.push(format!("No message with the value {value:#} had reached {node}.")),
-                Delivery::At(at_us) => hints.push(format!(
-                    "A message with the value {value:#} reached {node} at {}. So {node} may have rejected the entry, removed it, or never applied it.",
-                    run.time(at_us)
-                )),
+                Delivery::Never => hints.push(AnswerClue::NotDelivered {
+                    node: node.into(),
+                    value: value.clone(),
+                }),
+                Delivery::At(at_us) => hints.push(AnswerClue::Delivered {
+                    node: node.into(),
+                    value: value.clone(),
+                    at: run.at(at_us),
+                }),
             }
         }
         hints

@@ -4,32 +4,28 @@
 use raftarium_history::{Answer, Completion, Operation, Record, Value};
 
 use super::Case;
-use super::wording::Parties;
+use crate::failure::{Contradiction, Newer, Parties};
 
 /// The reason why an answer is wrong.
 pub(super) struct Reason<'a> {
-    pub(super) title: &'static str,
-    /// The clause that continues the sentence about the wrong answer, such as "though n1 had acknowledged the
-    /// newer value".
-    pub(super) words: String,
+    pub(super) contradiction: Contradiction,
     /// The operation that the answer overlooks.
     pub(super) overlooked: Option<&'a Record>,
 }
 
 impl<'a> Reason<'a> {
-    pub(super) fn new(title: &'static str, words: String, overlooked: Option<&'a Record>) -> Self {
+    pub(super) fn new(contradiction: Contradiction, overlooked: Option<&'a Record>) -> Self {
         Self {
-            title,
-            words,
+            contradiction,
             overlooked,
         }
     }
-}
 
-pub(super) const IMPOSSIBLE: &str = "gave an impossible answer";
-pub(super) const OLD: &str = "gave an old answer";
-pub(super) const REFUSED: &str = "showed a write that was refused";
-pub(super) const TWICE: &str = "applied a request twice";
+    /// True if the answer shows a write that was refused.
+    pub(super) fn is_refused(&self) -> bool {
+        matches!(self.contradiction, Contradiction::Refused(_))
+    }
+}
 
 impl Case<'_> {
     /// Returns the reason why the answer to `last` is wrong, or `None` if no simple explanation is
@@ -38,7 +34,7 @@ impl Case<'_> {
         let all = &self.part.operations;
         let others = all.iter().filter(|record| *record != last);
         let mut earlier = others.clone().filter(|it| is_before(it, last));
-        let impossible = |words, overlooked| Some(Reason::new(IMPOSSIBLE, words, overlooked));
+        let impossible = |contradiction, overlooked| Some(Reason::new(contradiction, overlooked));
         if all
             .iter()
             .any(|it| matches!(it.operation, Operation::Append(_)))
@@ -49,14 +45,11 @@ impl Case<'_> {
             (&last.operation, answer(last)?)
         {
             let source = earlier.find(|it| written(it).or(seen(it)) == Some(expected))?;
-            let Parties { node, at, .. } = self.parties(source);
-            let words = format!(
-                "though {node} had confirmed that value at {at}, and nothing newer was written"
-            );
+            let confirmed = Contradiction::Confirmed(self.parties(source));
             let is_only = others.clone().all(|it| {
                 written(it).is_none_or(|value| value == expected) || is_before(it, source)
             });
-            return impossible(words, Some(source)).filter(|_| is_only);
+            return impossible(confirmed, Some(source)).filter(|_| is_only);
         }
         let value = seen(last)?;
         let source = self.part.source(self.history);
@@ -64,17 +57,14 @@ impl Case<'_> {
             !is_before(last, it)
                 && (written(it).is_none() || matches!(it.ended, Some((_, Completion::Fail))))
         }) {
-            let words =
-                format!("though the client that wanted to write {value:#} had been refused");
-            return Some(Reason::new(REFUSED, words, None));
+            return Some(Reason::new(Contradiction::Refused(value.clone()), None));
         }
         if all.len() == 1 {
             return match source {
-                None => impossible(format!("though no client ever wrote {value:#} there"), None),
-                Some(source) if is_before(last, source) => impossible(
-                    format!("before any client had asked to write {value:#}"),
-                    None,
-                ),
+                None => impossible(Contradiction::NeverWritten(value.clone()), None),
+                Some(source) if is_before(last, source) => {
+                    impossible(Contradiction::WrittenLater(value.clone()), None)
+                }
                 Some(_) => None,
             };
         }
@@ -93,9 +83,8 @@ impl Case<'_> {
                 .count()
                 <= usize::from(*value != Value::Null)
         {
-            let Parties { client, node, at } = self.parties(rival);
             return impossible(
-                format!("though {node} had let {client} replace the same value at {at}"),
+                Contradiction::SwappedTwice(self.parties(rival)),
                 Some(rival),
             );
         }
@@ -114,17 +103,19 @@ impl Case<'_> {
         let mut held = earlier.filter_map(|it| Some((it, written(it).or(seen(it))?)));
         let (newer, new) = held.rfind(|(record, new)| *new != value && is_newer(record))?;
         let Parties { client, node, at } = self.parties(newer);
-        let words = match written(newer) {
-            Some(_) if *value == Value::Null => {
-                format!("though {node} had acknowledged the value {new:#} at {at}")
-            }
-            Some(_) => format!("though {node} had acknowledged the newer value {new:#} at {at}"),
-            None if self.unordered_values(newer, last).is_some() => format!(
-                "though {client} had seen {new:#} at {at}, after {value:#} had been written"
-            ),
-            None => format!("though {client} had already seen the newer value {new:#} at {at}"),
+        let (old, new) = (value.clone(), new.clone());
+        let missed = match written(newer) {
+            Some(_) if old == Value::Null => Newer::Created { node, new, at },
+            Some(_) => Newer::Written { node, new, at },
+            None if self.unordered_values(newer, last).is_some() => Newer::SeenUnordered {
+                client,
+                new,
+                at,
+                old,
+            },
+            None => Newer::Seen { client, new, at },
         };
-        Some(Reason::new(OLD, words, Some(newer)))
+        Some(Reason::new(Contradiction::Old(missed), Some(newer)))
     }
 
     /// Returns the reason for a read that lacks a text that was appended before the read.
@@ -144,9 +135,8 @@ impl Case<'_> {
             (is_before(record, last) && stays && !read.contains(&**text)).then(|| {
                 let Parties { node, at, .. } = self.parties(record);
                 let text = Value::Text(text.clone());
-                let words =
-                    format!("though {node} had acknowledged the append of {text:#} at {at}");
-                Reason::new(OLD, words, Some(record))
+                let missed = Newer::Appended { node, text, at };
+                Reason::new(Contradiction::Old(missed), Some(record))
             })
         })
     }
@@ -171,11 +161,7 @@ impl Case<'_> {
             count(read) > 1 && texts.clone().map(|it| count(it)).sum::<usize>() == 1
         })?;
         Some(Reason::new(
-            TWICE,
-            format!(
-                "which has {:#} more than once, though only one request wrote it",
-                Value::Text(doubled.clone())
-            ),
+            Contradiction::AppendedTwice(Value::Text(doubled.clone())),
             None,
         ))
     }

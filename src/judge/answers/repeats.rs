@@ -3,11 +3,11 @@
 use raftarium_history::Record;
 
 use super::cause::Diagnosis;
-use super::reason::{REFUSED, Reason, proposed, seen, written};
+use super::reason::{Reason, proposed, seen, written};
 use super::trace::{self, Service};
 use super::{Case, end_us};
-use crate::failure::Cause;
-use crate::run::{Message, Operation, Step};
+use crate::failure::{Anomaly, AnswerClue, Cause, Incident};
+use crate::run::{Message, Operation};
 
 /// A replica may apply a request this long after its arrival, and serve reads of the previous value meanwhile.
 const APPLY_US: u64 = 150_000;
@@ -21,7 +21,7 @@ impl Case<'_> {
         // A duplicate can undo the overlooked operation only if it arrived after that operation began. If
         // that operation only saw the value, the duplicate may have arrived up to `APPLY_US` earlier.
         let from_us = match reason.overlooked {
-            _ if reason.title == REFUSED => 0,
+            _ if reason.is_refused() => 0,
             Some(record) if written(record).is_some() => self.shown(record).called_us,
             Some(record) => self.shown(record).called_us.saturating_sub(APPLY_US),
             None => self.shown(&self.part.operations[0]).called_us,
@@ -81,35 +81,42 @@ impl Case<'_> {
         None
     }
 
-    fn blame_copy(&self, write: &Operation, copy: &Message) -> Diagnosis<'_> {
+    fn blame_copy<'m>(&self, write: &Operation, copy: &'m Message) -> Diagnosis<'m> {
         let run = self.run;
-        let (client, from, to) = (
-            run.name(write.client),
-            run.name(copy.from),
-            run.name(copy.to),
-        );
-        let request = format!("{client}'s “{}”", write.asked);
-        let arrived_us = copy.arrived_us.unwrap_or(copy.sent_us);
-        let at = run.time(arrived_us);
-        let (title, happened, causes): (_, _, &[Cause]) = if copy.is_copy {
+        let [client, from, to] =
+            [write.client, copy.from, copy.to].map(|lane| run.name(lane).to_owned());
+        let (asked, node) = (write.asked.clone(), to.clone());
+        let hint = AnswerClue::SecondCopy {
+            client: client.clone(),
+            asked: asked.clone(),
+            to: to.clone(),
+            at: run.at(copy.arrived_us.unwrap_or(copy.sent_us)),
+        };
+        let (anomaly, event, causes): (_, _, &[Cause]) = if copy.is_copy {
             (
-                format!("{to} applied a forwarded request that the judge had doubled"),
-                format!("the judge had delivered {request} twice when {from} forwarded it to {to}"),
+                Anomaly::Duplicated { node },
+                Incident::Duplicated {
+                    client,
+                    asked,
+                    from,
+                    to,
+                },
                 &[Cause::DuplicatedByJudge],
             )
         } else {
             (
-                format!("{to} applied a request that was forwarded twice"),
-                format!("{from} had forwarded {request} twice"),
+                Anomaly::ForwardedTwice { node },
+                Incident::ForwardedTwice {
+                    client,
+                    asked,
+                    from,
+                },
                 &[Cause::ForwardedTwice],
             )
         };
-        let hint = format!(
-            "The second copy of {request} reached {to} at {at}. If {to} applied that copy as a new request, that explains the wrong answer."
-        );
         Diagnosis {
-            title: Some(title),
-            event: Some(Step::new(arrived_us, Some(copy.to), happened)),
+            anomaly: Some(anomaly),
+            copy: Some((copy, event)),
             hints: vec![hint],
             ..Diagnosis::new(causes, None)
         }

@@ -3,10 +3,10 @@
 use raftarium_history::Record;
 
 use super::cause::Diagnosis;
-use super::reason::{REFUSED, Reason, proposed, seen};
+use super::reason::{Reason, proposed, seen};
 use super::{Case, end_us};
-use crate::failure::Cause;
-use crate::run::{Message, Operation, Step};
+use crate::failure::{Anomaly, AnswerClue, Cause, Incident};
+use crate::run::{Message, Operation};
 use crate::stages::Stage;
 
 /// A copy of a client's request that reached a replica.
@@ -21,7 +21,7 @@ impl Case<'_> {
         let (run, wrong) = (self.run, self.shown(last));
         run.stage.filter(|&stage| stage >= Stage::Clients)?;
         // A duplicate can undo the overlooked operation only if it arrived after that operation began.
-        let overlooked = reason.overlooked.filter(|_| reason.title != REFUSED);
+        let overlooked = reason.overlooked.filter(|_| !reason.is_refused());
         let from_us = overlooked.map_or(0, |record| self.shown(record).called_us);
         let is_suspect = |record: &&Record| {
             record.called_at < self.part.breaks_at
@@ -35,11 +35,7 @@ impl Case<'_> {
                 let arrival = copies.rfind(|it| (from_us..=end_us(wrong)).contains(&it.at_us))?;
                 Some((write, arrival.copy, arrival.at_us))
             })?;
-        let (client, to, at) = (
-            run.name(write.client),
-            run.name(copy.to),
-            run.time(arrived_us),
-        );
+        let (client, asked) = (run.name(write.client).to_owned(), write.asked.clone());
         let has_snapshot = |state: &crate::run::State| {
             state.at_us <= arrived_us && state.log.as_ref().is_some_and(|log| log.snapshot)
         };
@@ -48,18 +44,16 @@ impl Case<'_> {
         } else {
             &[Cause::Sessions]
         };
-        let happened = format!(
-            "a second copy of {client}'s “{}” had reached {to} at {at}",
-            write.asked
-        );
-        let hint = format!(
-            "{client} sent “{}” more than once, with the same `msg_id`. If the later copy was applied as a new request, that explains the wrong answer.",
-            write.asked
-        );
+        let event = Incident::Resent {
+            client: client.clone(),
+            asked: asked.clone(),
+            to: run.name(copy.to).into(),
+            at: run.at(arrived_us),
+        };
         Some(Diagnosis {
-            title: Some("A request seems to have been applied twice".into()),
-            event: Some(Step::new(arrived_us, Some(copy.to), happened)),
-            hints: vec![hint],
+            anomaly: Some(Anomaly::Resent),
+            copy: Some((copy, event)),
+            hints: vec![AnswerClue::Resent { client, asked }],
             ..Diagnosis::new(causes, None)
         })
     }

@@ -76,7 +76,7 @@ impl Service {
                 && carries(message, operation)
                 // A read counts as replicated only if "read" occurs as a value. A field name such as
                 // `read_id` belongs to a round of heartbeats, not to a log entry.
-                && (operation.asked != "read" || has_read_entry(message))
+                && (!operation.is_read() || has_read_entry(message))
         };
         let mut others = (0..replicas).filter(|&other| other != node);
         Some(Self {
@@ -187,7 +187,10 @@ pub(super) fn sent_during(run: &Run, from_us: u64, until_us: u64) -> &[Message] 
 /// is not a reply, and it contains the operation's name and values.
 pub(super) fn forwards(message: &Message, operation: &Operation) -> bool {
     let kind = message.kind.to_lowercase();
-    let is_named_so = operation.asked.split(' ').next() == Some(&kind)
+    let is_named_so = operation
+        .request
+        .as_ref()
+        .is_some_and(|request| request.name() == kind)
         || FORWARDING_WORDS.iter().any(|word| kind.contains(word));
     is_named_so && !message.text.contains("in_reply_to") && carries(message, operation)
 }

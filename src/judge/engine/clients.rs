@@ -10,8 +10,8 @@ use super::faults::index;
 use super::node::Init;
 use super::resends::Attempts;
 use super::{Judge, Message, Moment, Phase, Settings, Status};
-use crate::failure::{Cause, Kind};
-use crate::{seconds, short, whole_number};
+use crate::failure::{Cause, Defect, Kind, Problem, Refusal, Seconds};
+use crate::{short, whole_number};
 
 /// A client's timeout for an answer, as in Maelstrom. It is multiplied by the `stretch` setting, and raised
 /// to at least ten times the added latency.
@@ -233,24 +233,21 @@ impl Judge {
 
     /// Handles a node's message to a client or to the judge.
     pub(super) fn answer(&mut self, from: usize, lane: usize, message: &Message) {
-        if let Err(did) = self.take_answer(from, lane, message) {
-            let did = format!("{did}: {}", short(&message.text));
-            self.blame(
-                Kind::Form,
-                from,
-                "sent a malformed answer",
-                &did,
-                Cause::MalformedAnswer,
-            );
+        if let Err(defect) = self.take_answer(from, lane, message) {
+            let text = short(&message.text);
+            let problem = Problem::MalformedAnswer { defect, text };
+            self.blame(Kind::Form, from, problem, Cause::MalformedAnswer);
         }
     }
 
-    /// Processes an answer. The error says what the node did wrong, and is printed after the node's name.
-    fn take_answer(&mut self, from: usize, lane: usize, message: &Message) -> Result<(), String> {
+    /// Processes an answer. The error says what the node did wrong.
+    fn take_answer(&mut self, from: usize, lane: usize, message: &Message) -> Result<(), Defect> {
         let body: Json = serde_json::from_str(&message.body).unwrap_or_default();
         let asker = &message.dest;
         if !body["in_reply_to"].is_number() {
-            return Err(format!("answered {asker} without the number `in_reply_to`"));
+            return Err(Defect::NoReplyId {
+                client: asker.clone(),
+            });
         }
         let in_reply_to = whole_number(&body["in_reply_to"]);
         let place = lane - self.nodes.len();
@@ -258,12 +255,10 @@ impl Judge {
             match self.nodes[from].init {
                 None => {}
                 Some(Init { msg_id, .. }) if in_reply_to != Some(msg_id) => {
-                    return Err(format!(
-                        "answered `init`, whose `msg_id` was {msg_id}, with a different `in_reply_to`"
-                    ));
+                    return Err(Defect::InitReplyId { msg_id });
                 }
                 Some(_) if message.kind != "init_ok" => {
-                    return Err("answered `init` with something other than `init_ok`".into());
+                    return Err(Defect::InitType);
                 }
                 Some(_) => {
                     self.nodes[from].init = None;
@@ -278,20 +273,22 @@ impl Judge {
             .clone()
             .filter(|_| in_reply_to == Some(client.requests))
         else {
-            self.note_refusal(from, message, ", for which no client was waiting");
+            self.note_refusal(from, message, false);
             let is_late = in_reply_to.is_some_and(|it| self.clients[place].given_up.remove(&it));
             self.progress.late += u64::from(is_late && message.kind == "write_ok");
             return Ok(());
         };
         if let Some(field) = misnamed(&body, self.known[key as usize]) {
             let field = short(field);
-            return Err(format!(
-                "answered a `read` from {asker} with `{field}` in place of `value`"
-            ));
+            return Err(Defect::MisnamedValue {
+                client: asker.clone(),
+                field,
+            });
         }
         let kind = operation.name();
-        let completion = completion(&operation, &body).ok_or_else(|| {
-            format!("answered a `{kind}` from {asker} with a message of the wrong type")
+        let completion = completion(&operation, &body).ok_or_else(|| Defect::WrongType {
+            client: asker.clone(),
+            kind,
         })?;
         let called_us = client.called_us;
         let has_written = matches!(completion, Completion::Ok(Answer::Done | Answer::Swapped));
@@ -309,7 +306,7 @@ impl Judge {
                 self.known[key as usize] = value.to_string().parse().ok();
             }
         } else {
-            self.note_refusal(from, message, "");
+            self.note_refusal(from, message, true);
             if matches!(operation, Operation::Write(_)) {
                 self.check_workload(from, &body);
             }
@@ -331,9 +328,13 @@ impl Judge {
         Ok(())
     }
 
-    fn note_refusal(&mut self, from: usize, message: &Message, remark: &str) {
-        let (body, name, at) = (short(&message.body), self.name(from), seconds(self.now_us));
-        self.progress.refused = Some(format!("{body} from {name} at {at}{remark}"));
+    fn note_refusal(&mut self, from: usize, message: &Message, is_awaited: bool) {
+        self.progress.refused = Some(Refusal {
+            text: short(&message.body),
+            node: self.name(from).into(),
+            at: Seconds(self.now_us),
+            is_awaited,
+        });
     }
 
     /// Ends a client's request, and schedules its next one after a pause.

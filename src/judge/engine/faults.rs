@@ -254,7 +254,15 @@ impl Judge {
             until_us,
             recorded: run.faults.len(),
         });
-        run.fault(kind, nodes, self.now_us..until_us, text);
+        run.faults.push(crate::run::Fault {
+            kind,
+            nodes,
+            from_us: self.now_us,
+            until_us,
+            text,
+            guessed: false,
+            names_cut_links: kind == BRIDGE,
+        });
     }
 
     /// Cancels the script that kills voters, and makes all active faults due to end now. The next call of `end_faults` removes

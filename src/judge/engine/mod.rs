@@ -56,7 +56,7 @@ use super::recorder::GRACE_US;
 use super::run::{Clock, Failure};
 use super::stages::{LOG_MAX, Stage};
 use super::{Recorder, Run, Said, Settings, diagnosis, short};
-use crate::failure::{Cause, Kind};
+use crate::failure::{Cause, Kind, Problem, Symptom};
 use crate::wording::Audience;
 
 /// The sender name of the judge's own messages.
@@ -200,22 +200,14 @@ impl Judge {
                 .read(text, &self.recorder.run.nodes[node])
             {
                 Ok(written) => written.into_iter().for_each(|it| self.take(node, it)),
-                Err(wrong) => {
-                    let did =
-                        format!("wrote on standard output, where only messages belong, {wrong}");
-                    self.blame(
-                        Kind::Form,
-                        node,
-                        "wrote something that is not a message",
-                        &did,
-                        Cause::NotAMessage,
-                    );
+                Err(error) => {
+                    let problem = Problem::NotAMessage { error };
+                    self.blame(Kind::Form, node, problem, Cause::NotAMessage);
                 }
             },
             Said::Ended(how) => {
-                let did = format!("{how}, though the judge had not killed it");
-                let cause = Cause::Ended;
-                self.blame(Kind::Ended, node, "ended by itself", &did, cause);
+                let problem = Problem::Ended { how: how.clone() };
+                self.blame(Kind::Ended, node, problem, Cause::Ended);
             }
         }
     }
@@ -325,8 +317,10 @@ impl Judge {
     /// Fails the run because the busy node has not written `done`.
     pub(super) fn give_up(&mut self) {
         if let Some(Busy { node, input, .. }) = self.busy.take() {
-            let did = format!("did not finish handling this input: {}", short(&input));
-            self.blame(Kind::Silent, node, "hangs", &did, Cause::NeverDone);
+            let problem = Problem::Hangs {
+                input: short(&input),
+            };
+            self.blame(Kind::Silent, node, problem, Cause::NeverDone);
         }
     }
 
@@ -359,10 +353,15 @@ impl Judge {
             .all(|it| it.status == Status::Running && it.init.is_none())
     }
 
-    /// Fails the run and blames a node. `title` and `did` are each printed after the node's name.
-    fn blame(&mut self, kind: Kind, node: usize, title: &str, did: &str, cause: Cause) {
-        let name = self.name(node);
-        let mut failure = Failure::new(kind, format!("{name} {title}"), format!("{name} {did}"));
+    /// Fails the run and blames a node.
+    fn blame(&mut self, kind: Kind, node: usize, problem: Problem, cause: Cause) {
+        let mut failure = Failure::of(
+            kind,
+            Symptom::Replica {
+                node: self.name(node).into(),
+                problem,
+            },
+        );
         failure.causes = vec![cause];
         failure.misses_deadline = matches!(cause, Cause::ElectionUnreported | Cause::LogUnreported);
         self.recorder.fail(Some(node), self.now_us, failure);
@@ -455,15 +454,9 @@ impl Judge {
                 } else {
                     Err("which exists only with --lock-step".into())
                 };
-                if let Err(wrong) = done {
+                if let Err(error) = done {
                     let cause = Cause::DiskMisused;
-                    self.blame(
-                        Kind::Form,
-                        place,
-                        "misused the disk",
-                        &format!("wrote to the disk, {wrong}"),
-                        cause,
-                    );
+                    self.blame(Kind::Form, place, Problem::MisusedDisk { error }, cause);
                 }
             }
         }

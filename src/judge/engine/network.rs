@@ -7,7 +7,7 @@ use raftarium_raft::rng::Pcg32;
 use super::faults::Active;
 use super::node::Busy;
 use super::{Judge, Message, Order, Status, services};
-use crate::failure::{Cause, Kind};
+use crate::failure::{Cause, Flood, Kind, Problem};
 use crate::run::{self, FaultKind, Lost, Role};
 use crate::short;
 
@@ -104,44 +104,17 @@ impl Judge {
         self.nodes[from].asked = 0;
         self.note_sent(from);
         if self.settings.stage.is_some() && services::NAMES.contains(&&*message.dest) {
-            let did = format!(
-                "sent a request to the service {}, which is not available in the stages",
-                message.dest
-            );
-            let cause = Cause::UsesService;
-            return self.blame(
-                Kind::Form,
-                from,
-                "relies on a built-in service",
-                &did,
-                cause,
-            );
+            let problem = Problem::ServiceInStage(message.dest.clone());
+            return self.blame(Kind::Form, from, problem, Cause::UsesService);
         }
         if self.settings.required.any() && services::NAMES.contains(&&*message.dest) {
-            let did = format!(
-                "sent a request to the judge's service {}, which --require and --strict switch off",
-                message.dest
-            );
-            let cause = Cause::UsesService;
-            return self.blame(
-                Kind::Form,
-                from,
-                "relies on a built-in service",
-                &did,
-                cause,
-            );
+            let problem = Problem::ServiceSwitchedOff(message.dest.clone());
+            return self.blame(Kind::Form, from, problem, Cause::UsesService);
         }
         let Some(to) = self.lane(&message.dest) else {
             let (dest, text) = (short(&message.dest), short(&message.text));
-            let did = format!("sent a message to {dest:?}, which does not exist: {text}");
-            let cause = Cause::UnknownDestination;
-            return self.blame(
-                Kind::Form,
-                from,
-                "sent a message to an unknown destination",
-                &did,
-                cause,
-            );
+            let problem = Problem::UnknownDestination { dest, text };
+            return self.blame(Kind::Form, from, problem, Cause::UnknownDestination);
         };
         if to == from {
             self.send_after(from, to, message, NEAR_US);
@@ -385,17 +358,18 @@ impl Judge {
         network.idle_messages += 1;
         let (count, bytes) = (network.in_flight.len(), network.bytes);
         let flood = if count > MESSAGES_MAX || bytes > BYTES_MAX {
-            format!("{count} messages with {bytes} bytes are in flight")
+            Flood::InFlight { count, bytes }
         } else if network.idle_messages > IDLE_MESSAGES_MAX {
-            format!("{IDLE_MESSAGES_MAX} messages were sent while no client request succeeded")
+            Flood::Idle(IDLE_MESSAGES_MAX)
         } else {
             return;
         };
-        let did = format!(
-            "floods the network: {flood}, and the last is {}",
-            short(&message.text)
+        let text = short(&message.text);
+        self.blame(
+            Kind::Form,
+            from,
+            Problem::Floods { flood, text },
+            Cause::Flood,
         );
-        let cause = Cause::Flood;
-        self.blame(Kind::Form, from, "floods the network", &did, cause);
     }
 }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_history::Operation;
+
 use super::faults::BRIDGE;
 use super::{Judge, Phase, Settings, services};
 use crate::evidence::{Evidence, Reported};
@@ -142,16 +144,17 @@ fn is_read_back(run: &Run, at_us: u64) -> bool {
         .operations
         .iter()
         .filter(|operation| operation.outcome == Outcome::Ok);
-    let written: BTreeSet<&str> = answered
+    let written: BTreeSet<String> = answered
         .clone()
         .filter(|write| write.ended_us.is_some_and(|ended_us| ended_us <= at_us))
-        .filter_map(|write| write.asked.rsplit(' ').next())
-        // The value is the request's last word, without the `]` of `cas [old, new]`. A `cas` that did not
-        // swap is harmless here, because no read can return its value.
-        .map(|value| value.trim_end_matches(']'))
+        // A `cas` that did not swap is harmless here, because no read can return its value.
+        .filter_map(|write| match write.request.as_ref()? {
+            Operation::Write(value) | Operation::Cas { new: value, .. } => Some(value.to_string()),
+            _ => None,
+        })
         .collect();
     answered
-        .filter(|read| read.called_us > at_us && read.asked == "read")
+        .filter(|read| read.called_us > at_us && read.is_read())
         .any(|read| written.contains(&*read.answer))
 }
 

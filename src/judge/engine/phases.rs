@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_history::Operation;
+
 use super::{Failure, Judge, Settings, Status};
-use crate::failure::{Cause, Doubt, Kind};
+use crate::failure::{Cause, Doubt, Goal, Kind, Problem, Refusal, Seconds, Sign, Stall, Symptom};
+use crate::inferred;
 use crate::run::{FaultKind, Outcome, Role, Run, Step};
-use crate::{inferred, seconds};
 
 /// The minimum length of a run's final phase, so that all keys are requested once more.
 const END_US: u64 = 1_000_000;
@@ -32,7 +34,7 @@ pub(super) struct Progress {
     /// The number of writes that were acknowledged after their client had given up.
     pub(super) late: u64,
     /// The last refusal or late answer, with its sender and time.
-    pub(super) refused: Option<String>,
+    pub(super) refused: Option<Refusal>,
     /// The replicas that have said that they don't know the request `write`.
     pub(super) unsupporting: BTreeSet<usize>,
 }
@@ -157,9 +159,8 @@ impl Judge {
                     .is_some_and(|init| self.now_us > init.sent_us + wait_us)
         });
         if let Some(node) = late {
-            let did = format!("has not answered `init` for {}", seconds(wait_us));
-            let cause = Cause::InitUnanswered;
-            self.blame(Kind::Silent, node, "does not answer `init`", &did, cause);
+            let problem = Problem::InitUnanswered(Seconds(wait_us));
+            self.blame(Kind::Silent, node, problem, Cause::InitUnanswered);
         }
     }
 
@@ -173,30 +174,29 @@ impl Judge {
             .iter()
             .position(|it| it.spoke_us + long_us < self.now_us && it.asked >= UNHEARD_MIN);
         if let Some(node) = deaf {
-            let (since, asked) = (seconds(self.nodes[node].spoke_us), self.nodes[node].asked);
-            let did = format!(
-                "has sent nothing since {since}, though it is running and was sent {asked} requests"
-            );
-            let cause = Cause::Deadlock;
-            self.blame(Kind::Silent, node, "has gone silent", &did, cause);
+            let (since, asked) = (Seconds(self.nodes[node].spoke_us), self.nodes[node].asked);
+            let problem = Problem::Silent { since, asked };
+            self.blame(Kind::Silent, node, problem, Cause::Deadlock);
         }
     }
 
     /// Describes the replica that has reported to be the leader for at least the last second, with its term
     /// and commit index.
-    fn steady_leader(&self) -> Option<String> {
+    fn steady_leader(&self) -> Option<Sign> {
         let states = &self.recorder.run.states;
         let term = states.iter().map(|it| it.term).max()?;
         let first = states
             .iter()
             .find(|it| it.term == term && it.role == Role::Leader)?;
         let last = states.iter().rfind(|it| it.node == first.node)?;
-        let commit = last
-            .commit
-            .map_or_else(String::new, |it| format!(", and its commit index is {it}"));
-        let (name, since) = (self.name(first.node), seconds(first.at_us));
-        (last.role == Role::Leader && first.at_us + END_US < self.now_us)
-            .then(|| format!("{name} has led term {term} since {since}{commit}"))
+        (last.role == Role::Leader && first.at_us + END_US < self.now_us).then(|| {
+            Sign::SteadyLeader {
+                node: self.name(first.node).into(),
+                term,
+                since: Seconds(first.at_us),
+                commit: last.commit,
+            }
+        })
     }
 
     /// Ends a real-time run as undecided if several writes were acknowledged after their clients had given
@@ -214,34 +214,31 @@ impl Judge {
         if !self.has_waited(self.since_us) || self.excuse_late_writes() {
             return;
         }
-        let begun = match self.phase {
-            Phase::Waking => "all nodes had answered `init`",
-            _ => "the last fault had ended",
-        };
         let Progress {
             answered, refused, ..
         } = &self.progress;
         let (sign, cause) = match (self.steady_leader(), refused) {
             (Some(leader), _) => (leader, Cause::NotCommitted),
-            (None, Some(last)) if *answered > 0 => (
-                format!("the last refusal or late answer was {last}"),
-                Cause::NoService,
-            ),
-            (None, Some(last)) => (format!("the last answer was {last}"), Cause::NoService),
-            (None, None) if *answered > 0 => (
-                "writes were not answered at all".into(),
-                Cause::NotCommitted,
-            ),
-            (None, None) => ("no request was answered at all".into(), Cause::NoService),
+            (None, Some(last)) if *answered > 0 => {
+                (Sign::LastRefusal(last.clone()), Cause::NoService)
+            }
+            (None, Some(last)) => (Sign::LastAnswer(last.clone()), Cause::NoService),
+            (None, None) if *answered > 0 => (Sign::WritesUnanswered, Cause::NotCommitted),
+            (None, None) => (Sign::NothingAnswered, Cause::NoService),
         };
-        let request = if *answered > 0 { "write" } else { "request" };
-        let wait = seconds(self.settings.wait_us);
+        let goal = if *answered > 0 {
+            Goal::AnyWrite
+        } else {
+            Goal::AnyRequest
+        };
+        let wait = Seconds(self.settings.wait_us);
+        let stall = match self.phase {
+            Phase::Waking => Stall::AfterStart { goal, wait, sign },
+            _ => Stall::AfterFaults { goal, wait, sign },
+        };
         let failure = Failure {
-            kind: Kind::Silent,
-            title: format!("The cluster serves no {request}"),
-            what: format!("the cluster served no {request} for {wait} after {begun}: {sign}"),
             causes: vec![cause],
-            ..Failure::default()
+            ..Failure::of(Kind::Silent, Symptom::Stall(stall))
         };
         self.recorder.fail(None, self.now_us, failure);
     }
@@ -250,21 +247,19 @@ impl Judge {
 /// Fails a run in which many writes but no read succeeded. A store that answers no read can hardly give a
 /// wrong answer, and must not pass for that reason.
 pub(super) fn check_served(run: &mut Run) {
-    let served = |kind: &str| {
-        let all = run.operations.iter().filter(|it| it.outcome == Outcome::Ok);
-        all.filter(|it| it.asked.starts_with(kind)).count()
-    };
-    let writes = served("write");
-    if run.failure.is_none() && writes >= WRITES_MIN && served("read") == 0 {
-        let what = format!("the cluster served {writes} writes, but not one read");
+    let mut served = run.operations.iter().filter(|it| it.outcome == Outcome::Ok);
+    let writes = served
+        .clone()
+        .filter(|it| matches!(it.request, Some(Operation::Write(_))))
+        .count();
+    if run.failure.is_none() && writes >= WRITES_MIN && !served.any(crate::run::Operation::is_read)
+    {
+        let symptom = Symptom::Stall(Stall::NoRead { writes });
         run.failure = Some(Failure {
-            kind: Kind::Silent,
-            title: "The cluster serves no read".into(),
-            steps: vec![Step::new(run.end_us, None, what.clone())],
-            what,
+            steps: vec![Step::of(run.end_us, None, &symptom)],
             at_us: run.end_us,
             causes: vec![Cause::ReadUnanswered],
-            ..Failure::default()
+            ..Failure::of(Kind::Silent, symptom)
         });
     }
 }

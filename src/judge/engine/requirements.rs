@@ -11,10 +11,9 @@ use raftarium_raft::rng::Pcg32;
 use super::clients::Directed;
 use super::faults::index;
 use super::{Failure, Judge, Phase, Settings};
-use crate::failure::{Cause, Kind};
+use crate::failure::{Absent, Cause, Kind, Seconds, Stall, Symptom};
 
 use crate::run::{FaultKind, Step};
-use crate::{listed, seconds};
 
 /// A test lasts at least this long, so that the replicas that are out fall behind.
 const FAILOVER_US_MIN: u64 = 300_000;
@@ -227,54 +226,33 @@ impl Judge {
     }
 
     fn failover_failure(&self, test: &FailoverWait) -> Failure {
-        let names = |nodes: &[usize]| {
-            listed(
-                &nodes
-                    .iter()
-                    .map(|&node| self.name(node))
-                    .collect::<Vec<_>>(),
-            )
-        };
-        let kinds = [
-            (FaultKind::Kill, "killed"),
-            (FaultKind::Pause, "paused"),
-            (FaultKind::Cut, "cut off"),
-        ];
-        let clauses = kinds.into_iter().filter_map(|(kind, participle)| {
+        let names = |nodes: &[usize]| nodes.iter().map(|&node| self.name(node)).collect();
+        let kinds = [FaultKind::Kill, FaultKind::Pause, FaultKind::Cut];
+        let groups = kinds.into_iter().filter_map(|kind| {
             let faults = self.faults.iter().filter(|fault| fault.kind == kind);
             let mut nodes: Vec<usize> = faults.flat_map(|fault| fault.nodes.clone()).collect();
             nodes.sort_unstable();
-            let verb = if nodes.len() == 1 { "was" } else { "were" };
-            (!nodes.is_empty()).then(|| format!("{} {verb} {participle}", names(&nodes)))
+            (!nodes.is_empty()).then(|| (kind, names(&nodes)))
         });
-        let state = clauses.collect::<Vec<_>>().join(" and ");
+        let absent = Absent(groups.collect());
         let majority: Vec<usize> = (0..self.nodes.len())
             .filter(|node| !test.out.contains(node))
             .collect();
-        let (wait, since) = (
-            seconds((self.now_us - test.since_us) / 100_000 * 100_000),
-            seconds(test.since_us),
-        );
-        let what = format!(
-            "{} acknowledged no write for {wait} from {since} on, while {state}, though they are a majority and could reach each other",
-            names(&majority)
-        );
+        let steps = vec![Step::of(test.since_us, test.out.first().copied(), &absent)];
+        let stall = Stall::NoFailover {
+            majority: names(&majority),
+            wait: Seconds((self.now_us - test.since_us) / 100_000 * 100_000),
+            since: Seconds(test.since_us),
+            absent,
+        };
         Failure {
-            steps: vec![Step::new(
-                test.since_us,
-                test.out.first().copied(),
-                state.clone(),
-            )],
+            steps,
             causes: vec![if test.is_leader_out {
                 Cause::NoFailover
             } else {
                 Cause::WaitsForAll
             }],
-            ..Failure::new(
-                Kind::Failover,
-                format!("The majority served no write while {state}"),
-                what,
-            )
+            ..Failure::of(Kind::Failover, Symptom::Stall(stall))
         }
     }
 }

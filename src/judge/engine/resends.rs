@@ -9,10 +9,10 @@ use serde_json::Value as Json;
 use super::clients::{OpenRequest, completion};
 use super::faults::index;
 use super::{Judge, Message, Status};
+use crate::failure::{Act, Minority, Names, Objection, Seconds};
 use crate::raft::ANSWERS_EARLY;
 use crate::run::FaultKind;
 use crate::stages::Stage;
-use crate::{listed, seconds};
 
 // These times are multiplied by the stretch.
 /// A client repeats a request after this long without an answer.
@@ -178,16 +178,14 @@ impl Judge {
         }
         // The judge delivers every message itself, so this holds in real time too, and without any state report.
         let reached = (0..count).filter(|&node| self.nodes[node].news_us >= called_us);
-        let reached: Vec<&str> = reached.map(|node| self.name(node)).collect();
-        if reached.len() <= count / 2 {
-            let (name, at) = (self.name(from), seconds(self.now_us));
-            let what = format!(
-                "{name} acknowledged a write of c{number} at {at}, though only {} of {count} replicas ({}) had received any message that was sent since the request at {}",
-                reached.len(),
-                listed(&reached),
-                seconds(called_us)
-            );
-            let failure = ANSWERS_EARLY.broken_by(name, from, self.now_us, what);
+        let names: Names = reached.map(|node| self.name(node)).collect();
+        if names.0.len() <= count / 2 {
+            let did = Act::Acknowledged { client: number };
+            let though = Objection::FewReached {
+                reached: Minority { names, all: count },
+                since: Seconds(called_us),
+            };
+            let failure = ANSWERS_EARLY.failure(self.name(from), from, self.now_us, did, though);
             // If a replica reports no state, that failure takes precedence, since its author has not begun
             // this stage.
             self.check_reports(self.is_lock_step());

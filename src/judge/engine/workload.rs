@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 
 use super::{Judge, Phase};
-use crate::failure::{Cause, Clue, Kind};
+use crate::failure::{Cause, Clue, Kind, Problem};
 use crate::run::Run;
 use crate::{short, whole_number};
 
@@ -41,12 +41,10 @@ impl Judge {
             && self.progress.written == 0
             && self.now_us >= self.since_us + ELECTION_US
         {
-            let did = format!(
-                "refused a `write` with code 10, “not supported”, as every replica did: {}",
-                short(&refusal.to_string())
-            );
-            let title = "seems to be a node for another workload";
-            self.blame(Kind::Form, from, title, &did, Cause::OtherWorkload);
+            let problem = Problem::OtherWorkload {
+                text: short(&refusal.to_string()),
+            };
+            self.blame(Kind::Form, from, problem, Cause::OtherWorkload);
         }
     }
 }
@@ -70,11 +68,9 @@ pub(super) fn mention(run: &mut Run) {
         .iter()
         .filter(|message| message.kind == "error");
     if let Some(text) = lines.chain(errors.map(|it| &it.text)).find(lacks_handler) {
-        let hint = format!(
-            "A replica does not know one of the clients' requests: “{}”.",
-            short(text)
-        );
-        failure.clues.insert(0, Clue::Text(hint));
+        failure
+            .clues
+            .insert(0, Clue::NoHandler { text: short(text) });
         failure.causes = vec![Cause::OtherWorkload];
     }
 }

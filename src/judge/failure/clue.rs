@@ -1,11 +1,26 @@
 //! The evidence that accompanies a failure, and the reasons for giving no verdict.
 
+use super::{AnswerClue, LabClue, OutageClue, Time};
+
 /// A fact that helps to find the cause of a failure. Replicas and clients are given by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each variant's sentence explains its fields")]
 pub enum Clue {
-    /// A fact that reads the same for every audience.
-    Text(String),
+    /// Evidence about a wrong answer.
+    Answer(AnswerClue),
+    /// Evidence about a cluster that served nothing.
+    Outage(OutageClue),
+    /// Evidence about a solution of MIT's lab.
+    Lab(LabClue),
+    /// A replica printed a traceback and kept running, as did this many others.
+    Traceback {
+        node: String,
+        at: Time,
+        error: String,
+        others: usize,
+    },
+    /// A replica said in this text that it has no handler for a client's request.
+    NoHandler { text: String },
     /// A replica that had never saved anything was killed.
     SavedNothing { node: String, at_us: u64 },
     /// A kill took a change that the replica had reported, but seemed not to have sent yet.

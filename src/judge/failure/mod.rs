@@ -1,13 +1,29 @@
-//! A failure as data: its [`Kind`], its possible [`Cause`]s, and the [`Clue`]s that speak for them.
+//! A failure as data: its [`Kind`], its [`Symptom`], its possible [`Cause`]s, and the [`Clue`]s that speak for them.
 //!
 //! Code decides by these values only. [`wording`](crate::wording) makes the sentences last, for one audience.
 
+mod answers;
 pub(crate) mod cause;
 mod clue;
+mod lab;
+mod outage;
+mod progress;
+mod rules;
+mod symptom;
+mod values;
 
+pub use answers::{
+    Anomaly, AnswerClue, Contradiction, Exchange, Leadership, Loss, Newer, Parties, Server,
+};
 pub use cause::Cause;
 pub use clue::{Clue, Doubt, Load, LogEnd};
+pub use lab::{Frames, LabAct, LabClue, LabWarning, Predecessor, StartCall};
+pub use outage::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
+pub use progress::{Defect, Flood, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall};
+pub use rules::{Act, Breach, Earlier, EntryAt, Objection};
 use serde::{Serialize, Serializer};
+pub use symptom::{Criterion, Incident, Mismatch, Symptom};
+pub use values::{Absent, Circumstance, Length, Minority, Names, Seconds, Time};
 
 use crate::run::Step;
 use crate::wording::Audience;
@@ -40,6 +56,8 @@ pub enum Kind {
 pub struct Failure {
     /// The kind of failure.
     pub kind: Kind,
+    /// What the judge saw. `title` and `what` are made from it, unless they are an importer's.
+    pub symptom: Option<Box<Symptom>>,
     /// The failure in a few words: “n3 gave an old answer”.
     pub title: String,
     /// The failure in a sentence, without its full stop.
@@ -67,13 +85,24 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// Returns a failure without a time, a replica or steps.
+    /// Returns a failure in the words of another tester, without a time, a replica or steps.
     pub fn new(kind: Kind, title: String, what: String) -> Self {
         Self {
             kind,
             title,
             what,
             ..Self::default()
+        }
+    }
+
+    /// Weakens the claim that a value was never written, for a history that lacks its older operations.
+    pub fn limit_to_recent(&mut self) {
+        if let Some(mut symptom) = self.symptom.as_deref().cloned()
+            && let Symptom::WrongAnswer { contradiction, .. } = &mut symptom
+            && let Contradiction::NeverWritten(value) = contradiction
+        {
+            *contradiction = Contradiction::NotRecentlyWritten(value.clone());
+            self.set_symptom(symptom);
         }
     }
 

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::outage::{Classified, Diagnosis, Outage, Reign, duration};
+use super::outage::{Classified, Diagnosis, Outage, Reign};
 use super::rpc::RpcKind;
-use crate::counted;
-use crate::failure::Cause;
+use crate::failure::{Cause, Incident, Led, Length, OutageClue};
 use crate::run::Step;
 
 /// The tolerance for comparing times: a state report may be seen this much earlier than a message that the
@@ -43,19 +42,19 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
         .filter(|&balance| balance > 0)
         .collect();
     let (evidence, cause) = if let Some(last_us) = outage.fell_silent(reign) {
-        let last = run.time(last_us);
         (
-            format!(
-                "{name} sent nothing to its followers after {last}. Does it keep sending entries and heartbeats?"
-            ),
+            OutageClue::LeaderSilent {
+                node: name.into(),
+                since: run.at(last_us),
+            },
             Cause::RareHeartbeats,
         )
     } else if replies.clone().count() == 0 {
-        let sent = counted(sent.count(), "message", "messages");
         (
-            format!(
-                "{name} sent {sent} to its followers, and got no reply. Do followers reply to AppendEntries?"
-            ),
+            OutageClue::NoAppendReplies {
+                node: name.into(),
+                sent: sent.count(),
+            },
             Cause::AppendUnanswered,
         )
     } else if rejected > accepted
@@ -64,39 +63,25 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
     {
         let all = replies.count();
         (
-            format!(
-                "The followers rejected AppendEntries in {rejected} of their {all} replies. Do the logs ever match?"
-            ),
+            OutageClue::AppendsRejected { rejected, all },
             Cause::AppendRejected,
         )
     } else {
-        let did = match accepted {
-            0 => format!(
-                "sent it {}",
-                counted(replies.count(), "message", "messages")
-            ),
-            _ => format!("accepted {accepted} AppendEntries"),
-        };
+        let all = replies.count();
         (
-            format!("Its followers {did}. Does the leader commit entries, apply them and answer?"),
+            OutageClue::AppendsAnswered { accepted, all },
             Cause::NotCommitted,
         )
     };
-    let (from, until) = (run.time(reign.from_us), run.time(reign.until_us));
-    let led = format!("{name} led{} from {from} to {until}", reign.term_words());
-    let since = if reign.from_us < outage.from_us {
-        format!(" after {}", run.time(outage.from_us))
-    } else {
-        String::new()
+    let headline = OutageClue::NoWrite {
+        led: led(outage, reign),
+        from: run.at(reign.from_us),
+        until: run.at(reign.until_us),
+        since: (reign.from_us < outage.from_us).then(|| run.at(outage.from_us)),
+        is_guess: !outage.is_reported,
     };
     Diagnosis {
-        hints: vec![
-            format!(
-                "{led}, but acknowledged no write{since}{}.",
-                outage.caveat()
-            ),
-            evidence,
-        ],
+        hints: vec![headline, evidence],
         steps: vec![elected(outage, reign)],
         causes: vec![cause],
     }
@@ -116,14 +101,13 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         .find(|reign| reign.until_us - reign.from_us == median_us);
     let reign = typical.expect("the median is the length of a reign");
     let mut diagnosis = Diagnosis {
-        hints: vec![format!(
-            "Leaders are deposed at once{}: {} were elected between {} and {}, and half of them led for at most {}.",
-            outage.caveat(),
-            reigns.len(),
-            run.time(outage.from_us),
-            run.time(outage.until_us),
-            duration(median_us),
-        )],
+        hints: vec![OutageClue::ShortReigns {
+            is_guess: !outage.is_reported,
+            count: reigns.len(),
+            from: run.at(outage.from_us),
+            until: run.at(outage.until_us),
+            median: Length(median_us),
+        }],
         steps: vec![elected(outage, reign)],
         causes: vec![Cause::TimerNotRestarted],
     };
@@ -134,11 +118,10 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
     let Some(request) = challenge.map(|it| it.message) else {
         return diagnosis;
     };
-    let (leader, rival, at_us) = (
-        run.name(reign.node),
-        run.name(request.from),
-        request.sent_us,
-    );
+    let (rival, at_us) = (run.name(request.from).to_owned(), request.sent_us);
+    let event = Incident::StartedElection {
+        node: rival.clone(),
+    };
     let from_leader = outage.messages.iter().filter(|Classified { message, .. }| {
         let is_to_rival = message.to == request.from || request.from == reign.node;
         message.from == reign.node
@@ -147,39 +130,48 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
     });
     let arrivals = from_leader.filter_map(|it| it.message.arrived_us);
     let heard_us = arrivals.filter(|&us| us <= at_us).max();
-    let (term, after) = (reign.term_words(), duration(at_us - reign.from_us));
+    let (led, after) = (led(outage, reign), Length(at_us - reign.from_us));
     let silence_us = at_us - heard_us.unwrap_or(reign.from_us);
-    let silence = duration(silence_us);
+    let silence = Length(silence_us);
     // An inferred reign lasts until the next election, so only reported roles can show that a leader stepped
     // down earlier.
     let hint = if reign.until_us + SLACK_US < at_us {
-        format!(
-            "{leader} led{term}, and stepped down before any other election began. Does it step down for a term that is not higher?"
-        )
+        OutageClue::SteppedDown(led)
     } else if silence_us * 4 > (at_us - reign.from_us) * 3 {
         diagnosis.causes = vec![Cause::RareHeartbeats];
-        format!(
-            "{leader} led{term}, but was silent for {silence} before {rival} started an election. Does it send heartbeats often enough, or does it step down without a reason?"
-        )
+        OutageClue::SilentBeforeElection {
+            led,
+            silence,
+            rival,
+        }
     } else if request.from == reign.node {
-        format!(
-            "{leader} led{term}, and started another election itself after {after}. Does a leader's election timer keep running?"
-        )
+        OutageClue::DeposedItself { led, after }
     } else {
-        format!(
-            "{leader} led{term}, but {rival} started an election {silence} after a message from it. Does AppendEntries restart the election timer?"
-        )
+        OutageClue::HeartbeatIgnored {
+            led,
+            silence,
+            rival,
+        }
     };
     diagnosis.hints.push(hint);
-    let text = format!("{rival} started an election");
     diagnosis
         .steps
-        .push(Step::new(at_us, Some(request.from), text));
+        .push(Step::of(at_us, Some(request.from), &event));
     diagnosis
 }
 
 fn elected(outage: &Outage, reign: &Reign) -> Step {
-    let name = outage.run.name(reign.node);
-    let text = format!("{name} began to lead{}", reign.term_words());
-    Step::new(reign.from_us, Some(reign.node), text)
+    let Led { node, term } = led(outage, reign);
+    Step::of(
+        reign.from_us,
+        Some(reign.node),
+        &Incident::BeganToLead { node, term },
+    )
+}
+
+fn led(outage: &Outage, reign: &Reign) -> Led {
+    Led {
+        node: outage.run.name(reign.node).into(),
+        term: reign.term,
+    }
 }

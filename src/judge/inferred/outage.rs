@@ -5,10 +5,9 @@ use std::collections::BTreeSet;
 use super::elections::Elections;
 use super::rpc::{Body, Rpc, RpcKind, classify};
 use super::{is_client_request, leaders};
-use crate::failure::{Cause, Clue, Kind};
+use crate::failure::{Cause, Clue, Incident, Kind, Length, OutageClue};
 use crate::recorder::MESSAGES_MAX;
 use crate::run::{FaultKind, Message, Role, Run, Step};
-use crate::seconds;
 
 /// The shortest outage that is diagnosed. A shorter one may be one ordinary election.
 const OUTAGE_US_MIN: u64 = 500_000;
@@ -19,7 +18,7 @@ const REIGNS_MIN: usize = 3;
 
 /// The likely cause of an outage.
 pub(super) struct Diagnosis {
-    pub(super) hints: Vec<String>,
+    pub(super) hints: Vec<OutageClue>,
     pub(super) steps: Vec<Step>,
     pub(super) causes: Vec<Cause>,
 }
@@ -36,7 +35,7 @@ pub(super) struct Outage<'a> {
     harmed: BTreeSet<usize>,
     /// True if the replicas report their roles, which shows when any of them reports a role other than
     /// follower.
-    is_reported: bool,
+    pub(super) is_reported: bool,
 }
 
 /// A message, with the RPC that it seems to be.
@@ -73,7 +72,7 @@ pub fn diagnose(run: &mut Run, from_us: u64, until_us: u64) {
     failure.steps.extend(last);
     failure
         .clues
-        .extend(diagnosis.hints.into_iter().map(Clue::Text));
+        .extend(diagnosis.hints.into_iter().map(Clue::Outage));
 }
 
 impl<'a> Outage<'a> {
@@ -187,25 +186,26 @@ impl<'a> Outage<'a> {
         let never_named = self.never_named_a_leader();
         if !is_readable && !self.is_reported {
             return never_named.then(|| Diagnosis {
-                hints: vec!["No replica ever named a leader in the field `leader`.".into()],
+                hints: vec![OutageClue::NoLeaderNamed],
                 steps: Vec::new(),
                 causes: vec![Cause::VotesNotRequested],
             });
         }
-        let who = if self.harmed.is_empty() {
-            "No replica"
+        let is_guess = !self.is_reported;
+        let headline = if has_ever_led {
+            OutageClue::Leaderless {
+                has_faults: !self.harmed.is_empty(),
+                from: run.at(from_us),
+                until: run.at(self.until_us),
+                is_guess,
+                never_named,
+            }
         } else {
-            "No replica of the connected majority"
+            OutageClue::NeverLed {
+                is_guess,
+                never_named,
+            }
         };
-        let (from, until) = (run.time(from_us), run.time(self.until_us));
-        let mut headline = if has_ever_led {
-            format!("{who} led between {from} and {until}{}.", self.caveat())
-        } else {
-            format!("No replica ever led{}.", self.caveat())
-        };
-        if never_named {
-            headline += " No replica ever named a leader in the field `leader`.";
-        }
         let mut diagnosis = if elections.len() > 0 {
             elections.diagnose()?
         } else {
@@ -224,29 +224,25 @@ impl<'a> Outage<'a> {
                 && !self.harmed.contains(&state.node)
         });
         let Some(state) = candidate.filter(|_| self.is_reported) else {
-            let waited = duration(self.until_us - from_us);
-            let text = format!("no election started in the next {waited}");
+            let length = Length(self.until_us - from_us);
             return Diagnosis {
-                hints: vec![format!(
-                    "No election started in {waited} without a leader. Does the election timer fire?"
-                )],
-                steps: vec![Step::new(from_us, None, text)],
+                hints: vec![OutageClue::NoElection(length)],
+                steps: vec![Step::of(from_us, None, &Incident::NoElection { length })],
                 causes: vec![Cause::NoElection],
             };
         };
-        let text = format!(
-            "{} became a candidate in term {}",
-            run.name(state.node),
-            state.term
-        );
-        let then = if is_readable {
-            "sent no request for votes"
-        } else {
-            "did not win"
+        let (node, term) = (run.name(state.node).to_owned(), state.term);
+        let event = Incident::BecameCandidate {
+            node: node.clone(),
+            term,
         };
         Diagnosis {
-            hints: vec![format!("{text}, but {then}.")],
-            steps: vec![Step::new(state.at_us, Some(state.node), text)],
+            hints: vec![OutageClue::LoneCandidate {
+                node,
+                term,
+                is_readable,
+            }],
+            steps: vec![Step::of(state.at_us, Some(state.node), &event)],
             causes: vec![Cause::VotesNotRequested],
         }
     }
@@ -302,32 +298,5 @@ impl<'a> Outage<'a> {
             .map(|message| Body::of(&message.text).leader())
             .peekable();
         leaders.peek().is_some() && leaders.all(|leader| leader == Some("FFFF"))
-    }
-
-    /// Returns the words that mark a sentence about roles as a guess.
-    pub(super) fn caveat(&self) -> &'static str {
-        if self.is_reported {
-            ""
-        } else {
-            ", as far as the messages show"
-        }
-    }
-}
-
-impl Reign {
-    /// Returns " term 3", or nothing if the program's messages have no terms.
-    pub(super) fn term_words(&self) -> String {
-        match self.term {
-            0 => String::new(),
-            term => format!(" term {term}"),
-        }
-    }
-}
-
-/// Formats a length of time in seconds, or rounded up to milliseconds if it is shorter than a second.
-pub(super) fn duration(us: u64) -> String {
-    match us {
-        ..1_000_000 => format!("{} ms", us.div_ceil(1_000).max(1)),
-        _ => seconds(us),
     }
 }

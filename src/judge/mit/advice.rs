@@ -1,20 +1,19 @@
 //! Adds what the watch has seen to a failure: panics, blocked calls, empty persisters and warnings.
 
 use super::{Watch, goroutines};
-use crate::failure::{Cause, Clue, Kind};
+use crate::failure::{Cause, Clue, Kind, LabClue, Problem, Seconds, Symptom};
 use crate::run::{Failure, FaultKind};
 use crate::wording::{Audience, Setup};
-use crate::{Run, counted, seconds, short};
-
-pub(super) const RESUMES: &str = "After a restart, a peer did not apply its log again from index 1. The lab's tester allows that, but a real service has lost those commands: lastApplied is volatile in Figure 2.";
-pub(super) const OLD_SNAPSHOT: &str = "A snapshot on applyCh moved a service back to an earlier index. The lab's tester allows that, but its handout does not.";
+use crate::{Run, short};
 
 impl Watch {
     /// Adapts the advice of a failure to MIT's lab, and adds hints from the panics, hangs and warnings that
     /// the watch has seen. If the run did not fail, the warnings become notes.
     pub(super) fn advise(&self, run: &mut Run) {
         let Some(mut failure) = run.failure.take() else {
-            self.warnings.iter().for_each(|warning| run.note(warning));
+            self.warnings
+                .iter()
+                .for_each(|warning| run.note(&warning.to_string()));
             return;
         };
         failure.audience = Audience {
@@ -47,9 +46,13 @@ impl Watch {
             );
             failure.causes = vec![Cause::Unsaved];
         }
-        failure
-            .clues
-            .extend(self.warnings.iter().cloned().map(Clue::Text));
+        failure.clues.extend(
+            self.warnings
+                .iter()
+                .cloned()
+                .map(LabClue::Warning)
+                .map(Clue::Lab),
+        );
         run.failure = Some(failure);
     }
 
@@ -79,11 +82,14 @@ impl Watch {
         };
         let name = &self.names[node];
         let goroutines = goroutines::read(lines, &self.lab.root);
-        let place = goroutines
-            .first()
-            .map(|first| format!(" in {}", first.place()));
-        failure.title = format!("{name} panicked");
-        failure.what = format!("{name} panicked{}: {reason}", place.unwrap_or_default());
+        let problem = Problem::Panicked {
+            place: goroutines.first().map(goroutines::Goroutine::place),
+            text: reason.clone(),
+        };
+        failure.set_symptom(Symptom::Replica {
+            node: name.clone(),
+            problem,
+        });
         failure.clues.clear();
         failure.causes = vec![if reason.contains("out of range") {
             Cause::IndexOutOfRange
@@ -99,27 +105,23 @@ impl Watch {
     fn explain_silence(&self, failure: &mut Failure) {
         let commands = self.applies.commands_started();
         if let Some(stuck) = &self.stuck {
-            let (name, at) = (&self.names[stuck.when.node], seconds(stuck.when.at_us));
-            let heading = format!(
-                "At {at}, {name} had not returned from {} for over a second:",
-                stuck.call
-            );
+            let heading = LabClue::Blocked {
+                node: self.names[stuck.when.node].clone(),
+                at: Seconds(stuck.when.at_us),
+                call: stuck.call.clone(),
+            };
             failure.clues.splice(
                 ..0,
                 [heading]
                     .into_iter()
                     .chain(stuck.places.clone())
-                    .map(Clue::Text),
+                    .map(Clue::Lab),
             );
             failure.causes = stuck.causes.to_vec();
         } else if commands > 0 && self.applies.highest() == 0 {
-            let commands = counted(commands, "command", "commands");
-            failure.clues.insert(
-                0,
-                Clue::Text(format!(
-                    "Start accepted {commands}, and no peer applied any."
-                )),
-            );
+            failure
+                .clues
+                .insert(0, Clue::Lab(LabClue::NothingApplied { commands }));
             failure.causes = vec![Cause::NeverApplies];
         }
     }

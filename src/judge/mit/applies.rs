@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use super::event::Command;
 use super::rpc::Request;
-use super::{Verdict, Watch, When, advice};
-use crate::failure::{Cause, Clue};
-use crate::seconds;
+use super::{Verdict, Watch, When};
+use crate::failure::{
+    Breach, Cause, Clue, LabAct, LabClue, LabWarning, Predecessor, Seconds, StartCall,
+};
 
 /// The limit on the size of the persisted Raft state that MIT's lab sets, in bytes.
 pub(super) const STATE_BYTES_MAX: usize = 2_000;
@@ -77,8 +78,8 @@ struct Place {
 
 /// The explanation of why two replicas applied different commands at one index.
 struct Conflict {
-    /// A sentence on where both commands came from, if that is known.
-    hint: Option<String>,
+    /// Where both commands came from, if that is known.
+    hint: Option<LabClue>,
     causes: &'static [Cause],
 }
 
@@ -138,10 +139,10 @@ impl Watch {
         if snapshot >= 0 {
             return Ok(());
         }
-        let did = "had saved other bytes as its snapshot than the service gave it";
+        let did = LabAct::SavedOtherBytes;
         Err(self.blame(
             when,
-            "saved a damaged snapshot",
+            Breach::SavesDamagedSnapshot,
             did,
             &[Cause::SnapshotBytes],
         ))
@@ -159,8 +160,8 @@ impl Watch {
             .insert(command, Started { index, term, when });
         self.applies.started_max = index.max(self.applies.started_max);
         if index < 1 {
-            let did = format!("accepted a command as the leader, but Start returned index {index}");
-            return Err(self.blame(when, "returned no valid index", &did, &[Cause::StartIndex]));
+            let did = LabAct::StartedAt { index };
+            return Err(self.blame(when, Breach::InvalidIndex, did, &[Cause::StartIndex]));
         }
         self.check_place(when, command)
     }
@@ -186,11 +187,14 @@ impl Watch {
                 self.replication.calibrate(command, index);
                 return Ok(());
             }
-            let did = format!("applied {command} at index {index}");
+            let did = LabAct::Applied {
+                command: command.clone(),
+                index,
+            };
             let Conflict { hint, causes } = self.explain_conflict(when.node, index, command, first);
-            let mut failure = self.blame(when, "applied a different command", &did, causes);
-            failure.clues.extend(hint.map(Clue::Text));
-            return Err(self.though(failure, earlier.when, &format!("applied {first} there")));
+            let mut failure = self.blame(when, Breach::AppliesOtherCommand, did, causes);
+            failure.clues.extend(hint.map(Clue::Lab));
+            return Err(self.though(failure, earlier.when, LabAct::AppliedThere(first.clone())));
         }
         self.applies.log.insert(
             index,
@@ -206,15 +210,13 @@ impl Watch {
             let place = Place { index, when };
             let first = *self.applies.places.entry(number).or_insert(place);
             if first.index != index {
-                let did = format!("applied {command} at index {index}");
-                let failure = self.blame(
-                    when,
-                    "applied one command at two indices",
-                    &did,
-                    &[Cause::EntryMisplaced],
-                );
-                let done = format!("applied it at index {}", first.index);
-                return Err(self.though(failure, first.when, &done));
+                let did = LabAct::Applied {
+                    command: command.clone(),
+                    index,
+                };
+                let failure = self.blame(when, Breach::AppliesTwice, did, &[Cause::EntryMisplaced]);
+                let done = LabAct::AppliedSameAt(first.index);
+                return Err(self.though(failure, first.when, done));
             }
             self.check_place(when, number)?;
         }
@@ -224,18 +226,11 @@ impl Watch {
 
     pub(super) fn check_install(&mut self, when: When, index: i64, holds: i64) -> Verdict {
         if holds != index {
-            let did = match holds {
-                ..0 => {
-                    format!("delivered a snapshot through index {index} that is empty or damaged")
-                }
-                _ => format!(
-                    "delivered a snapshot with SnapshotIndex {index}, but its bytes are those of the snapshot through index {holds}"
-                ),
-            };
+            let did = LabAct::Delivered { index, holds };
             return Err(self.blame(
                 when,
-                "delivered a wrong snapshot",
-                &did,
+                Breach::DeliversWrongSnapshot,
+                did,
                 &[Cause::SnapshotBytes],
             ));
         }
@@ -247,7 +242,7 @@ impl Watch {
             self.tally.installs += 1;
             self.catch_up.note_progress(when.node, when.at_us);
         } else if index < before {
-            self.warn(advice::OLD_SNAPSHOT);
+            self.warn(LabWarning::OldSnapshot);
         }
         Ok(())
     }
@@ -269,15 +264,12 @@ impl Watch {
         if replica.oversize < OVERSIZE_MAX {
             return Ok(());
         }
-        let did = format!(
-            "has {bytes} bytes of persisted Raft state at index {index}, though Snapshot was called every 10 entries; the lab allows less than {STATE_BYTES_MAX}"
-        );
-        Err(self.blame(
-            when,
-            "does not trim its log",
-            &did,
-            &[Cause::LogNotCompacted],
-        ))
+        let did = LabAct::Persisted {
+            bytes,
+            index,
+            limit: STATE_BYTES_MAX,
+        };
+        Err(self.blame(when, Breach::KeepsLog, did, &[Cause::LogNotCompacted]))
     }
 
     fn check_order(&self, when: When, index: i64) -> Verdict {
@@ -289,36 +281,30 @@ impl Watch {
         let has_lost_snapshot = replica.restored == 0 && replica.compacted > 0;
         let (after, causes) = match replica.source {
             Source::Boot if last > 0 => (
-                format!("after a restart with a snapshot through index {last}"),
+                Predecessor::SavedSnapshot(last),
                 &[Cause::CommitBehindSnapshot],
             ),
-            Source::Boot if has_lost_snapshot => (
-                "first after a restart, and its persister had no snapshot".into(),
-                &[Cause::SnapshotUnsaved],
-            ),
+            Source::Boot if has_lost_snapshot => {
+                (Predecessor::LostSnapshot, &[Cause::SnapshotUnsaved])
+            }
             Source::Boot if self.restart_since(when.node, 0).is_some() => {
-                ("first after a restart".into(), &[Cause::NotAppliedAgain])
+                (Predecessor::Restart, &[Cause::NotAppliedAgain])
             }
-            Source::Boot => ("first".into(), &[Cause::FirstIndex]),
-            Source::Resume => (
-                format!("after a restart, though it had applied only through index {last}"),
-                &[Cause::NotAppliedAgain],
-            ),
-            Source::Snapshot => (
-                format!("after a snapshot through index {last}"),
-                &[Cause::SnapshotOrder],
-            ),
+            Source::Boot => (Predecessor::Nothing, &[Cause::FirstIndex]),
+            Source::Resume => (Predecessor::EarlierLife(last), &[Cause::NotAppliedAgain]),
+            Source::Snapshot => (Predecessor::Snapshot(last), &[Cause::SnapshotOrder]),
             Source::Command if index > last && self.applies.may_be_compacted(index - 1) => {
-                (format!("after index {last}"), &[Cause::SnapshotOrder])
+                (Predecessor::Index(last), &[Cause::SnapshotOrder])
             }
-            Source::Command if index == last => ("twice in a row".into(), &[Cause::ApplyOrder]),
-            Source::Command => (format!("after index {last}"), &[Cause::ApplyOrder]),
+            Source::Command if index == last => (Predecessor::Itself, &[Cause::ApplyOrder]),
+            Source::Command => (Predecessor::Index(last), &[Cause::ApplyOrder]),
         };
-        let did = format!(
-            "applied index {index} {after}, where index {} was due",
-            last + 1
-        );
-        Err(self.blame(when, "applied out of order", &did, causes))
+        let did = LabAct::AppliedOutOfOrder {
+            index,
+            after,
+            due: last + 1,
+        };
+        Err(self.blame(when, Breach::AppliesOutOfOrder, did, causes))
     }
 
     /// Checks that a command is applied at the index that `Start` returned for it. The two events may be
@@ -333,18 +319,17 @@ impl Watch {
         else {
             return Ok(());
         };
-        let did = format!(
-            "returned index {} from Start for {}, but {} applied that command at index {}",
-            started.index,
-            Command::Number(command),
-            self.names[place.when.node],
-            place.index
-        );
+        let did = LabAct::Promised {
+            index: started.index,
+            command: Command::Number(command),
+            applier: self.names[place.when.node].clone(),
+            applied: place.index,
+        };
         let when = When {
             node: started.when.node,
             ..when
         };
-        Err(self.blame(when, "promised another index", &did, &[Cause::StartIndex]))
+        Err(self.blame(when, Breach::PromisesOtherIndex, did, &[Cause::StartIndex]))
     }
 
     /// Returns a hint and the advice for a replica that applied `command` where another had applied `first`.
@@ -362,19 +347,17 @@ impl Watch {
                 causes: &[],
             };
         };
-        let origin = |started: Started| {
-            let (name, at) = (&self.names[started.when.node], seconds(started.when.at_us));
-            format!(
-                "{name} at {at}, for index {} in term {}",
-                started.index, started.term
-            )
+        let origin = |Started { index, term, when }| StartCall {
+            node: self.names[when.node].clone(),
+            at: Seconds(when.at_us),
+            index,
+            term,
         };
-        let hint = format!(
-            "Start accepted the command that {} applied on {}, and the other on {}.",
-            self.names[node],
-            origin(own),
-            origin(other)
-        );
+        let hint = LabClue::Origins {
+            node: self.names[node].clone(),
+            own: origin(own),
+            other: origin(other),
+        };
         let reaches = |request: &Request| matches!(request, Request::Append(append) if append.term > own.term && append.end >= index);
         let was_checked = self.replication.matched_after(node, own.term) >= Some(index)
             || self.calls.unanswered(node).any(reaches);

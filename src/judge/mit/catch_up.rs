@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use super::{Verdict, Watch, When};
-use crate::failure::{Cause, Doubt, Kind};
-use crate::{Run, seconds};
+use crate::Run;
+use crate::failure::{Breach, Cause, Doubt, Kind, LabAct, Seconds};
 
 /// The run becomes undecided if a lagging replica still makes progress, but has not reached the goal this
 /// many times `wait_us` after the goal was set.
@@ -98,11 +98,12 @@ impl Watch {
             return Ok(());
         }
         let (index, reached) = (goal.index, self.applies.index_of(node));
-        let did = format!(
-            "has applied nothing after index {reached} for {}, though there was no fault, and index {index} was committed at {}",
-            seconds(self.wait_us),
-            seconds(goal.since_us)
-        );
+        let did = LabAct::Lagged {
+            reached,
+            wait: Seconds(self.wait_us),
+            index,
+            at: Seconds(goal.since_us),
+        };
         let causes = if self.replication.has_stored(node, index) {
             &[Cause::CommitNotLearned]
         } else if self.applies.may_be_compacted(reached + 1) {
@@ -115,8 +116,8 @@ impl Watch {
                 node,
                 at_us: now_us,
             },
-            "does not catch up",
-            &did,
+            Breach::Lags,
+            did,
             causes,
         );
         failure.kind = Kind::Silent;

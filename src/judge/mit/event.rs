@@ -82,7 +82,7 @@ pub(super) struct Blocked {
 /// The command of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(untagged)]
-pub(super) enum Command {
+pub enum Command {
     /// A number. Each client request is encoded as a unique number.
     Number(i64),
     /// A value that the solution has added, as Go prints it.

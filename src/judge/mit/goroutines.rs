@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use super::event::Blocked;
 use super::{STAND_INS, Verdict, Watch, When};
-use crate::failure::{Cause, Clue, Kind};
+use crate::failure::{Breach, Cause, Clue, Frames, Kind, LabAct, LabClue, Seconds};
 use crate::run::Line;
-use crate::{counted, seconds, short};
+use crate::short;
 
 /// The maximum number of code locations that are listed for a hang.
 const PLACES_MAX: usize = 8;
@@ -19,8 +19,8 @@ const FRAMES_MAX: usize = 3;
 pub(super) struct Stuck {
     pub(super) when: When,
     pub(super) call: String,
-    /// A sentence for each place in the student's code at which goroutines wait or run.
-    pub(super) places: Vec<String>,
+    /// A clue for each place in the student's code at which goroutines wait or run.
+    pub(super) places: Vec<LabClue>,
     pub(super) causes: &'static [Cause],
 }
 
@@ -35,11 +35,16 @@ pub(super) struct Goroutine {
 /// The state of a goroutine in a traceback. The states in which it is most likely to hold the lock sort
 /// first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Wait {
+pub enum Wait {
+    /// It waits to send on a channel.
     Send,
+    /// It runs, or could run.
     Running,
+    /// It waits for a lock.
     Lock,
+    /// It waits for an RPC.
     Call,
+    /// It sleeps, or waits for something else.
     Other,
 }
 
@@ -108,9 +113,9 @@ fn is_students(file: &str, root: &str) -> bool {
 }
 
 impl Goroutine {
-    /// Returns the innermost of the student's frames as one phrase, joined by “called from”.
-    pub(super) fn place(&self) -> String {
-        self.frames[..self.frames.len().min(FRAMES_MAX)].join(", called from ")
+    /// Returns the innermost of the student's frames.
+    pub(super) fn place(&self) -> Frames {
+        Frames(self.frames.iter().take(FRAMES_MAX).cloned().collect())
     }
 }
 
@@ -135,21 +140,20 @@ impl Watch {
             self.stuck = Some(stuck);
             return Ok(());
         }
-        let did = format!(
-            "has not returned from {} for {}",
-            stuck.call,
-            seconds(blocked.waited_us)
-        );
-        let mut failure = self.blame(when, "hangs", &did, causes);
+        let did = LabAct::Blocked {
+            call: stuck.call,
+            wait: Seconds(blocked.waited_us),
+        };
+        let mut failure = self.blame(when, Breach::Hangs, did, causes);
         failure.kind = Kind::Hang;
-        failure.clues = stuck.places.into_iter().map(Clue::Text).collect();
+        failure.clues = stuck.places.into_iter().map(Clue::Lab).collect();
         Err(failure)
     }
 }
 
-/// Returns a sentence for each place in the student's code at which goroutines wait or run, up to
+/// Returns a clue for each place in the student's code at which goroutines wait or run, up to
 /// `PLACES_MAX`.
-fn places(goroutines: &[Goroutine]) -> Vec<String> {
+fn places(goroutines: &[Goroutine]) -> Vec<LabClue> {
     let mut counts = BTreeMap::<_, usize>::new();
     for goroutine in goroutines {
         // List deeper stacks first, because a goroutine that takes the lock twice has the deepest stack.
@@ -158,18 +162,6 @@ fn places(goroutines: &[Goroutine]) -> Vec<String> {
             .entry((goroutine.wait, depth, goroutine.place()))
             .or_default() += 1;
     }
-    let sentence = |((wait, _, place), count)| {
-        let (one, many) = match wait {
-            Wait::Send => (
-                "goroutine waits to send on a channel",
-                "goroutines wait to send on a channel",
-            ),
-            Wait::Running => ("goroutine runs", "goroutines run"),
-            Wait::Lock => ("goroutine waits for a lock", "goroutines wait for a lock"),
-            Wait::Call => ("goroutine waits for an RPC", "goroutines wait for an RPC"),
-            Wait::Other => ("goroutine sleeps or waits", "goroutines sleep or wait"),
-        };
-        format!("{} in {place}.", counted(count, one, many))
-    };
-    counts.into_iter().take(PLACES_MAX).map(sentence).collect()
+    let clue = |((wait, _, place), count)| LabClue::Goroutines { count, wait, place };
+    counts.into_iter().take(PLACES_MAX).map(clue).collect()
 }

@@ -19,20 +19,22 @@ mod tally;
 mod tests;
 mod votes;
 
-use std::collections::BTreeSet;
-
 use applies::Applies;
 use calls::Calls;
 use catch_up::CatchUp;
+pub use event::Command;
 use event::{Event, Written};
 use goroutines::Stuck;
+pub use goroutines::Wait;
 use replication::Replication;
 use rpc::Request;
 pub use settings::adjust;
 pub use tally::Tally;
 use votes::Votes;
 
-use crate::failure::{Cause, Doubt, Kind};
+use crate::failure::{
+    Breach, Cause, Doubt, Earlier, Incident, Kind, LabAct, LabWarning, Seconds, Symptom,
+};
 use crate::keys::NodeInTerm;
 use crate::run::{Failure, Step};
 use crate::{Order, Run, Said, Settings, short};
@@ -93,7 +95,7 @@ pub struct Watch {
     /// The last call into a solution that was reported as slow, but not yet as hanging. It helps to explain a
     /// cluster that goes silent.
     stuck: Option<Stuck>,
-    warnings: BTreeSet<String>,
+    warnings: Vec<LabWarning>,
     failure: Option<Failure>,
     /// The reason why the run can have no verdict.
     doubt: Option<Doubt>,
@@ -116,7 +118,7 @@ impl Watch {
             replication: Replication::new(nodes),
             votes: Votes::new(nodes),
             stuck: None,
-            warnings: BTreeSet::new(),
+            warnings: Vec::new(),
             failure: None,
             doubt: None,
             tally: Tally::default(),
@@ -240,10 +242,10 @@ impl Watch {
             Event::Install { index, holds } => return self.check_install(when, index, holds),
             Event::Resume { index } => {
                 self.applies.resume(when.node, index);
-                self.warn(advice::RESUMES);
+                self.warn(LabWarning::Resumes);
             }
             Event::Stuck(stuck) => return self.check_stuck(when, &stuck),
-            Event::Warning { text } => self.warn(&text),
+            Event::Warning { text } => self.warn(LabWarning::Quoted(short(&text))),
             Event::Unusable { text } => self.doubt = Some(Doubt::Unusable(short(&text))),
             Event::Decoded { .. } => {}
         }
@@ -277,9 +279,10 @@ impl Watch {
         }
     }
 
-    fn warn(&mut self, text: &str) {
-        if self.warnings.len() < WARNINGS_MAX {
-            self.warnings.insert(short(text));
+    fn warn(&mut self, warning: LabWarning) {
+        if self.warnings.len() < WARNINGS_MAX && !self.warnings.contains(&warning) {
+            self.warnings.push(warning);
+            self.warnings.sort_by_key(ToString::to_string);
         }
     }
 
@@ -290,21 +293,31 @@ impl Watch {
         restarts.copied().next_back().filter(|&us| us >= since_us)
     }
 
-    /// Returns a failure that blames the replica in `when`. Its title is the replica's name followed by
-    /// `title`, and its description is that name followed by `did`.
+    /// Returns a failure that blames the replica in `when`.
     #[allow(
         clippy::unnecessary_box_returns,
         reason = "a `Verdict` needs the box; only in wasm is a `Failure` small enough for this lint"
     )]
-    fn blame(&self, when: When, title: &str, did: &str, causes: &'static [Cause]) -> Box<Failure> {
+    fn blame(
+        &self,
+        when: When,
+        breach: Breach,
+        did: LabAct,
+        causes: &'static [Cause],
+    ) -> Box<Failure> {
         let name = &self.names[when.node];
-        let what = format!("{name} {did}");
+        let symptom = Symptom::Lab {
+            node: name.clone(),
+            breach,
+            did,
+            earlier: None,
+        };
         Box::new(Failure {
             at_us: when.at_us,
             node: Some(name.clone()),
-            steps: vec![Step::new(when.at_us, Some(when.node), what.clone())],
+            steps: vec![Step::of(when.at_us, Some(when.node), &symptom)],
             causes: causes.to_vec(),
-            ..Failure::new(Kind::Raft, format!("{name} {title}"), what)
+            ..Failure::of(Kind::Raft, symptom)
         })
     }
 
@@ -314,20 +327,31 @@ impl Watch {
         clippy::unnecessary_box_returns,
         reason = "a `Verdict` needs the box; only in wasm is a `Failure` small enough for this lint"
     )]
-    fn though(&self, mut failure: Box<Failure>, earlier: When, done: &str) -> Box<Failure> {
-        let name = &self.names[earlier.node];
-        let is_same = failure.node.as_ref() == Some(name);
-        let (who, at) = (
-            if is_same { "it" } else { name },
-            crate::seconds(earlier.at_us),
-        );
-        failure.what = format!("{}, though {who} had {done} at {at}", failure.what);
-        let step = Step::new(
-            earlier.at_us,
-            Some(earlier.node),
-            format!("{name} has {done}"),
-        );
-        failure.steps.insert(0, step);
+    fn though(&self, mut failure: Box<Failure>, when: When, done: LabAct) -> Box<Failure> {
+        let name = &self.names[when.node];
+        if let Some(Symptom::Lab {
+            node, breach, did, ..
+        }) = failure.symptom.as_deref().cloned()
+        {
+            let earlier = Some(Earlier {
+                other: (*name != node).then(|| name.clone()),
+                done: done.clone(),
+                at: Seconds(when.at_us),
+            });
+            failure.set_symptom(Symptom::Lab {
+                node,
+                breach,
+                did,
+                earlier,
+            });
+        }
+        let event = Incident::SeenInLab {
+            node: name.clone(),
+            done,
+        };
+        failure
+            .steps
+            .insert(0, Step::of(when.at_us, Some(when.node), &event));
         failure
     }
 }

@@ -8,8 +8,7 @@ use std::collections::BTreeMap;
 use super::event::Command;
 use super::rpc::{Answer, Append, Request, Vote};
 use super::{Verdict, Watch, When};
-use crate::counted;
-use crate::failure::Cause;
+use crate::failure::{Breach, Cause, LabAct};
 use crate::keys::EntryId;
 
 #[derive(Debug, Default)]
@@ -62,12 +61,10 @@ pub(super) struct Shortfall {
 }
 
 impl Floor {
-    /// Returns a phrase such as “stored the committed entry 3 from term 2”, for a failure message.
-    pub(super) fn held(self) -> String {
-        format!(
-            "stored the committed entry {} from term {}",
-            self.index, self.term
-        )
+    /// Returns the step in which the replica stored the entry.
+    pub(super) fn held(self) -> LabAct {
+        let Self { index, term, .. } = self;
+        LabAct::StoredCommitted { index, term }
     }
 }
 
@@ -206,26 +203,16 @@ impl Watch {
         if !is_provable {
             return Ok(());
         }
-        let did = format!(
-            "rejected the entries after index {end} in term {}",
-            append.term
-        );
-        let failure = match self.restart_since(when.node, at_us) {
-            Some(_) => self.blame(
-                when,
-                "forgot an entry that it had accepted",
-                &did,
-                &[Cause::LogUnsaved],
-            ),
-            None => self.blame(
-                when,
-                "lost an entry that it had accepted",
-                &did,
-                &[Cause::LogCut],
-            ),
+        let did = LabAct::Rejected {
+            after: end,
+            term: append.term,
         };
-        let done = format!("accepted entry {end} from the same leader");
-        Err(self.though(failure, When { at_us, ..when }, &done))
+        let failure = match self.restart_since(when.node, at_us) {
+            Some(_) => self.blame(when, Breach::ForgetsAccepted, did, &[Cause::LogUnsaved]),
+            None => self.blame(when, Breach::LosesAccepted, did, &[Cause::LogCut]),
+        };
+        let done = LabAct::Accepted(end);
+        Err(self.though(failure, When { at_us, ..when }, done))
     }
 
     /// Checks that an index is committed when the first replica applies it.
@@ -247,25 +234,25 @@ impl Watch {
             .next_back()
             .and_then(|&term| self.votes.leader_of(term));
         Err(if copies > nodes / 2 {
-            let did = format!(
-                "applied index {index}, an entry from a term before {term}, though no majority had an entry from term {term} yet"
-            );
+            let did = LabAct::AppliedOlderTerm { index, term };
             self.blame(
                 when,
-                "committed an entry from an earlier term",
-                &did,
+                Breach::AppliesOlderTerm,
+                did,
                 &[Cause::OlderTermCommitted],
             )
         } else {
-            let copies = counted(copies, "replica", "replicas");
-            let did =
-                format!("applied index {index}, though only {copies} of {nodes} had accepted it");
+            let did = LabAct::AppliedEarly {
+                index,
+                copies,
+                nodes,
+            };
             let causes = if leads == Some(when.node) {
                 &[Cause::TooFewCopies]
             } else {
                 &[Cause::AppliesUncommitted]
             };
-            self.blame(when, "committed too early", &did, causes)
+            self.blame(when, Breach::TooFewCopies, did, causes)
         })
     }
 

@@ -5,9 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::replication::Shortfall;
 use super::rpc::{Answer, Vote};
 use super::{Verdict, Watch, When};
-use crate::failure::{Cause, Clue};
+use crate::failure::{Breach, Cause, Clue, LabAct, LabClue, Names, Seconds};
 use crate::keys::{EntryId, NodeInTerm};
-use crate::{listed, seconds};
 
 #[derive(Debug, Default)]
 pub(super) struct Votes {
@@ -100,10 +99,10 @@ impl Watch {
             at_us,
         } = self.votes.promises[when.node];
         if term < promised && self.restart_since(when.node, at_us).is_some() {
-            let did = format!("came back from a kill in term {term}");
-            let failure = self.blame(when, "forgot its term", &did, &[Cause::Unsaved]);
-            let done = format!("voted in term {promised}");
-            return Err(self.though(failure, When { at_us, ..when }, &done));
+            let did = LabAct::RestartedInTerm(term);
+            let failure = self.blame(when, Breach::ForgetsTerm, did, &[Cause::Unsaved]);
+            let done = LabAct::VotedInTerm(promised);
+            return Err(self.though(failure, When { at_us, ..when }, done));
         }
         if is_leader {
             self.check_leader(when, term, "GetState")?;
@@ -118,11 +117,13 @@ impl Watch {
             if first.when.node == when.node {
                 return Ok(());
             }
-            let did = format!("acted as the leader of term {term} (in {source})");
+            let did = LabAct::Led { term, source };
             let causes = self.second_leader_advice(when.node, term);
-            let failure = self.blame(when, "is a second leader in one term", &did, causes);
-            let done = format!("done the same (in {})", first.source);
-            return Err(self.though(failure, first.when, &done));
+            let failure = self.blame(when, Breach::ElectionSafety, did, causes);
+            let done = LabAct::LedToo {
+                source: first.source,
+            };
+            return Err(self.though(failure, first.when, done));
         }
         self.votes.leaders.insert(term, Leader { when, source });
         self.votes.promise(when, term);
@@ -130,12 +131,14 @@ impl Watch {
         let Some(voters) = self.lacking_majority(when.node, term) else {
             return Ok(());
         };
-        let did = format!(
-            "acted as the leader of term {term} (in {source}), though in that term it had only {voters}, among {} replicas",
-            self.names.len()
-        );
+        let did = LabAct::LedMinority {
+            term,
+            source,
+            voters,
+            all: self.names.len(),
+        };
         let causes = self.second_leader_advice(when.node, term);
-        Err(self.blame(when, "leads without a majority", &did, causes))
+        Err(self.blame(when, Breach::NotElected, did, causes))
     }
 
     pub(super) fn check_candidate(&mut self, when: When, vote: &Vote) -> Verdict {
@@ -148,20 +151,16 @@ impl Watch {
             return Ok(());
         };
         let EntryId { term, index } = log_end;
-        let did = format!("asked for votes with a log that ends at index {index} in term {term}");
-        let (title, causes) = match self.restart_since(when.node, floor.since_us) {
-            Some(_) => ("forgot a committed entry", &[Cause::LogUnsaved]),
-            None => ("lost a committed entry", &[Cause::LogCut]),
+        let did = LabAct::AskedForVotes { index, term };
+        let (breach, causes) = match self.restart_since(when.node, floor.since_us) {
+            Some(_) => (Breach::ForgetsCommitted, &[Cause::LogUnsaved]),
+            None => (Breach::LosesCommitted, &[Cause::LogCut]),
         };
         let earlier = When {
             at_us: floor.since_us,
             ..when
         };
-        Err(self.though(
-            self.blame(when, title, &did, causes),
-            earlier,
-            &floor.held(),
-        ))
+        Err(self.though(self.blame(when, breach, did, causes), earlier, floor.held()))
     }
 
     pub(super) fn check_vote(
@@ -213,28 +212,22 @@ impl Watch {
             return Ok(());
         };
         let (first, at_us) = (earlier.candidate, earlier.at_us);
-        let did = format!("granted {} its vote in term {term}", self.names[candidate]);
+        let did = LabAct::Granted {
+            candidate: self.names[candidate].clone(),
+            term,
+        };
         let restart_us = self.restart_since(when.node, at_us);
         let mut failure = match restart_us {
-            Some(_) => self.blame(when, "forgot its vote", &did, &[Cause::VoteUnsaved]),
-            None => self.blame(when, "voted twice in one term", &did, &[Cause::VotesTwice]),
-        };
-        let restart = |us| {
-            format!(
-                "It was killed in between, and restarted at {}.",
-                seconds(us)
-            )
+            Some(_) => self.blame(when, Breach::ForgetsVote, did, &[Cause::VoteUnsaved]),
+            None => self.blame(when, Breach::VotesTwice, did, &[Cause::VotesTwice]),
         };
         failure
             .clues
-            .extend(restart_us.map(restart).map(Clue::Text));
-        let first = if first == when.node {
-            "itself"
-        } else {
-            &self.names[first]
+            .extend(restart_us.map(|us| Clue::Lab(LabClue::Restarted(Seconds(us)))));
+        let done = LabAct::HadVoted {
+            candidate: (first != when.node).then(|| self.names[first].clone()),
         };
-        let done = format!("voted for {first} in that term");
-        Err(self.though(failure, When { at_us, ..when }, &done))
+        Err(self.though(failure, When { at_us, ..when }, done))
     }
 
     fn check_up_to_date(&self, when: When, candidate: usize, vote: &Vote) -> Verdict {
@@ -242,10 +235,11 @@ impl Watch {
             return Ok(());
         };
         let EntryId { term, index } = log_end;
-        let did = format!(
-            "voted for {}, whose log ends at index {index} in term {term}",
-            self.names[candidate]
-        );
+        let did = LabAct::VotedForLog {
+            candidate: self.names[candidate].clone(),
+            index,
+            term,
+        };
         let causes: &[Cause] = match self.restart_since(when.node, floor.since_us) {
             Some(_) => &[Cause::LogUnsaved, Cause::VotesForOlderLog],
             None => &[Cause::VotesForOlderLog],
@@ -254,13 +248,12 @@ impl Watch {
             at_us: floor.since_us,
             ..when
         };
-        let failure = self.blame(when, "voted for an older log", &did, causes);
-        Err(self.though(failure, earlier, &floor.held()))
+        let failure = self.blame(when, Breach::VotesForOlderLog, did, causes);
+        Err(self.though(failure, earlier, floor.held()))
     }
 
-    /// If the RPCs prove that a replica had no majority in this term, returns a phrase that lists its votes,
-    /// such as "its own vote". Otherwise returns `None`.
-    fn lacking_majority(&self, node: usize, term: i64) -> Option<String> {
+    /// If the RPCs prove that a replica had no majority in this term, returns the others that voted for it.
+    fn lacking_majority(&self, node: usize, term: i64) -> Option<Names> {
         if self.votes.is_unclear || self.votes.campaigns.is_empty() {
             return None;
         }
@@ -270,11 +263,8 @@ impl Watch {
             .get(&NodeInTerm { term, node })
             .into_iter()
             .flatten();
-        let names: Vec<&str> = voters.map(|&voter| &*self.names[voter]).collect();
-        (names.len() < self.names.len() / 2).then(|| match names[..] {
-            [] => "its own vote".into(),
-            _ => format!("its own vote and that of {}", listed(&names)),
-        })
+        let names: Names = voters.map(|&voter| &*self.names[voter]).collect();
+        (names.0.len() < self.names.len() / 2).then_some(names)
     }
 
     fn second_leader_advice(&self, node: usize, term: i64) -> &'static [Cause] {

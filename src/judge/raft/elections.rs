@@ -2,46 +2,46 @@
 
 use super::log::Log;
 use super::{Candidacy, Change, Checker, Claim, Deferred, Role, Rule, Verdict, Vote, When};
-use crate::failure::Cause;
+use crate::failure::{Act, Breach, Cause, Objection};
 use crate::keys::NodeInTerm;
 use crate::stages::Stage;
 
 const FORGETS_TERM: Rule = Rule {
-    title: "forgot its term",
+    breach: Breach::ForgetsTerm,
     cause: Cause::Unsaved,
 };
 /// A replica must remember its vote across a restart.
 pub const FORGETS_VOTE: Rule = Rule {
-    title: "forgot its vote",
+    breach: Breach::ForgetsVote,
     cause: Cause::Unsaved,
 };
 const TERM_FALLS: Rule = Rule {
-    title: "went back to an older term",
+    breach: Breach::TermFalls,
     cause: Cause::TermLowered,
 };
 /// A replica votes for at most one candidate in a term.
 pub const VOTES_TWICE: Rule = Rule {
-    title: "voted twice in one term",
+    breach: Breach::VotesTwice,
     cause: Cause::VotesTwice,
 };
 const WITHDRAWS_VOTE: Rule = Rule {
-    title: "took back its vote",
+    breach: Breach::WithdrawsVote,
     cause: Cause::VoteCleared,
 };
 const VOTES_FOR_OLDER_LOG: Rule = Rule {
-    title: "voted for an older log",
+    breach: Breach::VotesForOlderLog,
     cause: Cause::VotesForOlderLog,
 };
 const ELECTION_SAFETY: Rule = Rule {
-    title: "is a second leader in one term",
+    breach: Breach::ElectionSafety,
     cause: Cause::VotesMiscounted,
 };
 const KEEPS_LEADING: Rule = Rule {
-    title: ELECTION_SAFETY.title,
+    breach: Breach::ElectionSafety,
     cause: Cause::KeepsLeading,
 };
 const NOT_ELECTED: Rule = Rule {
-    title: "leads without a majority",
+    breach: Breach::NotElected,
     cause: Cause::VotesMiscounted,
 };
 
@@ -56,15 +56,12 @@ impl Checker {
             self.misses_steps && change.is_back && !later.any(|(_, first)| first.node == when.node);
         if term < old.term && !may_be_unsaved {
             let (rule, did) = if change.is_back {
-                (
-                    FORGETS_TERM,
-                    format!("came back from a kill in term {term}"),
-                )
+                (FORGETS_TERM, Act::RestartedInTerm(term))
             } else {
-                (TERM_FALLS, format!("went to term {term}"))
+                (TERM_FALLS, Act::WentToTerm(term))
             };
-            let done = format!("been in term {}", old.term);
-            return self.contradicts(&rule, *when, &did, change.before(), &done);
+            let done = Act::HadBeenInTerm(old.term);
+            return self.contradicts(&rule, *when, did, change.before(), done);
         }
         // Elections begin with term 1, so this replica reports no terms or has seen no election.
         if term == 0 {
@@ -83,15 +80,15 @@ impl Checker {
         if change.begins_to_lead() {
             let first = *self.leaders.entry(term).or_insert(*when);
             if first.node != when.node {
-                let did = format!("became the leader of term {term}");
-                let done = format!("become the leader of term {term}");
+                let did = Act::BecameLeader { term };
+                let done = Act::HadBecomeLeader { term };
                 let has_stayed = old.role == Role::Leader && !self.misses_steps;
                 let rule = if has_stayed {
                     KEEPS_LEADING
                 } else {
                     ELECTION_SAFETY
                 };
-                return self.contradicts(&rule, *when, &did, first, &done);
+                return self.contradicts(&rule, *when, did, first, done);
             }
             let claim = Claim::Elected { term };
             self.claims.push_back(Deferred { when: *when, claim });
@@ -106,25 +103,15 @@ impl Checker {
             .get(&when.in_term(term))
             .copied()
             .filter(|vote| !vote.is_lost);
-        let name = |node: usize| {
-            if node == when.node {
-                "itself"
-            } else {
-                &self.names[node]
-            }
+        let voted = |node: usize| Act::Voted {
+            candidate: (node != when.node).then(|| self.names[node].clone()),
+            term,
         };
-        let voted = |node: usize| format!("voted for {} in term {term}", name(node));
         let Some(candidate) = change.new.vote else {
             return match earlier {
                 Some(first) if change.is_back => {
-                    let did = "came back from a kill without a vote";
-                    self.contradicts(
-                        &FORGETS_VOTE,
-                        when,
-                        did,
-                        first.when,
-                        &voted(first.candidate),
-                    )
+                    let did = Act::RestartedWithoutVote;
+                    self.contradicts(&FORGETS_VOTE, when, did, first.when, voted(first.candidate))
                 }
                 Some(_) => {
                     let claim = Claim::Withdrawn { term };
@@ -142,7 +129,7 @@ impl Checker {
             .is_some_and(|it| it.node == candidate);
         if let Some(first) = earlier.filter(|first| first.candidate != candidate && !has_won) {
             let (did, done) = (voted(candidate), voted(first.candidate));
-            return self.contradicts(&VOTES_TWICE, when, &did, first.when, &done);
+            return self.contradicts(&VOTES_TWICE, when, did, first.when, done);
         }
         // The log may have changed in the same step, before or after the vote, so use the less up to date of
         // the old and the new log.
@@ -163,17 +150,18 @@ impl Checker {
         {
             let (did, theirs) = (voted(candidate), candidacy.log_end);
             let done = if theirs.term < own.term {
-                format!(
-                    "asked with an older log (its last entry is from term {}, the voter's from term {})",
-                    theirs.term, own.term
-                )
+                Act::AskedWithOlderTerm {
+                    term: theirs.term,
+                    voters_term: own.term,
+                }
             } else {
-                format!(
-                    "asked with an older log (it ends at index {}, the voter's at {}, both in term {})",
-                    theirs.index, own.index, own.term
-                )
+                Act::AskedWithShorterLog {
+                    index: theirs.index,
+                    voters_index: own.index,
+                    term: own.term,
+                }
             };
-            return self.contradicts(&VOTES_FOR_OLDER_LOG, when, &did, candidacy.when, &done);
+            return self.contradicts(&VOTES_FOR_OLDER_LOG, when, did, candidacy.when, done);
         }
         if earlier.is_none() {
             self.votes.insert(
@@ -202,14 +190,9 @@ impl Checker {
         if !is_same_term || replica.restarted_us >= when.at_us {
             return Ok(());
         }
-        let candidate = if vote.candidate == when.node {
-            "itself"
-        } else {
-            &self.names[vote.candidate]
-        };
-        let did = format!("cleared its vote in term {term}");
-        let done = format!("voted for {candidate} in that term");
-        self.contradicts(&WITHDRAWS_VOTE, when, &did, vote.when, &done)
+        let candidate = (vote.candidate != when.node).then(|| self.names[vote.candidate].clone());
+        let (did, done) = (Act::ClearedVote { term }, Act::HadVoted { candidate });
+        self.contradicts(&WITHDRAWS_VOTE, when, did, vote.when, done)
     }
 
     pub(super) fn check_elected(&self, when: When, term: u64) -> Verdict {
@@ -222,13 +205,8 @@ impl Checker {
                 },
             );
         voters.map_or(Ok(()), |voters| {
-            let did = format!("became the leader of term {term}");
-            self.broken(
-                &NOT_ELECTED,
-                when,
-                &did,
-                &format!("only {voters} had voted for it"),
-            )
+            let did = Act::BecameLeader { term };
+            self.broken(&NOT_ELECTED, when, did, Objection::FewVotes(voters))
         })
     }
 }

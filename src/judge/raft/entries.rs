@@ -6,55 +6,54 @@ use super::log::is_same;
 use super::{
     Change, Checker, Claim, Committed, Deferred, Entry, Role, Rule, Stored, Verdict, When,
 };
-use crate::failure::Cause;
+use crate::failure::{Act, Breach, Cause, EntryAt, Objection};
 use crate::keys::EntryId;
-use crate::short;
 
 /// A replica must remember its log across a restart.
 pub const FORGETS_ENTRY: Rule = Rule {
-    title: "forgot a part of its log",
+    breach: Breach::ForgetsEntry,
     cause: Cause::Unsaved,
 };
 const APPEND_ONLY: Rule = Rule {
-    title: "changed its log while it led",
+    breach: Breach::AppendOnly,
     cause: Cause::LeaderChangesLog,
 };
 /// A replica removes an entry only if it conflicts with one of the leader.
 pub const DROPS_ENTRY: Rule = Rule {
-    title: "dropped an entry that it must keep",
+    breach: Breach::DropsEntry,
     cause: Cause::LogCut,
 };
 const TERMS_OUT_OF_ORDER: Rule = Rule {
-    title: "has a log that can't exist",
+    breach: Breach::TermsOutOfOrder,
     cause: Cause::LogUnchecked,
 };
 const LOG_MATCHING: Rule = Rule {
-    title: "has a log that does not match",
+    breach: Breach::LogMatching,
     cause: Cause::LogUnchecked,
 };
 const COMMIT_FALLS: Rule = Rule {
-    title: "took back a commit",
+    breach: Breach::CommitFalls,
     cause: Cause::CommitLowered,
 };
 const COMMITS_NOTHING: Rule = Rule {
-    title: "committed beyond its log",
+    breach: Breach::CommitsNothing,
     cause: Cause::FollowerCommit,
 };
 const COMMITS_OLDER_TERM: Rule = Rule {
-    title: "committed an entry from an older term",
+    breach: Breach::CommitsOlderTerm,
     cause: Cause::OlderTermCommitted,
 };
 const TOO_FEW_COPIES: Rule = Rule {
-    title: "committed too early",
+    breach: Breach::TooFewCopies,
     cause: Cause::TooFewCopies,
 };
 const STATE_MACHINE_SAFETY: Rule = Rule {
-    title: "committed another entry at the same index",
+    breach: Breach::StateMachineSafety,
     cause: Cause::FollowerCommit,
 };
 /// A leader has every entry that was committed in an earlier term (§5.4).
 pub const LEADER_COMPLETENESS: Rule = Rule {
-    title: "leads without a committed entry",
+    breach: Breach::LeaderCompleteness,
     cause: Cause::IncompleteLeader,
 };
 
@@ -78,33 +77,30 @@ impl Checker {
         let (when, term) = (change.when, change.new.term);
         for (&index, entry) in &change.gone {
             let (rule, though) = if change.keeps_leading() {
-                (APPEND_ONLY, format!("it led term {term}"))
+                (APPEND_ONLY, Objection::Led { term })
             } else if index <= self.replicas[when.node].commit_max {
-                (DROPS_ENTRY, "it had committed that entry".into())
+                (DROPS_ENTRY, Objection::HadCommitted)
             } else if entry.term == term {
                 // Only the leader of a later term can overwrite an entry from the current term.
-                (
-                    DROPS_ENTRY,
-                    format!("it was still in term {term}, whose leader counts on that copy"),
-                )
+                (DROPS_ENTRY, Objection::StillInTerm(term))
             } else {
                 // A later leader may overwrite an uncommitted entry from an older term (§5.3).
                 continue;
             };
-            let entry = named(index, entry);
+            let entry = entry_at(index, entry);
             // An entry that is missing right after a restart suggests a bug in persistence, not in the
             // handling of messages.
             if change.is_back {
-                let did = format!("came back from a kill without {entry}");
+                let did = Act::RestartedWithout(entry);
                 return self.contradicts(
                     &FORGETS_ENTRY,
                     when,
-                    &did,
+                    did,
                     change.before(),
-                    "held that entry",
+                    Act::HeldEntry,
                 );
             }
-            return self.broken(&rule, when, &format!("dropped {entry}"), &though);
+            return self.broken(&rule, when, Act::Dropped(entry), though);
         }
         Ok(())
     }
@@ -117,14 +113,14 @@ impl Checker {
             .log
             .as_ref()
             .and_then(|log| log.term(index - 1));
-        let stored = |entry| format!("stored {}", named(index, entry));
+        let stored = |entry| Act::Stored(entry_at(index, entry));
         if let Some(before) = term_before.filter(|&before| before > entry.term) {
-            let though = format!("the entry before it is from term {before}");
-            return self.broken(&TERMS_OUT_OF_ORDER, when, &stored(entry), &though);
+            let though = Objection::PreviousTerm(before);
+            return self.broken(&TERMS_OUT_OF_ORDER, when, stored(entry), though);
         }
         if (1..entry.term).contains(&term) {
-            let though = format!("it was only in term {term}");
-            return self.broken(&TERMS_OUT_OF_ORDER, when, &stored(entry), &though);
+            let though = Objection::OnlyInTerm(term);
+            return self.broken(&TERMS_OUT_OF_ORDER, when, stored(entry), though);
         }
         let new = || Stored {
             entry: entry.clone(),
@@ -149,21 +145,18 @@ impl Checker {
             return self.contradicts(
                 &LOG_MATCHING,
                 when,
-                &stored(entry),
+                stored(entry),
                 known.first,
-                &stored(&known.entry),
+                stored(&known.entry),
             );
         }
         match term_before.zip(known.term_before) {
             Some((own, theirs)) if own != theirs => {
-                let after = |term| format!("{} after an entry from term {term}", stored(entry));
-                self.contradicts(
-                    &LOG_MATCHING,
-                    when,
-                    &after(own),
-                    known.first,
-                    &after(theirs),
-                )
+                let after = |term| Act::StoredAfter {
+                    entry: entry_at(index, entry),
+                    term,
+                };
+                self.contradicts(&LOG_MATCHING, when, after(own), known.first, after(theirs))
             }
             _ => Ok(()),
         }
@@ -176,9 +169,9 @@ impl Checker {
             change.new.commit.unwrap_or(0),
         );
         if commit < old {
-            let did = format!("lowered its commit index to {commit}");
-            let done = format!("committed up to entry {old}");
-            return self.contradicts(&COMMIT_FALLS, when, &did, change.before(), &done);
+            let did = Act::LoweredCommit(commit);
+            let done = Act::CommittedUpTo(old);
+            return self.contradicts(&COMMIT_FALLS, when, did, change.before(), done);
         }
         // After a restart the commit index climbs again. Only entries beyond its highest earlier value need
         // to be checked.
@@ -191,13 +184,8 @@ impl Checker {
             return Ok(());
         };
         if commit > log.last {
-            let did = format!("committed up to entry {commit}");
-            return self.broken(
-                &COMMITS_NOTHING,
-                when,
-                &did,
-                &format!("its log ended at index {}", log.last),
-            );
+            let did = Act::CommittedUpTo(commit);
+            return self.broken(&COMMITS_NOTHING, when, did, Objection::LogEnded(log.last));
         }
         let last = log.entries.get(&commit).or(log.compacted.get(&commit));
         if let Some(entry) = last.filter(|it| it.term > 0)
@@ -213,10 +201,9 @@ impl Checker {
             // means the next entry.
             let may_be_next = log.term(1) == Some(0) && log.term(commit + 1) == Some(term);
             if change.keeps_leading() && entry.term < term && !is_everywhere && !may_be_next {
-                let did = format!("committed {}", named(commit, entry));
-                let though =
-                    format!("it led term {term} and had committed no entry from that term");
-                return self.broken(&COMMITS_OLDER_TERM, when, &did, &though);
+                let did = Act::Committed(entry_at(commit, entry));
+                let though = Objection::NoOwnCommit { term };
+                return self.broken(&COMMITS_OLDER_TERM, when, did, though);
             }
             let claim = Claim::Committed {
                 index: commit,
@@ -234,9 +221,9 @@ impl Checker {
             let known = self.committed.entry(index).or_insert_with(new);
             if !is_same(&known.entry, entry) {
                 let [did, done] =
-                    [entry, &known.entry].map(|it| format!("committed {}", named(index, it)));
+                    [entry, &known.entry].map(|it| Act::Committed(entry_at(index, it)));
                 let first = known.first;
-                return self.contradicts(&STATE_MACHINE_SAFETY, when, &did, first, &done);
+                return self.contradicts(&STATE_MACHINE_SAFETY, when, did, first, done);
             }
         }
         self.replicas[when.node].commit_max = commit;
@@ -259,14 +246,17 @@ impl Checker {
             .filter(|(_, it)| it.in_term < state.term);
         let lacking = earlier.find(|(index, it)| log.lacks(**index, it.entry.term));
         lacking.map_or(Ok(()), |(&index, it)| {
-            let entry = named(index, &it.entry);
-            let did = format!("led term {} without {entry}", state.term);
+            let entry = entry_at(index, &it.entry);
+            let did = Act::LedWithout {
+                term: state.term,
+                entry,
+            };
             self.contradicts(
                 &LEADER_COMPLETENESS,
                 when,
-                &did,
+                did,
                 it.first,
-                &format!("committed entry {index}"),
+                Act::CommittedIndex(index),
             )
         })
     }
@@ -277,20 +267,13 @@ impl Checker {
         };
         let holders = self.minority(|node, _| self.may_have_stored(node, index, term));
         holders.map_or(Ok(()), |holders| {
-            let did = format!("committed {}", named(index, &stored.entry));
-            self.broken(
-                &TOO_FEW_COPIES,
-                when,
-                &did,
-                &format!("only {holders} had stored it"),
-            )
+            let did = Act::Committed(entry_at(index, &stored.entry));
+            self.broken(&TOO_FEW_COPIES, when, did, Objection::FewCopies(holders))
         })
     }
 }
 
-fn named(index: u64, Entry { term, command }: &Entry) -> String {
-    match command {
-        Some(command) => format!("entry {index} from term {term} ({})", short(command)),
-        None => format!("entry {index} from term {term}"),
-    }
+fn entry_at(index: u64, entry: &Entry) -> EntryAt {
+    let entry = entry.clone();
+    EntryAt { index, entry }
 }

@@ -30,9 +30,10 @@ pub(crate) use view::{ANSWERS_EARLY, View};
 
 use super::keys::{EntryId, NodeInTerm};
 use super::run::{Entry, Failure, Role, State, Step};
-use super::seconds;
 use super::stages::Stage;
-use crate::failure::{Cause, Kind};
+use crate::failure::{
+    Act, Breach, Cause, Earlier, Incident, Kind, Minority, Names, Objection, Seconds, Symptom,
+};
 
 /// The maximum number of states and entries that are kept.
 const FACTS_MAX: usize = 500_000;
@@ -201,24 +202,44 @@ struct Change {
 
 /// A rule of Raft.
 pub struct Rule {
-    /// The title of the rule's failure, which follows the replica's name.
-    title: &'static str,
+    breach: Breach,
     /// The usual cause.
     cause: Cause,
 }
 
 impl Rule {
-    /// Returns the failure for a replica that broke this rule.
+    /// Returns the failure for a replica that broke this rule, in an importer's words.
     pub fn broken_by(&self, name: &str, node: usize, at_us: u64, what: String) -> Failure {
+        let failure = Failure::new(Kind::Raft, format!("{name} {}", self.breach), what);
+        self.blame(name, node, at_us, failure)
+    }
+
+    /// Returns the failure for a step that broke this rule.
+    pub(crate) fn failure(
+        &self,
+        name: &str,
+        node: usize,
+        at_us: u64,
+        did: Act,
+        though: Objection,
+    ) -> Failure {
+        let symptom = Symptom::BrokenRule {
+            node: name.into(),
+            breach: self.breach,
+            did,
+            at: Seconds(at_us),
+            though,
+        };
+        self.blame(name, node, at_us, Failure::of(Kind::Raft, symptom))
+    }
+
+    fn blame(&self, name: &str, node: usize, at_us: u64, failure: Failure) -> Failure {
         Failure {
-            kind: Kind::Raft,
-            title: format!("{name} {}", self.title),
-            steps: vec![Step::new(at_us, Some(node), what.clone())],
-            what,
+            steps: vec![Step::new(at_us, Some(node), failure.what.clone())],
             at_us,
             node: Some(name.into()),
             causes: vec![self.cause],
-            ..Failure::default()
+            ..failure
         }
     }
 }
@@ -423,57 +444,49 @@ impl Checker {
         Ok(())
     }
 
-    /// Returns a phrase such as “1 of 3 replicas (n1)” for the replicas for which `holds` is true, or `None`
-    /// if they are a majority.
-    fn minority(&self, holds: impl Fn(usize, &Replica) -> bool) -> Option<String> {
+    /// Returns the replicas for which `holds` is true, or `None` if they are a majority.
+    fn minority(&self, holds: impl Fn(usize, &Replica) -> bool) -> Option<Minority> {
         let nodes = self
             .replicas
             .iter()
             .enumerate()
             .filter(|(node, it)| holds(*node, it));
-        let names: Vec<&str> = nodes.map(|(node, _)| &*self.names[node]).collect();
+        let names: Names = nodes.map(|(node, _)| &*self.names[node]).collect();
         let all = self.names.len();
-        (names.len() <= all / 2).then(|| {
-            format!(
-                "{} of {all} replicas ({})",
-                names.len(),
-                super::listed(&names)
-            )
-        })
+        (names.0.len() <= all / 2).then_some(Minority { names, all })
     }
 
     /// Returns a failure for a step that contradicts an earlier one: “n2 `did` at 1.000 s, though n1 had
     /// `done` at 0.500 s”.
-    fn contradicts(
-        &self,
-        rule: &Rule,
-        when: When,
-        did: &str,
-        earlier: When,
-        done: &str,
-    ) -> Verdict {
+    fn contradicts(&self, rule: &Rule, when: When, did: Act, earlier: When, done: Act) -> Verdict {
         let other = &self.names[earlier.node];
-        let who = if earlier.node == when.node {
-            "it"
-        } else {
-            other
-        };
-        let though = format!("{who} had {done} at {}", seconds(earlier.at_us));
-        self.broken(rule, when, did, &though)
-            .map_err(|mut failure| {
-                let text = format!("{other} has {done}");
-                failure
-                    .steps
-                    .insert(0, Step::new(earlier.at_us, Some(earlier.node), text));
-                failure
-            })
+        let though = Objection::Earlier(Earlier {
+            other: (earlier.node != when.node).then(|| other.clone()),
+            done: done.clone(),
+            at: Seconds(earlier.at_us),
+        });
+        self.broken(rule, when, did, though).map_err(|mut failure| {
+            let event = Incident::Reported {
+                node: other.clone(),
+                done,
+            };
+            failure
+                .steps
+                .insert(0, Step::of(earlier.at_us, Some(earlier.node), &event));
+            failure
+        })
     }
 
     /// Returns a failure for a broken rule: “n2 `did` at 1.000 s, though …”.
-    fn broken(&self, rule: &Rule, When { node, at_us }: When, did: &str, though: &str) -> Verdict {
+    fn broken(
+        &self,
+        rule: &Rule,
+        When { node, at_us }: When,
+        did: Act,
+        though: Objection,
+    ) -> Verdict {
         let name = &self.names[node];
-        let what = format!("{name} {did} at {}, though {though}", seconds(at_us));
-        Err(Box::new(rule.broken_by(name, node, at_us, what)))
+        Err(Box::new(rule.failure(name, node, at_us, did, though)))
     }
 }
 

@@ -5,15 +5,15 @@
 
 use super::report::PeerIndex;
 use super::{Checker, Claim, Deferred, Role, Rule, Verdict, When};
-use crate::failure::Cause;
+use crate::failure::{Act, Breach, Cause, Objection};
 use crate::keys::EntryId;
 
 const WRONG_MATCH: Rule = Rule {
-    title: "has a wrong matchIndex",
+    breach: Breach::WrongMatch,
     cause: Cause::MatchIndex,
 };
 const WRONG_NEXT: Rule = Rule {
-    title: "has a wrong nextIndex",
+    breach: Breach::WrongNext,
     cause: Cause::NextIndex,
 };
 
@@ -35,23 +35,21 @@ impl Checker {
             return Ok(());
         };
         let is_follower = |peer: &&PeerIndex| peer.node != when.node;
-        for (rule, field, indices, limit) in [
-            (&WRONG_MATCH, "matchIndex", matched, log.last),
-            (&WRONG_NEXT, "nextIndex", next, log.last + 1),
-        ] {
-            if let Some(&PeerIndex { node, index }) = indices
+        let beyond = |indices: &[PeerIndex], limit| {
+            let peer = indices
                 .iter()
                 .filter(is_follower)
-                .find(|peer| peer.index > limit)
-            {
-                let did = format!("had {field} {index} for {}", self.names[node]);
-                return self.broken(
-                    rule,
-                    when,
-                    &did,
-                    &format!("its own log ended at index {}", log.last),
-                );
-            }
+                .find(|peer| peer.index > limit)?;
+            Some((self.names[peer.node].clone(), peer.index))
+        };
+        let though = Objection::OwnLogEnded(log.last);
+        if let Some((follower, index)) = beyond(matched, log.last) {
+            let did = Act::HadMatchIndex { follower, index };
+            return self.broken(&WRONG_MATCH, when, did, though);
+        }
+        if let Some((follower, index)) = beyond(next, log.last + 1) {
+            let did = Act::HadNextIndex { follower, index };
+            return self.broken(&WRONG_NEXT, when, did, though);
         }
         for peer in matched.iter().filter(is_follower) {
             let (follower, index) = (peer.node, peer.index);
@@ -81,9 +79,16 @@ impl Checker {
             return Ok(());
         }
         let name = &self.names[follower];
-        let did = format!("had matchIndex {index} for {name}");
-        let though = format!("{name} had never stored entry {index} from term {term}");
-        self.broken(&WRONG_MATCH, when, &did, &though)
+        let did = Act::HadMatchIndex {
+            follower: name.clone(),
+            index,
+        };
+        let though = Objection::NeverStored {
+            node: name.clone(),
+            index,
+            term,
+        };
+        self.broken(&WRONG_MATCH, when, did, though)
     }
 
     /// True unless a replica has certainly never had this entry. Its log may be unreported, or a snapshot may

@@ -1,30 +1,30 @@
 //! The rules of snapshots (§7). The contents of a snapshot are not reported, so only the clients' answers test them.
 
 use super::{Change, Checker, Claim, Deferred, Role, Rule, Verdict, When};
-use crate::failure::Cause;
+use crate::failure::{Act, Breach, Cause, Objection};
 
 const SNAPSHOT_FALLS: Rule = Rule {
-    title: "went back to an older snapshot",
+    breach: Breach::SnapshotFalls,
     cause: Cause::OldSnapshotInstalled,
 };
 const FORGETS_SNAPSHOT: Rule = Rule {
-    title: "forgot its snapshot",
+    breach: Breach::ForgetsSnapshot,
     cause: Cause::SnapshotUnsaved,
 };
 const WRONG_TERM: Rule = Rule {
-    title: "has a snapshot with the wrong term",
+    breach: Breach::WrongTerm,
     cause: Cause::SnapshotTerm,
 };
 const UNCOMMITTED: Rule = Rule {
-    title: "put an uncommitted entry into a snapshot",
+    breach: Breach::Uncommitted,
     cause: Cause::SnapshotUncommitted,
 };
 const COMMIT_LAGS: Rule = Rule {
-    title: "left its commit index behind its snapshot",
+    breach: Breach::CommitLags,
     cause: Cause::CommitBehindSnapshot,
 };
 const DROPS_SUFFIX: Rule = Rule {
-    title: "dropped entries that follow its snapshot",
+    breach: Breach::DropsSuffix,
     cause: Cause::SuffixDropped,
 };
 
@@ -56,30 +56,27 @@ impl Checker {
             return Ok(());
         };
         let Snapshot { index, term } = log.snapshot;
-        let had = format!("had a snapshot up to entry {}", old.index);
+        let had = Act::HadSnapshot(old.index);
         // A replica may restart with an older snapshot, provided that its log still reaches the end of the
         // newer one.
         if change.is_back && log.last < old.index {
-            let did = format!(
-                "came back from a kill with a log that ends at index {}",
-                log.last
-            );
-            return self.contradicts(&FORGETS_SNAPSHOT, when, &did, change.before(), &had);
+            let did = Act::RestartedWithLog { last: log.last };
+            return self.contradicts(&FORGETS_SNAPSHOT, when, did, change.before(), had);
         }
-        let did = format!("had a snapshot up to entry {index}");
+        let did = Act::HadSnapshot(index);
         if index < old.index && !change.is_back {
-            return self.contradicts(&SNAPSHOT_FALLS, when, &did, change.before(), &had);
+            return self.contradicts(&SNAPSHOT_FALLS, when, did, change.before(), had);
         }
         if let Some((own, known)) = term
             .zip(change.term_at_snapshot)
             .filter(|(own, known)| own != known)
         {
-            let though = format!("that entry is from term {known}");
+            let though = Objection::EntryTerm(known);
             return self.broken(
                 &WRONG_TERM,
                 when,
-                &format!("{did} with term {own}"),
-                &though,
+                Act::HadSnapshotTerm { index, term: own },
+                though,
             );
         }
         if index <= old.index {
@@ -96,9 +93,12 @@ impl Checker {
             .find(is_needed)
             .filter(|_| log.last == index && !change.is_back)
         {
-            let did = format!("dropped entry {lost} from term {}", entry.term);
-            let though = format!("its new snapshot ended at entry {index}");
-            return self.broken(&DROPS_SUFFIX, when, &did, &though);
+            let did = Act::DroppedSuffix {
+                index: *lost,
+                term: entry.term,
+            };
+            let though = Objection::SnapshotEnded(index);
+            return self.broken(&DROPS_SUFFIX, when, did, though);
         }
         let claim = Claim::Compacted { index };
         self.claims.push_back(Deferred { when, claim });
@@ -114,22 +114,12 @@ impl Checker {
         let Some(commit) = commit.filter(|&commit| commit.max(replica.commit_max) < index) else {
             return Ok(());
         };
-        let did = format!("had a snapshot up to entry {index}");
+        let did = Act::HadSnapshot(index);
         let highest = self.replicas.iter().map(|other| other.commit_max).max();
         if highest < Some(index) {
-            self.broken(
-                &UNCOMMITTED,
-                when,
-                &did,
-                "no replica had committed that entry",
-            )
+            self.broken(&UNCOMMITTED, when, did, Objection::Uncommitted)
         } else if replica.restarted_us < when.at_us && commit > 0 || replica.restarted_us == 0 {
-            self.broken(
-                &COMMIT_LAGS,
-                when,
-                &did,
-                &format!("its commit index was only {commit}"),
-            )
+            self.broken(&COMMIT_LAGS, when, did, Objection::CommitIndex(commit))
         } else {
             Ok(())
         }

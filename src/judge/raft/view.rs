@@ -2,13 +2,12 @@
 //! early.
 
 use super::{Checker, Claim, Deferred, Role, Rule, Verdict, When};
-use crate::failure::Cause;
+use crate::failure::{Act, Breach, Cause, Objection, Seconds};
 use crate::keys::EntryId;
-use crate::seconds;
 
 /// A write is acknowledged only when a majority has it.
 pub(crate) const ANSWERS_EARLY: Rule = Rule {
-    title: "answered a write too early",
+    breach: Breach::AnswersEarly,
     cause: Cause::AnswersEarly,
 };
 
@@ -81,23 +80,14 @@ impl Checker {
         }
         let recent = self.appended.iter().rev();
         let recent = recent.take_while(|key| self.entries[key].first.at_us >= called_us);
-        let mut though = format!(
-            "no log had gained an entry since the request at {}",
-            seconds(called_us)
-        );
+        let mut though = Objection::NoEntrySince(Seconds(called_us));
         for &EntryId { term, index } in recent {
             let Some(holders) = self.minority(|node, _| self.may_have_stored(node, index, term))
             else {
                 return Ok(());
             };
-            though =
-                format!("only {holders} had stored entry {index}, the first since the request");
+            though = Objection::FewCopiesOfWrite { holders, index };
         }
-        self.broken(
-            &ANSWERS_EARLY,
-            when,
-            &format!("acknowledged a write of c{client}"),
-            &though,
-        )
+        self.broken(&ANSWERS_EARLY, when, Act::Acknowledged { client }, though)
     }
 }

@@ -9,7 +9,25 @@ use crate::{listed, seconds};
 #[expect(clippy::too_many_lines, reason = "it is a table")]
 pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
     match clue {
-        Clue::Text(text) => text.clone(),
+        Clue::Answer(clue) => clue.to_string(),
+        Clue::Outage(clue) => clue.to_string(),
+        Clue::Lab(clue) => clue.to_string(),
+        Clue::Traceback {
+            node,
+            at,
+            error,
+            others,
+        } => {
+            let others = match others {
+                0 => String::new(),
+                1 => " One other replica printed a traceback too.".into(),
+                count => format!(" {count} other replicas printed tracebacks too."),
+            };
+            format!("{node} printed a traceback at {at} and kept running: “{error}”.{others}")
+        }
+        Clue::NoHandler { text } => {
+            format!("A replica does not know one of the clients' requests: “{text}”.")
+        }
         Clue::SavedNothing { node, at_us } => {
             let place = match audience.setup {
                 Setup::Program => " in RAFTARIUM_FOLDER or on the judge's disk",

@@ -1,14 +1,25 @@
 //! Turns a [failure](crate::failure) into sentences for its audience. No code reads these sentences.
 
 mod advice;
+mod answers;
 mod audiences;
 mod clues;
+mod imported;
+mod lab;
+mod outage;
+mod progress;
+mod rules;
+mod symptom;
 #[cfg(test)]
 mod tests;
+mod values;
 
 use std::fmt::Write as _;
 
-use crate::failure::{Cause, Failure};
+pub use imported::surround;
+
+use crate::failure::{Cause, Failure, Kind, Symptom};
+use crate::run::Step;
 use crate::stages::Stage;
 
 /// The most causes that are named. A longer list would not narrow the search.
@@ -65,7 +76,30 @@ impl Audience {
     }
 }
 
+impl Step {
+    /// Returns the step for an event from [`failure`](crate::failure), such as an [`Incident`](crate::failure::Incident).
+    pub fn of(at_us: u64, lane: Option<usize>, event: &impl ToString) -> Self {
+        Self::new(at_us, lane, event.to_string())
+    }
+}
+
 impl Failure {
+    /// Returns a failure with this symptom, without a time, a replica or steps.
+    pub fn of(kind: Kind, symptom: Symptom) -> Self {
+        let mut failure = Self {
+            kind,
+            ..Self::default()
+        };
+        failure.set_symptom(symptom);
+        failure
+    }
+
+    /// Replaces the symptom, and with it the title and the sentence.
+    pub(crate) fn set_symptom(&mut self, symptom: Symptom) {
+        (self.title, self.what) = (symptom.title(), symptom.to_string());
+        self.symptom = Some(Box::new(symptom));
+    }
+
     /// Returns a sentence or two for each clue.
     pub fn hints(&self) -> Vec<String> {
         self.clues

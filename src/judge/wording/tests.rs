@@ -1,5 +1,8 @@
+use raftarium_history::{Answer, Operation};
+
 use super::*;
-use crate::failure::cause;
+use crate::failure::{Contradiction, Exchange, Parties, Server, Time, cause};
+use crate::run::Clock;
 
 fn advice(setup: Setup, cause: Cause) -> &'static str {
     Audience { setup, stage: None }.advice(cause)
@@ -30,6 +33,33 @@ fn a_starter_is_told_only_its_own_names() {
             assert!(!text.replace(own, "").contains("how`"), "{text}");
         }
     }
+}
+
+#[test]
+fn the_sentence_follows_a_change_of_the_symptom() {
+    let exchange = Exchange {
+        parties: Parties {
+            client: "c1".into(),
+            node: Server(None),
+            at: Time(Clock::Order, 3_000),
+        },
+        key: 1.into(),
+        operation: Operation::Read,
+        answer: Some(Answer::Value(7.into())),
+    };
+    let symptom = Symptom::WrongAnswer {
+        exchange,
+        contradiction: Contradiction::NeverWritten(7.into()),
+        anomaly: None,
+        after: None,
+    };
+    let mut failure = Failure::of(Kind::Linearizability, symptom);
+    failure.limit_to_recent();
+    assert_eq!(failure.title, "The store gave an impossible answer");
+    assert_eq!(
+        failure.what,
+        "c1 read 7 for key 1 from the store at event 3, though no recent operation wrote 7 there"
+    );
 }
 
 #[test]

@@ -234,9 +234,7 @@ impl<const KEPT: usize> Listener<KEPT> {
         if let Some(failure) = &mut run.failure
             && self.from_us > 0
         {
-            failure.what = failure
-                .what
-                .replace("no client ever wrote", "no recent operation wrote");
+            failure.limit_to_recent();
         }
         run
     }

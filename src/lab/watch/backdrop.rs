@@ -37,6 +37,8 @@ impl Ongoing {
     fn until(self, until_us: u64) -> Fault {
         let Trouble { kind, nodes, text } = self.trouble;
         Fault {
+            // A fault of a clock has its replica.
+            names_cut_links: kind == FaultKind::Other && nodes.is_empty(),
             kind,
             nodes,
             from_us: self.from_us,

@@ -2,8 +2,7 @@
 
 use crate::engine::node::LongLog;
 use crate::engine::{Judge, Phase, Status};
-use crate::failure::{Cause, Kind};
-use crate::seconds;
+use crate::failure::{Cause, Kind, Problem, Seconds};
 use crate::stages::{LOG_MAX, Stage};
 
 /// The time for which a replica's log may exceed the limit on committed entries before the run fails. It is
@@ -36,26 +35,17 @@ impl Judge {
         let fields = self.settings.profile.fields;
         let fields = &fields[..count.min(fields.len())];
         let checker = &self.recorder.checker;
-        let quoted = |field: &&str| format!("`{field}`");
-        let (node, missing, title): (_, Vec<String>, _) = if let Some(node) = checker.unreported() {
-            (
-                node,
-                fields.iter().map(quoted).collect(),
-                "reports no state".into(),
-            )
-        } else {
-            let missing = fields.iter().filter(|field| !checker.has_field(field));
-            let missing: Vec<String> = missing.map(quoted).collect();
-            let title = format!("does not report {}", missing.join(", "));
-            (0, missing, title)
-        };
+        let unreported = checker.unreported();
+        let has_state = unreported.is_none();
+        let mut missing = fields.to_vec();
+        missing.retain(|field| !(has_state && checker.has_field(field)));
         if !missing.is_empty() {
-            let missing = crate::listed(&missing.iter().map(String::as_str).collect::<Vec<_>>());
-            let did = format!(
-                "has not reported {missing}, which the stage `{}` needs",
-                stage.name()
-            );
-            self.blame(Kind::Form, node, &title, &did, cause);
+            let problem = Problem::Unreported {
+                missing,
+                stage,
+                has_state,
+            };
+            self.blame(Kind::Form, unreported.unwrap_or(0), problem, cause);
         }
     }
 
@@ -80,22 +70,12 @@ impl Judge {
                 snapshot: view.snapshot,
             });
             if is_long && self.now_us > since_us + LOG_GRACE_US * self.settings.stretch {
-                let did = format!(
-                    "has kept more than {LOG_MAX} committed entries in its log since {}: its commit index is {}, and {}",
-                    seconds(since_us),
-                    view.commit,
-                    match view.snapshot {
-                        0 => "it reports no snapshot".into(),
-                        index => format!("its snapshot ends at entry {index}"),
-                    }
-                );
-                self.blame(
-                    Kind::Silent,
-                    node,
-                    "keeps too long a log",
-                    &did,
-                    Cause::LogNotCompacted,
-                );
+                let problem = Problem::LongLog {
+                    since: Seconds(since_us),
+                    commit: view.commit,
+                    snapshot: view.snapshot,
+                };
+                self.blame(Kind::Silent, node, problem, Cause::LogNotCompacted);
             }
         }
     }

@@ -5,10 +5,9 @@ use raftarium_history::Operation;
 use super::{Request, Steps};
 use crate::engine::Judge;
 use crate::engine::resends::Attempts;
-use crate::failure::{Cause, Kind};
+use crate::failure::{Cause, Goal, Kind, Problem, Seconds, Sign};
 use crate::raft::View;
 use crate::run::Role;
-use crate::seconds;
 
 // These times are multiplied by the stretch.
 /// The minimum time from sending a request that is refused to sending the request that replaces it.
@@ -163,11 +162,11 @@ impl Steps {
                 Request::Cas | Request::WrongCas => ("cas", Cause::CasUnanswered),
             };
             let sign = match &judge.progress.refused {
-                Some(last) => format!("the last refusal or late answer was {last}"),
-                None => "the requests were not answered at all".into(),
+                Some(last) => Sign::LastRefusal(last.clone()),
+                None => Sign::RequestsUnanswered,
             };
             if !judge.excuse_late_writes() {
-                self.fail_waiting(judge, &format!("served no `{kind}`"), &sign, cause);
+                self.fail_waiting(judge, Goal::Request(kind), sign, cause);
             }
         }
         false
@@ -307,12 +306,11 @@ impl Steps {
         judge.clients[place].wakes_at_us = u64::MAX;
         if judge.has_waited(self.since_us) {
             let client = &judge.clients[place];
-            let sign = format!(
-                "c{} first sent it at {}, got no answer, and sent it {} more times",
-                client.number,
-                seconds(client.called_us),
-                self.requests.count
-            );
+            let sign = Sign::Repeated {
+                client: client.number,
+                at: Seconds(client.called_us),
+                count: self.requests.count,
+            };
             let node = self.target(judge);
             // Blame the handling of repeated requests only if the leader has committed its whole log.
             // Otherwise the cluster may be unable to serve any write.
@@ -320,19 +318,11 @@ impl Steps {
                 let view = judge.recorder.checker.view(leader);
                 view.commit == view.last
             }) {
-                let did = format!(
-                    "has not answered a repeated `write` for {}: {sign}",
-                    seconds(judge.settings.wait_us)
-                );
-                judge.blame(
-                    Kind::Silent,
-                    node,
-                    "does not answer a repeated request",
-                    &did,
-                    Cause::RepeatUnanswered,
-                );
+                let wait = Seconds(judge.settings.wait_us);
+                let problem = Problem::RepeatUnanswered { wait, sign };
+                judge.blame(Kind::Silent, node, problem, Cause::RepeatUnanswered);
             } else {
-                self.fail_waiting(judge, "served no `write`", &sign, Cause::NotCommitted);
+                self.fail_waiting(judge, Goal::Request("write"), sign, Cause::NotCommitted);
             }
         }
         false

@@ -3,11 +3,12 @@
 use super::stage_scripts::LONG;
 use super::{Step, Steps};
 use crate::engine::{Failure, Judge};
-use crate::failure::{Cause, Kind};
+use crate::failure::{
+    Absent, Cause, Goal, Kind, Problem, ReignEnd, RoleInTerm, Seconds, Sign, Stall, Symptom,
+};
 use crate::raft::View;
-use crate::run::{self, FaultKind, Role};
+use crate::run::{self, Role};
 use crate::stages::Stage;
-use crate::{listed, seconds};
 
 // These times are multiplied by the stretch.
 /// The time for which all replicas must have followed a leader before it counts as settled. Until then, a
@@ -24,8 +25,8 @@ pub(super) struct Progress {
     /// The number of times during the step that the connected replicas stopped following a leader that they
     /// had all followed.
     breaks: usize,
-    /// A description of the last of the `breaks`.
-    last_break: String,
+    /// The last of the `breaks`.
+    last_break: Option<ReignEnd>,
     /// The commit index that all replicas must reach. It is kept across a `SendWrite` step.
     commit: Option<u64>,
     /// The time at which the wait began, if a `SendWrite` step has interrupted it.
@@ -81,75 +82,60 @@ impl Judge {
             .find(|&node| (view(node).role, view(node).term) == (Role::Leader, term))
     }
 
-    /// Returns a replica's role and term in words.
-    fn describe_role(&self, node: usize) -> String {
-        let view = self.recorder.checker.view(node);
-        let role = match view.role {
-            Role::Leader => "the leader",
-            _ if !self.settings.profile.reports_each_step => "not the leader",
-            Role::Candidate => "a candidate",
-            Role::PreCandidate => "a pre-candidate",
-            Role::Follower | Role::Unknown => "a follower",
-        };
-        format!("{} was {role} in term {}", self.name(node), view.term)
+    fn describe_role(&self, node: usize) -> RoleInTerm {
+        let View { role, term, .. } = self.recorder.checker.view(node);
+        RoleInTerm {
+            node: self.name(node).into(),
+            role,
+            term,
+            is_polled: !self.settings.profile.reports_each_step,
+        }
     }
 
-    fn describe_roles(&self) -> String {
-        let all: Vec<String> = self
-            .connected()
-            .map(|node| self.describe_role(node))
-            .collect();
-        format!(
-            "in the end, {}",
-            listed(&all.iter().map(String::as_str).collect::<Vec<_>>())
+    fn describe_roles(&self) -> Sign {
+        Sign::Roles(
+            self.connected()
+                .map(|node| self.describe_role(node))
+                .collect(),
         )
     }
 }
 
 impl Steps {
-    /// Fails the run because a waiting step timed out. `did` says what the connected replicas failed to do,
-    /// such as "elected no leader", `sign` gives the evidence, and `cause` is the likely mistake.
-    pub(super) fn fail_waiting(&self, judge: &mut Judge, did: &str, sign: &str, cause: Cause) {
+    /// Fails the run because a waiting step timed out. `goal` is what the connected replicas failed to reach,
+    /// `sign` gives the evidence, and `cause` is the likely mistake.
+    pub(super) fn fail_waiting(&self, judge: &mut Judge, goal: Goal, sign: Sign, cause: Cause) {
         judge.check_reports(true);
         let names = |is_connected: bool| {
             let nodes =
                 (0..judge.nodes.len()).filter(|&node| judge.is_connected(node) == is_connected);
-            listed(&nodes.map(|node| judge.name(node)).collect::<Vec<_>>())
+            nodes.map(|node| judge.name(node)).collect()
         };
-        let wait = seconds((judge.now_us - self.since_us) / 100_000 * 100_000);
-        let time = format!("for {wait} from {} on", seconds(self.since_us));
+        let wait = Seconds((judge.now_us - self.since_us) / 100_000 * 100_000);
+        let since = Seconds(self.since_us);
         let mut failure = if let Some(fault) = judge.faults.first() {
-            let verb = if fault.nodes.len() == 1 {
-                "was"
-            } else {
-                "were"
+            let absent = Absent(vec![(fault.kind, names(false))]);
+            let step = run::Step::of(self.since_us, fault.nodes.first().copied(), &absent);
+            let stall = Stall::Majority {
+                majority: names(true),
+                goal,
+                wait,
+                since,
+                absent,
+                sign,
             };
-            let harm = if fault.kind == FaultKind::Kill {
-                "killed"
-            } else {
-                "cut off"
-            };
-            let state = format!("{} {verb} {harm}", names(false));
-            let what = format!(
-                "{} {did} {time}, while {state}, though they are a majority and could reach each other: {sign}",
-                names(true)
-            );
             Failure {
-                steps: vec![run::Step::new(
-                    self.since_us,
-                    fault.nodes.first().copied(),
-                    state.clone(),
-                )],
-                ..Failure::new(
-                    Kind::Failover,
-                    format!("The majority {did} while {state}"),
-                    what,
-                )
+                steps: vec![step],
+                ..Failure::of(Kind::Failover, Symptom::Stall(stall))
             }
         } else {
-            let what =
-                format!("the cluster {did} {time}, though there was no fault in that time: {sign}");
-            Failure::new(Kind::Silent, format!("The cluster {did}"), what)
+            let stall = Stall::Cluster {
+                goal,
+                wait,
+                since,
+                sign,
+            };
+            Failure::of(Kind::Silent, Symptom::Stall(stall))
         };
         failure.causes = vec![cause];
         judge.staged.failed_since_us = Some(self.since_us);
@@ -187,12 +173,7 @@ impl Steps {
         }
         let has_leader = self.note_leader(judge);
         if !has_leader && judge.now_us >= self.since_us + judge.settings.wait_us {
-            self.fail_waiting(
-                judge,
-                "elected no leader",
-                &judge.describe_roles(),
-                Cause::NoLeader,
-            );
+            self.fail_waiting(judge, Goal::Leader, judge.describe_roles(), Cause::NoLeader);
         }
         has_leader
     }
@@ -219,12 +200,13 @@ impl Steps {
             let Some(node) = stray(leader, term) else {
                 return now_us >= since_us + for_us;
             };
-            let (name, role) = (judge.name(leader), judge.describe_role(node));
-            let end = format!(
-                "{name} had led term {term} since {}, but at {} {role}",
-                seconds(since_us),
-                seconds(now_us)
-            );
+            let end = ReignEnd {
+                leader: judge.name(leader).into(),
+                term,
+                since: Seconds(since_us),
+                at: Seconds(now_us),
+                stray: judge.describe_role(node),
+            };
             // Only lock-step runs fail when a settled leader is deposed. In real time, a busy machine may
             // delay any single heartbeat.
             let has_heard =
@@ -232,15 +214,13 @@ impl Steps {
             let is_settled = now_us >= since_us + SETTLED_US * judge.settings.stretch
                 && judge.connected().all(has_heard);
             if judge.is_lock_step() && is_settled {
-                let title = format!("{name} did not stay the leader");
-                let what = format!("{end}, though no message between them was lost or late");
-                let mut failure = Failure::new(Kind::Silent, title, what);
+                let mut failure = Failure::of(Kind::Silent, Symptom::Stall(Stall::Deposed(end)));
                 failure.causes = vec![Cause::UnstableLeader];
                 judge.recorder.fail(Some(node), now_us, failure);
                 return false;
             }
             self.wait.breaks += 1;
-            self.wait.last_break = end;
+            self.wait.last_break = Some(end);
         }
         let leader = judge
             .connected_leader()
@@ -252,20 +232,21 @@ impl Steps {
             since_us: now_us,
         });
         if followed.is_none() && now_us >= self.since_us + judge.settings.wait_us {
-            let (did, sign, cause) = match (self.wait.breaks, leader) {
-                (count @ 2.., _) => (
-                    "kept no leader",
-                    format!("{count} leaders were deposed; {}", self.wait.last_break),
+            let count = self.wait.breaks;
+            let (goal, sign, cause) = match (self.wait.last_break.clone(), leader) {
+                (Some(last), _) if count >= 2 => (
+                    Goal::StableLeader,
+                    Sign::Deposed { count, last },
                     Cause::UnstableLeader,
                 ),
                 (_, Some(_)) => (
-                    "did not agree on its leader",
+                    Goal::Agreement,
                     judge.describe_roles(),
                     Cause::DoesNotFollow,
                 ),
-                (_, None) => ("elected no leader", judge.describe_roles(), Cause::NoLeader),
+                (_, None) => (Goal::Leader, judge.describe_roles(), Cause::NoLeader),
             };
-            self.fail_waiting(judge, did, &sign, cause);
+            self.fail_waiting(judge, goal, sign, cause);
         }
         false
     }
@@ -291,8 +272,8 @@ impl Steps {
             if judge.now_us >= self.since_us + 2 * wait_us {
                 self.fail_waiting(
                     judge,
-                    "kept no leader",
-                    &judge.describe_roles(),
+                    Goal::StableLeader,
+                    judge.describe_roles(),
                     Cause::UnstableLeader,
                 );
             }
@@ -326,19 +307,13 @@ impl Steps {
             }
         } else if let Some(node) = unaware {
             if passed_us >= 2 * wait_us {
-                let did = format!(
-                    "still had commit index {} at {}, though it had the whole log, and entry {commit} had been committed for {} without a fault",
-                    checker.view(node).commit,
-                    seconds(judge.now_us),
-                    seconds(2 * wait_us)
-                );
-                judge.blame(
-                    Kind::Silent,
-                    node,
-                    "does not learn what is committed",
-                    &did,
-                    Cause::CommitNotLearned,
-                );
+                let problem = Problem::CommitBehind {
+                    own: checker.view(node).commit,
+                    at: Seconds(judge.now_us),
+                    commit,
+                    wait: Seconds(2 * wait_us),
+                };
+                judge.blame(Kind::Silent, node, problem, Cause::CommitNotLearned);
             } else if judge.now_us >= self.since_us + NUDGE_US * judge.settings.stretch {
                 self.wait.nudged_us.get_or_insert(self.since_us);
                 for step in [Step::AwaitEqualLogs, Step::SendWrite] {
@@ -401,24 +376,19 @@ impl Steps {
             index: view.last,
         };
         let needs_snapshot = own.commit < lead.snapshot;
-        let snapshot = if needs_snapshot {
-            format!(", and its snapshot with entry {}", lead.snapshot)
-        } else {
-            String::new()
+        let problem = Problem::LogBehind {
+            leader: judge.name(self.leader).into(),
+            wait: Seconds(passed_us / 100_000 * 100_000),
+            end: end(own),
+            leader_end: end(lead),
+            snapshot: needs_snapshot.then_some(lead.snapshot),
         };
-        let did = format!(
-            "has not caught up with the leader {} in {}, though they could reach each other: its log {}, while the leader's {}{snapshot}",
-            judge.name(self.leader),
-            seconds(passed_us / 100_000 * 100_000),
-            end(own),
-            end(lead)
-        );
         let cause = match judge.settings.stage {
             Some(Stage::Replication) => Cause::EntriesNotSent,
             Some(Stage::Snapshots) if needs_snapshot => Cause::SnapshotNotSent,
             Some(Stage::Snapshots) if lead.snapshot > 0 => Cause::SnapshotUnanswered,
             _ => Cause::LogNotRepaired,
         };
-        judge.blame(Kind::Silent, node, "does not catch up", &did, cause);
+        judge.blame(Kind::Silent, node, problem, cause);
     }
 }

@@ -1,11 +1,12 @@
 //! Follows each election through the messages, and explains why none produced a leader.
 
-mod wording;
+mod clues;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::outage::{Classified, Diagnosis, Outage, duration};
+use super::outage::{Classified, Diagnosis, Outage};
 use super::rpc::{Rpc, RpcKind};
+use crate::failure::{Length, OutageClue};
 use crate::run::Message;
 
 /// A message counts as the reply to a request for at most this long.
@@ -279,7 +280,7 @@ impl<'a> Elections<'a> {
             let (same, all) = (elections.len(), self.all.len());
             diagnosis
                 .hints
-                .push(format!("{same} of {all} elections ended in this way."));
+                .push(OutageClue::ElectionsAlike { same, all });
         }
         let last_us = self
             .all
@@ -289,14 +290,12 @@ impl<'a> Elections<'a> {
             .unwrap_or(0);
         let idle_us = self.outage.until_us.saturating_sub(last_us);
         if result != Ending::Won && 2 * idle_us > self.outage.until_us - self.outage.from_us {
-            diagnosis.hints.push(format!(
-                "After that, no election started for {}. Does a candidate start a new election when its timer runs out?",
-                duration(idle_us)
-            ));
+            diagnosis
+                .hints
+                .push(OutageClue::NoFurtherElection(Length(idle_us)));
         }
         if result == Ending::Split && !has_replies {
-            let hint = "No replica replied to any request, not even with a refusal. Are vote requests handled?";
-            diagnosis.hints.push(hint.into());
+            diagnosis.hints.push(OutageClue::NoVoteReplies);
         }
         Some(diagnosis)
     }

@@ -1,0 +1,162 @@
+//! The symptoms and clues of MIT's lab.
+
+#![expect(
+    missing_docs,
+    reason = "the sentences in `wording/lab.rs` explain the variants and fields"
+)]
+
+use super::{Names, Seconds};
+use crate::mit::{Command, Wait};
+
+/// A step that a solution was seen to take.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LabAct {
+    SavedOtherBytes,
+    StartedAt {
+        index: i64,
+    },
+    Applied {
+        command: Command,
+        index: i64,
+    },
+    AppliedThere(Command),
+    AppliedSameAt(i64),
+    Delivered {
+        index: i64,
+        holds: i64,
+    },
+    Persisted {
+        bytes: usize,
+        index: i64,
+        limit: usize,
+    },
+    AppliedOutOfOrder {
+        index: i64,
+        after: Predecessor,
+        due: i64,
+    },
+    Promised {
+        index: i64,
+        command: Command,
+        applier: String,
+        applied: i64,
+    },
+    RestartedInTerm(i64),
+    VotedInTerm(i64),
+    Led {
+        term: i64,
+        source: &'static str,
+    },
+    LedToo {
+        source: &'static str,
+    },
+    LedMinority {
+        term: i64,
+        source: &'static str,
+        voters: Names,
+        all: usize,
+    },
+    AskedForVotes {
+        index: i64,
+        term: i64,
+    },
+    Granted {
+        candidate: String,
+        term: i64,
+    },
+    HadVoted {
+        candidate: Option<String>,
+    },
+    VotedForLog {
+        candidate: String,
+        index: i64,
+        term: i64,
+    },
+    StoredCommitted {
+        index: i64,
+        term: i64,
+    },
+    Rejected {
+        after: i64,
+        term: i64,
+    },
+    Accepted(i64),
+    AppliedOlderTerm {
+        index: i64,
+        term: i64,
+    },
+    AppliedEarly {
+        index: i64,
+        copies: usize,
+        nodes: usize,
+    },
+    Lagged {
+        reached: i64,
+        wait: Seconds,
+        index: i64,
+        at: Seconds,
+    },
+    Blocked {
+        call: String,
+        wait: Seconds,
+    },
+}
+
+/// What came before a command that was applied out of order, with its last index.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Predecessor {
+    SavedSnapshot(i64),
+    LostSnapshot,
+    Restart,
+    Nothing,
+    EarlierLife(i64),
+    Snapshot(i64),
+    Index(i64),
+    Itself,
+}
+
+/// A call of `Start` that accepted a command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StartCall {
+    pub node: String,
+    pub at: Seconds,
+    pub index: i64,
+    pub term: i64,
+}
+
+/// The student's innermost stack frames, innermost first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Frames(pub Vec<String>);
+
+/// Evidence about a solution.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LabClue {
+    Origins {
+        node: String,
+        own: StartCall,
+        other: StartCall,
+    },
+    Restarted(Seconds),
+    Blocked {
+        node: String,
+        at: Seconds,
+        call: String,
+    },
+    Goroutines {
+        count: usize,
+        wait: Wait,
+        place: Frames,
+    },
+    NothingApplied {
+        commands: usize,
+    },
+    Warning(LabWarning),
+}
+
+/// A doubtful habit that fails no run. `Quoted` has the words of the solution's Go wrapper.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LabWarning {
+    Resumes,
+    OldSnapshot,
+    Quoted(String),
+}

@@ -1,0 +1,115 @@
+//! The words for the symptoms and clues of MIT's lab.
+
+use std::fmt;
+
+use super::values::optional;
+use crate::counted;
+use crate::failure::{Frames, LabAct, LabClue, LabWarning, Predecessor, StartCall};
+use crate::mit::Wait;
+
+#[rustfmt::skip]
+impl fmt::Display for LabAct {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::SavedOtherBytes => write!(out, "had saved other bytes as its snapshot than the service gave it"),
+            Self::StartedAt { index } => write!(out, "accepted a command as the leader, but Start returned index {index}"),
+            Self::Applied { command, index } => write!(out, "applied {command} at index {index}"),
+            Self::AppliedThere(command) => write!(out, "applied {command} there"),
+            Self::AppliedSameAt(index) => write!(out, "applied it at index {index}"),
+            Self::Delivered { index, holds: ..0 } => write!(out, "delivered a snapshot through index {index} that is empty or damaged"),
+            Self::Delivered { index, holds } => write!(out, "delivered a snapshot with SnapshotIndex {index}, but its bytes are those of the snapshot through index {holds}"),
+            Self::Persisted { bytes, index, limit } => write!(out, "has {bytes} bytes of persisted Raft state at index {index}, though Snapshot was called every 10 entries; the lab allows less than {limit}"),
+            Self::AppliedOutOfOrder { index, after, due } => write!(out, "applied index {index} {after}, where index {due} was due"),
+            Self::Promised { index, command, applier, applied } => write!(out, "returned index {index} from Start for {command}, but {applier} applied that command at index {applied}"),
+            Self::RestartedInTerm(term) => write!(out, "came back from a kill in term {term}"),
+            Self::VotedInTerm(term) => write!(out, "voted in term {term}"),
+            Self::Led { term, source } => write!(out, "acted as the leader of term {term} (in {source})"),
+            Self::LedToo { source } => write!(out, "done the same (in {source})"),
+            Self::LedMinority { term, source, voters, all } => write!(out, "acted as the leader of term {term} (in {source}), though in that term it had only its own vote{}, among {all} replicas", optional(" and that of ", (!voters.0.is_empty()).then_some(voters))),
+            Self::AskedForVotes { index, term } => write!(out, "asked for votes with a log that ends at index {index} in term {term}"),
+            Self::Granted { candidate, term } => write!(out, "granted {candidate} its vote in term {term}"),
+            Self::HadVoted { candidate } => write!(out, "voted for {} in that term", candidate.as_deref().unwrap_or("itself")),
+            Self::VotedForLog { candidate, index, term } => write!(out, "voted for {candidate}, whose log ends at index {index} in term {term}"),
+            Self::StoredCommitted { index, term } => write!(out, "stored the committed entry {index} from term {term}"),
+            Self::Rejected { after, term } => write!(out, "rejected the entries after index {after} in term {term}"),
+            Self::Accepted(index) => write!(out, "accepted entry {index} from the same leader"),
+            Self::AppliedOlderTerm { index, term } => write!(out, "applied index {index}, an entry from a term before {term}, though no majority had an entry from term {term} yet"),
+            Self::AppliedEarly { index, copies, nodes } => write!(out, "applied index {index}, though only {} of {nodes} had accepted it", counted(*copies, "replica", "replicas")),
+            Self::Lagged { reached, wait, index, at } => write!(out, "has applied nothing after index {reached} for {wait}, though there was no fault, and index {index} was committed at {at}"),
+            Self::Blocked { call, wait } => write!(out, "has not returned from {call} for {wait}"),
+        }
+    }
+}
+
+#[rustfmt::skip]
+impl fmt::Display for Predecessor {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::SavedSnapshot(last) => write!(out, "after a restart with a snapshot through index {last}"),
+            Self::LostSnapshot => write!(out, "first after a restart, and its persister had no snapshot"),
+            Self::Restart => write!(out, "first after a restart"),
+            Self::Nothing => write!(out, "first"),
+            Self::EarlierLife(last) => write!(out, "after a restart, though it had applied only through index {last}"),
+            Self::Snapshot(last) => write!(out, "after a snapshot through index {last}"),
+            Self::Index(last) => write!(out, "after index {last}"),
+            Self::Itself => write!(out, "twice in a row"),
+        }
+    }
+}
+
+impl fmt::Display for StartCall {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self {
+            node,
+            at,
+            index,
+            term,
+        } = self;
+        write!(out, "{node} at {at}, for index {index} in term {term}")
+    }
+}
+
+impl fmt::Display for Frames {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(&self.0.join(", called from "))
+    }
+}
+
+#[rustfmt::skip]
+impl fmt::Display for LabClue {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Origins { node, own, other } => write!(out, "Start accepted the command that {node} applied on {own}, and the other on {other}."),
+            Self::Restarted(at) => write!(out, "It was killed in between, and restarted at {at}."),
+            Self::Blocked { node, at, call } => write!(out, "At {at}, {node} had not returned from {call} for over a second:"),
+            Self::Goroutines { count, wait, place } => write!(out, "{} in {place}.", goroutines(*count, *wait)),
+            Self::NothingApplied { commands } => write!(out, "Start accepted {}, and no peer applied any.", counted(*commands, "command", "commands")),
+            Self::Warning(warning) => write!(out, "{warning}"),
+        }
+    }
+}
+
+#[rustfmt::skip]
+impl fmt::Display for LabWarning {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Resumes => write!(out, "After a restart, a peer did not apply its log again from index 1. The lab's tester allows that, but a real service has lost those commands: lastApplied is volatile in Figure 2."),
+            Self::OldSnapshot => write!(out, "A snapshot on applyCh moved a service back to an earlier index. The lab's tester allows that, but its handout does not."),
+            Self::Quoted(text) => write!(out, "{text}"),
+        }
+    }
+}
+
+fn goroutines(count: usize, wait: Wait) -> String {
+    let (one, many) = match wait {
+        Wait::Send => (
+            "goroutine waits to send on a channel",
+            "goroutines wait to send on a channel",
+        ),
+        Wait::Running => ("goroutine runs", "goroutines run"),
+        Wait::Lock => ("goroutine waits for a lock", "goroutines wait for a lock"),
+        Wait::Call => ("goroutine waits for an RPC", "goroutines wait for an RPC"),
+        Wait::Other => ("goroutine sleeps or waits", "goroutines sleep or wait"),
+    };
+    counted(count, one, many)
+}
