@@ -1,5 +1,7 @@
 //! Finds the step of an election that failed.
 
+use std::collections::BTreeSet;
+
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
 use crate::failure::{Cause, Clue, LogEnd};
@@ -30,11 +32,9 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
             Clue::LackedOwnVote { node, term },
         ));
     }
-    let has_voted = |voter| {
-        in_term
-            .clone()
-            .any(|it| it.node == voter && it.vote == Some(node))
-    };
+    let granted = in_term.clone().filter(|it| it.vote == Some(node));
+    let voters: BTreeSet<usize> = granted.map(|it| it.node).collect();
+    let has_voted = |voter| voters.contains(&voter);
     let begun_us = in_term.clone().find(|moment| moment.node == node)?.at_us;
     let replies = timeline
         .arrivals(node, begun_us, won.at_us)
@@ -177,20 +177,20 @@ fn wrong_refusal(timeline: &Timeline, start: Moment, voter: usize) -> Option<Dia
         return None;
     }
     let is_newer = has_logs.then_some(start.end > last.end);
-    let cause = if has_logs {
-        Cause::LogComparison
-    } else {
-        Cause::VoteRefused
-    };
-    Some(Diagnosis::certain(
-        cause,
-        Clue::RefusedVote {
+    // The voter may have decided before it cleared its vote from the term before.
+    let had_voted = before.vote.is_some_and(|vote| vote != start.node);
+    Diagnosis::among(
+        [
+            (Cause::LogComparison, has_logs),
+            (Cause::VoteRefused, !has_logs || had_voted),
+        ],
+        Some(Clue::RefusedVote {
             voter: name,
             candidate: timeline.name(start.node),
             term,
             is_newer,
-        },
-    ))
+        }),
+    )
 }
 
 /// Returns the diagnosis if the votes of a majority reached the candidate while its election lasted.

@@ -6,6 +6,8 @@
 mod answers;
 mod elections;
 mod logs;
+#[cfg(test)]
+mod tests;
 mod timeline;
 
 use timeline::Timeline;
@@ -28,6 +30,16 @@ impl Diagnosis {
         }
     }
 
+    fn rests_on_last_message(&self) -> bool {
+        matches!(
+            self.clues[..],
+            [Clue::CountedOldAnswer { .. }
+                | Clue::CountedAgain { .. }
+                | Clue::CountedNonVoter { .. }
+                | Clue::ObeyedOldMessage { .. }]
+        )
+    }
+
     /// Returns the causes that are marked as possible, or `None` if none is.
     fn among<const N: usize>(causes: [(Cause, bool); N], clue: Option<Clue>) -> Option<Self> {
         let possible = causes
@@ -48,7 +60,13 @@ pub(crate) fn narrow(run: &mut Run) {
         .as_ref()
         .and_then(|failure| diagnose(run, failure));
     if let Some((failure, diagnosis)) = run.failure.as_mut().zip(diagnosis) {
-        (failure.causes, failure.clues) = (diagnosis.causes, diagnosis.clues);
+        // In real time, a slow replica may have been handling an earlier message than the last to arrive.
+        let is_guess = run.clock == Clock::Real && diagnosis.rests_on_last_message();
+        failure
+            .causes
+            .retain(|cause| is_guess && !diagnosis.causes.contains(cause));
+        failure.causes.splice(..0, diagnosis.causes);
+        failure.clues = diagnosis.clues;
     }
 }
 
@@ -98,7 +116,7 @@ pub(crate) fn mention_excused(run: &mut Run, excused: Option<Clue>) {
     }
 }
 
-/// Puts it first if a replica that never saved anything was restarted before the failure. Such a replica forgets its
+/// Names the disk first if a replica that never saved anything was restarted before the failure. Such a replica forgets its
 /// votes and its log, after which any rule may break. An outage often has another cause, which therefore remains.
 pub(crate) fn mention_unsaved(run: &mut Run, has_saved: impl Fn(usize) -> bool) {
     let Some(failure) = run

@@ -20,7 +20,7 @@ const ANSWER_US_MAX: u64 = 1_000_000;
 /// leader.
 const ELECTION_ANSWER_US_MAX: u64 = 200_000;
 
-/// A client request that a fault script prescribes, instead of the client's random
+/// A client request that a script prescribes, instead of the client's random
 /// choice.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Directed {

@@ -7,8 +7,8 @@
 //! A run has four phases: each node answers `init`; clients send requests until the cluster first
 //! acknowledges a write; faults are injected; all faults end, and the cluster has to answer once more. The
 //! tests of any requirements follow. Every random choice comes from the seed, in separate streams for each
-//! link, each client, the faults, each script and the tests. In a run of a stage, scripts take the place
-//! of the random faults and the tests.
+//! link, each client, the faults, each script and the requirements. In a run of a stage, scripts take the place
+//! of the random faults and the tests of requirements.
 
 mod clients;
 mod disk;

@@ -144,6 +144,21 @@ mod tests {
     }
 
     #[test]
+    fn an_index_inside_a_position_counts_but_not_one_inside_an_entry() {
+        for (form, counts) in [
+            (r#"{"term":2,"prev_log":{"term":1,"index":N}}"#, true),
+            (r#"{"rpc":{"term":2,"prev":[N,1]}}"#, true),
+            (r#"{"term":2,"entries":[{"term":1,"value":N}]}"#, false),
+        ] {
+            let mut repairs = Repairs::default();
+            for index in ["9", "8", "7"] {
+                repairs.note_message(0, 2, 1, &form.replace('N', index), 5);
+            }
+            assert_eq!(repairs.stepped_us.is_some(), counts, "{form}");
+        }
+    }
+
+    #[test]
     fn a_number_that_stays_rises_or_circles_is_no_progress() {
         assert_eq!(last_step(&[(2, 9), (2, 9), (2, 10), (2, 11)]), None);
         assert_eq!(

@@ -139,6 +139,8 @@ pub enum Doubt {
     Overload(Load),
     /// Files in the working directory may have carried state from one run to another.
     SharedFiles,
+    /// A solution of MIT's lab went on after a snapshot that only it can read.
+    UnreadableSnapshot,
     /// The wrapper of a solution could not do its work, for the reason that it gave.
     Unusable(String),
 }

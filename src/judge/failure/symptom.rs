@@ -12,6 +12,7 @@ use super::{
 
 /// The observation that fails a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(clippy::large_enum_variant, reason = "a failure keeps it in a box")]
 pub enum Symptom {
     BrokenRule {
         node: String,

@@ -1,5 +1,7 @@
 //! Recognises Raft's messages by their types and fields, which every author names differently.
 
+use serde_json::{Map, Value as Json};
+
 use super::names::{Call, Name};
 use crate::fields::{self, Fields, bare};
 
@@ -58,8 +60,31 @@ pub(crate) fn numbers(text: &str) -> impl Iterator<Item = (String, u64)> {
     let is_reply = body
         .values("inreplyto")
         .any(|id| whole_number(id) > Some(0));
-    let fields = body.0.into_iter().filter(move |_| !is_reply);
-    fields.filter_map(|field| Some((field.letters, whole_number(field.value)?)))
+    let is_nested = |field: &Field| is_position(&field.letters) && matches!(field.value, "{" | "[");
+    let mut nested = Vec::new();
+    if body.0.iter().any(is_nested) {
+        add_positions(&serde_json::from_str(text).unwrap_or_default(), &mut nested);
+    }
+    let plain = body
+        .0
+        .into_iter()
+        .filter_map(|field| Some((field.letters, whole_number(field.value)?)));
+    plain.chain(nested).filter(move |_| !is_reply)
+}
+
+/// Adds the numbers of each position in the log that is a map or a list, such as `"prev": [7, 2]`.
+fn add_positions(json: &Json, numbers: &mut Vec<(String, u64)>) {
+    for (name, value) in json.as_object().into_iter().flatten() {
+        if !is_position(&name.to_lowercase()) {
+            add_positions(value, numbers);
+            continue;
+        }
+        let named = value.as_object().into_iter().flat_map(Map::values);
+        let parts = named.chain(value.as_array().into_iter().flatten());
+        for (place, part) in parts.enumerate() {
+            numbers.extend(crate::whole_number(part).map(|it| (format!("{name}.{place}"), it)));
+        }
+    }
 }
 
 /// The fields of a message, outermost first, without those of its log entries.

@@ -6,7 +6,7 @@ use super::event::Command;
 use super::rpc::Request;
 use super::{Verdict, Watch, When};
 use crate::failure::{
-    Breach, Cause, Clue, LabAct, LabClue, LabWarning, Predecessor, Seconds, StartCall,
+    Breach, Cause, Clue, Doubt, LabAct, LabClue, LabWarning, Predecessor, Seconds, StartCall,
 };
 
 /// The limit on the size of the persisted Raft state that MIT's lab sets, in bytes.
@@ -40,7 +40,7 @@ struct Replica {
     /// The highest index of any snapshot that this replica has taken or delivered on `applyCh`. It is kept
     /// across restarts.
     compacted: i64,
-    /// The last index of the snapshot that this replica found at its latest start.
+    /// The last index of the snapshot that this replica found at its latest start, or -1 for unknown bytes.
     restored: i64,
     /// The number of consecutive snapshots at which this replica's persisted state was too large.
     oversize: usize,
@@ -128,15 +128,11 @@ impl Applies {
 impl Watch {
     pub(super) fn check_boot(&mut self, when: When, snapshot: i64) -> Verdict {
         // The store starts empty if it does not know the bytes, and waits for a snapshot on `applyCh`.
-        let snapshot = if self.lab.ignores_saved_snapshot {
-            snapshot.max(0)
-        } else {
-            snapshot
-        };
+        let may_be_wrapped = self.lab.ignores_saved_snapshot;
         let replica = &mut self.applies.replicas[when.node];
         (replica.index, replica.restored) = (snapshot.max(0), snapshot);
         replica.source = Source::Boot;
-        if snapshot >= 0 {
+        if snapshot >= 0 || may_be_wrapped {
             return Ok(());
         }
         let did = LabAct::SavedOtherBytes;
@@ -174,6 +170,11 @@ impl Watch {
         let is_overtaken =
             self.lab.ignores_old_commands && replica.compacted > 0 && index <= replica.index;
         if is_placeholder || is_overtaken {
+            return Ok(());
+        }
+        // The store could not read the saved snapshot, and the tester of 2021 does not require it on `applyCh`.
+        if replica.source == Source::Boot && replica.restored < 0 && index > 1 {
+            self.doubt = Some(Doubt::UnreadableSnapshot);
             return Ok(());
         }
         self.check_order(when, index)?;

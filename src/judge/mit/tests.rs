@@ -453,3 +453,15 @@ fn a_panic_names_the_students_line() {
         "n1 panicked in Snapshot (/lab/raft/raft.go:40): no entry"
     );
 }
+
+#[test]
+fn a_solution_of_2021_that_resumes_after_its_own_form_of_snapshot_is_undecided() {
+    let mut scene = Scene::with_commit();
+    scene.watch.lab.ignores_saved_snapshot = true;
+    scene.append(0, 1, 1, (1, 1), &[(1, Y)], true);
+    scene.boot(0, -1);
+    scene.apply(0, 2, Y);
+    scene.apply(0, 3, 0);
+    scene.watch.finish(&mut scene.run);
+    assert_eq!((scene.run.failure, scene.run.undecided), (None, true));
+}

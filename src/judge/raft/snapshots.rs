@@ -116,7 +116,8 @@ impl Checker {
         };
         let did = Act::HadSnapshot(index);
         let highest = self.replicas.iter().map(|other| other.commit_max).max();
-        if highest < Some(index) {
+        // A kill takes an unsent commit index back, but the entry stays committed.
+        if highest < Some(index) && !self.committed.contains_key(&index) {
             self.broken(&UNCOMMITTED, when, did, Objection::Uncommitted)
         } else if replica.restarted_us < when.at_us && commit > 0 || replica.restarted_us == 0 {
             self.broken(&COMMIT_LAGS, when, did, Objection::CommitIndex(commit))

@@ -7,6 +7,8 @@ use crate::{Recorder, Run, Settings};
 /// three replicas report an empty state.
 fn run_of(steps: &[&str]) -> Run {
     let mut recorder = Recorder::new(Settings::new(1).names(), Vec::new());
+    // A step `>` sends a message. Without any, the checker does not know what was sent.
+    recorder.checker.sees_messages = steps.iter().any(|step| step.ends_with('>'));
     for node in 0..3 {
         recorder.line(
             node,
@@ -18,6 +20,7 @@ fn run_of(steps: &[&str]) -> Run {
         let (node, at_us) = (usize::from(step.as_bytes()[0] - b'1'), second * 1_000_000);
         match step[2..].replace('\'', "\"").as_str() {
             "!" => recorder.restarted(node, at_us),
+            ">" => recorder.checker.note_sent(node, at_us),
             fields => recorder.line(node, at_us, &format!(r#"{{"raft":{{{fields}}}}}"#)),
         }
     }
@@ -338,5 +341,29 @@ fn a_snapshot_may_be_reported_in_parts_and_need_not_be_saved_before_the_log_is_c
         ],
     ] {
         allowed(&[&BEFORE_SNAPSHOT, steps].concat());
+    }
+}
+
+#[test]
+fn an_unsent_vote_may_be_replaced_in_the_first_report_after_a_kill() {
+    let (first, second) = ("1 'term':1,'vote':'n2'", "1 'term':1,'vote':'n3'");
+    allowed(&["1 >", first, "1 !", second]);
+    breaks(
+        &[first, "1 >", "1 !", second],
+        "n1 voted for n3 in term 1 at 4, though it had voted for n2 in term 1 at 1",
+    );
+}
+
+#[test]
+fn an_unsent_commit_still_justifies_its_snapshot_after_a_kill() {
+    for survivor in ["1 'commit':0,'log':[1]", "1 'term':2"] {
+        allowed(&[
+            "2 'term':1,'vote':'n1','log':[1]",
+            "1 'term':1,'role':'leader','log':[1]",
+            "1 >",
+            "1 'commit':1,'snapshot':1,'log':[]",
+            "1 !",
+            survivor,
+        ]);
     }
 }

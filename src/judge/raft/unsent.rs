@@ -70,7 +70,9 @@ impl Checker {
             change.old.term = term;
         }
         for (key, cast) in &mut self.votes {
-            if is_unsent(cast.when) && (key.term > term || key.term == term && vote.is_none()) {
+            if is_unsent(cast.when)
+                && (key.term > term || key.term == term && vote != Some(cast.candidate))
+            {
                 (cast.is_lost, has_lost) = (true, true);
             }
         }

@@ -186,12 +186,13 @@ impl Doubt {
     /// Returns the reason and its remedy, without the last full stop. `excused` is the failure that is in doubt.
     pub(crate) fn explanation(&self, excused: Option<&Failure>) -> String {
         let reason = match self {
-Self::SlowRepair => "the leader was still stepping back through a follower's log, or sending it entries, when the time ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3)".into(),
-Self::LateAnswers => "writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch".into(),
-Self::Overload(load) => format!("the machine was too busy to judge timing ({load}). Try again when it is idle, or with --threads 1"),
-Self::SharedFiles => "the replicas keep files in the working directory, and the runs could not be kept apart".into(),
-Self::Unusable(reason) => reason.clone(),
-};
+            Self::SlowRepair => "the leader was still stepping back through a follower's log, or sending it entries, when the time ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3)".into(),
+            Self::LateAnswers => "writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch".into(),
+            Self::Overload(load) => format!("the machine was too busy to judge timing ({load}). Try again when it is idle, or with --threads 1"),
+            Self::SharedFiles => "the replicas keep files in the working directory, and the runs could not be kept apart".into(),
+            Self::UnreadableSnapshot => "a peer restarted from a snapshot that it had saved in a form of its own, so the judge's service could not be restored. Send that snapshot on applyCh after a restart, or save its bytes unchanged".into(),
+            Self::Unusable(reason) => reason.clone(),
+        };
         match excused {
             Some(failure) => format!("{reason}. The judge saw that {}", failure.what),
             None => reason,

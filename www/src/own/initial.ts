@@ -9,11 +9,11 @@ import { say } from "../text/say.js";
 
 /** Adds a note with the value that the user has set. */
 export function withInitial(run: Run, initial: string): Run {
-  
   const chosen = initial ? [say(words.initial_chosen, { initial })] : [];
   return {
     ...run,
-    notes: [...chosen, ...run.notes], caveat_count: chosen.length + (run.caveat_count ?? 0),
+    notes: [...chosen, ...run.notes],
+    caveat_count: chosen.length + (run.caveat_count ?? 0),
   };
 }
 

@@ -111,6 +111,7 @@ export const style = css`
     border-color: transparent;
     background: var(--_tint);
     font-size: 0.9375rem;
+    white-space: pre-line;
   }
   .command {
     display: flex;

@@ -325,3 +325,21 @@ test("the page opens a report, and saves the same file", async ({ page }) => {
   ]);
   expect(readFileSync(await saved.path()).equals(buffer)).toBe(true);
 });
+
+test("possible causes have a line each, and a doubt is a sentence", async ({ page }) => {
+  const show = async (run: object) => {
+    const [chooser] = await Promise.all([
+      page.waitForEvent("filechooser"),
+      button(page, "Choose logs").click(),
+    ]);
+    const buffer = Buffer.from(JSON.stringify(run));
+    await chooser.setFiles({ name: "run.json", mimeType: "application/json", buffer });
+  };
+  const check = "Two causes.\n1. The vote.\n2. The log.";
+  await page.goto("./#own");
+  await show({ ...SAVED, failure: { ...SAVED.failure, check } });
+  expect(await page.locator(".card.check").innerText()).toContain(check);
+  await page.goto("./#own");
+  await show({ ...SAVED, failure: undefined, undecided: true, why_undecided: "the log was long" });
+  await expect(page.getByText("The log was long.", { exact: true })).toBeVisible();
+});

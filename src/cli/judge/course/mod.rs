@@ -252,9 +252,23 @@ fn print(files: &[Judged], options: &Options, out: &mut impl Write) -> Result<()
         write_json(&result, out)?;
     }
     if !options.json {
-        out.write_all(formats::text(&rows).as_bytes())?;
+        table(&rows, Text::for_stdout()).print(out)?;
     }
     Ok(())
+}
+
+/// Adds the table to a text. The remarks under each row are wrapped, and the rows are not.
+fn table(rows: &[Row], mut text: Text) -> Text {
+    let table = formats::text(rows);
+    let mut lines = table.lines();
+    text.line(lines.next().unwrap_or_default());
+    for row in rows {
+        text.line(lines.next().unwrap_or_default());
+        for remark in lines.by_ref().take(row.remarks.len()) {
+            text.wrap(remark.len() - remark.trim_start().len() + 2, remark);
+        }
+    }
+    text
 }
 
 fn print_failures(file: &Judged, out: &mut impl Write) -> Result<(), CliError> {
@@ -275,4 +289,21 @@ fn print_failures(file: &Judged, out: &mut impl Write) -> Result<(), CliError> {
         ));
     }
     Ok(text.print(out)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn remarks_under_the_table_are_wrapped() {
+        let mut files = Table::new(&[Choice::default()], None).unwrap();
+        let path = Path::new("src/course/shipped/010-simple-reads.json");
+        assert!(add(&mut files, path, "reads").is_ok());
+        let mut row = files.lines()[0].row();
+        row.remarks = vec!["word ".repeat(60)];
+        let text = table(&[row], Text::plain()).to_string();
+        assert_eq!(text.matches("word").count(), 60);
+        assert!(text.lines().skip(2).all(|line| line.len() <= 100), "{text}");
+    }
 }

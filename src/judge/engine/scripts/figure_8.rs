@@ -7,7 +7,8 @@
 //! With `holds`, a round may take a candidate in place of a leader, and the replies to either are held back. They arrive
 //! when that replica is next a candidate or the leader, in a later term.
 //!
-//! If failover is required, the majority that the last round leaves must serve. Its logs differ more than in any test.
+//! If failover is required, the majority that the last round leaves must serve. Its logs differ more than in any
+//! other test of failover.
 
 use std::collections::VecDeque;
 

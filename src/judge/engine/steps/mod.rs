@@ -150,6 +150,7 @@ pub(super) struct Staged {
 
 /// A script that is running.
 #[derive(Debug)]
+#[expect(clippy::struct_field_names, reason = "`steps` are those that remain")]
 pub(super) struct Steps {
     pub(super) wakes_at_us: u64,
     rng: Pcg32,
@@ -316,7 +317,7 @@ impl Steps {
 
 impl Judge {
     /// Advances the phase of a stage's run, and checks the state reports and log lengths. In such a run, the
-    /// stage's scripts replace the random faults and the tests.
+    /// stage's scripts replace the random faults and the tests of requirements.
     pub(super) fn change_stage_phase(&mut self, stage: Stage) {
         self.check_reports(false);
         self.check_log_lengths();

@@ -28,7 +28,7 @@ fn checksum(settings: &Settings) -> u64 {
     })
 }
 
-/// The expected checksums were recorded with commit 460c815, before the judge had scripts (scripted faults).
+/// The expected checksums were recorded with commit 460c815, before the judge had scripts.
 #[test]
 fn without_scripts_a_seed_gives_the_run_that_it_always_gave() {
     let checksums = [1, 2, 3, 4].map(|seed| {

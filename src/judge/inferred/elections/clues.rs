@@ -85,11 +85,11 @@ impl Elections<'_> {
             }
             Ending::Late => (ElectionResult::Late, Cause::TimeoutRange),
             _ => {
-                let (reached, replied) = (election.reached.len(), election.replies.len());
-                (
-                    ElectionResult::Unanswered { reached, replied },
-                    Cause::VoteUnanswered,
-                )
+                let result = ElectionResult::Unanswered {
+                    reached: election.reached.len(),
+                    replied: election.replies.len(),
+                };
+                (result, Cause::VoteUnanswered)
             }
         }
     }

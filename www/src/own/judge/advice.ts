@@ -4,8 +4,6 @@ import type { Finding, Run } from "../../report/run.js";
 import { say } from "../../text/say.js";
 import type { Crash, Evidence, Settings } from "./protocol.js";
 
-
-
 /**
  * Replaces a finding's advice, which names flags and files, by advice on the editor's functions and
  * settings.
@@ -47,8 +45,6 @@ export function findingInOwnWords(
       return finding;
   }
 }
-
-
 
 /**
  * Rewrites the run's failure so that it states the cause of the crash, and removes the judge's

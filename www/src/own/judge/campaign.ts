@@ -30,6 +30,8 @@ export class Campaign {
    * answers to check.
    */
   undecided = 0;
+  /** The judge's reason for the first undecided run that has one. */
+  whyUndecided: string | undefined;
 
   readonly #name: string;
   readonly #results = new Map<number, Result | undefined>();
@@ -109,6 +111,7 @@ export class Campaign {
       const failure = result?.run.failure;
       this.tried.push(failure ? { seed, failure: failure.title } : { seed });
       this.undecided += Number(!failure && result?.run.undecided === true);
+      this.whyUndecided ??= result?.run.why_undecided;
       if (failure && (isPlain(result) || this.failed.length === FAILURES_MAX)) {
         return true;
       }

@@ -69,9 +69,15 @@ function passText({ campaign, result, nextExample, tick }: Verdict): string[] {
   return [
     counted(words.passed, tried.length - undecided),
     ...(tried.length < runs ? [words.stopped] : stage ? [] : [about]),
-    ...(undecided > 0 ? [counted(words.undecided, undecided)] : []),
+    ...(undecided > 0 ? undecidedText(campaign) : []),
     ...result.run.notes,
   ];
+}
+
+function undecidedText({ undecided, whyUndecided }: Campaign): string[] {
+  return whyUndecided
+    ? [counted(words.no_verdict, undecided), sentence(whyUndecided)]
+    : [counted(words.undecided, undecided)];
 }
 
 function actions({ campaign, result, isCurrent, nextExample, tick, goToLine, report }: Verdict) {

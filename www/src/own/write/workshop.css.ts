@@ -187,6 +187,7 @@ export const layout = css`
     padding: 0.75rem 1rem;
     border-radius: 12px;
     background: var(--_tint);
+    white-space: pre-line;
   }
   details {
     border-block-start: 1px solid var(--_line);
