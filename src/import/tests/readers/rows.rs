@@ -22,7 +22,7 @@ fn a_stale_read_is_found_and_the_fields_are_explained() {
     assert!(
         run.failure
             .and_then(|it| it.check())
-            .is_some_and(|it| it.contains("deposed"))
+            .is_some_and(|it| it.contains("its leader still leads"))
     );
 }
 
