@@ -64,10 +64,10 @@ pub(super) fn print_all(failures: &[Failing], subject: &str, lines: usize, text:
     for failing in ranked {
         match kinds
             .iter_mut()
-            .find(|(first, _)| first.failure.is_like(&failing.failure))
+            .find(|(first, _)| first.failure.shares_cause(&failing.failure))
         {
             Some((first, others)) => {
-                others.extend((failing.seed != first.seed).then_some(failing.seed))
+                others.extend((failing.seed != first.seed).then_some(failing.seed));
             }
             None => kinds.push((failing, BTreeSet::new())),
         }
@@ -227,7 +227,14 @@ impl Failing {
                     4,
                     &format!("  {heading} of {} on standard error:", nodes.join(", ")),
                 );
-                for line in &lines[skipped..] {
+                // Only Python prints the error and the innermost frames last.
+                let keeps_end =
+                    self.tracebacks.is_empty() || lines[0].contains("most recent call last");
+                for line in if keeps_end {
+                    &lines[skipped..]
+                } else {
+                    &lines[..lines.len() - skipped]
+                } {
                     part.wrap(6, &format!("    {line}"));
                 }
                 part

@@ -176,7 +176,7 @@ impl Ladder {
         let style = match self.exit() {
             Exit::Clean => GOOD,
             Exit::Violated => BAD,
-            _ => UNSURE,
+            Exit::Cut => UNSURE,
         };
         text.wrap(2, &text.paint(style, &self.verdict()));
     }

@@ -76,6 +76,7 @@ pub(super) struct Staged {
 
 /// A script that is running.
 #[derive(Debug)]
+#[expect(clippy::struct_field_names, reason = "`steps` are those that remain")]
 pub(super) struct Steps {
     pub(super) wakes_at_us: u64,
     rng: Pcg32,
@@ -249,7 +250,7 @@ impl Steps {
 
 impl Judge {
     /// Advances the phase of a stage's run, and checks the state reports and log lengths. In such a run, the
-    /// stage's scripts replace the random faults and the tests.
+    /// stage's scripts replace the random faults and the tests of requirements.
     pub(super) fn change_stage_phase(&mut self, stage: Stage) {
         if self.settings.test.is_some() {
             return self.change_test_phase();
