@@ -38,6 +38,9 @@ pub(super) struct Options {
     /// Print a Canvas quiz report as a file for Canvas's gradebook. `--into` names the assignment.
     #[arg(long, requires = "into")]
     canvas: bool,
+    /// Your answers to open questions, and your own points. The page “For teachers” saves this file.
+    #[arg(long, value_name = "FILE")]
+    answers: Option<PathBuf>,
     /// Print a table as comma-separated values.
     #[arg(long)]
     csv: bool,
@@ -65,6 +68,9 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         "codes" => CliError::file(&options.codes[0], error.fault),
         option => CliError::option(&format!("--{option}"), error.fault),
     };
+    let answers = options.answers.as_ref().map(|file| {
+        read(file, grading::ANSWERS_BYTES_MAX).map_err(|error| CliError::file(file, error))
+    });
     let choices = GradingOptions {
         name: options.name.clone(),
         number: options.number.clone(),
@@ -72,6 +78,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         points: options.points.clone(),
         into: options.into.clone(),
         canvas: options.canvas,
+        answers: answers.transpose()?,
     };
     grading.prepare(choices).map_err(faulty)?;
     let sheet = grading.finish().map_err(faulty)?;
@@ -83,6 +90,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         review = sheet.review();
         sheet.gradebook()
     } else if options.csv {
+        review = sheet.questions();
         sheet.csv()
     } else {
         sheet.text()
@@ -95,7 +103,9 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     // ignored.
     let _ = io::stderr().write_all(review.as_bytes());
     let (solved, all) = sheet.solved();
-    Ok(Exit::clean_if(solved == all))
+    Ok(Exit::clean_if(
+        solved == all && sheet.questions().is_empty(),
+    ))
 }
 
 /// Adds a file, or the files in a folder and its subfolders in the order of their names. Hidden files and

@@ -256,7 +256,10 @@ impl Replayer {
         let case = cases.find(|(_, goal)| goal.holds);
         let why = case.map_or_else(String::new, |(case, _)| format!(": {}", case.say));
         let until = seconds(task.until_us);
-        Err(format!("the goal was not reached by {until}{why}"))
+        let until = until
+            .trim_end_matches([' ', 's', '0'])
+            .trim_end_matches('.');
+        Err(format!("the goal was not reached by {until} s{why}"))
     }
 }
 

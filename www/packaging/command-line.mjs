@@ -31,13 +31,15 @@ Usage: ${USAGE}
   --points N       The points for the whole exercise.
   --into COLUMN    Print the table with the points in this column. A missing column is added.
   --canvas         Print a Canvas quiz report as a file for Canvas's gradebook. --into names the assignment.
+  --answers FILE   Your answers to open questions, and your own points. The page "For teachers" saves this file.
   --csv            Print a table as comma-separated values.
   --json           Print the results as JSON.
   --out FILE       Write the output to this file, in UTF-8.
   -h, --help       Print this help.
   -V, --version    Print the version.
 
-Exit status: 0 if every student solved the exercise; 1 if one did not; 2 if a file or an option is bad.
+Exit status: 0 if every student solved the exercise; 1 if one did not, or a question is open;
+2 if a file or an option is bad.
 For the other subcommands, see "Installing the program" in the manual.
 `;
 const CHUNK_BYTES = 1 << 16;
@@ -100,8 +102,8 @@ function add(/** @type {ClassGrading} */ grading, /** @type {string} */ path, in
   });
 }
 
-/** Returns the text of the exercise's file, which is in UTF-8 or UTF-16. */
-function exerciseText(/** @type {string} */ file) {
+/** Returns the text of a JSON file, which is in UTF-8 or UTF-16. */
+function jsonText(/** @type {string} */ file) {
   const bytes = read(file);
   const encoding = { "255 254": "utf-16le", "254 255": "utf-16be" }[`${bytes[0]} ${bytes[1]}`];
   return new TextDecoder(encoding ?? "utf-8").decode(bytes);
@@ -122,6 +124,7 @@ function options() {
         points: text,
         into: text,
         out: text,
+        answers: text,
         canvas: flag,
         csv: flag,
         json: flag,
@@ -146,10 +149,9 @@ async function grade(
   await ready();
   const isAddress = (isExercise(exercise) || isLink(exercise)) && !existsSync(exercise);
   const name = isAddress && exercise.length > 60 ? `${exercise.slice(0, 60)}…` : exercise;
-  const grading = about(
-    name,
-    () => new ClassGrading(isAddress ? exercise : exerciseText(exercise)),
-  );
+  const grading = about(name, () => new ClassGrading(isAddress ? exercise : jsonText(exercise)));
+  const { answers } = choices;
+  if (answers !== undefined) choices.answers = about(answers, () => jsonText(answers));
   for (const file of files) add(grading, file);
   const results = about(files[0], () => {
     grading.prepare(choices);
@@ -167,8 +169,9 @@ async function grade(
     stderr.write(results.review());
   } else {
     write(csv ? results.csv() : results.text());
+    if (csv) stderr.write(results.questions());
   }
-  process.exitCode = report.solved === report.students.length ? 0 : 1;
+  process.exitCode = report.solved === report.students.length && results.questions() === "" ? 0 : 1;
 }
 
 // A reader such as `head` may close the pipe early.

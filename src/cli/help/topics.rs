@@ -244,11 +244,13 @@ const TOPICS: &[Topic] = &[
         ],
         details: &[
             "The actions in each code are replayed. Each line of the output names a student, and says when and with how \
-             many actions the goal was reached, or why it was not. A student's best code counts.",
+             many actions the goal was reached, or why it was not. A student's best result for each task counts.",
+            "With a class list among the files, a submission that belongs to no student for certain is listed as an \
+             open question. It counts for no student until you answer with `--answers`.",
             "With `--into`, the output is your table with the points filled in, and the students that you should look \
              at are listed on the standard error. The points stay empty if there is no code that can be graded.",
-            "Exit status: 0 if every student solved the exercise; 1 if one did not; 2 if there are no codes, or a file \
-             or an option is bad.",
+            "Exit status: 0 if every student solved the exercise; 1 if one did not, or a question is open; 2 if \
+             there are no codes, or a file or an option is bad.",
         ],
     },
     Topic {

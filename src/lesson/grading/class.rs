@@ -1,105 +1,17 @@
-//! Reads all files as one class, and decides which entries belong to the same student.
+//! Reads all files as one class: decides which are tables, lists or students' own files, and matches their entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::columns::{Columns, TableKind};
-use super::files::{Document, extension};
+use super::entry::Entry;
+use super::files::{Document, is_mail, is_table, without_extension};
 use super::lines::{self, Line};
-use super::number::Number;
+use super::matching::{Answers, Matched, Matcher};
 use super::table::Table;
-use super::{GradingOptions, folders, list};
+use super::{GradingOptions, codes, folders, list, moodle};
 use crate::course::formats::printed;
-use crate::lesson::{Lesson, seed_of_number};
+use crate::lesson::Lesson;
 use crate::sim::scenario::ScenarioError;
-
-/// One piece of input that belongs to a student: a table row, a line of a list, a mail or a folder. A student
-/// can have several entries.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Entry {
-    pub(super) name: String,
-    /// The text that identifies the student in printed results: the name, and any other details such as the
-    /// student number.
-    pub(super) label: String,
-    pub(super) number: Number,
-    /// The student's internal id on the learning platform, such as Moodle or Canvas. This is not the student
-    /// number.
-    pub(super) id: Option<u64>,
-    pub(super) email: Option<String>,
-    pub(super) codes: Vec<String>,
-    /// The text of the row or line without its codes.
-    pub(super) words: String,
-    /// True if the entry is a mail, a student's files, or a table row with an answer, even one without a
-    /// code. It is always false for a line of a list.
-    pub(super) has_answer: bool,
-    /// True if the entry comes from the student's own files.
-    pub(super) is_file: bool,
-    /// The index of the student's row in the main table (the one that gets the points), or `None` if the
-    /// student is not in that table.
-    pub(super) row: Option<usize>,
-    /// The index of the student's first entry in `Class::entries`. All entries of one student have the same
-    /// value here.
-    pub(super) first: usize,
-}
-
-impl Entry {
-    pub(super) fn new(name: String, label: String, codes: Vec<String>) -> Self {
-        let or_unknown = |text: String| {
-            if text.is_empty() {
-                "?".to_owned()
-            } else {
-                text
-            }
-        };
-        Self {
-            name: or_unknown(name),
-            label: or_unknown(label),
-            codes,
-            ..Self::default()
-        }
-    }
-
-    /// Returns the name in a form that is equal for “Lee, Ann” and “ann lee”.
-    pub(super) fn name_key(&self) -> String {
-        let mut words = lines::words(&self.name);
-        words.sort();
-        words.join(" ")
-    }
-
-    /// True if each word of the name is also in the other entry's name.
-    fn is_named_like(&self, other: &Self) -> bool {
-        let others = lines::words(&other.name);
-        lines::words(&self.name)
-            .iter()
-            .all(|word| others.contains(word))
-    }
-
-    /// Returns a key that is equal for two entries only if they belong to the same student. Returns `None` if
-    /// the entry has only a name, because two students may share one.
-    fn identity(&self) -> Option<String> {
-        let name = self.name_key();
-        let is_distinct = |character: char| character.is_ascii_digit() || character == '@';
-        match (self.id, &self.email, &self.number) {
-            (Some(id), ..) => Some(format!("id {id}")),
-            (_, Some(email), _) => Some(format!("email {email} {name}")),
-            (.., Number::Cell(cell)) => {
-                seed_of_number(cell).map(|number| format!("number {number} {name}"))
-            }
-            (.., Number::Line(_)) if self.label.matches(is_distinct).count() > 3 => {
-                Some(format!("line {}", self.label))
-            }
-            _ => None,
-        }
-    }
-
-    /// Returns a key made of the email address and the student number, which matches even if the student
-    /// spells their name differently in each entry. Returns `None` if either is missing, or the entry has a
-    /// platform id.
-    fn email_and_number(&self) -> Option<String> {
-        let email = self.email.as_ref().filter(|_| self.id.is_none())?;
-        let number = seed_of_number(self.number.cell())?;
-        Some(format!("email and number {email} {number}"))
-    }
-}
 
 /// An input table, with the meaning of its columns and the file format that is needed to write it back.
 #[derive(Clone, Debug)]
@@ -110,13 +22,47 @@ pub(super) struct Source {
     pub(super) is_plain_utf_8: bool,
 }
 
+impl Source {
+    /// True if the table has a row for each student of the class, whether or not they have handed something in.
+    pub(super) fn is_class_list(&self) -> bool {
+        self.is_importable() || !self.table.has_codes()
+    }
+
+    fn is_importable(&self) -> bool {
+        matches!(
+            self.columns.kind,
+            TableKind::MoodleWorksheet | TableKind::CanvasGradebook
+        )
+    }
+
+    fn entries(&self, is_main: bool, exercise: &Lesson) -> Vec<Entry> {
+        let Self { table, columns, .. } = self;
+        let is_moodle = columns.kind == TableKind::MoodleWorksheet;
+        let mut statuses = is_moodle
+            .then(|| moodle::unusual_statuses(table))
+            .into_iter()
+            .flatten();
+        let rows = table
+            .rows
+            .iter()
+            .enumerate()
+            .filter(|(_, row)| row.is_student);
+        let entries = rows.map(|(index, row)| Entry {
+            row: is_main.then_some(index),
+            status: statuses.next().flatten().map(printed),
+            ..columns.entry(table, row)
+        });
+        entries.map(|entry| completed(entry, exercise)).collect()
+    }
+}
+
 /// Everything that was handed in.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Class {
     /// All input tables. The points are written into the first one. Tables without hand-in codes, such as a
     /// gradebook, are sorted first.
     pub(super) tables: Vec<Source>,
-    pub(super) entries: Vec<Entry>,
+    pub(super) matched: Matched,
     /// The lines that were taken for titles and headings.
     pub(super) headings: Vec<String>,
 }
@@ -124,35 +70,67 @@ pub(super) struct Class {
 impl Class {
     pub(super) fn read(
         documents: &[Document],
+        exercise: &Lesson,
         options: &GradingOptions,
     ) -> Result<Self, ScenarioError> {
+        let answers = options
+            .answers
+            .as_ref()
+            .map(|text| Answers::read(text, &exercise.title));
+        let answers = answers.transpose()?.unwrap_or_default();
         let mut class = Self::default();
-        let mut others = class.sort_documents(documents, options);
-        class.tables.sort_by_key(|source| source.table.has_codes());
-        for (index, Source { table, columns, .. }) in class.tables.iter().enumerate() {
-            let rows = table
-                .rows
-                .iter()
-                .enumerate()
-                .filter(|(_, row)| row.is_student);
-            class.entries.extend(rows.map(|(number, row)| Entry {
-                row: (index == 0).then_some(number),
-                ..columns.entry(table, row)
-            }));
-        }
-        class.entries.append(&mut others);
+        let others = class.take_tables(documents, options);
+        let paths: Vec<&str> = others
+            .iter()
+            .map(|document| without_extension(&document.path))
+            .collect();
+        // The tables help to distinguish a student's file from a list, which may turn out to be another table.
+        let (matcher, _) = class.match_tables(exercise, &paths);
+        let (lines, files) = class.take_lists(&others, &matcher, documents.len(), options);
         class.check_columns(options)?;
-        if class.entries.iter().all(|entry| entry.codes.is_empty()) {
-            let place = match (&options.code, documents.len()) {
+        let (matcher, mut submissions) = class.match_tables(exercise, &paths);
+        let others = lines.into_iter().chain(folders::read(&files, &matcher));
+        submissions.extend(others.map(|entry| completed(entry, exercise)));
+        class.matched = matcher.finish(submissions, &answers);
+        if class.codes().next().is_none() {
+            let place = match (&options.code, documents) {
+                (
+                    _,
+                    [
+                        Document {
+                            unread: Some(unread),
+                            ..
+                        },
+                    ],
+                ) => return Err(ScenarioError::new("codes", unread.to_string())),
                 (Some(_), _) => "this column",
-                (None, 1) => "this text",
+                (None, [_]) => "this text",
                 (None, _) => "these files",
             };
             let reason = format!("there is no code in {place}: a code begins with “run.1.”");
-            return Err(ScenarioError::new("codes", reason));
+            let option = if options.code.is_some() {
+                "code"
+            } else {
+                "codes"
+            };
+            return Err(ScenarioError::new(option, reason));
         }
-        class.join();
         Ok(class)
+    }
+
+    /// Returns the codes of all submissions.
+    pub(super) fn codes(&self) -> impl Iterator<Item = &String> {
+        let counted = self
+            .matched
+            .students
+            .iter()
+            .flat_map(|student| &student.entries);
+        let asked = self
+            .matched
+            .questions
+            .iter()
+            .map(|question| &question.entry);
+        counted.chain(asked).flat_map(|entry| &entry.codes)
     }
 
     /// Returns the table that gets the points.
@@ -169,59 +147,118 @@ impl Class {
         names.filter(|name| seen.insert(name.clone())).collect()
     }
 
-    /// Classifies the documents. Tables are added to `self.tables`. The other documents are read as lists,
-    /// mails or students' own files, and their entries are returned.
-    fn sort_documents(&mut self, documents: &[Document], options: &GradingOptions) -> Vec<Entry> {
-        let is_alone = documents.len() == 1 && !documents[0].in_folder;
-        let (mut texts, mut files) = (Vec::new(), Vec::new());
+    /// Adds the documents that are certainly the teacher's tables, and returns the others.
+    fn take_tables<'a>(
+        &mut self,
+        documents: &'a [Document],
+        options: &GradingOptions,
+    ) -> Vec<&'a Document> {
+        let is_alone = matches!(documents, [only] if !only.in_folder);
+        let mut others = Vec::new();
         for document in documents
             .iter()
             .filter(|document| !is_exercise_file(document))
         {
-            let lines = lines::split(document.text.as_deref().unwrap_or_default());
-            if !is_alone && folders::is_submission(document) {
-                files.push(document);
-            } else if let Some(table) = class_table(document, &lines, options) {
-                self.add_table(document, table, options);
-            } else {
-                texts.push((document, named_codes(&lines), lines));
+            let may_be_table = is_alone || !folders::is_submission(document);
+            match may_be_table
+                .then(|| class_table(document, documents, options))
+                .flatten()
+            {
+                Some(table) => self.add_table(document, table, options),
+                None => others.push(document),
             }
         }
+        others
+    }
 
-        // Decide how many named codes make a text a class list. One student's file may also have a few codes,
-        // each with a remark that looks like a name.
-        let lists = texts.iter().filter(|(_, names, _)| *names > 1).count();
-        let names_min = match &texts[..] {
-            [(document, ..)] if !document.in_folder && files.is_empty() => usize::from(!is_alone),
-            _ if 2 * lists > texts.len() => 2,
+    /// Returns a matcher for the students in the tables, and the submissions in all tables but the main one.
+    fn match_tables(&mut self, exercise: &Lesson, paths: &[&str]) -> (Matcher, Vec<Entry>) {
+        self.tables
+            .sort_by_key(|source| (source.table.has_codes(), !source.is_importable()));
+        let rows = self.main().map(|main| main.entries(true, exercise));
+        let has_list = self.main().is_some_and(Source::is_class_list);
+        let mut matcher = Matcher::new(rows.unwrap_or_default(), has_list, paths);
+        let mut submissions = Vec::new();
+        for source in self.tables.iter().skip(1) {
+            let mut rows = source.entries(false, exercise);
+            if source.is_class_list() {
+                matcher.add_list(&rows, paths);
+                rows.retain(Entry::is_submission);
+            }
+            submissions.append(&mut rows);
+        }
+        (matcher, submissions)
+    }
+
+    /// Reads the documents that are lists or mails. Returns their entries, and the documents that are students' own
+    /// files. `all` is the number of documents including the tables.
+    fn take_lists<'a>(
+        &mut self,
+        documents: &[&'a Document],
+        matcher: &Matcher,
+        all: usize,
+        options: &GradingOptions,
+    ) -> (Vec<Entry>, Vec<&'a Document>) {
+        // A student's file may also have a few codes, each with a remark such as “Task 1” that looks like a name.
+        // Unlike names, the same remarks recur in other files.
+        let labels: Vec<Vec<String>> = documents
+            .iter()
+            .map(|document| code_labels(&document.text))
+            .collect();
+        let mut uses: BTreeMap<String, usize> = BTreeMap::new();
+        for labels in &labels {
+            *uses.entry(labels.concat()).or_default() += 1;
+        }
+        let lists = labels.iter().filter(|labels| labels.len() > 1).count();
+        let names_min = match documents {
+            [only] if !only.in_folder => usize::from(all > 1),
+            _ if 2 * lists > documents.len() => 2,
             _ => 4,
         };
-        let mut entries = Vec::new();
-        for (document, names, lines) in &texts {
-            let is_mail = ["eml", "mbox"].contains(&&*extension(&document.path));
-            if *names < names_min && !is_mail {
-                files.push(document);
-            } else if let Some(table) = Table::read(lines).filter(|_| !is_mail) {
+        let (mut entries, mut files) = (Vec::new(), Vec::new());
+        for (document, labels) in documents.iter().zip(&labels) {
+            let is_mail = is_mail(&document.path);
+            let is_own = names_min > 0
+                && (folders::is_submission(document) || labels.is_empty() && !is_mail);
+            if is_own || document.unread.is_some() {
+                files.push(*document);
+                continue;
+            }
+            let lines = lines::split(&document.text);
+            let list = list::read(&lines);
+            let has_names = labels.len() >= names_min && uses[&labels.concat()] == 1
+                || !document.in_folder && labels.iter().all(|label| matcher.recognizes(label));
+            let is_list = is_mail && !list.entries.is_empty()
+                || matcher.are_of_several(&list.entries)
+                || has_names && !matcher.recognizes(without_extension(&document.path));
+            if !is_list {
+                files.push(*document);
+            } else if let Some(table) = Table::read(&lines).filter(|_| !is_mail) {
                 self.add_table(document, table, options);
             } else {
-                let list = list::read(lines);
-                entries.extend(list.entries);
+                entries.extend(list.entries.into_iter().map(|entry| Entry {
+                    path: printed(&document.path),
+                    ..entry
+                }));
                 self.headings.extend(list.headings);
             }
         }
-        entries.extend(folders::read(&files));
-        entries
+        (entries, files)
     }
 
     /// Adds a table. One with the same headings as an earlier table continues that table.
-    fn add_table(&mut self, document: &Document, table: Table, options: &GradingOptions) {
-        let skipped = table
-            .rows
-            .iter()
-            .filter(|row| !row.is_student && !row.line.is_blank());
-        self.headings.extend(skipped.map(|row| row.line.label()));
+    fn add_table(&mut self, document: &Document, mut table: Table, options: &GradingOptions) {
+        for (index, row) in table.rows.iter_mut().enumerate() {
+            row.path = printed(&document.path);
+            let is_plain_heading = table.heading == Some(index) && row.heading_cells() > 1;
+            if !row.is_student && !row.line.is_blank() && !is_plain_heading {
+                self.headings.push(row.line.label());
+            }
+        }
         let is_same = |source: &&mut Source| {
-            source.table.separator == table.separator && source.table.headings() == table.headings()
+            source.table.separator == table.separator
+                && source.table.headings() == table.headings()
+                && (table.heading.is_some() || source.table.has_codes() == table.has_codes())
         };
         if let Some(source) = self.tables.iter_mut().find(is_same) {
             source.table.rows.extend(table.students().cloned());
@@ -231,11 +268,7 @@ impl Class {
         }
         // Detect the line ending after the first row only, because a quoted cell may contain other line
         // endings.
-        let text = document
-            .text
-            .as_deref()
-            .unwrap_or_default()
-            .trim_start_matches(['\r', '\n']);
+        let text = document.text.trim_start_matches(['\r', '\n']);
         let rest = text.get(table.rows[0].line.raw.len()..).unwrap_or_default();
         let line_end = ["\r\n", "\r"].into_iter().find(|end| rest.starts_with(end));
         self.tables.push(Source {
@@ -289,133 +322,68 @@ impl Class {
         };
         ScenarioError::new(option, printed(&reason))
     }
-
-    /// Links each entry to the student's first entry, and to the student's row in the main table.
-    fn join(&mut self) {
-        let is_platform = self
-            .main()
-            .is_some_and(|main| main.columns.kind != TableKind::Other);
-        let has_codes = self.main().is_some_and(|main| main.table.has_codes());
-        let mut by_identity: BTreeMap<String, usize> = BTreeMap::new();
-        // Maps each key of a main table row (id, email, name, number) to its entry. A key that two students
-        // share maps to `None`.
-        let mut by_key: BTreeMap<String, Option<usize>> = BTreeMap::new();
-        for index in 0..self.entries.len() {
-            let entry = &self.entries[index];
-            let mut keys = keys(entry);
-            if entry.row.is_none() && is_platform && entry.id.is_some() {
-                keys.truncate(1);
-            }
-            // If the main table has codes, the other tables are other groups of students. Do not merge two
-            // students who share a name but have different numbers.
-            let number = |entry: &Entry| seed_of_number(entry.number.cell());
-            let is_namesake = |first: &usize| {
-                let numbers = number(entry).zip(number(&self.entries[*first]));
-                has_codes && numbers.is_some_and(|(one, other)| one != other)
-            };
-            // If the entry's number belongs to a row whose name has all the words of the entry's name, match
-            // by number and not by name. So “Ann Lee” with the number of “Ann Marie Lee” is Ann Marie Lee,
-            // even if the table has an “Ann Lee” too.
-            let owner = number(entry)
-                .and_then(|own| by_key.get(&format!("number {own}")).copied())
-                .flatten();
-            if entry.row.is_none()
-                && owner.is_some_and(|owner| entry.is_named_like(&self.entries[owner]))
-            {
-                keys.retain(|key| !key.starts_with("name "));
-            }
-            let found = keys
-                .iter()
-                .find_map(|key| by_key.get(key)?.filter(|first| !is_namesake(first)));
-            if let Some(first) = found.filter(|_| entry.row.is_none()) {
-                let Entry {
-                    name,
-                    label,
-                    number,
-                    row,
-                    ..
-                } = self.entries[first].clone();
-                let entry = &mut self.entries[index];
-                if seed_of_number(number.cell()).is_some() {
-                    entry.number = number;
-                }
-                (entry.name, entry.label, entry.row, entry.first) = (name, label, row, first);
-                continue;
-            }
-            let identities = [entry.identity(), entry.email_and_number()];
-            let earlier = identities
-                .iter()
-                .flatten()
-                .find_map(|key| by_identity.get(key).copied());
-            let first = earlier.unwrap_or(index);
-            for key in identities.into_iter().flatten() {
-                by_identity.entry(key).or_insert(first);
-            }
-            for key in keys.into_iter().filter(|_| entry.row.is_some()) {
-                let row = by_key.entry(key).or_insert(Some(first));
-                *row = row.filter(|row| *row == first);
-            }
-            self.entries[index].first = first;
-        }
-    }
 }
 
-/// Returns the document as a table if it is a CSV or TSV file with a heading and looks like a list of the
-/// class. Returns `None` if it may be one student's own file.
-fn class_table(document: &Document, lines: &[Line], options: &GradingOptions) -> Option<Table> {
-    if !["csv", "tsv"].contains(&&*extension(&document.path)) {
+/// Adds the key and the seeds to an entry.
+fn completed(mut entry: Entry, exercise: &Lesson) -> Entry {
+    if !entry.is_file() {
+        entry.key = entry.row_key();
+    }
+    if exercise.own_seed {
+        entry.seeds = codes::seeds(&entry.codes);
+    }
+    entry
+}
+
+/// Returns the document as a table if it is a class list, or a table with a heading and the codes of a class.
+/// Returns `None` if it may be one student's own file.
+fn class_table(document: &Document, all: &[Document], options: &GradingOptions) -> Option<Table> {
+    let is_table = is_table(&document.path);
+    let has_codes = codes::starts(&document.text).next().is_some();
+    if !is_table && (document.in_folder || has_codes) {
         return None;
     }
-    let table = Table::read(lines).filter(|table| table.heading.is_some())?;
-    // In a folder, a table without codes may be a student's own data.
-    let is_teachers = !document.in_folder
+    let lines = lines::split(&document.text);
+    let table = Table::read(&lines);
+    if is_table && !document.in_folder && !has_codes {
+        let table = table.or_else(|| Table::of_one_column(&lines));
+        return table
+            .filter(|table| table.students().count() > usize::from(table.heading.is_none()));
+    }
+    let table = table.filter(|table| table.heading.is_some())?;
+    let columns = Columns::new(&table, options);
+    // Any other table without codes may be a student's own data, unless it lists students and is beside or above
+    // all other files.
+    let folder = &document.path[..document.path.rfind('/').map_or(0, |at| at + 1)];
+    let is_list = columns.has_names
+        && columns.number.or(columns.email).is_some()
+        && (!document.in_folder || all.iter().all(|other| other.path.starts_with(folder)));
+    let is_teachers = is_list
         || table.has_codes()
-        || Columns::new(&table, options).kind != TableKind::Other;
+        || columns.kind != TableKind::Other
+        || is_table && !document.in_folder;
     (is_teachers && table.students().count() > usize::from(document.in_folder)).then_some(table)
 }
 
-/// Returns the keys by which an entry can be found in the main table, the most reliable first.
-fn keys(entry: &Entry) -> Vec<String> {
-    let number = match &entry.number {
-        Number::Cell(text) | Number::Hint(text) | Number::Line(text) => seed_of_number(text),
-        Number::Unchosen(_) | Number::None => None,
-    };
-    let name = entry.name_key();
-    let without_digits: Vec<&str> = name
-        .split(' ')
-        .filter(|word| !word.contains(char::is_numeric))
-        .collect();
-    let is_number = |number: &u64| *number > 999 || matches!(entry.number, Number::Cell(_));
-    let keys = [
-        entry.id.map(|id| format!("id {id}")),
-        entry.email.as_ref().map(|email| format!("email {email}")),
-        (!name.is_empty()).then(|| format!("name {name}")),
-        number
-            .filter(is_number)
-            .map(|number| format!("number {number}")),
-        (!without_digits.concat().is_empty()).then(|| format!("name {}", without_digits.join(" "))),
-        entry
-            .number
-            .among_other_digits()
-            .map(|number| format!("number {number}")),
-    ];
-    keys.into_iter().flatten().collect()
-}
-
-/// Returns the number of different names next to codes, either in the code's line or in the line above it.
-fn named_codes(lines: &[Line]) -> usize {
+/// Returns the different texts next to codes, either in the code's line or in the line above it.
+fn code_labels(text: &str) -> Vec<String> {
+    if codes::starts(text).next().is_none() {
+        return Vec::new();
+    }
+    let lines = lines::split(text);
     let mut names = BTreeSet::new();
     for (index, line) in lines.iter().enumerate().filter(|(_, line)| line.has_code()) {
         let above = index.checked_sub(1).map(|above| &lines[above]);
         let own = Some(line.label()).filter(|label| !label.is_empty());
         names.extend(own.or_else(|| above.filter(|above| !above.has_code()).map(Line::label)));
     }
-    names.len()
+    names.into_iter().collect()
 }
 
 /// True if the document is the exercise itself, which the teacher may have left among the students' files.
 fn is_exercise_file(document: &Document) -> bool {
-    let is_lesson =
-        |text: &String| text.trim_start().starts_with('{') && Lesson::from_json(text).is_ok();
-    document.text.as_ref().is_some_and(is_lesson) && !folders::is_submission(document)
+    let text = &document.text;
+    text.trim_start().starts_with('{')
+        && Lesson::from_json(text).is_ok()
+        && !folders::is_submission(document)
 }

@@ -9,6 +9,8 @@ use crate::link::{self, EXERCISE};
 
 /// The number of characters in the checksum at the end of a code.
 const CHECK_DIGITS: usize = 6;
+/// The minimum length of a damaged code that follows a letter or a digit.
+const DAMAGED_BYTES_MIN: usize = 20;
 
 /// A link that was found in a text.
 pub(super) struct Found {
@@ -20,29 +22,41 @@ pub(super) struct Found {
 /// Returns the links to runs and to exercises in a text. A broken link is repaired if possible, and is
 /// otherwise returned in its damaged form.
 pub(super) fn find(text: &str) -> Vec<Found> {
-    let is_code = |(at, prefix): &(usize, &str)| {
-        let before = &text[..*at];
-        let rest = &text[at + prefix.len()..];
-        let after_version = rest.trim_start_matches(|character: char| character.is_ascii_digit());
-        let is_in_word = before.ends_with(|character: char| character.is_ascii_alphanumeric());
-        let has_version = after_version.starts_with('.') && after_version.len() < rest.len();
-        has_version && (!is_in_word || before.ends_with("%23"))
+    let mut starts: Vec<usize> = starts(text).collect();
+    starts.sort_unstable();
+    let ends = starts.iter().skip(1).copied().chain([text.len()]);
+    let code = |(&start, end): (&usize, usize)| {
+        mended(&text[..end], start).or_else(|| {
+            let length = text[start..end].find(|character| !is_code_character(character));
+            let range = start..length.map_or(end, |length| start + length);
+            let code = text[range.clone()].to_owned();
+            // Without its checksum, a code must be distinguished from a word such as “rerun.1.log”.
+            let is_in_word = text[..start].ends_with(|last: char| last.is_ascii_alphanumeric());
+            let is_code =
+                code.matches('.').count() > 1 && (!is_in_word || code.len() >= DAMAGED_BYTES_MIN);
+            is_code.then_some(Found { range, code })
+        })
+    };
+    starts.iter().zip(ends).filter_map(code).collect()
+}
+
+/// Returns the positions at which a link may begin, even within a word: Moodle's export joins the lines of an answer.
+pub(super) fn starts(text: &str) -> impl Iterator<Item = usize> {
+    let has_version = |(at, prefix): &(usize, &str)| {
+        let rest = text[at + prefix.len()..].trim_start();
+        let after = rest.trim_start_matches(|character: char| character.is_ascii_digit());
+        after.starts_with('.') && (1..CHECK_DIGITS).contains(&(rest.len() - after.len()))
     };
     // Accept `Run.` too, because phones capitalize the first letter of an answer.
     let prefixes = ["run.", "Run.", EXERCISE].into_iter();
     let found = prefixes.flat_map(|prefix| text.match_indices(prefix));
-    let mut starts: Vec<usize> = found.filter(is_code).map(|(at, _)| at).collect();
-    starts.sort_unstable();
-    let ends = starts.iter().skip(1).copied().chain([text.len()]);
-    let code = |(&start, end): (&usize, usize)| {
-        mended(&text[..end], start).unwrap_or_else(|| {
-            let length = text[start..end].find(|character| !is_code_character(character));
-            let range = start..length.map_or(end, |length| start + length);
-            let code = text[range.clone()].to_owned();
-            Found { range, code }
-        })
-    };
-    starts.iter().zip(ends).map(code).collect()
+    found.filter(has_version).map(|(at, _)| at)
+}
+
+/// Returns the seeds of the codes that can be read.
+pub(super) fn seeds(codes: &[String]) -> Vec<u64> {
+    let opened = codes.iter().filter_map(|code| link::open(code).ok());
+    opened.map(|opened| opened.recording.seed).collect()
 }
 
 /// Returns the codes in a student's answer. See [`worth_grading`].

@@ -1,10 +1,12 @@
 //! Decides which columns of a table hold the names, numbers and codes, and reads an entry from each row.
 
-use super::class::Entry;
+use std::collections::BTreeSet;
+
+use super::entry::{Entry, excerpt};
 use super::lines::{has_word, is_among, without_markup, words};
 use super::number::Number;
 use super::table::{Row, Table};
-use super::{GradingOptions, codes};
+use super::{GradingOptions, codes, moodle};
 use crate::course::formats::printed;
 use crate::lesson::{is_exercise, seed_of_number};
 
@@ -14,18 +16,18 @@ use crate::lesson::{is_exercise, seed_of_number};
 const NUMBER: &str = "idnumber studentnumber studentno studentnr studentid studentidnumber sisid sisuserid \
                       matriculationnumber matriculationno matricnumber matricno registrationnumber enrolmentnumber \
                       enrollmentnumber rollnumber rollno matrikelnummer matrikelnr matrnr idnummer studentnummer \
-                      studentennummer numérodétudiant numéroétudiant numérodidentification númerodeid matricola matrícula";
+                      studentennummer numérodétudiant numéroétudiant numérodidentification númerodeid matricola matrícula \
+                      nétudiant ndétudiant nºétudiant noétudiant númerodeidentificação";
 /// The headings for a full name. Microsoft Forms has its own column “Name”, and adds a digit to a question
 /// with that title.
-const FULL_NAME: &str =
-    "fullname name name1 name2 student studentname vollständigername nomcomplet nombrecompleto who";
-const FIRST_NAME: &str = "firstname givenname forename vorname prénom nombre";
-const LAST_NAME: &str = "lastname surname familyname nachname nom apellido apellidos";
-/// The headings of the first column in Moodle's grading worksheet.
-const MOODLE_ID: &str = "identifier id identifiant identificador identificativo identificatie";
-/// The minimum length in bytes of the word in a Moodle identifier such as “Participant 5000”. It
-/// distinguishes such identifiers from logins such as “s1234567”.
-const PARTICIPANT_BYTES_MIN: usize = 6;
+const FULL_NAME: &str = "fullname name name1 name2 student studentname vollständigername nomcomplet nombrecompleto who \
+     nomecompleto nometprénom prénometnom nomprénom vorundnachname nombreyapellidos";
+const FIRST_NAME: &str = "firstname givenname forename vorname prénom nombre nome voornaam";
+const LAST_NAME: &str = "lastname surname familyname nachname nom nomdefamille apellido apellidos sobrenome cognome achternaam";
+const LOGIN: &str = "username login loginid sisloginid benutzername anmeldename";
+const GROUP: &str = "group groups team gruppe groupe grupo gruppo groep grupa";
+/// The minimum number of different students by whose codes a column of student numbers is recognised.
+const SEEDS_MIN: usize = 3;
 /// Words in the headings of columns that the teacher fills in, such as a sample solution. A code in such a
 /// column is not graded.
 const TEACHERS_WORDS: &str = "feedback right correct model sample";
@@ -58,10 +60,14 @@ pub(super) struct Columns {
     pub(super) codes: Vec<usize>,
     /// The column with the learning platform's internal id for each student.
     pub(super) id: Option<usize>,
-    email: Option<usize>,
+    pub(super) email: Option<usize>,
+    login: Option<usize>,
+    group: Option<usize>,
+    /// True if the teacher or a heading says that the columns in `name` have names.
+    pub(super) has_names: bool,
     /// True if the results label each student with all the text in their row, not just the name and number.
     shows_row: bool,
-    /// True if the teacher has not said which column has the numbers.
+    /// False if the teacher has said that no column has the numbers.
     guesses_number: bool,
 }
 
@@ -83,18 +89,32 @@ impl Columns {
             let mut named = table
                 .columns_among(NUMBER)
                 .filter(|column| has_digit(*column));
-            named.next().filter(|_| named.next().is_none())
+            named
+                .next()
+                .filter(|_| named.next().is_none())
+                .or_else(|| column_of_seeds(table, &codes))
         });
         let has_addresses =
             |column: &usize| table.students().any(|row| row.cell(*column).contains('@'));
         let is_email = |column: &usize| table.headings()[*column].to_lowercase().contains("mail");
         let email = (0..table.headings().len())
             .filter(is_email)
-            .find(has_addresses);
+            .find(has_addresses)
+            .or_else(|| {
+                column_of(table, &codes, |cell| {
+                    cell.contains('@') && !cell.contains(' ')
+                })
+            });
         let name = chosen(&options.name).flatten();
+        let named = name
+            .map(|column| vec![column])
+            .or_else(|| name_columns(table));
         Self {
             kind,
-            name: name.map_or_else(|| name_columns(table, &codes, email), |column| vec![column]),
+            has_names: named.is_some(),
+            name: named.unwrap_or_else(|| label_column(table, &codes, email).into_iter().collect()),
+            login: table.columns_among(LOGIN).next(),
+            group: table.columns_among(GROUP).next(),
             number,
             codes,
             id: match kind {
@@ -107,7 +127,7 @@ impl Columns {
             email,
             shows_row: name.is_none()
                 && (table.heading.is_none() || table.width <= PRINTED_WIDTH_MAX),
-            guesses_number: options.number.is_none(),
+            guesses_number: options.number.as_deref() != Some(""),
         }
     }
 
@@ -124,6 +144,7 @@ impl Columns {
             .collect();
         let mut name = printed(name.join(" ").trim());
         let number = self.number.and_then(value).map(printed).unwrap_or_default();
+        let has_name = self.has_names && name.contains(char::is_alphabetic) && !name.contains('@');
         if name.is_empty() {
             name = if self.shows_row {
                 row.line.label()
@@ -150,6 +171,7 @@ impl Columns {
         }
         let email = self.email.map(|column| row.cell(column).to_lowercase());
         let id = self.id.and_then(|column| seed_of_number(row.cell(column)));
+        let text = |column: Option<usize>| printed(column.and_then(value).unwrap_or_default());
         Entry {
             number: match self.number {
                 Some(_) if !is_shifted => Number::Cell(number),
@@ -166,6 +188,19 @@ impl Columns {
             email: email.filter(|email| email.contains('@')),
             has_answer: without_markup(&answer, "").contains(char::is_alphanumeric)
                 || row.line.has_code(),
+            has_name,
+            // Without a heading, any cell may have the name.
+            clues: match table.heading {
+                Some(_) => format!(
+                    "{name}/{}",
+                    text(self.login.filter(|_| self.login != self.email))
+                ),
+                None => row.line.label().replace(", ", "/"),
+            },
+            login: text(self.login),
+            group: text(self.group),
+            excerpt: excerpt(&answer),
+            path: row.path.clone(),
             words: row.line.words.clone(),
             ..Entry::new(name, label, codes)
         }
@@ -253,15 +288,6 @@ fn without_ids(heading: &str) -> &str {
 
 fn kind(table: &Table) -> TableKind {
     let has = |list| table.columns_among(list).next().is_some();
-    // Moodle writes “Participant 5000” in the teacher's language.
-    let is_participant = |row: &Row| {
-        let cell = row.cell(0);
-        let word = cell.trim_end_matches(|last: char| last.is_ascii_digit());
-        let first = table.students().next().map_or("", |first| first.cell(0));
-        word.starts_with(char::is_alphabetic)
-            && (PARTICIPANT_BYTES_MIN..cell.len()).contains(&word.len())
-            && first.starts_with(word)
-    };
     if has("id") && has("sectionid sectionids") {
         TableKind::CanvasQuiz
     } else if has("id")
@@ -269,10 +295,7 @@ fn kind(table: &Table) -> TableKind {
         && table.columns_among("student lastname").next() == Some(0)
     {
         TableKind::CanvasGradebook
-    } else if table.columns_among(MOODLE_ID).next() == Some(0)
-        && table.width >= 7
-        && 2 * table.students().filter(|row| is_participant(row)).count() > table.students().count()
-    {
+    } else if moodle::is_worksheet(table) {
         TableKind::MoodleWorksheet
     } else {
         TableKind::Other
@@ -301,30 +324,74 @@ fn code_columns(table: &Table) -> Vec<usize> {
     columns.filter(|column| !is_teachers(column)).collect()
 }
 
-fn name_columns(table: &Table, codes: &[usize], email: Option<usize>) -> Vec<usize> {
+/// Returns the columns whose headings say that they have the names.
+fn name_columns(table: &Table) -> Option<Vec<usize>> {
     let first_of = |list| table.columns_among(list).next();
     let last = first_of(LAST_NAME).or_else(|| first_of("name"));
     if let (Some(first), Some(last)) = (first_of(FIRST_NAME), last) {
-        return vec![first, last];
+        return Some(vec![first, last]);
     }
     let has_name_word = |column: &usize| {
         let heading = &table.headings()[*column];
         has_word(heading, "name") && !has_word(heading, "group team file section")
     };
+    let is_filled = |column: &usize| table.students().any(|row| !row.cell(*column).is_empty());
+    let column = table.columns_among(FULL_NAME).find(is_filled).or_else(|| {
+        (0..table.headings().len())
+            .filter(has_name_word)
+            .find(is_filled)
+    });
+    column.map(|column| vec![column])
+}
+
+/// Returns the column that describes the students best, if no heading names one.
+fn label_column(table: &Table, codes: &[usize], email: Option<usize>) -> Option<usize> {
+    let is_name = |cell: &str| {
+        (2..=5).contains(&cell.split_whitespace().count())
+            && !cell.contains(char::is_numeric)
+            && cell
+                .rsplit(' ')
+                .next()
+                .is_some_and(|last| !last.starts_with(char::is_lowercase))
+    };
     let has_letters = |column: &usize| {
         let is_word = |row: &Row| row.cell(*column).starts_with(char::is_alphabetic);
         !codes.contains(column) && table.students().any(is_word)
     };
-    let is_filled = |column: &usize| table.students().any(|row| !row.cell(*column).is_empty());
-    let column = table
-        .columns_among(FULL_NAME)
-        .find(is_filled)
-        .or_else(|| {
-            (0..table.headings().len())
-                .filter(has_name_word)
-                .find(is_filled)
-        })
+    column_of(table, codes, is_name)
         .or(email)
-        .or_else(|| (0..table.width).find(has_letters));
-    column.into_iter().collect()
+        .or_else(|| (0..table.width).find(has_letters))
+}
+
+/// Returns the first column in which more than half of the rows have different values of some kind.
+fn column_of(table: &Table, codes: &[usize], is_of_kind: fn(&str) -> bool) -> Option<usize> {
+    (0..table.width)
+        .filter(|column| !codes.contains(column))
+        .find(|column| {
+            let cells = table.students().map(|row| row.cell(*column));
+            let values: BTreeSet<String> = cells
+                .filter(|cell| is_of_kind(cell))
+                .map(str::to_owned)
+                .collect();
+            2 * values.len() > table.students().count()
+        })
+}
+
+/// Returns the column with the numbers that most codes were made with, whatever its heading is.
+fn column_of_seeds(table: &Table, codes: &[usize]) -> Option<usize> {
+    table.heading?;
+    let answered = table.students().filter(|row| row.line.has_code());
+    let rows: Vec<(&Row, Vec<u64>)> = answered
+        .map(|row| (row, codes::seeds(&row.line.codes)))
+        .collect();
+    (0..table.width)
+        .filter(|column| !codes.contains(column))
+        .find(|column| {
+            let agreeing = rows.iter().filter_map(|(row, seeds)| {
+                let cell = row.cell(*column);
+                seed_of_number(cell).filter(|number| seeds.contains(number) && !cell.contains('@'))
+            });
+            let agreeing = agreeing.collect::<BTreeSet<u64>>().len();
+            agreeing >= SEEDS_MIN && 2 * agreeing > rows.len()
+        })
 }

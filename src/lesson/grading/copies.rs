@@ -65,13 +65,27 @@ pub(super) fn mark_same_actions(
 }
 
 /// Flags both students for review, because the order of their rows does not show who copied from whom. The
-/// later one also gets the first one's label in `same_as`. Does nothing if the two indexes are equal.
+/// later one also gets the first one's label in `same_as`. Does nothing for one student, or within a group.
 fn mark(students: &mut [GradedStudent], first: usize, later: usize) {
-    if first != later {
-        students[later].same_as = Some(students[first].label.clone());
-        students[later].needs_review = true;
-        students[first].needs_review = true;
+    let shares = |one: usize, other: usize| students[one].owners.contains(&other);
+    if first == later || shares(first, later) || shares(later, first) {
+        return;
     }
+    let label = students[first].label.clone();
+    if students[first].is_unmatched_file || students[later].is_unmatched_file {
+        let what = if students[later].number_confirmed.is_some() {
+            "this number"
+        } else {
+            "these actions"
+        };
+        students[later]
+            .notes
+            .push(format!("“{label}” has {what} too: is this one student?"));
+    } else {
+        students[later].same_as = Some(label);
+    }
+    students[later].needs_review = true;
+    students[first].needs_review = true;
 }
 
 /// Returns a student's actions up to the time when the task's goal was reached. Later actions are ignored,

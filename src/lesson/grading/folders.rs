@@ -1,152 +1,125 @@
-//! Reads entries from files that each belong to one student. The student is named by the file's path.
+//! Reads an entry from each of the students' own files, and the names that Moodle and Canvas give to such files.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use super::class::Entry;
 use super::codes;
-use super::files::{Document, without_extension};
-use super::number::Number;
+use super::entry::{Entry, Origin, excerpt};
+use super::files::{Document, FILE_CODES_MAX, Unread, without_extension};
+use super::matching::Matcher;
 use crate::course::formats::printed;
 
-/// The maximum number of files with different codes in one student's folder. A folder with more belongs to a
-/// group of students.
-const ATTEMPTS_MAX: usize = 5;
-
-/// Groups the files by student, and returns one entry for each student with the codes from all their files.
-pub(super) fn read(documents: &[&Document]) -> Vec<Entry> {
-    let in_text =
-        |document: &&Document| codes::in_answer(document.text.as_deref().unwrap_or_default());
-    let codes: Vec<Vec<String>> = documents.iter().map(in_text).collect();
-    let paths = own_paths(documents);
-    let depth = student_depth(&paths, &codes);
-    let platform_names = platform_names(documents);
-
-    let mut entries: Vec<Entry> = Vec::new();
-    let mut by_label = BTreeMap::new();
-    for ((platform_name, path), codes) in platform_names.into_iter().zip(&paths).zip(codes) {
-        let mut entry = if let Some(PlatformName { name, id }) = platform_name {
-            Entry {
-                id: Some(id),
-                ..Entry::new(
-                    printed(name),
-                    printed(&format!("{name} ({id})")),
-                    Vec::new(),
-                )
-            }
-        } else {
-            let name = printed(&path[..depth.min(path.len())].join("/"));
-            Entry {
-                number: Number::Hint(name.clone()),
-                ..Entry::new(name.clone(), name, Vec::new())
-            }
-        };
-        entry.has_answer = true;
-        entry.is_file = true;
-        let index = *by_label.entry(entry.label.clone()).or_insert(entries.len());
-        if index == entries.len() {
-            entries.push(entry);
-        }
-        entries[index].codes.extend(codes);
-    }
-    for entry in &mut entries {
-        entry.codes = codes::worth_grading(std::mem::take(&mut entry.codes));
-    }
-    entries
-}
-
-/// True if the file's path has the form that Moodle gives to submissions. Such a file belongs to one student,
-/// whatever it contains.
-pub(super) fn is_submission(document: &Document) -> bool {
-    moodle_name(&document.path).is_some()
-}
-
-/// A student as named in the path that Moodle or Canvas gives to a submission.
-struct PlatformName<'a> {
-    name: &'a str,
-    /// The platform's own id, which is not a student number.
-    id: u64,
-}
-
-/// For each file, returns the student that its path names, if the path comes from Moodle or Canvas.
-fn platform_names<'a>(documents: &[&'a Document]) -> Vec<Option<PlatformName<'a>>> {
-    // Names such as “homework_1_7100000_ann.txt” look like Canvas's, but all have the same id.
-    let like_canvas = documents
+/// Returns one entry for each file.
+pub(super) fn read(documents: &[&Document], matcher: &Matcher) -> Vec<Entry> {
+    let paths: Vec<&str> = documents
         .iter()
-        .filter_map(|document| canvas_name(&document.path));
-    let ids: BTreeSet<u64> = like_canvas.map(|student| student.id).collect();
-    let is_canvas = ids.len() > 1 && ATTEMPTS_MAX * ids.len() >= documents.len()
-        || ids.len() == documents.len();
-    let name = |document: &&'a Document| {
-        moodle_name(&document.path).or(canvas_name(&document.path).filter(|_| is_canvas))
-    };
-    documents.iter().map(name).collect()
-}
-
-/// Returns the student's name and Moodle id from a path with a part such as
-/// `Ann Lee_5013_assignsubmission_onlinetext`.
-fn moodle_name(path: &str) -> Option<PlatformName<'_>> {
-    let (before, _) = path.split_once("_assignsubmission_")?;
-    let (name, id) = before.rsplit('/').next()?.rsplit_once('_')?;
-    let id = id.parse().ok()?;
-    Some(PlatformName { name, id })
-}
-
-/// Returns the student's name and Canvas id from a file name such as `leeann_900_text.html`,
-/// `leeann_LATE_900_link.html` or `leeann_900_48151_code.txt`.
-fn canvas_name(path: &str) -> Option<PlatformName<'_>> {
-    let fields = path.rsplit('/').next()?.split('_');
-    let mut fields = fields.filter(|field| !field.eq_ignore_ascii_case("late"));
-    let (name, id, kind) = (fields.next()?, fields.next()?.parse().ok()?, fields.next()?);
-    let is_upload = kind.len() > 3 && kind.parse::<u64>().is_ok() && fields.next().is_some();
-    let is_plain = !name.contains(|character: char| character.is_uppercase() || character == ' ');
-    (is_plain && (is_upload || ["text.html", "link.html"].contains(&kind)))
-        .then_some(PlatformName { name, id })
-}
-
-/// Returns the parts of each path, without the extension and without the folders that all paths share.
-fn own_paths<'a>(documents: &[&'a Document]) -> Vec<Vec<&'a str>> {
-    let parts = |document: &&'a Document| without_extension(&document.path).split('/').collect();
-    let mut paths: Vec<Vec<&str>> = documents.iter().map(parts).collect();
-    let is_shared = |index: &usize| {
-        paths
-            .iter()
-            .all(|path| index + 1 < path.len() && path[*index] == paths[0][*index])
-    };
-    let shared = (0..paths.first().map_or(0, Vec::len))
-        .take_while(is_shared)
-        .count();
-    // If there is only one file and it is at least two folders deep, keep its innermost folder: the file may
-    // just be called “code”, and the folder may have the student's name.
-    let shared = shared.saturating_sub(usize::from(paths.len() == 1 && shared > 1));
-    for path in &mut paths {
-        path.drain(..shared);
-    }
-    paths
-}
-
-/// Returns how many leading parts of a path identify a student. This is the smallest depth whose folders look
-/// like single students': at least half of them hold at most one code, and none holds more than
-/// `ATTEMPTS_MAX`. Only the first code of each file counts. If no depth fits, the whole path identifies the
-/// student.
-fn student_depth(paths: &[Vec<&str>], codes: &[Vec<String>]) -> usize {
-    let deepest = paths.iter().map(Vec::len).max().unwrap_or(1);
-    let names_students = |depth: &usize| {
-        let mut folders: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for (path, codes) in paths.iter().zip(codes) {
-            let folder = folders
-                .entry(path[..path.len().min(*depth)].join("/"))
-                .or_default();
-            folder.extend(codes.first().cloned());
+        .map(|document| without_extension(&document.path))
+        .collect();
+    let shared = shared_bytes(&paths);
+    // If the files name their students, the folders that they all share are the teacher's.
+    let are_named = paths.iter().any(|path| matcher.recognizes(&path[shared..]));
+    let is_canvas = is_canvas(documents);
+    let entry = |(document, path): (&&Document, &&str)| {
+        let platform = moodle_entry(&document.path)
+            .or_else(|| canvas_entry(&document.path).filter(|_| is_canvas));
+        let entry = platform.unwrap_or_else(|| {
+            let own = &path[shared..];
+            Entry {
+                origin: Origin::File,
+                name: printed(own),
+                label: printed(own),
+                ..Entry::named(if !are_named && matcher.recognizes(path) {
+                    path
+                } else {
+                    own
+                })
+            }
+        });
+        let codes = codes::in_answer(&document.text);
+        let are_too_many = codes.len() > FILE_CODES_MAX;
+        Entry {
+            key: printed(&document.path),
+            path: printed(&document.path),
+            codes: if are_too_many { Vec::new() } else { codes },
+            unread: document
+                .unread
+                .or(are_too_many.then_some(Unread::TooManyCodes)),
+            excerpt: excerpt(&document.text),
+            has_answer: true,
+            ..entry
         }
-        let single = folders.values().filter(|codes| codes.len() <= 1).count();
-        // If most students have a single file at this depth, a folder with several codes, such as “late”,
-        // holds several students. The depth is then too small.
-        let is_loose = |index: &usize| paths[*index].len() <= *depth && !codes[*index].is_empty();
-        let loose = (0..paths.len()).filter(is_loose).count();
-        paths.len() > 1
-            && (single == folders.len() || 2 * loose < folders.len())
-            && 2 * single >= folders.len()
-            && folders.values().all(|codes| codes.len() <= ATTEMPTS_MAX)
     };
-    (1..deepest).find(names_students).unwrap_or(deepest)
+    documents.iter().zip(&paths).map(entry).collect()
+}
+
+/// True if the file's path has the form that a platform gives to submissions. Such a file is never a list of the class.
+pub(super) fn is_submission(document: &Document) -> bool {
+    moodle_entry(&document.path).is_some()
+        || document.in_folder && canvas_entry(&document.path).is_some()
+}
+
+/// True if the file names that look like Canvas's are Canvas's. Names such as `homework_1_7100000_ann.txt` have the
+/// same form, but do not differ in their first two fields.
+fn is_canvas(documents: &[&Document]) -> bool {
+    let mut entries = documents
+        .iter()
+        .filter_map(|document| canvas_entry(&document.path));
+    entries
+        .next()
+        .is_some_and(|first| documents.len() == 1 || entries.any(|other| other.id != first.id))
+}
+
+/// Reads a path with a part such as `Ann Lee_5013_assignsubmission_onlinetext`. A group has its own name and id
+/// there, and the default group has no id.
+fn moodle_entry(path: &str) -> Option<Entry> {
+    let (before, after) = path.split_once("_assignsubmission_")?;
+    let prefix = before.rsplit('/').next()?;
+    let (name, id) = match prefix.rsplit_once('_') {
+        Some((name, id)) => (name, Some(id.parse().ok()?)),
+        None => (prefix, None),
+    };
+    Some(platform_entry(Origin::MoodleFile, name, id, after))
+}
+
+/// Reads a path with a part such as `leeann_900_text.html`, `leeann_LATE_900_link.html` or `leeann_900_48151_code.txt`.
+fn canvas_entry(path: &str) -> Option<Entry> {
+    path.rsplit('/').find_map(|part| {
+        let mut fields = part.split('_').peekable();
+        let name = fields.next()?;
+        let late = fields.next_if(|field| field.eq_ignore_ascii_case("late"));
+        let (id, kind) = (fields.next()?.parse().ok()?, fields.next()?);
+        let rest = fields.collect::<Vec<_>>().join("_");
+        let is_upload = kind.len() > 3 && kind.parse::<u64>().is_ok() && !rest.is_empty();
+        let is_plain =
+            !name.contains(|character: char| character.is_uppercase() || character == ' ');
+        (is_plain && (is_upload || ["text.html", "link.html"].contains(&kind))).then(|| Entry {
+            status: late.map(str::to_lowercase),
+            ..platform_entry(Origin::CanvasFile, name, Some(id), &rest)
+        })
+    })
+}
+
+/// Returns the entry for a platform's file. `rest` is the part of the path that the student has chosen.
+fn platform_entry(origin: Origin, name: &str, id: Option<u64>, rest: &str) -> Entry {
+    let name = printed(name);
+    let clues = Entry::named(&format!("{name}/{}", without_extension(rest)));
+    let label = id.map_or_else(|| name.clone(), |id| format!("{name} ({id})"));
+    Entry {
+        origin,
+        name,
+        label,
+        id,
+        has_name: origin == Origin::MoodleFile,
+        ..clues
+    }
+}
+
+/// Returns the length in bytes of the folders that all paths begin with. A single file keeps its innermost folder,
+/// unless that is its only one.
+fn shared_bytes(paths: &[&str]) -> usize {
+    let first = paths.first().copied().unwrap_or_default();
+    let ends = first.rmatch_indices('/').map(|(at, _)| at + 1);
+    let mut shared = ends.filter(|end| paths.iter().all(|path| path.starts_with(&first[..*end])));
+    let innermost = shared.next().unwrap_or(0);
+    shared
+        .next()
+        .filter(|_| paths.len() == 1)
+        .unwrap_or(innermost)
 }

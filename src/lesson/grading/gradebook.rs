@@ -2,18 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use super::GradingOptions;
 use super::class::{Class, Source};
 use super::columns::TableKind;
 use super::points::Points;
 use super::student::GradedStudent;
 use super::table::Row;
+use super::{GradingOptions, moodle};
 use crate::course::formats::{no_formula, printed};
 use crate::lesson::Lesson;
 use crate::sim::scenario::ScenarioError;
 
-/// The headings of the column that Moodle reads the grade from. The maximum grade is in the next column.
-const MOODLE_GRADE: &str = "grade bewertung note calificación valutazione cijfer";
 /// The columns that Canvas's import requires, each with the heading of its source in a quiz report.
 const CANVAS_COLUMNS: [(&str, &str); 5] = [
     ("Student", "name"),
@@ -95,6 +93,17 @@ impl Target {
         })
     }
 
+    /// Withholds the points of a student whom the table marks as excused, so that the mark stays.
+    pub(super) fn keep_excused(&self, class: &Class, student: &mut GradedStudent) {
+        if let (Some(main), Some(row), Some(column)) = (class.main(), student.row, self.column) {
+            let old = main.table.rows[row].cell(column);
+            if ["ex", "excused"].contains(&&*old.to_lowercase()) {
+                student.points = None;
+                student.review(format!("excused: “{old}” stays unless you enter points"));
+            }
+        }
+    }
+
     /// Returns the warnings that the teacher should read before importing the table.
     pub(super) fn warnings(&self, class: &Class, students: &[GradedStudent]) -> Vec<String> {
         let (mut warnings, heading) = (Vec::new(), &self.heading);
@@ -113,7 +122,15 @@ impl Target {
                  Canvas's form (--canvas)."
                     .into(),
             ),
-            (TableKind::CanvasGradebook, None) => warnings.push(format!(
+            (TableKind::MoodleWorksheet, None) => warnings.push(
+                "The worksheet's column for the grade was not recognised, so no points are written. Choose that \
+                 column (--into).".into(),
+            ),
+            (TableKind::MoodleWorksheet, Some(column)) if moodle::has_scale(&main.table, column) => warnings.push(
+                "This assignment is graded on a scale, so Moodle will ignore the points. Set its grade type to \
+                 “Point”, and download the worksheet again.".into(),
+            ),
+(TableKind::CanvasGradebook, None) => warnings.push(format!(
                 "The gradebook has no column “{heading}”, so Canvas will offer to create that assignment."
             )),
             _ => {}
@@ -130,19 +147,21 @@ impl Target {
                     .is_some_and(|points| Points::parse(old) != Some(points))
             })
         };
-        let replaced = students.iter().filter(had_other_value).count();
-        if replaced > 0 && main.columns.kind != TableKind::CanvasQuiz {
+        let replaced: Vec<_> = students.iter().filter(had_other_value).collect();
+        if !replaced.is_empty() && main.columns.kind != TableKind::CanvasQuiz {
             warnings.push(format!(
-                "Earlier values in “{heading}” are replaced: {replaced}."
+                "Earlier values in “{heading}” are replaced: {}.",
+                names(&replaced)
             ));
         }
-        let missing = students
+        let missing: Vec<_> = students
             .iter()
             .filter(|student| student.row.is_none())
-            .count();
-        if missing > 0 && main.columns.kind != TableKind::Other {
+            .collect();
+        if !missing.is_empty() && main.columns.kind != TableKind::Other {
             warnings.push(format!(
-                "Students who were not found in the table, and are left out of it: {missing}."
+                "Students who were not found in the table, and are left out of it: {}.",
+                names(&missing)
             ));
         }
         warnings
@@ -158,7 +177,7 @@ impl Target {
     }
 
     /// Returns the teacher's table with the points filled in, and with only one row for each student. All
-    /// other cells keep their exact text.
+    /// other cells keep their exact text, unless a student has written a formula or a control character there.
     fn fill(&self, main: &Source, students: &[GradedStudent]) -> String {
         let Source {
             table,
@@ -184,7 +203,10 @@ impl Target {
             BYTE_ORDER_MARK
         });
         let mut add = |mut cells: Vec<String>, value: Option<String>| {
-            if let Some(value) = value {
+            // Moodle would ignore a new column.
+            if let Some(value) = value
+                .filter(|_| self.column.is_some() || columns.kind != TableKind::MoodleWorksheet)
+            {
                 cells.resize(cells.len().max(column + 1), String::new());
                 cells[column] = cell(&value, separator);
             }
@@ -195,6 +217,7 @@ impl Target {
             .iter()
             .filter_map(|student| Some((student.row?, student)));
         let by_row: BTreeMap<usize, &GradedStudent> = by_row.collect();
+        let is_class_list = main.is_class_list();
         for (index, row) in table.rows.iter().enumerate() {
             let student = by_row.get(&index);
             // Drop a student's row that has no result of its own, because it is a further attempt by a
@@ -210,7 +233,16 @@ impl Target {
                 None if is_points_possible(row) => Some(self.total.text(mark)),
                 None => Some(String::new()),
             };
-            add(row.raw.clone(), value);
+            let mut cells = row.raw.clone();
+            for (column, raw) in cells.iter_mut().enumerate() {
+                let is_students = !is_class_list
+                    || columns.codes.contains(&column)
+                    || columns.name.contains(&column);
+                if is_students && is_harmful(row.cell(column)) {
+                    *raw = cell(row.cell(column), separator);
+                }
+            }
+            add(cells, value);
         }
         // Append the students who are missing from the table, unless it is a Moodle or Canvas table: those
         // can't import a student without a platform id.
@@ -219,7 +251,16 @@ impl Target {
             .filter(|student| student.row.is_none() && columns.kind == TableKind::Other);
         for student in others {
             let mut cells = vec![String::new(); table.width];
-            cells[columns.name.first().copied().unwrap_or(0)] = cell(&student.label, separator);
+            let number = columns.number.filter(|_| !student.number.is_empty());
+            let name = if number.is_some() {
+                &student.name
+            } else {
+                &student.label
+            };
+            cells[columns.name.first().copied().unwrap_or(0)] = cell(name, separator);
+            if let Some(number) = number {
+                cells[number] = cell(&student.number, separator);
+            }
             add(cells, student.points.map(|points| points.text(mark)));
         }
         text
@@ -277,7 +318,7 @@ fn find_column(
     let Source { table, columns, .. } = main;
     let is_moodle = columns.kind == TableKind::MoodleWorksheet;
     let column = match (is_chosen, columns.kind) {
-        (false, TableKind::MoodleWorksheet) => table.columns_among(MOODLE_GRADE).next(),
+        (false, TableKind::MoodleWorksheet) => moodle::grade_column(table),
         (false, TableKind::Other) => table.columns_among("points").next(),
         _ => table.column(heading),
     };
@@ -312,6 +353,28 @@ fn maximum(main: &Source, column: usize) -> Option<Points> {
             .cell(column),
     };
     Points::parse(cell).filter(|maximum| *maximum > Points::default())
+}
+
+/// Returns the number of some students, and the first of their names.
+fn names(students: &[&GradedStudent]) -> String {
+    const NAMES_MAX: usize = 10;
+    let names: Vec<&str> = students
+        .iter()
+        .take(NAMES_MAX)
+        .map(|student| &*student.name)
+        .collect();
+    let more = if students.len() > NAMES_MAX {
+        "; …"
+    } else {
+        ""
+    };
+    format!("{} ({}{more})", students.len(), names.join("; "))
+}
+
+/// True if a spreadsheet could run a value as a formula that calls something, or a terminal could act on it.
+fn is_harmful(value: &str) -> bool {
+    value.contains(|character: char| character.is_control() && !"\t\r\n".contains(character))
+        || value.contains(char::is_alphabetic) && no_formula(value) != printed(value)
 }
 
 fn is_points_possible(row: &Row) -> bool {

@@ -1,7 +1,7 @@
 //! Reads entries from a text that is no table: a line for each student, a name next to each code, or mails.
 
-use super::class::Entry;
 use super::codes;
+use super::entry::{Entry, excerpt};
 use super::lines::{Line, SEPARATORS, has_word, is_among, words};
 use super::number::Number;
 use crate::course::formats::printed;
@@ -47,10 +47,11 @@ pub(super) fn read(lines: &[Line]) -> List {
             students.push(*line);
         }
     }
-    List {
-        entries: pair(&students),
-        headings,
+    let mut entries = pair(&students);
+    for entry in &mut entries {
+        entry.excerpt = excerpt(&format!("{} {}", entry.label, entry.codes.join(" ")));
     }
+    List { entries, headings }
 }
 
 fn is_title(line: &Line, is_first: bool) -> bool {
@@ -166,9 +167,13 @@ fn mails(lines: &[Line]) -> Vec<Entry> {
                 number: Number::Hint(sender.clone()),
                 email: email.map(str::to_lowercase),
                 has_answer: true,
+                words: sender.clone(),
                 ..Entry::new(name.to_owned(), sender.clone(), Vec::new())
             });
         } else if let Some(entry) = entries.last_mut() {
+            if !line.codes.is_empty() {
+                entry.excerpt = excerpt(&line.mended);
+            }
             entry.codes.extend_from_slice(&line.codes);
         } else if !line.codes.is_empty() {
             entries.push(line_entry(

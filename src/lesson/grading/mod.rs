@@ -2,9 +2,9 @@
 //!
 //! 1. `files` unpacks and decodes the files. `lines`, `codes` and `table` split their texts.
 //! 2. `list`, `folders` and `columns` turn each kind of text into entries: a student's name, number and codes.
-//! 3. `class` decides which entries belong to the same student.
-//! 4. [`Replayer`] replays each code, and `student`, `number` and `copies` decide what each student gets.
-//! 5. `sheet` and `gradebook` write the results.
+//! 3. `class` collects the entries, and `matching` gives each to its students or makes it a question for the teacher.
+//! 4. [`Replayer`] replays each code, and `marker`, `number` and `copies` decide what each student gets.
+//! 5. `sheet`, `questions` and `gradebook` write the results.
 //!
 //! Points are given only for a code that was replayed. In doubt, a student's points stay empty and the result says why.
 
@@ -12,18 +12,25 @@ mod class;
 mod codes;
 mod columns;
 mod copies;
+mod entry;
 mod files;
 mod folders;
 mod gradebook;
 mod lines;
 mod list;
+mod marker;
+mod matching;
+mod moodle;
 mod number;
 mod points;
+mod questions;
 mod sheet;
 mod student;
 mod table;
+mod watch;
 
 pub use self::files::{CODES_BYTES_MAX, FILES_MAX, bytes_max};
+pub use self::matching::ANSWERS_BYTES_MAX;
 pub use self::sheet::{GradingReport, Sheet};
 
 use std::collections::BTreeMap;
@@ -54,6 +61,8 @@ pub struct GradingOptions {
     pub into: Option<String>,
     /// True if a Canvas quiz report is to become a file for Canvas's gradebook.
     pub canvas: bool,
+    /// The text of a file with the teacher's answers: the owners of submissions, and points.
+    pub answers: Option<String>,
 }
 
 /// The grading of one exercise: add the files, [prepare](Self::prepare), and [finish](Self::finish).
@@ -87,11 +96,11 @@ impl Grading {
         })
     }
 
-    /// Adds a text file, a `.docx` or `.odt` document, or a zip archive. `in_folder` is true if the teacher
+    /// Adds a text file, a `.docx` or `.odt` document, an `.xlsx` workbook, or a zip archive. `in_folder` is true if the teacher
     /// selected a folder that contains the file, and false if they selected the file itself.
     ///
     /// # Errors
-    /// If a directly selected file can't be read, or if all files together are too many or too large.
+    /// If a directly selected table or archive can't be read, or if all files together are too many or too large.
     pub fn add(&mut self, path: &str, bytes: &[u8], in_folder: bool) -> Result<(), ScenarioError> {
         let added = self.documents.add(path, bytes, in_folder);
         added.map_err(|reason| ScenarioError::new("codes", reason))
@@ -107,11 +116,13 @@ impl Grading {
     /// # Errors
     /// If there is no code, or an option does not fit the files.
     pub fn prepare(&mut self, options: GradingOptions) -> Result<usize, ScenarioError> {
-        self.class = Class::read(&self.documents.list, &options)?;
+        self.class = Class::read(&self.documents.list, self.replayer.exercise(), &options)?;
         gradebook::Target::new(&self.class, self.replayer.exercise(), &options)?;
         self.options = options;
-        let codes = self.class.entries.iter().flat_map(|entry| &entry.codes);
-        let new = codes.filter(|code| !self.replayed.contains_key(*code));
+        let new = self
+            .class
+            .codes()
+            .filter(|code| !self.replayed.contains_key(*code));
         self.pending = new.cloned().collect();
         Ok(self.pending.len())
     }
@@ -123,6 +134,13 @@ impl Grading {
             result.or_insert_with_key(|code| self.replayer.replay(code));
         }
         self.pending.len()
+    }
+
+    /// Returns a link that shows a replayed code from the beginning of a task, with the student's name. The first
+    /// task has the number 0. Returns `None` if the code has no run for that task.
+    pub fn watch(&self, code: &str, task: usize, student: &str) -> Option<String> {
+        let result = self.replayed.get(code)?.tasks.get(task)?;
+        watch::link(self.replayer.exercise(), code, task, result, student)
     }
 
     /// Replays the remaining codes, and returns the results.

@@ -73,18 +73,59 @@ impl Number {
         matches!(self, Self::Unchosen(numbers) if numbers.contains(&seed))
     }
 
-    /// Returns the number in a `Hint` or a `Line` such as `hw1_7100000`, if exactly one group has more than
-    /// four digits. That length excludes years.
-    pub(super) fn among_other_digits(&self) -> Option<u64> {
+    /// Returns the numbers by which a submission is looked up in the class list.
+    pub(super) fn candidates(&self) -> Vec<u64> {
         let (Self::Hint(text) | Self::Line(text)) = self else {
-            return None;
+            return self.likely();
         };
-        let mut groups = digit_groups(text);
-        groups.retain(|group| group.len() > LONG_DIGITS);
-        match groups[..] {
-            [digits] => seed_of_number(digits),
-            _ => None,
+        // A number may be written in groups, such as “71-000-37”. A year counts only if it has no other digits beside it.
+        let parts = text
+            .split(['/', '_', '\t'])
+            .filter(|part| digit_groups(part).concat().len() >= LONG_DIGITS);
+        parts
+            .take(GROUPS_MAX)
+            .filter_map(seed_of_number)
+            .chain(self.likely())
+            .collect()
+    }
+
+    /// Returns the number in the student's cell, or else the numbers with more digits than a year.
+    pub(super) fn likely(&self) -> Vec<u64> {
+        match self {
+            Self::Cell(cell) => in_cell(cell).into_iter().collect(),
+            Self::Hint(text) | Self::Line(text) => {
+                let long = digit_groups(text)
+                    .into_iter()
+                    .filter(|group| group.len() > LONG_DIGITS);
+                long.take(GROUPS_MAX).filter_map(seed_of_number).collect()
+            }
+            Self::Unchosen(numbers) => numbers
+                .iter()
+                .copied()
+                .filter(|number| digits(*number) > LONG_DIGITS)
+                .collect(),
+            Self::None => Vec::new(),
         }
+    }
+
+    /// Returns whether this is the same number as a student's, or `None` if that is not known. Digits outside a
+    /// column of student numbers disagree only if they are as many as the student's.
+    pub(super) fn agrees_with(&self, student: &Self) -> Option<bool> {
+        let students = student.likely();
+        if self
+            .candidates()
+            .iter()
+            .any(|number| students.contains(number))
+        {
+            return Some(true);
+        }
+        let are_cells = matches!((self, student), (Self::Cell(_), Self::Cell(_)));
+        let is_comparable = |own: &u64| {
+            students
+                .iter()
+                .any(|other| are_cells || digits(*own) == digits(*other))
+        };
+        self.likely().iter().any(is_comparable).then_some(false)
     }
 
     /// Returns the student's cell, or an empty text if there is no column of numbers.
@@ -96,18 +137,25 @@ impl Number {
     }
 }
 
-fn check_cell(cell: &str, seed: u64) -> Check {
-    // A spreadsheet may write 7100000 as “7100000.00”, or lose digits as in “7.1E+06”.
+fn digits(number: u64) -> usize {
+    number.to_string().len()
+}
+
+/// Returns the number in a cell. A spreadsheet may write 7100000 as “7100000.00”, lose digits as in “7.1E+06”, or
+/// show the error “#DIV/0!”.
+fn in_cell(cell: &str) -> Option<u64> {
     let whole = cell
         .rsplit_once(['.', ','])
         .filter(|(_, end)| ["0", "00"].contains(end));
-    let whole = whole.and_then(|(whole, _)| seed_of_number(whole));
-    match seed_of_number(cell) {
-        Some(number) if number == seed || whole == Some(seed) => Check::Matches,
-        // Report a mismatch only for a number above 0, because a 0 may come from the spreadsheet error
-        // “#DIV/0!”.
-        Some(1..) if !cell.to_ascii_uppercase().contains("E+") => Check::Differs,
-        _ => Check::Unknown,
+    let number = seed_of_number(whole.map_or(cell, |(whole, _)| whole));
+    number.filter(|number| *number > 0 && !cell.to_ascii_uppercase().contains("E+"))
+}
+
+fn check_cell(cell: &str, seed: u64) -> Check {
+    match in_cell(cell) {
+        number if [number, seed_of_number(cell)].contains(&Some(seed)) => Check::Matches,
+        Some(_) => Check::Differs,
+        None => Check::Unknown,
     }
 }
 

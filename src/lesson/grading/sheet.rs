@@ -9,10 +9,12 @@ use serde::Serialize;
 use super::class::{Class, Source};
 use super::columns::{Columns, TableKind};
 use super::gradebook::{BYTE_ORDER_MARK, Target};
+use super::marker::Marker;
 use super::points::Points;
-use super::student::{GradeStatus, GradedStudent, Marker};
+use super::questions::{self, GradingQuestion};
+use super::student::{GradeStatus, GradedStudent};
 use super::{Grading, GradingOptions, copies};
-use crate::course::formats::{no_formula, record};
+use crate::course::formats::{no_formula, printed, record};
 use crate::lesson::{Lesson, Replayed};
 use crate::sim::scenario::ScenarioError;
 use crate::text::seconds;
@@ -26,8 +28,8 @@ pub struct Sheet {
     /// True if the teacher has set how many points the exercise is worth. The text output then shows the
     /// points awarded to each student.
     shows_points: bool,
-    /// The warnings about student numbers, which are a part of those in the report.
-    number_warnings: Vec<String>,
+    /// The warnings about student numbers and answers, which are a part of those in the report.
+    input_warnings: Vec<String>,
 }
 
 /// The results of a class as data.
@@ -49,6 +51,8 @@ pub struct GradingReport {
     /// The lines that were taken for titles and headings.
     skipped: Vec<String>,
     students: Vec<GradedStudent>,
+    /// The submissions whose owners the teacher decides, whether answered or open.
+    questions: Vec<GradingQuestion>,
 }
 
 /// The columns that were used, by their names.
@@ -92,7 +96,21 @@ impl Sheet {
         } else {
             copies::mark_same_actions(&mut students, replayed);
         }
-        let number_warnings = number_warnings(&class, &students, marker.doubts_numbers);
+        for (result, student) in students.iter_mut().zip(&class.matched.students) {
+            target.keep_excused(&class, result);
+            result.enter(&student.entered, target.total);
+        }
+        let questions = class.matched.questions.iter();
+        let questions = questions
+            .map(|question| GradingQuestion::new(question, &marker, &mut students))
+            .collect();
+        let mut input_warnings = number_warnings(&class, &students, marker.doubts_numbers);
+        input_warnings.extend(class.matched.unused.iter().map(|key| {
+            format!(
+                "An answer was not used, because “{}” fits no single submission or student.",
+                printed(key)
+            )
+        }));
         let is_solved = |student: &&GradedStudent| student.status == GradeStatus::Solved;
         let report = GradingReport {
             exercise: exercise.title.clone(),
@@ -101,16 +119,17 @@ impl Sheet {
             points_max: target.total,
             solved: students.iter().filter(is_solved).count(),
             columns: used_columns(&class, &target),
-            warnings: [number_warnings.clone(), target.warnings(&class, &students)].concat(),
+            warnings: [input_warnings.clone(), target.warnings(&class, &students)].concat(),
             skipped: class.headings.clone(),
             students,
+            questions,
         };
         Ok(Self {
             class,
             target,
             report,
             shows_points: options.points.is_some(),
-            number_warnings,
+            input_warnings,
         })
     }
 
@@ -125,12 +144,35 @@ impl Sheet {
         for heading in &self.class.headings {
             let _ = writeln!(text, "(treated as a heading: {heading})");
         }
-        text + &self.summary(&self.number_warnings)
+        text + &self.questions() + &self.summary(&self.input_warnings)
     }
 
     /// Returns the results as comma-separated values. If every student has a row in the main input table,
     /// that table's columns come first. Otherwise the first column has the student's label.
     pub fn csv(&self) -> String {
+        self.results_table(false)
+    }
+
+    /// Returns the [table of results](Self::csv) with each student's points and files, and with the open questions.
+    #[doc(hidden)]
+    pub fn details(&self) -> String {
+        self.results_table(true)
+    }
+
+    /// Lists the open questions. The text is empty if there are none.
+    #[doc(hidden)]
+    pub fn questions(&self) -> String {
+        questions::text(&self.open())
+    }
+
+    fn open(&self) -> Vec<&GradingQuestion> {
+        let questions = self.report.questions.iter();
+        questions
+            .filter(|question| question.answer.is_none())
+            .collect()
+    }
+
+    fn results_table(&self, is_detailed: bool) -> String {
         let GradingReport {
             students,
             own_seed,
@@ -141,10 +183,21 @@ impl Sheet {
         let table = table.filter(|_| students.iter().all(|student| student.row.is_some()));
         let has_notes = students.iter().any(|student| !student.notes.is_empty());
         let mut text = String::from(BYTE_ORDER_MARK);
-        let mut add = |own: &[String], values: [&str; 8]| {
+        let mut add = |own: &[String], values: [&str; 10]| {
             let mut all = own.to_vec();
             all.resize(table.map_or(1, |table| table.width), String::new());
-            let is_shown = [true, true, true, true, true, true, *tasks > 1, has_notes];
+            let is_shown = [
+                true,
+                true,
+                true,
+                true,
+                true,
+                true,
+                *tasks > 1,
+                has_notes,
+                is_detailed,
+                is_detailed,
+            ];
             let shown = values
                 .iter()
                 .zip(is_shown)
@@ -172,6 +225,8 @@ impl Sheet {
             seed,
             "tasks solved",
             "notes",
+            "points",
+            "handed in",
         ];
         add(table.map_or(&who[..], |table| table.headings()), headings);
         for student in students {
@@ -205,8 +260,20 @@ impl Sheet {
                     .count()
                     .to_string(),
                 &student.notes.join("; "),
+                &student.points_text(),
+                &student.paths(),
             ];
             add(row.unwrap_or(std::slice::from_ref(&student.label)), values);
+        }
+        for GradingQuestion {
+            submission, why, ..
+        } in self.open().into_iter().filter(|_| is_detailed)
+        {
+            let (why, paths) = (format!("open question: {why}"), submission.paths());
+            add(
+                std::slice::from_ref(&submission.label),
+                ["", "", "", &why, "", "", "", "", "", &paths],
+            );
         }
         text
     }
@@ -243,7 +310,7 @@ impl Sheet {
                 counted(empty, "student")
             ));
         }
-        text + &self.lines(&marked) + &self.summary(&warnings)
+        text + &self.lines(&marked) + &self.questions() + &self.summary(&warnings)
     }
 
     /// Returns the results as data.
@@ -258,7 +325,10 @@ impl Sheet {
         let mut text = String::new();
         for student in students {
             let _ = write!(text, "{:width$}  ", student.label);
-            if let Some(points) = student.points.filter(|_| self.shows_points) {
+            if let Some(points) = student
+                .points
+                .filter(|_| self.shows_points || !student.entered_as.is_empty())
+            {
                 let _ = write!(
                     text,
                     "{} of {} points  ",
@@ -295,6 +365,16 @@ impl Sheet {
 }
 
 impl GradedStudent {
+    fn paths(&self) -> String {
+        let mut paths: Vec<&str> = self
+            .handed_in
+            .iter()
+            .map(|submission| &*submission.path)
+            .collect();
+        paths.dedup();
+        paths.join("; ")
+    }
+
     /// Returns the student's notes, followed by a remark that names another student with the same number or
     /// actions, if there is one.
     pub(super) fn remarks(&self) -> Vec<String> {

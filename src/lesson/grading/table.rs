@@ -3,6 +3,7 @@
 use csv_core::{ReadFieldResult, Reader, ReaderBuilder, Terminator};
 
 use super::codes::{self, is_intact};
+use super::files::COLUMNS_MAX;
 use super::lines::{Line, SEPARATORS, has_word, is_among, words};
 
 /// Words that are common in a table's heading and rare in a student's row.
@@ -10,8 +11,7 @@ const HEADING_WORDS: &str = "name id identifier number code answer response emai
                              vorname nachname matrikelnummer antwort nom prénom réponse nombre respuesta";
 /// The labels of the summary rows that platforms and spreadsheets add below the heading, in the form that
 /// `Row::first_words` returns.
-const SUMMARY_ROWS: &str =
-    "pointspossible manualposting muted overallaverage groupaverage average mean total sum";
+const SUMMARY_ROWS: &str = "pointspossible manualposting muted overallaverage groupaverage average mean total sum summe gesamt";
 /// The number of lines at the top of a table without codes in which its heading is looked for.
 const HEAD_LINES: usize = 20;
 
@@ -35,6 +35,8 @@ pub(super) struct Row {
     /// The exact text of each cell.
     pub(super) raw: Vec<String>,
     pub(super) is_student: bool,
+    /// The path of the row's file. A table may continue in another file.
+    pub(super) path: String,
 }
 
 impl Row {
@@ -50,7 +52,7 @@ impl Row {
     }
 
     /// Returns the number of cells that look like headings.
-    fn heading_cells(&self) -> usize {
+    pub(super) fn heading_cells(&self) -> usize {
         let is_heading = |cell: &&String| !cell.contains('@') && has_word(cell, HEADING_WORDS);
         self.cells.iter().filter(is_heading).count()
     }
@@ -81,6 +83,30 @@ impl Table {
         best.map(|(_, table)| table)
     }
 
+    /// Returns a table with one column, such as a list of names.
+    pub(super) fn of_one_column(lines: &[Line]) -> Option<Self> {
+        let row = |line: &Line| Row {
+            line: line.clone(),
+            cells: vec![line.label()],
+            raw: vec![if line.raw.starts_with('"') || !line.raw.contains(',') {
+                line.raw.clone()
+            } else {
+                format!("\"{}\"", line.label())
+            }],
+            is_student: !line.is_blank(),
+            path: String::new(),
+        };
+        let mut rows: Vec<Row> = lines.iter().map(row).collect();
+        let heading = (rows.first()?.heading_cells() > 0).then_some(0);
+        rows[0].is_student &= heading.is_none();
+        Some(Self {
+            separator: ',',
+            rows,
+            heading,
+            width: 1,
+        })
+    }
+
     /// Returns the headings of the columns. There are none if the table has no heading.
     pub(super) fn headings(&self) -> &[String] {
         self.heading.map_or(&[], |index| &self.rows[index].cells)
@@ -108,9 +134,14 @@ impl Table {
         let mut rows: Vec<Row> = rows.collect();
         let heading = find_heading(&rows);
         let headings = heading.map(|index| rows[index].cells.clone());
-        for row in &mut rows[heading.map_or(0, |index| index + 1)..] {
+        let last = rows.iter().rposition(|row| !row.line.is_blank());
+        for (index, row) in rows
+            .iter_mut()
+            .enumerate()
+            .skip(heading.map_or(0, |index| index + 1))
+        {
             let is_remark = row.line.raw.starts_with("# ")
-                || is_summary(row)
+                || is_summary(row, Some(index) == last)
                 || is_second_heading(row)
                 || heading.is_some() && is_footer(row);
             let is_repeated_heading = Some(&row.cells) == headings.as_ref();
@@ -158,12 +189,17 @@ impl Table {
 }
 
 /// True for a summary row such as “Total”. A row with an email address or a student number is no summary,
-/// even if the student's name is “Sum”.
-fn is_summary(row: &Row) -> bool {
+/// even if the student's name is “Sum”. But a last row with no other word may add up the student numbers.
+fn is_summary(row: &Row, is_last: bool) -> bool {
+    let with_letters = row
+        .cells
+        .iter()
+        .filter(|cell| cell.contains(char::is_alphabetic));
+    let adds_up = is_last && with_letters.count() == 1;
     let is_personal = |cell: &String| {
         cell.contains('@') || cell.len() > 5 && cell.bytes().all(|byte| byte.is_ascii_digit())
     };
-    is_among(&row.first_words(), SUMMARY_ROWS) && !row.cells.iter().any(is_personal)
+    is_among(&row.first_words(), SUMMARY_ROWS) && (adds_up || !row.cells.iter().any(is_personal))
 }
 
 /// True for the row that a survey tool writes below the heading.
@@ -205,6 +241,13 @@ fn find_heading(rows: &[Row]) -> Option<usize> {
         };
         let has_values = row.line.has_code() || row.cells.iter().any(is_value);
         let is_candidate = match known {
+            // In a class list in any language, the rows below the heading have numbers or addresses.
+            0 if first.is_none() => {
+                let is_above_values = |next: &Row| {
+                    next.cells.iter().any(is_value) && next.filled_cells() <= row.filled_cells()
+                };
+                index == 0 && !has_values && rows.get(1).is_some_and(is_above_values)
+            }
             0 => names_codes && !has_values,
             1 => (names_codes || row.filled_cells() > 1) && !has_values,
             _ => true,
@@ -232,6 +275,7 @@ fn split_row(reader: &mut Reader, line: &Line) -> Row {
         },
         cells: mended.values,
         is_student: false,
+        path: String::new(),
     }
 }
 
@@ -249,6 +293,11 @@ fn split_cells(reader: &mut Reader, line: &str) -> Cells {
     let mut rest = line.as_bytes();
     let mut value = vec![0; rest.len() + 1];
     loop {
+        if texts.len() + 1 == COLUMNS_MAX {
+            texts.push(String::from_utf8_lossy(rest).into_owned());
+            values.push(String::from_utf8_lossy(rest).into_owned());
+            return Cells { texts, values };
+        }
         let (result, read, written) = reader.read_field(rest, &mut value);
         let has_separator = result == ReadFieldResult::Field { record_end: false };
         let text = &rest[..read - usize::from(has_separator)];

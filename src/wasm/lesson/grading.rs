@@ -9,7 +9,7 @@ use crate::wasm::error::{argument_error, scenario_error};
 use crate::wasm::values::{give, take};
 
 /// The maximum size of the options' JSON, in bytes.
-const OPTIONS_BYTES_MAX: usize = 1 << 16;
+const OPTIONS_BYTES_MAX: usize = 4 * grading::ANSWERS_BYTES_MAX;
 
 /// Grades a class: add the files, prepare, and finish. This class serves the page and the command, and may change.
 #[wasm_bindgen]
@@ -60,6 +60,11 @@ impl ClassGrading {
         self.0.advance()
     }
 
+    /// Returns a link that shows a replayed code from the beginning of a task, with the student's name.
+    pub fn watch(&self, code: &str, task: usize, student: &str) -> Option<String> {
+        self.0.watch(code, task, student)
+    }
+
     /// Replays the remaining codes, and returns the results.
     pub fn finish(&mut self) -> Result<ClassResults, JsValue> {
         self.0.finish().map(ClassResults).map_err(argument_error)
@@ -81,6 +86,16 @@ impl ClassResults {
     /// Returns the results as comma-separated values.
     pub fn csv(&self) -> String {
         self.0.csv()
+    }
+
+    /// Returns the results with points, files and open questions, as comma-separated values.
+    pub fn details(&self) -> String {
+        self.0.details()
+    }
+
+    /// Lists the open questions. The text is empty if there are none.
+    pub fn questions(&self) -> String {
+        self.0.questions()
     }
 
     /// Returns the teacher's table with the points filled in.

@@ -11,7 +11,7 @@ use super::{
 /// The path and the text of a file.
 type NamedText<'a> = (&'a str, &'a str);
 
-fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+pub(super) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut archive = ZipArchiveWriter::new(&mut bytes);
     for (name, content) in files {
@@ -87,7 +87,7 @@ fn moodles_archive_fills_in_its_worksheet() {
 }
 
 #[test]
-fn a_student_is_named_by_their_file_or_folder() {
+fn without_a_class_list_a_file_keeps_its_own_name() {
     let (anns, bobs, bad) = (solution(7_100_000), solution(7_100_001), failure(7_100_001));
     let layouts: [(&[NamedText], &[&str]); 6] = [
         (
@@ -108,7 +108,7 @@ fn a_student_is_named_by_their_file_or_folder() {
                 ("c/Bob/1.txt", &bad),
                 ("c/Bob/2.txt", &bobs),
             ],
-            &["Ann 10", "Bob 10"],
+            &["Ann/code 10", "Bob/1 0!", "Bob/2 10!"],
         ),
         (
             &[("c/A/Ann.txt", &anns), ("c/A/Bob.txt", &bad)],
@@ -119,7 +119,7 @@ fn a_student_is_named_by_their_file_or_folder() {
                 ("c/leeann_900_text.html", &anns),
                 ("c/kimbob_LATE_901_48151_a.txt", &bad),
             ],
-            &["leeann 10", "kimbob 0"],
+            &["leeann 10", "kimbob 0!"],
         ),
         (
             &[("hw_1_7100000_a.txt", &anns), ("hw_1_7100001_b.txt", &bad)],
@@ -184,8 +184,8 @@ fn a_file_that_can_not_be_read_is_refused_with_its_cause() {
     };
     let archive = zip(&[("a.txt", b"Ann")]);
     assert_eq!(
-        error("a.xlsx", &archive),
-        "codes: a spreadsheet can't be read; save it as CSV"
+        error("a.ods", &archive),
+        "codes: this kind of spreadsheet can't be read; save it as xlsx or CSV"
     );
     assert_eq!(
         error("a.zip", &archive[..40]),
@@ -213,4 +213,44 @@ fn a_folder_of_late_files_is_not_one_student() {
         ("c/late/Cem.txt", &solution(7_100_002)),
     ]);
     assert_eq!(points(&sheet), ["Ann 10", "late/Bob 0", "late/Cem 10"]);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn huge_files_cost_only_their_own_rows_within_500_mb() {
+    let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/huge-files");
+    std::fs::create_dir_all(folder).expect("it can be made");
+    let lines = "a\n".repeat(8_000_000);
+    let archive = zip(&[
+        (
+            "Ann.txt",
+            format!("{lines}{}", solution(7_100_000)).as_bytes(),
+        ),
+        ("Bob.csv", ",".repeat(16_000_000).as_bytes()),
+        ("Cem.txt", lines.as_bytes()),
+        ("Dia.txt", "run.1.".repeat(2_000_000).as_bytes()),
+        ("Eva.txt", &vec![b'a'; 17_000_000]),
+    ]);
+    std::fs::write(format!("{folder}/class.zip"), archive).expect("it can be written");
+    std::fs::write(format!("{folder}/exercise.json"), EXERCISE).expect("it can be written");
+    let script = "ulimit -v 488000 && exec \"$0\" grade class.zip --exercise exercise.json";
+    let mut shell = std::process::Command::new("sh");
+    let output = shell
+        .current_dir(folder)
+        .args(["-c", script, env!("CARGO_BIN_EXE_raftarium")])
+        .output();
+    let output = output.expect("it starts");
+    let mut lines = crate::program::stdout(&output).lines();
+    for cause in [
+        "solved at",
+        "16000000 bytes",
+        "16000000 bytes",
+        "more than 100 codes",
+        "too long",
+    ] {
+        assert!(
+            lines.next().is_some_and(|line| line.contains(cause)),
+            "{output:?}"
+        );
+    }
 }

@@ -1,8 +1,11 @@
 //! Grading a class: the files that come back from students, and the table that goes into the gradebook.
 
+mod exports;
 mod files;
+mod matching;
 mod numbers;
 mod platforms;
+mod random;
 mod tables;
 
 use raftarium::lesson::grading::{Grading, GradingOptions};
@@ -24,6 +27,13 @@ const CRASH: &str = r#"{"crash": {"replica": "leader"}}"#;
 
 fn exercise() -> Lesson {
     Lesson::from_json(EXERCISE).expect("it is valid")
+}
+
+/// Returns the exercise with one cluster for all. Its codes have the number 1.
+fn same_for_all() -> Lesson {
+    let mut exercise = exercise();
+    exercise.own_seed = false;
+    exercise
 }
 
 /// Returns the code of a student who performs these actions at these times.
@@ -74,11 +84,28 @@ fn try_grade(
 
 /// Grades texts for ten points.
 fn grade(texts: &[(&str, &str)]) -> Sheet {
+    grade_answered(&exercise(), texts, &serde_json::json!({}))
+}
+
+/// Grades texts for ten points, with the teacher's answers.
+fn grade_answered(exercise: &Lesson, texts: &[(&str, &str)], answers: &Value) -> Sheet {
+    let options = GradingOptions {
+        answers: Some(answers.to_string()),
+        ..ten_points()
+    };
     let files: Vec<_> = texts
         .iter()
         .map(|(path, text)| (*path, text.as_bytes()))
         .collect();
-    try_grade(&exercise(), &files, ten_points()).expect("they can be graded")
+    try_grade(exercise, &files, options).expect("they can be graded")
+}
+
+fn questions(sheet: &Sheet) -> Vec<Value> {
+    let report = serde_json::to_value(sheet.report()).expect("it is data");
+    report["questions"]
+        .as_array()
+        .expect("it is a list")
+        .clone()
 }
 
 fn students(sheet: &Sheet) -> Vec<Value> {

@@ -222,6 +222,13 @@ fn the_tasks_of_a_sheet_share_the_points() {
         let graded =
             try_grade(&sheet, &[("a.txt", list.as_bytes())], ten_points()).expect("it has codes");
         assert_eq!(points(&graded), expected);
+        let two_sittings = format!(
+            "Dia {} {}",
+            join([None, Some(&second)]),
+            join([Some(&first), None])
+        );
+        let both = try_grade(&sheet, &[("a.txt", two_sittings.as_bytes())], ten_points());
+        assert_eq!(points(&both.expect("it has codes")), ["Dia 10"]);
         assert!(
             graded
                 .text()
@@ -240,7 +247,7 @@ fn a_student_who_leaves_out_a_middle_name_is_found_by_their_number() {
         format!("Name,Student number,Code\nAnn Lee,7100001,{code}\nBob Kim,7100001,{code}\n");
     assert_eq!(
         points(&grade(&[("form.csv", &form), ("class.csv", roster)])),
-        ["Ann Lee -", "Ann Marie Lee 10", "Bob Kim 0!"]
+        ["Ann Lee -", "Ann Marie Lee 10", "Bob Kim -!"]
     );
 }
 

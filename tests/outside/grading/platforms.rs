@@ -80,8 +80,8 @@ fn worksheet(class: &[Student], is_graded: bool) -> String {
         points,
     } in class
     {
-        let paragraph =
-            |answer| format!("<p dir=\"ltr\" style=\"text-align: left;\">{answer}<br></p>");
+        // The export turns the end of a paragraph into spaces, and deletes a line break.
+        let paragraph = |answer: &String| answer.replace('\n', "") + "   ";
         let answer = quoted(&attempts.iter().map(paragraph).collect::<String>());
         let (status, date) = match attempts.len() {
             0 => ("No submission", "-"),

@@ -30,7 +30,7 @@ fn a_table_comes_back_with_nothing_but_the_points_changed() {
             assert!(
                 sheet
                     .review()
-                    .contains("Earlier values in “Points” are replaced: 1.")
+                    .contains("Earlier values in “Points” are replaced: 1 (Bob).")
             );
         }
     }
@@ -140,7 +140,7 @@ fn the_samples_of_moodle_canvas_and_excel_are_read() {
     assert_eq!(filled, worksheet.replace(",,10.00,", ",10,10.00,"));
     let text = graded("moodle-worksheet.csv", &[]);
     assert!(
-        text.starts_with("Zoë StudentAa, 7100000 ") && !text.contains("ltr"),
+        text.starts_with("Zoë StudentAa, 7100000 ") && !text.contains("https"),
         "{text}"
     );
 
@@ -174,10 +174,8 @@ fn several_tables_and_lists_make_one_class() {
         solution(7_100_003)
     );
     let sheet = grade(&[("codes.txt", &list), ("class.csv", roster)]);
-    assert_eq!(
-        points(&sheet),
-        ["Lee, Ann 10", "Bob Kim -", "Cem 10!", "Dia 10!"]
-    );
+    assert_eq!(points(&sheet), ["Lee, Ann 10", "Bob Kim -", "Cem 10!"]);
+    assert!(sheet.questions().contains("(Dia): not found in the table"));
 }
 
 #[test]

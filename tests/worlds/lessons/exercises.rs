@@ -128,7 +128,7 @@ fn a_code_that_does_not_solve_it_is_told_why() {
         (
             &exercise,
             code(&exercise, &one),
-            "by 4.000000 s: Answered! But you can lose one more.",
+            "by 4 s: Answered! But you can lose one more.",
         ),
         (
             &strict,
@@ -415,7 +415,7 @@ fn codes_are_found_in_texts_as_people_have_them() {
         "{told}"
     );
     assert!(
-        told.contains("Ann  not solved: the end of this link is missing"),
+        told.contains("Ann  your decision: the end of the code is missing"),
         "{told}"
     );
     assert!(

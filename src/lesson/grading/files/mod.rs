@@ -1,27 +1,58 @@
-//! Turns files into texts: unpacks archives, and decodes the encodings that spreadsheets write.
+//! Turns files into texts of a limited size: unpacks archives, documents and workbooks.
+
+mod encoding;
+mod xlsx;
 
 use std::borrow::Cow;
-use std::io::Read as _;
 
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use rawzip::{CompressionMethod, ZipArchive};
 
-use super::lines::without_markup;
+use self::encoding::decode;
+use super::codes;
+use super::lines::{SEPARATORS, without_markup};
 
 /// The maximum size in bytes of a file that is not a zip archive, and of each file inside an archive.
 pub const CODES_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// The maximum size of a zip archive, and of all files together after unpacking, in bytes.
+/// The maximum size of a zip archive, of all large files together, and of all other files together, in bytes.
 const ALL_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// The maximum number of files, including those in archives.
 pub const FILES_MAX: usize = 20_000;
 /// The deepest nesting of archives: a platform's archive, a student's archive, and a Word document.
 const DEPTH_MAX: usize = 3;
-/// The maximum number of bytes below 9 (control characters) in the first 1,024 bytes of a text file. A file
-/// with more is taken to be binary.
-const CONTROLS_MAX: usize = 8;
+/// A file with more bytes than this is large. Large files have a limit of their own, so that they can't keep other
+/// students' files from being read.
+const LARGE_BYTES: usize = 1024 * 1024;
+/// The maximum number of lines in a table or a list, and of codes in it.
+const LINES_MAX: usize = 100_000;
+const CELLS_MAX: usize = 1_000_000;
+/// The maximum number of cells in a row. The last cell holds the rest of a longer row.
+pub(super) const COLUMNS_MAX: usize = 2_000;
+/// The maximum number of different codes in one student's file.
+pub(super) const FILE_CODES_MAX: usize = 100;
 
-/// The characters for the bytes 0x80 to 0x9f in Windows-1252. All other bytes are as in Latin-1.
-const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
+/// The reason why a file was not read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub(super) enum Unread {
+    #[error("it is not text; pictures and PDF files are not read")]
+    NoText,
+    #[error("it is damaged, empty or protected by a password")]
+    Damaged,
+    #[error("this kind of spreadsheet can't be read; save it as xlsx or CSV")]
+    Spreadsheet,
+    #[error("it is too long; at most {0} bytes")]
+    TooLong(usize),
+    #[error("the large files have more than {ALL_BYTES_MAX} bytes together")]
+    TooLongTogether,
+    #[error("it is too large: a table may have {LINES_MAX} lines and {CELLS_MAX} cells")]
+    TooManyLines,
+    #[error("it has {0} bytes of text, and no code")]
+    LargeWithoutCode(usize),
+    #[error("it has more than {FILE_CODES_MAX} codes")]
+    TooManyCodes,
+    #[error("it holds too many files")]
+    TooManyFiles,
+}
 
 /// Returns the maximum size in bytes of a file with this name. A caller need not read more than one byte
 /// beyond it.
@@ -38,8 +69,9 @@ pub fn bytes_max(path: &str) -> usize {
 pub(super) struct Document {
     /// The path, with `/` between its parts. An archive counts as a folder.
     pub(super) path: String,
-    /// The text, or `None` if the file is something else, such as a picture.
-    pub(super) text: Option<String>,
+    /// The text, which is empty if the file was not read. Only the codes are kept of a student's large file.
+    pub(super) text: String,
+    pub(super) unread: Option<Unread>,
     /// True if the teacher did not select this file directly, but a folder or an archive that contains it.
     pub(super) in_folder: bool,
     /// True if the file is in UTF-8 without a byte order mark.
@@ -50,32 +82,43 @@ pub(super) struct Document {
 #[derive(Debug, Default)]
 pub(super) struct Documents {
     pub(super) list: Vec<Document>,
-    /// The number of bytes that were read or unpacked.
+    /// The number of bytes that were read or unpacked from files that are not large.
     bytes: usize,
+    large_bytes: usize,
 }
 
 impl Documents {
-    /// Adds a file, or the files in an archive. A file that is too long is an error if the teacher selected
-    /// it directly, and is otherwise added without a text.
+    /// Adds a file, or the files in an archive. It is an error if a table or an archive that the teacher has selected
+    /// can't be read. Any other such file may be one student's, and is added with the cause.
     pub(super) fn add(&mut self, path: &str, bytes: &[u8], in_folder: bool) -> Result<(), String> {
         let path = path.replace('\\', "/");
         let most = bytes_max(&path);
-        if bytes.len() > most && !in_folder {
-            return Err(format!("it is too long; at most {most} bytes"));
-        }
-        let bytes = Some(bytes).filter(|bytes| bytes.len() <= most);
-        self.add_nested(&path, bytes, in_folder, 0)
+        let fits = if bytes.len() > most {
+            Err(Unread::TooLong(most))
+        } else if is_archive(bytes) {
+            Ok(())
+        } else {
+            self.count(bytes.len())
+        };
+        self.add_nested(
+            path.trim_start_matches("./"),
+            fits.map(|()| bytes),
+            in_folder,
+            0,
+        )
     }
 
-    /// Adds a file that is inside `depth` archives. `bytes` is `None` if the file is too long or could not be
-    /// unpacked.
+    /// Adds a file that is inside `depth` archives.
     fn add_nested(
         &mut self,
         path: &str,
-        bytes: Option<&[u8]>,
+        bytes: Result<&[u8], Unread>,
         in_folder: bool,
         depth: usize,
     ) -> Result<(), String> {
+        if self.bytes > ALL_BYTES_MAX {
+            return Err(format!("the files have more than {ALL_BYTES_MAX} bytes"));
+        }
         if in_folder && is_system_file(path) {
             return Ok(());
         }
@@ -84,87 +127,158 @@ impl Documents {
         }
         let kind = extension(path);
         let text = match (bytes, &*kind) {
-            (_, "xlsx" | "xls" | "ods" | "numbers") if !in_folder => {
-                return Err("a spreadsheet can't be read; save it as CSV".into());
-            }
-            (None, _) | (_, "xlsx" | "ods" | "pptx" | "pages" | "numbers") => None,
-            (Some(bytes), "docx" | "odt") => self.document_text(bytes)?,
-            (Some(bytes), _) if bytes.starts_with(b"PK\x03\x04") && depth < DEPTH_MAX => {
-                if self.add_archive(path, bytes, depth)? {
-                    return Ok(());
-                } else if !in_folder {
-                    return Err("this zip archive is damaged or empty".into());
+            (Err(unread), _) => Err(unread),
+            (_, "xls" | "ods" | "numbers") => Err(Unread::Spreadsheet),
+            (_, "pptx" | "pages") => Err(Unread::NoText),
+            (Ok(bytes), "docx" | "odt") => self.document_text(bytes, &kind),
+            (Ok(bytes), "xlsx") => xlsx::first_sheet(&mut |name| self.part(bytes, name)),
+            (Ok(bytes), _) if is_archive(bytes) && depth < DEPTH_MAX => {
+                match members(bytes).filter(|members| !members.is_empty()) {
+                    Some(members) if in_folder && members.len() > FILES_MAX / 4 => {
+                        Err(Unread::TooManyFiles)
+                    }
+                    Some(members) => return self.add_archive(path, members, depth),
+                    None if in_folder => Err(Unread::Damaged),
+                    None => return Err("this zip archive is damaged or empty".into()),
                 }
-                None
             }
-            (Some(bytes), _) => {
-                self.count(if depth == 0 { bytes.len() } else { 0 })?;
-                decode(bytes)
-            }
+            (Ok(bytes), _) => decode(bytes).ok_or(Unread::NoText),
         };
-        let is_plain = |text: &String| Some(text.as_bytes()) == bytes;
+        let text = text.and_then(|text| limited(text, path, in_folder));
+        let unread = text.as_ref().err().copied();
+        if let Some(unread) = unread
+            && !in_folder
+            && (is_table(path) || kind == "zip" || unread == Unread::Spreadsheet)
+        {
+            return Err(unread.to_string());
+        }
+        let text = text.unwrap_or_default();
         self.list.push(Document {
             path: path.to_owned(),
-            is_plain_utf_8: text.as_ref().is_some_and(is_plain),
+            is_plain_utf_8: Ok(text.as_bytes()) == bytes,
             text,
+            unread,
             in_folder,
         });
         Ok(())
     }
 
-    /// Adds the files of an archive in the order of their names. Returns false if no file can be found in it.
-    fn add_archive(&mut self, path: &str, bytes: &[u8], depth: usize) -> Result<bool, String> {
-        let Some(mut members) = members(bytes).filter(|members| !members.is_empty()) else {
-            return Ok(false);
-        };
+    /// Adds the files of an archive in the order of their names.
+    fn add_archive(
+        &mut self,
+        path: &str,
+        mut members: Vec<Member>,
+        depth: usize,
+    ) -> Result<(), String> {
         members.sort_by(|one, other| one.name.cmp(&other.name));
         let folder = without_extension(path);
         for member in members {
-            let bytes = self.unpack(&member)?;
+            let bytes = self.unpack(&member);
             let path = format!("{folder}/{}", member.name);
-            self.add_nested(&path, bytes.as_deref(), true, depth + 1)?;
+            self.add_nested(
+                &path,
+                bytes.as_deref().map_err(|unread| *unread),
+                true,
+                depth + 1,
+            )?;
         }
-        Ok(true)
+        Ok(())
     }
 
     /// Returns the text of a `.docx` or `.odt` file.
-    fn document_text(&mut self, bytes: &[u8]) -> Result<Option<String>, String> {
-        let is_text =
-            |member: &Member| ["word/document.xml", "content.xml"].contains(&&*member.name);
-        let Some(member) = members(bytes).into_iter().flatten().find(is_text) else {
-            return Ok(None);
-        };
-        let xml = self.unpack(&member)?.and_then(|bytes| decode(&bytes));
-        let lines = xml.map(|xml| xml.replace("</w:p>", "\n").replace("</text:p>", "\n"));
-        Ok(lines.map(|lines| without_markup(&lines, "")))
+    fn document_text(&mut self, bytes: &[u8], kind: &str) -> Result<String, Unread> {
+        let xml = self.part(
+            bytes,
+            if kind == "odt" {
+                "content.xml"
+            } else {
+                "word/document.xml"
+            },
+        )?;
+        let lines = xml.replace("</w:p>", "\n").replace("</text:p>", "\n");
+        Ok(without_markup(&lines, ""))
     }
 
-    /// Returns the unpacked bytes of a file in an archive, or `None` if it is too long, damaged, encrypted or
-    /// packed by an unknown method. Fails if all files together become too large.
-    fn unpack<'a>(&mut self, member: &Member<'a>) -> Result<Option<Cow<'a, [u8]>>, String> {
-        let size = member.size.min(CODES_BYTES_MAX + 1);
-        if size > CODES_BYTES_MAX {
-            return Ok(None);
+    /// Returns the text of one file in an archive.
+    fn part(&mut self, archive: &[u8], name: &str) -> Result<String, Unread> {
+        let mut members = members(archive).into_iter().flatten();
+        let member = members.find(|member| member.name.eq_ignore_ascii_case(name));
+        decode(&self.unpack(&member.ok_or(Unread::Damaged)?)?).ok_or(Unread::Damaged)
+    }
+
+    fn unpack<'a>(&mut self, member: &Member<'a>) -> Result<Cow<'a, [u8]>, Unread> {
+        if member.size > CODES_BYTES_MAX {
+            return Err(Unread::TooLong(CODES_BYTES_MAX));
         }
-        self.count(size)?;
+        self.count(member.size)?;
         let bytes = match member.method {
             CompressionMethod::STORE => Some(Cow::Borrowed(member.packed)),
             CompressionMethod::DEFLATE => {
-                let unpacked = decompress_to_vec_with_limit(member.packed, size + 1);
+                let unpacked = decompress_to_vec_with_limit(member.packed, member.size + 1);
                 unpacked.ok().map(Cow::Owned)
             }
             _ => None,
         };
-        Ok(bytes.filter(|bytes| bytes.len() == size))
+        bytes
+            .filter(|bytes| bytes.len() == member.size)
+            .ok_or(Unread::Damaged)
     }
 
-    fn count(&mut self, bytes: usize) -> Result<(), String> {
-        self.bytes += bytes;
-        if self.bytes > ALL_BYTES_MAX {
-            return Err(format!("the files have more than {ALL_BYTES_MAX} bytes"));
+    fn count(&mut self, bytes: usize) -> Result<(), Unread> {
+        if bytes <= LARGE_BYTES {
+            self.bytes += bytes;
+        } else if self.large_bytes + bytes <= ALL_BYTES_MAX {
+            self.large_bytes += bytes;
+        } else {
+            return Err(Unread::TooLongTogether);
         }
         Ok(())
     }
+}
+
+/// Returns a text that can be split into lines and cells in little memory. A larger text is reduced to its codes,
+/// unless it may hold the codes of several students.
+fn limited(text: String, path: &str, in_folder: bool) -> Result<String, Unread> {
+    let starts = codes::starts(&text).take(LINES_MAX + 1).count();
+    if starts > LINES_MAX {
+        return Err(Unread::TooManyCodes);
+    }
+    let may_be_class = is_mail(path)
+        || starts > 1 && is_table(path)
+        || !in_folder && (starts > 1 || is_table(path));
+    let fits = || {
+        let lines = text.split(['\r', '\n']).filter(|line| !line.is_empty());
+        let mut cells = 0;
+        lines.enumerate().all(|(index, line)| {
+            cells += line
+                .split(SEPARATORS)
+                .take(SEPARATORS.len() * COLUMNS_MAX)
+                .count();
+            index < LINES_MAX && cells <= CELLS_MAX
+        })
+    };
+    if (may_be_class || text.len() <= LARGE_BYTES) && fits() {
+        Ok(text)
+    } else if may_be_class {
+        Err(Unread::TooManyLines)
+    } else if starts == 0 {
+        Err(Unread::LargeWithoutCode(text.len()))
+    } else {
+        Ok(codes::in_answer(&text).join("\n"))
+    }
+}
+
+fn is_archive(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"PK\x03\x04")
+}
+
+/// True if the extension of a path is that of a table.
+pub(super) fn is_table(path: &str) -> bool {
+    ["csv", "tsv", "xlsx"].contains(&&*extension(path))
+}
+
+pub(super) fn is_mail(path: &str) -> bool {
+    ["eml", "mbox"].contains(&&*extension(path))
 }
 
 /// A file in a zip archive.
@@ -190,7 +304,7 @@ fn members(bytes: &[u8]) -> Option<Vec<Member<'_>>> {
             .ok()?
             .compressed_data_range();
         members.push(Member {
-            name: utf8_or_legacy(entry.file_path().as_bytes().to_vec()).replace('\\', "/"),
+            name: encoding::file_name(entry.file_path().as_bytes()).replace('\\', "/"),
             method: entry.compression_method(),
             packed: bytes.get(usize::try_from(start).ok()?..usize::try_from(end).ok()?)?,
             size: usize::try_from(entry.uncompressed_size_hint()).unwrap_or(usize::MAX),
@@ -199,43 +313,18 @@ fn members(bytes: &[u8]) -> Option<Vec<Member<'_>>> {
     Some(members)
 }
 
-/// Returns the text of a file in UTF-8, UTF-16 or Windows-1252 without its byte order mark, or `None` if it is no text.
-fn decode(bytes: &[u8]) -> Option<String> {
-    let mut narrow = Vec::new();
-    let mut reader = raftarium_input::utf_8(bytes).ok()?;
-    reader.read_to_end(&mut narrow).ok()?;
-    let controls = narrow.iter().take(1024).filter(|byte| **byte < b'\t');
-    if narrow.starts_with(b"%PDF") || controls.count() > CONTROLS_MAX {
-        return None;
-    }
-    let narrow = narrow
-        .strip_prefix("\u{feff}".as_bytes())
-        .unwrap_or(&narrow);
-    Some(utf8_or_legacy(narrow.to_vec()))
-}
-
-/// Reads bytes as UTF-8, or else as Windows-1252.
-fn utf8_or_legacy(bytes: Vec<u8>) -> String {
-    let character = |&byte: &u8| {
-        let index = byte.checked_sub(0x80).filter(|index| *index < 0x20);
-        let special = index.and_then(|index| WINDOWS_1252.chars().nth(index.into()));
-        special.unwrap_or(byte.into())
-    };
-    String::from_utf8(bytes)
-        .unwrap_or_else(|error| error.as_bytes().iter().map(character).collect())
-}
-
 /// True for hidden files (whose names begin with a dot), and for the other files that macOS and Windows put
 /// into folders and archives.
 fn is_system_file(path: &str) -> bool {
     let name = path.rsplit('/').next().unwrap_or_default();
     name.starts_with('.')
+        || name.starts_with("~$")
         || ["Thumbs.db", "desktop.ini"].contains(&name)
         || path.contains("__MACOSX/")
 }
 
 /// Returns the extension of a path in lower case, or an empty text.
-pub(super) fn extension(path: &str) -> String {
+fn extension(path: &str) -> String {
     let rest = &path[without_extension(path).len()..];
     rest.trim_start_matches('.').to_ascii_lowercase()
 }

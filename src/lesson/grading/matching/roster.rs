@@ -1,0 +1,394 @@
+//! The rule that decides to whom a submission belongs.
+//!
+//! A submission belongs to a student if an identifier agrees, or else if the full name fits only that student, and
+//! in both cases nothing contradicts it. The number that a code was made with can confirm a name, but never decides
+//! alone, because the code may be a copy.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::names::{self, Phrase};
+use crate::lesson::grading::entry::{Entry, Origin};
+
+/// The maximum number of students that a question suggests.
+const LIKELY_MAX: usize = 4;
+
+/// A way to look a student up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum By {
+    Id,
+    Email,
+    Number,
+    Login,
+    Group,
+    Name,
+    NameInAnyOrder,
+    SimplifiedName,
+    Word,
+}
+
+/// The reason why a submission belongs to no student for certain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::lesson::grading) enum Doubt {
+    Unknown,
+    SimilarName,
+    Namesakes,
+    /// Several people have handed in under the name of one student.
+    SeveralSenders,
+    /// The submission's details point to different students.
+    Conflict,
+    /// One student fits, except for this detail.
+    Differs(Detail),
+}
+
+/// A detail by which a student is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::lesson::grading) enum Detail {
+    Name,
+    Number,
+    Email,
+    Id,
+}
+
+/// The owners of a submission: one student, or the members of a group.
+pub(super) struct Match {
+    pub(super) students: Vec<usize>,
+    /// A detail that differs from the list's, but fits no other student either. The teacher should look at it.
+    pub(super) differs: Option<Detail>,
+    /// True if no identifier and no code confirms the match.
+    pub(super) is_by_name: bool,
+}
+
+/// A place in a submission's name or path that fits the name or login of some students.
+struct Mention<'a> {
+    phrase: Phrase,
+    students: &'a [usize],
+    /// False if the spelling differs, or if the phrase may be a part of a longer name.
+    is_exact: bool,
+}
+
+/// The students that submissions are matched with, by their positions.
+#[derive(Debug, Default)]
+pub(super) struct Roster {
+    students: Vec<Entry>,
+    index: BTreeMap<(By, String), Vec<usize>>,
+    /// The words that most paths have and no student's name has, such as the title of the homework.
+    template: BTreeSet<String>,
+}
+
+impl Roster {
+    pub(super) fn new(students: Vec<Entry>, paths: &[&str]) -> Self {
+        let mut roster = Self::default();
+        for (position, student) in students.iter().enumerate() {
+            for key in keys(student).into_iter().filter(|(_, key)| !key.is_empty()) {
+                let found = roster.index.entry(key).or_default();
+                if found.last() != Some(&position) {
+                    found.push(position);
+                }
+            }
+        }
+        roster.students = students;
+        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+        for word in paths.iter().flat_map(|path| names::words(path)) {
+            *counts.entry(word).or_default() += 1;
+        }
+        for (word, count) in counts {
+            if count > 2 && 2 * count > paths.len() && !roster.is_in_a_name(&word) {
+                roster.template.insert(word);
+            }
+        }
+        roster
+    }
+
+    /// Applies the rule to all submissions. Those that fit one student by name contradict each other if they have
+    /// different identifiers, even of a kind that the class list lacks.
+    pub(super) fn find_all(&self, entries: &[Entry]) -> Vec<Result<Match, Doubt>> {
+        let mut all: Vec<_> = entries.iter().map(|entry| self.find(entry)).collect();
+        let mut of_student = vec![Vec::new(); self.students.len()];
+        for (entry, found) in entries.iter().zip(&all) {
+            if let Ok(found) = found {
+                of_student[found.students[0]].push(entry);
+            }
+        }
+        for (entry, found) in entries.iter().zip(&mut all) {
+            let differs = |other: &&Entry| {
+                let has_cells = !entry.number.cell().is_empty() && !other.number.cell().is_empty();
+                match compare(entry, other, false) {
+                    Err(Detail::Id | Detail::Email) => true,
+                    Err(Detail::Number) => has_cells,
+                    _ => false,
+                }
+            };
+            if matches!(found, Ok(found) if found.is_by_name && of_student[found.students[0]].iter().any(differs))
+            {
+                *found = Err(Doubt::SeveralSenders);
+            }
+        }
+        all
+    }
+
+    /// Applies the rule to a submission.
+    pub(super) fn find(&self, entry: &Entry) -> Result<Match, Doubt> {
+        if let Some(students) = self.named_by_platform(entry)? {
+            return Ok(Match {
+                students: students.to_vec(),
+                differs: None,
+                is_by_name: false,
+            });
+        }
+        let identifiers = self.identifiers(entry);
+        let mentions = self.mentions(&entry.clues);
+        let first = identifiers.first().copied();
+        let first = first.or(mentions.first().map(|mention| mention.students));
+        let mut fitting = first.ok_or(Doubt::Unknown)?.to_vec();
+        fitting.retain(|student| identifiers.iter().all(|found| found.contains(student)));
+        // “Ann Lee” does not contradict the number of Ann Marie Lee, even if the class has an Ann Lee too.
+        let is_identified = !identifiers.is_empty() && fitting.len() == 1;
+        fitting.retain(|student| {
+            mentions.iter().all(
+                |Mention {
+                     phrase, students, ..
+                 }| {
+                    students.contains(student)
+                        || is_identified
+                            && names::is_within(&phrase.text, &self.students[*student].name)
+                },
+            )
+        });
+        let student = match fitting[..] {
+            [] => return Err(Doubt::Conflict),
+            [student] => student,
+            _ => return Err(Doubt::Namesakes),
+        };
+        let makers = self.makers(entry);
+        let is_confirmed = makers.contains(&student) && !mentions.is_empty();
+        let is_by_name = !is_identified && !is_confirmed;
+        if is_by_name {
+            // Canvas always writes the full name without spaces.
+            let is_canvas_name = |mention: &Mention| {
+                entry.origin == Origin::CanvasFile && mention.phrase.text == entry.name
+            };
+            let exact = mentions
+                .iter()
+                .find(|mention| mention.is_exact || is_canvas_name(mention));
+            let name = &exact.ok_or(Doubt::SimilarName)?.phrase.text;
+            if makers
+                .iter()
+                .any(|maker| names::is_within(name, &self.students[*maker].name))
+            {
+                return Err(Doubt::Namesakes);
+            }
+        }
+        let differs = compare(entry, &self.students[student], is_confirmed);
+        Ok(Match {
+            students: fitting,
+            is_by_name,
+            differs: differs.map_err(Doubt::Differs)?,
+        })
+    }
+
+    /// True if a submission has the identifier or the name of at least one student.
+    pub(super) fn recognizes(&self, entry: &Entry) -> bool {
+        !matches!(self.find(entry), Err(Doubt::Unknown))
+    }
+
+    /// Returns the students to whom a submission may belong, the likeliest first.
+    pub(super) fn likely(&self, entry: &Entry) -> Vec<usize> {
+        let mut scores = vec![0; self.students.len()];
+        let mut add = |students: &[usize], score: usize| {
+            for student in students {
+                scores[*student] += score;
+            }
+        };
+        add(&self.makers(entry), 4);
+        let content = Entry::named(&entry.excerpt);
+        for source in [entry, &content] {
+            add(&self.identifiers(source).concat(), 4);
+            for mention in self.mentions(&source.clues) {
+                add(mention.students, 4);
+            }
+        }
+        for phrase in names::phrases(&entry.clues, &self.template) {
+            add(self.get(By::Word, names::simplified(&phrase.text)), 1);
+            add(self.get(By::Group, group_key(&phrase.text)), 1);
+        }
+        let best = scores.iter().copied().max().unwrap_or(0);
+        let least = if best >= 4 { 2 } else { 1 };
+        let scores = &scores;
+        let with_score = |score| (0..scores.len()).filter(move |student| scores[*student] == score);
+        (least..=best)
+            .rev()
+            .flat_map(with_score)
+            .take(LIKELY_MAX)
+            .collect()
+    }
+
+    /// Returns the student or the group under whose id a platform has stored a file. The rest of the path is then
+    /// ignored, because the student has chosen it.
+    fn named_by_platform(&self, entry: &Entry) -> Result<Option<&[usize]>, Doubt> {
+        let by_id = entry
+            .id
+            .map_or(&[][..], |id| self.get(By::Id, id.to_string()));
+        let group = self.get(By::Group, group_key(&entry.name));
+        let is_alike = |student: usize| names::are_alike(&entry.name, &self.students[student].name);
+        match (entry.origin, by_id) {
+            (Origin::MoodleFile, _) if !group.is_empty() => Ok(Some(group)),
+            // The id may be a group's, which Moodle writes in the same place.
+            (Origin::MoodleFile, [student]) if !is_alike(*student) => {
+                Err(Doubt::Differs(Detail::Name))
+            }
+            (Origin::MoodleFile, [_]) => Ok(Some(by_id)),
+            (Origin::CanvasFile, [student]) => {
+                let named = self.get(By::SimplifiedName, names::simplified(&entry.name));
+                let agrees = named.is_empty() || named.contains(student);
+                agrees.then_some(Some(by_id)).ok_or(Doubt::Conflict)
+            }
+            _ => Ok(None),
+        }
+    }
+
+    /// Returns the students who have each of a submission's identifiers. Unknown identifiers are left out.
+    fn identifiers(&self, entry: &Entry) -> Vec<&[usize]> {
+        let mut found = Vec::new();
+        found.extend(entry.id.map(|id| self.get(By::Id, id.to_string())));
+        found.extend(entry.email.clone().map(|email| self.get(By::Email, email)));
+        for word in entry
+            .clues
+            .split(|character| " /<>()[],;:".contains(character))
+        {
+            let forms = [word].into_iter().chain(word.split('_'));
+            let mut owners = forms.map(|form| self.get(By::Email, form.to_lowercase()));
+            found.extend(owners.find(|students| !students.is_empty()));
+        }
+        for number in entry.number.candidates() {
+            found.push(self.get(By::Number, number.to_string()));
+        }
+        found.retain(|students| !students.is_empty());
+        found
+    }
+
+    /// Returns the students with whose numbers a submission's codes were made.
+    fn makers(&self, entry: &Entry) -> Vec<usize> {
+        let owners = |seed: &u64| self.get(By::Number, seed.to_string());
+        entry.seeds.iter().flat_map(owners).copied().collect()
+    }
+
+    /// Returns the names and logins in a text, except those that are a part of a longer one.
+    fn mentions(&self, text: &str) -> Vec<Mention<'_>> {
+        let mut mentions: Vec<Mention> = Vec::new();
+        for phrase in names::phrases(text, &self.template) {
+            let covers = |longer: &Mention| {
+                let longer = &longer.phrase.words;
+                longer.start <= phrase.words.start && phrase.words.end <= longer.end
+            };
+            if mentions.iter().any(covers) {
+                continue;
+            }
+            let written = names::as_written(&phrase.text);
+            // A file “Ann” may be any Ann's, even if one of them has that login.
+            let login = if self.is_in_a_name(&written) {
+                ""
+            } else {
+                &written
+            };
+            let ways = [
+                (self.get(By::Name, written.clone()), true),
+                (
+                    self.get(By::NameInAnyOrder, names::in_any_order(&phrase.text)),
+                    true,
+                ),
+                (self.get(By::Login, login.to_owned()), true),
+                (
+                    self.get(By::SimplifiedName, names::simplified(&phrase.text)),
+                    false,
+                ),
+            ];
+            if let Some((students, is_exact)) =
+                ways.into_iter().find(|(found, _)| !found.is_empty())
+            {
+                // Platforms put a login between underscores, and it is no part of a longer name.
+                let is_login_field = !login.is_empty()
+                    && !phrase.text.contains('_')
+                    && students == self.get(By::Login, login.to_owned())
+                    && text.contains(&format!("_{}_", phrase.text));
+                let is_exact = is_exact && phrase.is_set_apart || is_login_field;
+                mentions.push(Mention {
+                    phrase,
+                    students,
+                    is_exact,
+                });
+            }
+        }
+        mentions
+    }
+
+    fn is_in_a_name(&self, word: &str) -> bool {
+        !self.get(By::Word, names::simplified(word)).is_empty()
+    }
+
+    fn get(&self, by: By, key: String) -> &[usize] {
+        self.index.get(&(by, key)).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// Compares a submission with the only student that it fits. Fails with a detail that contradicts the match.
+/// Otherwise returns a detail that differs and is outweighed, if any. `is_confirmed` is true if the submission has
+/// the student's name, and a code that was made with the student's number.
+fn compare(entry: &Entry, student: &Entry, is_confirmed: bool) -> Result<Option<Detail>, Detail> {
+    let same_id = entry.id.zip(student.id).map(|(one, other)| one == other);
+    let emails = entry.email.as_ref().zip(student.email.as_ref());
+    let same_email = emails.map(|(one, other)| one == other);
+    let same_number = entry.number.agrees_with(&student.number);
+    let is_alike =
+        !entry.has_name || !student.has_name || names::are_alike(&entry.name, &student.name);
+    // Students mistype their numbers, but a platform or a form fills in the id and the address.
+    let has_account = same_id == Some(true) || same_email == Some(true);
+    let marked_if =
+        |is_outweighed: bool, detail| is_outweighed.then_some(Some(detail)).ok_or(detail);
+
+    if same_id == Some(false) {
+        Err(Detail::Id)
+    } else if same_number == Some(false) {
+        marked_if(is_confirmed || has_account && is_alike, Detail::Number)
+    } else if !is_alike && !is_confirmed {
+        let is_related = names::share_a_word(&entry.name, &student.name);
+        marked_if(has_account || is_related, Detail::Name)
+    } else if let Some((one, other)) = emails
+        && !(has_account || is_confirmed || same_number == Some(true))
+    {
+        // A student may have a private address too, but hardly two at one university.
+        marked_if(
+            one.rsplit('@').next() != other.rsplit('@').next(),
+            Detail::Email,
+        )
+    } else {
+        Ok(None)
+    }
+}
+
+/// Returns the keys under which a student is found.
+fn keys(student: &Entry) -> Vec<(By, String)> {
+    let mut keys = vec![
+        (By::Name, names::as_written(&student.name)),
+        (By::NameInAnyOrder, names::in_any_order(&student.name)),
+        (By::Login, names::as_written(&student.login)),
+        (By::Group, group_key(&student.group)),
+    ];
+    keys.extend(student.id.map(|id| (By::Id, id.to_string())));
+    keys.extend(student.email.clone().map(|email| (By::Email, email)));
+    let numbers = student.number.likely().into_iter();
+    keys.extend(numbers.map(|number| (By::Number, number.to_string())));
+    let mut words = names::words(&student.name);
+    for word in names::simplified_words(&student.name) {
+        keys.push((By::Word, word));
+        // The family name comes first or last, and may have any number of words.
+        words.rotate_left(1);
+        keys.push((By::SimplifiedName, names::simplified(&words.concat())));
+    }
+    keys
+}
+
+/// Returns a group's name without the punctuation that Moodle removes from a file name.
+fn group_key(name: &str) -> String {
+    let name = name.replace(|character| "&<>\"`|':\\/".contains(character), "");
+    names::words(&name).join(" ")
+}
