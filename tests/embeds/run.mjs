@@ -120,6 +120,7 @@ const SYSTEMS = {
     firefox: true,
     // Instant navigation replaces the page's content and keeps its scripts.
     async then(page) {
+      assert.equal(await page.getByText("Here five replicas run").isVisible(), false);
       await page.getByRole("link", { name: "Logs", exact: true }).first().click();
       await page.waitForFunction(() => location.pathname.includes("/logs/"));
       await answers(page, "Logs");

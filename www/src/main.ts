@@ -25,6 +25,7 @@ RaftCluster.define();
 if (cluster) {
   const { guide } = cluster.controller;
   guide.ownsPage = true;
+  guide.homework.keepsInBrowser = true;
   guide.school.progress.keepInBrowser(PROGRESS_KEY);
   handOver(cluster);
 }

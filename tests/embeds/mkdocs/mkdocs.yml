@@ -6,7 +6,8 @@ theme:
   features:
     - navigation.instant
 extra_javascript:
-  - raftarium.js
+  - path: raftarium.js
+    defer: true
 nav:
   - Elections: index.md
   - Logs: logs.md

@@ -12,6 +12,7 @@ mod exercises;
 mod fairness;
 mod outline;
 mod pictures;
+mod ready;
 #[path = "../../outside/export/schema.rs"]
 mod schema;
 mod sheets;

@@ -57,6 +57,11 @@ export const formStyles = css`
     display: grid;
     margin-block: 0.5rem;
   }
+  summary {
+    min-height: var(--_target);
+    align-content: center;
+    cursor: pointer;
+  }
   code {
     background: var(--_tint);
     font-family: var(--_mono);

@@ -35,27 +35,31 @@ export function handOut(controller: Controller, exercise: Finished) {
       <button @click=${save}>${saveIcon} ${words.save}</button>
       ${
         site && fragment
-          ? html`<button @click=${() => sharing.copy(`${site}#${fragment}`)}>${linkIcon} ${words.copy_link}</button>
-              ${hugoButton(controller, exercise, shortcode(site, fragment))}`
+          ? html`<button @click=${() => sharing.copy(`${site}#${fragment}`)}>${linkIcon} ${words.copy_link}</button>`
           : nothing
       }
     </div>
     ${steps.some(({ task }) => task?.solution?.length) ? html`<p class="next">${words.has_solution}</p>` : nothing}
     ${sharing.base !== undefined && !site ? html`<p class="next">${words.no_site}</p>` : nothing}
     ${sharing.base === undefined ? nothing : html`<p class="next">${words.grade_in_page}</p>`}
-    <label class="next">
-      ${words.grade}
-      <input readonly .value=${gradeCommand(site, fragment)} @focus=${select} />
-    </label>
-    ${
-      fragment === undefined
-        ? html`<p>${words.too_long}</p>`
-        : html`<raft-snippet
-            .controller=${controller}
-            .link=${`#${fragment}`}
-            .picture=${frame ? pictureOf(frame.view, title) : ""}
-          ></raft-snippet>`
-    }`;
+    ${fragment === undefined ? html`<p>${words.too_long}</p>` : nothing}
+    <details>
+      <summary>${words.more_ways}</summary>
+      ${site && fragment ? html`<div class="buttons">${hugoButton(controller, exercise, shortcode(site, fragment))}</div>` : nothing}
+      <label class="next">
+        ${words.grade}
+        <input readonly .value=${gradeCommand(site, fragment)} @focus=${select} />
+      </label>
+      ${
+        fragment === undefined
+          ? nothing
+          : html`<raft-snippet
+              .controller=${controller}
+              .link=${`#${fragment}`}
+              .picture=${frame ? pictureOf(frame.view, title) : ""}
+            ></raft-snippet>`
+      }
+    </details>`;
 }
 
 function hugoButton(controller: Controller, { title, isSaved, onSaved }: Finished, text: string) {

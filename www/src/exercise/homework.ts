@@ -17,7 +17,8 @@ import { changeGuide } from "../guide/state.js";
 import { say } from "../text/say.js";
 import { errorText } from "../wasm/errors.js";
 import { enterCore, plain } from "../wasm/load.js";
-import { gradedTasks, isExercise, pointsOf } from "./exercise.js";
+import { fragmentOf, gradedTasks, isExercise, pointsOf } from "./exercise.js";
+import { keepCode, keptCodes } from "./kept.js";
 
 export class Homework {
   readonly #controller: Controller;
@@ -30,6 +31,8 @@ export class Homework {
   #code: string | undefined;
   /** The number of actions that belong to the exercise itself. */
   #scripted: number | undefined;
+  /** True if solutions are kept in the browser. Only Raftarium's own page does that. */
+  keepsInBrowser = false;
 
   constructor(controller: Controller) {
     this.#controller = controller;
@@ -48,12 +51,15 @@ export class Homework {
       return undefined;
     }
     this.#scripted ??= (lesson as Partial<Lesson>).recording?.interventions?.length ?? 0;
+    if (this.#codes.size === 0 && !this.#state(lesson).asksNumber) {
+      this.#restore(lesson);
+    }
     return this.#state(lesson);
   }
 
   /**
    * Opens the exercise with the seed that is derived from this student number. Solutions made with
-   * another number are discarded.
+   * another number do not count.
    */
   start(number: string): void {
     const handedOut = this.#handedOut;
@@ -111,7 +117,13 @@ export class Homework {
     const solved = { seed: run.seed, actions: used, at_us: solvedUs };
     let refused: string | undefined;
     try {
-      refused = this.#add(run, lesson, at);
+      const single = run.enter((world) => world.handIn(plain(controller.source) as string));
+      this.#restore(lesson);
+      refused = this.#add(lesson, at, single);
+      const key = this.#storageKey();
+      if (key !== undefined && refused === undefined) {
+        keepCode(key, at, single);
+      }
     } catch (error) {
       refused = errorText(error);
     }
@@ -122,10 +134,28 @@ export class Homework {
     controller.send("raft-solved", { ...solved, code: this.#code, points, points_max });
   }
 
-  /** Adds the shown run as the solution of a step. Returns the reason if grading would not accept it. */
-  #add(run: RunningWorld, lesson: Script, step: number): string | undefined {
+  /** Returns the key of the running exercise in the browser's storage, if its solutions are kept there. */
+  #storageKey(): string | undefined {
+    const { source } = this.#controller;
+    return this.keepsInBrowser ? (fragmentOf(source) ?? String(source)) : undefined;
+  }
+
+  /** Adds the solutions from an earlier visit or another tab, if grading accepts them. */
+  #restore(lesson: Script): void {
+    const key = this.#storageKey();
+    const kept = key === undefined ? [] : keptCodes(key);
+    for (const [step, code] of kept.filter(([step]) => !this.#codes.has(step))) {
+      try {
+        this.#add(lesson, step, code);
+      } catch {
+        // The stored code is damaged, so its task stays unsolved.
+      }
+    }
+  }
+
+  /** Adds the code of a single step. Returns the reason if grading would not accept it. */
+  #add(lesson: Script, step: number, single: string): string | undefined {
     const source = plain(this.#controller.source) as string;
-    const single = run.enter((world) => world.handIn(source));
     const codes = new Map(this.#codes).set(step, single);
     const inOrder = gradedTasks(lesson).map((task) => codes.get(task.step) ?? "");
     const code = enterCore(() => joinCodes(inOrder));

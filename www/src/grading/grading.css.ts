@@ -113,9 +113,10 @@ export const grades = css`
     border-radius: 8px;
     background: light-dark(#fdf0d3, #33291a);
   }
+  .questions,
   .filter,
   table,
-  details {
+  table + details {
     margin-block-start: 1rem;
   }
   .filter button {
@@ -137,7 +138,7 @@ export const grades = css`
     padding: 0.5rem 0.75rem;
   }
   tbody th {
-    width: 32%;
+    width: 28%;
     color: inherit;
     font-size: inherit;
     font-weight: 500;
@@ -154,8 +155,67 @@ export const grades = css`
     text-align: end;
     white-space: nowrap;
   }
-  td.points {
+  .points .field input {
+    width: 4.25rem;
     font-weight: 650;
+    text-align: end;
+  }
+  .field input.entered {
+    border-color: var(--_accent);
+    background: var(--_tint);
+  }
+  .field input:invalid {
+    border-color: var(--_danger);
+    outline-color: var(--_danger);
+  }
+  .watch a {
+    display: block;
+    padding-block: 0.125rem;
+  }
+  .result,
+  .question {
+    overflow-wrap: anywhere;
+  }
+  .result li {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.25rem 0.75rem;
+    align-items: center;
+    margin-block: 0.25rem;
+  }
+  .result button {
+    min-height: var(--_target);
+    padding: 0 0.5rem;
+  }
+  .handed-in {
+    display: grid;
+    flex: 1 1 12rem;
+    font-size: 0.8125rem;
+  }
+  samp {
+    font-family: var(--_mono);
+  }
+  .question {
+    display: grid;
+    gap: 0.5rem;
+    padding: 0.75rem 1rem;
+    border: 1px solid var(--_line);
+    border-radius: 8px;
+  }
+  .owner {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    min-height: max(2.5rem, var(--_target));
+    padding: 0.25rem 0.75rem;
+    border: 1px solid var(--_edge);
+    border-radius: 8px;
+    background: var(--_surface);
+    cursor: pointer;
+  }
+  .owner:has(:checked) {
+    border-color: var(--_accent);
+    background: var(--_tint);
   }
   .review {
     background: color-mix(in srgb, var(--_amber) 7%, transparent);

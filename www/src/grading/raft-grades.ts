@@ -1,29 +1,22 @@
-/** `<raft-grades>`: shows the results of a class. It sends `raft-options` when the teacher changes a choice. */
+/**
+ * `<raft-grades>`: shows the results of a class. It sends `raft-options` when the teacher changes a
+ * choice, `raft-answers` when they answer a question or enter points, and `raft-saved`.
+ */
 import { html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
+import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
-import type {
-  GradedStudent,
-  GradeStatus,
-  GradingOptions,
-  GradingReport,
-} from "../../pkg/raftarium.js";
+import type { GradingOptions, GradingReport } from "../../pkg/raftarium.js";
 import { download } from "../core/time/save.js";
 import { count, counted, say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
-import { styled } from "../ui/styled.js";
+import { type Answer, type Answers, hasAnswers } from "./answers.js";
 import { grades } from "./grading.css.js";
 import type { Results } from "./jobs.js";
+import { openQuestions, questionList } from "./questions.js";
+import { overview, studentRow } from "./rows.js";
 import { room } from "./teachers.css.js";
 
-/** The statuses in the order of the summary, each with a sign that does not depend on colour. */
-const SIGNS: Record<GradeStatus, string> = {
-  solved: "✓",
-  partly_solved: "◐",
-  not_solved: "✕",
-  undecided: "?",
-  no_code: "–",
-};
 /** The value of the selector's option that lets the grader detect the column automatically. */
 const AUTOMATIC = "#0";
 
@@ -35,9 +28,12 @@ export class RaftGrades extends LitElement {
     busy: { attribute: false },
     onlyReview: { state: true },
     said: { state: true },
+    warns: { state: true },
+    answers: { attribute: false },
   };
   declare results: Results;
   declare options: GradingOptions;
+  declare answers: Answers;
   /** The reason why the options can't be applied. The results are then out of date, and are hidden. */
   declare problem: string | undefined;
   declare busy: boolean;
@@ -45,6 +41,8 @@ export class RaftGrades extends LitElement {
   declare fileName: string;
   declare private onlyReview: boolean;
   declare private said: string | undefined;
+  /** True while the teacher is asked whether to save the table despite open questions. */
+  declare private warns: boolean;
   /**
    * The file to save once regrading has finished, if the teacher pressed a save button during
    * regrading.
@@ -61,7 +59,7 @@ export class RaftGrades extends LitElement {
         ${overview(students)} ${this.#choices(report)}
         ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : this.#saving(report)}
       </section>
-      ${this.problem ? nothing : this.#table(report)}`;
+      ${this.problem ? nothing : [questionList(report, this.#answer, this.busy ? this.answers : undefined), this.#table(report)]}`;
   }
 
   override firstUpdated(): void {
@@ -80,9 +78,14 @@ export class RaftGrades extends LitElement {
   }
 
   #choose(change: Partial<Record<keyof GradingOptions, string | boolean | undefined>>): void {
-    [this.said, this.busy] = [undefined, true];
+    [this.said, this.warns, this.busy] = [undefined, false, true];
     this.dispatchEvent(new CustomEvent("raft-options", { detail: { ...this.options, ...change } }));
   }
+
+  readonly #answer: Answer = (change) => {
+    [this.said, this.warns, this.busy] = [undefined, false, true];
+    this.dispatchEvent(new CustomEvent("raft-answers", { detail: change(this.answers) }));
+  };
 
   #choices({ columns, own_seed, points_max }: GradingReport) {
     const { options } = this;
@@ -96,14 +99,16 @@ export class RaftGrades extends LitElement {
           columns.table
             ? [
                 this.#column("name", words.column_name, columns.name),
-                own_seed
+                own_seed || columns.number || options.number !== undefined
                   ? this.#column(
                       "number",
                       words.column_number,
                       columns.number ? [columns.number] : [],
                     )
                   : nothing,
-                this.#column("code", words.column_code, columns.code),
+                columns.code.length > 0 || options.code
+                  ? this.#column("code", words.column_code, columns.code)
+                  : nothing,
               ]
             : nothing
         }
@@ -112,7 +117,7 @@ export class RaftGrades extends LitElement {
         </label>
         <label class="field">${isCanvas ? words.into_canvas : words.into}
           <input list="columns" .value=${options.into ?? columns.into} @change=${typed("into")} />
-          <datalist id="columns">${options.canvas ? nothing : columns.all.map((name) => html`<option value=${name}></option>`)}</datalist>
+          <datalist id="columns">${options.canvas && columns.table === "canvas_quiz" ? nothing : columns.all.map((name) => html`<option value=${name}></option>`)}</datalist>
         </label>
       </div>
       ${
@@ -157,20 +162,58 @@ export class RaftGrades extends LitElement {
       <div class="row">
         <button class="primary" @click=${() => this.#save("gradebook")}>${words.save}</button>
         <button @click=${() => this.#save("details")}>${words.save_details}</button>
+        ${hasAnswers(this.answers) ? html`<button @click=${this.#saveAnswers}>${words.save_answers}</button>` : nothing}
         <output>${this.said ?? nothing}</output>
       </div>
+      ${this.warns ? this.#openWarning() : nothing}
       ${empty > 0 || next ? html`<p class="muted small">${empty > 0 ? counted(words.empty_points, empty) : ""} ${next}</p>` : nothing}`;
   }
 
-  #save(file: "gradebook" | "details"): void {
+  #openWarning() {
+    const saveAnyway = () => {
+      this.#save("gradebook", true);
+      this.renderRoot.querySelector<HTMLElement>(".primary")?.focus();
+    };
+    return html`<div class="warnings">
+      <p role="alert">${counted(words.save_open, openQuestions(this.results.report))}</p>
+      <div class="row">
+        <button @click=${() => this.renderRoot.querySelector<HTMLElement>(".question.review input")?.focus()}>${words.to_questions}</button>
+        <button @click=${saveAnyway}>${words.save_anyway}</button>
+      </div>
+    </div>`;
+  }
+
+  readonly #saveAnswers = () => {
+    const file = { exercise: this.results.report.exercise, ...this.answers };
+    this.said = download(
+      "answers.json",
+      "application/json",
+      `${JSON.stringify(file, undefined, 2)}\n`,
+    );
+    this.dispatchEvent(new CustomEvent("raft-saved"));
+  };
+
+  #save(file: "gradebook" | "details", isWarned = false): void {
     // Clicking the button also commits an edited field, which starts regrading. Wait for the new
     // results, so that the file reflects the edit.
     if (this.busy) {
       this.#wanted = file;
       return;
     }
+    // A field with invalid points shows something else than the file would hold.
+    if (
+      this.renderRoot.querySelector<HTMLInputElement>("td input:invalid")?.reportValidity() ===
+      false
+    ) {
+      return;
+    }
+    this.warns = file === "gradebook" && !isWarned && openQuestions(this.results.report) > 0;
+    if (this.warns) {
+      return;
+    }
     const name = `${this.fileName}${file === "gradebook" ? "points" : "details"}.csv`;
     this.said = download(name, "text/csv", this.results[file]);
+    this.dispatchEvent(new CustomEvent("raft-saved"));
   }
 
   #table({ students, skipped }: GradingReport) {
@@ -200,7 +243,11 @@ export class RaftGrades extends LitElement {
             <th scope="col"><span class="unseen">${words.solution}</span></th>
           </tr>
         </thead>
-        <tbody>${(onlyReview ? marked : students).map(studentRow)}</tbody>
+        <tbody>${repeat(
+          onlyReview ? marked : students,
+          ({ key }) => key,
+          (student) => studentRow(student, this.results.links.get(student.key) ?? [], this.#answer),
+        )}</tbody>
       </table>
       ${
         skipped.length > 0
@@ -211,74 +258,4 @@ export class RaftGrades extends LitElement {
           : nothing
       }`;
   }
-}
-
-/** Returns a bar and a legend with the number of students of each status. */
-function overview(students: readonly GradedStudent[]) {
-  const groups = (Object.keys(SIGNS) as GradeStatus[])
-    .map((status) => ({
-      status,
-      size: students.filter((student) => student.status === status).length,
-    }))
-    .filter(({ size }) => size > 0);
-  return html`<div class="bar" aria-hidden="true">
-      ${groups.map(({ status, size }) => html`<span class=${status} ${styled({ "flex-grow": String(size) })}></span>`)}
-    </div>
-    <ul class="row legend small">
-      ${groups.map(({ status, size }) => html`<li>${badge(status)} ${count(size)}</li>`)}
-    </ul>`;
-}
-
-function badge(status: GradeStatus) {
-  return html`<span class="status ${status}"><span aria-hidden="true">${SIGNS[status]}</span> ${words.status[status]}</span>`;
-}
-
-function studentRow(student: GradedStudent) {
-  const { name, number, status, points, code, seed, needs_review } = student;
-  return html`<tr class=${needs_review ? "review" : ""}>
-    <th scope="row">${name} ${number && number !== name ? html`<small>${number}</small>` : nothing}</th>
-    <td class="result">
-      ${badge(status)} <span class="muted small">${explanation(student)}</span>
-      ${needs_review ? html`<span class="unseen">${words.review}</span>` : nothing}
-    </td>
-    <td class="points">${points === undefined ? "" : count(points)}</td>
-    <td class="watch">
-      ${
-        code && seed !== undefined
-          ? html`<a href="#${code}" target="_blank" aria-label=${say(words.watch_whose, { name })}>${words.watch}</a>`
-          : nothing
-      }
-    </td>
-  </tr>`;
-}
-
-function explanation(student: GradedStudent): string {
-  const { status, tasks, why, notes, same_as, number, seed, number_confirmed, needs_review } =
-    student;
-  const parts: string[] = [];
-  if (tasks.length > 1) {
-    parts.push(
-      say(words.tasks_solved, {
-        solved: tasks.filter(({ solved }) => solved).length,
-        all: tasks.length,
-      }),
-    );
-  } else if (status === "solved") {
-    parts.push(counted(words.actions, tasks[0]?.actions ?? 0));
-  }
-  if (status === "not_solved" && number_confirmed === false && tasks.length === 0 && number) {
-    parts.push(say(words.other_number, { used: String(seed), own: number }));
-  } else if (status !== "no_code" || needs_review) {
-    parts.push(why);
-  }
-  parts.push(...notes);
-  if (same_as !== undefined) {
-    const name = same_as;
-    parts.push(
-      number_confirmed === undefined
-        ? say(words.same_actions, { name })
-        : say(words.same_number, { name }),
-    );
-  }
-  return parts.filter(Boolean).join(" · ");
 }

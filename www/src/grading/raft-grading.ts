@@ -4,6 +4,7 @@
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
 import type { GradingOptions } from "../../pkg/raftarium.js";
+import { fragmentOf } from "../exercise/exercise.js";
 import { isAbort, JobWorker } from "../jobs/job-worker.js";
 import { FILES_MAX } from "../own/dropped.js";
 import type { NamedFile } from "../own/judge/protocol.js";
@@ -11,6 +12,7 @@ import { count, say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
 import { coreModule } from "../wasm/load.js";
+import { type Answers, findAnswers, hasAnswers, merged, NO_ANSWERS } from "./answers.js";
 import { inputs } from "./grading.css.js";
 import {
   type Addition,
@@ -20,14 +22,13 @@ import {
   findExercise,
   readExercise,
 } from "./inputs.js";
-import type { JOBS, Progress, Results } from "./jobs.js";
+import type { JOBS, Progress, Refusal, Results } from "./jobs.js";
 import { picker } from "./pickers.js";
 import { room } from "./teachers.css.js";
 import WorkerFile from "./worker.js?worker";
 
 /** Grading starts this long after the last keystroke in the pasted text. */
 const TYPING_MS = 300;
-const DEFAULTS: GradingOptions = { canvas: false };
 
 export class RaftGrading extends LitElement {
   static override properties = {
@@ -38,6 +39,7 @@ export class RaftGrading extends LitElement {
     results: { state: true },
     progress: { state: true },
     problem: { state: true },
+    notice: { state: true },
   };
   declare private exercise: Exercise | undefined;
   declare private exerciseProblem: string | undefined;
@@ -48,7 +50,17 @@ export class RaftGrading extends LitElement {
   declare private progress: Progress | undefined;
   declare private problem: string | undefined;
 
-  #options = DEFAULTS;
+  /** The reason why an option or a file of answers was dropped. */
+  declare private notice: string | undefined;
+
+  #options: GradingOptions = {};
+  #answers = NO_ANSWERS;
+  /** The latest answers that the grader has accepted. They are restored if a dropped file is refused. */
+  #accepted = NO_ANSWERS;
+  /** The link to the exercise that the answers are for. */
+  #answered: string | undefined;
+  #isSaved = true;
+  #filesVersion = 0;
   /** The number of the latest grading. The results of earlier ones are dropped. */
   #turn = 0;
   #typing: ReturnType<typeof setTimeout> | undefined;
@@ -64,11 +76,16 @@ export class RaftGrading extends LitElement {
     super();
     this.additions = [];
     this.pasted = "";
+    window.addEventListener("beforeunload", (event) => {
+      if (!this.#isSaved && hasAnswers(this.#answers)) {
+        event.preventDefault();
+      }
+    });
   }
 
   /**
    * Adds files as submissions, and starts grading. If one of the files is an exercise, it replaces
-   * the current exercise instead of being added.
+   * the current exercise instead of being added. A file of answers is applied.
    */
   async take(files: readonly NamedFile[]): Promise<void> {
     if (files.length > FILES_MAX) {
@@ -76,16 +93,21 @@ export class RaftGrading extends LitElement {
       return;
     }
     const exercise = await findExercise(files);
-    const added = additionsOf(files.filter((named) => named !== exercise));
+    const saved = await findAnswers(files);
+    const added = additionsOf(
+      files.filter((named) => named !== exercise && named !== saved?.named),
+    );
     const kept = this.additions.filter(
       ({ key }) => !added.some((addition) => addition.key === key),
     );
     this.additions = [...kept, ...added];
     if (exercise) {
-      await this.#setExercise(exerciseText(exercise.file));
-    } else {
-      this.#start();
+      await this.#readExercise(exerciseText(exercise.file));
     }
+    if (saved) {
+      this.#answers = merged(this.#answers, saved.answers);
+    }
+    this.#start();
   }
 
   override render() {
@@ -95,20 +117,33 @@ export class RaftGrading extends LitElement {
       <div class="cards">${this.#exerciseCard()} ${this.#filesCard()}</div>
       ${progress && !results ? progressBar(progress) : nothing}
       <p class="muted" role="status">${waits ? words.needs_exercise : nothing}</p>
+      ${this.notice ? html`<p class="problem" role="alert">${this.notice}</p>` : nothing}
       ${problem && !results ? html`<p class="problem" role="alert">${problem}</p>` : nothing}
       ${
         results
           ? html`<raft-grades
               .results=${results}
               .options=${this.#options}
+              .answers=${this.#answers}
               .problem=${problem}
               .busy=${progress !== undefined}
               .fileName=${this.#fileName()}
               @raft-options=${({ detail }: CustomEvent<GradingOptions>) => this.#grade(detail)}
+              @raft-answers=${this.#onAnswers}
+              @raft-saved=${this.#onSaved}
             ></raft-grades>`
           : nothing
       }`;
   }
+
+  readonly #onAnswers = ({ detail }: CustomEvent<Answers>) => {
+    [this.#answers, this.#isSaved] = [detail, false];
+    void this.#grade(this.#options);
+  };
+
+  readonly #onSaved = () => {
+    this.#isSaved = true;
+  };
 
   #exerciseCard() {
     const { exercise, exerciseProblem } = this;
@@ -156,6 +191,11 @@ export class RaftGrading extends LitElement {
   }
 
   async #setExercise(given: string | Promise<string>): Promise<void> {
+    await this.#readExercise(given);
+    this.#start();
+  }
+
+  async #readExercise(given: string | Promise<string>): Promise<void> {
     try {
       const text = await given;
       this.exercise = text.trim() === "" ? undefined : await readExercise(text);
@@ -164,7 +204,14 @@ export class RaftGrading extends LitElement {
       this.exercise = undefined;
       this.exerciseProblem = say(words.exercise_bad, { reason: errorText(error) });
     }
-    this.#start();
+    if (this.exercise) {
+      // Points that were entered for one exercise must not end up in the grades of another.
+      const link = fragmentOf(this.exercise.text) ?? this.exercise.text;
+      if (link !== (this.#answered ?? link)) {
+        [this.#answers, this.#accepted, this.#options] = [NO_ANSWERS, NO_ANSWERS, {}];
+      }
+      this.#answered = link;
+    }
   }
 
   #files() {
@@ -178,20 +225,19 @@ export class RaftGrading extends LitElement {
    * hyphen. Returns an empty string unless there is exactly one table.
    */
   #fileName(): string {
-    const tables = this.#files().filter(({ name }) => /^[^/]*\.[ct]sv$/i.test(name));
-    return tables.length === 1 ? `${tables[0]?.name.slice(0, -4)}-` : "";
+    const tables = this.#files().filter(({ name }) => /^[^/]*\.([ct]sv|xlsx)$/i.test(name));
+    return tables.length === 1 ? `${tables[0]?.name.replace(/\.\w+$/, "")}-` : "";
   }
 
-  /**
-   * Grades new files or a new exercise. Resets the teacher's options, which were chosen for the
-   * earlier input.
-   */
+  /** Grades new files or a new exercise, with the teacher's answers and the options that still fit. */
   #start(): void {
     if (this.progress) {
       this.#worker.stop();
     }
     this.results = undefined;
-    void this.#grade(DEFAULTS);
+    this.notice = undefined;
+    this.#filesVersion += 1;
+    void this.#grade(this.#options);
   }
 
   async #grade(options: GradingOptions): Promise<void> {
@@ -202,7 +248,12 @@ export class RaftGrading extends LitElement {
       return;
     }
     this.progress = { done: 0, all: 0 };
-    const request = { exercise: this.exercise.text, files, options };
+    const request = {
+      exercise: this.exercise.text,
+      files,
+      filesVersion: this.#filesVersion,
+      options: { ...options, answers: JSON.stringify(this.#answers) },
+    };
     const report = (progress: Progress) => {
       this.progress = progress;
     };
@@ -214,13 +265,29 @@ export class RaftGrading extends LitElement {
     }
     this.progress = undefined;
     if ("reason" in outcome) {
-      this.problem = say(words.failed, { reason: outcome.reason });
-    } else if (options === DEFAULTS && outcome.report.columns.table === "canvas_quiz") {
+      await this.#refused(outcome);
+    } else if (options.canvas === undefined && outcome.report.columns.table === "canvas_quiz") {
       // Canvas can't import its own quiz report, so grade again to produce a table that it can
       // import.
-      await this.#grade({ canvas: true });
+      await this.#grade({ ...options, canvas: true });
     } else {
-      this.results = outcome;
+      [this.results, this.#accepted] = [outcome, this.#answers];
+    }
+  }
+
+  /** Reports a refusal. If new files do not fit an earlier choice, grades them without that choice. */
+  async #refused({ reason, option }: Refusal): Promise<void> {
+    const chosen = Object.entries(this.#options);
+    const kept = chosen.filter(([name]) => name !== option);
+    if (option === "answers" && this.#answers !== this.#accepted) {
+      this.notice = say(words.answers_bad, { reason });
+      this.#answers = this.#accepted;
+      await this.#grade(this.#options);
+    } else if (!this.results && kept.length < chosen.length) {
+      this.notice = option === "canvas" ? this.notice : say(words.choice_dropped, { reason });
+      await this.#grade(Object.fromEntries(kept));
+    } else {
+      this.problem = say(words.failed, { reason });
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * `<raft-teachers>`: the page “For teachers”. The address selects one of its three tabs (rooms):
- * grading, making an exercise, or exam results.
+ * `<raft-teachers>`: the page “For teachers”. The address selects one of its four tabs (rooms):
+ * grading, ready exercises, making an exercise, or exam results.
  */
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
@@ -11,10 +11,12 @@ import { palette, shared } from "../ui/shared.css.js";
 import { RaftClass } from "./raft-class.js";
 import { RaftGrades } from "./raft-grades.js";
 import { RaftGrading } from "./raft-grading.js";
+import { RaftReady } from "./raft-ready.js";
 import { frame, room } from "./teachers.css.js";
 
 const ROOMS = {
   "#teachers": words.room_grade,
+  "#teachers.ready": words.room_ready,
   "#teachers.exercise": words.room_exercise,
   "#teachers.exam": words.room_exam,
 } as const;
@@ -24,6 +26,7 @@ const ELEMENTS = {
   "raft-class": RaftClass,
   "raft-grades": RaftGrades,
   "raft-grading": RaftGrading,
+  "raft-ready": RaftReady,
 };
 
 export class RaftTeachers extends LitElement {
@@ -61,6 +64,12 @@ export class RaftTeachers extends LitElement {
     }
   }
 
+  readonly #gradeReady = async ({ detail: file }: CustomEvent<File>) => {
+    location.hash = "#teachers";
+    this.renderRoot.querySelector<HTMLElement>("nav a")?.focus();
+    await this.renderRoot.querySelector("raft-grading")?.take([{ name: file.name, file }]);
+  };
+
   override render() {
     const link = ([href, label]: [string, string]) =>
       html`<a href=${href} aria-current=${href === this.room ? "page" : nothing}>${label}</a>`;
@@ -68,6 +77,7 @@ export class RaftTeachers extends LitElement {
       <h2>${words.title}</h2>
       <nav aria-label=${words.rooms}>${Object.entries(ROOMS).map(link)}</nav>
       <raft-grading ?hidden=${this.room !== "#teachers"}></raft-grading>
+      ${this.room === "#teachers.ready" ? html`<raft-ready @raft-grade=${this.#gradeReady}></raft-ready>` : nothing}
       <div ?hidden=${this.room !== "#teachers.exercise"}>${exerciseSteps()}</div>
       <raft-class ?hidden=${this.room !== "#teachers.exam"}></raft-class>
       ${manualLinks()}

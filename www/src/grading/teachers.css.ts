@@ -1,6 +1,6 @@
 import { css } from "lit";
 
-/** The styles that the three tabs of “For teachers” share. */
+/** The styles that the tabs of “For teachers” share. */
 export const room = css`
   :host {
     font-size: 1rem;
@@ -146,5 +146,26 @@ export const frame = css`
     padding-block-start: 1rem;
     border-block-start: 1px solid var(--_line);
     font-size: 0.875rem;
+  }
+`;
+
+/** The styles of the exercises that are ready to set. */
+export const ready = css`
+  .cards {
+    grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr));
+  }
+  blockquote {
+    margin: 0 0 auto;
+    padding-inline-start: 0.75rem;
+    border-inline-start: 3px solid var(--_line);
+    color: var(--_muted);
+    font-size: 0.875rem;
+  }
+  h3 + p {
+    margin-block-start: -0.25rem;
+    font-size: 0.875rem;
+  }
+  .row a {
+    padding: 0.5rem;
   }
 `;

@@ -156,7 +156,7 @@ export class RaftStory extends Part {
     const flaws = frame?.view.flaws.flatMap((flaw) => flawStory(flaw) ?? []);
     return html`
       <h2>${title || words.your_own_scenario}</h2>
-      ${this.#doubt(run)} ${this.#steps(run, branches?.shown)}
+      ${this.#doubt(run)} ${storySeed(run) === undefined ? this.#steps(run, branches?.shown) : nothing}
       ${flaws?.map(
         (broken) => html`<section>
               <h3>⚠ ${flawText(broken.name)}</h3>
@@ -204,9 +204,8 @@ export class RaftStory extends Part {
       return html`<p>${run.scenario.story}</p>`;
     }
     const { steps, came, moments } = story;
-    // With another seed, or after the user has acted, the steps may not be true, so none is marked
-    // as reached.
-    const isAccurate = storySeed(run) === undefined && !this.#isChanged(run);
+    // After the user has acted, the steps may not be true, so none is marked as reached.
+    const isAccurate = !this.#isChanged(run);
     return html`<ol class="steps" aria-label=${words.step_by_step}>
       ${steps.map((step, at) => {
         const now = isAccurate && at === came - 1;

@@ -121,6 +121,7 @@ test("the form says whether it can be solved, and makes one file for Hugo", asyn
   const dialog = await make(page);
   await expect(dialog.getByRole("status")).toContainText("It can be solved");
   const saving = page.waitForEvent("download");
+  await dialog.getByText("For your own page, Hugo").click();
   await dialog.getByRole("button", { name: "Save for Hugo" }).click();
   const file = await saving;
   expect(file.suggestedFilename()).toBe("raft-the-first-election.html");

@@ -27,9 +27,9 @@ async function drop(page: Page, files: Record<string, string | Uint8Array>): Pro
   }, bytes);
 }
 
-async function savedTable(page: Page): Promise<string> {
+async function savedTable(page: Page, button = "Save the table with points"): Promise<string> {
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save the table with points" }).click();
+  await page.getByRole("button", { name: button }).click();
   return readFile(await (await download).path(), "utf8");
 }
 
@@ -47,7 +47,7 @@ test("a Moodle worksheet comes back with its points, and a solution can be watch
   expect(await savedTable(page)).toBe(worksheet.replaceAll(",,10.00,", ",10,10.00,"));
 
   // The click on Save ends the editing of the field.
-  await page.getByRole("textbox", { name: "Points" }).fill("7.5");
+  await page.getByRole("textbox", { name: "Points", exact: true }).fill("7.5");
   expect(await savedTable(page)).toBe(worksheet.replaceAll(",,10.00,", ",7.5,10.00,"));
   await expect(page.getByText("the table's maximum is 10")).toBeVisible();
   await column("Student number").selectOption("Online text");
@@ -62,6 +62,11 @@ test("a Moodle worksheet comes back with its points, and a solution can be watch
   await ready(cluster);
   await expect(cluster).toBeVisible();
   await expect.poll(() => call(cluster, ({ seed }) => seed)).toBe(7_100_037);
+  const [{ at_us, say }] = JSON.parse(EXERCISE).steps;
+  await expect.poll(() => call(cluster, ({ simulation }) => simulation?.nowUs)).toBe(at_us);
+  await expect(cluster.locator("raft-story")).toContainText(
+    `José StudentAb, 7100037. The task: ${say}`,
+  );
 });
 
 test("a Canvas quiz report becomes a file for the gradebook", async ({ page }) => {
@@ -97,6 +102,59 @@ test("a zip and pasted text are graded on a phone, and doubtful rows are marked"
   await page.getByRole("button", { name: "Remove class.zip" }).click();
   await page.getByLabel("Or paste a list or a table").fill(sample("other-number.csv"));
   await expect(page.getByRole("heading", { name: "1 of 5 students solved it" })).toBeVisible();
+});
+
+test("the teacher answers a question and enters points, which survive new files", async ({
+  page,
+}) => {
+  await page.goto("./#teachers");
+  const [zoes = "", joses = ""] = sample("canvas-quiz.csv").match(/run\.1\.[\w.-]+/g) ?? [];
+  const files = {
+    "exercise.json": EXERCISE,
+    "list.csv": "Name,No\nZoë Lee,7100000\nJosé Kim,7100037\nCem Ay,7100074\n",
+    "class.zip": zipSync({ "late/code.txt": strToU8(`Sorry! ${zoes}`) }),
+  };
+  await drop(page, files);
+  await page.getByRole("combobox", { name: "Student number" }).selectOption("No");
+  await page.getByRole("textbox", { name: "Points", exact: true }).fill("10");
+  await page.getByLabel("Points of Cem Ay").fill("2,5");
+  await page.getByRole("button", { name: "Save the table with points" }).press("Enter");
+  await expect(page.getByRole("alert")).toContainText("1 question is open");
+  await expect(page.getByRole("group", { name: /^Whose is/ })).toContainText("Sorry! run.1.");
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole("button", { name: "Go to the first open question" }).press("Enter");
+  await page.keyboard.press("Space");
+  await expect(page.getByRole("heading", { name: "All questions are answered" })).toBeVisible();
+  await expect(page.getByRole("checkbox", { name: "Zoë Lee, 7100000" })).toBeFocused();
+
+  await drop(page, { "José Kim.txt": joses });
+  await expect(page.getByRole("heading", { name: "2 of 3 students solved it" })).toBeVisible();
+  await expect(page.getByRole("combobox", { name: "Student number" })).toHaveValue("No");
+  expect(await savedTable(page)).toBe(
+    "Name,No,Points\nZoë Lee,7100000,10\nJosé Kim,7100037,10\nCem Ay,7100074,2.5\n",
+  );
+
+  const answers = await savedTable(page, "Save your answers");
+  await page.reload();
+  await drop(page, { ...files, "answers.json": answers });
+  await expect(page.getByRole("checkbox", { name: "Zoë Lee, 7100000" })).toBeChecked();
+  await drop(page, { "answers.json": '{"exercise": "Other", "points": {"Cem Ay": 9}}' });
+  await expect(page.getByRole("alert")).toContainText("are for the exercise “Other”");
+  await expect(page.getByLabel("Points of Cem Ay")).toHaveValue("2.5");
+});
+
+test("a ready exercise opens for a student, and can be chosen for grading", async ({ page }) => {
+  await page.goto("./#teachers.ready");
+  await expect(page.getByRole("link", { name: "Try it" })).toHaveCount(8);
+  expect(await violations(page)).toEqual([]);
+  const buttons = page.getByRole("group", { name: "Three leaders" });
+  const link = await buttons.getByRole("link").getAttribute("href");
+  await buttons.getByRole("button", { name: "Grade it" }).click();
+  await expect(page.getByRole("region", { name: "The exercise" })).toContainText("Three leaders");
+  await page.goto(link ?? "");
+  await page.getByLabel("Student number", { exact: true }).fill("4711");
+  await page.keyboard.press("Enter");
+  await expect(page.getByText("Make three replicas believe")).toBeVisible();
 });
 
 test("a first visit does not load the script for teachers", async ({ page }) => {

@@ -82,6 +82,26 @@ test("a sheet goes on after each task, and gives one code with the points so far
     .toEqual(["", "Task 1", "Task 2"]);
 });
 
+test("solved tasks survive a reload, for their student number only", async ({ page }) => {
+  const cluster = await openLesson(page, { ...SHEET, own_seed: true });
+  const start = async (number: string) => {
+    await cluster.getByLabel("Student number", { exact: true }).fill(number);
+    await press(cluster, "Start");
+    await expect(cluster.getByText("Task 1 of 2")).toBeVisible();
+  };
+  await start("4711");
+  await act(cluster, CUT_OFF);
+  await expect(cluster.getByText("1 of 2 tasks: 3 of 4 points")).toBeVisible();
+  await page.reload();
+  await start("4712");
+  await expect(cluster.getByLabel("Your code to hand in")).toHaveCount(0);
+  await press(cluster, "No. 4712");
+  await start("4711");
+  await press(cluster, "Next");
+  await act(cluster, ...CRASHES);
+  await expect(cluster.getByText("2 of 2 tasks: 4 of 4 points")).toBeVisible();
+});
+
 test("a move in one task never becomes part of the next task", async ({ page }) => {
   const cluster = await openLesson(page, SHEET);
   // A move after the span that the guide has precomputed stays on the story's own branch.

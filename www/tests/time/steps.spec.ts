@@ -66,10 +66,9 @@ test("a story that was written for another seed says so, and can be played with 
   await call(cluster, (element) => element.pause());
   const note = cluster.getByRole("note").filter({ hasText: "written for seed" });
   await expect(note).toContainText("With seed 1 another replica may lead");
-  // With another seed the steps may be false, so none is marked as current, here or on a phone.
+  // With another seed the steps may be false, so none is shown, here or on a phone.
   const steps = cluster.getByRole("list", { name: "The story, step by step" });
-  await expect(steps.getByRole("button")).toHaveCount(7);
-  await expect(steps.locator("[aria-current], .now, .past")).toHaveCount(0);
+  await expect(steps).toHaveCount(0);
   await expect(cluster.locator("raft-now")).toHaveText(/The story was written for seed \d+/);
   await note.getByRole("button").click();
   await expect(note).toBeHidden();
