@@ -79,13 +79,16 @@ impl Class {
             .map(|text| Answers::read(text, &exercise.title));
         let answers = answers.transpose()?.unwrap_or_default();
         let mut class = Self::default();
-        let others = class.take_tables(documents, options);
+        let mut others = class.take_tables(documents, options);
         let paths: Vec<&str> = others
             .iter()
             .map(|document| without_extension(&document.path))
             .collect();
         // The tables help to distinguish a student's file from a list, which may turn out to be another table.
         let (matcher, _) = class.match_tables(exercise, &paths);
+        others.retain(|document| {
+            !is_exercise_file(document) || matcher.recognizes(without_extension(&document.path))
+        });
         let (lines, files) = class.take_lists(&others, &matcher, documents.len(), options);
         class.check_columns(options)?;
         let (matcher, mut submissions) = class.match_tables(exercise, &paths);
@@ -155,11 +158,9 @@ impl Class {
     ) -> Vec<&'a Document> {
         let is_alone = matches!(documents, [only] if !only.in_folder);
         let mut others = Vec::new();
-        for document in documents
-            .iter()
-            .filter(|document| !is_exercise_file(document))
-        {
-            let may_be_table = is_alone || !folders::is_submission(document);
+        for document in documents {
+            let may_be_table =
+                (is_alone || !folders::is_submission(document)) && !is_exercise_file(document);
             match may_be_table
                 .then(|| class_table(document, documents, options))
                 .flatten()

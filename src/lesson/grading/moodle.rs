@@ -84,9 +84,9 @@ pub(super) fn unusual_statuses(table: &Table) -> Vec<Option<&str>> {
         |usual: &&String| 2 * states.iter().filter(|state| state == usual).count() > states.len();
     let usual = states.get(states.len() / 2).filter(is_usual);
     let is_unusual = |row: &Row| {
-        let status = row.cell(column);
-        status.contains(char::is_numeric)
-            || has_word(status, DRAFT)
+        let cell = row.cell(column);
+        cell.contains(char::is_numeric)
+            || has_word(cell, DRAFT)
             || usual.is_some_and(|usual| *usual != state(row))
     };
     table

@@ -253,12 +253,7 @@ impl Sheet {
                 &student.why,
                 student.same_as.as_deref().unwrap_or_default(),
                 &number(student.seed),
-                &student
-                    .tasks
-                    .iter()
-                    .filter(|task| task.solved)
-                    .count()
-                    .to_string(),
+                &student.solved_tasks().to_string(),
                 &student.notes.join("; "),
                 &student.points_text(),
                 &student.paths(),

@@ -107,9 +107,13 @@ pub(super) struct GradedTask {
 }
 
 impl GradedStudent {
+    pub(super) fn solved_tasks(&self) -> usize {
+        self.tasks.iter().filter(|task| task.solved).count()
+    }
+
     /// Returns the result in words, such as “solved at 0.559737 s with 2 actions”.
     pub(super) fn verdict(&self) -> String {
-        let solved = self.tasks.iter().filter(|task| task.solved).count();
+        let solved = self.solved_tasks();
         let tasks = format!("solved {solved} of {} tasks", self.tasks.len());
         match (self.status, &self.tasks[..]) {
             (GradeStatus::Solved, [task]) => format!(
@@ -167,6 +171,8 @@ impl GradedStudent {
             None => "you entered the points".into(),
         });
         self.entered_as = entered.iter().map(|(key, _)| key.clone()).collect();
+        // A better submission may have been added since.
+        self.needs_review |= self.points > Some(points);
         self.points = Some(points);
         if entered.iter().any(|(_, other)| *other != points) {
             self.review("you entered different points for this student's submissions".into());

@@ -125,6 +125,33 @@ fn a_class_list_may_have_any_headings_or_none() {
 }
 
 #[test]
+fn numbers_of_another_kind_than_the_lists_contradict_nothing() {
+    let rows = ["Ann Lee,5550001", "Zoë Müller,5550002", "Wei Li,5550003"]
+        .map(|row| format!("{row},{}\n", solution(1)));
+    let form = format!("Name,Phone,Code\n{}", rows.concat());
+    let sheet = grade_answered(
+        &same_for_all(),
+        &[("list.csv", LIST), ("form.csv", &form)],
+        &json!({}),
+    );
+    assert_eq!(
+        points(&sheet)[..3],
+        ["Ann Lee 10", "Zoë Müller 10", "Wei Li 10"]
+    );
+}
+
+#[test]
+fn a_student_who_hands_in_the_exercise_itself_is_marked() {
+    let code = solution(7_100_001);
+    let sheet = grade(&[
+        ("list.csv", LIST),
+        ("c/Ann Lee.json", EXERCISE),
+        ("c/7100001.txt", &code),
+    ]);
+    assert_eq!(points(&sheet)[..2], ["Ann Lee -!", "Zoë Müller 10"]);
+}
+
+#[test]
 fn two_senders_with_one_name_are_asked_about() {
     let form = format!(
         "Name,ID number,Code\nAnn Lee,7100000,{}\nAnn Lee,7100500,{}\n",
@@ -255,7 +282,7 @@ fn the_command_lists_open_questions_and_takes_answers() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/open-questions");
     std::fs::create_dir_all(format!("{folder}/all/c")).expect("it can be made");
     let write = |name: &str, text: &str| {
-        std::fs::write(format!("{folder}/{name}"), text).expect("it can be written")
+        std::fs::write(format!("{folder}/{name}"), text).expect("it can be written");
     };
     write("exercise.json", EXERCISE);
     write("list.csv", LIST);

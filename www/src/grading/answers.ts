@@ -10,8 +10,8 @@ export interface Answers {
   readonly points: Readonly<Record<string, number>>;
 }
 
-/** Applies a change to the current answers. */
-export type Answer = (change: (answers: Answers) => Answers) => void;
+/** Applies a change to the current answers. `focus` is the key of a question that gets the focus afterwards. */
+export type Answer = (change: (answers: Answers) => Answers, focus?: string) => void;
 
 export const NO_ANSWERS: Answers = { submissions: {}, points: {} };
 const ANSWERS_BYTES_MAX = 1 << 18;

@@ -48,6 +48,8 @@ export class RaftGrades extends LitElement {
    * regrading.
    */
   #wanted: "gradebook" | "details" | undefined;
+  /** The key of the question that gets the focus once regrading has finished. */
+  #focused: string | undefined;
 
   static override styles = [shared, room, grades];
 
@@ -68,6 +70,14 @@ export class RaftGrades extends LitElement {
   }
 
   override updated(): void {
+    if (this.#focused !== undefined && !this.busy) {
+      const index = this.results.report.questions.findIndex(
+        ({ submission }) => submission.key === this.#focused,
+      );
+      this.renderRoot.querySelectorAll(".question")[index]?.querySelector("input")?.focus();
+      this.#focused = undefined;
+    }
+
     const wanted = this.#wanted;
     if (wanted && !this.busy) {
       this.#wanted = undefined;
@@ -82,7 +92,8 @@ export class RaftGrades extends LitElement {
     this.dispatchEvent(new CustomEvent("raft-options", { detail: { ...this.options, ...change } }));
   }
 
-  readonly #answer: Answer = (change) => {
+  readonly #answer: Answer = (change, focus) => {
+    this.#focused = focus;
     [this.said, this.warns, this.busy] = [undefined, false, true];
     this.dispatchEvent(new CustomEvent("raft-answers", { detail: change(this.answers) }));
   };

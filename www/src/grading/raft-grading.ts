@@ -50,7 +50,7 @@ export class RaftGrading extends LitElement {
   declare private progress: Progress | undefined;
   declare private problem: string | undefined;
 
-  /** The reason why an option or a file of answers was dropped. */
+  /** The reason why an option or a file is no longer used. */
   declare private notice: string | undefined;
 
   #options: GradingOptions = {};
@@ -92,14 +92,19 @@ export class RaftGrading extends LitElement {
       this.problem = say(words.too_many_files, { most: count(FILES_MAX) });
       return;
     }
-    const exercise = await findExercise(files);
+    // A file in a folder may be a student's, so it never replaces the exercise, and it stays among the submissions.
+    const isLoose = ({ name }: NamedFile) => !name.includes("/");
+    const exercise =
+      (await findExercise(files.filter(isLoose))) ??
+      (this.exercise ? undefined : await findExercise(files));
     const saved = await findAnswers(files);
     const added = additionsOf(
-      files.filter((named) => named !== exercise && named !== saved?.named),
+      files.filter((named) => !isLoose(named) || (named !== exercise && named !== saved?.named)),
     );
     const kept = this.additions.filter(
       ({ key }) => !added.some((addition) => addition.key === key),
     );
+    const replaced = this.additions.filter((addition) => !kept.includes(addition));
     this.additions = [...kept, ...added];
     if (exercise) {
       await this.#readExercise(exerciseText(exercise.file));
@@ -108,6 +113,9 @@ export class RaftGrading extends LitElement {
       this.#answers = merged(this.#answers, saved.answers);
     }
     this.#start();
+    if (replaced.length > 0) {
+      this.notice = say(words.replaced, { names: replaced.map(({ label }) => label).join(", ") });
+    }
   }
 
   override render() {

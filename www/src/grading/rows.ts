@@ -70,7 +70,8 @@ export function submissionText({ path, text }: HandedIn) {
 
 function handedIn({ handed_in, needs_review }: GradedStudent, answer: Answer) {
   const item = (submission: HandedIn) => {
-    const disown = () => answer((answers) => withOwners(answers, submission.key, []));
+    const disown = () =>
+      answer((answers) => withOwners(answers, submission.key, []), submission.key);
     return html`<li>${submissionText(submission)} ${submission.matched ? html`<button @click=${disown}>${words.disown}</button>` : nothing}</li>`;
   };
   const files = new Set(handed_in.map(({ path }) => path.split("/").slice(-2).join("/")));

@@ -23,7 +23,7 @@ pub(super) fn first_sheet(
             id = Some(attribute(tag, "id"));
         }
         b"workbookPr" if ["1", "true"].contains(&&*attribute(tag, "date1904")) => {
-            first_day = DAYS_1904
+            first_day = DAYS_1904;
         }
         _ => {}
     })?;

@@ -122,6 +122,14 @@ impl Matcher {
             }
         }
         let mut to_give = Vec::new();
+        let same_source =
+            |one: &Entry, other: &Entry| one.path == other.path || one.is_file() && other.is_file();
+        for entries in submissions
+            .chunk_by_mut(same_source)
+            .filter(|_| self.has_list)
+        {
+            self.roster.drop_other_numbers(entries);
+        }
         let found = self.roster.find_all(&submissions);
         for ((entry, found), owners) in submissions.into_iter().zip(found).zip(answered) {
             match (found, owners) {
@@ -183,8 +191,10 @@ impl Matcher {
             if student.key == key {
                 return Some(position);
             }
-            keys.extend(student.entries.iter().map(|entry| &*entry.key));
-            owners.resize(keys.len(), Some(position));
+            for entry in &student.entries {
+                keys.push(&*entry.key);
+                owners.push((entry.owners.len() < 2).then_some(position));
+            }
         }
         let without_owner = questions
             .iter()

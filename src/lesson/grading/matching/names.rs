@@ -33,7 +33,7 @@ pub(super) fn words(text: &str) -> Vec<String> {
     lines::words(&normalized(text, true))
 }
 
-/// Returns a form that is equal for “Lee, Ann” and “ann_lee”, but not for “Lee Ann”.
+/// Returns a form that is equal for “Lee, Ann” and “ann lee”, but not for “Lee Ann”.
 pub(super) fn as_written(name: &str) -> String {
     let (last, first) = name.split_once(',').unwrap_or((name, ""));
     words(&format!("{first} {last}")).join(" ")
@@ -74,7 +74,9 @@ pub(super) fn simplified_words(text: &str) -> Vec<String> {
 
 /// True if two names differ only in their spelling, or if one has all words of the other.
 pub(super) fn are_alike(one: &str, other: &str) -> bool {
-    is_within(one, other) || is_within(other, one) || simplified(one) == simplified(other)
+    is_within(one, other)
+        || is_within(other, one)
+        || simplified(&as_written(one)) == simplified(&as_written(other))
 }
 
 /// True if each word of `part` is in `name`.

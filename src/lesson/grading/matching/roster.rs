@@ -8,9 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::names::{self, Phrase};
 use crate::lesson::grading::entry::{Entry, Origin};
+use crate::lesson::grading::number::Number;
 
 /// The maximum number of students that a question suggests.
 const LIKELY_MAX: usize = 4;
+/// The minimum number of students whose numbers must differ to show that a file has another kind of number.
+const OTHER_KIND_MIN: usize = 3;
 
 /// A way to look a student up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -97,6 +100,33 @@ impl Roster {
             }
         }
         roster
+    }
+
+    /// Removes the numbers of one table or folder if they are of another kind than the list's, such as phone numbers.
+    /// That is so if none is on the list, although most of the names are.
+    pub(super) fn drop_other_numbers(&self, entries: &mut [Entry]) {
+        let mut numbers = entries.iter().flat_map(|entry| entry.number.candidates());
+        if numbers.any(|number| !self.get(By::Number, number.to_string()).is_empty()) {
+            return;
+        }
+        let mut differing = BTreeSet::new();
+        for entry in &*entries {
+            if let Ok(found) = self.find(&Entry {
+                number: Number::None,
+                ..entry.clone()
+            }) && entry
+                .number
+                .agrees_with(&self.students[found.students[0]].number)
+                == Some(false)
+            {
+                differing.insert(found.students[0]);
+            }
+        }
+        if differing.len() >= OTHER_KIND_MIN && 2 * differing.len() > entries.len() {
+            for entry in entries {
+                entry.number = Number::None;
+            }
+        }
     }
 
     /// Applies the rule to all submissions. Those that fit one student by name contradict each other if they have
@@ -285,7 +315,7 @@ impl Roster {
             }
             let written = names::as_written(&phrase.text);
             // A file “Ann” may be any Ann's, even if one of them has that login.
-            let login = if self.is_in_a_name(&written) {
+            let login = if self.is_in_a_name(&written) || phrase.text.contains(' ') {
                 ""
             } else {
                 &written
