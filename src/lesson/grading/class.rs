@@ -165,8 +165,10 @@ impl Class {
                 .then(|| class_table(document, documents, options))
                 .flatten()
             {
-                Some(table) => self.add_table(document, table, options),
-                None => others.push(document),
+                Some(table) if !may_be_a_students(&table, options) => {
+                    self.add_table(document, table, options)
+                }
+                _ => others.push(document),
             }
         }
         others
@@ -227,7 +229,8 @@ impl Class {
             }
             let lines = lines::split(&document.text);
             let list = list::read(&lines);
-            let has_names = labels.len() >= names_min && uses[&labels.concat()] == 1
+            let has_names = class_table(document, &[], options).is_some()
+                || labels.len() >= names_min && uses[&labels.concat()] == 1
                 || !document.in_folder && labels.iter().all(|label| matcher.recognizes(label));
             let is_list = is_mail && !list.entries.is_empty()
                 || matcher.are_of_several(&list.entries)
@@ -364,6 +367,18 @@ fn class_table(document: &Document, all: &[Document], options: &GradingOptions) 
         || columns.kind != TableKind::Other
         || is_table && !document.in_folder;
     (is_teachers && table.students().count() > usize::from(document.in_folder)).then_some(table)
+}
+
+/// True if a table has codes, but no column that identifies students. Its path may then name its owner.
+fn may_be_a_students(table: &Table, options: &GradingOptions) -> bool {
+    let Columns {
+        has_names,
+        number,
+        email,
+        id,
+        ..
+    } = Columns::new(table, options);
+    table.has_codes() && !has_names && number.or(email).or(id).is_none()
 }
 
 /// Returns the different texts next to codes, either in the code's line or in the line above it.

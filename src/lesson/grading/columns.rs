@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::entry::{Entry, excerpt};
-use super::lines::{has_word, is_among, without_markup, words};
+use super::files::Unread;
+use super::lines::{OMISSION, has_word, is_among, without_markup, words};
 use super::number::Number;
 use super::table::{Row, Table};
 use super::{GradingOptions, codes, moodle};
@@ -201,6 +202,7 @@ impl Columns {
             group: text(self.group),
             excerpt: excerpt(&answer),
             path: row.path.clone(),
+            unread: row.line.raw.contains(OMISSION).then_some(Unread::Shortened),
             words: row.line.words.clone(),
             ..Entry::new(name, label, codes)
         }

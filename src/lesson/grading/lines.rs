@@ -7,6 +7,13 @@ use crate::lesson::is_exercise;
 /// The characters that can separate the cells of a table, the least ambiguous first.
 pub(super) const SEPARATORS: [char; 3] = ['\t', ';', ','];
 
+/// The maximum length of a line in bytes. A longer one loses its middle.
+pub(super) const LINE_BYTES_MAX: usize = 1 << 18;
+/// The number of bytes that are kept at each end of a line that is too long.
+const END_BYTES: usize = 1 << 11;
+/// The mark that replaces the middle of such a line.
+pub(super) const OMISSION: &str = " [\u{2702}] ";
+
 /// A line of a list or a table.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Line {
@@ -80,6 +87,29 @@ pub(super) fn split(text: &str) -> Vec<Line> {
         start = end + 1;
     }
     lines
+}
+
+/// Removes the middle of each line that is too long, except for its codes. The cells before and after one huge
+/// answer stay in their columns.
+pub(super) fn shortened(mut text: &str) -> String {
+    let mut short = String::new();
+    while !text.is_empty() {
+        let (line, rest) = text.split_at(text.len().min(line_length(text) + 1));
+        text = rest;
+        if line.len() <= LINE_BYTES_MAX {
+            short.push_str(line);
+            continue;
+        }
+        // Do not cut a doubled quote in two.
+        let start = line[..line.floor_char_boundary(END_BYTES)].trim_end_matches('"');
+        let end = line[line.floor_char_boundary(line.len() - END_BYTES)..].trim_start_matches('"');
+        let mut codes = codes::in_answer(line);
+        codes.retain(|code| {
+            code.len() < LINE_BYTES_MAX && !start.contains(code) && !end.contains(code)
+        });
+        short.extend([start, OMISSION, &codes.join(" "), OMISSION, end]);
+    }
+    short
 }
 
 /// Returns the length in bytes of the first line, which continues over line breaks inside a quoted cell. If a

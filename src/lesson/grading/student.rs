@@ -204,6 +204,9 @@ impl GradedStudent {
 }
 
 fn unread_file(entry: &Entry, unread: Unread) -> String {
+    if !entry.is_file() {
+        return unread.to_string();
+    }
     let name = entry.path.rsplit('/').next().unwrap_or_default();
     format!("“{name}” was not graded: {unread}")
 }

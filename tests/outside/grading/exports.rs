@@ -220,3 +220,18 @@ fn a_students_formula_or_escape_is_not_written_back() {
         "{written}"
     );
 }
+
+#[test]
+fn a_huge_answer_costs_only_its_own_row() {
+    let padding = "a,\"\"\n".repeat(60_000);
+    let [anns, bobs] =
+        [&*solution(7_100_000), ""].map(|code| format!("\"{padding}{code}{padding}\""));
+    let table = worksheet(&[
+        ["Ann", "", "", &anns],
+        ["Bob", "", "", &bobs],
+        ["Cem", "", "", &solution(7_100_002)],
+    ]);
+    let sheet = grade(&[("a.csv", &table)]);
+    assert_eq!(points(&sheet), ["Ann 10", "Bob -!", "Cem 10"]);
+    assert!(sheet.review().contains("was shortened"));
+}

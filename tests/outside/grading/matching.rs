@@ -75,6 +75,10 @@ fn every_part_of_a_path_may_name_the_student() {
         assert_eq!(owner(path, &code), expected, "{path}");
     }
     assert_eq!(
+        owner("c/Ann Lee/a.csv", &format!("Task,Code\n1,{code}\n2,{code}")),
+        Some(0)
+    );
+    assert_eq!(
         owner("Ann Lee.txt", &format!("Task 1: {code}\nTask 2: {code}")),
         Some(0)
     );

@@ -10,7 +10,7 @@ use rawzip::{CompressionMethod, ZipArchive};
 
 use self::encoding::decode;
 use super::codes;
-use super::lines::{SEPARATORS, without_markup};
+use super::lines::{self, LINE_BYTES_MAX, SEPARATORS, without_markup};
 
 /// The maximum size in bytes of a file that is not a zip archive, and of each file inside an archive.
 pub const CODES_BYTES_MAX: usize = 16 * 1024 * 1024;
@@ -25,6 +25,8 @@ const DEPTH_MAX: usize = 3;
 const LARGE_BYTES: usize = 1024 * 1024;
 /// The maximum number of lines in a table or a list, and of codes in it.
 const LINES_MAX: usize = 100_000;
+/// The maximum number of lines of a table in a folder, where it may be a student's.
+const FOLDER_TABLE_LINES_MAX: usize = 10_000;
 const CELLS_MAX: usize = 1_000_000;
 /// The maximum number of cells in a row. The last cell holds the rest of a longer row.
 pub(super) const COLUMNS_MAX: usize = 2_000;
@@ -44,7 +46,9 @@ pub(super) enum Unread {
     TooLong(usize),
     #[error("the large files have more than {ALL_BYTES_MAX} bytes together")]
     TooLongTogether,
-    #[error("it is too large: a table may have {LINES_MAX} lines and {CELLS_MAX} cells")]
+    #[error(
+        "it is too large: a table may have {LINES_MAX} lines ({FOLDER_TABLE_LINES_MAX} in a folder) and {CELLS_MAX} cells"
+    )]
     TooManyLines,
     #[error("it has {0} bytes of text, and no code")]
     LargeWithoutCode(usize),
@@ -52,6 +56,8 @@ pub(super) enum Unread {
     TooManyCodes,
     #[error("it holds too many files")]
     TooManyFiles,
+    #[error("this row has more than {LINE_BYTES_MAX} bytes, and was shortened")]
+    Shortened,
 }
 
 /// Returns the maximum size in bytes of a file with this name. A caller need not read more than one byte
@@ -246,6 +252,16 @@ fn limited(text: String, path: &str, in_folder: bool) -> Result<String, Unread> 
     let may_be_class = is_mail(path)
         || starts > 1 && is_table(path)
         || !in_folder && (starts > 1 || is_table(path));
+    let text = if may_be_class {
+        lines::shortened(&text)
+    } else {
+        text
+    };
+    let lines_max = if in_folder && is_table(path) {
+        FOLDER_TABLE_LINES_MAX
+    } else {
+        LINES_MAX
+    };
     let fits = || {
         let lines = text.split(['\r', '\n']).filter(|line| !line.is_empty());
         let mut cells = 0;
@@ -254,7 +270,7 @@ fn limited(text: String, path: &str, in_folder: bool) -> Result<String, Unread> 
                 .split(SEPARATORS)
                 .take(SEPARATORS.len() * COLUMNS_MAX)
                 .count();
-            index < LINES_MAX && cells <= CELLS_MAX
+            index < lines_max && cells <= CELLS_MAX
         })
     };
     if (may_be_class || text.len() <= LARGE_BYTES) && fits() {
