@@ -166,7 +166,7 @@ impl Class {
                 .flatten()
             {
                 Some(table) if !may_be_a_students(&table, options) => {
-                    self.add_table(document, table, options)
+                    self.add_table(document, table, options);
                 }
                 _ => others.push(document),
             }
