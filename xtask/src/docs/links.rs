@@ -44,6 +44,7 @@ const SITE: &[&str] = &[
     "../#own.stage.store",
     "../#teachers",
     "../#teachers.exam",
+    "../#teachers.ready",
     "../?scenario=first-election",
     "../examples/store/",
     "../raftarium.js",
