@@ -156,7 +156,7 @@ export class RaftStory extends Part {
     const flaws = frame?.view.flaws.flatMap((flaw) => flawStory(flaw) ?? []);
     return html`
       <h2>${title || words.your_own_scenario}</h2>
-      ${this.#doubt(run)} ${storySeed(run) === undefined ? this.#steps(run, branches?.shown) : nothing}
+      ${this.#doubt(run)} ${this.#steps(run, branches?.shown)}
       ${flaws?.map(
         (broken) => html`<section>
               <h3>⚠ ${flawText(broken.name)}</h3>
@@ -202,6 +202,10 @@ export class RaftStory extends Part {
     const story = storyNow(run, branch);
     if (!story) {
       return html`<p>${run.scenario.story}</p>`;
+    }
+    // The steps name the replicas and times of their own seed.
+    if (storySeed(run) !== undefined) {
+      return nothing;
     }
     const { steps, came, moments } = story;
     // After the user has acted, the steps may not be true, so none is marked as reached.
