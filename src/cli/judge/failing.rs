@@ -131,14 +131,14 @@ impl Failing {
     }
 
     /// Prints the failure of a named test, with its rule and its story.
-    fn print_test(&self, test: &Test, lines: usize, text: &mut Text) {
+    fn print_test(&self, named: &Test, lines: usize, text: &mut Text) {
         let last_line = text.height() + lines;
         text.line("");
         text.wrap(
             2,
             &format!(
                 "{}: {}",
-                text.paint(BAD, &format!("test {} fails", test.name)),
+                text.paint(BAD, &format!("test {} fails", named.name)),
                 self.failure.title
             ),
         );
@@ -146,8 +146,8 @@ impl Failing {
             4,
             &format!(
                 "  {} {}",
-                text.paint(LABEL, &format!("rule {}:", test.rule)),
-                test.rule_text()
+                text.paint(LABEL, &format!("rule {}:", named.rule)),
+                named.rule_text()
             ),
         );
         for step in self.failure.steps.iter().rev().skip(1).rev() {

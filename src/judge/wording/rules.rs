@@ -11,7 +11,7 @@ impl fmt::Display for Breach {
         match self {
             Self::ForgetsTerm => write!(out, "forgot its term"),
             Self::ForgetsVote => write!(out, "forgot its vote"),
-            Self::VotesUnasked => "voted without being asked",
+            Self::VotesUnasked => write!(out, "voted without being asked"),
             Self::TermFalls => write!(out, "went back to an older term"),
             Self::VotesTwice => write!(out, "voted twice in one term"),
             Self::WithdrawsVote => write!(out, "took back its vote"),
