@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use raftarium::judge::evidence;
 use raftarium::judge::stages::named::Checklist;
 use raftarium::judge::stages::{Cost, Stage};
 use serde::Serialize;
 
 use super::checklist;
 use crate::cli::Exit;
-use crate::cli::judge::findings::print_costs;
+use crate::cli::judge::findings::{self, print_costs};
 use crate::cli::judge::summary::{SCREEN_LINES, Summary};
 use crate::cli::terminal::{BAD, GOOD, Text, UNSURE};
 
@@ -167,6 +168,12 @@ impl Ladder {
                 }
             }
             if self.clean {
+                let last = self.stages.last().and_then(|rung| rung.summary.as_ref());
+                let rows = last.iter().flat_map(|summary| &summary.findings);
+                findings::print(
+                    rows.filter(|finding| finding.status != evidence::Status::Shown),
+                    text,
+                );
                 print_costs(&self.costs(), text);
             }
             for note in notes {
