@@ -82,7 +82,11 @@ impl Number {
         let parts = text
             .split(['/', '_', '\t'])
             .filter(|part| digit_groups(part).concat().len() >= LONG_DIGITS);
+        let short = digit_groups(text)
+            .into_iter()
+            .filter(|group| group.len() == LONG_DIGITS && !is_day_or_year(group));
         parts
+            .chain(short)
             .take(GROUPS_MAX)
             .filter_map(seed_of_number)
             .chain(self.likely())
@@ -111,6 +115,13 @@ impl Number {
     /// Returns whether this is the same number as a student's, or `None` if that is not known. Digits outside a
     /// column of student numbers disagree only if they are as many as the student's.
     pub(super) fn agrees_with(&self, student: &Self) -> Option<bool> {
+        if self
+            .letters()
+            .zip(student.letters())
+            .is_some_and(|(own, other)| own != other)
+        {
+            return Some(false);
+        }
         let students = student.likely();
         if self
             .candidates()
@@ -126,6 +137,14 @@ impl Number {
                 .any(|other| are_cells || digits(*own) == digits(*other))
         };
         self.likely().iter().any(is_comparable).then_some(false)
+    }
+
+    /// Returns the letters of a number such as “bk12”, in lower case. Other students may have the same digits.
+    pub(super) fn letters(&self) -> Option<String> {
+        let cell = self.cell();
+        let letters = cell.replace(char::is_numeric, "").to_lowercase();
+        let is_mixed = !letters.is_empty() && letters.chars().all(char::is_alphabetic);
+        in_cell(cell).filter(|_| is_mixed).map(|_| letters)
     }
 
     /// Returns the student's cell, or an empty text if there is no column of numbers.

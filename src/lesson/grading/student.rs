@@ -7,6 +7,7 @@ use super::entry::Entry;
 use super::files::Unread;
 use super::points::Points;
 use crate::course::formats::printed;
+use crate::lesson::is_exercise;
 use crate::text::seconds;
 
 /// The verdict on a student. The variants are ordered from worst to best.
@@ -148,11 +149,14 @@ impl GradedStudent {
                 self.review(format!("handed in with another {}", detail.noun()));
             }
             // The file may hold a better solution than the graded one.
-            if let Some(unread) = entry
-                .unread
-                .filter(|_| self.code.is_some() && self.status != GradeStatus::Solved)
-            {
-                self.review(unread_file(entry, unread));
+            if self.code.is_some() && self.status != GradeStatus::Solved {
+                if let Some(unread) = entry.unread {
+                    self.review(unread_file(entry, unread));
+                } else if entry.codes.iter().all(|code| is_exercise(code))
+                    && self.status != GradeStatus::NoCode
+                {
+                    self.review("another submission of this student has no code".into());
+                }
             }
         }
         if self.owners.len() > 1 {

@@ -70,6 +70,8 @@ fn every_part_of_a_path_may_name_the_student() {
         ("c/Ann Lee 7100001.txt", None),
         ("c/Ann Lee 7100500.txt", None),
         ("c/Ann Lee/Wei Li.txt", None),
+        ("c/Ann Lee & Zoë.txt", None),
+        ("c/Ann Lee (ann2@example.edu).txt", None),
         ("c/late/code.txt", None),
     ] {
         assert_eq!(owner(path, &code), expected, "{path}");
@@ -142,6 +144,94 @@ fn numbers_of_another_kind_than_the_lists_contradict_nothing() {
         points(&sheet)[..3],
         ["Ann Lee 10", "Zoë Müller 10", "Wei Li 10"]
     );
+}
+
+/// Returns the points and the number of questions, with one cluster for all.
+fn outcome(files: &[(&str, &str)]) -> (Vec<String>, usize) {
+    let sheet = grade_answered(&same_for_all(), files, &json!({}));
+    (points(&sheet), questions(&sheet).len())
+}
+
+#[test]
+fn a_match_is_marked_if_its_name_or_number_may_be_a_strangers() {
+    let code = solution(1);
+    let lines = format!("Gus Ortiz 7100000 {code}\nWei Li 7100002 {code}\n");
+    let rows = ["Ann Lee,5550001", "Zoë Müller,5550002", "Wei Li,5550003"]
+        .map(|row| format!("{row},{code}\n"));
+    let form = format!("Name,Student number,Code\n{}", rows.concat());
+    for (path, text, expected) in [
+        ("c/Gus Ortiz 7100000.txt", &code, "Ann Lee 10!"),
+        ("codes.txt", &lines, "Ann Lee 10!"),
+        ("form.csv", &form, "Ann Lee 10!"),
+        ("c/on time/Lee hw1 final 7100000.txt", &code, "Ann Lee 10"),
+    ] {
+        assert_eq!(
+            outcome(&[("list.csv", LIST), (path, text)]).0[0],
+            expected,
+            "{path}"
+        );
+    }
+}
+
+#[test]
+fn a_students_file_gives_no_points_to_another_student() {
+    let code = solution(1);
+    for (path, text) in [
+        (
+            "c/Ann Lee.txt",
+            format!("Ann Lee {code}\nZoë Müller {code}\n"),
+        ),
+        (
+            "c/Ann Lee/team.csv",
+            format!("Name,Code\nAnn Lee,{code}\nZoë Müller,{code}\n"),
+        ),
+    ] {
+        let (points, open) = outcome(&[("list.csv", LIST), (path, &text)]);
+        assert_eq!(
+            (&*points[0], &*points[1], open),
+            ("Ann Lee 10", "Zoë Müller -!", 1)
+        );
+    }
+    let mail = format!("From: zoe@example.edu\n\n{code}\n");
+    let (points, _) = outcome(&[("list.csv", LIST), ("c/Ann Lee.eml", &mail)]);
+    assert_eq!(points[..2], ["Ann Lee -!", "Zoë Müller -!"]);
+}
+
+#[test]
+fn the_letters_of_a_student_number_count() {
+    let (good, bad) = (solution(1), failure(1));
+    let list = "Name,Student number\nAnn Lee,al34\nBob Kim,bk12\nRaj Rao,rr12\n";
+    let form = format!("Student number,Code\nxy34,{good}\nBK12,{good}\nrr12,{bad}\n");
+    let (points, open) = outcome(&[("list.csv", list), ("form.csv", &form)]);
+    assert_eq!(points, ["Ann Lee -!", "Bob Kim 10", "Raj Rao 0"]);
+    assert_eq!(open, 1);
+}
+
+#[test]
+fn a_number_of_four_digits_is_found_beside_other_digits() {
+    let list = "Name,Student number\nAnn Lee,1001\nBob Kim,1002\n";
+    for (path, expected) in [
+        ("c/hw1 1001.txt", ["Ann Lee 10", "Bob Kim -"]),
+        ("c/hw1 Bob Kim 1001.txt", ["Ann Lee -!", "Bob Kim -!"]),
+    ] {
+        assert_eq!(
+            outcome(&[("list.csv", list), (path, &solution(1))]).0,
+            expected
+        );
+    }
+}
+
+#[test]
+fn a_resubmission_without_a_code_is_marked_if_points_are_missing() {
+    let cut = &solution(1)[8..];
+    for (first, expected) in [(failure(1), "Ann Lee 0!"), (solution(1), "Ann Lee 10")] {
+        let files = [
+            ("list.csv", LIST),
+            ("c/Ann Lee.txt", &first),
+            ("c/late/Ann Lee.txt", cut),
+        ];
+        assert_eq!(outcome(&files).0[0], expected);
+    }
 }
 
 #[test]

@@ -100,7 +100,7 @@ pub(super) struct Phrase {
     /// The positions of the words in the text.
     pub(super) words: Range<usize>,
     /// True if the neighbouring words can't belong to the same name. “Ann Lee” is set apart in “code - Ann Lee (2)”,
-    /// but not in “Mary Ann Lee”.
+    /// but not in “Mary Ann Lee”, nor in a pair's “Ann Lee & Bob”.
     pub(super) is_set_apart: bool,
 }
 
@@ -125,6 +125,7 @@ pub(super) fn phrases(text: &str, template: &BTreeSet<String>) -> Vec<Phrase> {
             let separates = |gap: &str, neighbour: usize| {
                 let neighbour = &text[words[neighbour].clone()];
                 let joins = [" ", "-", "'", "’", ",", ", ", ".", ". ", "@"].contains(&gap)
+                    || ["&", "+"].contains(&gap.trim_matches([' ', '_']))
                     || gap == "_" && !inner.iter().any(|inner| inner.contains(' '));
                 !joins || neighbour.contains(char::is_numeric) || template.contains(neighbour)
             };

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::names::{self, Phrase};
 use crate::lesson::grading::entry::{Entry, Origin};
+use crate::lesson::grading::files::without_extension;
 use crate::lesson::grading::number::Number;
 
 /// The maximum number of students that a question suggests.
@@ -103,7 +104,8 @@ impl Roster {
     }
 
     /// Removes the numbers of one table or folder if they are of another kind than the list's, such as phone numbers.
-    /// That is so if none is on the list, although most of the names are.
+    /// That is so if none is on the list, although most of the names are. Numbers that were given as student numbers
+    /// leave a mark.
     pub(super) fn drop_other_numbers(&self, entries: &mut [Entry]) {
         let mut numbers = entries.iter().flat_map(|entry| entry.number.candidates());
         if numbers.any(|number| !self.get(By::Number, number.to_string()).is_empty()) {
@@ -124,6 +126,7 @@ impl Roster {
         }
         if differing.len() >= OTHER_KIND_MIN && 2 * differing.len() > entries.len() {
             for entry in entries {
+                entry.differs = (!entry.number.cell().is_empty()).then_some(Detail::Number);
                 entry.number = Number::None;
             }
         }
@@ -151,6 +154,9 @@ impl Roster {
             if matches!(found, Ok(found) if found.is_by_name && of_student[found.students[0]].iter().any(differs))
             {
                 *found = Err(Doubt::SeveralSenders);
+            } else if matches!(found, Ok(found) if self.is_in_anothers_file(entry, found.students[0]))
+            {
+                *found = Err(Doubt::Conflict);
             }
         }
         all
@@ -208,11 +214,20 @@ impl Roster {
                 return Err(Doubt::Namesakes);
             }
         }
-        let differs = compare(entry, &self.students[student], is_confirmed);
+        let student = &self.students[student];
+        if is_by_name && has_other_address(entry, student) {
+            return Err(Doubt::Differs(Detail::Email));
+        }
+        let differs = compare(entry, student, is_confirmed).map_err(Doubt::Differs)?;
+        let is_named = mentions
+            .iter()
+            .any(|mention| !mention.phrase.text.contains(char::is_numeric));
+        let other_name =
+            (!is_named && self.may_have_other_name(entry, student)).then_some(Detail::Name);
         Ok(Match {
             students: fitting,
             is_by_name,
-            differs: differs.map_err(Doubt::Differs)?,
+            differs: differs.or(other_name).or(entry.differs),
         })
     }
 
@@ -230,6 +245,7 @@ impl Roster {
             }
         };
         add(&self.makers(entry), 4);
+        add(&self.file_owners(entry), 4);
         let content = Entry::named(&entry.excerpt);
         for source in [entry, &content] {
             add(&self.identifiers(source).concat(), 4);
@@ -351,6 +367,42 @@ impl Roster {
         mentions
     }
 
+    /// True if an entry is a row, a line or a mail in another student's file.
+    fn is_in_anothers_file(&self, entry: &Entry, student: usize) -> bool {
+        let owners = self.file_owners(entry);
+        !owners.is_empty() && !owners.contains(&student)
+    }
+
+    /// Returns the students whose full names are on the file or folder that holds a row, a line or a mail.
+    fn file_owners(&self, entry: &Entry) -> Vec<usize> {
+        if entry.is_file() {
+            return Vec::new();
+        }
+        let parts = without_extension(&entry.path).rsplit('/').take(2);
+        parts
+            .flat_map(|part| self.mentions(part))
+            .filter(|mention| mention.phrase.words.len() > 1)
+            .flat_map(|mention| mention.students)
+            .copied()
+            .collect()
+    }
+
+    /// True if a path or a line has at least two unknown words beside the student's number. They may be a stranger's
+    /// name as well as a title.
+    fn may_have_other_name(&self, entry: &Entry, student: &Entry) -> bool {
+        let is_unknown = |word: &&String| {
+            !word.contains(char::is_numeric)
+                && !self.template.contains(*word)
+                && !names::is_within(word, &student.name)
+        };
+        let has_words = |part: &str| {
+            let number = Number::Hint(part.to_owned());
+            number.agrees_with(&student.number) == Some(true)
+                && names::words(part).iter().filter(is_unknown).count() > 1
+        };
+        student.has_name && !entry.clues.contains('@') && entry.clues.split('/').any(has_words)
+    }
+
     fn is_in_a_name(&self, word: &str) -> bool {
         !self.get(By::Word, names::simplified(word)).is_empty()
     }
@@ -395,6 +447,16 @@ fn compare(entry: &Entry, student: &Entry, is_confirmed: bool) -> Result<Option<
     }
 }
 
+/// True if a path or a line has an address in the student's domain, but not the student's own.
+fn has_other_address(entry: &Entry, student: &Entry) -> bool {
+    let (clues, own) = (
+        entry.clues.to_lowercase(),
+        student.email.as_deref().unwrap_or_default(),
+    );
+    own.find('@')
+        .is_some_and(|at| clues.contains(&own[at..]) && !clues.contains(own))
+}
+
 /// Returns the keys under which a student is found.
 fn keys(student: &Entry) -> Vec<(By, String)> {
     let mut keys = vec![
@@ -405,6 +467,9 @@ fn keys(student: &Entry) -> Vec<(By, String)> {
     ];
     keys.extend(student.id.map(|id| (By::Id, id.to_string())));
     keys.extend(student.email.clone().map(|email| (By::Email, email)));
+    if student.number.letters().is_some() {
+        keys.push((By::Login, names::as_written(student.number.cell())));
+    }
     let numbers = student.number.likely().into_iter();
     keys.extend(numbers.map(|number| (By::Number, number.to_string())));
     let mut words = names::words(&student.name);
