@@ -42,8 +42,8 @@ pub struct Ruling {
     pub case: RuleCase,
     /// True if the rule says to vote, to accept or to commit.
     pub yes: bool,
-    /// The flaw that would make a replica say yes where the rule says no, if there is one. Its demonstration
-    /// shows the learner the harm of that mistake.
+    /// The flaw that would make a replica say yes where the rule says no, if there is one. The page breaks
+    /// that rule for this one delivery if the learner says yes.
     pub harm: Option<Flaw>,
 }
 
@@ -231,8 +231,9 @@ impl RuleCase {
                 _ => None,
             },
             Self::Append { decision, .. } => match decision {
-                MatchDecision::Matched => None,
-                _ => Some(Flaw::NoMatchCheck),
+                MatchDecision::Conflict { .. } => Some(Flaw::NoMatchCheck),
+                // No flaw lets a log have a gap.
+                _ => None,
             },
             Self::Commit { decision, .. } => match decision {
                 CommitDecision::OlderTerm { .. } => Some(Flaw::CommitsOlderTerm),

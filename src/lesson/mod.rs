@@ -103,12 +103,18 @@ pub struct Step {
     /// A condition that must hold at this step for the step's text to be true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub so: Option<Goal>,
-    /// The things that the step's text is about. They are highlighted, and the rest is dimmed.
+    /// The things that the step's text is about. They are outlined.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub about: Vec<Subject>,
     /// The panes that the page shows at this step, besides the ring of replicas.
     #[serde(default)]
     pub show: Vec<Pane>,
+    /// The arrangement of the stage at this step. The default is the ring.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub layout: Option<StepLayout>,
+    /// The names of the regions for [`StepLayout::Regions`], in the order of their lowest replicas.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub regions: Vec<String>,
     /// The actions that the learner may take at this step: names of actions, or the groups `links`, `timers`,
     /// `clocks` and `members`.
     #[serde(default)]
@@ -116,6 +122,22 @@ pub struct Step {
     /// The task that the learner must solve at this step.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub task: Option<Task>,
+}
+
+/// An arrangement of the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum StepLayout {
+    /// The replicas on a ring, for crashes and elections.
+    Ring,
+    /// A full-width row for each replica's log, for log repair and commits.
+    Rows,
+    /// Each replica's memory above its disk.
+    Disk,
+    /// The replicas in regions. Replicas with a fast link between them share a region.
+    Regions,
 }
 
 /// A part of the page.
@@ -166,6 +188,9 @@ pub struct Task {
     /// Actions that are offered as buttons, because the picture of the cluster has no control for them.
     #[serde(default)]
     pub offers: Vec<Offer>,
+    /// A key that the page reads for the learner after each of their actions.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reads: Option<String>,
     /// Hints, each of which says more than the one before it.
     #[serde(default)]
     pub hints: Vec<String>,

@@ -63,21 +63,21 @@ export async function loadTeachers(): Promise<RaftTeachers | null> {
 }
 
 /**
- * Returns the fragment for the guide's current view, such as `learn.lesson-3.2.4`. The first step
+ * Returns the fragment for the guide's current view, such as `learn.lesson-3.2.4`. The opening
  * of a first visit has no fragment.
  */
 export function lessonFragment({ state, guide: { school } }: GuidedController): string | undefined {
   const { guide, source, coursePage } = state;
   const at = guide?.at ?? 0;
   if (coursePage) {
-    return `learn.${pageText(coursePage)}`;
+    const isFirstVisit = coursePage.kind === "opening" && school.progress.isEmpty;
+    return isFirstVisit ? undefined : `learn.${pageText(coursePage)}`;
   }
   if (guide?.exercise) {
     return fragmentOf(guide.exercise.handedOut);
   }
   if (guide?.place) {
-    const isFirstVisit = source === FIRST_LESSON && at === 0 && school.progress.isEmpty;
-    return isFirstVisit ? undefined : `learn.${placeText(guide.place, at)}`;
+    return `learn.${placeText(guide.place, at)}`;
   }
   return typeof source === "string" && /^[\w-]+$/.test(source)
     ? `learn.${source}.${at + 1}`
@@ -107,8 +107,10 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
     }
   }
   const isReturn = !story && (hasProgress || !school.progress.isEmpty);
-  const page = pageIn(wanted) ?? (isReturn ? ({ kind: "lessons" } as const) : undefined);
-  if (destination) {
+  const opens = wanted === "lesson-1" || (wanted === fragment && !isReturn);
+  const kind = opens ? "opening" : isReturn ? "lessons" : undefined;
+  const page = pageIn(wanted) ?? (kind && ({ kind } as const));
+  if (destination && !opens) {
     school.visit(destination).catch((error: unknown) => {
       cluster.say(say(words.lessons_not_loaded, { reason: errorText(error) }));
       school.openPage({ kind: "lessons" });

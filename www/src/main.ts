@@ -26,7 +26,7 @@ if (cluster) {
   const { guide } = cluster.controller;
   guide.ownsPage = true;
   guide.school.progress.keepInBrowser(PROGRESS_KEY);
-  handOver(cluster);
+  guide.school.hasOpening = true;
 }
 
 submitByScript(document);
@@ -44,6 +44,7 @@ for (const name of ["scenario", "seed"] as const) {
 const address = cluster && new AddressBar(cluster);
 const show = (face: Face) => (address ? address.turnTo(face) : showFace(face, null));
 if (cluster) {
+  handOver(cluster);
   listenEverywhere(cluster);
 }
 // Load the code for opening files and for the test files' table only after the initially visible

@@ -2,12 +2,11 @@
  * Decides which main section (face) of the page an address selects. The early start-up script uses
  * this file before anything is drawn, so the file imports no code.
  */
-import lesson from "./first-picture/lesson.json" with { type: "json" };
 
 export type Face = "learn" | "laboratory" | "own" | "teachers";
 
-/** The story that a first-time visitor sees. */
-export const FIRST_LESSON = lesson.name;
+/** The first story of lesson 1. It is also the cluster behind pages that show none. */
+export const FIRST_LESSON = "agreement";
 /** The key of the learner's progress in `localStorage`. */
 export const PROGRESS_KEY = "raftarium.progress";
 
@@ -40,9 +39,9 @@ export function hidesCluster(face: string | undefined): boolean {
   return face === "own" || face === "teachers";
 }
 
-/** True if an address opens the first step of lesson 1. A bare address does so only on a first visit. */
+/** True if an address shows the opening of lesson 1. A bare address does so only on a first visit. */
 export function opensFirstStep(address: Location): boolean {
-  const explicit = [`#learn.${FIRST_LESSON}.1`, "#learn.lesson-1", "#learn.lesson-1.1"];
+  const explicit = ["#learn.lesson-1"];
   const fragments = hasProgress() ? explicit : ["", "#learn", ...explicit];
   return faceOf(address) === "learn" && fragments.includes(address.hash);
 }

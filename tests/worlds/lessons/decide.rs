@@ -2,7 +2,6 @@
 
 use raftarium::lesson::{Lesson, RuleCase, Ruling};
 use raftarium::raft::flaw::Flaw;
-use raftarium::sim::scenario::Shipped;
 use raftarium::sim::view::{Endpoint, MessageKind};
 use raftarium::sim::{SeekRequest, SeekTo, Timeline, World};
 
@@ -44,10 +43,7 @@ fn the_rulings_of_lessons_2_to_4_are_what_the_replicas_do() {
                 seek.expect("it is a step").finish();
                 let says_yes = receiver_says_yes(timeline.world().clone(), &ruling);
                 assert_eq!(says_yes, ruling.yes, "{}: {ruling:?}", chapter.name);
-                if let Some(flaw) = ruling.harm {
-                    let demonstration = Shipped::by_name(flaw.name()).expect("it ships");
-                    assert_eq!(demonstration.scenario().flaw, Some(flaw));
-                }
+
                 found.push((chapter.name.clone(), ruling.yes, ruling.harm));
             }
         }
@@ -60,7 +56,6 @@ fn the_rulings_of_lessons_2_to_4_are_what_the_replicas_do() {
         yes("02"),
         no("02", Flaw::IgnoresOlderLog),
         yes("03"),
-        no("03", Flaw::NoMatchCheck),
         no("03", Flaw::NoMatchCheck),
         yes("03"),
         yes("04"),

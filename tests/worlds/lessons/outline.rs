@@ -10,6 +10,8 @@ use super::files;
 struct Outline {
     parts: Vec<IgnoredAny>,
     order: Option<Vec<usize>>,
+    #[serde(default)]
+    practice: Vec<usize>,
     rule: Option<Card>,
 }
 
@@ -34,11 +36,12 @@ fn outlines() -> Vec<(String, Outline)> {
 }
 
 #[test]
-fn the_teaching_order_lists_every_part_once() {
+fn the_teaching_order_and_the_practice_list_every_part_once() {
     let mut orders = 0;
     for (name, outline) in outlines() {
         if let Some(mut order) = outline.order {
             orders += 1;
+            order.extend(outline.practice);
             order.sort_unstable();
             let parts: Vec<usize> = (1..=outline.parts.len()).collect();
             assert_eq!(order, parts, "{name}");

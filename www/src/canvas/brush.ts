@@ -5,7 +5,7 @@
  * no painter depends on the previous one.
  */
 import { fit, setFont, TEXT_MIN, textWidth, type Weight } from "./canvas-text.js";
-import { dimmedTheme, type Theme } from "./palette.js";
+import type { Theme } from "./palette.js";
 
 /** The dash length that draws round dots. */
 export const DOT = 0.01;
@@ -25,14 +25,6 @@ export class Brush {
   constructor(ctx: CanvasRenderingContext2D, theme: Theme) {
     this.ctx = ctx;
     this.theme = theme;
-  }
-
-  /**
-   * Returns a brush whose colours are faded towards the background. `amount` ranges from 0
-   * (unchanged) to 1 (fully dimmed).
-   */
-  dimmed(amount: number): Brush {
-    return amount > 0 ? new Brush(this.ctx, dimmedTheme(this.theme, amount)) : this;
   }
 
   /** Defines a circle, or an arc over `share` of it, clockwise from twelve o'clock. */

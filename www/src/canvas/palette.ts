@@ -10,7 +10,6 @@
 import {
   BLACK,
   contrast,
-  fromCss,
   inkOn,
   mix,
   parseColour,
@@ -176,52 +175,6 @@ export function readTheme(canvas: HTMLCanvasElement, ctx: CanvasRenderingContext
   };
   ctx.restore();
   return theme;
-}
-
-/**
- * The fraction by which a fully dimmed area or line is blended into the background. Text is blended
- * less, so that it stays legible.
- */
-const DIM_SHAPES = 0.68;
-const DIM_TEXT = 0.42;
-/** The number of dimming levels. It is limited so that each level's theme can be cached. */
-const DIM_LEVELS = 8;
-const dimmedThemes = new WeakMap<Theme, Theme[]>();
-
-/** Returns the theme dimmed by an amount from 0 to 1. The dimmed colours are opaque. */
-export function dimmedTheme(theme: Theme, amount: number): Theme {
-  const level = Math.round(amount * DIM_LEVELS);
-  const known = dimmedThemes.get(theme) ?? [theme];
-  dimmedThemes.set(theme, known);
-  known[level] ??= dim(theme, level / DIM_LEVELS);
-  return known[level];
-}
-
-function dim(theme: Theme, amount: number): Theme {
-  const fade = (css: string, share = DIM_SHAPES) =>
-    toCss(mix(fromCss(css), fromCss(theme.ground), share * amount));
-  const ink = fade(theme.ink, DIM_TEXT);
-  const paint = (full: Paint): Paint => ({
-    fill: fade(full.fill),
-    edge: fade(full.edge, 0.55),
-    rim: fade(full.rim),
-    ink: amount > 0.5 ? fade(theme.ink, DIM_TEXT / 2) : full.ink,
-    tint: fade(full.tint),
-  });
-  return {
-    ...theme,
-    ink,
-    muted: fade(theme.muted, DIM_TEXT),
-    rim: fade(theme.rim, 0.55),
-    line: fade(theme.line),
-    accent: paint(theme.accent),
-    // Faults and results give context to the highlighted items, so their outlines are dimmed less.
-    danger: { ...paint(theme.danger), edge: fade(theme.danger.edge, DIM_TEXT / 2) },
-    success: { ...paint(theme.success), edge: fade(theme.success.edge, DIM_TEXT / 2) },
-    client: paint(theme.client),
-    plain: paint(theme.plain),
-    terms: theme.terms.map(paint),
-  };
 }
 
 /** Returns the colours of a term. Term 0 gets the neutral colours. */

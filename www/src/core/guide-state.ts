@@ -37,6 +37,8 @@ export interface Place {
 export type CoursePage =
   /** All lessons, the ten rules, or the exam with its result. */
   | { readonly kind: "lessons" | "rules" | "exam" }
+  /** The single computer before lesson 1, which only Raftarium's own page has (`first-picture`). */
+  | { readonly kind: "opening" }
   /** The last screen of a lesson, with its rule. */
   | { readonly kind: "end"; readonly chapter: number };
 
@@ -79,6 +81,8 @@ export interface GuideState {
   readonly hints: number;
   /** The feedback on an attempt that did not reach the goal. */
   readonly notYet: string | undefined;
+  /** A description of what the learner's latest move or answer led to, with the measured times. */
+  readonly outcome: string | undefined;
   /**
    * The number of actions that the user has made in this attempt at the task, not counting client
    * requests.

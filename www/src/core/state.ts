@@ -16,6 +16,9 @@ import type { RunningWorld, WorldSource } from "./world/running-world.js";
 /** The scenario that runs by default. */
 export const FIRST_SCENARIO = "first-election";
 
+/** The arrangements of the stage. */
+export const LAYOUTS = ["ring", "rows", "disk", "regions"] as const;
+
 /**
  * The names of the tabs and views that show the laboratory's instruments. See `lab/parts.ts`. The
  * `flaws` tab is the second half of the `rules` tab.
@@ -46,7 +49,7 @@ export type Wonder = { readonly replica: number; readonly index: number } | "mom
  * The views of the world: the ring with the logs, the space-time diagram, both together, or an
  * instrument.
  */
-export const SIGHTS = ["ring", "both", "spacetime", ...LAB_SIGHTS] as const;
+export const SIGHTS = [...LAYOUTS, "both", "spacetime", ...LAB_SIGHTS] as const;
 export type StageMode = (typeof SIGHTS)[number];
 
 /** A filter for the list of all events. */

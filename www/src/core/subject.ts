@@ -39,7 +39,6 @@ export function watchedIn(inspected: Subject | undefined): number | undefined {
  * entry or a value.
  */
 export type Name =
-  | { readonly kind: "you" }
   | { readonly kind: "replica" | "term" | "entry"; readonly number: number }
   /** A written key and value as the stage displays them, such as `x=7`. */
   | { readonly kind: "value"; readonly text: string };
@@ -59,5 +58,5 @@ export function hasName(names: readonly Name[], name: Name): boolean {
 }
 
 function keyOf(name: Name): string {
-  return `${name.kind} ${"number" in name ? name.number : "text" in name ? name.text : ""}`;
+  return `${name.kind} ${"number" in name ? name.number : name.text}`;
 }

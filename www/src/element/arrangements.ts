@@ -1,17 +1,16 @@
 /** Lays out the parts of the element, either as the laboratory or around the guide. */
 import { html, nothing } from "lit";
 import { guard } from "lit/directives/guard.js";
-import words from "../../../src/text/en/controls.json" with { type: "json" };
 import language from "../../../src/text/en/language.json" with { type: "json" };
 import menus from "../../../src/text/en/menus.json" with { type: "json" };
+import type { StepLayout } from "../../pkg/raftarium.js";
 import { banner } from "../controls/banner.js";
 import type { Controller } from "../core/controller.js";
-import type { Step } from "../core/guide-state.js";
 import { isInstrument } from "../core/state.js";
+import type { GuidedController } from "../guide/controller.js";
 import type { StageParts } from "../stage/paint/layout.js";
 import { scrollable } from "../ui/scrollable.js";
-import { tagOf } from "../wasm/match.js";
-import { type Controls, hasStage, type PartName } from "./options.js";
+import { type Controls, hasStage, layoutIn, type PartName } from "./options.js";
 
 interface Options {
   controls: Controls;
@@ -29,7 +28,8 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
   // The search shows its results in the side panel, so only an element with that panel offers it.
   const panelled = controls === "all" && parts.has("story");
   const search = panelled ? controller.instruments?.search : undefined;
-  const ringed = sight === "ring" || sight === "both";
+  const layout = sight === "ring" ? undefined : layoutIn(sight);
+  const ringed = sight === "ring" || sight === "both" || layout !== undefined;
   // The branches come last or have their own area, so that a new branch does not move the stage.
   const branches = html`<raft-branches hidden .controller=${controller}></raft-branches>
     <raft-compare .controller=${controller}></raft-compare>`;
@@ -62,7 +62,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
           ? html`<raft-stage
               part="stage"
               .controller=${controller}
-              .shown=${stable({ ring: parts.has("ring"), logs: parts.has("logs"), stores: parts.has("stores"), round: false })}
+              .shown=${stable(layout ? subjectParts(layout, false) : { ring: parts.has("ring"), logs: parts.has("logs"), stores: parts.has("stores"), round: false })}
               .bare=${full}
               ?hidden=${full && !ringed}
             ></raft-stage>`
@@ -109,46 +109,35 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
 }
 
 /**
- * The user's choice of whether a small stage shows the ring of replicas or their logs. The choice
- * applies only to the lesson step `step`.
- */
-export interface Swap {
-  readonly step: Step | undefined;
-  readonly prefersLogs: boolean;
-}
-
-/**
  * Renders the guide beside the stage, with one bar below the stage. No event changes the size of
  * this layout.
  */
 export function guided(
-  controller: Controller,
-  swap: Swap | undefined,
-  choose: (swap: Swap) => void,
+  controller: GuidedController,
+  hostLayout: StepLayout | undefined,
   explore: () => void,
 ) {
   const { guide, coursePage, failure, unopened } = controller.state;
   const step = guide?.lesson.steps[guide.at];
   const show = step?.show ?? [];
-  const logs = show.includes("logs");
-  const prefersLogs = swap && swap.step === step ? swap.prefersLogs : isAboutLogs(step);
-  return html`<div class="cluster guided" lang=${language.code} dir="ltr">
+  const layout = step?.layout ?? hostLayout;
+  const client =
+    guide?.lesson.steps.some(
+      ({ about = ["client"], may }) => about.includes("client") || may.includes("request"),
+    ) ?? true;
+  const compares = guide && controller.guide.school.endingsAt(guide) !== undefined;
+  return html`<div class="cluster guided" ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${language.code} dir="ltr">
     ${unopened && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
-    ${
-      logs
-        ? html`<button class="swap" @click=${() => choose({ step, prefersLogs: !prefersLogs })}>${prefersLogs ? words.ring : words.logs}</button>`
-        : nothing
-    }
     <raft-stage
       part="stage"
       .controller=${controller}
-      .shown=${stable({ ring: true, logs, stores: false, round: true, prefersLogs })}
+      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client })}
       .bare=${true}
       .plain=${{ timers: show.includes("timers"), terms: show.includes("terms") }}
     ></raft-stage>
     <raft-guide-bar part="form" .controller=${controller}></raft-guide-bar>
     <raft-guide part="guide" .controller=${controller} @explore=${explore}></raft-guide>
-    ${coursePage ? html`<raft-lessons .controller=${controller}></raft-lessons>` : nothing}
+    ${coursePage && coursePage.kind !== "opening" ? html`<raft-lessons .controller=${controller}></raft-lessons>` : nothing}
   </div>`;
 }
 
@@ -178,23 +167,15 @@ function panels(controller: Controller, controls: Controls, parts: ReadonlySet<P
 }
 
 /**
- * True if a lesson step is best shown with the logs instead of the ring. Such a step refers to log
- * entries, to nothing else except replicas, and has no task that requires actions.
- */
-function isAboutLogs(step: Step | undefined): boolean {
-  const kinds = (step?.about ?? []).map(tagOf);
-  const needsActions = step?.task !== undefined && !step.task.guess;
-  return (
-    kinds.includes("cell") &&
-    kinds.every((kind) => kind === "cell" || kind === "replica") &&
-    !needsActions
-  );
-}
-
-/**
  * Passes `shown` to the stage only when one of its values has changed, because each new object
  * makes the stage redo its layout.
  */
 function stable(shown: StageParts) {
-  return guard(Object.values(shown), () => shown);
+  return guard([JSON.stringify(shown)], () => shown);
+}
+
+/** Returns the parts of a stage in a lesson's look. Only the ring leaves the choice of `logs` open. */
+function subjectParts(layout: StepLayout | undefined, logs: boolean): StageParts {
+  const hasLogs = layout === "rows" || layout === "disk" || (logs && layout !== "regions");
+  return { ring: true, logs: hasLogs, stores: false, round: true, layout };
 }

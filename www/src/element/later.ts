@@ -15,6 +15,7 @@ import { RaftSituation } from "../controls/situation.js";
 import { RaftSnippet } from "../controls/snippet.js";
 import { RaftTransport } from "../controls/transport.js";
 import { RaftExerciseDialog } from "../exercise/raft-exercise-dialog.js";
+import { RaftEndings } from "../guide/endings/raft-endings.js";
 import { RaftLessons } from "../guide/pages/raft-lessons.js";
 import { RaftLessonWhy } from "../guide/panel/raft-lesson-why.js";
 import { RaftStories } from "../menus/raft-stories.js";
@@ -47,6 +48,7 @@ export const LATER = {
   "raft-client-form": RaftClientForm,
   "raft-compare": RaftCompare,
   "raft-embed-dialog": RaftEmbedDialog,
+  "raft-endings": RaftEndings,
   "raft-exercise-dialog": RaftExerciseDialog,
   "raft-export-dialog": RaftExportDialog,
   "raft-flaw": RaftFlaw,

@@ -39,7 +39,7 @@ export class LazyParts {
         }
       },
       stateChanged: (before, after) => {
-        if (after.coursePage) {
+        if (after.coursePage && after.coursePage.kind !== "opening") {
           this.load();
         }
         if (this.#requested && before.instruments !== after.instruments) {

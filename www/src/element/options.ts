@@ -2,6 +2,7 @@
  * Parses the attributes `level` (or `controls`) and `parts`, with which a host chooses what the
  * element shows.
  */
+import { LAYOUTS } from "../core/state.js";
 
 /**
  * The values of the `level` attribute, from the fewest controls to the most. Each level includes
@@ -48,4 +49,9 @@ export function partsIn(text: string | null | undefined, controls: Controls): Se
 /** True if any of the parts is drawn on the canvas. */
 export function hasStage(parts: ReadonlySet<PartName>): boolean {
   return STAGE.some((part) => parts.has(part));
+}
+
+/** Reads the attribute `layout`. Returns `undefined` for an unknown name. */
+export function layoutIn(text: string | null | undefined) {
+  return LAYOUTS.find((name) => name === text?.trim().toLowerCase());
 }

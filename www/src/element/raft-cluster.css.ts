@@ -276,7 +276,7 @@ export const layout = css`
   .cluster.guided {
     position: relative;
     display: grid;
-    grid-template: minmax(auto, 1fr) auto minmax(min(13rem, 40dvh), auto) / minmax(0, 1fr);
+    grid-template: minmax(auto, 1fr) max-content minmax(min(13rem, 40dvh), auto) / minmax(0, 1fr);
     gap: 0;
     padding: 0;
     border-radius: 0;
@@ -293,10 +293,15 @@ export const layout = css`
     grid-area: 3 / 1;
   }
   /* A page of the lessons covers the guide, which stays at its current step. */
-  .guided:has(> raft-lessons) > :not(raft-lessons, .banner) {
+  .guided[data-covered] > :not(raft-lessons, .banner),
+  .guided[data-compares] > :is(raft-stage, raft-guide-bar) {
     display: none;
   }
-  .cluster.guided:has(> raft-lessons) {
+  .cluster.guided[data-compares] raft-guide {
+    grid-area: 1 / 1;
+    border: 0;
+  }
+  .cluster.guided:is([data-covered], [data-compares]) {
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .guided raft-stage {
@@ -304,50 +309,28 @@ export const layout = css`
     border: 0;
     border-radius: 0;
   }
-  /* The swap button is needed only where the ring and the logs do not both fit, as on a small
-     phone. */
-  .swap:has(+ raft-stage[data-complete]) {
-    display: none;
-  }
-  .swap {
-    position: absolute;
-    z-index: 2;
-    inset: 0.5rem 0.5rem auto auto;
-    font-size: 0.875rem;
-  }
-  @container (min-width: 36rem) {
-    .swap {
-      display: none;
-    }
-  }
   .guided raft-guide-bar {
     grid-area: 2 / 1;
     width: calc(100% - 16px);
-    /* The empty bar is as high as the bar with its form, so that the ring does not move when the form appears. */
-    min-height: calc(min(max(2.5rem, var(--_target)), 48px) + min(1rem, 16px) + 2px);
     margin: 0 8px;
   }
-  .guided raft-guide-bar[empty] {
+  .cluster.guided raft-guide-bar[empty] {
+    margin-block: 0;
+    padding: 0;
+    border: 0;
     visibility: hidden;
   }
   @container ${NARROW} {
     /* The stage gets this height, or its own minimum height if that is larger. */
-    .guided:not(:has(> raft-lessons))::before {
+    .guided:not([data-covered], [data-compares])::before {
       content: "";
       grid-area: 1 / 1;
       min-height: max(200px, min(14rem, 29dvh));
     }
-    /* A phone has no spare room for the bar, so outside a task the bar overlays the bottom of
-       the stage. */
-    .guided raft-guide-bar:not([needed]) {
-      z-index: 2;
-      grid-area: 1 / 1;
-      align-self: end;
-    }
   }
   @container ${WIDE} {
     .cluster.guided {
-      grid-template: minmax(0, 1fr) auto / min(25.5rem, 45%) minmax(0, 1fr);
+      grid-template: minmax(auto, 1fr) max-content / min(25.5rem, 45%) minmax(0, 1fr);
     }
     .guided raft-guide {
       grid-area: 1 / 1 / 3 / 2;

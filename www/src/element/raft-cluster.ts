@@ -39,11 +39,11 @@ import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
 import { PageScheme } from "../ui/page-scheme.js";
 import { ownSize, palette, reset, shared } from "../ui/shared.css.js";
 import { loadCore } from "../wasm/load.js";
-import { guided, laboratory, type Swap } from "./arrangements.js";
+import { guided, laboratory } from "./arrangements.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { define, FIRST_PARTS, LazyParts } from "./lazy-parts.js";
-import { controlsIn, partsIn } from "./options.js";
+import { controlsIn, layoutIn, partsIn } from "./options.js";
 import { layout } from "./raft-cluster.css.js";
 import { VERSION } from "./version.js";
 
@@ -78,9 +78,9 @@ export class RaftCluster extends anyDocument(LitElement) {
     level: {},
     controls: {},
     parts: {},
+    layout: {},
     theme: { reflect: true },
     replaced: { state: true },
-    swap: { state: true },
   };
   /** The level of controls: `none`, `play`, `steps` or `all`. */
   declare level: string | null;
@@ -91,6 +91,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare controls: string | null;
   /** The names of the parts to show. See `options.ts`. */
   declare parts: string | null;
+  /** The arrangement of the stage: `ring`, `rows`, `disk` or `regions`. A lesson's step may name its own. */
+  declare layout: string | null | undefined;
   declare theme: "light" | "dark" | undefined;
 
   /** The controller that all parts of the element share. */
@@ -98,8 +100,6 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** True if the element has children that replace it in print. */
   declare private replaced: boolean;
-  /** The user's choice between the ring and the logs, where the guide has no room for both. */
-  declare private swap: Swap | undefined;
 
   #inSight = false;
   readonly #given = new GivenSource(this.controller);
@@ -427,6 +427,12 @@ export class RaftCluster extends anyDocument(LitElement) {
     }
   }
 
+  override willUpdate(changed: PropertyValues): void {
+    if (changed.has("layout")) {
+      this.controller.showAs(layoutIn(this.layout) ?? "ring");
+    }
+  }
+
   override updated(changed: PropertyValues): void {
     if (changed.has("theme")) {
       this.refreshTheme();
@@ -458,10 +464,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     // Show a lesson or an exercise in the guide, unless the host has chosen other `parts`.
     const isLesson = this.#given.isGuided || isExercise(controller.state.source);
     if (parts.has("guide") || (this.parts === null && isLesson)) {
-      const choose = (swap: Swap) => {
-        this.swap = swap;
-      };
-      return guided(controller, this.swap, choose, () => this.#explore());
+      return guided(controller, layoutIn(this.layout), () => this.#explore());
     }
     this.#lazy.load();
     return laboratory(controller, { controls, parts, replaced: this.replaced });

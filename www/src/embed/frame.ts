@@ -21,6 +21,7 @@ const ATTRIBUTES = [
   "level",
   "controls",
   "parts",
+  "layout",
   "instruments",
   "theme",
 ];
@@ -54,6 +55,7 @@ const SET = [
   "level",
   "controls",
   "parts",
+  "layout",
   "instruments",
   "theme",
   "link",

@@ -1,7 +1,7 @@
 /**
  * A small classic script that runs before the first picture (the pre-rendered HTML of the first
- * screen) is parsed. It decides whether to show the first lesson step or a placeholder, and detects
- * if the page's main script fails to run.
+ * screen) is parsed. It decides whether to show the opening or a placeholder, lets the visitor crash
+ * the computer, and detects if the page's main script fails to run.
  */
 import { faceOf, markFace, opensFirstStep } from "../route.js";
 
@@ -16,6 +16,15 @@ followAddress();
 classList.add("starting");
 // The links of the header work before the main script has arrived.
 window.addEventListener("hashchange", followAddress);
+
+document.addEventListener("click", ({ target }) => {
+  const screen =
+    target instanceof Element && target.closest(".first-computer")?.closest(".first-step");
+  if (screen) {
+    screen.classList.toggle("crashed");
+    screen.classList.add("tried");
+  }
+});
 
 // By this event the main script has run, or has failed.
 document.addEventListener("DOMContentLoaded", () => {

@@ -1,36 +1,39 @@
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { loadOwn } from "../face.js";
-import { faceOf, opensFirstStep } from "../route.js";
+import { faceOf } from "../route.js";
 
 /**
- * Removes the first picture (the pre-rendered HTML that covers the page during loading) as soon as
- * the live page under it is ready.
+ * Takes over the first picture (the HTML that the page shows before any script has arrived). From now
+ * on it is shown only while the lessons are at their opening.
  */
-export function handOver(cluster: RaftCluster): void {
+export function handOver({ controller }: RaftCluster): void {
   const picture = document.querySelector<HTMLElement>(".first-picture");
   if (!picture) {
     return;
   }
-  const stopObserving = cluster.controller.observe({
-    drawFrame: () => remove(),
-    stateChanged: (_before, { guide, unavailable }) => {
-      // The live text can appear one frame before the live ring. Make the picture inert then, so
-      // that screen readers don't get the text twice.
-      picture.inert = guide !== undefined;
-      if (unavailable !== undefined) {
-        remove();
-      }
-    },
-  });
-  const remove = () => {
-    stopObserving();
-    picture.remove();
+  const follow = () => {
+    const { coursePage, unavailable } = controller.state;
+    const opens = coursePage?.kind === "opening" && unavailable === undefined;
+    const returns = opens && picture.hidden;
+    picture.hidden = !opens;
+    document.body.classList.remove("opens-other");
+    if (returns) {
+      picture.querySelector("button")?.focus();
+    }
   };
-  window.addEventListener("hashchange", remove, { once: true });
+  const begin = () => {
+    controller.observe({
+      stateChanged: (before, after) => {
+        if (before.coursePage !== after.coursePage || before.unavailable !== after.unavailable) {
+          follow();
+        }
+      },
+    });
+    follow();
+  };
   if (faceOf(location) === "own") {
-    void loadOwn().then(remove);
-  } else if (!opensFirstStep(location)) {
-    // The element has a placeholder of its own.
-    remove();
+    void loadOwn().then(begin);
+  } else {
+    begin();
   }
 }

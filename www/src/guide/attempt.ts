@@ -19,8 +19,11 @@ import { actionText } from "../text/actions.js";
 import { operationText } from "../text/names.js";
 import { say } from "../text/say.js";
 import { enterCore } from "../wasm/load.js";
+import { PERSON } from "../wasm/person.js";
+import { actAgainst, firstTime } from "./decide/consequence.js";
 import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";
 import { moveText } from "./moves.js";
+import { limitIn, outcomeOf } from "./outcome.js";
 import { type Playback, prefersStillness } from "./playback.js";
 import { changeGuide, questionOf } from "./state.js";
 
@@ -41,7 +44,9 @@ export class Attempt {
    * next move. `miss` is the index of the `not_yet` case (a known wrong outcome) that the
    * look-ahead predicts, or -1.
    */
-  #rest: { readonly us: number; readonly miss: number } | undefined;
+  #rest: { readonly us: number; readonly miss: number; readonly hasWaited?: boolean } | undefined;
+  /** The time at which the outcome of an answer has been shown. */
+  #verdictUs = 0;
 
   constructor(controller: Controller, playback: Playback, homework: Homework) {
     this.#controller = controller;
@@ -95,7 +100,7 @@ export class Attempt {
    */
   letRun(): void {
     this.stop();
-    this.#change({ phase: "trying", rests: false, notYet: undefined });
+    this.#change({ phase: "trying", rests: false, notYet: undefined, outcome: undefined });
     this.#goOn(true);
   }
 
@@ -113,6 +118,7 @@ export class Attempt {
     this.#change({
       made: [...state.made, ...actionsIn(did)],
       rests: false,
+      outcome: undefined,
     });
     if (!allows(step, did)) {
       this.#change({ phase: "left", did: didText(did) });
@@ -128,7 +134,10 @@ export class Attempt {
         notYet: undefined,
         corrected: false,
       });
-      if (task && counts) {
+      if (task?.reads !== undefined && counts) {
+        this.#controller.attemptQuietly({ request: { operation: { get: { key: task.reads } } } });
+        this.#goOn();
+      } else if (task && counts) {
         this.looked(false);
       } else {
         this.#goOn();
@@ -154,12 +163,19 @@ export class Attempt {
     const soonUs = waitsForChange ? undefined : nextMoveInUs(task, state);
     if (solves || isSpent(task, state)) {
       playback.runUntil(task.until_us, DECIDED_MS);
+    } else if (task.reads !== undefined) {
+      const answeredUs = firstTime(
+        this.#controller,
+        (world) => !world.view().clients[PERSON - 1]?.current,
+      );
+      this.#rest = { us: answeredUs ?? settled_us ?? task.until_us, miss };
+      playback.runUntil(Math.min(this.#rest.us, task.until_us), DECIDED_MS);
     } else if (soonUs === 0) {
       this.#controller.pause();
       this.#change({ phase: "waiting", rests: true });
     } else {
       const us = soonUs === undefined ? (settled_us ?? task.until_us) : soFar.now_us + soonUs;
-      this.#rest = { us, miss };
+      this.#rest = { us, miss, hasWaited: waitsForChange };
       playback.runUntil(Math.min(us, task.until_us));
     }
   }
@@ -208,9 +224,13 @@ export class Attempt {
     if (task.guess) {
       this.#change({ guessed: true, notYet: undefined });
       if (!state.place?.blind) {
-        this.#change({ phase: "showing" });
-        this.#playback.follow(this.#playback.paceTo(task.until_us));
-        if (prefersStillness()) {
+        const { ruling, at_us } = this.#step ?? {};
+        const wrong =
+          ruling && wrongIn(question, state.chosen) && actAgainst(this.#controller, ruling);
+        this.#verdictUs = wrong?.endUs ?? task.until_us;
+        this.#change({ phase: "showing", outcome: wrong?.text });
+        this.#playback.follow(this.#playback.paceTo(this.#verdictUs));
+        if (prefersStillness() || this.#verdictUs === at_us) {
           this.skipToVerdict();
         }
       }
@@ -225,7 +245,7 @@ export class Attempt {
 
   /** Jumps to the end of the playback that reveals the outcome of the learner's prediction. */
   skipToVerdict(): void {
-    this.#playback.goTo(this.#step?.task?.until_us ?? 0);
+    this.#controller.time.jumpTo(this.#verdictUs);
     this.#controller.pause();
   }
 
@@ -313,6 +333,9 @@ export class Attempt {
     }
     const { run } = this.#playback;
     const [goal, ...misses] = run?.look((world) => world.goals()) ?? [];
+    const outcome = () =>
+      run?.look((world) => outcomeOf(world, task.goal, this.#playback.endUs(state.at)));
+    const isMeasured = limitIn(task.goal) !== undefined;
     if (goal?.since) {
       this.stop();
       this.#controller.pause();
@@ -322,17 +345,28 @@ export class Attempt {
         phase: "waiting",
         solved: !task.rule,
         reached: found ?? false,
+        outcome: isMeasured ? outcome() : undefined,
         notYet: found === false ? lessons.harm_anyway : undefined,
       });
       this.#handIn();
     } else if (nowUs >= task.until_us) {
       this.#controller.pause();
       const notYet = task.not_yet[this.#miss]?.say ?? task.hints[state.hints] ?? words.not_it;
-      this.#change({ phase: "waiting", notYet, ended: true });
+      this.#change({ phase: "waiting", notYet, outcome: outcome(), ended: true });
     } else if (this.#rest && nowUs >= this.#rest.us) {
-      const { miss } = this.#rest;
-      const notYet = misses[miss]?.holds ? earlyMiss(task, miss, state) : undefined;
-      this.#change({ phase: "waiting", rests: true, notYet });
+      const { miss, hasWaited } = this.#rest;
+      // The try is complete if it has been measured, or if the learner has let a quick move's moment pass.
+      const isComplete =
+        task.reads !== undefined ||
+        (isMeasured && state.made.some((move) => "request" in move)) ||
+        (hasWaited && nextMoveInUs(task, state) !== undefined);
+      const reason = isComplete ? task.not_yet[miss]?.say : earlyMiss(task, miss, state);
+      this.#change({
+        phase: "waiting",
+        rests: true,
+        notYet: misses[miss]?.holds ? reason : undefined,
+        outcome: outcome(),
+      });
     }
   }
 

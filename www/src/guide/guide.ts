@@ -14,7 +14,7 @@ import { Attempt } from "./attempt.js";
 import { School } from "./course/school.js";
 import { lessonOf } from "./lesson.js";
 import { type Haste, Playback, prefersStillness } from "./playback.js";
-import { changeGuide, FRESH } from "./state.js";
+import { answersAtOnce, changeGuide, FRESH } from "./state.js";
 
 export type { Haste };
 
@@ -106,10 +106,10 @@ export class Guide implements GuideListener {
     this.#first = 0;
     const { at_us, from_us } = lesson.steps[first] ?? {};
     // A step that begins at its own moment has nothing to play.
-    if (first > 0 || (from_us !== undefined && from_us === at_us)) {
+    if (first > this.#stepFrom(-1, 1) || (from_us !== undefined && from_us === at_us)) {
       this.show(first);
-    } else if (first === 0) {
-      this.#playStep(0);
+    } else if (first >= 0) {
+      this.#playStep(first);
     }
   }
 
@@ -129,8 +129,8 @@ export class Guide implements GuideListener {
       this.#arrive(state.at);
     } else if (state.phase === "showing" && state.guessed) {
       this.#attempt.skipToVerdict();
-    } else if (state.at + 1 < state.lesson.steps.length) {
-      this.#playStep(state.at + 1);
+    } else if (this.#stepFrom(state.at, 1) < state.lesson.steps.length) {
+      this.#playStep(this.#stepFrom(state.at, 1));
     } else {
       this.#attempt.stop();
       this.#change({ phase: state.place ? "waiting" : "over" });
@@ -144,12 +144,25 @@ export class Guide implements GuideListener {
   /** Goes to the moment of the previous step, which may be in the previous part of the lesson. */
   back(): void {
     const state = this.#state;
-    const previous = state?.at === 0 && state.place && this.school.neighbour(state.place, -1);
-    if (previous) {
-      this.school.openEndOf(previous);
-    } else if (state) {
-      this.#arrive(Math.max(0, state.phase === "over" ? state.at : state.at - 1));
+    if (!state) {
+      return;
     }
+    const { place, phase, at } = state;
+    const step = phase === "over" ? at : this.#stepFrom(at, -1);
+    const previous = place && this.school.neighbour(place, -1);
+    if (step >= 0) {
+      this.#arrive(step);
+    } else if (previous) {
+      this.school.openEndOf(previous);
+    } else if (place && this.school.followsOpening(place)) {
+      this.school.openPage({ kind: "opening" });
+    } else {
+      this.#arrive(at);
+    }
+  }
+
+  #stepFrom(at: number, by: 1 | -1): number {
+    return this.school.stepFrom(this.#state?.place, at, by);
   }
 
   /** Plays the shown step again. */
@@ -188,7 +201,7 @@ export class Guide implements GuideListener {
   #playStep(at: number): void {
     const playback = this.#playback;
     this.#attempt.stop();
-    playback.goTo(playback.beginUs(at));
+    playback.goTo(playback.beginUs(at, this.#stepFrom(at, -1)));
     if (this.#reopenAt(at)) {
       return;
     }
@@ -197,7 +210,8 @@ export class Guide implements GuideListener {
     // In an exercise, jump straight to the start of a task, since a move made before it would not
     // count.
     const isGraded = this.#state?.exercise && this.#state.lesson.steps[at]?.task;
-    if (isGraded || prefersStillness()) {
+    const hidesStage = this.#state && this.school.endingsAt(this.#state);
+    if (isGraded || hidesStage || prefersStillness()) {
       this.#arrive(at);
     } else {
       playback.later(() => playback.follow(pace), STILL_MS);
@@ -230,7 +244,15 @@ export class Guide implements GuideListener {
   // --- tasks; see `Attempt` ---
 
   choose(answer: number): void {
+    const state = this.#state;
+    const atOnce = state && answersAtOnce(state);
+    if (atOnce && state.phase === "moving") {
+      this.#arrive(state.at);
+    }
     this.#attempt.choose(answer);
+    if (atOnce) {
+      this.check();
+    }
   }
 
   check(): void {

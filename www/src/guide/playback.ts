@@ -114,10 +114,10 @@ export class Playback {
     return this.#moments[at]?.at_us ?? 0;
   }
 
-  /** Returns the moment from which playback runs towards a step. */
-  beginUs(at: number): number {
-    const fromUs = this.#controller.state.guide?.lesson.steps[at]?.from_us ?? 0;
-    return Math.max(this.endUs(at - 1), fromUs);
+  /** Returns the moment from which playback runs towards a step, after the step `previous` was shown. */
+  beginUs(at: number, previous = at - 1): number {
+    const steps = this.#controller.state.guide?.lesson.steps.slice(previous + 1, at + 1) ?? [];
+    return Math.max(this.endUs(previous), ...steps.map(({ from_us = 0 }) => from_us));
   }
 
   /**

@@ -1,13 +1,13 @@
-/**
- * The bar under the ring. It shows the form for requests to the cluster, or the actions for the
- * selected object.
- */
+/** The form for requests under the stage, and the actions that appear beside the selected object. */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
 import { isCalled, type Notice, type Operation } from "../../pkg/raftarium.js";
 import type { GuideState, Step, Task } from "../core/guide-state.js";
+import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
+import type { Subject } from "../core/subject.js";
+import { isBroken } from "../stage/harm/find.js";
 import { type MenuItem, menuFor } from "../stage/menu-items.js";
 import { answerText, replicaName } from "../text/names.js";
 import { say } from "../text/say.js";
@@ -16,6 +16,7 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { payloadOf } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
+import { placeBeside } from "./beside.js";
 import { offersWhy } from "./panel/offers-why.js";
 import { asksQuestion, hasForm } from "./state.js";
 
@@ -38,6 +39,7 @@ export class RaftGuideBar extends Part {
   /** The text in the value field. It is filled in automatically until the user types their own. */
   #value = "";
   #typed = false;
+  readonly #resized = new ResizeObserver(() => this.#place());
 
   static override styles = [
     shared,
@@ -102,21 +104,34 @@ export class RaftGuideBar extends Part {
         color: var(--_success);
         font-weight: 700;
       }
-      /* Keep all actions on one line, so that the stage above does not move. */
       .about {
-        flex-wrap: nowrap;
-        gap: 0.375rem;
-        overflow-x: auto;
-        scrollbar-width: thin;
+        position: absolute;
+        z-index: 3;
+        display: grid;
+        grid-template-columns: 1fr auto;
+        gap: 4px;
+        width: max-content;
+        max-width: min(13rem, var(--_room, 100%));
+        padding: 6px;
+        border: 1px solid var(--_line);
+        border-radius: 14px;
+        background: var(--_surface);
+        box-shadow: 0 8px 24px rgb(0 0 0 / 0.18);
+        font-size: 0.9375rem;
+        visibility: visible;
       }
-      .about button {
-        flex: none;
-        padding-inline: 0.5rem;
+      .about > span,
+      .about > button:not(.plain) {
+        grid-column: 1 / -1;
+        padding-inline: 0.625rem;
       }
-      .about span {
-        flex: 1 0 2rem;
-        max-height: 2lh;
-        overflow: hidden;
+      .about > button:not(.plain) {
+        border-color: var(--_accent);
+        border-radius: 9px;
+        color: var(--_accent);
+      }
+      .about > .plain {
+        grid-column: 2;
       }
     `,
   ];
@@ -133,26 +148,50 @@ export class RaftGuideBar extends Part {
     if (!frame || !guide) {
       return nothing;
     }
-    if (inspected?.kind === "entry" && offersWhy(guide)) {
+    return html`${inspected ? this.#actions(inspected, frame, guide) : nothing}${this.#offers(guide)}${hasForm(guide) ? this.#form(guide) : nothing}`;
+  }
+
+  #actions(inspected: Subject, frame: Frame, guide: GuideState) {
+    if (inspected.kind === "entry" && offersWhy(guide)) {
       const entry = { index: inspected.index, replica: replicaName(inspected.replica) };
       return this.#about(say(words.entry_of, entry), []);
     }
-    const menu = inspected && menuFor(inspected, frame, this.controller.state);
-    if (menu) {
-      return this.#about(menu.title, menu.items);
-    }
-    return html`${this.#offers(guide)}${hasForm(guide) ? this.#form(guide) : nothing}`;
+    const menu = menuFor(inspected, frame, this.controller.state);
+    return menu ? this.#about(menu.title, menu.items) : nothing;
   }
 
-  /**
-   * Updates two attributes for the cluster's style sheet. The bar is hidden while it is `empty`. On
-   * a phone, room is reserved for the bar only while it is `needed`.
-   */
+  /** Sets `empty`, with which the cluster's style sheet gives the bar no room, and places the actions. */
   override updated(): void {
-    const { guide } = this.controller.state;
-    const isInTask = guide && this.#step?.task && !asksQuestion(guide) && guide.phase !== "over";
-    this.toggleAttribute("needed", Boolean(guide && (isInTask || hasForm(guide))));
-    this.toggleAttribute("empty", this.renderRoot.querySelector("button") === null);
+    this.toggleAttribute("empty", this.renderRoot.querySelector("form, .offers") === null);
+    this.#resized.disconnect();
+    for (const element of [this.renderRoot.querySelector(".about"), this.#stage]) {
+      if (element && this.controller.state.inspected) {
+        this.#resized.observe(element);
+      }
+    }
+    this.#place();
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#resized.disconnect();
+  }
+
+  get #stage() {
+    return this.parentElement?.querySelector("raft-stage");
+  }
+
+  #place(): void {
+    const { inspected, frame } = this.controller.state;
+    const box = this.renderRoot.querySelector<HTMLElement>(".about");
+    if (box && this.#stage && inspected && frame) {
+      placeBeside(
+        box,
+        this.#stage,
+        inspected,
+        frame.view.replicas.map(({ id }) => id),
+      );
+    }
   }
 
   #about(title: string, items: readonly MenuItem[]) {
@@ -167,8 +206,8 @@ export class RaftGuideBar extends Part {
     // Hide one-way link actions, so that a beginner always cuts and heals both directions at once.
     const shown = offered.filter((item) => !isOneWay(item));
     const isStuck = step?.task && !step.task.guess && shown.length === 0;
-    return html`<div class="about">
-      <span>${isStuck ? say(words.nothing_to_do, { subject: title }) : title}</span>
+    return html`<div class="about" role="group" aria-label=${title}>
+      <span class=${shown.length > 0 ? "unseen" : ""}>${isStuck ? say(words.nothing_to_do, { subject: title }) : title}</span>
       ${(
         step?.task
           ? shown.filter(({ refused }) => refused === undefined)
@@ -194,13 +233,13 @@ export class RaftGuideBar extends Part {
   }
 
   /**
-   * Clears the selection, so that the bar shows the form again. For a keyboard user, returns the
+   * Clears the selection, which closes the actions. For a keyboard user, returns the
    * focus to the stage.
    */
   readonly #close = ({ detail: clicks }: MouseEvent) => {
     this.controller.inspect(undefined);
     if (clicks === 0) {
-      this.parentElement?.querySelector("raft-stage")?.focus();
+      this.#stage?.focus();
     }
   };
 
@@ -272,7 +311,7 @@ export class RaftGuideBar extends Part {
     return {
       asked: putIn(operation),
       said: written ? words.saved : answerText(answer),
-      done: written,
+      done: written && !(frame && isBroken(frame.view)),
     };
   }
 

@@ -8,10 +8,10 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import type { GuidedController } from "./controller.js";
 import { factsStyles } from "./decide/facts.js";
-import { harmStyles } from "./decide/harm.js";
 import { buttons } from "./panel/buttons.js";
 import { columnStyles } from "./panel/column.css.js";
 import { feedback } from "./panel/feedback.js";
+import { flawNote } from "./panel/flaw-note.js";
 import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "./panel/focus.js";
 import { guideStyles } from "./panel/raft-guide.css.js";
 import { whereabouts } from "./panel/whereabouts.js";
@@ -40,7 +40,6 @@ export class RaftGuide extends Part {
     studentStyles,
     nameStyles,
     factsStyles,
-    harmStyles,
   ];
 
   /** True if the buttons at the lower edge hide some of the text. */
@@ -96,8 +95,12 @@ export class RaftGuide extends Part {
     if (!state) {
       return nothing;
     }
+    const endings = controller.guide.school.endingsAt(state);
+    this.toggleAttribute("compares", endings !== undefined);
     return html`${whereabouts(controller, state)}
       <div class="words" aria-live="polite">${stepWords(controller, state)}</div>
+      ${endings ? html`<raft-endings .controller=${controller} .endings=${endings}></raft-endings>` : nothing}
+      ${flawNote(controller, state)}
       <div class="act">
         ${this.hasMore ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}
         ${buttons(controller, state, this.#explore)}
@@ -145,7 +148,9 @@ export class RaftGuide extends Part {
     const answer = this.renderRoot.querySelector<HTMLElement>(".answer");
     const text = answer?.textContent?.trim() ?? "";
     if (answer && text !== "" && text !== this.#feedback) {
-      this.scrollTop = answer.offsetTop;
+      const height = (name: string) => this.renderRoot.querySelector(name)?.clientHeight ?? 0;
+      const toItsEnd = answer.offsetTop + answer.offsetHeight + height(".act") - this.clientHeight;
+      this.scrollTop = Math.min(toItsEnd, answer.offsetTop - height(".where"));
     }
     this.#feedback = text;
   }

@@ -28,7 +28,7 @@ export function asksQuestion({ lesson, at, reached, phase }: GuideState): boolea
 /** True if the current screen should show the form that writes a value to the cluster. */
 export function hasForm(state: GuideState): boolean {
   const { may = [], task } = state.lesson.steps[state.at] ?? {};
-  if (state.phase === "over" || asksQuestion(state)) {
+  if (state.phase === "over" || asksQuestion(state) || task?.reads !== undefined) {
     return false;
   }
   // Every task allows requests, but in a lesson a task needs the form only if its solution has a
@@ -50,6 +50,7 @@ export const FRESH = {
   solved: false,
   hints: 0,
   notYet: undefined,
+  outcome: undefined,
   used: 0,
   made: [],
   rests: false,
@@ -60,3 +61,12 @@ export const FRESH = {
   ended: false,
   corrected: false,
 } as const;
+
+/** True if choosing an answer also submits it: in “Be a replica”, and in a question that plays nothing. */
+export function answersAtOnce({ lesson, at }: GuideState): boolean {
+  const { ruling, task, at_us } = lesson.steps[at] ?? {};
+  return (
+    ruling !== undefined ||
+    (task?.guess !== undefined && !task.guess.several && task.until_us === at_us)
+  );
+}

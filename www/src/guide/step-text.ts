@@ -1,11 +1,10 @@
 /**
- * Renders the text of a step. Names such as “R3”, “x = 7”, “term 2”, “entry 4” and “you” are styled
- * like the objects on the stage, and pointing at a name or its object highlights both. The names
+ * Renders the text of a step. Names such as “R3”, “x = 7”, “term 2” and “entry 4” stand out, a term
+ * in its colour. Pointing at a name or its object highlights both. The names
  * are plain spans, so the text reads the same.
  */
 import { css, html } from "lit";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
-import type { View } from "../../pkg/raftarium.js";
 import { termColour } from "../canvas/palette.js";
 import type { Controller } from "../core/controller.js";
 import { hasName, type Name } from "../core/subject.js";
@@ -13,17 +12,13 @@ import { styled } from "../ui/styled.js";
 import { EXAM } from "./course/course.js";
 import { glossaryStyles, wordMarker } from "./glossary.js";
 
-/**
- * Matches the names in a step's text. `packaging/first-picture.mjs` marks the first step's names in
- * the same way.
- */
+/** Matches the names in a step's text. */
 const NAMES = new RegExp(
   [
     String.raw`\bR(?<replica>\d+)\b`,
     String.raw`\b(?<value>[a-z]\s?=\s?\w+)`,
     String.raw`\b(?:${words.name_term})\s(?<term>\d+)\b`,
     String.raw`\b(?:${words.name_entry})\s(?<entries>\d+(?:(?:,|\s(?:${words.name_and}|${words.name_to}))\s\d+)*)\b`,
-    String.raw`\b(?<you>${words.name_you})\b(?![’'])`,
   ].join("|"),
   "gi",
 );
@@ -41,22 +36,16 @@ export interface Piece {
   readonly names: readonly Name[];
 }
 
-/**
- * Splits a text into names and the ordinary text between them. “You” is a name only at its first
- * occurrence, and only if `hasClient` is true.
- */
-export function piecesOf(text: string, hasClient: boolean): Piece[] {
+/** Splits a text into names and the ordinary text between them. */
+export function piecesOf(text: string): Piece[] {
   const pieces: Piece[] = [];
   let end = 0;
-  let wantsYou = hasClient;
+
   for (const found of text.matchAll(NAMES)) {
     const names = namesIn(found.groups ?? {});
-    const isYou = names[0]?.kind === "you";
-    if (!isYou || wantsYou) {
-      pieces.push({ text: text.slice(end, found.index), names: [] }, { text: found[0], names });
-      end = found.index + found[0].length;
-      wantsYou &&= !isYou;
-    }
+
+    pieces.push({ text: text.slice(end, found.index), names: [] }, { text: found[0], names });
+    end = found.index + found[0].length;
   }
   return [...pieces, { text: text.slice(end), names: [] }];
 }
@@ -67,16 +56,11 @@ export function piecesOf(text: string, hasClient: boolean): Piece[] {
  */
 export function stepText(controller: Controller, text = "") {
   const { guide } = controller.state;
-  const about = guide?.lesson.steps[guide.at]?.about ?? [];
-  const hasClient = about.some(
-    (subject) =>
-      subject === "client" ||
-      ("message" in subject && Object.values(subject.message).includes("client")),
-  );
+
   // Don't show glossary tooltips in the exam, since a definition could reveal the answer.
   const isExam = guide?.place?.chapter === EXAM;
   const withWords = isExam ? (plain: string) => plain : wordMarker();
-  return piecesOf(text, hasClient).map((piece) =>
+  return piecesOf(text).map((piece) =>
     piece.names.length === 0 ? withWords(piece.text) : nameSpan(controller, piece),
   );
 }
@@ -91,9 +75,7 @@ function namesIn({ replica, value, term, entries }: Record<string, string | unde
   if (term) {
     return [{ kind: "term", number: Number(term) }];
   }
-  return entries
-    ? indicesIn(entries).map((number) => ({ kind: "entry", number }))
-    : [{ kind: "you" }];
+  return entries ? indicesIn(entries).map((number) => ({ kind: "entry", number })) : [];
 }
 
 /** Returns the indices in a text such as “3”, “3 and 5” or “3 to 5”. */
@@ -106,15 +88,16 @@ function indicesIn(text: string): number[] {
 }
 
 function nameSpan(controller: Controller, { text, names }: Piece) {
-  const { frame, pointing } = controller.state;
-  const { look, term } = lookOf(names, frame?.view);
+  const { pointing } = controller.state;
+  const [first] = names;
+  const term = first?.kind === "term" ? first.number : 0;
   const point = () => controller.set({ pointing: { on: "text", names } });
   // Lifting a finger fires `pointerleave`, so ignore it. The stage clears the highlight at the next
   // touch.
   const leave = ({ pointerType }: PointerEvent) =>
     pointerType === "touch" || controller.set({ pointing: undefined });
   return html`<span
-    class="name ${look}"
+    class="name ${first?.kind}"
     ?data-lit=${names.some((name) => hasName(pointing?.names ?? [], name))}
     ${styled(term > 0 ? { "--_term": termColour(term) } : {})}
     @pointerenter=${point}
@@ -124,73 +107,24 @@ function nameSpan(controller: Controller, { text, names }: Piece) {
   >`;
 }
 
-/** Returns the classes of a name, and the term whose colour it has, or 0 for none. */
-function lookOf([name]: readonly Name[], view: View | undefined): { look: string; term: number } {
-  const replicas = view?.replicas ?? [];
-  switch (name?.kind) {
-    case "replica": {
-      const replica = replicas.find(({ id }) => id === name.number);
-      return replica?.status === "crashed"
-        ? { look: "replica crashed", term: 0 }
-        : { look: `replica ${replica?.role ?? ""}`, term: replica?.term ?? 0 };
-    }
-    case "term":
-      return { look: "term", term: name.number };
-    case "entry": {
-      // Use no colour if the replicas have entries of different terms at this index.
-      const terms = new Set(
-        replicas.flatMap(({ log }) => log.terms[name.number - log.first_index] ?? []),
-      );
-      return { look: "entry", term: terms.size === 1 ? Math.max(...terms) : 0 };
-    }
-    default:
-      return { look: name?.kind ?? "", term: 0 };
-  }
-}
-
-/**
- * The styles of names. They use outlines, which take no room, so that a name does not move when its
- * replica changes.
- */
+/** The styles of names. */
 export const nameStyles = css`
   ${glossaryStyles}
   .name {
-    --_term: var(--_muted);
-    padding-inline: 0.3em;
     border-radius: 0.3em;
-    outline: 1.5px solid var(--_term);
-    outline-offset: -1.5px;
-    background: color-mix(in srgb, var(--_term) 16%, var(--_surface));
-    color: var(--_ink);
-    font-size: 0.9em;
-    font-weight: 700;
-    line-height: 1;
     white-space: nowrap;
     cursor: default;
   }
-  .name.replica {
-    border-radius: 1em;
+  .name:is(.value, .term) {
+    font-weight: 700;
   }
-  .name.leader {
+  .name.term {
+    --_term: var(--_muted);
+    padding-inline: 0.3em;
     background: var(--_term);
     /* White on a dark colour, and black on a light one. */
     color: oklch(from var(--_term) clamp(0, (0.6 - l) * 1000, 1) 0 0);
-  }
-  .name:is(.candidate, .pre_candidate, .crashed) {
-    outline-style: dashed;
-  }
-  .name:is(.crashed, .value, .you) {
-    background: var(--_surface);
-  }
-  .name.value {
-    outline-color: var(--_line);
-  }
-  .name.you {
-    outline-color: var(--_ink);
-  }
-  .name.term {
-    outline-style: none;
-    background: color-mix(in srgb, var(--_term) 28%, var(--_surface));
+    font-size: 0.94em;
   }
   .name[data-lit] {
     outline: 2.5px solid var(--_accent);

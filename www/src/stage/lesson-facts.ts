@@ -1,6 +1,6 @@
 /**
  * Chooses the facts that are written as notes on a lesson's stage: client sessions, slow links,
- * slow disks, and a deliberately broken rule.
+ * slow disks and regions.
  */
 import glossary from "../../../src/text/en/glossary.json" with { type: "json" };
 import words from "../../../src/text/en/stage.json" with { type: "json" };
@@ -9,11 +9,12 @@ import type { GuideState } from "../core/guide-state.js";
 import { type Latencies, latenciesAfter, timesOf } from "../core/world/latencies.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { EXAM } from "../guide/course/course.js";
-import { flawStory } from "../text/flaws.js";
 import { duration, replicaName } from "../text/names.js";
 import { say } from "../text/say.js";
 import { PERSON } from "../wasm/person.js";
+import type { Regions } from "./paint/lesson/regions.js";
 import { pairsOf } from "./paint/world/links.js";
+import { groupsOf } from "./paint/world/partitions.js";
 import { endOf, LINKED_MAX } from "./paint/world/tracks.js";
 
 /**
@@ -46,11 +47,6 @@ export interface NumberedCell {
 }
 
 export interface Facts {
-  /**
-   * The note about a broken rule. `rule` names the rule, unless that would give an answer away or
-   * several rules are broken.
-   */
-  readonly flaw: { readonly title: string; readonly rule?: string | undefined } | undefined;
   readonly remarks: readonly Remark[];
   readonly slowLinks: readonly { from: number; to: number; text: string }[];
   readonly cells: readonly NumberedCell[];
@@ -99,7 +95,6 @@ export function factsOf(guide: GuideState, run: RunningWorld, view: View): Facts
     remarks.unshift({ end: -PERSON, lines: far.length > 0 ? [...brief, ...near] : brief, brief });
   }
   return {
-    flaw: flawNote(guide, view),
     remarks,
     slowLinks: slowLinks(latencies, replicas.length),
     cells,
@@ -195,21 +190,23 @@ function distances(latencies: Latencies, replicas: readonly ReplicaView[]) {
   return { far: linesOf(true), near: linesOf(false) };
 }
 
-function flawNote(
-  { lesson, at, place }: GuideState,
-  { flaws: [flaw, other] }: View,
-): Facts["flaw"] {
-  if (flaw === undefined || place?.chapter === EXAM) {
-    return undefined;
-  }
-  if (lesson.steps[at]?.task) {
-    // Say only that there is a bug, and only in the shipped lessons, because a teacher's exercise
-    // may ask whether there is one.
-    return place && { title: words.has_a_bug };
-  }
-  const asksLater = lesson.steps.slice(at).some(({ task }) => task);
+/** Groups the replicas into regions: replicas with a fast link between them share one. */
+export function regionsOf(run: RunningWorld, view: View, names: readonly string[] = []): Regions {
+  const latencies = latenciesAfter(run.scenario, run.actionsUntil(view.now_us));
+  const isNear = (from: number, to: number) => !timeOn(latencies, from, to).isSlow;
+  const groups = groupsOf(
+    view.replicas.map(({ id }) => id),
+    (a, b) => isNear(a, b) && isNear(b, a),
+  );
+  const heads = groups.map(([head = 1]) => head);
   return {
-    title: words.rule_is_off,
-    rule: asksLater || other ? undefined : flawStory(flaw)?.title,
+    groups,
+    // The names no longer fit if the learner has changed the distances.
+    names: names.length === groups.length ? names : [],
+    client: Math.max(
+      0,
+      heads.findIndex((head) => isNear(-PERSON, head)),
+    ),
+    distances: heads.slice(1).map((head, at) => timeOn(latencies, heads[at] ?? head, head).text),
   };
 }

@@ -42,6 +42,7 @@ export class RaftStageA11y extends LitElement {
     moved: { attribute: false },
     freeze: { attribute: false },
     entries: { attribute: false },
+    values: { attribute: false },
     current: { state: true },
   };
   declare frame: Frame | undefined;
@@ -56,6 +57,8 @@ export class RaftStageA11y extends LitElement {
   declare freeze: () => void;
   /** Returns the visible log entries, row by row. */
   declare entries: () => readonly Item[];
+  /** Returns the applied values that are drawn at a replica. */
+  declare values: (replica: ReplicaView) => readonly string[];
   /** The subject that gets the focus when the user tabs to the stage. */
   declare private current: Subject | undefined;
 
@@ -199,9 +202,13 @@ export class RaftStageA11y extends LitElement {
 
   #replica(replica: ReplicaView, view: View): Item {
     const selected = this.selected.includes(replica.id);
+    const values = this.values(replica).join(", ");
     return {
       subject: { kind: "replica", id: replica.id },
-      label: replicaLabel(replica, view) + (selected ? words.is_selected : ""),
+      label:
+        replicaLabel(replica, view) +
+        (values && say(words.holds, { values })) +
+        (selected ? words.is_selected : ""),
       pressed: selected,
     };
   }

@@ -5,7 +5,7 @@
 import { html, nothing, type PropertyValues } from "lit";
 import stageWords from "../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
-import type { Notice, StepSubject } from "../../pkg/raftarium.js";
+import type { Notice, ReplicaView, StepSubject } from "../../pkg/raftarium.js";
 import { pointOn } from "../canvas/pixels.js";
 import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
@@ -17,13 +17,14 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
 import { entryItems } from "./entry-items.js";
-import { framePicture } from "./frame-picture.js";
+import { framePicture, harmShown } from "./frame-picture.js";
+import { harmText } from "./harm/harm.js";
 import { hoverText } from "./hover-text.js";
 import { LogDrag } from "./log-drag.js";
 import { logTools, placeLogTools } from "./log-tools.js";
 import { LongPress } from "./long-press.js";
 import { type MenuItem, menuFor } from "./menu-items.js";
-import type { StageParts } from "./paint/layout.js";
+import type { Disc, Layout, StageParts } from "./paint/layout.js";
 import type { Rect } from "./paint/layout-tables.js";
 import { Spotlight } from "./paint/lesson/spotlight.js";
 import { Stage } from "./paint/stage.js";
@@ -183,15 +184,15 @@ export class RaftStage extends Part {
     if (frame.view.replicas.length !== this.#fitted) {
       this.#fit();
     }
-    const lesson = this.plain && { ...this.plain, logs: this.shown?.logs ?? false };
+    const lesson = this.plain;
     this.#stage?.draw({
-      ...framePicture(this.controller, frame, details, lesson),
+      ...framePicture(this.controller, frame, details, lesson, this.shown),
       focus: this.pointed ?? this.hovered ?? state.opened ?? state.inspected,
       spotlight: lesson ? this.#step.spotlight(this.#motion.matches) : new Spotlight(),
       named: this.#step.named,
       reducedMotion: this.#motion.matches,
     });
-    this.toggleAttribute("data-complete", this.#stage?.isComplete);
+
     // A message's menu needs the message's position, which is known only after drawing.
     if (state.opened && !this.renderRoot.querySelector("raft-action-menu")) {
       this.requestUpdate();
@@ -215,7 +216,8 @@ export class RaftStage extends Part {
   }
 
   override render() {
-    const { frame, playing, selected } = this.controller.state;
+    const { frame, playing, selected, run, guide } = this.controller.state;
+    const harm = frame && harmShown(run, frame.view, this.plain && guide);
     return html`
       <canvas class="back" aria-hidden="true"></canvas>
       <canvas class="between" aria-hidden="true"></canvas>
@@ -241,8 +243,10 @@ export class RaftStage extends Part {
         .moved=${this.#movedTo}
         .freeze=${this.#freeze}
         .entries=${this.#entries}
+        .values=${this.#values}
         @keydown=${this.#keydown}
       ></raft-stage-a11y>
+      <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
       ${this.#tooltip()} ${this.#menu()} ${this.bare ? nothing : html`<raft-partition .controller=${this.controller}></raft-partition>`} ${logTools(this.controller, this.#stage, this.bare)}
     `;
   }
@@ -255,6 +259,21 @@ export class RaftStage extends Part {
     return this.#stage?.boxesOf(subject) ?? [];
   }
 
+  /** The layout of the last frame, in layout units. */
+  get layout(): Layout | undefined {
+    return this.#stage?.layout;
+  }
+
+  /** Returns the position of a subject in CSS pixels, or `undefined` if it is not on the stage. */
+  placeOf(subject: Subject): Disc | undefined {
+    return this.#stage?.place(subject);
+  }
+
+  /** Returns the values that are drawn at a replica. The laboratory's ring has a table for them. */
+  readonly #values = (replica: ReplicaView) => {
+    const { run } = this.controller;
+    return (this.shown?.round && run?.look(() => run.details.held(replica).applied)) || [];
+  };
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
   #turnTo(subject: Subject): void {
     if (subject.kind === "replica" && this.controller.state.splitting) {
@@ -311,7 +330,7 @@ export class RaftStage extends Part {
   #anchor(subject: Subject): Anchor | undefined {
     const place = this.#stage?.place(subject);
     const logs = this.#stage?.grid?.plan.area;
-    const logsLeft = logs && logs.x * (this.#stage?.zoom ?? 1);
+    const logsLeft = this.shown?.round ? undefined : logs && logs.x * (this.#stage?.zoom ?? 1);
     return place && { ...place, width: this.clientWidth, height: this.clientHeight, logsLeft };
   }
 

@@ -9,7 +9,7 @@ import type { Name } from "../core/subject.js";
 import { Spotlight } from "./paint/lesson/spotlight.js";
 
 /** The duration of the fade that dims the rest of the stage once the step's moment is reached. */
-const DIMMING_MS = 320;
+const FADE_IN_MS = 320;
 
 export class StepLink {
   readonly #controller: () => Controller;
@@ -33,7 +33,7 @@ export class StepLink {
     }
     const nowMs = performance.now();
     this.#restsSinceMs ??= nowMs - 1;
-    const strength = atOnce ? 1 : Math.min(1, (nowMs - this.#restsSinceMs) / DIMMING_MS);
+    const strength = atOnce ? 1 : Math.min(1, (nowMs - this.#restsSinceMs) / FADE_IN_MS);
     if (strength < 1) {
       this.#controller().redraw();
     }

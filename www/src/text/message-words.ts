@@ -317,3 +317,8 @@ function appendWords(
   }
   return taught.terms ? say(words.i_lead_term, { term }) : words.i_lead;
 }
+
+/** Returns the short form of a command with room around its sign: “x=7” becomes “x = 7”. */
+export function spaced(command: string): string {
+  return command.replace("=", " = ");
+}

@@ -15,10 +15,10 @@ export function saveRecording(recording: Recording): string {
   return download(name, "application/json", JSON.stringify(recording, null, 2));
 }
 
-/** Downloads a text as a file. Returns the message for the user. */
-export function download(name: string, type: string, text: string): string {
+/** Downloads a text or a picture as a file. Returns the message for the user. */
+export function download(name: string, type: string, content: string | Blob): string {
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([text], { type }));
+  link.href = URL.createObjectURL(new Blob([content], { type }));
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), READ_MS);

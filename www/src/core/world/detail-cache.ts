@@ -2,8 +2,16 @@
  * Caches the details that the stage shows and that the `View` lacks. Each detail costs a call into
  * the core, so it is fetched again only when it may have changed.
  */
-import type { MessageDetail, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import type {
+  MessageDetail,
+  PairView,
+  ReplicaView,
+  Simulation,
+  View,
+} from "../../../pkg/raftarium.js";
+import { payloadOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
+import type { DiskState } from "./details.js";
 import { type Details, endingIn } from "./details.js";
 
 /**
@@ -20,6 +28,7 @@ const TRACKED_MAX = 9;
 const KNOWN_MAX = 5000;
 /** The number of entries at the end of a log that are searched for the newest value. */
 const HELD_BACK = 8;
+const HELD_KEYS = 2;
 /** The number of entries at the end of a log for which the stage fetches full details. */
 const STAGE_ENTRIES = 16;
 /** The number of notices that are searched for the outcome of the user's latest request. */
@@ -98,31 +107,47 @@ export class DetailCache implements Details {
     const { id, status, log, commit_index, last_applied } = replica;
     const stamp = `${status} ${log.terms.at(-1)} ${log.last_index} ${commit_index} ${last_applied}`;
     return this.#detail(`held ${id}`, stamp, (world) => {
-      const stored = (key?: string) => {
-        const pair = world.store(id, STAGE_PAIRS).find((pair) => pair.key === (key ?? pair.key));
-        return pair && { text: `${pair.key}=${pair.value}`, sure: true };
+      const entries = status === "crashed" ? [] : world.replica(id, HELD_BACK).entries;
+      const writes = entries.flatMap(({ index, command }) =>
+        command && !("get" in command.operation)
+          ? [{ index, key: payloadOf(command.operation).key }]
+          : [],
+      );
+      const recency = ({ key }: PairView) => writes.findLastIndex((write) => write.key === key);
+      const pairs = world.store(id, STAGE_PAIRS);
+      const newest = pairs.toSorted((a, b) => recency(b) - recency(a)).slice(0, HELD_KEYS);
+      const last = writes.at(-1)?.index ?? 0;
+      return {
+        applied: pairs
+          .filter((pair) => newest.includes(pair))
+          .map(({ key, value }) => `${key}=${value}`),
+        pending: last > last_applied ? world.logCommands(id, last, 1)[0] : undefined,
       };
-      for (
-        let index = log.last_index;
-        index > Math.max(0, log.last_index - HELD_BACK);
-        index -= 1
-      ) {
-        const operation = world.entry(id, index)?.command?.operation;
-        if (operation && !("get" in operation)) {
-          const logged = {
-            text: world.logCommands(id, index, 1)[0] ?? "",
-            sure: index <= commit_index,
-          };
-          // An applied entry may have had no effect, for example if it repeats a request. So read
-          // the value from the store.
-          return (
-            (index <= last_applied && "put" in operation && stored(operation.put.key)) || logged
-          );
-        }
-      }
-      // The writes are in a snapshot, or further back.
-      return stored();
     });
+  }
+
+  disk(view: View, { id, status }: ReplicaView): DiskState {
+    const lostWrite =
+      status === "crashed" &&
+      this.#detail(`write ${id}`, view.events, (world) => {
+        const notices = world.journal(ENDING_BACK);
+        const crash = notices.findLast(
+          ({ what }) =>
+            "done" in what && "crash" in what.done.action && what.done.action.crash.replica === id,
+        );
+        return notices.some(
+          ({ event, what }) =>
+            event === crash?.event &&
+            "write_interrupted" in what &&
+            what.write_interrupted.whole < what.write_interrupted.records,
+        );
+      });
+    return { stored: this.replica(view, id).disk, lostWrite };
+  }
+
+  /** Returns the result of `derive`, which is called once for each event. */
+  derived<T>(name: string, view: View, derive: (world: Simulation, view: View) => T): T {
+    return this.#detail(name, view.events, (world) => derive(world, view));
   }
 
   /** Returns the disk, the sessions and the last entries of a replica. */

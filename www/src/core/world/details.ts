@@ -3,6 +3,7 @@
  * external run may too.
  */
 import type {
+  DiskView,
   FollowerView,
   LogsView,
   MessageDetail,
@@ -11,15 +12,6 @@ import type {
   ReplicaView,
   View,
 } from "../../../pkg/raftarium.js";
-
-/**
- * The text of a value in a replica's log. `sure` is true if the replica knows that the value is
- * committed.
- */
-export interface Held {
-  readonly text: string;
-  readonly sure: boolean;
-}
 
 export interface Details {
   /**
@@ -46,11 +38,7 @@ export interface Details {
   message(id: number): MessageDetail | undefined;
   /** The notice with which the user's latest request ended: its answer, or that the client gave up. */
   ending(view: View): Notice | undefined;
-  /**
-   * Returns the newest write among the last entries of a replica's log. If those entries hold no
-   * write, returns the first key-value pair in the replica's store.
-   */
-  held(replica: ReplicaView): Held | undefined;
+  held(replica: ReplicaView): Held;
   /**
    * A counter that increases whenever the world jumps to another moment, for example during a seek.
    */
@@ -64,4 +52,18 @@ export function endingIn(notices: readonly Notice[], client: number): Notice | u
       ("answered" in what && what.answered.client === client) ||
       ("gave_up" in what && what.gave_up.client === client),
   );
+}
+
+/** The values that a lesson shows in a replica, each in the form “x=7”. A crashed replica has none. */
+export interface Held {
+  /** The applied values of at most two keys. If the store has more, these are the last ones written. */
+  readonly applied: readonly string[];
+  /** The newest write that is in the log, and is not applied yet. */
+  readonly pending: string | undefined;
+}
+
+export interface DiskState {
+  readonly stored: DiskView;
+  /** True if the replica is down, and its crash interrupted a write. */
+  readonly lostWrite: boolean;
 }

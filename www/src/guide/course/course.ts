@@ -10,8 +10,13 @@ export interface Chapter {
   readonly about: string;
   /** The parts. A part's position is its identity in addresses and in saved progress. */
   readonly parts: readonly ChapterPart[];
-  /** The numbers of all parts, from 1, in teaching order. By default that is the order of `parts`. */
+  /** The numbers of the parts, from 1, in teaching order. By default that is the order of `parts`. */
   readonly order?: readonly number[];
+  /** The numbers of the parts that `order` leaves out. They are offered after the lesson, as “More practice”. */
+  readonly practice?: readonly number[];
+  /** The steps that Next and Back pass over, such as "8.2" for part 8, step 2. Their addresses still open them. */
+  readonly skipped?: readonly string[];
+  readonly endings?: readonly Endings[];
   /** The summary of Raft's rule that is shown as a card at the end of the lesson. */
   readonly rule?: Rule;
   /** For each theme of the exam, the number of the lesson that teaches it. */
@@ -28,6 +33,21 @@ export type ChapterPart = string | { readonly title: string; readonly steps: rea
 export interface Screen {
   readonly say?: string;
   readonly task?: unknown;
+}
+
+/** A run with a rule off and on. The last step of the part `on` shows both endings. */
+export interface Endings {
+  /** The numbers of the two parts. */
+  readonly off: number;
+  readonly on: number;
+  /** The number of the step of `off` whose text first says that the rule is off. The default is 1. */
+  readonly from?: number;
+  /** A few words on each run. */
+  readonly without: string;
+  readonly with: string;
+  /** The heading of the good ending, and that of a bad one that no checker reports. */
+  readonly good: string;
+  readonly bad?: string;
 }
 
 export interface Rule {
@@ -92,6 +112,9 @@ export function destinationIn(text: string): Destination | undefined {
 
 /** Returns the address of a page: `lessons`, `rules`, `exam` or `lesson-3.rule`. */
 export function pageText(page: CoursePage): string {
+  if (page.kind === "opening") {
+    return "lesson-1";
+  }
   return page.kind === "end" ? `lesson-${page.chapter + 1}.rule` : page.kind;
 }
 

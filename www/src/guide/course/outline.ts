@@ -6,6 +6,8 @@ export interface Section {
   /** The index of the part in its file. */
   readonly part: number;
   readonly steps: readonly Screen[];
+  /** The indices of the steps that are not skipped. */
+  readonly shown: readonly number[];
 }
 
 /** A subject of the exam. */
@@ -29,25 +31,54 @@ export function orderOf({ order, parts }: Chapter): number[] {
 export function sectionsOf(
   chapter: Chapter,
   stepsOfStory: (name: string) => readonly Screen[],
+  parts = orderOf(chapter),
 ): Section[] {
-  return orderOf(chapter).map((part) => {
+  return parts.map((part) => {
     const source = chapter.parts[part];
+    const steps = typeof source === "string" ? stepsOfStory(source) : (source?.steps ?? []);
     return {
       part,
-      steps: typeof source === "string" ? stepsOfStory(source) : (source?.steps ?? []),
+      steps,
+      shown: [...steps.keys()].filter((step) => !isSkipped(chapter, part, step)),
     };
   });
 }
 
+export function isSkipped(chapter: Chapter | undefined, part: number, step: number): boolean {
+  return chapter?.skipped?.includes(`${part + 1}.${step + 1}`) ?? false;
+}
+
+/** The times that a learner is assumed to need for a screen, in seconds. */
+const SECONDS = { reading: 20, question: 35, task: 90 };
+
+/** Estimates the minutes that some sections take. */
+export function minutesOf(sections: readonly Section[]): number {
+  const seconds = sections.flatMap(({ steps, shown }) =>
+    shown.map((step) => {
+      const task = steps[step]?.task;
+      return SECONDS[
+        !task
+          ? "reading"
+          : "guess" in Object(task) || "decide" in Object(task)
+            ? "question"
+            : "task"
+      ];
+    }),
+  );
+  return Math.ceil(seconds.reduce((sum, each) => sum + each, SECONDS.reading) / 60);
+}
+
 /** Returns the number of steps in some sections. */
 export function stepsIn(sections: readonly Section[]): number {
-  return sections.reduce((sum, { steps }) => sum + steps.length, 0);
+  return sections.reduce((sum, { shown }) => sum + shown.length, 0);
 }
 
 /** Returns the index of a part's step among all steps of its chapter. */
 export function screenOf(sections: readonly Section[], part: number, step: number): number {
   const before = sections.findIndex((section) => section.part === part);
-  return stepsIn(sections.slice(0, before)) + step;
+  const earlier = sections[before]?.shown.filter((other) => other < step).length;
+  // A part for practice comes after all the others.
+  return earlier === undefined ? stepsIn(sections) : stepsIn(sections.slice(0, before)) + earlier;
 }
 
 /** Returns the index of the last step that has a task, or -1. Solving that task solves the part. */

@@ -6,8 +6,17 @@ import type { CoursePage, GuideState, Place } from "../../core/guide-state.js";
 import type { State } from "../../core/state.js";
 import type { WorldSource } from "../../core/world/running-world.js";
 import { enterCore } from "../../wasm/load.js";
+import type { Endings } from "./course.js";
 import { type Chapter, type Destination, EXAM, type Screen, type Stop } from "./course.js";
-import { lastTaskIn, orderOf, type Section, sectionsOf, type Theme, themesOf } from "./outline.js";
+import {
+  isSkipped,
+  lastTaskIn,
+  orderOf,
+  type Section,
+  sectionsOf,
+  type Theme,
+  themesOf,
+} from "./outline.js";
 import { Progress } from "./progress.js";
 
 /** The learner's progress, which all elements of a page share. */
@@ -19,6 +28,8 @@ export class School {
   /** The lessons and the exam. Until `load` has finished, this is lesson 1 alone. */
   chapters: readonly Chapter[] = [firstLesson];
   readonly progress = progress;
+  /** True if the page shows a screen of its own before lesson 1. */
+  hasOpening = false;
   readonly #controller: Controller;
   readonly #beginAt: (step: number, place: Place) => void;
 
@@ -46,6 +57,40 @@ export class School {
   sectionsOf(chapter: number): Section[] {
     const file = this.chapters[chapter];
     return file ? sectionsOf(file, (name) => this.#stepsOfStory(name)) : [];
+  }
+
+  /** Returns the parts that a chapter offers as more practice. */
+  practiceOf(chapter: number): Section[] {
+    const file = this.chapters[chapter];
+    const parts = file?.practice?.map((number) => number - 1) ?? [];
+    return file ? sectionsOf(file, (name) => this.#stepsOfStory(name), parts) : [];
+  }
+
+  /** Returns the next or previous step that is not skipped. The result may be beyond the part's steps. */
+  stepFrom(place: Place | undefined, step: number, by: 1 | -1): number {
+    const skips = place && isSkipped(this.chapters[place.chapter], place.part, step + by);
+    return skips ? this.stepFrom(place, step + by, by) : step + by;
+  }
+
+  /** Returns the number of screens that come before a chapter's first part. */
+  screensBefore(chapter: number): number {
+    return chapter === 0 && this.hasOpening ? 1 : 0;
+  }
+
+  /** True if the opening screen comes right before this part. */
+  followsOpening({ chapter, part }: Place): boolean {
+    return this.screensBefore(chapter) > 0 && part === this.startOf(chapter).part;
+  }
+
+  /** Returns the two endings that a step shows in place of the stage, if any. */
+  endingsAt({
+    place,
+    lesson,
+    at,
+  }: Pick<GuideState, "place" | "lesson" | "at">): Endings | undefined {
+    const all =
+      place && at === lesson.steps.length - 1 ? this.chapters[place.chapter]?.endings : undefined;
+    return all?.find(({ on }) => on - 1 === place?.part);
   }
 
   #stepsOfStory(name: string): readonly Screen[] {
@@ -86,7 +131,8 @@ export class School {
   /** Returns the part that is `by` parts further in teaching order, within the same chapter. */
   neighbour(place: Place, by: 1 | -1): Place | undefined {
     const file = this.chapters[place.chapter];
-    const order = file ? orderOf(file) : [];
+    const practice = file?.practice?.map((number) => number - 1) ?? [];
+    const order = file && !practice.includes(place.part) ? orderOf(file) : practice;
     const part = order[order.indexOf(place.part) + by];
     return part === undefined ? undefined : { ...place, part };
   }
@@ -94,7 +140,10 @@ export class School {
   /** Returns the step at which the learner left a lesson, or else its first step. */
   stopIn(chapter: number): Stop {
     const stop = progress.stops.find(({ place }) => place.chapter === chapter);
-    return stop && this.#source(stop.place) ? stop : { place: this.startOf(chapter), step: 0 };
+    const start = this.startOf(chapter);
+    return stop && this.#source(stop.place)
+      ? stop
+      : { place: start, step: this.stepFrom(start, -1, 1) };
   }
 
   /**
@@ -111,7 +160,7 @@ export class School {
   // --- navigation ---
 
   /** Opens a part at a step. Returns false if the loaded chapters have no such part. */
-  open(place: Place, step = 0): boolean {
+  open(place: Place, step = this.stepFrom(place, -1, 1)): boolean {
     const source = this.#source(place);
     if (source !== undefined) {
       this.#beginAt(step, place);
@@ -124,7 +173,7 @@ export class School {
   /** Opens the step that an address names. Returns false if the loaded chapters have no such part. */
   openAt({ chapter, part, step, blind }: Destination): boolean {
     const start = this.startOf(chapter, blind);
-    return this.open({ ...start, part: part ?? start.part }, step);
+    return part === undefined ? this.open(start) : this.open({ ...start, part }, step);
   }
 
   /**
@@ -144,7 +193,13 @@ export class School {
   resume(chapter: number): void {
     const { place, step } = this.stopIn(chapter);
     const { guide } = this.#controller.state;
-    if (guide?.place?.chapter === chapter && guide.place.part === place.part && guide.at === step) {
+    if (this.followsOpening(place) && !progress.has(place)) {
+      this.openPage({ kind: "opening" });
+    } else if (
+      guide?.place?.chapter === chapter &&
+      guide.place.part === place.part &&
+      guide.at === step
+    ) {
       // An attempt that is under way is kept.
       this.#controller.set({ coursePage: undefined });
       progress.stopAt({ place, step });
@@ -173,8 +228,10 @@ export class School {
 
   /** Opens the last step of a part. */
   openEndOf(place: Place): void {
-    const section = this.sectionsOf(place.chapter).find(({ part }) => part === place.part);
-    this.open(place, (section?.steps.length ?? 1) - 1);
+    const section = [...this.sectionsOf(place.chapter), ...this.practiceOf(place.chapter)].find(
+      ({ part }) => part === place.part,
+    );
+    this.open(place, section?.shown.at(-1));
   }
 
   #source({ chapter, part }: Place): WorldSource | undefined {
@@ -209,7 +266,7 @@ export class School {
   #recordStop(place: Place, step: number): void {
     // Don't record progress for the very first screen, so that the next visit still counts as a
     // first visit.
-    const isFirstScreen = place.chapter === 0 && step === 0 && !this.neighbour(place, -1);
+    const isFirstScreen = place.chapter === 0 && step === 0 && place.part === this.startOf(0).part;
     if (!isFirstScreen || !progress.isEmpty) {
       progress.stopAt({ place, step });
     }

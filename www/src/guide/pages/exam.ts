@@ -11,6 +11,9 @@ import { bigButton } from "../panel/big-button.js";
 import { head } from "../panel/whereabouts.js";
 import type { Sheet } from "./sheet.js";
 
+/** The length of the exam's first edition. A saved sitting of that length is complete. */
+const FIRST_EDITION_QUESTIONS = 20;
+
 interface Result {
   readonly sitting: Sitting;
   readonly answers: Answers;
@@ -35,7 +38,7 @@ export function examPage(school: School, keeping: unknown): Sheet {
     head: head(school, words.all_lessons),
     words: lead,
     buttons: bigButton({ ...start(school, "after"), look: weak.length > 0 ? "line" : "forward" }),
-    note: html`<p>
+    note: html`<p ?hidden=${latest !== undefined}>
         <b>${words.not_learned_yet}</b><br />${words.exam_blind_about}
         <button class="link" @click=${blind.press}>${blind.label}</button>
       </p>
@@ -73,7 +76,9 @@ function resultsOf(school: School): Result[] {
   return (["before", "after"] as const)
     .map((sitting) => ({ sitting, answers: school.progress.answers(sitting) }))
     .filter(({ sitting, answers }) =>
-      sitting === "before" ? answers[last] !== undefined : answers.length > 0,
+      sitting === "before"
+        ? answers[last] !== undefined || answers.length === FIRST_EDITION_QUESTIONS
+        : answers.length > 0,
     );
 }
 
@@ -130,7 +135,7 @@ function themeRow(school: School, theme: Theme, results: readonly Result[]) {
 function lessonLink(school: School, chapter: number, isWeak: boolean) {
   const number = chapter + 1;
   return isWeak
-    ? html`<button class="primary" title=${school.chapters[chapter]?.title ?? ""} @click=${() => school.open(school.startOf(chapter))}>
+    ? html`<button title=${school.chapters[chapter]?.title ?? ""} @click=${() => school.open(school.startOf(chapter))}>
         ${say(words.review_lesson, { number })} ${nextIcon}
       </button>`
     : html`<span class="muted">${say(words.lesson, { number })}</span>`;

@@ -5,7 +5,7 @@ import words from "../../../../src/text/en/lessons.json" with { type: "json" };
 import { counted, say } from "../../text/say.js";
 import { styled } from "../../ui/styled.js";
 import { ESSENTIALS, EXAM } from "../course/course.js";
-import { screenOf, stepsIn } from "../course/outline.js";
+import { minutesOf, screenOf, stepsIn } from "../course/outline.js";
 import type { School } from "../course/school.js";
 import { type BigButton, bigButton } from "../panel/big-button.js";
 import { examStatus } from "./exam.js";
@@ -79,13 +79,14 @@ function lessonCard(school: School, chapter: number) {
     number: chapter + 1,
     title,
     about,
-    status: lessonStatus(school, chapter),
+    status: html`${say(words.minutes, { minutes: minutesOf(school.sectionsOf(chapter)) })} · ${lessonStatus(school, chapter)}`,
     isCurrent: chapter === school.currentLesson,
     open: () => school.resume(chapter),
   });
 }
 
 function lessonStatus(school: School, chapter: number) {
+  const before = school.screensBefore(chapter);
   const { screen, count } = positionIn(school, chapter);
   const tasks = school.tasksOf(chapter);
   const solved = tasks.filter(({ place }) => school.progress.has(place)).length;
@@ -93,11 +94,11 @@ function lessonStatus(school: School, chapter: number) {
     return html`<span class="good">✓ ${words.done}</span>`;
   }
   if (screen > 0) {
-    return html`<span class="begun">${say(guideWords.step_of, { step: screen + 1, count })}</span>`;
+    return html`<span class="begun">${say(guideWords.step_of, { step: before + screen + 1, count: before + count })}</span>`;
   }
   return solved > 0
     ? say(words.tasks_solved, { solved, whole: tasks.length })
-    : counted(words.steps, count);
+    : counted(words.steps, before + count);
 }
 
 function examCard(school: School) {

@@ -94,6 +94,7 @@ export class RaftLessons extends Part {
   #sheetOf(page: CoursePage): Sheet {
     const { school, ownsPage } = this.controller.guide;
     switch (page.kind) {
+      case "opening":
       case "lessons":
         return overview(school, this.#keeping());
       case "exam":

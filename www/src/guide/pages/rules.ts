@@ -43,7 +43,8 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
           ${backIcon} <span>${guideWords.back}</span>
         </button>
       </div>`,
-    note: html`${stageLink ? html`<p>${shown(stageWords.after_lesson, { link: stageLink })}</p>` : nothing}
+    note: html`${practice(school, chapter)}
+      ${stageLink ? html`<p>${shown(stageWords.after_lesson, { link: stageLink })}</p>` : nothing}
     <p class="links">
       ${lastTask ? html`<button class="link" @click=${() => school.open(lastTask.place, lastTask.step)}>${words.try_last_task}</button>` : nothing}
       <button class="link" @click=${() => school.openPage({ kind: "rules" })}>${words.all_rules}</button>
@@ -117,4 +118,17 @@ function sources() {
 
 function link(address: string, label: string) {
   return html`<a href=${address} target="_blank" rel="noopener">${label}</a>`;
+}
+
+/** Lists the tasks that repeat a lesson's subject. */
+function practice(school: School, chapter: number) {
+  const links = school.practiceOf(chapter).map(({ part }) => {
+    const source = school.chapters[chapter]?.parts[part];
+    return html`<button class="link" @click=${() => school.open({ chapter, part })}>
+      ${typeof source === "string" ? source : source?.title}${school.progress.has({ chapter, part }) ? " ✓" : ""}
+    </button>`;
+  });
+  return links.length === 0
+    ? nothing
+    : html`<div><b>${words.more_practice}</b><p class="links">${links}</p></div>`;
 }

@@ -1,15 +1,15 @@
-/** The big button of the shown step, and the small ones under it. */
+/** The big button of the shown step, and the small ones beside it. */
 import { html, nothing } from "lit";
 import assigned from "../../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState } from "../../core/guide-state.js";
 import { exerciseButtons, numberForm } from "../../exercise/student.js";
-import { backIcon, exploreIcon, nextIcon, restartIcon } from "../../ui/icons.js";
+import { backIcon, exploreIcon, restartIcon, stepIcon } from "../../ui/icons.js";
 import type { GuidedController } from "../controller.js";
 import { EXAM } from "../course/course.js";
 import type { Guide } from "../guide.js";
-import { questionOf } from "../state.js";
+import { answersAtOnce, questionOf } from "../state.js";
 import { storyAfter } from "../stories.js";
 import { type BigButton, bigButton } from "./big-button.js";
 
@@ -36,6 +36,9 @@ function mainButton(controller: GuidedController, state: GuideState): BigButton 
   }
   if (phase === "over") {
     return afterStory(controller);
+  }
+  if (questionOf(state) && answersAtOnce(state)) {
+    return { label: lessons.choose_an_answer, press: undefined };
   }
   if (questionOf(state)) {
     const label = place?.blind ? nextLabel(guide, state) : lessons.check;
@@ -82,23 +85,27 @@ function smallButtons(guide: Guide, state: GuideState, explore: () => void) {
           <button class="plain" @click=${explore}>${exploreIcon} ${words.go_on_exploring}</button>
         </div>`;
   }
-  const canGoBack = at > 0 || phase === "over" || (place && guide.school.neighbour(place, -1));
+  const { school } = guide;
+  const canGoBack =
+    school.stepFrom(place, at, -1) >= 0 ||
+    phase === "over" ||
+    (place && (school.neighbour(place, -1) || school.followsOpening(place)));
   const other = state.ended
     ? html`<button class="plain" @click=${() => guide.hint()}>${helpLabel(state)}</button>`
-    : html`<button class="plain" aria-label=${words.start_again} @click=${() => guide.resume()}>
+    : html`<button class="plain" aria-label=${words.start_again} title=${words.start_again} @click=${() => guide.resume()}>
         ${restartIcon} <span>${words.start_again}</span>
       </button>`;
   return html`<div class="row">
-    <button class="plain back" aria-label=${words.back} ?disabled=${!canGoBack} @click=${() => guide.back()}>
+    <button class="plain back" aria-label=${words.back} title=${words.back} ?disabled=${!canGoBack} @click=${() => guide.back()}>
       ${backIcon} <span>${words.back}</span>
     </button>
     ${
       isTrying(state)
         ? html`${other}
-            <button class="plain" aria-label=${words.skip} @click=${() => guide.next()}>
-              <span>${words.skip}</span> ${nextIcon}
+            <button class="plain" aria-label=${words.skip} title=${words.skip} @click=${() => guide.next()}>
+              <span>${words.skip}</span> ${stepIcon}
             </button>`
-        : html`<button class="plain again" @click=${() => guide.again()}>${restartIcon} ${words.watch_again}</button>`
+        : html`<button class="plain again" aria-label=${words.watch_again} title=${words.watch_again} @click=${() => guide.again()}>${restartIcon}</button>`
     }
   </div>`;
 }

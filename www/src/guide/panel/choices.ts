@@ -41,7 +41,7 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
       <span>${say}</span> ${mark}
     </button>`;
   };
-  return html`<p class="muted" id="how">${question.several ? lessons.choose_all : lessons.choose_one}</p>
+  return html`<p class=${question.several ? "muted" : "unseen"} id="how">${question.several ? lessons.choose_all : lessons.choose_one}</p>
     <div class="answers" ?data-long=${isLong} role="group" tabindex="-1" aria-labelledby="how">${order.map(button)}</div>`;
 }
 

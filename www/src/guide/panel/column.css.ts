@@ -79,10 +79,8 @@ export const columnStyles = css`
       background: CanvasText;
     }
   }
-  /* The big button keeps its place from step to step. */
   .words {
     flex: none;
-    min-height: min(18.5rem, 40dvh);
   }
   h2 {
     margin-block-end: 1rem;
@@ -99,14 +97,18 @@ export const columnStyles = css`
   .words p + p {
     margin-block-start: 0.75rem;
   }
-  /* If the text is too long, it scrolls under the buttons. */
+  /* The buttons keep their place at the bottom. If the text is too long, it scrolls under the buttons. */
   .act {
     position: sticky;
     z-index: 1;
     inset-block-end: 0;
+    display: flex;
     flex: none;
-    margin-inline: -0.5rem;
-    padding: 0.5rem 0.5rem 0;
+    flex-direction: row-reverse;
+    gap: min(0.5rem, 8px);
+    order: 9;
+    margin: auto -0.5rem 0;
+    padding: min(0.5rem, 8px) 0.5rem min(1.5rem, 24px);
     background: var(--_column);
   }
   .big {
@@ -156,20 +158,28 @@ export const columnStyles = css`
   }
   .row {
     display: flex;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    margin-block-start: 0.5rem;
+    flex: none;
+    gap: min(0.5rem, 8px);
   }
   .plain {
     color: var(--_muted);
     font-weight: 600;
   }
   .row .plain {
-    min-height: min(2.5rem, 56px);
-    padding-inline: 0.5rem;
+    min-width: min(3.25rem, 56px);
+    max-width: min(8rem, 150px);
+    min-height: min(3.5rem, 72px);
+    padding-inline: 8px;
+    border: 1px solid var(--_line);
+    border-radius: 12px;
+    background: var(--_surface);
+    font-size: min(0.875rem, 18px);
   }
   .row .plain:disabled {
-    visibility: hidden;
+    opacity: 0.45;
+  }
+  .row .plain span {
+    display: none;
   }
   @container ${NARROW} {
     .where {
@@ -196,16 +206,7 @@ export const columnStyles = css`
       margin-block-start: 0.25rem;
     }
     .act {
-      display: flex;
-      flex-direction: row-reverse;
-      gap: min(0.5rem, 8px);
-      order: 9;
       padding-block: min(0.5rem, 8px);
-    }
-    .row {
-      flex: none;
-      gap: min(0.5rem, 8px);
-      margin: 0;
     }
     /* However large the text is, the buttons leave room for the text and the stage. */
     .big,
@@ -215,18 +216,6 @@ export const columnStyles = css`
     }
     .big {
       font-size: min(1.125rem, 26px);
-    }
-    .row .plain {
-      padding-inline: 8px;
-      border: 1px solid var(--_edge);
-      border-radius: 12px;
-      font-size: min(0.875rem, 18px);
-    }
-    .row .plain:disabled,
-    .row:not(:has(.plain:enabled:not(.again))),
-    .row .again,
-    .row .plain span {
-      display: none;
     }
   }
 `;

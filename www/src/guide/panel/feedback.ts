@@ -1,5 +1,5 @@
 /**
- * Renders the feedback under the big button: a verdict or a hint, and whether the learner should
+ * Renders the feedback under the text: a verdict or a hint, and whether the learner should
  * act or watch.
  */
 import { html, nothing } from "lit";
@@ -8,13 +8,12 @@ import lessons from "../../../../src/text/en/lessons.json" with { type: "json" }
 import type { GuideState, Task } from "../../core/guide-state.js";
 import { codeField } from "../../exercise/student.js";
 import { say } from "../../text/say.js";
-import { playIcon } from "../../ui/icons.js";
-import { harmButton } from "../decide/harm.js";
+import { playIcon, restartIcon } from "../../ui/icons.js";
 import type { Guide } from "../guide.js";
 import { solutionText } from "../moves.js";
 
 export function feedback(guide: Guide, state: GuideState) {
-  return html`${verdict(state)}${codeField(state)}${harmButton(state)}${turn(guide, state)}`;
+  return html`${verdict(state)}${codeField(state)}${undo(guide, state)}${turn(guide, state)}`;
 }
 
 function verdict(state: GuideState) {
@@ -32,8 +31,11 @@ function verdict(state: GuideState) {
   if (phase === "showing" && did) {
     return html`<p class="hint">${did}</p>`;
   }
+  if (notYet !== undefined && task.reads !== undefined && !state.ended) {
+    return html`<p class="hint">${state.outcome} ${notYet}</p>`;
+  }
   if (notYet !== undefined) {
-    return html`<p class="not"><b>${reached ? lessons.not_quite : words.not_yet}</b> ${notYet}</p>`;
+    return html`<p class="not"><b>${reached ? lessons.not_quite : words.not_yet}</b> ${state.outcome} ${notYet}</p>`;
   }
   return hints === 0 || reached || phase === "showing"
     ? nothing
@@ -41,12 +43,12 @@ function verdict(state: GuideState) {
 }
 
 /** Renders whether a guess was correct, followed by the outcome and the lesson to draw from it. */
-function guessVerdict({ solved, notYet }: GuideState, { happened, learned }: Task) {
+function guessVerdict({ solved, notYet, outcome }: GuideState, { happened, learned }: Task) {
   const story = [happened, learned].filter(Boolean).join(" ");
   if (solved) {
     return html`<p class="yes"><b>${lessons.right}</b> ${story}</p>`;
   }
-  return html`<p class="not"><b>${lessons.not_quite}</b> ${notYet ?? story}</p>
+  return html`<p class="not"><b>${lessons.not_quite}</b> ${notYet ?? story} ${outcome}</p>
     ${notYet && story ? html`<p class="hint">${story}</p>` : nothing}`;
 }
 
@@ -55,21 +57,31 @@ function guessVerdict({ solved, notYet }: GuideState, { happened, learned }: Tas
  * solution if it is shorter than the learner's. After a question about the rule, the outcome is
  * omitted, since the step's text has described it.
  */
-function success({ shown, reached, made }: GuideState, task: Task) {
+function success({ shown, reached, made, outcome }: GuideState, task: Task) {
   const praise = reached ? lessons.right : shown ? words.one_way : `✓ ${words.done}`;
   const isShorter = task.solution.length > 0 && task.solution.length < made.length;
-  return html`<p class="yes"><b>${praise}</b> ${reached ? nothing : task.happened} ${task.learned}</p>
+  return html`<p class="yes"><b>${praise}</b> ${outcome} ${reached ? nothing : task.happened} ${task.learned}</p>
     ${isShorter && !shown ? html`<p class="way">${lessons.short_way} ${solutionText(task)}</p>` : nothing}`;
 }
 
 /** Renders a note that tells the learner either to watch the cluster or to make the next move. */
-function turn(guide: Guide, { rests, phase, notYet, solved, guessed }: GuideState) {
-  if (rests && phase === "waiting") {
-    return html`<div class="turn">
+function turn(
+  guide: Guide,
+  { rests, phase, notYet, solved, guessed, outcome, lesson, at }: GuideState,
+) {
+  if (rests && phase === "waiting" && !(notYet && lesson.steps[at]?.task?.reads)) {
+    return html`${outcome && notYet === undefined ? html`<p class="so-far">${outcome}</p>` : nothing}<div class="turn">
       <span>${notYet === undefined ? words.paused : words.go_on_or_again}</span>
       <button @click=${() => guide.letRun()}>${playIcon} ${words.let_time_run}</button>
     </div>`;
   }
   const runs = (phase === "trying" && !solved) || (phase === "showing" && guessed);
   return runs ? html`<div class="turn">${words.watch}</div>` : nothing;
+}
+
+/** Renders the button that takes back an answer in “Be a replica”. */
+function undo(guide: Guide, { lesson, at, guessed, phase }: GuideState) {
+  return lesson.steps[at]?.ruling && guessed && phase === "waiting"
+    ? html`<div class="turn"><button @click=${() => guide.resume()}>${restartIcon} ${lessons.undo}</button></div>`
+    : nothing;
 }

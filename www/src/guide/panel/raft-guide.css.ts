@@ -1,5 +1,5 @@
 import { css } from "lit";
-import { NARROW } from "./column.css.js";
+import { NARROW, WIDE } from "./column.css.js";
 
 export const guideStyles = css`
   :host {
@@ -13,6 +13,62 @@ export const guideStyles = css`
     scroll-padding-block-end: 7rem;
     scrollbar-width: thin;
   }
+  .where {
+    position: sticky;
+    z-index: 1;
+    inset-block-start: 0;
+    background: var(--_column);
+  }
+  .flaw {
+    display: flex;
+    flex: none;
+    gap: 0.75rem;
+    align-items: center;
+    order: 8;
+    margin-block: auto 0.75rem;
+    padding: 0.75rem 1rem;
+    border-radius: 12px;
+    background: color-mix(in srgb, var(--_danger) 9%, var(--_surface));
+  }
+  .flaw b {
+    color: var(--_danger);
+  }
+  .flaw + .act {
+    margin-block-start: 0;
+  }
+  .switch,
+  button.switch:hover:not(:disabled) {
+    flex: none;
+    width: 44px;
+    height: 26px;
+    min-height: 0;
+    border: 2px solid var(--_danger);
+    border-radius: 13px;
+    background: radial-gradient(circle at 11px, var(--_danger) 7.5px, var(--_surface) 8.5px);
+  }
+  /* Two endings take the whole width, with the text above them. */
+  @container ${WIDE} {
+    :host([compares]) {
+      display: grid;
+      grid-template: auto minmax(22rem, 1fr) auto / min(21.5rem - 1px, 40%) minmax(0, 1fr);
+      column-gap: 2.75rem;
+    }
+    :host([compares]) .words {
+      padding-block: 1.125rem 1rem;
+    }
+    :host([compares]) h2 {
+      margin-block-end: 0.25rem;
+    }
+    :host([compares]) .act {
+      grid-area: 3 / 1;
+    }
+  }
+  :host([compares]) .again {
+    visibility: hidden;
+  }
+  :host([compares]) .answer {
+    display: none;
+  }
   .words :is(#how, .means) {
     margin-block-start: 0.75rem;
     font-size: 0.875rem;
@@ -22,7 +78,7 @@ export const guideStyles = css`
     display: flex;
     flex-wrap: wrap;
     gap: 0.5rem;
-    margin-block: 0.375rem 0.25rem;
+    margin-block: 1rem 0.25rem;
     /* The group has the focus on arrival. A ring around its first choice would look like an answer. */
     outline: none;
   }
@@ -33,6 +89,10 @@ export const guideStyles = css`
     border-radius: 10px;
     font-size: 1rem;
     line-height: 1.3;
+  }
+  .answers button:hover:not(:disabled) {
+    border-color: var(--_ink);
+    background: var(--_surface);
   }
   .answers[data-long] button {
     justify-content: space-between;
@@ -129,14 +189,26 @@ export const guideStyles = css`
   @container ${NARROW} {
     :host {
       --_column: var(--_ground);
-      height: 19.5rem;
+      height: 20.5rem;
       max-height: 100%;
       padding-inline: min(1rem, 16px);
+    }
+    :host([compares]) {
+      height: auto;
+    }
+    :host([compares]) .words {
+      flex: none;
+    }
+    .flaw {
+      margin-block: 0.25rem 0;
+      padding: 0.25rem 0.75rem;
+      font-size: 0.8125rem;
+      line-height: 1.3;
     }
     /* A question takes the room that its choices need from the stage. */
     :host([asks]) {
       height: auto;
-      min-height: min(19.5rem, 40dvh);
+      min-height: min(20.5rem, 40dvh);
     }
     .words :is(#how, .means) {
       margin-block-start: 0.25rem;
@@ -145,7 +217,7 @@ export const guideStyles = css`
     }
     .answers {
       gap: 0.375rem;
-      margin-block: 0.25rem 0;
+      margin-block: 0.5rem 0;
     }
     .answers button {
       font-size: 0.9375rem;

@@ -28,13 +28,13 @@ export class RaftLessonWhy extends Part {
         padding-inline: 0.5rem;
         font-weight: 600;
       }
-      /* The sheet lies over the lesson's text, so that the cluster stays in view. */
+      /* The sheet lies over the lesson's text, so that the cluster and the buttons stay in view. */
       dialog {
         box-sizing: border-box;
         width: min(24.5rem, 100vw - 1rem);
         max-width: none;
-        max-height: calc(100dvh - 6rem);
-        margin: auto auto 0.5rem 0.5rem;
+        max-height: calc(100dvh - 10rem);
+        margin: auto auto min(5.75rem, 108px) 0.5rem;
         padding: 0.5rem 0.75rem;
         border-radius: 16px;
         box-shadow: 0 8px 32px rgb(0 0 0 / 0.25);
@@ -48,7 +48,7 @@ export class RaftLessonWhy extends Part {
       @media (max-width: 56rem) {
         dialog {
           width: calc(100vw - 1rem);
-          max-height: 50dvh;
+          max-height: 40dvh;
         }
       }
     `,

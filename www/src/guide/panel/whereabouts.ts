@@ -30,6 +30,14 @@ export function whereabouts(controller: GuidedController, state: GuideState) {
   if (!place) {
     return head(school, lessons.all_lessons, ownDots);
   }
+  const practice = school.practiceOf(place.chapter);
+  if (practice.some(({ part }) => part === place.part)) {
+    const label = html`<b>${say(lessons.lesson, { number: place.chapter + 1 })}</b> ${lessons.more_practice}`;
+    return head(school, label, {
+      at: screenOf(practice, place.part, at),
+      count: stepsIn(practice),
+    });
+  }
   const sections = school.sectionsOf(place.chapter);
   const screen = screenOf(sections, place.part, at);
   if (place.chapter !== EXAM) {
@@ -50,7 +58,8 @@ export function lessonHead(school: School, chapter: number, screen?: number) {
   const steps = stepsIn(school.sectionsOf(chapter));
   const title = school.chapters[chapter]?.title ?? "";
   const label = html`<b>${say(lessons.lesson, { number: chapter + 1 })}</b> ${title}`;
-  return head(school, label, { at: screen ?? steps, count: steps + 1 });
+  const before = school.screensBefore(chapter);
+  return head(school, label, { at: before + (screen ?? steps), count: before + steps + 1 });
 }
 
 /**

@@ -10,7 +10,6 @@ import { counted, say } from "../../text/say.js";
 import { situationOf } from "../../text/situation.js";
 import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
-import { hasForm } from "../state.js";
 import { stepText } from "../step-text.js";
 import { storyAfter } from "../stories.js";
 import { choices } from "./choices.js";
@@ -40,7 +39,7 @@ export function stepWords(controller: GuidedController, state: GuideState) {
   }
   return html`<h2>${step?.title ?? lesson.title}</h2>
     <p>${stepText(controller, step?.say)}</p>
-    ${step?.ruling ? factsOf(step.ruling) : nothing}
+    ${step?.ruling && !state.guessed ? factsOf(step.ruling) : nothing}
     ${choices(controller.guide, state, step?.task?.guess)}
     ${step ? smallPrint(controller, state, step) : nothing}`;
 }
@@ -56,7 +55,7 @@ function leftWords({ state: { frame } }: GuidedController, { exercise, did }: Gu
     ${now ? html`<p><b>${words.now}</b> ${now.first} ${now.more}</p>` : nothing}`;
 }
 
-/** Lists the moves that a task allows, and says if the task completes its lesson. */
+/** Says how to begin a task, and says if the task completes its lesson. */
 function smallPrint({ guide: { school } }: GuidedController, state: GuideState, step: Step) {
   const { task } = step;
   const { place, at, used } = state;
@@ -65,7 +64,7 @@ function smallPrint({ guide: { school } }: GuidedController, state: GuideState, 
   }
   const left = counted(counts.actions, Math.max(0, (task.actions ?? 0) - used));
   const sentences = [
-    !task.guess && meansText(step, hasForm(state)),
+    !task.guess && used === 0 && meansText(step),
     !task.guess && task.actions !== undefined && say(words.actions_left, { actions: left }),
     place && school.isLastTask(place, at) && lessons.last_task,
   ].filter(Boolean);

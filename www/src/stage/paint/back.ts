@@ -9,7 +9,6 @@ import type { Theme } from "../../canvas/palette.js";
 import type { Subject } from "../../core/subject.js";
 import { configurationOf, standingIn } from "../../wasm/membership.js";
 import type { Layout } from "./layout.js";
-import { GLOW, Spotlight } from "./lesson/spotlight.js";
 import type { LogGrid } from "./logs/grid.js";
 import { LogPainter, type LogSource } from "./logs/logs.js";
 import { StorePainter } from "./logs/stores.js";
@@ -33,8 +32,8 @@ export interface BackPicture {
    * count.
    */
   readonly jumps: number;
-  /** The highlight on the items that the current lesson step is about. */
-  readonly spotlight?: Spotlight;
+  /** The display options of a lesson, whose logs are drawn on the front canvas. */
+  readonly plain?: { readonly links: boolean } | undefined;
 }
 
 export class BackPainter {
@@ -44,7 +43,7 @@ export class BackPainter {
   #layout: Layout | undefined;
   /**
    * A key for the state of the ring at the last draw: the highlighted link, the cut and clogged
-   * links, and the dimming. The canvas is redrawn in full when the key changes.
+   * links, and whether idle links are shown. The canvas is redrawn in full when the key changes.
    */
   #ring = "";
 
@@ -61,33 +60,27 @@ export class BackPainter {
   draw(brush: Brush, layout: Layout, picture: BackPicture, cut?: number): void {
     const { view, selected, focus, store, followers, logs, playing, jumps } = picture;
     const lit = focus?.kind === "link" ? focus : undefined;
-    const { spotlight = new Spotlight() } = picture;
-    const ring = JSON.stringify([lit, view.cuts, view.clogs, spotlight.strength]);
+    const plain = layout.isLesson ? picture.plain : undefined;
+    const ring = JSON.stringify([lit, view.cuts, view.clogs, plain?.links]);
     const fresh = this.#theme !== brush.theme || this.#layout !== layout || this.#ring !== ring;
     if (fresh) {
       this.#theme = brush.theme;
       this.#layout = layout;
       this.#ring = ring;
       brush.bar(0, 0, layout.width, layout.height, brush.theme.ground);
-      drawNetwork(brush, layout, view, lit, spotlight.strength);
+      drawNetwork(brush, layout, view, lit, plain?.links ?? true);
     }
 
     const membership = configurationOf(view);
     const isLit = (id: number) =>
       selected.includes(id) || (focus?.kind === "replica" && focus.id === id);
-    if (layout.logs) {
+    if (layout.logs && !plain) {
       const rows = view.replicas.map((replica) => ({
         replica,
         standing: standingIn(membershipShown(layout, replica, membership), replica.id),
-        snapshotValues: layout.isLesson ? snapshotValues(replica, store) : "",
+
         progress: followers.find(({ id }) => id === replica.id),
         lit: isLit(replica.id),
-        emphasis: {
-          cells: spotlight.cells(replica.id),
-          glow: 1.7 * GLOW * spotlight.strength,
-          dimming: spotlight.rowDimmingOf(replica.id),
-          labelDimming: spotlight.dimmingOf(replica.id),
-        },
       }));
       this.#logs.draw(brush, layout.logs, rows, logs, { fresh, nowUs: view.now_us, cut, playing });
     }
@@ -102,19 +95,6 @@ export class BackPainter {
       this.#stores.draw(brush, layout.stores, rows, { fresh, playing, jumps });
     }
   }
-}
-
-/**
- * Returns the key-value pairs in a replica's snapshot as text. They are read from the replica's
- * store, so the result is empty if the replica has applied entries after the snapshot, or if the
- * stage lacks some of its keys.
- */
-function snapshotValues(replica: ReplicaView, store: BackPicture["store"]): string {
-  const isKnown = replica.snapshot_index > 0 && replica.last_applied === replica.snapshot_index;
-  const pairs = isKnown ? store(replica) : [];
-  return pairs.length === replica.keys
-    ? pairs.map(({ key, value }) => `${key}=${value}`).join(", ")
-    : "";
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Disc, Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
 import type { MessagePlace } from "./world/flight.js";
 import { pairsOf } from "./world/links.js";
-import { LINKED_MAX } from "./world/tracks.js";
+import { LINKED_MAX, linkTrack, piecesIn } from "./world/tracks.js";
 
 /** A finger's reach in pixels. */
 const REACH = 20;
@@ -84,15 +84,18 @@ function rowAt(
  * links.
  */
 function linkAt(
-  { replicas }: Layout,
+  layout: Layout,
   cuts: readonly LinkView[],
   x: number,
   y: number,
 ): Subject | undefined {
+  const { replicas } = layout;
   const links = replicas.length > LINKED_MAX ? cuts : pairsOf(replicas.length);
   const link = nearest(links, LINK_REACH, ({ from, to }) => {
-    const [a, b] = [replicas[from - 1], replicas[to - 1]];
-    return a && b ? gapToLine(a, b, x, y) : Number.POSITIVE_INFINITY;
+    const track = linkTrack(layout, { from, to });
+    return Math.min(
+      ...(track ? piecesIn(track) : []).map(({ piece }) => gapToLine(piece.from, piece.to, x, y)),
+    );
   });
   return (
     link && { kind: "link", from: Math.min(link.from, link.to), to: Math.max(link.from, link.to) }

@@ -5,6 +5,8 @@
  * A wide canvas has the ring on the left and the tables on the right. A narrow canvas has the ring
  * above the tables. The clients are on a shelf below the ring. A host may omit some of these parts.
  */
+
+import type { StepLayout } from "../../../pkg/raftarium.js";
 import {
   type LogsPlan,
   planTables,
@@ -30,6 +32,11 @@ export function boxAround({ x, y, r, halfWidth = r }: Disc): Rect {
   return { x: x - halfWidth, y: y - r, w: 2 * halfWidth, h: 2 * r };
 }
 
+/** Returns the rectangular item that fills a rectangle. */
+export function discIn({ x, y, w, h }: Rect): Disc {
+  return { x: x + w / 2, y: y + h / 2, r: h / 2, halfWidth: w / 2 };
+}
+
 /** The position and size of a replica. */
 export interface Seat extends Disc {
   /** The unit vector from a small replica to its label. */
@@ -52,8 +59,10 @@ export interface StageParts extends Tables {
   readonly ring: boolean;
   /** True for the stage of a lesson, which is laid out by `lesson/layout.ts`. */
   readonly round?: boolean;
-  /** True if a lesson keeps the logs, and not the ring, where there is no room for both. */
-  readonly prefersLogs?: boolean;
+  /** The arrangement of a lesson's stage. The default is the ring. */
+  readonly layout?: StepLayout | undefined;
+  /** True if a lesson's stage keeps room for the user's client. */
+  readonly client?: boolean;
 }
 
 export const ALL_SHOWN: StageParts = { ring: true, logs: true, stores: true };
@@ -63,6 +72,17 @@ export interface Layout {
   readonly height: number;
   /** True on the stage of a lesson, which shows fewer details and more text labels. */
   readonly isLesson?: boolean;
+  /** The arrangement, if it is not a ring. */
+  readonly kind?: Exclude<StepLayout, "ring">;
+  /** The room that is kept for a harm's stamp, and for its evidence at each replica. A ring keeps none. */
+  readonly banner?: Rect;
+  readonly evidence?: readonly Rect[];
+  /** The place of each replica's store, if that is not inside its disc. */
+  readonly storeBoxes?: readonly Rect[] | undefined;
+  /** Each replica's memory and disk, in the layout `disk`. */
+  readonly machines?: readonly { readonly memory: Rect; readonly disk: Rect }[];
+  /** The area of each region, in the layout `regions`. */
+  readonly regions?: readonly Rect[];
   /** The number of replicas, whether they are shown on the ring or only as rows. */
   readonly count: number;
   /**
@@ -82,6 +102,8 @@ export interface Layout {
 }
 
 export const MARGIN = 10;
+/** A stage narrower than this is laid out for a phone. */
+export const PHONE_WIDTH = 560;
 /** A node's timer arc and badges reach this far beyond its rim. */
 const RIM = 15;
 /** A node with a smaller radius has room for its name at most, and its term is written outside. */
@@ -156,12 +178,18 @@ export function planStage(
  * log table, returns the size of the whole stage. Messages may curve out of the ring, but stay
  * within this area.
  */
-export function ringBox({ width, height, logs }: Layout): { width: number; height: number } {
+export function ringBox({ width, height, logs, kind, machines }: Layout): {
+  width: number;
+  height: number;
+} {
+  if (machines?.[0]) {
+    return { width, height: machines[0].memory.y };
+  }
   if (!logs) {
     return { width, height };
   }
   const { x, y } = logs.area;
-  return x > y ? { width: x - 4, height } : { width, height: y - 4 };
+  return x > y || kind === "rows" ? { width: x - 4, height } : { width, height: y - 4 };
 }
 
 /**

@@ -14,9 +14,13 @@ import { endingIn } from "../../core/world/details.js";
 import { fontScale } from "../../ui/own-rem.js";
 import { configurationOf } from "../../wasm/membership.js";
 import { PERSON } from "../../wasm/person.js";
+import { isBroken } from "../harm/find.js";
+import type { Harm } from "../harm/harm.js";
 import type { Facts } from "../lesson-facts.js";
 import { BackPainter, type BackPicture } from "./back.js";
+import { drawHarm, placeHarm } from "./harm/on-stage.js";
 import { hit } from "./hit.js";
+import type { Disc } from "./layout.js";
 import {
   ALL_SHOWN,
   heightFor,
@@ -28,28 +32,37 @@ import {
 import type { Rect } from "./layout-tables.js";
 import { drawClientCard } from "./lesson/client-card.js";
 import type { Plain } from "./lesson/disc-texts.js";
+import { drawRunningCount } from "./lesson/disc-texts.js";
 import {
   drawAskedCells,
-  drawGlows,
   drawNamed,
+  drawOutlines,
   namesOf,
   outlinesNamed,
   outlinesOf,
   type Scene,
 } from "./lesson/highlights.js";
-import { planLesson } from "./lesson/layout.js";
+import { planSubject, subjectHeight } from "./lesson/layouts.js";
+import { drawMachines, placeMachines } from "./lesson/machines.js";
+import type { PlacedGrid } from "./lesson/placed-grid.js";
+import type { Regions } from "./lesson/regions.js";
+import { drawRegions } from "./lesson/regions.js";
+import { drawRowNotes } from "./lesson/rows.js";
 import type { Spotlight } from "./lesson/spotlight.js";
+import { drawTable, placeTable } from "./lesson/table.js";
 import { drawRequestNumbers, drawSlowLinks, drawTags, placeTags, type Tag } from "./lesson/tags.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
+import { CalmPanes } from "./logs/window.js";
 import { drawClient, drawClientTies } from "./world/clients.js";
 import { Flashes } from "./world/flashes.js";
+import type { PlacedMessage } from "./world/flight.js";
 import { type Flight, type MessagePlace, placeLosses, placeMessages } from "./world/flight.js";
 import { drawHeaps, drawMessages } from "./world/messages.js";
 import { type Plate, PlateArranger } from "./world/plates.js";
 import { drawReplicas } from "./world/replicas.js";
 import { drawPlates, drawWays, hasRoomForWords, plateRequestsOf } from "./world/said.js";
 import { drawMarks, placeOf } from "./world/selection.js";
-import { LINKED_MAX } from "./world/tracks.js";
+import { LINKED_MAX, spotAt } from "./world/tracks.js";
 import { TrafficDensity } from "./world/traffic-density.js";
 
 /** All the data needed to draw one frame. */
@@ -83,6 +96,9 @@ export interface Picture extends BackPicture {
    * sessions.
    */
   readonly facts: Facts | undefined;
+  readonly regions: Regions | undefined;
+  /** The harm that the checkers have found. */
+  readonly harm: Harm | undefined;
   /** The recent notices, oldest first. */
   readonly recent: readonly Notice[];
   /**
@@ -140,6 +156,10 @@ export class Stage {
   #scale = 1;
   #shown: StageParts = ALL_SHOWN;
   #clientCount = 0;
+  #regions: Regions | undefined;
+  /** The positions of the entries, if a lesson's painters draw the logs. */
+  #placed: PlacedGrid | undefined;
+  readonly #panes = new CalmPanes();
 
   /**
    * Takes three canvases that are stacked at the same position. Throws if the browser provides no
@@ -188,13 +208,14 @@ export class Stage {
 
   /**
    * Returns the minimum height in CSS pixels at which all requested parts fit for the given number
-   * of replicas. In a lesson, the height does not depend on that number.
+   * of replicas.
    */
   heightFor(replicaCount: number): number {
     const zoom = this.#fontZoom();
     if (this.#shown.round) {
       // With the usual font a lesson fits on one screen. With a larger font the page scrolls.
-      return zoom > 1 && this.#shown.logs ? zoom * LEAST_HEIGHT_WITH_LOGS : zoom * LEAST_HEIGHT;
+      const least = zoom > 1 && this.#shown.logs ? LEAST_HEIGHT_WITH_LOGS : 0;
+      return zoom * Math.max(least, subjectHeight(replicaCount, this.#shown));
     }
     return zoom * heightFor(this.#canvas.clientWidth / zoom, replicaCount, this.#shown);
   }
@@ -216,7 +237,9 @@ export class Stage {
   draw(frame: Picture): void {
     const { view, selected, focus, reducedMotion, spotlight, facts } = frame;
     const layout = this.#arrange(frame);
-    const flight = placeMessages(frame.messages, frame.nowUs, layout, view);
+    const flight = placeMessages(frame.messages, frame.nowUs, layout, view).filter((message) =>
+      isDrawn(message, frame),
+    );
     this.#messages = flight.map(({ id, x, y }) => ({ id, x, y, r: layout.messageRadius }));
 
     // Draw nothing on a collapsed canvas.
@@ -237,14 +260,23 @@ export class Stage {
     const worded = !fast && !crowded && hasRoomForWords(flight, layout);
     const shapes = fast || worded ? [] : flight;
     const tags = facts && !crowded ? placeTags(brush, layout, facts) : [];
-    const plates = worded ? this.#placePlates(brush, flight, frame, tags) : [];
+    this.#placed = this.#placeLogs(frame);
+    const harm = frame.harm && placeHarm(brush, layout, this.grid, frame.harm, tags);
+    const signs = harm
+      ? [
+          harm.stamp,
+          ...harm.chips.values(),
+          ...(harm.join ? [{ ...spotAt(harm.join, 0.5), r: 18 }] : []),
+        ]
+      : [];
+    const plates = worded ? this.#placePlates(brush, flight, frame, tags, signs) : [];
     const scene = { picture: frame, layout, grid: this.grid, plates };
     this.#scene = scene;
 
     // Draw from back to front. The items that the user acts on come last, so that nothing covers
     // them.
     brush.ctx.clearRect(0, 0, layout.width, layout.height);
-    drawGlows(brush, layout, frame);
+    this.#drawSubject(brush, scene);
     if (facts) {
       drawSlowLinks(brush, layout, facts);
       drawRequestNumbers(brush, scene, facts);
@@ -252,10 +284,18 @@ export class Stage {
     drawClientTies(brush, layout, view.clients);
     drawWays(brush, plates, spotlight);
     this.#drawClients(brush, frame, flashes);
-    flashes.drawBehind(brush, layout, view.replicas, spotlight.strength > 0);
+    flashes.drawBehind(brush, layout, view.replicas, layout.isLesson === true || isBroken(view));
     this.#drawShapes(brush, crowded ? shapes : [], frame);
     const { nowUs, plain } = frame;
-    drawReplicas(brush, layout, view.replicas, nowUs, configurationOf(view), plain, spotlight);
+    drawReplicas(
+      brush,
+      layout,
+      view.replicas,
+      nowUs,
+      configurationOf(view),
+      plain,
+      harm !== undefined && (layout.isLesson || !frame.playing),
+    );
     drawTags(brush, tags);
     this.#drawShapes(brush, crowded ? [] : shapes, frame);
     if (fast) {
@@ -265,24 +305,65 @@ export class Stage {
       drawHeaps(brush, shapes, layout.messageRadius);
     }
     flashes.draw(brush, layout, this.grid, view, spotlight.strength > 0);
+    if (harm) {
+      drawHarm(brush, layout, this.grid, harm, view.replicas);
+    }
     drawPlates(brush, layout, plates, spotlight);
     drawAskedCells(brush, scene);
     drawNamed(brush, scene);
     drawMarks(brush, layout, this.#messages, selected, focus, this.grid);
   }
 
-  #drawClients(
-    brush: Brush,
-    { view, nowUs, recent, ending, spotlight, plain }: Picture,
-    flashes: Flashes,
-  ): void {
+  #placeLogs(frame: Picture): PlacedGrid | undefined {
+    const layout = this.#layout;
+    if (!layout.logs || !layout.isLesson || !frame.plain) {
+      return undefined;
+    }
+    return layout.machines
+      ? placeMachines(layout, layout.logs, frame)
+      : placeTable(layout, layout.logs, frame, this.#panes);
+  }
+
+  /** Draws the things that only a lesson's layouts have. They go behind the replicas and the messages. */
+  #drawSubject(brush: Brush, scene: Scene): void {
+    const { layout, picture } = scene;
+    const { plain, regions, harm } = picture;
+    if (!plain) {
+      return;
+    }
+    if (layout.machines) {
+      drawMachines(brush, layout, picture, plain);
+    } else if (this.#placed) {
+      drawTable(brush, layout, this.#placed, picture, plain);
+    } else if (layout.regions && regions) {
+      drawRegions(brush, layout, regions);
+    } else if (!plain.terms && !harm) {
+      drawRunningCount(brush, layout, picture.view);
+    }
+    if (layout.kind === "rows") {
+      drawRowNotes(brush, scene, plain);
+    }
+    if (!harm) {
+      drawOutlines(brush, scene);
+    }
+  }
+
+  #drawClients(brush: Brush, frame: Picture, flashes: Flashes): void {
+    const { view, nowUs, recent, ending, plain, focus } = frame;
     for (const client of view.clients) {
       const seat = this.#layout.clients[client.id - 1];
+      const isFocused = focus?.kind === "client" && focus.id === client.id;
+      const isUsed = client.current !== undefined || client.away || isFocused;
       if (seat?.halfWidth) {
         const own = client.id === PERSON ? ending : endingIn(recent, client.id);
-        const dimmed = brush.dimmed(spotlight.dimmingOf(-client.id));
-        drawClientCard(dimmed, seat, client, own, plain?.playsReplica === true);
-      } else if (seat) {
+        // A request that was given up is shown only in a step about the client.
+        const hasNews =
+          client.current ||
+          (own ? "answered" in own.what || frame.spotlight.about.length === 0 : isUsed);
+        if (hasNews || isFocused || (plain?.client && client.id === PERSON)) {
+          drawClientCard(brush, seat, client, own, frame);
+        }
+      } else if (seat && (isUsed || client.believed_leader !== undefined || client.id === PERSON)) {
         drawClient(brush, seat, client, flashes.answers.get(client.id), nowUs);
       }
     }
@@ -292,7 +373,13 @@ export class Stage {
    * Positions the plates (text labels) of the messages in flight, and of the lost messages that the
    * lesson step is about. Also records the positions for hit testing.
    */
-  #placePlates(brush: Brush, flight: Flight, frame: Picture, tags: readonly Tag[]): Plate[] {
+  #placePlates(
+    brush: Brush,
+    flight: Flight,
+    frame: Picture,
+    tags: readonly Tag[],
+    signs: readonly Disc[],
+  ): Plate[] {
     const layout = this.#layout;
     const losses = frame.spotlight.losses(frame.recent, flight, frame.nowUs);
     const requests = plateRequestsOf(
@@ -304,7 +391,7 @@ export class Stage {
     // While time runs, the messages' labels may pass over the tags on slow links. The labels always
     // avoid the other tags.
     const avoided = tags.filter(({ kind }) => kind !== "link" || !frame.playing);
-    const seats = [...layout.replicas, ...layout.clients, ...avoided];
+    const seats = [...layout.replicas, ...layout.clients, ...avoided, ...signs];
     const glides = frame.playing && !frame.reducedMotion;
     const plates = this.#arranger.arrange(requests, seats, ringBox(layout), glides);
     this.#messages = plates
@@ -328,7 +415,7 @@ export class Stage {
   at(x: number, y: number): Subject | undefined {
     const cuts = this.#scene?.picture.view.cuts ?? [];
     const place = [x / this.#zoom, y / this.#zoom] as const;
-    return hit(this.#layout, this.#messages, cuts, this.#back.grid, ...place);
+    return hit(this.#layout, this.#messages, cuts, this.grid, ...place);
   }
 
   /** Returns the names by which a step's text may refer to the subject. */
@@ -360,18 +447,16 @@ export class Stage {
    * that the map shows there.
    */
   atLogs(x: number, y: number): AtLogs | undefined {
-    return this.#back.grid?.at(x / this.#zoom, y / this.#zoom);
+    return this.grid?.at(x / this.#zoom, y / this.#zoom);
   }
 
   /** The positions of the log entries, in layout units. */
   get grid(): LogGrid | undefined {
-    return this.#back.grid;
+    return this.#placed ?? this.#back.grid;
   }
 
-  /** True if the ring is drawn, and the logs too if they are wanted. */
-  get isComplete(): boolean {
-    const { replicas, logs } = this.#layout;
-    return replicas.length > 0 && (!this.#shown.logs || logs !== undefined);
+  get layout(): Layout {
+    return this.#layout;
   }
 
   /** The number of CSS pixels per layout unit. */
@@ -384,13 +469,19 @@ export class Stage {
    * stage.
    */
   place(subject: Subject): { x: number; y: number; r: number } | undefined {
-    const place = placeOf(this.#layout, this.#messages, subject, this.#back.grid);
+    const place = placeOf(this.#layout, this.#messages, subject, this.grid);
     const zoom = this.#zoom;
     return place && { x: place.x * zoom, y: place.y * zoom, r: place.r * zoom };
   }
 
-  #arrange({ view: { replicas, clients } }: Picture): Layout {
-    if (this.#layout.count !== replicas.length || this.#clientCount !== clients.length) {
+  #arrange({ view: { replicas, clients }, regions }: Picture): Layout {
+    const hasMoved = JSON.stringify(regions) !== JSON.stringify(this.#regions);
+    this.#regions = regions;
+    if (
+      hasMoved ||
+      this.#layout.count !== replicas.length ||
+      this.#clientCount !== clients.length
+    ) {
       this.#plan(replicas.length, clients.length);
     }
     return this.#layout;
@@ -398,14 +489,27 @@ export class Stage {
 
   #plan(replicaCount: number, clientCount: number): void {
     const { clientWidth, clientHeight } = this.#canvas;
-    const plan = this.#shown.round && replicaCount > 0 ? planLesson : planStage;
+    const [width, height] = [clientWidth / this.#zoom, clientHeight / this.#zoom];
     this.#clientCount = clientCount;
-    this.#layout = plan(
-      clientWidth / this.#zoom,
-      clientHeight / this.#zoom,
-      replicaCount,
-      clientCount,
-      this.#shown,
-    );
+    this.#layout =
+      this.#shown.round && replicaCount > 0
+        ? planSubject(
+            { width, height, count: replicaCount },
+            clientCount,
+            this.#shown,
+            this.#regions,
+          )
+        : planStage(width, height, replicaCount, clientCount, this.#shown);
   }
+}
+
+/** True unless a lesson leaves the message out, because it would distract from the step. */
+function isDrawn(message: PlacedMessage, { plain, spotlight, view }: Picture): boolean {
+  if (!plain || plain.messages === "all" || message.held || spotlight.lights(message)) {
+    return true;
+  }
+  const leader = view.replicas[message.to - 1];
+  const isIdleReply =
+    message.kind === "append_accepted" && leader?.commit_index === leader?.log.last_index;
+  return plain.messages === "notable" && message.kind !== "heartbeat" && !isIdleReply;
 }

@@ -3,16 +3,19 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, Notice } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
-import { commandText, outcomeText } from "../../../text/message-words.js";
+import { commandText, outcomeText, spaced } from "../../../text/message-words.js";
 import { clientName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import { PERSON } from "../../../wasm/person.js";
-import { boxAround, type Disc } from "../layout.js";
+import { isBroken } from "../../harm/find.js";
+import { drawTorn } from "../harm/signs.js";
+import { boxAround, type Disc, discIn } from "../layout.js";
+import type { Picture } from "../stage.js";
 
 /** The minimum width at which a client's card shows the number of attempts. */
-const WIDE = 104;
+const WIDE = 180;
 /** A head and shoulders. `packaging/first-picture.mjs` has the same shape. */
-const PERSON_SHAPE =
+export const PERSON_SHAPE =
   "M-.45,-.5 a.45,.45 0 0 0 .9,0 a.45,.45 0 0 0 -.9,0 M-.9,.95 a.9,.8 0 0 1 1.8,0 z";
 
 /**
@@ -24,32 +27,43 @@ export function drawClientCard(
   seat: Disc,
   client: ClientView,
   ending: Notice | undefined,
-  playsReplica: boolean,
+  { plain, harm, view }: Picture,
 ) {
   const { theme } = brush;
   const { x, y, w, h } = boxAround(seat);
+  const own = plain?.playsReplica ? words.card_client : words.card_you;
+  const name = client.id === PERSON ? own : clientName(client.id);
+  const [left, size] = [x + 1.55 * seat.r, Math.max(TEXT_MIN, Math.round(0.48 * seat.r))];
+  if (harm?.lost?.client === client.id) {
+    brush.bar(x, y, w, h, theme.ground);
+    brush.shape(PERSON_SHAPE, x + 0.65 * seat.r, y + 0.32 * h, 0.45 * seat.r).fill(theme.ink);
+    brush
+      .font("center", 700, size)
+      .squeezed(name, x + 0.65 * seat.r, y + 0.78 * h, theme.ink, 1.4 * seat.r);
+    drawTorn(brush, discIn({ x: left, y: y + 3, w: x + w - left, h: h - 6 }), harm.lost.command);
+    return;
+  }
+  const state = stateOf(client, ending, w >= WIDE);
   brush
-    .box(x, y, w, h, 0.35 * seat.r)
+    .box(x, y, w, h, 0.5 * seat.r)
     .fill(theme.surface)
     .stroke(theme.ink, 2, client.away ? [4, 4] : []);
-  const state = stateOf(client, ending, w >= WIDE);
-  const size = Math.max(13, 0.58 * seat.r);
-  const own = playsReplica ? words.card_client : words.card_you;
-  const name = client.id === PERSON ? own : clientName(client.id);
-  const nameY = state ? seat.y - 0.38 * seat.r : seat.y;
-  const left = seat.x - (brush.font("left", 700, size).width(name) + 1.2 * size) / 2;
-  brush.shape(PERSON_SHAPE, left + size / 2, nameY, size / 2).fill(theme.ink);
-  brush.text(name, left + 1.2 * size, nameY, theme.ink);
+  brush.shape(PERSON_SHAPE, x + 0.85 * seat.r, seat.y, 0.45 * seat.r).fill(theme.ink);
+  brush
+    .font("left", 700, size)
+    .text(name, left, state ? seat.y - 0.38 * seat.r : seat.y, theme.ink);
   if (state) {
-    const colours = { waiting: theme.ink, done: theme.success.edge, failed: theme.danger.edge };
-    brush.font("center", 700, Math.max(TEXT_MIN, 0.42 * seat.r));
+    const done = harm || isBroken(view) ? theme.ink : theme.success.edge;
+    const colour = { waiting: theme.muted, done, failed: theme.danger.edge }[state.kind];
+    const room = x + w - left - 0.3 * seat.r;
+    brush.font("left", 700, Math.max(TEXT_MIN, Math.round(0.55 * seat.r)));
     // The text is squeezed a little before it is cut short.
     brush.squeezed(
-      brush.fitted(state.text, 1.4 * w),
-      seat.x,
-      seat.y + 0.44 * seat.r,
-      colours[state.kind],
-      w - 16,
+      brush.fitted(spaced(state.text), 1.5 * room),
+      left,
+      seat.y + 0.36 * seat.r,
+      colour,
+      room,
     );
   }
 }

@@ -3,13 +3,15 @@
  * explained.
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import type { ReplicaView } from "../../../../pkg/raftarium.js";
+import type { ReplicaView, View } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
-import type { Held } from "../../../core/world/details.js";
+import type { DiskState, Held } from "../../../core/world/details.js";
+import { spaced } from "../../../text/message-words.js";
 import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
-import type { Disc } from "../layout.js";
+import type { Disc, Layout } from "../layout.js";
+import type { Rect } from "../layout-tables.js";
 import type { Member } from "../world/replicas.js";
 
 /** The display options of a lesson's step. */
@@ -19,40 +21,55 @@ export interface Plain {
   readonly logs: boolean;
   /** True if the task is "Be a replica". */
   readonly playsReplica: boolean;
-  /**
-   * Returns the newest value written in a replica's log, committed or not, or `undefined` if there
-   * is none to show.
-   */
-  held(replica: ReplicaView): Held | undefined;
+  /** True if working links are drawn, because the learner may act on them. */
+  readonly links: boolean;
+  /** True if the client is drawn even before its first request. */
+  readonly client: boolean;
+  /** The messages that are drawn: all, all but heartbeats and their replies, or only those that the step names. */
+  readonly messages: "all" | "notable" | "named";
+  /** True if the stage may show why a replica decides as it does. That would give away the answer to a question. */
+  readonly explains: boolean;
+  held(replica: ReplicaView): Held;
+  disk(replica: ReplicaView): DiskState;
 }
 
-/** The minimum radii at which a replica's disc has room for three and for four lines of text. */
-const THREE_LINES = 27;
-const FOUR_LINES = 40;
-
-/** Writes the replica's name, role, term and newest value, as far as they fit. */
-export function drawLessonTexts(brush: Brush, { x, y, r }: Disc, member: Member, plain: Plain) {
+/** Writes the replica's name and values, and its role and term as far as they fit. */
+export function drawLessonTexts(
+  brush: Brush,
+  { x, y, r }: Disc,
+  member: Member,
+  plain: Plain,
+  holdsStore: boolean,
+) {
   const { replica, ink } = member;
   const crashed = replica.status === "crashed";
-  const leads = replica.role === "leader" && !crashed;
-  const room = r >= FOUR_LINES ? 4 : r >= THREE_LINES ? 3 : 2;
-  // If the logs are shown, omit the value from a small disc, because the logs show it too.
-  const value = crashed || (plain.logs && room < 4) ? undefined : plain.held(replica);
+  const { applied, pending } = plain.held(replica);
+  // Where the logs are shown, they show the pending value.
+  const values = holdsStore ? [...applied, ...(pending && !plain.logs ? [pending] : [])] : [];
+  const size = Math.round(Math.max(12, Math.min(21, r * (holdsStore ? 0.36 : 0.45))));
+  const small = Math.round(Math.max(TEXT_MIN, Math.min(14, r * 0.28)));
+  const box = Math.max(15, r * (values.length > 1 ? 0.4 : 0.5));
+  const room = Math.max(0, Math.floor((1.62 * r - size - values.length * box) / (small + 2)));
   const term = plain.terms && !crashed ? say(words.term, { term: replica.term }) : undefined;
-  const hasRoomForRole = 2 + (value ? 1 : 0) + (term ? 1 : 0) <= room;
-  const role = hasRoomForRole ? roleOf(member, plain) : undefined;
-  const lines = [replicaName(replica.id), role, term].filter((line) => line !== undefined);
-  const size = Math.max(12, Math.min(21, r * 0.36));
-  const small = Math.max(TEXT_MIN, Math.min(15, r * 0.25));
-  const pitch = small * 1.25;
-  let middle = y - ((value ? r * 0.44 : 0) + (lines.length - 1) * pitch) / 2;
-  for (const [place, line] of lines.entries()) {
-    brush.font("center", place === 0 || leads ? 700 : 400, place === 0 ? size : small);
-    brush.squeezed(line, x, middle, ink, 1.8 * r);
-    middle += place === 0 ? size * 0.5 + pitch * 0.55 : pitch;
+  const role = room >= (term ? 2 : 1) ? roleOf(member, plain) : undefined;
+  const lines = [role, room > 0 ? term : undefined].filter((line) => line !== undefined);
+  let top = y - Math.max(2 * size, size + lines.length * (small + 2) + values.length * box + 4) / 2;
+  top += lines.length + values.length === 0 ? size / 2 : 0;
+  brush.font("center", 700, size).text(replicaName(replica.id), x, top + size / 2, ink);
+  top += size + 1;
+  for (const line of lines) {
+    brush.font("center", line === role ? 700 : 400, small);
+    brush.squeezed(line, x, top + small / 2 + 1, crashed ? brush.theme.danger.edge : ink, 1.75 * r);
+    top += small + 2;
   }
-  if (value) {
-    drawHeld(brush, value, { x, y: middle - pitch / 2 + 3, r });
+  for (const [at, value] of values.entries()) {
+    const w = Math.max(38, r * (values.length > 1 ? 1.1 : 1.25));
+    drawValue(
+      brush,
+      { x: x - w / 2, y: top + 2 + at * box, w, h: box - 2.5 },
+      value,
+      at >= applied.length,
+    );
   }
 }
 
@@ -78,21 +95,42 @@ function roleOf({ replica, standing }: Member, { terms }: Plain): string | undef
   return hasVoted ? say(words.voted_for, { replica: replicaName(vote) }) : undefined;
 }
 
-/**
- * Draws a replica's newest value in a small box whose upper edge is at `y`. The box has a dashed
- * outline unless the replica knows that the value is committed.
- */
-function drawHeld(brush: Brush, { text, sure }: Held, { x, y, r }: Disc): void {
-  const { theme } = brush;
-  const size = Math.max(TEXT_MIN, r * 0.27);
-  const [width, height] = [Math.max(34, r * 1.1), size + Math.max(4, r * 0.16)];
-  brush.box(x - width / 2, y, width, height, r * 0.11).fill(theme.surface);
-  if (!sure) {
-    // Draw a border in the box's own colour under the dashes, so that they are visible on a
-    // leader's filled disc too.
-    brush
-      .stroke(theme.surface, r >= FOUR_LINES ? 5 : 3.5)
-      .stroke(theme.ink, r >= FOUR_LINES ? 2 : 1.5, [5, 3.5]);
+/** Draws a value. A pending one, which is only in the log, is dashed and in lighter letters. */
+function drawValue(brush: Brush, { x, y, w, h }: Rect, value: string, isPending: boolean): void {
+  const { surface, ink, muted } = brush.theme;
+  brush.box(x, y, w, h, h / 4).fill(surface);
+  if (isPending) {
+    // The border under the dashes makes them visible on a leader's filled disc too.
+    brush.stroke(surface, 3).stroke(ink, 1.5, [4, 3]);
   }
-  brush.font("center", 700, size).text(text, x, y + height / 2, theme.ink, width - 6);
+  brush.font("center", isPending ? 400 : 700, Math.max(TEXT_MIN, Math.round(0.68 * h)));
+  brush.squeezed(
+    brush.fitted(spaced(value), 1.15 * w),
+    x + w / 2,
+    y + h / 2,
+    isPending ? muted : ink,
+    w - 5,
+  );
+}
+
+/** Writes in the middle of a ring how many replicas are running, if some are not. */
+export function drawRunningCount(
+  brush: Brush,
+  { replicas: seats, count }: Layout,
+  { replicas }: View,
+): void {
+  const running = replicas.filter(({ status }) => status !== "crashed").length;
+  const [x, y] = [
+    seats.reduce((sum, { x }) => sum + x, 0) / count,
+    seats.reduce((sum, { y }) => sum + y, 0) / count,
+  ];
+  const size = Math.round(0.6 * (seats[0]?.r ?? 0));
+  if (running < count && count > 2 && size >= TEXT_MIN) {
+    brush
+      .font("center", 700, size)
+      .text(say(words.running_count, { running, count }), x, y - 0.3 * size, brush.theme.ink);
+    brush
+      .font("center", 400, Math.max(TEXT_MIN, Math.round(0.45 * size)))
+      .text(say(words.are_running, { count: running }), x, y + 0.6 * size, brush.theme.muted);
+  }
 }

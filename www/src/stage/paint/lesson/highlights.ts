@@ -6,13 +6,14 @@ import type { StepSubject } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { hasName, type Name, type Subject } from "../../../core/subject.js";
 import { PERSON } from "../../../wasm/person.js";
-import { boxAround, type Disc, type Layout } from "../layout.js";
+import { boxAround, type Disc, type Layout, PHONE_WIDTH } from "../layout.js";
 import type { Rect } from "../layout-tables.js";
 import type { LogGrid } from "../logs/grid.js";
 import type { Picture } from "../stage.js";
+import { groupsOf } from "../world/partitions.js";
 import type { Plate } from "../world/plates.js";
 import { placeOf } from "../world/selection.js";
-import { GLOW, isOn } from "./spotlight.js";
+import { isOn } from "./spotlight.js";
 
 /** The data and layout of a drawn frame. */
 export interface Scene {
@@ -52,14 +53,15 @@ export function namesOf({ picture }: Scene, subject: Subject): Name[] {
   const value = (text: string | undefined): Name[] => (text ? [{ kind: "value", text }] : []);
   switch (subject.kind) {
     case "client":
-      return subject.id === PERSON ? [{ kind: "you" }] : [];
+      return [];
     case "replica": {
       const replica = view.replicas[subject.id - 1];
       const runs = replica !== undefined && replica.status !== "crashed";
+      const held = runs ? plain?.held(replica) : undefined;
       return [
         { kind: "replica", number: subject.id },
         ...(runs && plain?.terms ? [{ kind: "term", number: replica.term } as const] : []),
-        ...value(runs ? plain?.held(replica)?.text : undefined),
+        ...[...(held?.applied ?? []), held?.pending].flatMap(value),
       ];
     }
     case "entry": {
@@ -92,7 +94,6 @@ export function outlinesNamed(scene: Scene, names: readonly Name[]): Outline[] {
     Array.from({ length: count }, (_, column) => first + column),
   );
   const subjects: Subject[] = [
-    { kind: "client", id: PERSON },
     ...ids.map((id) => ({ kind: "replica", id }) as const),
     ...ids.flatMap((replica) =>
       indices.map((index) => ({ kind: "entry", replica, index }) as const),
@@ -104,16 +105,30 @@ export function outlinesNamed(scene: Scene, names: readonly Name[]): Outline[] {
     .flatMap((subject) => outlineOf(scene, subject));
 }
 
-/** Draws a glow behind the replicas and the client that the step names. */
-export function drawGlows(brush: Brush, layout: Layout, { spotlight }: Picture): void {
-  const seats = [
-    ...layout.replicas.filter((_, place) => spotlight.names(place + 1)),
-    ...layout.clients.filter((_, place) => spotlight.names(-place - 1)),
-  ];
-  brush.faded(GLOW * spotlight.strength, () => {
-    for (const seat of seats) {
-      const reach = seat.halfWidth ? 7 : Math.min(15, 8 + seat.r / 8);
-      trace(brush, seatOutline(seat), reach).fill(brush.theme.accent.fill);
+/**
+ * Outlines the entries that the step names, or else its replicas. An outline around every replica
+ * would say nothing, so it is left out.
+ */
+export function drawOutlines(brush: Brush, { layout, grid, picture }: Scene): void {
+  const { spotlight, view } = picture;
+  const cells = view.replicas.flatMap(({ id }) => {
+    const named = spotlight.cells(id);
+    // Neighbouring entries share an outline.
+    return groupsOf(named, (a, b) => Math.abs(a - b) === 1).flatMap(
+      (run) => grid?.cells(id, Math.min(...run), Math.max(...run)) ?? [],
+    );
+  });
+  const seats = layout.replicas.filter((_, place) => spotlight.names(place + 1));
+  const reach = layout.kind === "rows" && layout.width >= PHONE_WIDTH ? 5 : 2;
+  brush.faded(spotlight.strength, () => {
+    for (const cell of cells) {
+      trace(brush, { ...cell, corner: cell.h / 7 }, reach).stroke(
+        brush.theme.ink,
+        reach > 2 ? 2.5 : 1.5,
+      );
+    }
+    for (const seat of cells.length === 0 && seats.length < layout.count ? seats : []) {
+      trace(brush, seatOutline(seat), 10).stroke(brush.theme.ink, 2);
     }
   });
 }
@@ -138,7 +153,7 @@ export function drawAskedCells(brush: Brush, { picture, grid, plates }: Scene): 
     const cell = asks && grid?.cell(isRefusal ? message.from : message.to, asks);
     if (cell && !message.track.isCut && picture.spotlight.lights(message)) {
       const paint = isRefusal ? theme.danger : theme.accent;
-      trace(brush, { ...cell, corner: 5 }, 1.5).stroke(paint.edge, 2);
+      trace(brush, { ...cell, corner: cell.h / 7 }, 3).stroke(paint.edge, 2);
       brush
         .circle(cell.x + 2, cell.y + 3, 8)
         .fill(paint.fill)

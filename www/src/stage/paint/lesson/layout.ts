@@ -1,12 +1,9 @@
-/**
- * Lays out a lesson's stage: a large ring, the user's card in the empty corner beside it, and wide
- * logs below or beside both. `first-picture/first-picture.css` duplicates the dimensions of a ring
- * without logs.
- */
+/** Lays out a lesson's ring: large discs, the user's card near them, and wide logs below or beside both. */
 import {
   type ClientSeat,
   type Layout,
   MARGIN,
+  PHONE_WIDTH,
   planStage,
   type Seat,
   type StageParts,
@@ -14,7 +11,9 @@ import {
 import { HEADER, type LogsPlan, type Rect } from "../layout-tables.js";
 import { LINKED_MAX } from "../world/tracks.js";
 
-const RADIUS_MAX = 60;
+const RADIUS_MAX = 62;
+/** The largest area of a ring without logs, which leaves room for the actions beside a replica. */
+const RING_MAX = { w: 560, h: 660 };
 /** Timers and badges reach this far beyond a disc. */
 const RIM = 15;
 /**
@@ -24,8 +23,11 @@ const RIM = 15;
 const WIDE = 1.15;
 const WIDE_WITH_LOGS = 1.95;
 const WIDE_TRIANGLE = 1.6;
-const TALL = 1.2;
+const TALL = 1.1;
 const RING_HEIGHT_MIN = 150;
+const BELOW_HEIGHT_MIN = 400;
+/** The greatest distance from a card in a corner to the middle of the ring. */
+const CARD_REACH = 300;
 /**
  * The preferred minimum height of a ring above the logs. Any further height goes first to the log
  * rows, until they reach `ROW_GOOD`.
@@ -35,7 +37,7 @@ const GAP = 10;
 const ROW_MIN = 24;
 /** The minimum row height at which a cell has one line for its term and one for its command. */
 const ROW_GOOD = 30;
-const ROW_MAX = 46;
+const ROW_MAX = 56;
 const TABLE_WIDTH_MAX = 760;
 /** The minimum width at which the logs may be placed beside the ring. */
 const BESIDE_WIDTH_MIN = 620;
@@ -46,9 +48,8 @@ const BESIDE_WIDTH_MIN = 620;
 const CORNERS = 2;
 
 /**
- * Lays out the stage of a lesson. If there is no room for both the ring and the logs, shows only
- * the ring, or only the logs if `prefersLogs` is set. A cluster of more than `LINKED_MAX` replicas
- * gets the layout of `planStage` instead.
+ * Lays out a large ring. If there is no room for both the ring and the logs, shows only the ring. A
+ * cluster of more than `LINKED_MAX` replicas gets the layout of `planStage` instead.
  */
 export function planLesson(
   width: number,
@@ -60,14 +61,19 @@ export function planLesson(
   if (count > LINKED_MAX) {
     return planStage(width, height, count, 1, shown);
   }
-  const inside = { x: MARGIN, y: MARGIN, w: width - 2 * MARGIN, h: height - 2 * MARGIN };
+  const most = shown.round && !shown.logs ? RING_MAX : { w: width, h: height };
+  const [w, h] = [Math.min(most.w, width - 2 * MARGIN), Math.min(most.h, height - 2 * MARGIN)];
+  const inside = { x: (width - w) / 2, y: (height - h) / 2, w, h };
   const bare = { width, height, count, stores: undefined, isLesson: true };
   const both = shown.logs ? split(inside, count) : undefined;
-  if (shown.logs && shown.prefersLogs && !both) {
-    const logs = planLogs(inside, count);
-    return { ...bare, replicas: [], clients: [], spacing: 0, messageRadius: 0, logs };
-  }
-  const { ring, table } = both ?? { ring: inside, table: undefined };
+
+  // Without logs the client stands below the ring, if that leaves the replicas large enough.
+  const below =
+    !both && shown.client && clientCount === 1 && inside.h >= BELOW_HEIGHT_MIN
+      ? 0.22 * inside.h
+      : 0;
+  const { ring, table } = both ?? { ring: { ...inside, h: inside.h - below }, table: undefined };
+  const card = cardSize(width);
   const replicas = seatReplicas(
     ring,
     count,
@@ -80,7 +86,10 @@ export function planLesson(
   return {
     ...bare,
     replicas,
-    clients: seatClients(ring, replicas).slice(0, clientCount > CORNERS ? 1 : clientCount),
+    clients:
+      below > 0
+        ? [{ ...card, x: width / 2, y: inside.y + inside.h - card.r }]
+        : seatClients(ring, replicas, card).slice(0, clientCount > CORNERS ? 1 : clientCount),
     spacing: Math.min(...gaps),
     messageRadius: Math.max(8, Math.min(12, radiusIn(ring, count) * 0.22)),
     logs: table && planLogs(table, count),
@@ -113,7 +122,7 @@ function split(inside: Rect, count: number): { ring: Rect; table: Rect } | undef
 }
 
 function radiusIn({ w, h }: Rect, count: number): number {
-  const share = count <= 3 ? 0.135 : count <= 5 ? 0.125 : 0.64 / count;
+  const share = count <= 3 ? 0.145 : count <= 5 ? 0.125 : 0.64 / count;
   return Math.max(4, Math.min(RADIUS_MAX, share * Math.min(0.92 * w, h)));
 }
 
@@ -121,8 +130,12 @@ function radiusIn({ w, h }: Rect, count: number): number {
  * Places the replicas on a polygon that fills the rectangle, as far as the polygon's proportions
  * allow.
  */
-function seatReplicas(rect: Rect, count: number, wide: number): Seat[] {
-  const r = radiusIn(rect, count);
+export function seatReplicas(
+  rect: Rect,
+  count: number,
+  wide: number,
+  r = radiusIn(rect, count),
+): Seat[] {
   const corners = Array.from({ length: count }, (_, place) => {
     // Two replicas are placed side by side. Larger clusters start at the top.
     const angle = (2 * Math.PI * place) / count - (count === 2 ? Math.PI / 2 : 0);
@@ -147,14 +160,19 @@ function seatReplicas(rect: Rect, count: number, wide: number): Seat[] {
  * Returns the positions of two client cards, in the upper left and upper right corners. On a large
  * stage the cards stay near the ring.
  */
-function seatClients(rect: Rect, replicas: readonly Seat[]): ClientSeat[] {
+function seatClients(
+  rect: Rect,
+  replicas: readonly Seat[],
+  size: Omit<ClientSeat, "x" | "y">,
+): ClientSeat[] {
   const disc = replicas[0]?.r ?? 0;
-  const halfWidth = Math.max(42, 1.1 * disc);
-  const r = Math.max(17, 0.55 * disc);
-  const beside = Math.min(...replicas.map(({ x }) => x)) - disc - halfWidth;
-  const above = Math.min(...replicas.map(({ y }) => y)) - disc * (replicas.length > 2 ? 1 : 4);
-  const x = Math.max(rect.x + halfWidth, beside);
-  const card = { y: Math.max(rect.y + r, above), r, halfWidth, textWidth: 0 };
+  const halfWidth = Math.max(
+    42,
+    Math.min(size.halfWidth ?? 0, (rect.w / 2 - disc - RIM - GAP) / 2),
+  );
+  const above = Math.min(...replicas.map(({ y }) => y)) - disc * (replicas.length > 2 ? 0.5 : 4);
+  const x = rect.x + Math.max(halfWidth, rect.w / 2 - CARD_REACH);
+  const card = { ...size, y: Math.max(rect.y + size.r, above), halfWidth };
   return [
     { ...card, x },
     { ...card, x: 2 * rect.x + rect.w - x },
@@ -188,4 +206,11 @@ function planLogs(rect: Rect, rows: number): LogsPlan {
     },
     map: undefined,
   };
+}
+
+/** Returns the size of a client's card on a stage of this width. */
+export function cardSize(width: number) {
+  return width < PHONE_WIDTH
+    ? { r: 18, halfWidth: 68, textWidth: 0 }
+    : { r: 29, halfWidth: 108, textWidth: 0 };
 }

@@ -1,11 +1,9 @@
-/** Decides which things on the stage a step is about, and how much the others are dimmed. */
+/** Decides which things on the stage a step is about. */
 import type { MessageKind, Notice, StepSubject } from "../../../../pkg/raftarium.js";
 import type { InFlight } from "../../../wasm/in-flight.js";
 import { PERSON } from "../../../wasm/person.js";
 import { endOf } from "../world/tracks.js";
 
-/** The opacity of the glow behind a highlighted item. */
-export const GLOW = 0.24;
 /**
  * A lost message is shown for this long after its loss, in virtual time. If the run has paused at
  * the lesson step and no matching message is in flight, this time is measured back from the latest
@@ -45,20 +43,6 @@ export class Spotlight {
   }
 
   /**
-   * Returns how much to dim a replica or a client, from 0 to 1. Returns 0 if the lesson step names
-   * it, one of its log entries, or messages from or to it. Clients have negative numbers.
-   */
-  dimmingOf(end: number): number {
-    const isOwner = this.about.some(
-      (subject) =>
-        subject !== "client" &&
-        (("cell" in subject && subject.cell.replica === end) ||
-          ("message" in subject && Object.values(subject.message).map(endNamed).includes(end))),
-    );
-    return isOwner || this.names(end) ? 0 : this.strength;
-  }
-
-  /**
    * Returns the log indices of the entries that the lesson step names, in the given replica's log
    * or by default in all logs.
    */
@@ -70,14 +54,6 @@ export class Spotlight {
         ? [subject.cell.index]
         : [],
     );
-  }
-
-  /**
-   * Returns how much to dim the entries of a replica's log that the lesson step does not name. If
-   * the step names no entry at all, the log is dimmed as much as its replica.
-   */
-  rowDimmingOf(replica: number): number {
-    return this.cells().length > 0 ? this.strength : this.dimmingOf(replica);
   }
 
   /** True if the step is about the messages on this link. */

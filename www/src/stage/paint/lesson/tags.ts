@@ -4,14 +4,14 @@
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import { halves, TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
 import { say } from "../../../text/say.js";
 import type { Facts } from "../../lesson-facts.js";
-import { boxAround, type Disc, type Layout, MARGIN, ringBox } from "../layout.js";
+import { boxAround, type Disc, type Layout, ringBox } from "../layout.js";
 import { pairsOf } from "../world/links.js";
 import { gapBetween } from "../world/plates.js";
-import { spotAt } from "../world/tracks.js";
+import { linkTrack, pathOf, spotAt } from "../world/tracks.js";
 import type { Scene } from "./highlights.js";
 
 /** A small box with a few lines of text. `r` is half its height. */
@@ -21,7 +21,7 @@ export interface Tag extends Disc {
   /** The number of lines, from the first, that are bold. */
   readonly boldLines: number;
   readonly size: number;
-  readonly kind: "remark" | "alarm" | "link" | "flaw";
+  readonly kind: "remark" | "alarm" | "link";
 }
 
 /** A tag keeps this distance from a replica, which leaves room for the timer. */
@@ -35,13 +35,12 @@ const RADIUS_LARGE = 46;
  * On a ring narrower than this, remarks use their brief form, and equally slow links share a tag.
  */
 const WIDTH_ROOMY = 500;
-const FLAW_WIDTH_MAX = 250;
 
 export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
   const size = (layout.replicas[0]?.r ?? 0) >= RADIUS_LARGE ? 13 : TEXT_MIN;
   const isSmall = ringBox(layout).width < WIDTH_ROOMY;
   const seats = [...layout.replicas, ...layout.clients];
-  const tags = facts.flaw ? placeFlawNote(brush, layout, facts.flaw, size) : [];
+  const tags: Tag[] = [];
   const { width, height } = ringBox(layout);
   /**
    * Adds the tag at the position in `places` where it overlaps other items least. The earlier
@@ -63,7 +62,8 @@ export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
   for (const { end, lines: all, brief = all, isAlarm } of facts.remarks) {
     const lines = isSmall ? brief : all;
     const seat = end > 0 ? layout.replicas[end - 1] : layout.clients[-end - 1];
-    if (seat) {
+    // Regions show the client's distances themselves.
+    if (seat && (end > 0 || layout.kind !== "regions")) {
       const tag = measure(
         brush,
         lines,
@@ -74,12 +74,12 @@ export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
       add(tag, placesAround(seat, tag, width), links);
     }
   }
-  for (const link of facts.slowLinks) {
+  for (const link of layout.kind === "regions" ? [] : facts.slowLinks) {
     const alike = isSmall ? facts.slowLinks.filter(({ text }) => text === link.text) : [link];
-    const [from, to] = [layout.replicas[link.from - 1], layout.replicas[link.to - 1]];
-    if (from && to && link === alike[0]) {
+    const track = linkTrack(layout, link);
+    if (track && link === alike[0]) {
       const text = alike.length > 1 ? say(words.time_each, { time: link.text }) : link.text;
-      const places = ON_LINK.map((part) => spotAt({ from, to, bend: 0 }, part));
+      const places = ON_LINK.map((part) => spotAt(track, part));
       add(measure(brush, [text], 1, size, "link"), places, []);
     }
   }
@@ -87,11 +87,11 @@ export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
 }
 
 /** Draws slow links as broad dotted lines. They go behind the replicas. */
-export function drawSlowLinks(brush: Brush, { replicas }: Layout, { slowLinks }: Facts): void {
-  for (const link of slowLinks) {
-    const [from, to] = [replicas[link.from - 1], replicas[link.to - 1]];
-    if (from && to) {
-      brush.line(from.x, from.y, to.x, to.y).stroke(brush.dimmed(0.6).theme.rim, 5, [2, 5]);
+export function drawSlowLinks(brush: Brush, layout: Layout, { slowLinks }: Facts): void {
+  for (const link of layout.kind === "regions" ? [] : slowLinks) {
+    const track = linkTrack(layout, link);
+    if (track) {
+      brush.path(pathOf(track)).stroke(brush.theme.line, 5, [2, 5]);
     }
   }
 }
@@ -101,11 +101,9 @@ export function drawTags(brush: Brush, tags: readonly Tag[]): void {
   for (const tag of tags) {
     const { lines, boldLines, size, kind } = tag;
     const { x, y, w, h } = boxAround(tag);
-    const isRed = kind === "flaw" || kind === "alarm";
-    brush.box(x, y, w, h, kind === "flaw" ? 10 : 5).fill(isRed ? danger.tint : surface);
-    if (kind !== "flaw") {
-      brush.stroke(isRed ? danger.edge : kind === "link" ? rim : muted);
-    }
+    const isRed = kind === "alarm";
+    brush.box(x, y, w, h, 5).fill(isRed ? danger.tint : surface);
+    brush.stroke(isRed ? danger.edge : kind === "link" ? rim : muted);
     for (const [place, line] of lines.entries()) {
       const middle = tag.y + (place - (lines.length - 1) / 2) * (size + 3);
       brush.font("center", place < boldLines ? 700 : 400, size);
@@ -115,7 +113,11 @@ export function drawTags(brush: Brush, tags: readonly Tag[]): void {
 }
 
 /** Writes each request's number on its log entry, and strikes out the entries that were skipped. */
-export function drawRequestNumbers(brush: Brush, { picture, grid }: Scene, facts: Facts): void {
+export function drawRequestNumbers(
+  brush: Brush,
+  { picture, grid, layout }: Scene,
+  facts: Facts,
+): void {
   const { surface, ink, muted } = brush.theme;
   for (const { replica, index, sequence, isSkipped } of facts.cells) {
     const cell = grid?.cell(replica, index);
@@ -124,7 +126,9 @@ export function drawRequestNumbers(brush: Brush, { picture, grid }: Scene, facts
     }
     const { x, y, w, h } = cell;
     const isLast = index === picture.view.replicas[replica - 1]?.log.last_index;
-    const room = isLast ? grid.plan.area.x + grid.plan.area.w - x - w - 8 : 0;
+    const room = isLast
+      ? (layout.storeBoxes?.[0]?.x ?? grid.plan.area.x + grid.plan.area.w) - x - w - 8
+      : 0;
     const note = brush
       .font("left", 700, 12)
       .firstFitting([words.skipped_repeat, words.skipped], room);
@@ -137,11 +141,12 @@ export function drawRequestNumbers(brush: Brush, { picture, grid }: Scene, facts
     const number = say(words.request_number, { sequence });
     const longer = isSkipped && !note ? [`${number} ${words.skipped}`, words.skipped] : [];
     const text = brush.font("left", 700).firstFitting(longer, w) ?? number;
+    const left = x + w - brush.width(text) - 5;
     brush
-      .box(x, y - 1, brush.width(text) + 5, 13, 4)
+      .box(left, y - 4, brush.width(text) + 5, 13, 4)
       .fill(surface)
       .stroke(muted);
-    brush.text(text, x + 2.5, y + 5.5, ink);
+    brush.text(text, left + 2.5, y + 2.5, ink);
   }
 }
 
@@ -155,43 +160,14 @@ function measure(
   const widths = lines.map((line, place) =>
     brush.font("center", place < boldLines ? 700 : 400, size).width(line),
   );
-  const padding = kind === "flaw" ? 7 : kind === "link" ? 1 : 3;
+  const padding = kind === "link" ? 1 : 3;
   const halfWidth = Math.max(...widths) / 2 + padding + 3;
   const r = (lines.length * (size + 3)) / 2 + padding;
   return { x: 0, y: 0, r, halfWidth, lines, boldLines, size, kind };
 }
 
-/**
- * Places the note about a broken rule in the upper right corner. The note names the rule if there
- * is room. Returns an empty list if a second client occupies that corner, or if there is no ring.
- */
-function placeFlawNote(
-  brush: Brush,
-  layout: Layout,
-  { title, rule }: NonNullable<Facts["flaw"]>,
-  size: number,
-): Tag[] {
-  const [card, second] = layout.clients;
-  if (second || layout.replicas.length === 0) {
-    return [];
-  }
-  const { width } = ringBox(layout);
-  const { x: margin, y: top } = card ? boxAround(card) : { x: MARGIN, y: MARGIN };
-  const inCorner = (heading: readonly string[], rest: readonly string[]): Tag => {
-    const tag = measure(brush, [...heading, ...rest], heading.length, size, "flaw");
-    return { ...tag, x: width - margin - tag.halfWidth, y: top + tag.r };
-  };
-  const named = [FLAW_WIDTH_MAX, 180, 130, 105].flatMap((room) => {
-    const heading = wrapped(brush.font("center", 700, size), title, room);
-    return rule ? [inCorner(heading, wrapped(brush.font("center", 400, size), rule, room))] : [];
-  });
-  const fitting = named.find((tag) =>
-    layout.replicas.every((seat) => gapBetween(tag, seat) >= CLEARANCE),
-  );
-  return [fitting ?? inCorner(halves(title), [])];
-}
-
-function wrapped(brush: Brush, text: string, room: number): string[] {
+/** Breaks a text into lines that are no wider than `room`, as far as its words allow. */
+export function wrapped(brush: Brush, text: string, room: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     const longer = `${lines.at(-1)} ${word}`;

@@ -1,6 +1,7 @@
 /** Draws the contents of the log table's rows: the entries and the marks on them. */
 
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import type { ReplicaView } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { fit, TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
@@ -53,11 +54,8 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell): void {
   const { term, committed, durable, configuration } = cell;
   const paint = termPaint(theme, term);
   brush.box(x + 0.75, y + 0.75, w - 1.5, h - 1.5, w < WORDED ? 3 : 5);
-  if (!committed && w >= WIDE) {
-    // The dashes need a plain background, because a highlighted cell has a glow behind it.
-    brush.stroke(theme.surface, 3.5);
-  }
-  brush.fill(committed ? paint.fill : theme.surface);
+
+  brush.fill(committed ? paint.fill : paint.tint);
   brush.stroke(
     paint.edge,
     committed ? 1 : w >= WIDE ? 2 : 1.5,
@@ -202,4 +200,20 @@ export function drawAppliedMark(brush: Brush, x: number, y: number, below = true
     // Within the cell the mark has to stand out from any colour.
     brush.stroke(theme.surface);
   }
+}
+
+/** Decodes an entry of a log window. A code is twice the term, plus one for a configuration. */
+export function cellOf(
+  { commit_index, durable_index }: Pick<ReplicaView, "commit_index" | "durable_index">,
+  index: number,
+  code: number,
+  text: string | undefined,
+): Cell {
+  return {
+    term: Math.floor(code / 2),
+    text,
+    committed: index <= commit_index,
+    durable: index <= durable_index,
+    configuration: code % 2 === 1,
+  };
 }

@@ -33,20 +33,6 @@ export interface LogRow {
   readonly progress: FollowerView | undefined;
   /** True if the row's replica is selected or has the focus. */
   readonly lit: boolean;
-  readonly emphasis: Emphasis;
-  /** The values in the replica's snapshot, or an empty string if they are not shown. */
-  readonly snapshotValues: string;
-}
-
-/** The highlighting that a lesson's step applies to a row. Each amount is between 0 and 1. */
-export interface Emphasis {
-  /** The indices of the cells that the step is about. */
-  readonly cells: readonly number[];
-  /** The opacity of the glow behind the highlighted cells. */
-  readonly glow: number;
-  /** The amount by which the cells that are not highlighted are dimmed. */
-  readonly dimming: number;
-  readonly labelDimming: number;
 }
 
 /** The source of log data for the table. Entries are fetched on demand. */
@@ -177,14 +163,18 @@ export class LogPainter {
 
 type DrawRow<Content> = (brush: Brush, box: Rect, content: Content, grid: LogGrid) => void;
 
-function headsOf(rows: readonly LogRow[], { overview, selected }: LogSource, cut?: number): Heads {
+export function headsOf(
+  rows: readonly Pick<LogRow, "replica" | "standing">[],
+  { overview, selected }: LogSource,
+  cut?: number,
+): Heads {
   const { differ } = overview;
   return {
     last: overview.last_index,
     commit: Math.max(0, ...rows.map(({ replica }) => replica.commit_index)),
     differ: differ && { first: differ.first_index, last: differ.last_index },
     selected: selected?.index,
-    named: rows.flatMap(({ emphasis }) => emphasis.cells),
+
     cut,
     ends: rows
       .filter(({ replica, standing }) => replica.status === "running" && standing !== "outsider")

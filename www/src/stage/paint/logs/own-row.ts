@@ -6,6 +6,7 @@ import { say } from "../../../text/say.js";
 import type { Rect } from "../layout-tables.js";
 import {
   type Cell,
+  cellOf,
   drawAppliedMark,
   drawCell,
   drawCommitBar,
@@ -19,7 +20,7 @@ import {
   WORDED_LESSON,
 } from "./cells.js";
 import { type LogGrid, MARK_ROOM } from "./grid.js";
-import type { Emphasis, LogRow, LogSource } from "./logs.js";
+import type { LogRow, LogSource } from "./logs.js";
 import { drawLogLabel } from "./row-label.js";
 import { columnOf, type PaneCells } from "./window.js";
 
@@ -27,36 +28,28 @@ type OwnRow = ReturnType<typeof ownRow>;
 
 /** Returns everything that the row shows, as plain data. */
 export function ownRow(
-  { replica, standing, progress, emphasis, snapshotValues }: LogRow,
+  { replica, standing, progress }: LogRow,
   windows: readonly PaneCells[],
   source: LogSource,
   grid: LogGrid,
 ) {
-  const { id, name, status, role, term, snapshot_index, commit_index, durable_index } = replica;
+  const { id, name, status, role, term, snapshot_index, commit_index } = replica;
   const parts = windows.map(({ pane, all }) => {
     const codes = all.subarray((id - 1) * pane.count, id * pane.count);
     const texts =
       grid.cellWidth - 2 >= (grid.plan.cellWidthMax ? WORDED_LESSON : WORDED)
         ? source.commands(id, pane.first, codes)
         : [];
-    // A code is twice the term, plus one for a configuration. It is negative for an entry that a
-    // snapshot has replaced, and zero beyond the end of the log.
-    const cellOf = (code: number, column: number): Cell => ({
-      term: Math.floor(code / 2),
-      text: texts[column],
-      committed: pane.first + column <= commit_index,
-      durable: pane.first + column <= durable_index,
-      configuration: code % 2 === 1,
-    });
-    const cells = [...codes].map((code, column) => (code > 0 ? cellOf(code, column) : undefined));
+    // A code is negative for an entry that a snapshot has replaced, and zero beyond the end of the log.
+    const cells = [...codes].map((code, column) =>
+      code > 0 ? cellOf(replica, pane.first + column, code, texts[column]) : undefined,
+    );
     return { pane, cells, replaced: codes.filter((code) => code < 0).length };
   });
   const watched = source.watched === id;
   return {
     replica: { id, name, status, role, term, snapshot_index },
     standing,
-    emphasis,
-    snapshotValues,
     parts,
     last: replica.log.last_index,
     commit: commit_index,
@@ -69,35 +62,25 @@ export function ownRow(
   };
 }
 
-export function drawOwnRow(full: Brush, box: Rect, row: OwnRow, grid: LogGrid): void {
-  const { replica, last, emphasis } = row;
+export function drawOwnRow(brush: Brush, box: Rect, row: OwnRow, grid: LogGrid): void {
+  const { replica, last } = row;
   const { labelWidth } = grid.plan;
-  const brush = full.dimmed(emphasis.dimming);
-  drawLogLabel(full.dimmed(emphasis.labelDimming), replica, row.standing, {
+
+  drawLogLabel(brush, replica, row.standing, {
     ...box,
     w: labelWidth,
   });
-  drawGlow(full, box, emphasis, grid);
+
   let shownUpTo = 0;
   for (const { pane, cells, replaced } of row.parts) {
     const boxAt = (column: number, count = 1) => grid.boxAt(box, pane.at + column, count);
-    const brushAt = (column: number, count = 1) =>
-      emphasis.cells.some(
-        (index) => index >= pane.first + column && index < pane.first + column + count,
-      )
-        ? full
-        : brush;
+
     if (pane.at > 0 && last > shownUpTo) {
       drawFold(brush, boxAt(-1));
     }
     shownUpTo = pane.first + pane.count - 1;
     if (replaced > 0) {
-      drawFolded(
-        brushAt(0, replaced),
-        boxAt(0, replaced),
-        replica.snapshot_index,
-        row.snapshotValues,
-      );
+      drawFolded(brush, boxAt(0, replaced), replica.snapshot_index);
     }
     const covered = boxAt(replaced, Math.min(row.covered - pane.first + 1, pane.count) - replaced);
     if (covered.w > 0) {
@@ -105,7 +88,7 @@ export function drawOwnRow(full: Brush, box: Rect, row: OwnRow, grid: LogGrid): 
     }
     for (const [column, cell] of cells.entries()) {
       if (cell) {
-        drawCell(brushAt(column), boxAt(column), cell);
+        drawCell(brush, boxAt(column), cell);
       }
     }
     if (grid.cellWidth - 2 < NUMBERED) {
@@ -119,17 +102,6 @@ export function drawOwnRow(full: Brush, box: Rect, row: OwnRow, grid: LogGrid): 
     brush.font("left").text(end, x, y, brush.theme.muted, box.w - labelWidth - 10);
   }
   drawMarks(brush, box, row, grid);
-}
-
-/** Draws the glow behind the cells that a step is about. It stays within the row. */
-function drawGlow(brush: Brush, box: Rect, { cells, glow }: Emphasis, grid: LogGrid): void {
-  const path = new Path2D();
-  const reach = grid.plan.cellGap / 2 + 2;
-  for (const column of cells.flatMap((index) => columnOf(grid.panes, index) ?? [])) {
-    const { x, w } = grid.boxAt(box, column);
-    path.roundRect(x - reach, box.y, w + 2 * reach, box.h, 8);
-  }
-  brush.faded(glow, () => brush.path(path).fill(brush.theme.accent.fill));
 }
 
 /**

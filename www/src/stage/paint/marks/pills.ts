@@ -19,7 +19,6 @@ const PIPS_MAX = 3;
 const PIP = 3;
 
 const CLOCK = "M-4.5,0 a4.5,4.5 0 0 0 9,0 a4.5,4.5 0 0 0 -9,0 M0,-2.8 V0 L2,1.2";
-const DRUM = "M-4,-3.2 a4,1.6 0 0 0 8,0 a4,1.6 0 0 0 -8,0 v6.4 a4,1.6 0 0 0 8,0 v-6.4";
 const ARROW = "M-4.5,0 h9 M1,-3.5 L4.5,0 1,3.5";
 const HOURGLASS = "M-3.5,-4.5 h7 l-7,9 h7 z";
 
@@ -60,9 +59,14 @@ export function drawVotesPill(
   const got = ({ voters }: Pick<Half, "voters">) =>
     voters.filter((id) => votes.includes(id)).length;
   const tally = halves.map((half) => `${got(half)}/${half.needed}`).join(" ");
-  const text = isWorded ? say(words.pill_votes, { votes: tally }) : tally;
+
   const [only, second] = halves;
   const needed = only?.needed ?? 0;
+  const worded =
+    only && !second
+      ? say(words.pill_votes, { count: got(only), needed })
+      : say(words.pill_joint_votes, { votes: tally });
+  const text = isWorded ? worded : tally;
   const pips = isWorded || second || needed > PIPS_MAX ? 0 : needed;
   const pitch = 2 * PIP + 2;
   const left = drawPlate(brush, text, x, y, pips > 0 ? pips * pitch + 3 : 0);
@@ -110,11 +114,6 @@ export function drawLeasePill(
 ): void {
   const text = leftUs < 1e6 ? `${Math.ceil(leftUs / 1e3)} ms` : `${(leftUs / 1e6).toFixed(1)} s`;
   drawPill(brush, CLOCK, isWorded ? say(words.pill_lease, { time: text }) : text, x, y);
-}
-
-/** Draws the pill for a write that has not reached the disk yet. */
-export function drawWritingPill(brush: Brush, x: number, y: number): void {
-  drawPill(brush, DRUM, words.pill_writing, x, y);
 }
 
 /** Draws the name of the replica to which a leader is transferring leadership. */

@@ -12,7 +12,7 @@ import { clientName, replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import { type Cases, match } from "../../../wasm/match.js";
 import type { ClientSeat, Layout } from "../layout.js";
-import { detour, pathOf } from "./tracks.js";
+import { detour, pathOf, trackBetween } from "./tracks.js";
 
 /** A client's square shows its name only if half of its side is at least this long. */
 const NAMED = 11;
@@ -26,10 +26,14 @@ export function drawClientTies(brush: Brush, layout: Layout, clients: readonly C
     const from = layout.clients[id - 1];
     const to = current?.asked === undefined ? undefined : layout.replicas[current.asked - 1];
     if (from && to) {
-      const bend = detour(layout, from, to);
-      if (bend !== undefined) {
+      const track = trackBetween(
+        layout,
+        { cuts: [], clogs: [] },
+        { from: -id, to: current?.asked ?? 0 },
+      );
+      if (track && (layout.kind || detour(layout, from, to) !== undefined)) {
         brush
-          .path(pathOf({ from, to, bend }), "round")
+          .path(pathOf(track), "round")
           .stroke(brush.theme.rim, from.halfWidth ? 2 : 1, [1, from.halfWidth ? 6 : 4]);
       }
     }

@@ -8,6 +8,7 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Notice, ReplicaView, TraceEvent, View } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { flashKind, lifeUs } from "../../../core/time/flash-kinds.js";
+import { isBroken } from "../../harm/find.js";
 import type { Disc, Layout } from "../layout.js";
 import type { Rect } from "../layout-tables.js";
 import type { LogGrid } from "../logs/grid.js";
@@ -93,16 +94,14 @@ export class Flashes {
     views: readonly ReplicaView[],
     spotlit: boolean,
   ): void {
-    const { danger, success } = brush.theme;
+    const { success } = brush.theme;
     for (const { what, opacity, growth } of this.#flashes) {
       const ring = ({ x, y }: Disc, r: number, colour: string, width: number) =>
         brush.faded(opacity, () => brush.circle(x, y, r).stroke(colour, width));
-      const stale = "stale_read" in what && replicas[what.stale_read.replica - 1];
+
       const elected = "leader_elected" in what ? views[what.leader_elected.replica - 1] : undefined;
       const seat = elected && replicas[elected.id - 1];
-      if (stale) {
-        ring(stale, stale.r + 8, danger.edge, 6);
-      } else if (seat && !spotlit && elected.role === "leader" && elected.status !== "crashed") {
+      if (seat && !spotlit && elected.role === "leader" && elected.status !== "crashed") {
         // An election flashes only if its winner has not crashed or stepped down since.
         ring(seat, seat.r * (1.1 + 0.8 * growth), success.edge, 3);
       }
@@ -150,16 +149,15 @@ function drawFlash(
     const track = trackBetween(layout, view, { from: endOf(from), to: endOf(to) });
     // Draw no cross for a message lost to a cut, because the cut's own mark shows where messages
     // end.
-    if (track && cause !== "cut") {
+    if (
+      track &&
+      cause !== "cut" &&
+      !(layout.isLesson && (what.message_lost.kind === "heartbeat" || ppm === 1e6))
+    ) {
       const { x, y } = spotOnTrack(track, ppm / 1e6);
       drawLost(brush, x, y, layout.messageRadius);
     }
-  } else if ("stale_read" in what) {
-    const seat = layout.replicas[what.stale_read.replica - 1];
-    if (seat) {
-      drawStale(brush, seat);
-    }
-  } else if ("committed" in what) {
+  } else if ("committed" in what && !isBroken(view) && !layout.isLesson) {
     const { replica, commit_index: to } = what.committed;
     const cells = grid?.cells(replica, Math.min(to, (before ?? to) + 1), to);
     if (cells) {
@@ -194,16 +192,6 @@ function drawTag(brush: Brush, text: string, x: number, y: number): void {
     .stroke(ground, 2)
     .fill(danger.fill);
   brush.text(text, x, y, danger.ink);
-}
-
-/**
- * Labels a stale read across the lower rim of the replica that served it. The upper rim stays free
- * for the lease or handover that explains the read. `drawBehind` draws the ring.
- */
-function drawStale(brush: Brush, { x, y, r }: Disc): void {
-  const width = brush.font("center", 700, 13).width(words.stale_read) + 16;
-  brush.box(x - width / 2, y + r - 10, width, 24, 4).fill(brush.theme.danger.fill);
-  brush.text(words.stale_read, x, y + r + 2, brush.theme.danger.ink);
 }
 
 /** Draws the small cross that a lost message leaves for a moment. */

@@ -2,8 +2,9 @@
 import type { LinkView, View } from "../../../../pkg/raftarium.js";
 import { type Brush, DOT } from "../../../canvas/brush.js";
 import type { Disc, Layout } from "../layout.js";
+import { drawRowGroups } from "../lesson/rows.js";
 import { convexHull, cutsIn, groupsOf } from "./partitions.js";
-import { LINKED_MAX, pathOf, sideTrack, spotOnTrack } from "./tracks.js";
+import { LINKED_MAX, linkTrack, pathOf, sideTrack, spotOnTrack } from "./tracks.js";
 
 /**
  * The maximum number of cut links that are drawn, and likewise of clogged links. Further links are
@@ -15,15 +16,15 @@ const CUTS_MAX = 120;
 const BAR = "M0,-1 V1";
 
 /**
- * Draws the links and islands. `lit` is the link under the pointer or the keyboard focus. `dimming`
- * applies to the working links.
+ * Draws the links and islands. `lit` is the link under the pointer or the keyboard focus. Working
+ * links are drawn only if `showsIdle` is true.
  */
 export function drawNetwork(
   brush: Brush,
   layout: Layout,
   { cuts, clogs }: Pick<View, "cuts" | "clogs">,
   lit: LinkView | undefined,
-  dimming: number,
+  showsIdle: boolean,
 ): void {
   const { theme } = brush;
   const seats = layout.replicas;
@@ -44,25 +45,41 @@ export function drawNetwork(
     }
   };
 
-  drawIslands(brush, layout, islands.length > 1 ? islands : []);
-  each(lit ? [lit] : [], (a, b) => {
-    brush.line(a.x, a.y, b.x, b.y).stroke(theme.accent.edge, 16).stroke(theme.accent.tint, 12);
-  });
+  const line = (link: LinkView) => {
+    const track = linkTrack(layout, link);
+    return brush.path(track ? pathOf(track) : new Path2D());
+  };
+  if (layout.kind === "rows") {
+    drawRowGroups(brush, layout, islands);
+  } else if (!layout.kind) {
+    drawIslands(brush, layout, islands.length > 1 || !showsIdle ? islands : []);
+  }
+  for (const { x, y, w, h } of layout.regions ?? []) {
+    brush.box(x, y, w, h, 24).fill(theme.soil);
+  }
+  if (lit) {
+    line(lit).stroke(theme.accent.edge, 16).stroke(theme.accent.tint, 12);
+  }
   // A link that works in at least one direction is a line. A single cut direction is a curve beside it.
-  each(crowded ? [] : pairsOf(ids.length), (a, b, { from, to }) => {
+  each(crowded || !showsIdle ? [] : pairsOf(ids.length), (_a, _b, { from, to }) => {
     if (!isCut(from, to) || !isCut(to, from)) {
-      brush.line(a.x, a.y, b.x, b.y).stroke(brush.dimmed(dimming).theme.rim);
+      line({ from, to }).stroke(theme.rim);
     }
   });
   const once = cuts.filter(({ from, to }) => from < to || !isCut(to, from));
-  each(crowded ? once.filter((link) => !isApart(link)) : once, (a, b, link) => {
-    if (isCut(link.to, link.from)) {
+  // Rows say in words where the network is split.
+  const hidesApart = crowded || (layout.kind === "rows" && !showsIdle);
+  each(hidesApart ? once.filter((link) => !isApart(link)) : once, (a, b, link) => {
+    const track = linkTrack(layout, link);
+    if (track?.corners) {
+      drawCutOneWay(brush, a, b, track, !isCut(link.to, link.from));
+    } else if (isCut(link.to, link.from)) {
       drawCutBothWays(brush, a, b, isApart(link) ? 0.45 : 1, layout.isLesson && isApart(link));
     } else {
       drawCutOneWay(brush, a, b);
     }
   });
-  each(clogs, (a, b) => drawClog(brush, a, b));
+  each(clogs, (a, b, link) => drawClog(brush, a, b, layout.kind && linkTrack(layout, link)));
 }
 
 /** Returns each link among `count` replicas once, from the lower ID to the higher. */
@@ -90,7 +107,7 @@ function drawIslands(
     // The path ends with a tiny segment, because the path around a single replica would otherwise
     // have no length and draw nothing.
     brush.path(new Path2D(`M${hull.map(({ x, y }) => `${x},${y}`).join(" ")} h.1 z`), "round");
-    brush.stroke(isLesson ? brush.dimmed(0.75).theme.rim : theme.rim, 2 * shore);
+    brush.stroke(isLesson ? (islands.length > 1 ? theme.line : soil) : theme.rim, 2 * shore);
     brush.stroke(soil, 2 * shore - 2.5).fill(soil);
   }
 }
@@ -121,11 +138,19 @@ export function drawCutBothWays(
 }
 
 /** Draws the cut direction of a link: a dashed track with an arrow that runs into a bar. */
-export function drawCutOneWay(brush: Brush, from: Disc, to: Disc): void {
+export function drawCutOneWay(
+  brush: Brush,
+  from: Disc,
+  to: Disc,
+  track = sideTrack(from, to),
+  hasArrow = true,
+): void {
   const { edge } = brush.theme.danger;
-  const { x, y, angle } = spotOnTrack(sideTrack(from, to), 0.55);
-  brush.path(pathOf(sideTrack(from, to)), "round").stroke(edge, 1.5, [5, 5]);
-  brush.shape("M-3.5,0 l-12,6 v-12 z", x, y, 1, angle).fill(edge);
+  const { x, y, angle } = spotOnTrack(track, 0.55);
+  brush.path(pathOf(track), "round").stroke(edge, 1.5, [5, 5]);
+  if (hasArrow) {
+    brush.shape("M-3.5,0 l-12,6 v-12 z", x, y, 1, angle).fill(edge);
+  }
   brush.shape(BAR, x, y, 8, angle).stroke(edge, 3);
 }
 
@@ -133,10 +158,10 @@ export function drawCutOneWay(brush: Brush, from: Disc, to: Disc): void {
  * Draws a clogged direction of a link, in which messages are held up: a curve with dots that queue
  * before a bar.
  */
-export function drawClog(brush: Brush, from: Disc, to: Disc): void {
+export function drawClog(brush: Brush, from: Disc, to: Disc, track = sideTrack(from, to)): void {
   const { theme } = brush;
-  const { x, y, angle } = spotOnTrack(sideTrack(from, to), 0.75);
-  brush.path(pathOf(sideTrack(from, to))).stroke(theme.ink);
+  const { x, y, angle } = spotOnTrack(track, 0.75);
+  brush.path(pathOf(track)).stroke(theme.ink);
   brush.shape(BAR, x, y, 8, angle).stroke(theme.ink, 3);
   brush.shape("M-7,0 h-15", x, y, 1, angle).stroke(theme.ink, 5, [DOT, 7]);
 }

@@ -17,7 +17,6 @@ import { say } from "../../../text/say.js";
 import { halvesOf, isJoint, standingIn } from "../../../wasm/membership.js";
 import { type Layout, NAMED_INSIDE, type Seat, TEXT_INSIDE } from "../layout.js";
 import { drawLessonTexts, type Plain } from "../lesson/disc-texts.js";
-import type { Spotlight } from "../lesson/spotlight.js";
 import {
   drawCorruptBadge,
   drawCrossBadge,
@@ -34,7 +33,6 @@ import {
   drawReceivingPill,
   drawVotesPill,
   drawWaitingPill,
-  drawWritingPill,
 } from "../marks/pills.js";
 import { CROSS } from "../marks/shapes.js";
 import { nameOf, termOf } from "../name.js";
@@ -64,30 +62,36 @@ export interface Member {
   readonly ink: string;
 }
 
-/** Draws the replicas as they are at `nowUs`. `newest` is the cluster's newest configuration. */
+/**
+ * Draws the replicas as they are at `nowUs`. `newest` is the cluster's newest configuration. Beside
+ * a harm they are grey, so that only the harm has a colour.
+ */
 export function drawReplicas(
-  full: Brush,
+  brush: Brush,
   layout: Layout,
   replicas: readonly ReplicaView[],
   nowUs: number,
   newest?: MembershipView,
   plain?: Plain,
-  spotlight?: Spotlight,
+  isGrey = false,
 ): void {
   for (const replica of replicas) {
-    // Dim a crashed replica less than the others, because it is faint already.
-    const dimming =
-      (spotlight?.dimmingOf(replica.id) ?? 0) * (replica.status === "crashed" ? 0.375 : 1);
-    const brush = full.dimmed(dimming);
     const membership = membershipShown(layout, replica, newest);
     const { theme } = brush;
     const seat = layout.replicas[replica.id - 1];
     const standing = standingIn(membership, replica.id);
     const faint = replica.status === "crashed" || standing === "outsider";
-    const paint = faint ? theme.plain : termPaint(theme, replica.term);
+    const paint = faint || isGrey ? theme.plain : termPaint(theme, replica.term);
     const ink = faint ? theme.muted : replica.role === "leader" ? paint.ink : theme.ink;
     if (seat) {
-      drawReplica(brush, seat, { replica, standing, membership, paint, ink }, nowUs, plain);
+      drawReplica(
+        brush,
+        seat,
+        { replica, standing, membership, paint, ink },
+        nowUs,
+        plain,
+        !layout.storeBoxes,
+      );
     }
   }
 }
@@ -104,7 +108,14 @@ export function membershipShown(
   return layout.isLesson && replica.log.last_index > 0 ? replica.membership : newest;
 }
 
-function drawReplica(brush: Brush, seat: Seat, member: Member, nowUs: number, plain?: Plain): void {
+function drawReplica(
+  brush: Brush,
+  seat: Seat,
+  member: Member,
+  nowUs: number,
+  plain: Plain | undefined,
+  holdsStore: boolean,
+): void {
   const { replica, standing, paint } = member;
   const small = seat.r < NAMED_INSIDE;
   if (plain?.timers !== false) {
@@ -120,13 +131,14 @@ function drawReplica(brush: Brush, seat: Seat, member: Member, nowUs: number, pl
   if (small) {
     drawSmallTexts(brush, seat, member);
   } else if (plain) {
-    drawLessonTexts(brush, seat, member, plain);
+    drawLessonTexts(brush, seat, member, plain, holdsStore);
   } else {
     drawTexts(brush, seat, member);
   }
   // A lesson adds words to the symbols if there is room.
   const isWorded = plain !== undefined && seat.r >= ROLE_INSIDE;
-  drawBadges(brush, seat, replica, paint, isWorded);
+  // A lesson shows writes only in the layout for disks.
+  drawBadges(brush, seat, plain ? { ...replica, writing: false } : replica, paint, isWorded);
   if (!small && replica.status !== "crashed") {
     drawPills(brush, seat, member, nowUs, isWorded);
   }
@@ -194,7 +206,7 @@ function roleWord(brush: Brush, { replica, standing }: Member, room: number): st
   return names.find((name) => brush.width(name) <= room) ?? names.at(-1) ?? "";
 }
 
-function drawBadges(
+export function drawBadges(
   brush: Brush,
   { x, y, r }: Seat,
   replica: ReplicaView,
@@ -236,9 +248,7 @@ function drawBadges(
       isWorded,
     );
   }
-  if (replica.writing && isWorded) {
-    drawWritingPill(brush, x + 0.5 * r, y + r + 3);
-  } else if (replica.writing && !small) {
+  if (replica.writing && !small) {
     drawDiskBadge(brush, x + reach + 2, y + reach + 2, size);
   }
 }

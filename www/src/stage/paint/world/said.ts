@@ -15,8 +15,9 @@ import {
   sampleWords,
   type Words,
 } from "../../../text/message-words.js";
-import { boxAround, type Layout } from "../layout.js";
+import { boxAround, type Layout, PHONE_WIDTH } from "../layout.js";
 import type { Spotlight } from "../lesson/spotlight.js";
+import { wrapped } from "../lesson/tags.js";
 import { drawPauseBadge } from "../marks/badges.js";
 import type { Picture } from "../stage.js";
 import type { Flight, PlacedMessage } from "./flight.js";
@@ -58,6 +59,7 @@ const LINE_MAX = 17;
  */
 const BREAK_AT = 1.9;
 const TAIL = 44;
+const SHORT_LINE = 16;
 const HEART = "M0,.9 C-1.7,-.2 -.8,-1.3 0,-.4 C.8,-1.3 1.7,-.2 0,.9";
 const ARROWHEAD = "M.3,0 L-1.3,.8 V-.8 z";
 const NOSE = "M1,0 L-.7,1.2 V-1.2 z";
@@ -101,7 +103,9 @@ export function plateRequestsOf(
     logs: !plain || plain.logs,
     terms: !plain || plain.terms,
     cells: spotlight.cells(),
-    isRoomy: plain !== undefined && layout.spacing >= SPACING_ROOMY,
+    isRoomy:
+      plain !== undefined &&
+      (layout.kind === "rows" ? layout.width >= PHONE_WIDTH : layout.spacing >= SPACING_ROOMY),
   };
   const isRoutine = ({ kind }: PlacedMessage) => kind === "heartbeat" || kind === "append_accepted";
   const notable = flight.filter((message) => !isRoutine(message));
@@ -161,6 +165,9 @@ function labelOf(brush: Brush, layout: Layout, words: Words): Label {
   const lines = words.lines
     .map((line) => brush.fitted(line, LINE_MAX * size * 1.5))
     .flatMap((line) => {
+      if (layout.kind === "rows") {
+        return wrapped(brush, line, gutterRoom(layout, line));
+      }
       const width = brush.width(line);
       const isLong =
         width > LINE_MAX * size || (width * BREAK_AT > layout.spacing && width > 8 * size);
@@ -191,8 +198,12 @@ export function drawWays(brush: Brush, plates: readonly Plate[], spotlight: Spot
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
     } else if (!message.held) {
-      const dimmed = brush.dimmed(spotlight.strength);
-      dimmed.faded(message.opacity, () => drawTail(dimmed, plate));
+      // A tail is straight, so a track with corners is drawn up to the message instead.
+      brush.faded(message.opacity, () =>
+        track.corners
+          ? brush.path(pathOf(track, spot)).stroke(paintOf(brush, message).edge, 1.5)
+          : drawTail(brush, plate),
+      );
     }
   }
 }
@@ -214,12 +225,11 @@ export function drawPlates(
       ({ message: other }) => other.from === message.to && other.to === message.from,
     );
     const hasArrow = isLit && !isCrossed && !message.track.isCut;
-    const own = isLit ? brush : brush.dimmed(spotlight.strength);
-    own.faded(isLit ? 1 : message.opacity, () =>
-      drawPlate(own, plate, fontSize(layout), !hasArrow),
+    brush.faded(isLit ? 1 : message.opacity, () =>
+      drawPlate(brush, plate, fontSize(layout), !hasArrow),
     );
     if (message.held) {
-      drawPauseBadge(own, plate.x + plate.halfWidth, plate.y - plate.r, 7);
+      drawPauseBadge(brush, plate.x + plate.halfWidth, plate.y - plate.r, 7);
     }
   }
 }
@@ -318,4 +328,10 @@ function drawNose(brush: Brush, { spot, x, y, r, halfWidth }: Plate, colour: str
     reach += 1;
   }
   brush.shape(NOSE, spot.x + cos * reach, spot.y + sin * reach, 6, spot.angle).fill(colour);
+}
+
+/** Returns the width of a line beside the rows. A short text is kept narrow, so that two fit side by side. */
+function gutterRoom({ replicas: [seat], width }: Layout, line: string): number {
+  const gutter = seat ? seat.x - seat.r : 0;
+  return width < PHONE_WIDTH ? gutter - 4 : (line.length <= SHORT_LINE ? 0.5 : 0.75) * gutter;
 }

@@ -5,6 +5,7 @@ import type { Subject } from "../../../core/subject.js";
 import { boxAround, type Disc, type Layout, NAMED_INSIDE } from "../layout.js";
 import type { LogGrid } from "../logs/grid.js";
 import type { MessagePlace } from "./flight.js";
+import { linkTrack, spotAt } from "./tracks.js";
 
 /** Returns the current position of a subject. */
 export function placeOf(
@@ -26,9 +27,8 @@ export function placeOf(
       return box && { x: box.x + box.w / 2, y: box.y + box.h / 2, r: box.h / 2 };
     }
     case "link": {
-      const a = layout.replicas[subject.from - 1];
-      const b = layout.replicas[subject.to - 1];
-      return a && b && { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2, r: 12 };
+      const track = linkTrack(layout, subject);
+      return track && { ...spotAt(track, 0.5), r: 12 };
     }
   }
 }
@@ -75,7 +75,7 @@ export function drawMarks(
   }
   const { x, y, r } = place;
   if (focus.kind === "entry") {
-    const width = grid?.cellWidth ?? 0;
+    const width = (grid?.cell(focus.replica, focus.index)?.w ?? 0) + 2;
     brush.box(x - width / 2 - 1, y - r - 2, width + 1, 2 * r + 4);
   } else if (focus.kind === "client" || place.halfWidth) {
     const box = boxAround(place);

@@ -22,6 +22,8 @@ export interface Track {
    * most `LINKED_MAX`.
    */
   readonly isCut?: boolean;
+  /** The corners of a track that runs in straight pieces instead of a curve. */
+  readonly corners?: readonly Point[];
 }
 
 /** A point on a message's track, with the direction of travel there. */
@@ -65,6 +67,13 @@ export function trackBetween(layout: Layout, network: Network, link: LinkView): 
   const [from, to] = [seatOf(link.from), seatOf(link.to)];
   if (!from || !to) {
     return undefined;
+  }
+  if (layout.kind === "rows" || layout.kind === "disk") {
+    const isCut = network.cuts.some((cut) => cut.from === link.from && cut.to === link.to);
+    return {
+      ...(layout.kind === "rows" ? gutterTrack : overheadTrack)(layout, from, to, link),
+      isCut,
+    };
   }
   if (link.from < 0) {
     return { from, to, bend: detour(layout, from, to) ?? 0 };
@@ -120,6 +129,11 @@ export function detour({ replicas }: Layout, from: Disc, to: Disc): number | und
  */
 export function spotOnTrack(track: Track, share: number, aside = 0): Spot {
   const { from, to } = track;
+  if (track.corners) {
+    const whole = lengthOf(track);
+    const [start, end] = [(from.r + LEAVE) / whole, 1 - (to.r + ARRIVE) / whole];
+    return spotAt(track, start + (end - start) * share, aside);
+  }
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.max(1, Math.hypot(dx, dy));
   const rim = ({ r, halfWidth }: Disc) =>
@@ -133,7 +147,18 @@ export function spotOnTrack(track: Track, share: number, aside = 0): Spot {
  * Returns the point on a track at `part` (0 to 1) of the way from the sender's centre to the
  * receiver's centre.
  */
-export function spotAt({ from, to, bend }: Track, part: number, aside = 0): Spot {
+export function spotAt(track: Track, part: number, aside = 0): Spot {
+  const { from, to, bend } = track;
+  if (track.corners) {
+    const along = part * lengthOf(track);
+    const pieces = piecesIn(track);
+    const { start, length, piece } = pieces.findLast(({ start }) => start <= along) ?? {
+      start: 0,
+      length: 1,
+      piece: { from, to, bend },
+    };
+    return { ...spotAt(piece, (along - start) / Math.max(1, length), aside), along };
+  }
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.max(1, Math.hypot(dx, dy));
   const lateral = 4 * part * (1 - part) * bend + aside;
@@ -148,6 +173,9 @@ export function spotAt({ from, to, bend }: Track, part: number, aside = 0): Spot
 
 /** Returns the track as a curve, from the sender's centre up to a spot on it, or to the receiver's centre. */
 export function pathOf(track: Track, until?: Spot): Path2D {
+  if (track.corners) {
+    return corneredPath(track, until);
+  }
   const { from, to } = track;
   const part = until ? until.along / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)) : 1;
   // The middle of a quadratic curve lies halfway to its control point, so double the bend.
@@ -162,4 +190,83 @@ export function pathOf(track: Track, until?: Spot): Path2D {
     end.y,
   );
   return path;
+}
+
+/** Returns a track that runs out to a vertical or horizontal lane, along it, and back in. */
+export function elbowTrack(from: Disc, to: Disc, lane: { x: number } | { y: number }): Track {
+  return { from, to, bend: 0, corners: [from, to].map(({ x, y }) => ({ x, y, ...lane })) };
+}
+
+/** Returns the track to the left of the rows. The further a message goes, the further out it runs. */
+function gutterTrack({ replicas, count }: Layout, from: Disc, to: Disc, link: LinkView): Track {
+  const edge = (replicas[0]?.x ?? 0) - (replicas[0]?.r ?? 0);
+  if (link.from < 0 || link.to < 0) {
+    const x = 0.28 * edge;
+    const corners = [{ x, y: Math.max(from.y, to.y) }];
+    return link.from < 0
+      ? { from: { ...from, x }, to, bend: 0, corners }
+      : { from, to: { ...to, x }, bend: 0, corners };
+  }
+  const reach = (Math.abs(link.from - link.to) - 1) / Math.max(2, count - 2);
+  return elbowTrack(from, to, {
+    x: edge * (0.72 - 0.4 * reach - (link.from > link.to ? 0.05 : 0)),
+  });
+}
+
+/** Returns the track between replicas in a line. It passes over those in between. */
+function overheadTrack(
+  { clients: [card], count }: Layout,
+  from: Disc,
+  to: Disc,
+  link: LinkView,
+): Track {
+  const seat = link.from < 0 ? to : from;
+  const [top, bottom] = [card ? card.y + card.r : 0, seat.y - seat.r];
+  if (link.from < 0 || link.to < 0) {
+    const isBelow = card !== undefined && Math.abs(seat.x - card.x) < (card.halfWidth ?? 0);
+    return isBelow
+      ? { from: { ...from, x: seat.x }, to: { ...to, x: seat.x }, bend: 0 }
+      : elbowTrack(from, to, { y: top + 0.3 * (bottom - top) });
+  }
+  const reach = Math.abs(link.from - link.to);
+  return reach === 1
+    ? { from, to, bend: 0 }
+    : elbowTrack(from, to, { y: bottom - ((0.8 * reach) / count) * (bottom - top) });
+}
+
+/** Returns the straight pieces of a track, each with the distance at which it starts. */
+export function piecesIn({ from, to, corners = [] }: Track) {
+  const points = [from, ...corners.map((corner) => ({ ...corner, r: 0 })), to];
+  let end = 0;
+  return points.slice(1).map((point, at) => {
+    const before = points[at] ?? point;
+    const length = Math.hypot(point.x - before.x, point.y - before.y);
+    end += length;
+    return { piece: { from: before, to: point, bend: 0 }, start: end - length, length };
+  });
+}
+
+function lengthOf(track: Track): number {
+  return Math.max(
+    1,
+    piecesIn(track).reduce((sum, { length }) => sum + length, 0),
+  );
+}
+
+function corneredPath(track: Track, until = spotAt(track, 1)): Path2D {
+  const pieces = piecesIn(track).filter(({ start }) => start < until.along);
+  const path = new Path2D();
+  path.moveTo(track.from.x, track.from.y);
+  for (const [at, { piece, start, length }] of pieces.slice(1).entries()) {
+    const radius = Math.min(22, length / 2, (pieces[at]?.length ?? 0) / 2, until.along - start);
+    path.arcTo(piece.from.x, piece.from.y, piece.to.x, piece.to.y, radius);
+  }
+  path.lineTo(until.x, until.y);
+  return path;
+}
+
+/** Returns the line of a link that works. */
+export function linkTrack(layout: Layout, link: LinkView): Track | undefined {
+  const track = trackBetween(layout, { cuts: [], clogs: [] }, link);
+  return track && { ...track, bend: 0 };
 }

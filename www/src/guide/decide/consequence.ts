@@ -1,0 +1,128 @@
+/** Makes the cluster do what the learner has wrongly chosen in “Be a replica”, and finds out what follows. */
+import words from "../../../../src/text/en/decide.json" with { type: "json" };
+import type { MessageDetail, Ruling, Simulation } from "../../../pkg/raftarium.js";
+import type { Controller } from "../../core/controller.js";
+import { goOn } from "../../core/world/copies.js";
+import { harmIn } from "../../stage/harm/find.js";
+import { duration } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { readMessages } from "../../wasm/in-flight.js";
+import { tagOf } from "../../wasm/match.js";
+
+/** The limit of the search for a harm or for the end of a delay, in virtual time. */
+const AHEAD_US = 3_000_000;
+const LOOK_US = 1000;
+/** A harm is complete when its picture has not changed for this long. */
+const SETTLED_US = 100_000;
+
+export interface Consequence {
+  /** The time to which the run should play, if that is not the end of the task. */
+  readonly endUs?: number | undefined;
+  readonly text: string;
+}
+
+/**
+ * Applies the opposite of the ruling just before its message arrives. A wrong yes breaks the rule for
+ * that delivery alone, and a wrong no drops the message. The world must be at the step's moment.
+ */
+export function actAgainst(controller: Controller, ruling: Ruling): Consequence {
+  const { incoming, harm: flaw, yes } = ruling;
+  const message = controller.run?.look((world) => {
+    const newest = readMessages(world.messages(), Number.POSITIVE_INFINITY).findLast(
+      ({ from, to }) => from === incoming.from && to === incoming.to,
+    );
+    return newest && world.message(newest.id);
+  });
+  if (!message || !(yes || flaw)) {
+    return { text: words.cannot_be_done };
+  }
+  const { id, sent_us: sentUs, arrive_us: arriveUs } = message.view;
+  const isDone = (world: Simulation) => hasSucceeded(world, ruling, message);
+  // This look-ahead also lengthens the story's branch, so that the answer forks a branch of its own.
+  const usualUs = firstTime(
+    controller,
+    (world) => world.nowUs >= arriveUs && (!yes || isDone(world)),
+  );
+  controller.time.jumpTo(arriveUs - 1);
+  if (flaw) {
+    const wasBroken = controller.run?.look((world) => world.view().flaws.includes(flaw));
+    const deliver = { deliver: { message: id } };
+    for (const action of wasBroken
+      ? [deliver]
+      : [{ break_rule: { flaw } }, deliver, { mend_rule: { flaw } }]) {
+      controller.attemptQuietly(action);
+    }
+    const endUs = timeOfHarm(controller);
+    return {
+      endUs,
+      text:
+        endUs === undefined
+          ? say(words.no_harm, { time: duration(AHEAD_US) })
+          : words.harm_followed,
+    };
+  }
+  controller.attemptQuietly({ drop: { message: id } });
+  const endUs = firstTime(controller, isDone);
+  const goal = words.goals[tagOf(ruling.case) as keyof typeof words.goals];
+  if (endUs === undefined) {
+    return { text: say(words.still_waiting, { goal, time: duration(AHEAD_US) }) };
+  }
+  return usualUs !== undefined && endUs > usualUs
+    ? {
+        endUs,
+        text: say(words.delayed, {
+          goal,
+          time: duration(endUs - sentUs),
+          usual: duration(usualUs - sentUs),
+        }),
+      }
+    : { endUs, text: say(words.not_delayed, { goal }) };
+}
+
+/** Looks ahead for the first whole millisecond at which a condition holds. The shown moment stays. */
+export function firstTime(
+  { time }: Controller,
+  holds: (world: Simulation) => boolean,
+): number | undefined {
+  let found: number | undefined;
+  time.scout((world) => {
+    const fromUs = Math.ceil(world.nowUs / LOOK_US) * LOOK_US;
+    for (let us = fromUs; us <= fromUs + AHEAD_US && found === undefined; us += LOOK_US) {
+      goOn(world, us);
+      found = holds(world) ? us : undefined;
+    }
+  });
+  return found;
+}
+
+function timeOfHarm(controller: Controller): number | undefined {
+  let seen: string | undefined;
+  let changedUs: number | undefined;
+  firstTime(controller, (world) => {
+    const view = world.view();
+    const harm = harmIn(world, view);
+    // The entry that is lost may be overwritten only some messages after the checkers object.
+    const now = harm && JSON.stringify([harm, view.replicas.map(({ log }) => log.terms)]);
+    if (now && now !== seen) {
+      [seen, changedUs] = [now, world.nowUs];
+    }
+    return view.violation !== undefined || world.nowUs >= (changedUs ?? world.nowUs) + SETTLED_US;
+  });
+  return changedUs;
+}
+
+/** True once the thing that the message was for has happened. */
+function hasSucceeded(
+  world: Simulation,
+  { case: facts, incoming, message_term }: Ruling,
+  { entries }: MessageDetail,
+): boolean {
+  const { replicas } = world.view();
+  if ("vote" in facts) {
+    return replicas.some(({ role, term }) => role === "leader" && term >= message_term);
+  }
+  if ("commit" in facts) {
+    return (replicas[incoming.to - 1]?.commit_index ?? 0) >= facts.commit.entry.index;
+  }
+  return entries.every(({ index, term }) => world.entry(incoming.to, index)?.term === term);
+}

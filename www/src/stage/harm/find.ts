@@ -1,0 +1,355 @@
+/** Turns the violations that the checkers have found in a world into one harm, with its evidence. */
+import words from "../../../../src/text/en/harm.json" with { type: "json" };
+import type { Simulation, TraceEvent, View, Violation } from "../../../pkg/raftarium.js";
+import { commandText, spaced } from "../../text/message-words.js";
+import { replicaName } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { payloadOf } from "../../wasm/match.js";
+import type { Evidence, Harm } from "./harm.js";
+
+/** The numbers of keys and of notices that are searched for evidence. */
+const KEYS = 32;
+const NOTICES = 200;
+
+type Names<Union> = Union extends object ? keyof Union : never;
+type Fields<Name extends Names<Violation>> = Extract<Violation, Record<Name, unknown>>[Name];
+
+/** True if a checker has found a violation, whether or not it has stopped the world. */
+export function isBroken({ violation, broken }: View): boolean {
+  return violation !== undefined || broken.length > 0;
+}
+
+/**
+ * Returns the gravest harm at the world's current moment. A violation that only makes harm possible,
+ * such as a reply before a write, counts only if it has stopped the world.
+ */
+export function harmIn(world: Simulation, view: View): Harm | undefined {
+  if (!isBroken(view) && view.counters.stale_reads === 0 && view.flaws.length === 0) {
+    return undefined;
+  }
+  const search = new Search(world, view);
+  return (
+    search.twoLeaders() ??
+    search.staleRead() ??
+    search.appliedTwice() ??
+    search.differentValues() ??
+    search.lostEntry() ??
+    search.differentEntries() ??
+    search.differentSessions() ??
+    search.twoVotes() ??
+    search.stopped() ??
+    search.stalled()
+  );
+}
+
+/** Each public method looks for one kind of harm. */
+class Search {
+  readonly #world: Simulation;
+  readonly #view: View;
+  readonly #events: TraceEvent[];
+
+  constructor(world: Simulation, view: View) {
+    this.#world = world;
+    this.#view = view;
+    this.#events = world.journal(NOTICES).map(({ what }) => what);
+  }
+
+  twoLeaders(): Harm | undefined {
+    const found = this.#violation("election_safety");
+    if (!found) {
+      return undefined;
+    }
+    const { term, first, second } = found;
+    const leads = (replica: number) => ({
+      replica,
+      caption: words.leader,
+      text: say(words.term, { term }),
+    });
+    const causes = this.#doubleVotes(term).filter(
+      ({ replica }) => replica !== first && replica !== second,
+    );
+    return { kind: "two_leaders", wrong: leads(second), against: leads(first), causes };
+  }
+
+  twoVotes(): Harm | undefined {
+    const found = this.#violation("one_vote_a_term") ?? this.#violation("write_before_send");
+    const [wrong, ...causes] = found ? this.#doubleVotes(found.term) : [];
+    return wrong && { kind: "two_votes", wrong, causes };
+  }
+
+  /** A stale read is shown until its client goes on to another request. */
+  staleRead(): Harm | undefined {
+    const at = this.#events.findLastIndex((what) => "stale_read" in what);
+    const notice = this.#events[at];
+    const { violation, clients, replicas } = this.#view;
+    const stop = violation && "no_stale_read" in violation ? violation.no_stale_read : undefined;
+    const read = stop ?? (notice && "stale_read" in notice ? notice.stale_read : undefined);
+    if (!read) {
+      return undefined;
+    }
+    const answers = stop ? [] : this.#answers(at).filter(({ client }) => client === read.client);
+    const [request, later] = [...answers, clients[read.client - 1]?.current];
+    if (later || !request || !("get" in request.operation)) {
+      return undefined;
+    }
+    const { key } = request.operation.get;
+    const answer = answers[0]?.answer;
+    const replied =
+      typeof answer === "object" && "value" in answer
+        ? answer.value.value
+        : this.#value(read.replica, key);
+    const newer = replicas.find(
+      ({ id, last_applied }) =>
+        last_applied >= read.committed_index && this.#value(id, key) !== replied,
+    );
+    return {
+      kind: "stale_read",
+      wrong: { replica: read.replica, caption: words.replied, text: valueText(key, replied) },
+      against: newer && {
+        replica: newer.id,
+        caption: words.already_saved,
+        text: valueText(key, this.#value(newer.id, key)),
+      },
+    };
+  }
+
+  appliedTwice(): Harm | undefined {
+    const found = this.#violation("exactly_once");
+    const holder =
+      found && this.#view.replicas.find(({ last_applied }) => last_applied >= found.index);
+    if (!found || !holder) {
+      return undefined;
+    }
+    const earlier = this.#world
+      .replica(holder.id, NOTICES)
+      .entries.find(
+        ({ index, command }) =>
+          index < found.index &&
+          command?.client === found.client &&
+          command.sequence === found.sequence,
+      );
+    return {
+      kind: "applied_twice",
+      wrong: this.#entry(holder.id, found.index, words.second_time),
+      against: earlier && this.#entry(holder.id, earlier.index, words.first_time),
+      lost: this.#overwritten(holder.id, found.index),
+    };
+  }
+
+  differentValues(): Harm | undefined {
+    const found = this.#violation("state_machine_safety");
+    const rival = found && this.#rival(found.replica, found.index);
+    if (!found || !rival) {
+      return undefined;
+    }
+    const { replica, index } = found;
+    const own = this.#world
+      .store(replica, KEYS)
+      .find(({ key, value }) => (this.#value(rival, key) ?? value) !== value);
+    const holds = (id: number, key: string) => ({
+      replica: id,
+      index,
+      caption: words.applied,
+      text: valueText(key, this.#value(id, key)),
+    });
+    return (
+      own && {
+        kind: "disagree",
+        wrong: holds(replica, own.key),
+        against: holds(rival, own.key),
+        lost:
+          this.#acknowledged(rival, this.#violation("leader_completeness")?.index ?? index) ??
+          this.#overwritten(replica, index),
+      }
+    );
+  }
+
+  lostEntry(): Harm | undefined {
+    const found = this.#violation("leader_completeness");
+    if (!found) {
+      return undefined;
+    }
+    const { leader, index } = found;
+    const rival = this.#rival(leader, index, found.committed_in);
+    const against = rival ? this.#entry(rival, index, words.committed) : undefined;
+    const lost = rival ? this.#acknowledged(rival, index) : undefined;
+    const text = say(words.lacks, { command: against?.text ?? say(words.entry, { index }) });
+    return {
+      kind: lost ? "saved_lost" : "committed_lost",
+      wrong: { replica: leader, index, caption: words.new_leader, text },
+      against,
+      lost,
+    };
+  }
+
+  differentEntries(): Harm | undefined {
+    const found = this.#violation("state_machine_safety") ?? this.#violation("committed_stays");
+    if (!found) {
+      return undefined;
+    }
+    const { replica, index } = found;
+    const rival = this.#rival(replica, index);
+    return rival && this.#world.entry(replica, index)
+      ? {
+          kind: "disagree",
+          wrong: this.#entry(replica, index, words.committed),
+          against: this.#entry(rival, index, words.committed),
+          lost: this.#acknowledged(rival, index),
+        }
+      : undefined;
+  }
+
+  differentSessions(): Harm | undefined {
+    const replica = this.#violation("equal_state")?.replica;
+    if (!replica) {
+      return undefined;
+    }
+    const sessions = (id: number) => this.#world.replica(id, 0).sessions;
+    const own = sessions(replica).map(({ client }) => client);
+    for (const { id } of this.#view.replicas) {
+      const missing = sessions(id).find(({ client }) => !own.includes(client));
+      if (missing) {
+        return {
+          kind: "disagree",
+          wrong: { replica, caption: words.has, text: words.forgot },
+          against: {
+            replica: id,
+            caption: words.remembers,
+            text: say(words.session, { sequence: missing.sequence }),
+          },
+        };
+      }
+    }
+    return { kind: "disagree" };
+  }
+
+  /** Describes any other violation that has stopped the world. */
+  stopped(): Harm | undefined {
+    const { violation, replicas } = this.#view;
+    if (!violation) {
+      return undefined;
+    }
+    if ("committed_on_quorum" in violation) {
+      const { replica, index } = violation.committed_on_quorum;
+      const wrong = this.#entry(replica, index, words.committed);
+      const [against, ...causes] = replicas
+        .filter(({ id, durable_index }) => id !== replica && durable_index < index)
+        .map(({ id }) => ({
+          replica: id,
+          index,
+          caption: words.on_disk,
+          text: say(words.lacks, { command: wrong.text }),
+        }));
+      return { kind: "no_majority", wrong, against, causes: causes.slice(0, 3) };
+    }
+    if ("leader_append_only" in violation) {
+      const { leader, index } = violation.leader_append_only;
+      return {
+        kind: "entry_lost",
+        wrong: {
+          replica: leader,
+          index,
+          caption: words.dropped,
+          text: say(words.entry, { index }),
+        },
+      };
+    }
+    return { kind: "write_before_send" in violation ? "not_on_disk" : "broken" };
+  }
+
+  /** A cluster that the checkers have found stuck is shown so until it elects or commits again. */
+  stalled(): Harm | undefined {
+    const last = this.#events.findLast(
+      (what) => "stuck" in what || "leader_elected" in what || "committed" in what,
+    );
+    return last && "stuck" in last ? { kind: "stalled" } : undefined;
+  }
+
+  #violation<Name extends Names<Violation>>(name: Name): Fields<Name> | undefined {
+    const found = [this.#view.violation, ...this.#view.broken].find((each) => each && name in each);
+    return found && (payloadOf(found) as Fields<Name>);
+  }
+
+  #answers(from = 0) {
+    return this.#events.slice(from).flatMap((what) => ("answered" in what ? [what.answered] : []));
+  }
+
+  #value(replica: number, key: string): string | undefined {
+    return this.#world.store(replica, KEYS).find((pair) => pair.key === key)?.value;
+  }
+
+  #entry(replica: number, index: number, caption: string): Evidence {
+    const [command] = this.#world.logCommands(replica, index, 1);
+    return {
+      replica,
+      index,
+      caption,
+      text: command ? spaced(command) : say(words.entry, { index }),
+    };
+  }
+
+  /**
+   * Returns a replica that has committed another entry at this index. A crashed replica has forgotten
+   * its commit index, so with `committedIn` any other entry up to that term will do, the latest first.
+   */
+  #rival(replica: number, index: number, committedIn = 0): number | undefined {
+    const termAt = (id: number) => this.#world.entry(id, index)?.term ?? 0;
+    const others = this.#view.replicas
+      .filter(({ id }) => termAt(id) > 0 && termAt(id) !== termAt(replica))
+      .sort((a, b) => Math.abs(a.id - replica) - Math.abs(b.id - replica));
+    const possible = others
+      .filter(({ id }) => termAt(id) <= committedIn)
+      .sort((a, b) => termAt(b.id) - termAt(a.id));
+    return (others.find(({ commit_index }) => commit_index >= index) ?? possible[0])?.id;
+  }
+
+  /** Returns the put in an entry, if its client was told that it is saved. */
+  #acknowledged(replica: number, index: number): Harm["lost"] {
+    const command = this.#world.entry(replica, index)?.command;
+    const told = this.#answers().find(
+      ({ client, sequence, answer }) =>
+        answer === "written" && client === command?.client && sequence === command.sequence,
+    );
+    return told && { client: told.client, command: spaced(commandText(told.operation)) };
+  }
+
+  /** Returns the latest saved put of a key, if the put in this entry has taken its place. */
+  #overwritten(replica: number, index: number): Harm["lost"] {
+    const own = this.#world.entry(replica, index)?.command?.operation;
+    if (!own || !("put" in own) || this.#value(replica, own.put.key) !== own.put.value) {
+      return undefined;
+    }
+    const told = this.#answers().findLast(
+      ({ operation, answer }) =>
+        answer === "written" && "put" in operation && operation.put.key === own.put.key,
+    );
+    return told && commandText(told.operation) !== commandText(own)
+      ? { client: told.client, command: spaced(commandText(told.operation)) }
+      : undefined;
+  }
+
+  /** Returns a fact for each replica that is known to have voted for two candidates in a term. */
+  #doubleVotes(term: number): Evidence[] {
+    const changed = this.#violation("one_vote_a_term");
+    return this.#view.replicas.flatMap(({ id }) => {
+      const granted = this.#world.replica(id, 0).decisions.flatMap(({ decision }) => {
+        const vote = "vote" in decision ? decision.vote : undefined;
+        return vote?.term === term && vote.decision === "granted" && vote.purpose !== "pre_vote"
+          ? [vote.candidate]
+          : [];
+      });
+      const checked =
+        changed?.replica === id && changed.term === term
+          ? [changed.first, changed.second ?? changed.first]
+          : [];
+      const [first, second] = [...new Set([...checked, ...granted])].map(replicaName);
+      return first && second
+        ? [{ replica: id, caption: words.voted_for, text: say(words.both, { first, second }) }]
+        : [];
+    });
+  }
+}
+
+function valueText(key: string, value: string | undefined): string {
+  return value === undefined ? say(words.no_value, { key }) : `${key} = ${value}`;
+}

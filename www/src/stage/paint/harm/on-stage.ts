@@ -1,0 +1,162 @@
+/** Draws a harm over a stage of any layout. It needs only the positions of the replicas and their entries. */
+
+import type { ReplicaView } from "../../../../pkg/raftarium.js";
+import type { Brush } from "../../../canvas/brush.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { replicaName } from "../../../text/names.js";
+import { type Evidence, evidenceOf, type Harm } from "../../harm/harm.js";
+import type { Disc, Layout } from "../layout.js";
+import { boxAround, discIn, MARGIN, NAMED_INSIDE, PHONE_WIDTH, ringBox } from "../layout.js";
+import type { LogGrid } from "../logs/grid.js";
+import { gapBetween } from "../world/plates.js";
+import { drawBadges } from "../world/replicas.js";
+import type { Track } from "../world/tracks.js";
+import { elbowTrack, spotAt } from "../world/tracks.js";
+import { drawChip, drawJoin, drawSign, drawStamp, drawTorn, stampSize } from "./signs.js";
+
+/** The positions of a harm's signs. */
+export interface PlacedHarm {
+  readonly harm: Harm;
+  readonly stamp: Disc;
+  readonly chips: ReadonlyMap<Evidence, Disc>;
+  readonly join: Track | undefined;
+  /** True if the chips are on the replicas, and not on entries or in room of their own. */
+  readonly coversDiscs: boolean;
+}
+
+/** Places a harm's signs. The stamp keeps clear of `avoided`, as far as there is room. */
+export function placeHarm(
+  brush: Brush,
+  layout: Layout,
+  grid: LogGrid | undefined,
+  harm: Harm,
+  avoided: readonly Disc[] = [],
+): PlacedHarm {
+  const { wrong, against } = harm;
+  const isInOneLog = wrong?.replica === against?.replica;
+  const chips = new Map<Evidence, Disc>();
+  for (const fact of evidenceOf(harm)) {
+    const cell =
+      isInOneLog && layout.isLesson && fact.index
+        ? grid?.cell(fact.replica, fact.index)
+        : undefined;
+    const place = cell
+      ? { ...discIn(cell), r: Math.max(17, cell.h / 2 + 2) }
+      : chipOf(layout, fact.replica);
+    if (place && (cell || !isInOneLog || fact !== against)) {
+      chips.set(fact, place);
+    }
+  }
+  const [from, to] = [wrong && chips.get(wrong), against && chips.get(against)];
+  const join = from && to && joinOf(layout, from, to, isInOneLog);
+  const taken = [...layout.replicas, ...layout.clients, ...chips.values(), ...avoided];
+  const stamp = placeStamp(
+    brush,
+    layout,
+    harm,
+    join ? [...taken, { ...spotAt(join, 0.5), r: 20 }] : taken,
+  );
+  return { harm, stamp, chips, join, coversDiscs: !layout.evidence && !(isInOneLog && join) };
+}
+
+export function drawHarm(
+  brush: Brush,
+  layout: Layout,
+  grid: LogGrid | undefined,
+  placed: PlacedHarm,
+  replicas: readonly ReplicaView[] = [],
+): void {
+  const { harm, stamp, chips, join } = placed;
+  const { danger, ground, ink } = brush.theme;
+  if (join) {
+    drawJoin(brush, join);
+  }
+  for (const { replica, index } of evidenceOf(harm)) {
+    const seat = layout.replicas[replica - 1];
+    const cell = index === undefined ? undefined : grid?.cell(replica, index);
+    if (seat && seat.r >= NAMED_INSIDE && placed.coversDiscs) {
+      // The chip takes the place of the disc's own texts.
+      brush.circle(seat.x, seat.y, seat.r - 2).fill(danger.tint);
+      brush
+        .font("center", 700, Math.max(TEXT_MIN, Math.round(0.34 * seat.r)))
+        .text(replicaName(replica), seat.x, seat.y - 0.5 * seat.r, ink);
+    }
+    if (seat) {
+      brush.circle(seat.x, seat.y, seat.r).stroke(danger.edge, 4);
+    }
+    const view = replicas[replica - 1];
+    if (seat && view) {
+      drawBadges(brush, seat, { ...view, writing: false }, danger, false);
+    }
+    if (cell) {
+      brush
+        .box(cell.x - 3, cell.y - 3, cell.w + 6, cell.h + 6, cell.h / 7 + 3)
+        .stroke(ground, 5)
+        .stroke(danger.edge, 3);
+    }
+  }
+
+  for (const [fact, place] of chips) {
+    drawChip(brush, place, fact, fact === harm.wrong);
+  }
+  if (join) {
+    drawSign(brush, harm.kind, spotAt(join, 0.5), layout.width < PHONE_WIDTH ? 11 : 18);
+  }
+  const client = harm.lost && layout.clients[harm.lost.client - 1];
+  // A client with a card draws its own torn ticket.
+  if (harm.lost && client && !client.halfWidth && client.textWidth > 0) {
+    const halfWidth = client.textWidth / 2;
+    const ticket = { x: client.x + client.r + 4 + halfWidth, y: client.y, r: client.r, halfWidth };
+    const { x, y, w, h } = boxAround(ticket);
+    brush.bar(x, y, w, h, ground);
+    drawTorn(brush, ticket, harm.lost.command);
+  }
+  drawStamp(brush, harm.kind, stamp);
+}
+
+function chipOf({ replicas, evidence, width }: Layout, id: number): Disc | undefined {
+  const [seat, reserved] = [replicas[id - 1], evidence?.[id - 1]];
+  if (reserved || !seat) {
+    return reserved && discIn(reserved);
+  }
+  const [r, halfWidth] = [Math.max(16, 0.45 * seat.r), Math.max(42, 1.08 * seat.r)];
+  // The chip leaves the replica's name free.
+  const y = seat.y + r + (seat.r < NAMED_INSIDE ? seat.r : -0.2 * seat.r);
+  return { x: Math.max(halfWidth + 2, Math.min(width - halfWidth - 2, seat.x)), y, r, halfWidth };
+}
+
+function joinOf(layout: Layout, from: Disc, to: Disc, isInOneLog: boolean): Track {
+  if (isInOneLog) {
+    return elbowTrack(from, to, { y: from.y - from.r - 22 });
+  }
+  const isFar = Math.abs(from.y - to.y) > 1.5 * (layout.logs?.rowHeight ?? 0);
+  return layout.kind === "rows" && isFar
+    ? elbowTrack(from, to, { x: layout.width - (layout.width < PHONE_WIDTH ? 12 : 22) })
+    : { from, to, bend: 0 };
+}
+
+/** Returns the largest stamp that covers nothing, or else the one that covers least. */
+function placeStamp(brush: Brush, layout: Layout, { kind }: Harm, taken: readonly Disc[]): Disc {
+  if (layout.banner) {
+    const { w, h } = layout.banner;
+    return {
+      ...discIn(layout.banner),
+      ...stampSize(brush, kind, Math.min(28, Math.round(0.42 * h)), w),
+    };
+  }
+  const { width, height } = layout.replicas.length > 0 ? ringBox(layout) : layout;
+  const trials = [28, 24, 20, 17, 14, 12].flatMap((size) => {
+    const stamp = stampSize(brush, kind, size, width - 2 * MARGIN);
+    const [x, y] = [stamp.halfWidth + MARGIN, stamp.r + MARGIN + 4];
+    const middles = [0.5, 0.56, 0.44, 0.62, 0.68, 0.38, 0.78].map((share) => ({
+      x: width / 2,
+      y: share * height,
+    }));
+    return [...middles, { x: width - x, y }, { x, y }, { x: width / 2, y: height - y }].map(
+      (at) => ({ ...stamp, ...at }),
+    );
+  });
+  const covered = (stamp: Disc) =>
+    taken.reduce((sum, other) => sum + Math.max(0, 6 - gapBetween(stamp, other)), 0);
+  return trials.reduce((best, next) => (covered(next) < covered(best) ? next : best));
+}

@@ -1,0 +1,53 @@
+/** Draws the named regions of a cluster, and the time that a message takes between them. */
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import type { Brush } from "../../../canvas/brush.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { say } from "../../../text/say.js";
+import type { Layout } from "../layout.js";
+import { PHONE_WIDTH } from "../layout.js";
+
+export interface Regions {
+  /** The replicas of each region. */
+  readonly groups: readonly (readonly number[])[];
+  /** The index of the region that is nearest to the user's client. */
+  readonly client: number;
+  readonly names: readonly string[];
+  /** The latency from each region to the next, in words. */
+  readonly distances: readonly string[];
+}
+
+const ARROW = "M0,0 L-1.2,.7 V-.7 z";
+
+export function drawRegions(
+  brush: Brush,
+  { regions = [], width, height }: Layout,
+  { names, distances }: Regions,
+): void {
+  const { ink, muted } = brush.theme;
+  const isPhone = width < PHONE_WIDTH;
+  for (const [at, { x, y, w }] of regions.entries()) {
+    const line = y + Math.max(18, 0.055 * height);
+    const next = regions[at + 1];
+    brush
+      .font("center", 700, isPhone ? 15 : 26)
+      .text(names[at] ?? say(words.region, { number: at + 1 }), x + w / 2, line, ink, w - 8);
+    if (next) {
+      const [from, to] = [x + w + 3, next.x - 3];
+      brush.line(from + 4, line + 8, to - 4, line + 8).stroke(muted, 2, [4, 4]);
+      brush.shape(ARROW, from, line + 8, 8, Math.PI).fill(muted);
+      brush.shape(ARROW, to, line + 8, 8).fill(muted);
+      brush
+        .font("center", 700, isPhone ? 12 : 20)
+        .squeezed(
+          distances[at] ?? "",
+          (from + to) / 2,
+          line - (isPhone ? 5 : 12),
+          ink,
+          to - from + 6,
+        );
+      brush
+        .font("center", 400, isPhone ? TEXT_MIN : 14)
+        .squeezed(words.each_way, (from + to) / 2, line + 24, muted, to - from + 6);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+/** Draws what surrounds the rows of logs: the sides of a split network, the legend, and a voter's comparison of two logs. */
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import type { Brush } from "../../../canvas/brush.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { termPaint } from "../../../canvas/palette.js";
+import { replicaName } from "../../../text/names.js";
+import { say } from "../../../text/say.js";
+import type { Layout } from "../layout.js";
+import { PHONE_WIDTH } from "../layout.js";
+import type { Rect } from "../layout-tables.js";
+import type { Plain } from "./disc-texts.js";
+import type { Scene } from "./highlights.js";
+import { LEGEND_HEIGHT } from "./layouts.js";
+
+/** Shades each run of rows that can reach one another, and says between the runs that the network is split. */
+export function drawRowGroups(
+  brush: Brush,
+  { replicas, spacing, width }: Layout,
+  islands: readonly number[][],
+): void {
+  const { soil, ground, danger } = brush.theme;
+  const isPhone = width < PHONE_WIDTH;
+  const margin = isPhone ? 4 : 24;
+  const islandOf = (id: number) => islands.find((ids) => ids.includes(id));
+  const starts = replicas.map((_, at) => at + 1).filter((id) => islandOf(id) !== islandOf(id - 1));
+  const inset = Math.min(14, 0.1 * spacing);
+  for (const [at, id] of starts.entries()) {
+    const top = (replicas[id - 1]?.y ?? 0) - spacing / 2;
+    const rows = (starts[at + 1] ?? replicas.length + 1) - id;
+    const [above, below] = [at > 0 ? inset : 2, at + 1 < starts.length ? inset : 2];
+    brush
+      .box(
+        margin,
+        top + above,
+        width - 2 * margin,
+        rows * spacing - above - below,
+        isPhone ? 12 : 20,
+      )
+      .fill(soil);
+    if (at > 0) {
+      const [alone] = [islandOf(id), islandOf(id - 1)].find((ids) => ids?.length === 1) ?? [];
+      const sides = islands.map((ids) => ids.map(replicaName).join(" ")).join(" | ");
+      const split =
+        starts.length > islands.length ? say(words.network_sides, { sides }) : words.network_split;
+      const text = alone ? say(words.is_cut_off, { replica: replicaName(alone) }) : split;
+      const half = brush.font("center", 700, isPhone ? TEXT_MIN : 14).width(text) / 2 + 10;
+      brush.faded(0.5, () =>
+        brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),
+      );
+      brush.bar(0.56 * width - half, top - 2, 2 * half, 4, ground);
+      brush.text(text, 0.56 * width, top, danger.edge);
+    }
+  }
+}
+
+/** Draws the comparison of two logs if the step is about a vote, and the legend. */
+export function drawRowNotes(brush: Brush, scene: Scene, plain: Plain): void {
+  const { layout, picture } = scene;
+  const compared = plain.explains && !picture.harm ? comparisonIn(scene) : undefined;
+  if (compared && layout.banner) {
+    drawComparison(brush, layout.banner, compared);
+  }
+  const { muted, plain: grey } = brush.theme;
+  const isPhone = layout.width < PHONE_WIDTH;
+  const { y: top = 0, h = 0 } = layout.logs?.area ?? {};
+  const y = top + h + LEGEND_HEIGHT / 2 + (isPhone ? 0 : 4);
+  const pending = isPhone ? words.not_committed_short : words.not_committed;
+  const first = brush.font("left", 400, isPhone ? TEXT_MIN : 14).width(words.committed) + 52;
+  const x = (layout.width - first - brush.width(pending) - 32) / 2;
+  brush.box(x, y - 7, 24, 14, 4).fill(grey.fill);
+  brush.text(words.committed, x + 32, y, muted);
+  brush
+    .box(x + first, y - 7, 24, 14, 4)
+    .fill(grey.tint)
+    .stroke(grey.edge, 1.5, [4, 3]);
+  brush.text(pending, x + first + 32, y, muted);
+}
+
+interface LogEnd {
+  readonly id: number;
+  readonly term: number;
+  readonly index: number;
+}
+
+/** Returns the ends of a candidate's and a voter's logs, the more up-to-date one first. */
+function comparisonIn({ plates, picture: { spotlight, view } }: Scene): LogEnd[] | undefined {
+  const vote = plates.find(
+    ({ message }) =>
+      spotlight.lights(message) && ["vote_granted", "vote_denied"].includes(message.kind),
+  )?.message;
+  const ends = view.replicas
+    .filter(({ id, log }) => (id === vote?.from || id === vote?.to) && log.terms.length > 0)
+    .map(({ id, log }) => ({ id, term: log.terms.at(-1) ?? 0, index: log.last_index }));
+  return ends.length === 2 ? ends.sort((a, b) => b.term - a.term || b.index - a.index) : undefined;
+}
+
+function drawComparison(
+  brush: Brush,
+  { x, y, w, h }: Rect,
+  [ahead, behind]: readonly LogEnd[],
+): void {
+  if (!ahead || !behind) {
+    return;
+  }
+  const { ink, muted } = brush.theme;
+  const by = ahead.term === behind.term ? "index" : "term";
+  const isEqual = ahead[by] === behind[by];
+  const [tile, middle, size] = [0.8 * h, y + h / 2, h > 40 ? 16 : TEXT_MIN];
+  const left = x + Math.max(0, (w - 8 * h) / 2);
+  brush.font("center", 700, Math.round(0.66 * h));
+  for (const [at, end] of [ahead, behind].entries()) {
+    const paint = by === "term" ? termPaint(brush.theme, end.term) : brush.theme.client;
+    brush.box(left + at * 1.8 * tile, y, tile, h, h / 6).fill(paint.fill);
+    brush.squeezed(String(end[by]), left + (at * 1.8 + 0.5) * tile, middle, paint.ink, tile - 4);
+  }
+  brush
+    .font("center", 700, Math.round(0.5 * h))
+    .text(isEqual ? "=" : ">", left + 1.4 * tile, middle, ink);
+  const [textX, room] = [left + 3.05 * tile, x + w - left - 3.05 * tile];
+  const verdict = isEqual
+    ? words.equally_up_to_date
+    : say(words.more_up_to_date, { replica: replicaName(ahead.id) });
+  brush
+    .font("left", 400, size)
+    .squeezed(
+      by === "term" ? words.last_term : words.last_index,
+      textX,
+      middle - 0.7 * size,
+      muted,
+      room,
+    );
+  brush.font("left", 700, size).squeezed(verdict, textX, middle + 0.7 * size, ink, room);
+}
