@@ -158,8 +158,10 @@ function draw() {
     if (!view) return title;
     text(`term ${view.term} · commit ${view.commit}`, x, y - 19, "soft");
     const pairs = view.store.map(([key, value]) => `${key} = ${value}`);
-    const lines = pairs.length > 4 ? [...pairs.slice(0, 3), `and ${pairs.length - 3} more`] : pairs;
-    for (const [row, line] of lines.entries()) text(line, x, y + 14 * row + 1, "ink", "12px monospace");
+    // A long pair goes on in the next line. A card has room for four lines of 18 characters.
+    const rows = pairs.flatMap((pair) => pair.match(/.{1,18}/gu));
+    const lines = rows.length > 4 ? [...rows.slice(0, 3), `… ${pairs.length} in all`] : rows;
+    for (const [row, line] of lines.entries()) text(line, x, y + 14 * row + 1, "ink", "11px monospace");
     if (lines.length === 0) text("no keys applied", x, y + 20, "soft");
     return `${title}: ${pairs.join(", ")}`;
   });

@@ -146,6 +146,7 @@ export async function clickOnStage(
 }
 
 export async function choose(cluster: Locator, label: string | RegExp): Promise<void> {
+  await showAllActions(cluster);
   await cluster.getByRole("menuitem", { name: label }).click();
 }
 
@@ -178,4 +179,13 @@ export function storesOf(cluster: Locator): Promise<Record<string, string>[]> {
 
 export function leadersIn({ replicas }: View): ReplicaView[] {
   return replicas.filter(({ role, status }) => role === "leader" && status === "running");
+}
+
+/** Chooses “More” in the open menu, if it has that line. */
+export async function showAllActions(cluster: Locator): Promise<void> {
+  await cluster.getByRole("menuitem").first().waitFor();
+  const more = cluster.getByRole("menuitem", { name: "More" });
+  if (await more.isVisible()) {
+    await more.click();
+  }
 }

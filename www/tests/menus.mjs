@@ -6,6 +6,9 @@
 export const MENUS = {
   "View:": [
     "Ring",
+    "Logs",
+    "Disks",
+    "Regions",
     "Both",
     "Space-time",
     "Clients",

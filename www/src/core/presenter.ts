@@ -125,7 +125,9 @@ export class Presenter implements FrameSink {
       this.#run.scenario.timing?.tick_us,
     );
     controller.set({ ...controller.time.now(), seeking: undefined, journal });
-    controller.say(found ? say(status.at, { moment: momentText(now) }) : status.there_is_none);
+    const quietStatus = say(status.at, { moment: momentText(now) });
+    controller.set({ quietStatus });
+    controller.say(found ? quietStatus : status.there_is_none);
     if (from && (branch !== controller.state.branches?.shown || now.events < from.events)) {
       controller.send("raft-rewind", { from, to: { events: now.events, at_us: now.at_us } });
     }

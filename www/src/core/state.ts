@@ -119,6 +119,8 @@ export interface State extends TimeState {
   readonly helpShown: boolean;
   /** The sentence in the status line. */
   readonly status: string;
+  /** A status that the laboratory only announces to screen readers, because its timeline shows the same. */
+  readonly quietStatus?: string;
   /** A link that is shown for the user to copy, because the clipboard is unavailable. */
   readonly link: string | undefined;
   /** The message about a failure, until it is closed. */

@@ -21,7 +21,7 @@ interface Options {
 
 /** Renders the laboratory with the controls and parts that the host has chosen. */
 export function laboratory(controller: Controller, { controls, parts, replaced }: Options) {
-  const { status, failure, givenUp, sight } = controller.state;
+  const { status, quietStatus, failure, givenUp, sight } = controller.state;
   const sided = parts.has("story") || parts.has("narration");
   const full = controls === "all" && hasStage(parts);
   const steps = controls === "steps" || controls === "all";
@@ -36,7 +36,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
   const form = parts.has("form")
     ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>`
     : nothing;
-  const said = html`<p class="status" role="status" tabindex="-1" ${scrollable()}>${status}</p>`;
+  const said = html`<p class="status" role="status" tabindex="-1" ?data-quiet=${status === quietStatus} ${scrollable()}>${status}</p>`;
   const kinds = ["cluster", full ? "full" : "", sided ? "sided" : "", replaced ? "replaced" : ""];
   return html`<div class=${kinds.filter(Boolean).join(" ")} lang=${language.code} dir="ltr">
     ${
@@ -49,7 +49,7 @@ export function laboratory(controller: Controller, { controls, parts, replaced }
     ${
       full
         ? html`<div class="line">
-            <raft-situation .controller=${controller} ${scrollable()}></raft-situation>
+            <raft-situation .controller=${controller}></raft-situation>
             ${said}
             <raft-partition .controller=${controller} .offers=${ringed}></raft-partition>
           </div>`

@@ -52,17 +52,17 @@ export const layout = css`
     display: flex;
     gap: 0.5rem 1rem;
     align-items: center;
-    height: 2.5rem;
+    min-height: 2.5rem;
     font-size: 0.8125rem;
   }
   .line > * {
     flex: 0 1 auto;
-    max-height: 100%;
-    overflow: auto;
   }
   .line > .status {
-    flex: 1 1 auto;
+    flex: 1 1 0;
     min-width: 20%;
+    max-height: 2.5rem;
+    overflow: auto;
   }
   .line > raft-partition {
     flex: none;
@@ -112,12 +112,14 @@ export const layout = css`
     .line {
       z-index: 2;
       height: 0;
+      min-height: 0;
       margin-block-end: -0.5rem;
       align-items: start;
       overflow: visible;
       pointer-events: none;
     }
-    .line > * {
+    .line > *,
+    .line > .status {
       max-height: none;
       margin-block-start: 0.25rem;
       /* A font may be taller than its line, which should not cause scrolling. */
@@ -130,7 +132,7 @@ export const layout = css`
       max-width: 30%;
       text-align: end;
     }
-    .line:has(> .status:not(:empty)) > raft-situation {
+    .line:has(> .status:not(:empty, [data-quiet])) > raft-situation {
       opacity: 0;
     }
     /* Only the ring has empty corners, so in other views the line needs its own space. */
@@ -192,6 +194,13 @@ export const layout = css`
   [data-comparing] ~ :is(raft-client-form, raft-timeline) {
     display: none;
   }
+  /* The parts that load later get their room at once, so that the stage does not jump. */
+  raft-timeline:not(:defined) {
+    height: 80px;
+  }
+  :is(raft-client-form, raft-transport, raft-scenario-bar, raft-view-menu):not(:defined) {
+    height: var(--_target);
+  }
   /* The comparison is a dialog, so it takes no room in the layout. */
   raft-compare {
     position: absolute;
@@ -246,6 +255,14 @@ export const layout = css`
   .sided > .status {
     display: block;
     min-height: 1.45em;
+  }
+  .cluster.full > .line > .status[data-quiet] {
+    position: absolute;
+    width: 1px;
+    min-width: 0;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
   }
   .status {
     color: var(--_muted);

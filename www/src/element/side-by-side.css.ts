@@ -6,6 +6,7 @@ export const sideBySide = css`
      height. */
   @container (min-width: 56rem) {
     .cluster.sided {
+      position: relative;
       display: grid;
       /* Match the width of the guide's text, so that the stage starts at the same place in both
          layouts. */
@@ -58,6 +59,21 @@ export const sideBySide = css`
       grid-area: line;
       column-gap: 0.75rem;
       padding-inline-start: 0.5rem;
+    }
+    /* A passing message goes on the stage's lower edge, so that the sentence about the cluster keeps its row. */
+    .sided > .line > .status {
+      position: absolute;
+      z-index: 2;
+      grid-area: stage;
+      inset: auto 0.5rem -0.375rem auto;
+      min-width: 0;
+      max-width: 75%;
+      max-height: none;
+      padding-inline: 0.5rem;
+      border: 1px solid var(--_line);
+      border-radius: 6px;
+      background: var(--_surface);
+      pointer-events: none;
     }
     /* Put the banner above the panels, so that it covers nothing and the stage keeps its size. */
     .sided > .banner {
@@ -122,7 +138,7 @@ export const sideBySide = css`
   /* The line about the cluster shares its row with the menus only if there is room for both. */
   @container (56rem <= width < 72rem) {
     .cluster.sided.full {
-      grid-template-rows: auto 2.75rem auto minmax(18rem, 1fr) auto auto auto;
+      grid-template-rows: auto minmax(2.75rem, auto) auto minmax(18rem, 1fr) auto auto auto;
       grid-template-areas:
         "bar . tools"
         "banner line line"

@@ -163,7 +163,13 @@ export class Attempt {
     const soonUs = waitsForChange ? undefined : nextMoveInUs(task, state);
     if (solves || isSpent(task, state)) {
       playback.runUntil(task.until_us, DECIDED_MS);
-    } else if (task.reads !== undefined) {
+    } else if (
+      task.reads !== undefined ||
+      (limitIn(task.goal) !== undefined &&
+        "request" in (state.made.at(-1) ?? {}) &&
+        !waitsForChange)
+    ) {
+      // The verdict is about the request, so it waits for the answer.
       const answeredUs = firstTime(
         this.#controller,
         (world) => !world.view().clients[PERSON - 1]?.current,

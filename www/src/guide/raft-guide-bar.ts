@@ -111,13 +111,14 @@ export class RaftGuideBar extends Part {
         grid-template-columns: 1fr auto;
         gap: 4px;
         width: max-content;
-        max-width: min(13rem, var(--_room, 100%));
+        max-width: min(13rem, max(9rem, 36cqi), var(--_room, 100%));
         padding: 6px;
         border: 1px solid var(--_line);
         border-radius: 14px;
         background: var(--_surface);
         box-shadow: 0 8px 24px rgb(0 0 0 / 0.18);
-        font-size: 0.9375rem;
+        font-size: min(0.9375rem, 3.6cqi);
+        line-height: 1.15;
         visibility: visible;
       }
       .about > span,

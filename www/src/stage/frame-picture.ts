@@ -7,7 +7,7 @@ import type { Frame } from "../core/session.js";
 import { watchedIn } from "../core/subject.js";
 import type { Details } from "../core/world/details.js";
 import type { RunningWorld } from "../core/world/running-world.js";
-import { harmIn } from "./harm/find.js";
+import { harmIn, stallIn } from "./harm/find.js";
 import type { Harm } from "./harm/harm.js";
 import { factsOf, regionsOf } from "./lesson-facts.js";
 import type { StageParts } from "./paint/layout.js";
@@ -75,7 +75,11 @@ export function harmShown(
   view: View,
   guide: GuideState | undefined,
 ): Harm | undefined {
-  return isAsking(guide) ? undefined : run?.look(() => run.details.derived("harm", view, harmIn));
+  const harm = isAsking(guide)
+    ? undefined
+    : run?.look(() => run.details.derived("harm", view, harmIn));
+  // A task's goal may be a stall that is shorter than the checkers wait for.
+  return harm ?? (guide?.reached && view.leader === undefined ? stallIn(view) : undefined);
 }
 
 function isAsking(guide: GuideState | undefined): boolean {
@@ -103,7 +107,7 @@ function optionsOf(guide: GuideState | undefined, playing: boolean) {
   return {
     playsReplica: step?.ruling !== undefined,
     links: may("links", "cut", "heal", "hold_next"),
-    client: !guide || about.includes("client") || may("leave", "return", "mislead"),
+    client: about.includes("client") || may("leave", "return", "mislead"),
     explains: !isAsking(guide),
     messages,
   };

@@ -20,7 +20,7 @@ import { endOf, LINKED_MAX } from "./paint/world/tracks.js";
 /**
  * The latency from which a link or a disk counts as slow. It is several times the usual latency.
  */
-const SLOW_US = 50_000;
+export const SLOW_US = 50_000;
 
 /**
  * A short note about a replica or a client. `end` is the replica's ID, or the negated ID of the
@@ -70,7 +70,7 @@ export function factsOf(guide: GuideState, run: RunningWorld, view: View): Facts
   }
   for (const replica of running) {
     const { disk, sessions, entries } = details.replica(view, replica.id);
-    if (disk.write_us_max >= SLOW_US) {
+    if (disk.write_us_max >= SLOW_US && step?.layout !== "disk") {
       const time = duration(disk.write_us_max);
       remarks.push({ end: replica.id, lines: [words.slow_disk, time] });
     }
@@ -127,7 +127,10 @@ function sessionWords(sequence: number, idleUs: number, expiryUs: number): Omit<
     return { lines: [words.session_timed_out, say(words.session_idle, limit)], isAlarm: true };
   }
   const kept = expiryUs > 0 ? [say(words.session_kept, limit)] : [];
-  return { lines: [words.session, say(words.session_last, { sequence }), ...kept] };
+  return {
+    lines: [words.session, say(words.session_last, { sequence }), ...kept],
+    brief: [words.session_short, say(words.request_number, { sequence }), ...kept],
+  };
 }
 
 function numberedCells(

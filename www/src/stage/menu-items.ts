@@ -31,6 +31,8 @@ export type MenuItem = (
 export interface Menu {
   title: string;
   items: MenuItem[];
+  /** The names of the actions that are shown at first. The others are under “More”. By default all are shown. */
+  first?: readonly string[];
 }
 
 /**
@@ -54,6 +56,7 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
       return (
         replica && {
           title: replicaTitle(replica, view),
+          first: ["crash", "restart", "pause", "resume", "isolate", "rejoin", "partition"],
           items: withSelection(replicaActions(replica, view, selected), state, subject),
         }
       );

@@ -5,6 +5,7 @@ import { say } from "../text/say.js";
 import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
 import { shared } from "../ui/shared.css.js";
+import { tagOf } from "../wasm/match.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
 /** The centre and radius of the menu's subject, and the width and height of the stage. */
@@ -33,6 +34,7 @@ export class RaftActionMenu extends LitElement {
     choose: { attribute: false },
     dismiss: { attribute: false },
     explainedItem: { state: true },
+    expanded: { state: true },
   };
   declare menu: Menu;
   declare anchor: Anchor | undefined;
@@ -43,6 +45,8 @@ export class RaftActionMenu extends LitElement {
    * on. Initially there is none.
    */
   declare private explainedItem: MenuItem | undefined;
+  /** True once the user has chosen “More”. */
+  declare private expanded: boolean | undefined;
 
   static override styles = [
     shared,
@@ -108,6 +112,10 @@ export class RaftActionMenu extends LitElement {
           --_target: 1.625rem;
         }
       }
+      .more {
+        width: 100%;
+        color: var(--_accent);
+      }
       [aria-disabled] {
         color: var(--_muted);
         cursor: not-allowed;
@@ -151,17 +159,31 @@ export class RaftActionMenu extends LitElement {
         menu.items.length === 0
           ? nothing
           : html`<div role="menu" aria-labelledby="title" @keydown=${this.#keydown}>
-                ${groupsOf(menu.items).map(
+                ${groupsOf(this.#shown).map(
                   ([group, items]) => html`<div role="group" aria-label=${group}>
                     <span aria-hidden="true">${group}</span>
                     <div role="none">${items.map((item) => this.#item(item))}</div>
                   </div>`,
                 )}
-              </div>
+                ${this.#shown.length < menu.items.length ? html`<button role="menuitem" class="more" tabindex="-1" @click=${this.#expand}>${words.more_actions}</button>` : nothing}
+            </div>
               <p class="what" id="what">${this.#explained()}</p>`
       }
     `;
   }
+
+  get #shown(): readonly MenuItem[] {
+    const { items, first } = this.menu;
+    return this.expanded || !first
+      ? items
+      : items.filter((item) => "action" in item && first.includes(tagOf(item.action)));
+  }
+
+  readonly #expand = () => {
+    // The focus must leave this button before it is removed.
+    this.#items()[0]?.focus();
+    this.expanded = true;
+  };
 
   #item(item: MenuItem) {
     const explain = () => {
@@ -170,7 +192,7 @@ export class RaftActionMenu extends LitElement {
     const short = "action" in item ? item.short : undefined;
     return html`<button
       role="menuitem"
-      tabindex=${item === this.menu.items[0] ? 0 : -1}
+      tabindex=${item === this.#shown[0] ? 0 : -1}
       aria-label=${short === undefined ? nothing : item.label}
       aria-description=${whatOf(item)}
       aria-disabled=${item.refused === undefined ? nothing : "true"}

@@ -13,13 +13,13 @@ import { isAlarming } from "../text/events/notices.js";
 import { say } from "../text/say.js";
 
 /** Vertical positions and heights, in CSS pixels. */
-const PINS = 13;
-const BAND = 26;
+const PINS = 8;
+const BAND = 28;
 const BAND_HEIGHT = 18;
 /** The height of the band of a stale leader, whose term has already ended elsewhere. */
-const RIVAL_HEIGHT = 4;
+const RIVAL_HEIGHT = 12;
 const COMMITS = BAND + BAND_HEIGHT + 2;
-const COMMITS_HEIGHT = 14;
+const COMMITS_HEIGHT = 12;
 export const ABOVE_AXIS = COMMITS + COMMITS_HEIGHT;
 const AXIS = ABOVE_AXIS + 9;
 export const SCRUBBER_HEIGHT = AXIS + 9;
@@ -118,16 +118,23 @@ function drawReign(
     brush.stroke(paint.edge);
   }
   if (rival > 0) {
-    // A stale leader that has not seen the newer term gets a thin band below.
-    const { fill } = termPaint(theme, rival_term);
-    brush.bar(left, BAND + BAND_HEIGHT - RIVAL_HEIGHT, right - left, RIVAL_HEIGHT, fill);
+    // A stale leader that has not seen the newer term gets a lane of its own, above the band.
+    const { fill, ink } = termPaint(theme, rival_term);
+    brush.bar(left, BAND - RIVAL_HEIGHT - 1, right - left, RIVAL_HEIGHT, fill);
+    const names = [
+      say(words.term_of, { term: rival_term, leader: rival }),
+      `${rival_term}: R${rival}`,
+      `R${rival}`,
+    ];
+    brush.text(
+      brush.font("left", 600).firstFitting(names, right - left - 8) ?? "",
+      left + 4,
+      BAND - RIVAL_HEIGHT / 2 - 1,
+      ink,
+    );
   }
   brush.font("left", 600);
   const texts = [
-    ...(rival > 0
-      ? [say(words.two_leaders, { term: leader_term, leader, rival, rival_term })]
-      : []),
-    ...(rival > 0 ? [say(words.leader_and_rival, { leader, rival })] : []),
     ...(leader > 0
       ? [say(words.term_of, { term: leader_term, leader }), `${leader_term}: R${leader}`]
       : []),
@@ -135,8 +142,7 @@ function drawReign(
   ];
   const text = brush.firstFitting(texts, right - left - 8);
   if (text !== undefined) {
-    const height = BAND_HEIGHT - (rival > 0 ? RIVAL_HEIGHT : 0);
-    brush.text(text, left + 4, BAND + height / 2, paint.ink);
+    brush.text(text, left + 4, BAND + BAND_HEIGHT / 2, paint.ink);
   }
 }
 

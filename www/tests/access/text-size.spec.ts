@@ -114,7 +114,7 @@ test("a long answer and a wide font leave no text out of the keyboard's reach", 
 
 test("on a phone the keyboard scrolls a step of the guide that is too long", async ({ page }) => {
   await page.setViewportSize(PHONE);
-  const cluster = await openPage(page, "");
+  const cluster = await openPage(page, "#learn.agreement.1");
   const guide = cluster.locator("raft-guide");
   await expect(guide.getByRole("button", { name: "Next" })).toBeVisible();
   await useTallFont(cluster, "200%");

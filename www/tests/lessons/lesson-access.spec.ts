@@ -72,7 +72,7 @@ for (const viewport of [
 
     test("every choice of every question is in view, or “More” leads to it", async ({ page }) => {
       expect(QUESTIONS.length).toBeGreaterThan(30);
-      expect(await faultsOfQuestions(await openScreen(page))).toEqual([]);
+      expect(await faultsOfQuestions(await openScreen(page, "#learn.lesson-1.1"))).toEqual([]);
     });
   });
 }
@@ -118,7 +118,7 @@ test("the pages of the course fit a phone with large type, and axe finds no faul
 });
 
 test("with large type the stage stays large, and hidden text is announced", async ({ page }) => {
-  const cluster = await openScreen(page);
+  const cluster = await openScreen(page, "#learn.lesson-1.1");
   await useLargeType(cluster);
   const stageHeight = async () => (await cluster.locator("raft-stage").boundingBox())?.height;
   await expect.poll(stageHeight).toBeGreaterThan(500);
@@ -132,7 +132,7 @@ test("with large type the stage stays large, and hidden text is announced", asyn
 test("“Next” has the focus on arrival, and an action leaves the focus in the ring", async ({
   page,
 }) => {
-  const cluster = await openScreen(page);
+  const cluster = await openScreen(page, "#learn.lesson-1.1");
   const step = (number: number) => cluster.getByRole("img", { name: `Step ${number} of` });
   await expect(cluster.getByRole("button", { name: "Next" })).toBeFocused();
   const keys = { Enter: 2, Space: 3, ArrowRight: 4, ArrowLeft: 3 };
@@ -152,7 +152,7 @@ test("“Next” has the focus on arrival, and an action leaves the focus in the
 });
 
 test("a lesson in another element does not take the focus", async ({ page }) => {
-  await openScreen(page);
+  await openScreen(page, "#learn.lesson-1.1");
   await page.evaluate(() => {
     document.body.innerHTML = '<raft-cluster scenario="lesson-2"></raft-cluster>';
   });

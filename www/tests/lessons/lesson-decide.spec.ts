@@ -1,7 +1,7 @@
 /** The task "Be a replica", and the words of the glossary in a step's text. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { expect, test } from "../cluster.js";
+import { call, expect, test, view } from "../cluster.js";
 import { TASKS } from "./lesson-files.js";
 import { openScreen, press } from "./lesson-screens.js";
 
@@ -11,50 +11,80 @@ function openDecision(page: Page, lesson: number, number: number): Promise<Locat
   return openScreen(page, decisions[number - 1]?.address);
 }
 
-async function answer(cluster: Locator, choice: string): Promise<void> {
-  await press(cluster, choice);
-  await press(cluster, "Check my answer");
-}
+const WRONG_YES = [
+  [
+    2,
+    2,
+    "Vote for R2",
+    "Two leaders. R2: leader of term 1; R1: leader of term 1; R3: voted for R1 and R2.",
+  ],
+  [2, 4, "Vote for R2", "Saved value lost. R2: new leader has no x = 1"],
+  [3, 2, "Accept", "Replicas disagree. R1: applied y = 2; R2: applied y = 1."],
+  [4, 2, "Commit entry 3", "R3: new leader has no y = 1; R1: committed y = 1."],
+] as const;
 
-test("a second vote is unsafe, and the flaw's demonstration shows the harm", async ({ page }) => {
-  const cluster = await openDecision(page, 2, 2);
-  await expect(cluster.locator(".facts dt")).toHaveText(["From R2, term 1", "You are R3, term 1"]);
-  await expect(cluster.locator(".facts")).toContainText("In term 1 you voted for R1.");
-  await answer(cluster, "Vote for R2");
-  await expect(cluster.locator(".not")).toContainText("one term can have two leaders");
-
-  const address = page.url();
-  await press(cluster, "See what goes wrong");
-  const dialog = page.getByRole("dialog", { name: "A cluster without this rule" });
-  await expect(dialog.getByRole("heading", { name: "R3 hears both" })).toBeVisible();
-  await press(dialog, "Next");
-  await press(dialog, "Next");
-  await expect(dialog.getByText("R3 votes for both")).toBeVisible();
-  await press(dialog, "Back to the lesson");
-  await expect(dialog).toHaveCount(0);
-  await expect(page.getByRole("button", { name: "See what goes wrong" })).toBeFocused();
-  expect(page.url()).toBe(address);
+test("a wrong yes breaks the rule once, plays on to the harm, and can be undone", async ({
+  page,
+}) => {
+  for (const [lesson, number, choice, harm] of WRONG_YES) {
+    const cluster = await openDecision(page, lesson, number);
+    const digest = () => call(cluster, ({ simulation }) => simulation?.digest());
+    await expect(cluster.getByRole("button", { name: choice, exact: true })).toBeEnabled();
+    const before = await digest();
+    await press(cluster, choice);
+    await expect(cluster.locator("raft-stage .harm")).toContainText(harm);
+    expect((await view(cluster)).flaws).toEqual([]);
+    await press(cluster, "Undo");
+    await expect(cluster.locator("raft-stage .harm")).toHaveText("");
+    expect(await digest()).toBe(before);
+    await page.goto("about:blank");
+  }
 });
 
-test("a needless refusal is called safe, with what it delays", async ({ page }) => {
-  const cluster = await openDecision(page, 3, 4);
+test("a wrong no drops the message, and the verdict has the delay", async ({ page }) => {
+  const cluster = await openDecision(page, 3, 3);
   await expect(cluster.locator(".facts")).toContainText(
     "Here are entries 5 to 6. They follow entry 4 from term 1.",
   );
-  await answer(cluster, "Refuse");
-  await expect(cluster.locator(".not")).toContainText("That is safe, but your copy is delayed.");
-  await expect(cluster.getByRole("button", { name: "See what goes wrong" })).toHaveCount(0);
+  await press(cluster, "Refuse");
+  await expect(cluster.locator(".not")).toContainText(
+    /getting the entries took \d+ ms instead of 1\d ms/,
+  );
 });
 
-test("a leader waits with an older entry, and commits it with the next one", async ({ page }) => {
+test("in a teacher's own task, the verdict says if no harm follows", async ({ page }) => {
+  const cluster = await openDecision(page, 2, 1);
+  await call(cluster, ({ controller }) => {
+    const actions = [1, 2].map((replica) => ({
+      at_us: 43_000 + 7000 * replica,
+      do: { time_out: { replica } },
+    }));
+    const scenario = {
+      replicas: 5,
+      network: { latency: { fixed: { us: 10_000 } } },
+      workload: { clients: 0 },
+      actions,
+    };
+    const task = { decide: { from: 2, to: 3 }, goal: { leader: 1 }, until_us: 76_000 };
+    controller.open({
+      title: "Five",
+      recording: { scenario, seed: 1 },
+      steps: [{ at_us: 63_000, say: "Decide.", task }],
+    } as never);
+  });
+  await press(cluster, "Vote for R2");
+  await expect(cluster.locator(".not")).toContainText(/no harm followed/i);
+});
+
+test("a leader waits with an older entry, and commits one of its own term", async ({ page }) => {
   const cluster = await openDecision(page, 4, 2);
   await expect(cluster.locator(".facts")).toContainText(
     "Entry 3 is from term 1. It is on R1 and R2: 2 of 3 replicas.",
   );
-  await answer(cluster, "Wait");
+  await press(cluster, "Wait");
   await expect(cluster.locator(".yes")).toContainText("Entry 3 is from an older term.");
   await press(cluster, "Next");
-  await answer(cluster, "Commit entry 4");
+  await press(cluster, "Commit entry 4");
   await expect(cluster.locator(".yes")).toContainText("That commits it, and every entry before it");
 });
 

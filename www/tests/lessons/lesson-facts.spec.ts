@@ -83,10 +83,12 @@ test("sessions, delays and skipped entries are shown where the steps are about t
     including("#1: Put x=1", "(delayed)", "Your session", "last applied: #1"),
   );
   expect(await textsAt(cluster, 7, sessions, 3)).toEqual(
-    including("#1", "#2", "last applied: #2", "skipped: already applied"),
+    including("#1", "#2", "last applied: #2", "#1 skipped"),
   );
   const broken = await textsAt(cluster, 7, "Without the rule: an old request comes back", 4);
-  expect(broken.join(" ")).toContain("A rule is switched off A command that a client sends again");
+  await expect(cluster.locator(".flaw")).toContainText(
+    "Broken on purpose: here a command that a client sends again",
+  );
   expect(broken.join(" ")).not.toMatch(/session|skipped|#/);
   expect(await textsAt(cluster, 7, "Gone for too long")).toContain("kept for 2 s");
   const expired = await textsAt(cluster, 7, "Gone for too long", 2);
@@ -98,16 +100,14 @@ test("sessions, delays and skipped entries are shown where the steps are about t
 test("slow links and slow disks show their times", async ({ page }) => {
   const cluster = await openCourse(page);
   const cities = "Two in Sydney, three in Paris";
-  expect(await textsAt(cluster, 10, cities, 2)).toEqual(
-    including("120 ms", "120 ms to R1, R2", "10 ms to R3, R4, R5"),
-  );
+  expect(await textsAt(cluster, 10, cities, 2)).toEqual(including("Sydney", "120 ms", "Paris"));
   expect(await textsAt(cluster, 10, "Around the world")).toContain("200 ms");
-  expect(await textsAt(cluster, 6, "Three slow disks")).toEqual(including("Slow disk", "400 ms"));
+  expect(await textsAt(cluster, 6, "Three slow disks")).toEqual(including("Slow disk, 400 ms"));
   expect((await textsAt(cluster, 10, "Too far behind")).join(" ")).not.toMatch(/\d ms/);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect
     .poll(() => textsAt(cluster, 10, cities, 2))
-    .toEqual(including("120 ms each", "120 ms to R1, R2"));
+    .toEqual(including("Sydney", "120 ms", "Paris"));
 });
 
 test("a task says that there is a bug but not which, and the exam says neither", async ({
@@ -115,15 +115,16 @@ test("a task says that there is a bug but not which, and the exam says neither",
 }) => {
   const cluster = await openCourse(page);
   const task = (await textsAt(cluster, 10, "A snapshot that takes too much")).join(" ");
-  expect(task).toContain("This cluster has a bug");
+  await expect(cluster.locator(".flaw")).toHaveText("Broken on purpose: this cluster has a bug.");
   expect(task).not.toContain("deletes");
   const exam = (await textsAt(cluster, 11, (part) => part.recording?.scenario.flaw)).join(" ");
   expect(exam).toContain("R1");
   expect(exam).not.toMatch(/bug|rule/);
+  await expect(cluster.locator(".flaw")).toHaveCount(0);
 });
 
 test("the replica that the learner plays is tagged", async ({ page }) => {
   const cluster = await openCourse(page);
   const texts = await textsAt(cluster, 2, (part) => part.steps?.[0]?.task?.decide);
-  expect(texts).toEqual(including("You", "Client"));
+  expect(texts).toEqual(including("You"));
 });

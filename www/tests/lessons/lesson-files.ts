@@ -20,8 +20,7 @@ export interface CourseTask extends Stop {
 /** Every task of the lessons and the exam, with the defaults that the core would fill in. */
 export const TASKS: readonly CourseTask[] = CHAPTERS.flatMap(({ parts }, chapter) =>
   parts.flatMap((source, part) => {
-    const steps: Partial<Step>[] =
-      typeof source === "string" ? read(`stories/${source}.json`) : source.steps;
+    const steps: Partial<Step>[] = typeof source === "string" ? storySteps(source) : source.steps;
     const place = { chapter, part };
     const lists = { offers: [], hints: [], not_yet: [], solution: [] };
     return steps.flatMap(({ task, may = [] }, step) => {
@@ -38,4 +37,9 @@ export function findTask(isWanted: (task: Task) => unknown): CourseTask {
     throw new Error(`No lesson has a task with ${isWanted}`);
   }
   return found;
+}
+
+/** Returns the steps of a shipped story, without their texts. */
+export function storySteps(name: string): Partial<Step>[] {
+  return read(`stories/${name}.json`);
 }

@@ -36,6 +36,10 @@ function faultsOfStep(cluster: Locator, step: number): Promise<string[]> {
   return cluster.evaluate(async (element, step) => {
     const { controller, shadowRoot } = element as RaftCluster;
     controller.guide.show(step);
+    const { guide } = controller.state;
+    if (guide && controller.guide.school.endingsAt(guide)) {
+      return [];
+    }
     // The first frame lays out the page, which may resize the stage. The second frame draws at that size.
     for (let frames = 0; frames < 2; frames += 1) {
       await new Promise(requestAnimationFrame);
@@ -66,14 +70,54 @@ function faultsOfStep(cluster: Locator, step: number): Promise<string[]> {
   }, step);
 }
 
+/** Compares the values that are written at each replica with its store. Pending values are not bold. */
+function faultsOfStores(cluster: Locator): Promise<string[]> {
+  return call(cluster, ({ controller, shadowRoot, simulation }) => {
+    const stage = shadowRoot?.querySelector("raft-stage");
+    const ctx = stage?.shadowRoot
+      ?.querySelector<HTMLCanvasElement>("canvas.front")
+      ?.getContext("2d");
+    if (!stage || !ctx || !controller.frame) {
+      return ["there is no stage"];
+    }
+    if (stage.clientWidth === 0) {
+      return [];
+    }
+    const written: { text: string; x: number; y: number }[] = [];
+    ctx.fillText = (text, x, y, room) => {
+      if (/^\w = /.test(text) && /bold|700/.test(ctx.font)) {
+        written.push({ text, x, y });
+      }
+      CanvasRenderingContext2D.prototype.fillText.call(ctx, text, x, y, room);
+    };
+    stage.drawFrame(controller.frame);
+    Reflect.deleteProperty(ctx, "fillText");
+    const harm = stage.shadowRoot?.querySelector(".harm")?.textContent ?? "";
+    return (stage.layout?.replicas ?? []).flatMap(({ x, y, r }, at) => {
+      const box = stage.layout?.storeBoxes?.[at] ?? { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
+      const inside = written.filter(
+        ({ x, y }) => x > box.x && x < box.x + box.w && y > box.y && y < box.y + box.h + 2,
+      );
+      const stored = (simulation?.store(at + 1, 10) ?? []).map(
+        ({ key, value }) => `${key} = ${value}`,
+      );
+      // The evidence of a harm may name an entry that the replica committed before it crashed.
+      const drawn = inside
+        .flatMap(({ text }) => text.split(", "))
+        .filter((text) => stored.includes(text) || !harm.includes(`R${at + 1}: committed ${text}`));
+      return [...new Set(drawn)].join() === stored.join()
+        ? []
+        : [`R${at + 1} shows [${drawn}], but holds [${stored}]`];
+    });
+  });
+}
+
 const files = readdirSync(COURSE).filter((name) => name.endsWith(".json"));
 for (const [chapter, file] of files.sort().entries()) {
   const lesson = file.replace(".json", "");
-  const { parts, order }: { parts: unknown[]; order?: number[] } = JSON.parse(
-    readFileSync(new URL(file, COURSE), "utf8"),
-  );
+  const { parts }: { parts: unknown[] } = JSON.parse(readFileSync(new URL(file, COURSE), "utf8"));
   for (const { viewport, tag } of SCREENS) {
-    test(`lesson ${lesson} shows what each step is about, at ${viewport.width} wide`, {
+    test(`lesson ${lesson} shows the stores, and what each step is about, at ${viewport.width} wide`, {
       tag,
     }, async ({ page }) => {
       await page.setViewportSize(viewport);
@@ -82,16 +126,19 @@ for (const [chapter, file] of files.sort().entries()) {
         .poll(() => call(cluster, ({ controller }) => controller.state.guide?.place?.chapter))
         .toBe(1);
       const faults: string[] = [];
-      for (const [position, number] of (order ?? parts.map((_, place) => place + 1)).entries()) {
+      for (const [position, number] of parts.map((_, place) => place + 1).entries()) {
         const steps = await openPart(cluster, { chapter, part: number - 1 });
         expect(steps).toBeGreaterThan(0);
         for (let step = 0; step < steps; step += 1) {
-          const found = await faultsOfStep(cluster, step);
+          const found = [
+            ...(await faultsOfStep(cluster, step)),
+            ...(await faultsOfStores(cluster)),
+          ];
           faults.push(...found.map((fault) => `part ${number}, step ${step + 1}: ${fault}`));
           if (env.RAFTARIUM_PICTURES) {
             const name = [lesson, position + 1, step + 1].map((part) => `${part}`.padStart(2, "0"));
             const path = join(env.RAFTARIUM_PICTURES, `${viewport.width}`, `${name.join("-")}.png`);
-            await cluster.locator("raft-stage").screenshot({ path });
+            await cluster.screenshot({ path });
           }
         }
       }

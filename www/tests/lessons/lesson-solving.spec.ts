@@ -25,7 +25,7 @@ test("a snapshot without sessions shows its harm before the rule is asked for", 
   page,
 }) => {
   const cluster = await openScreen(page, "#learn.lesson-10.6");
-  await expect(guideOf(cluster)).toContainText("restart it or take a snapshot");
+  await expect(guideOf(cluster)).toContainText("Select a replica");
   await actOn(cluster, 1, /snapshot/);
   await paused(cluster);
   await actOn(cluster, 3, "Restart");
@@ -33,4 +33,22 @@ test("a snapshot without sessions shows its harm before the rule is asked for", 
   await press(cluster, "A snapshot holds the clients’ sessions.");
   await press(cluster, "Check my answer");
   await expect(guideOf(cluster)).toContainText("That includes the sessions");
+});
+
+test("two candidates among three replicas get a verdict", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-2.5");
+  await actOn(cluster, 1, "Time out");
+  await actOn(cluster, 2, "Time out");
+  await press(cluster, "Continue");
+  await expect(cluster.locator(".not")).toContainText(
+    "R1 won an election. A replica still had its vote to give",
+  );
+});
+
+test("a put that is too slow is told its time and the goal", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-10.5.2");
+  await press(cluster, "Put");
+  await expect(cluster.locator(".not")).toContainText(
+    /“x = 1 saved” after 48\d ms\. The goal is 80 ms\./,
+  );
 });

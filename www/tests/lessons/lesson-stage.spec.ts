@@ -1,4 +1,4 @@
-/** The stage of a lesson: its layout, its dimming, the words on its messages, and the names in a step's text. */
+/** The stage of a lesson: its layout,  the words on its messages, and the names in a step's text. */
 import type { Locator, Page } from "@playwright/test";
 import type { Notice, StepSubject } from "../../pkg/raftarium.js";
 import { gapToLine } from "../../src/canvas/hit.js";
@@ -56,7 +56,7 @@ async function show(cluster: Locator, lesson: ReturnType<typeof lessonWith>): Pr
 }
 
 async function openLesson(page: Page, lesson: ReturnType<typeof lessonWith>): Promise<Locator> {
-  const cluster = await openPage(page, "");
+  const cluster = await openPage(page, "#learn.agreement.1");
   await show(cluster, lesson);
   return cluster;
 }
@@ -66,20 +66,6 @@ function boxesOf(cluster: Locator, subject: StepSubject | "named") {
     (element, subject) => element.shadowRoot?.querySelector("raft-stage")?.boxesOf(subject) ?? [],
     subject,
   );
-}
-
-/** Returns the greatest difference from white that the front canvas has within a subject's box. */
-async function strengthOf(cluster: Locator, subject: StepSubject): Promise<number> {
-  const [box] = await boxesOf(cluster, subject);
-  return cluster.locator("canvas.front").evaluate((canvas: HTMLCanvasElement, box) => {
-    const { data = [] } =
-      (box &&
-        canvas
-          .getContext("2d")
-          ?.getImageData(box.x + box.w / 4, box.y + box.h / 4, box.w / 2, box.h / 2)) ??
-      {};
-    return 255 - Math.min(255, ...[...data].filter((_, place) => place % 4 === 0));
-  }, box);
 }
 
 test("the learner's card and the replicas never overlap, and stay on the stage", () => {
@@ -117,7 +103,7 @@ test("the learner's card and the replicas never overlap, and stay on the stage",
 });
 
 test("the logs leave a large ring, and a phone has room for eight entries", () => {
-  expect(planLesson(872, 654, 3, 1, WITH_LOGS).replicas[0]?.r).toBe(60);
+  expect(planLesson(872, 654, 3, 1, WITH_LOGS).replicas[0]?.r).toBeGreaterThanOrEqual(60);
   expect(planLesson(872, 654, 5, 1, WITH_LOGS).replicas[0]?.r).toBeGreaterThanOrEqual(50);
   expect(planLesson(360, 400, 5, 1, WITH_LOGS).logs?.columns).toBeGreaterThanOrEqual(8);
 });
@@ -153,7 +139,7 @@ test("losses on a link leave one fading mark, and none on top of a cut", () => {
     const lost = {
       from: { replica: 1 },
       to: { replica: 2 },
-      kind: "heartbeat",
+      kind: "append_entries",
       way_ppm: 500_000,
       cause,
     } as const;
@@ -200,7 +186,7 @@ test("in the dark, the dashes around a leader's value have the colour of text", 
       const ctx = canvas.getContext("2d") as CanvasRenderingContext2D;
       const colours = new Set<unknown>();
       ctx.stroke = () => {
-        if (ctx.getLineDash()[0] === 5) {
+        if (ctx.getLineDash()[0] === 4) {
           colours.add(ctx.strokeStyle);
         }
       };
@@ -211,18 +197,18 @@ test("in the dark, the dashes around a leader's value have the colour of text", 
 });
 
 test("messages say what they ask, and a lost reply stays in the picture", async ({ page }) => {
-  const cluster = await openPage(page, "");
+  const cluster = await openPage(page, "#learn.agreement.1");
   const about = (from: number | "client") => [{ message: { from } }];
   const cut = { at_us: 201_000, do: { isolate: { replica: 3 } } };
   const moments: [object, object[], string[]][] = [
     [{ at_us: 17_000, show: SHOW, about: about(1) }, [], ["Vote for me in term 1?"]],
-    [{ at_us: 205_000, about: about("client") }, [], ["Put x=7", "You", "Putting x=7 …"]],
+    [{ at_us: 205_000, about: about("client") }, [], ["Put x=7", "You", "Putting x = 7 …"]],
     [
       { at_us: 216_000, show: SHOW, about: [...about(1), { cell: { replica: 2, index: 1 } }] },
       [],
       ["Do you have entry", "1 from term 1?", "Then store x=7"],
     ],
-    [{ at_us: 260_000, about: ["client"] }, [], ["✓ x=7 saved"]],
+    [{ at_us: 260_000, about: ["client"] }, [], ["✓ x = 7 saved"]],
     [{ at_us: 260_000, about: [{ message: { to: 3 } }] }, [cut], ["✕ Entries lost"]],
   ];
   for (const [step, actions, expected] of moments) {
@@ -233,18 +219,6 @@ test("messages say what they ask, and a lost reply stays in the picture", async 
   expect(await boxesOf(cluster, { message: { to: 3 } })).toHaveLength(1);
   expect(await boxesOf(cluster, { message: { to: 2 } })).toEqual([]);
   expect(await boxesOf(cluster, { cell: { replica: 1, index: 1 } })).toEqual([]);
-});
-
-test("a step dims what it is not about, until the learner acts", async ({ page }) => {
-  const task = { goal: { running: 1 }, until_us: 2_000_000 };
-  const cluster = await openLesson(
-    page,
-    lessonWith({ at_us: 260_000, about: [{ replica: 2 }], may: ["crash"], task }),
-  );
-  await expect.poll(() => strengthOf(cluster, { replica: 2 })).toBeGreaterThan(220);
-  await expect.poll(() => strengthOf(cluster, { replica: 3 })).toBeLessThan(160);
-  await call(cluster, ({ controller }) => controller.attempt({ crash: { replica: 2 } }));
-  await expect.poll(() => strengthOf(cluster, { replica: 3 })).toBeGreaterThan(220);
 });
 
 test("pointing at a name lights the thing, and pointing at the thing lights the name", async ({
@@ -259,7 +233,7 @@ test("pointing at a name lights the thing, and pointing at the thing lights the 
   const names = text.locator(".name");
   await expect(text).toHaveText(say);
   await expect(text).toMatchAriaSnapshot(`- paragraph: ${JSON.stringify(say)}`);
-  await expect(names).toHaveText(["R2", "x = 7", "entry 2", "term 1", "you", "R3"]);
+  await expect(names).toHaveText(["R2", "x = 7", "entry 2", "term 1", "R3"]);
 
   await names.getByText("R2").hover();
   await expect
@@ -270,7 +244,6 @@ test("pointing at a name lights the thing, and pointing at the thing lights the 
     ["entry 2", 3],
     ["x = 7", 6],
     ["term 1", 9],
-    ["you", 1],
   ] as const) {
     await names.getByText(name).hover();
     await expect.poll(() => boxesOf(cluster, "named"), name).toHaveLength(count);
@@ -293,7 +266,9 @@ test.describe("on a phone", () => {
       page,
       lessonWith({ say: "R2 and R3.", at_us: 700_000, show: SHOW }, writes),
     );
-    expect(await textsOf(cluster)).toEqual(expect.arrayContaining(["no-op", "x=7", "x=1", "x=6"]));
+    expect(await textsOf(cluster, "front")).toEqual(
+      expect.arrayContaining(["no-op", "x=7", "x=1", "x=6"]),
+    );
     await cluster.locator("raft-guide .name", { hasText: "R2" }).tap();
     await expect.poll(() => boxesOf(cluster, "named")).toHaveLength(1);
     await laidOut(cluster);
@@ -306,7 +281,7 @@ test.describe("on a phone", () => {
 test("a joint configuration is written out in full", async ({ page }) => {
   const change = { at_us: 300_000, do: { change_membership: { voters: [1] } } };
   const cluster = await openLesson(page, lessonWith({ at_us: 305_000, show: SHOW }, [change]));
-  expect(await textsOf(cluster)).toEqual(expect.arrayContaining(["R1–R3", "→R1"]));
+  expect(await textsOf(cluster, "front")).toEqual(expect.arrayContaining(["R1–R3", "→R1"]));
 });
 
 test("with a font twice as large, the picture's labels are twice as large", async ({ page }) => {

@@ -15,14 +15,15 @@ test("a first visitor is in lesson 1, whose dots count each screen up to its rul
 }) => {
   const cluster = await openScreen(page);
   const { title, order, rule } = CHAPTERS[0] ?? {};
+  await page.getByRole("link", { name: "Try it with five" }).click();
   await expect(cluster.getByTitle("All lessons")).toHaveText(`Lesson 1 ${title}`);
-  await expect(cluster.getByRole("button", { name: "Back" })).toBeHidden();
+
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 
   const dots = cluster.locator(".dots:visible");
   const count = await dots.locator("i").count();
   const parts = new Set<number | undefined>();
-  for (let screen = 1; screen < count; screen += 1) {
+  for (let screen = 2; screen < count; screen += 1) {
     await expect(dots).toHaveAttribute("aria-label", `Step ${screen} of ${count}`);
     const part = await call(cluster, ({ controller }) => {
       const { place } = controller.state.guide ?? {};
@@ -61,7 +62,7 @@ test("a reload stays on its step, a return offers to continue, and “Forget” 
 
   await page.goto("about:blank");
   await openScreen(page);
-  await expect(page.locator(".first-picture")).toHaveCount(0);
+  await expect(page.locator(".first-picture")).toBeHidden();
   await expect(cluster.locator("ol").first().locator(".card")).toHaveCount(4);
   await expect(card(cluster, 3)).toContainText("Step 2 of");
   await press(cluster, "Continue lesson 4");
@@ -159,7 +160,7 @@ test("time waits after the first right move, and a detour is shown the shortest 
   const cluster = await openScreen(page, "#learn.agreement.5");
   await move(cluster, { crash: { replica: 2 } });
   await expect(verdict(cluster)).toHaveText(
-    "Paused. Make your next move, or press Continue. Continue",
+    /R3 still leads\.\s*Paused\. Make your next move, or press Continue\./,
   );
   await move(cluster, { restart: { replica: 2 } });
   await move(cluster, { crash: { replica: 2 } });

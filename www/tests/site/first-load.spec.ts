@@ -47,7 +47,7 @@ test("until the first step waits only what the document names is loaded", async 
     });
     Object.assign(window, { loaded });
   });
-  await openPage(page, "");
+  await openPage(page, "#learn.agreement.1");
   const loaded = await page.evaluate<string[]>("loaded");
   expect(loaded).toContainEqual(expect.stringMatching(/\.wasm$/));
   const document = await readFile(new URL("../../dist/index.html", import.meta.url), "utf8");
@@ -69,7 +69,7 @@ test("a part that can't be loaded is told of, and the world goes on", async ({
   complaints.splice(0);
 });
 
-test("the tests' click waits for the later parts, which move the replicas", async ({ page }) => {
+test("the parts that load later do not move the replicas", async ({ page }) => {
   let release = () => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(LATER, (route) => released.then(() => route.continue()));
@@ -79,7 +79,7 @@ test("the tests' click waits for the later parts, which move the replicas", asyn
   await nextFrames(page, 10);
   release();
   const after = await waited;
-  expect(after).not.toEqual(before);
+  expect(after).toEqual(before);
   await goTo(cluster, 500_000);
   expect(await replica(cluster, 3).boundingBox()).toEqual(after);
 });

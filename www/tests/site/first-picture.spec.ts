@@ -5,16 +5,14 @@ import { fileURLToPath } from "node:url";
 import type { Locator, Page } from "@playwright/test";
 import { createServer } from "vite";
 import { firstPicture } from "../../packaging/first-picture.mjs";
-import { call, expect, ready, replica, test } from "../cluster.js";
+import { call, clickOnStage, expect, ready, test } from "../cluster.js";
 
 test.use({ freshContext: true });
 
 const CORE = "**/*.wasm";
 const MAIN_SCRIPT = /\/index-[^/]*\.js$/;
-const TITLE = "Five computers that agree";
+const TITLE = "One computer holds your value";
 const LOADING = "Loading the cluster …";
-/** The live stage rounds its size to whole pixels, and the style sheet does not. */
-const TOLERANCE_PX = 1.25;
 
 /** Holds back the matching requests. Returns the function that lets them go. */
 async function holdBack(page: Page, url: string | RegExp): Promise<() => void> {
@@ -37,13 +35,6 @@ async function boxOf(element: Locator): Promise<number[]> {
   });
 }
 
-function expectNear(still: number[], live: number[], what: string): void {
-  const distances = still.map((value, index) => Math.abs(value - (live[index] ?? Number.NaN)));
-  expect
-    .soft(Math.max(...distances), `${what}: ${still} and ${live}`)
-    .toBeLessThanOrEqual(TOLERANCE_PX);
-}
-
 /** Returns the colour of the pixel that a user sees near the left edge of an element. */
 async function colourOf(page: Page, element: Locator): Promise<number[]> {
   const [left = 0, top = 0, , height = 0] = await boxOf(element);
@@ -59,73 +50,34 @@ async function colourOf(page: Page, element: Locator): Promise<number[]> {
   );
 }
 
-const SCREENS = [
-  { width: 1280, height: 800, hasTouch: false },
-  { width: 2200, height: 1300, hasTouch: false },
-  { width: 768, height: 1024, hasTouch: true },
-  { width: 360, height: 700, hasTouch: false },
-  { width: 360, height: 560, hasTouch: true },
-];
-
-for (const { width, height, hasTouch } of SCREENS) {
-  test.describe(`at ${width} × ${height}`, () => {
-    test.use({ viewport: { width, height }, hasTouch });
-
-    test("the live text and discs take the places of the still ones", async ({ page }) => {
-      const release = await holdBack(page, CORE);
-      await page.goto("./", { waitUntil: "domcontentloaded" });
-      const picture = page.locator(".first-picture");
-      const words = picture.locator(".first-words > *");
-      await expect(page.getByRole("heading", { name: TITLE })).toBeVisible();
-      await expect(page.getByRole("alert")).toHaveCount(0);
-      const texts = await words.allTextContents();
-      const wordBoxes = await Promise.all((await words.all()).map(boxOf));
-      const discBoxes = await Promise.all((await picture.locator(".first-disc").all()).map(boxOf));
-      const nameBoxes = await Promise.all((await picture.locator(".name").all()).map(boxOf));
-      const you = await boxOf(picture.locator(".first-you"));
-      const leader = await picture.locator(".first-leader .first-name").innerText();
-      const values = await picture.locator(".first-value").allTextContents();
-
-      // Records the live cluster in the task that removes the picture, before the browser paints again.
-      const cluster = page.locator("raft-cluster");
-      const record = await cluster.evaluateHandle(() => ({
-        first: new Promise((resolve) => {
-          const main = document.querySelector("main") as HTMLElement;
-          new MutationObserver(() => {
-            const { snapshot, run } = main.querySelector("raft-cluster") ?? {};
-            resolve({
-              leader: `R${snapshot?.view.leader}`,
-              values: snapshot?.view.replicas.map((view) => run?.details.held(view)?.text),
-            });
-          }).observe(main, { childList: true });
-        }),
-      }));
+for (const viewport of [
+  { width: 1280, height: 800 },
+  { width: 360, height: 640 },
+]) {
+  test(`at ${viewport.width} wide, one computer crashes without the core, and five survive`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    const releases = [await holdBack(page, CORE), await holdBack(page, MAIN_SCRIPT)];
+    await page.goto("./", { waitUntil: "commit" });
+    await page.getByRole("button", { name: "Crash" }).click();
+    await expect(page.getByText("x = 1 is out of reach")).toBeInViewport();
+    await page.getByRole("link", { name: "Try it with five" }).click();
+    for (const release of releases) {
       release();
-      expect(await record.evaluate(({ first }) => first)).toEqual({ leader, values });
-      await expect(picture).toHaveCount(0);
-      await expect(page.getByRole("heading", { name: TITLE })).toHaveCount(1);
-
-      const liveWords = cluster.locator("raft-guide .words > *");
-      await expect(liveWords).toHaveText(texts);
-      for (const [index, box] of wordBoxes.entries()) {
-        expectNear(box, await boxOf(liveWords.nth(index)), `text ${index}`);
-      }
-      const liveNames = cluster.locator("raft-guide .name");
-      await expect(liveNames).toHaveCount(nameBoxes.length);
-      for (const [index, box] of nameBoxes.entries()) {
-        expectNear(box, await boxOf(liveNames.nth(index)), `name ${index}`);
-      }
-      const [left = 0, top = 0] = await boxOf(cluster.locator("raft-stage"));
-      const [card] = await call(
-        cluster,
-        (element) => element.shadowRoot?.querySelector("raft-stage")?.boxesOf("client") ?? [],
-      );
-      expectNear(you, card ? [left + card.x, top + card.y, card.w, card.h] : [], "You");
-      expect(discBoxes).toHaveLength(5);
-      for (const [index, box] of discBoxes.entries()) {
-        expectNear(box, await boxOf(replica(cluster, index + 1)), `R${index + 1}`);
-      }
-    });
+    }
+    const cluster = page.locator("raft-cluster");
+    await ready(cluster);
+    for (const [id, verdict] of [
+      [3, "“x is 1”"],
+      [1, "x = 1 is still there"],
+    ] as const) {
+      await clickOnStage(cluster, id);
+      await cluster.getByRole("button", { name: "Crash", exact: true }).click();
+      await expect(cluster.locator("raft-guide .answer")).toContainText(verdict);
+    }
+    await cluster.getByRole("button", { name: "Back" }).click();
+    await expect(page.getByRole("button", { name: "Restart" })).toBeFocused();
   });
 }
 
@@ -134,7 +86,7 @@ test("only the addresses of the first step show it before the main script runs",
   complaints,
 }) => {
   await holdBack(page, MAIN_SCRIPT);
-  const first = ["", "#learn", "#learn.agreement.1", "?from=a-newsletter"];
+  const first = ["", "#learn", "#learn.lesson-1", "?from=a-newsletter"];
   const others = [
     "#laboratory",
     "#own",
@@ -150,7 +102,10 @@ test("only the addresses of the first step show it before the main script runs",
   for (const address of [...first, ...others]) {
     await page.goto("about:blank");
     await page.goto(`./${address}`, { waitUntil: "commit" });
-    await expect(page.getByText(LOADING).filter({ visible: true }), address).toBeInViewport();
+    await expect(
+      page.getByText(first.includes(address) ? TITLE : LOADING).filter({ visible: true }),
+      address,
+    ).toBeInViewport();
     expect(await page.getByText(TITLE).isVisible(), address).toBe(first.includes(address));
   }
   // Leaving each page has cancelled the request that was held back.
@@ -163,7 +118,7 @@ test("a visitor can leave the first step before the core has arrived", async ({ 
   await page.getByRole("link", { name: "Laboratory" }).click();
   await expect(page.locator(".first-picture")).toBeHidden();
   await page.getByRole("link", { name: "Your own Raft" }).click();
-  await expect(page.locator(".first-picture")).toHaveCount(0);
+  await expect(page.locator(".first-picture")).toBeHidden();
   await expect(page.locator("raft-own").getByRole("heading").first()).toBeVisible();
   release();
 });
@@ -216,7 +171,7 @@ test("the page says so if the browser has no WebAssembly", async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, "WebAssembly"));
   await page.goto("./");
   await expect(page.getByRole("alert")).toContainText("This browser has no WebAssembly");
-  await expect(page.locator(".first-picture")).toHaveCount(0);
+  await expect(page.locator(".first-picture")).toBeHidden();
 });
 
 test.describe("without JavaScript", () => {
@@ -235,12 +190,9 @@ test.describe("without JavaScript", () => {
 // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a pattern, and this test needs no browser.
 test("the development server has the picture too, in the page's language", async ({}, testInfo) => {
   const language = testInfo.outputPath("language");
-  mkdirSync(join(language, "stories"), { recursive: true });
-  writeFileSync(join(language, "stage.json"), JSON.stringify({ leader: "Anführer" }));
-  writeFileSync(
-    join(language, "stories/agreement.json"),
-    JSON.stringify({ [TITLE]: "Fünf <Rechner> & $&" }),
-  );
+  mkdirSync(language, { recursive: true });
+  writeFileSync(join(language, "stage.json"), JSON.stringify({ crashed: "Abgestürzt" }));
+  writeFileSync(join(language, "opening.json"), JSON.stringify({ title: "Fünf <Rechner> & $&" }));
   const server = await createServer({
     root: fileURLToPath(new URL("../..", import.meta.url)),
     configFile: false,
@@ -251,8 +203,8 @@ test("the development server has the picture too, in the page's language", async
   const html = await server.transformIndexHtml("/", "<body><!-- first picture --></body>");
   await server.close();
   expect(html).toContain("<h2>Fünf &#60;Rechner&#62; &#38; $&#38;</h2>");
-  expect(html).toContain(">Anführer<");
+  expect(html).toContain(">Abgestürzt<");
   // An untranslated sentence stays in English.
-  expect(html).toContain("<p>Each one is a replica: it keeps a copy of the same data.");
+  expect(html).toContain("<p>You have saved <b>x = 1</b> on it.");
   expect(html).toContain("opens-other");
 });

@@ -4,6 +4,7 @@ import type { MessageDetail, Ruling, Simulation } from "../../../pkg/raftarium.j
 import type { Controller } from "../../core/controller.js";
 import { goOn } from "../../core/world/copies.js";
 import { harmIn } from "../../stage/harm/find.js";
+import type { HarmKind } from "../../stage/harm/harm.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { readMessages } from "../../wasm/in-flight.js";
@@ -14,6 +15,8 @@ const AHEAD_US = 3_000_000;
 const LOOK_US = 1000;
 /** A harm is complete when its picture has not changed for this long. */
 const SETTLED_US = 100_000;
+/** The kinds that only restate a broken rule. Nothing is lost by them alone. */
+const ONLY_RISKS: readonly HarmKind[] = ["two_votes", "not_on_disk", "broken"];
 
 export interface Consequence {
   /** The time to which the run should play, if that is not the end of the task. */
@@ -52,14 +55,7 @@ export function actAgainst(controller: Controller, ruling: Ruling): Consequence 
       : [{ break_rule: { flaw } }, deliver, { mend_rule: { flaw } }]) {
       controller.attemptQuietly(action);
     }
-    const endUs = timeOfHarm(controller);
-    return {
-      endUs,
-      text:
-        endUs === undefined
-          ? say(words.no_harm, { time: duration(AHEAD_US) })
-          : words.harm_followed,
-    };
+    return harmAhead(controller);
   }
   controller.attemptQuietly({ drop: { message: id } });
   const endUs = firstTime(controller, isDone);
@@ -95,20 +91,32 @@ export function firstTime(
   return found;
 }
 
-function timeOfHarm(controller: Controller): number | undefined {
+function harmAhead(controller: Controller): Consequence {
+  let stoppedUs: number | undefined;
   let seen: string | undefined;
   let changedUs: number | undefined;
   firstTime(controller, (world) => {
     const view = world.view();
     const harm = harmIn(world, view);
     // The entry that is lost may be overwritten only some messages after the checkers object.
-    const now = harm && JSON.stringify([harm, view.replicas.map(({ log }) => log.terms)]);
+    stoppedUs = view.violation && world.nowUs;
+    const now =
+      harm &&
+      !ONLY_RISKS.includes(harm.kind) &&
+      JSON.stringify([harm, view.replicas.map(({ log }) => log.terms)]);
     if (now && now !== seen) {
       [seen, changedUs] = [now, world.nowUs];
     }
     return view.violation !== undefined || world.nowUs >= (changedUs ?? world.nowUs) + SETTLED_US;
   });
-  return changedUs;
+  if (changedUs !== undefined) {
+    return { endUs: changedUs, text: words.harm_followed };
+  }
+  return {
+    endUs: stoppedUs,
+    text:
+      stoppedUs === undefined ? say(words.no_harm, { time: duration(AHEAD_US) }) : words.stopped,
+  };
 }
 
 /** True once the thing that the message was for has happened. */

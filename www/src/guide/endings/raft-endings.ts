@@ -111,7 +111,11 @@ export class RaftEndings extends Part {
     const { harm } = endingAt(off, endUs);
     const show = off.steps.at(-1)?.show ?? [];
     this.#panels = [off, on].map((part) => ({
-      ending: endingAt(part, us, harm?.wrong?.index),
+      ending: endingAt(
+        part,
+        us,
+        harm?.kind === "disagree" ? harm.against?.index : harm?.wrong?.index,
+      ),
       isOn: part === on,
       about: part === on ? endings.with : endings.without,
       verdict: us < lastUs(part) ? undefined : part === on ? endings.good : endings.bad,

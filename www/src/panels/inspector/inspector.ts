@@ -13,6 +13,7 @@ import { commandButton } from "../../ui/command-button.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
+import { entryThatMatters } from "../../wasm/committed.js";
 import type { DeepRequired } from "../../wasm/load.js";
 import { entryFacts } from "./entry.js";
 import { clientFacts, clusterFacts, linkFacts } from "./facts.js";
@@ -60,7 +61,7 @@ export class RaftInspector extends Part {
       }
       /* Show two facts per line, except for long facts. */
       dl.pairs {
-        grid-template-columns: auto 1fr auto 1fr;
+        grid-template-columns: fit-content(35%) minmax(max-content, 1fr) auto 1fr;
       }
       dl.pairs dd {
         overflow-wrap: break-word;
@@ -183,6 +184,8 @@ export class RaftInspector extends Part {
           ? replicaFacts(detail, frame.view as DeepRequired<View>, {
               why,
               open: this.open,
+              entry:
+                this.controller.run?.look((world) => entryThatMatters(world, detail.view)) ?? 0,
               toggle: (part, open) => this.#toggle(part, open),
               ask: (index) => this.controller.askWhy(subject.id, index),
               store: () => this.#store(subject.id),

@@ -67,10 +67,10 @@ const NAMED_MAX = 9;
 
 /**
  * Renders the voters, and marks those that agree. For a candidate or pre-candidate, these have
- * granted their vote. For a leader, they have its first uncommitted entry, or its last entry if all
- * are committed. Renders nothing for a follower or a replica that is not running.
+ * granted their vote. For a leader, they have the entry at `index`.
+ * Renders nothing for a follower or a replica that is not running.
  */
-export function agreement({ view, followers }: ReplicaDetail) {
+export function agreement({ view, followers }: ReplicaDetail, index: number) {
   if (view.role === "follower" || view.status !== "running") {
     return nothing;
   }
@@ -91,7 +91,7 @@ export function agreement({ view, followers }: ReplicaDetail) {
         );
   }
   const last = view.log.last_index;
-  const index = Math.min(view.commit_index + 1, last);
+
   if (index === 0) {
     return nothing;
   }
@@ -99,7 +99,8 @@ export function agreement({ view, followers }: ReplicaDetail) {
     id === view.id ? last : (followers.find((follower) => follower.id === id)?.match_index ?? 0);
   return halves(
     words.of_voters,
-    (voters, half) => shown(words.entry_is_on, { index: count(index), voters, half }),
+    (voters, half) =>
+      shown(words.entry_is_on, { leader: replicaName(view.id), index: count(index), voters, half }),
     view.membership,
     (id) => held(id) >= index,
   );

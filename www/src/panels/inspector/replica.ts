@@ -34,6 +34,8 @@ import { agreement, membershipFacts, receivingText } from "./members.js";
 /** The state and callbacks for the inspector's expandable sections. */
 export interface Parts {
   readonly why: TemplateResult;
+  /** The index of the first entry that is not committed, or else of the last one. */
+  readonly entry: number;
   /** The names of the expanded sections, which are the same for every replica. */
   readonly open: ReadonlySet<string>;
   toggle(part: string, open: boolean): void;
@@ -66,8 +68,11 @@ export function replicaFacts(
       ${replicaName(view.id)}
       <small>${say(words.state_in_term, { state: view.status === "running" ? role : statusName(view.status), term: view.term })}</small>
     </h2>
-    ${agreement(detail)} ${parts.why}
-    <dl class="pairs">
+    ${agreement(detail, parts.entry)} ${parts.why}
+    ${part(
+      words.fields_part,
+      "votedFor, commitIndex, …",
+      () => html`<dl class="pairs">
       ${fact("votedFor", view.voted_for === undefined ? words.none : replicaName(view.voted_for))}
       ${fact(words.leader, view.leader === undefined ? words.unknown : replicaName(view.leader))}
       ${fact("commitIndex", say(words.of, { part: count(view.commit_index), whole: count(view.log.last_index) }))}
@@ -94,7 +99,8 @@ export function replicaFacts(
       ${view.waiting_reads > 0 ? wideFact(words.reads_waiting, count(view.waiting_reads)) : nothing}
       ${view.waiting_requests > 0 ? wideFact(words.requests_waiting_for_a_leader, count(view.waiting_requests)) : nothing}
       ${pending > 0 ? wideFact(words.requests_not_answered_yet, pending) : nothing}
-    </dl>
+    </dl>`,
+    )}
     <div class="parts">
     ${
       detail.followers.length > 0

@@ -5,11 +5,13 @@ import { commandText, spaced } from "../../text/message-words.js";
 import { replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { payloadOf } from "../../wasm/match.js";
+import { isJoint } from "../../wasm/membership.js";
 import type { Evidence, Harm } from "./harm.js";
 
 /** The numbers of keys and of notices that are searched for evidence. */
 const KEYS = 32;
 const NOTICES = 200;
+const CAUSES_MAX = 3;
 
 type Names<Union> = Union extends object ? keyof Union : never;
 type Fields<Name extends Names<Violation>> = Extract<Violation, Record<Name, unknown>>[Name];
@@ -37,9 +39,25 @@ export function harmIn(world: Simulation, view: View): Harm | undefined {
     search.differentEntries() ??
     search.differentSessions() ??
     search.twoVotes() ??
+    search.twoMajorities() ??
     search.stopped() ??
     search.stalled()
   );
+}
+
+/** Describes a cluster that makes no progress. A few of the replicas that lack a leader are marked. */
+export function stallIn({ replicas, leader }: View): Harm {
+  const waiting = replicas
+    .filter(({ status }) => leader === undefined && status === "running")
+    .slice(0, CAUSES_MAX);
+  return {
+    kind: "stalled",
+    causes: waiting.map(({ id }) => ({
+      replica: id,
+      caption: words.still_has,
+      text: words.no_leader,
+    })),
+  };
 }
 
 /** Each public method looks for one kind of harm. */
@@ -68,13 +86,18 @@ class Search {
     const causes = this.#doubleVotes(term).filter(
       ({ replica }) => replica !== first && replica !== second,
     );
-    return { kind: "two_leaders", wrong: leads(second), against: leads(first), causes };
+    return {
+      kind: "two_leaders",
+      wrong: leads(second),
+      against: leads(first),
+      causes: causes.slice(0, CAUSES_MAX),
+    };
   }
 
   twoVotes(): Harm | undefined {
     const found = this.#violation("one_vote_a_term") ?? this.#violation("write_before_send");
     const [wrong, ...causes] = found ? this.#doubleVotes(found.term) : [];
-    return wrong && { kind: "two_votes", wrong, causes };
+    return wrong && { kind: "two_votes", wrong, causes: causes.slice(0, CAUSES_MAX) };
   }
 
   /** A stale read is shown until its client goes on to another request. */
@@ -148,7 +171,7 @@ class Search {
       .find(({ key, value }) => (this.#value(rival, key) ?? value) !== value);
     const holds = (id: number, key: string) => ({
       replica: id,
-      index,
+      index: Math.max(index, this.#lastWrite(id, key)),
       caption: words.applied,
       text: valueText(key, this.#value(id, key)),
     });
@@ -204,7 +227,7 @@ class Search {
     if (!replica) {
       return undefined;
     }
-    const sessions = (id: number) => this.#world.replica(id, 0).sessions;
+    const sessions = (id: number) => this.#world.replica(id, KEYS).sessions;
     const own = sessions(replica).map(({ client }) => client);
     for (const { id } of this.#view.replicas) {
       const missing = sessions(id).find(({ client }) => !own.includes(client));
@@ -221,6 +244,41 @@ class Search {
       }
     }
     return { kind: "disagree" };
+  }
+
+  /**
+   * A flawed change of the voters has left a majority of the old voters unaware, and the new voters do
+   * not need them. The checkers object only when either side commits.
+   */
+  twoMajorities(): Harm | undefined {
+    const { replicas } = this.#view;
+    const leader = replicas.find(({ id }) => id === this.#view.leader);
+    if (!leader || isJoint(leader.membership)) {
+      return undefined;
+    }
+    const side = (replica: number, ids: number[]) => ({
+      replica,
+      caption: words.majority,
+      text: ids.map(replicaName).join(" "),
+    });
+    for (const { id, membership: old } of replicas) {
+      const unaware = old.voters.filter(
+        (voter) => replicas[voter - 1]?.membership.index === old.index,
+      );
+      const others = leader.membership.voters.filter((voter) => !unaware.includes(voter));
+      if (
+        !isJoint(old) &&
+        2 * unaware.length > old.voters.length &&
+        2 * others.length > leader.membership.voters.length
+      ) {
+        return {
+          kind: "two_majorities",
+          wrong: side(leader.id, others),
+          against: side(id, unaware),
+        };
+      }
+    }
+    return undefined;
   }
 
   /** Describes any other violation that has stopped the world. */
@@ -240,7 +298,7 @@ class Search {
           caption: words.on_disk,
           text: say(words.lacks, { command: wrong.text }),
         }));
-      return { kind: "no_majority", wrong, against, causes: causes.slice(0, 3) };
+      return { kind: "no_majority", wrong, against, causes: causes.slice(0, CAUSES_MAX) };
     }
     if ("leader_append_only" in violation) {
       const { leader, index } = violation.leader_append_only;
@@ -254,7 +312,44 @@ class Search {
         },
       };
     }
-    return { kind: "write_before_send" in violation ? "not_on_disk" : "broken" };
+    if ("write_before_send" in violation) {
+      const { replica, to } = violation.write_before_send;
+      return {
+        kind: "not_on_disk",
+        wrong: {
+          replica,
+          caption: words.sent_early,
+          text: say(words.message, { replica: replicaName(to) }),
+        },
+      };
+    }
+    if ("never_back" in violation) {
+      const { replica, from, to } = violation.never_back;
+      return { kind: "broken", wrong: { replica, caption: words.fell, text: `${from} → ${to}` } };
+    }
+    const at = (replica: number, caption: string, index: number) => ({
+      replica,
+      index,
+      caption,
+      text: say(words.entry, { index }),
+    });
+    if ("match_index" in violation) {
+      const { leader, follower, match_index, durable_index } = violation.match_index;
+      return {
+        kind: "broken",
+        wrong: at(leader, words.believes, match_index),
+        against:
+          durable_index < match_index ? at(follower, words.disk_ends, durable_index) : undefined,
+      };
+    }
+    const facts = payloadOf(violation);
+    return {
+      kind: "broken",
+      wrong:
+        "replica" in facts && "index" in facts
+          ? at(facts.replica, words.wrong_at, facts.index)
+          : undefined,
+    };
   }
 
   /** A cluster that the checkers have found stuck is shown so until it elects or commits again. */
@@ -262,7 +357,7 @@ class Search {
     const last = this.#events.findLast(
       (what) => "stuck" in what || "leader_elected" in what || "committed" in what,
     );
-    return last && "stuck" in last ? { kind: "stalled" } : undefined;
+    return last && "stuck" in last ? stallIn(this.#view) : undefined;
   }
 
   #violation<Name extends Names<Violation>>(name: Name): Fields<Name> | undefined {
@@ -276,6 +371,20 @@ class Search {
 
   #value(replica: number, key: string): string | undefined {
     return this.#world.store(replica, KEYS).find((pair) => pair.key === key)?.value;
+  }
+
+  /** Returns the index of the last applied entry that wrote a key, or 0. */
+  #lastWrite(replica: number, key: string): number {
+    const { entries, view } = this.#world.replica(replica, KEYS);
+    return (
+      entries.findLast(
+        ({ index, command }) =>
+          index <= view.last_applied &&
+          command &&
+          "put" in command.operation &&
+          command.operation.put.key === key,
+      )?.index ?? 0
+    );
   }
 
   #entry(replica: number, index: number, caption: string): Evidence {

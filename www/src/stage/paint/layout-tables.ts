@@ -141,7 +141,7 @@ export function planTables(rect: Rect, count: number, wanted: Tables): TablesPla
   }
   const row = Math.floor((rect.h - HEADER - GAP) / count);
   if (row < ROW_MIN || rect.w < 400) {
-    return logsAlone(rect, count);
+    return narrowTables(rect, count) ?? logsAlone(rect, count);
   }
   const logsW = Math.round(rect.w * 0.7);
   const place = { ...rect, w: logsW, h: rect.h - GAP };
@@ -264,4 +264,24 @@ function withMap(logs: LogsPlan): LogsPlan {
 
 function keys(width: number): number {
   return Math.max(1, Math.min(KEYS_MAX, Math.floor(width / KEY_WIDTH)));
+}
+
+/** Puts the stores beside logs without a map, as on a phone. The cells are wide while the logs are short. */
+function narrowTables(rect: Rect, count: number): TablesPlan | undefined {
+  const w = Math.round(rect.w * 0.34);
+  const logs = logsAlone({ ...rect, w: rect.w - w - 6 }, count)?.logs;
+  return (
+    logs && {
+      logs: { ...logs, cellWidthMax: CELL_MAX },
+      stores: {
+        ...logs.area,
+        x: rect.x + rect.w - w,
+        w,
+        rows: count,
+        rowHeight: logs.rowHeight,
+        labelWidth: 0,
+        columns: keys(w),
+      },
+    }
+  );
 }

@@ -23,6 +23,7 @@ import { hit } from "./hit.js";
 import type { Disc } from "./layout.js";
 import {
   ALL_SHOWN,
+  discIn,
   heightFor,
   type Layout,
   planStage,
@@ -391,9 +392,21 @@ export class Stage {
     // While time runs, the messages' labels may pass over the tags on slow links. The labels always
     // avoid the other tags.
     const avoided = tags.filter(({ kind }) => kind !== "link" || !frame.playing);
-    const seats = [...layout.replicas, ...layout.clients, ...avoided, ...signs];
+    // A label may reach in between the rows of logs.
+    const rows =
+      layout.kind === "rows"
+        ? frame.view.replicas
+            .flatMap(({ id }) => this.grid?.cells(id, 1, this.grid.last) ?? [])
+            .map(discIn)
+        : [];
+    const seats = [...layout.replicas, ...layout.clients, ...avoided, ...signs, ...rows];
     const glides = frame.playing && !frame.reducedMotion;
-    const plates = this.#arranger.arrange(requests, seats, ringBox(layout), glides);
+    const plates = this.#arranger.arrange(
+      requests,
+      seats,
+      rows.length > 0 ? layout : ringBox(layout),
+      glides,
+    );
     this.#messages = plates
       .filter(({ message }) => !message.lost)
       .map(({ message, x, y, r, halfWidth }) => ({ id: message.id, x, y, r, halfWidth }));

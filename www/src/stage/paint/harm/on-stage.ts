@@ -54,7 +54,9 @@ export function placeHarm(
     brush,
     layout,
     harm,
-    join ? [...taken, { ...spotAt(join, 0.5), r: 20 }] : taken,
+    join
+      ? [...taken, ...[0.3, 0.4, 0.5, 0.6, 0.7].map((part) => ({ ...spotAt(join, part), r: 16 }))]
+      : taken,
   );
   return { harm, stamp, chips, join, coversDiscs: !layout.evidence && !(isInOneLog && join) };
 }
@@ -148,7 +150,7 @@ function placeStamp(brush: Brush, layout: Layout, { kind }: Harm, taken: readonl
   const trials = [28, 24, 20, 17, 14, 12].flatMap((size) => {
     const stamp = stampSize(brush, kind, size, width - 2 * MARGIN);
     const [x, y] = [stamp.halfWidth + MARGIN, stamp.r + MARGIN + 4];
-    const middles = [0.5, 0.56, 0.44, 0.62, 0.68, 0.38, 0.78].map((share) => ({
+    const middles = [0.5, 0.56, 0.44, 0.62, 0.68, 0.38, 0.78, 0.92].map((share) => ({
       x: width / 2,
       y: share * height,
     }));

@@ -33,6 +33,9 @@ export interface Plain {
   disk(replica: ReplicaView): DiskState;
 }
 
+/** A smaller disc has room for its term or its role, but not for both. */
+const ROLE_RADIUS_MIN = 30;
+
 /** Writes the replica's name and values, and its role and term as far as they fit. */
 export function drawLessonTexts(
   brush: Brush,
@@ -48,10 +51,11 @@ export function drawLessonTexts(
   const values = holdsStore ? [...applied, ...(pending && !plain.logs ? [pending] : [])] : [];
   const size = Math.round(Math.max(12, Math.min(21, r * (holdsStore ? 0.36 : 0.45))));
   const small = Math.round(Math.max(TEXT_MIN, Math.min(14, r * 0.28)));
-  const box = Math.max(15, r * (values.length > 1 ? 0.4 : 0.5));
+  const box = Math.max(15, r * (values.length > 1 ? 0.43 : 0.5));
   const room = Math.max(0, Math.floor((1.62 * r - size - values.length * box) / (small + 2)));
   const term = plain.terms && !crashed ? say(words.term, { term: replica.term }) : undefined;
-  const role = room >= (term ? 2 : 1) ? roleOf(member, plain) : undefined;
+  const role =
+    room >= (term ? 2 : 1) && (!term || r >= ROLE_RADIUS_MIN) ? roleOf(member, plain) : undefined;
   const lines = [role, room > 0 ? term : undefined].filter((line) => line !== undefined);
   let top = y - Math.max(2 * size, size + lines.length * (small + 2) + values.length * box + 4) / 2;
   top += lines.length + values.length === 0 ? size / 2 : 0;
@@ -97,20 +101,14 @@ function roleOf({ replica, standing }: Member, { terms }: Plain): string | undef
 
 /** Draws a value. A pending one, which is only in the log, is dashed and in lighter letters. */
 function drawValue(brush: Brush, { x, y, w, h }: Rect, value: string, isPending: boolean): void {
-  const { surface, ink, muted } = brush.theme;
+  const { surface, ink } = brush.theme;
   brush.box(x, y, w, h, h / 4).fill(surface);
   if (isPending) {
     // The border under the dashes makes them visible on a leader's filled disc too.
     brush.stroke(surface, 3).stroke(ink, 1.5, [4, 3]);
   }
   brush.font("center", isPending ? 400 : 700, Math.max(TEXT_MIN, Math.round(0.68 * h)));
-  brush.squeezed(
-    brush.fitted(spaced(value), 1.15 * w),
-    x + w / 2,
-    y + h / 2,
-    isPending ? muted : ink,
-    w - 5,
-  );
+  brush.squeezed(brush.fitted(spaced(value), 1.15 * w), x + w / 2, y + h / 2, ink, w - 5);
 }
 
 /** Writes in the middle of a ring how many replicas are running, if some are not. */

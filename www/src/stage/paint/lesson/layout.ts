@@ -22,7 +22,7 @@ const RIM = 15;
  */
 const WIDE = 1.15;
 const WIDE_WITH_LOGS = 1.95;
-const WIDE_TRIANGLE = 1.6;
+const WIDE_TRIANGLE = 1.35;
 const TALL = 1.1;
 const RING_HEIGHT_MIN = 150;
 const BELOW_HEIGHT_MIN = 400;
@@ -166,10 +166,7 @@ function seatClients(
   size: Omit<ClientSeat, "x" | "y">,
 ): ClientSeat[] {
   const disc = replicas[0]?.r ?? 0;
-  const halfWidth = Math.max(
-    42,
-    Math.min(size.halfWidth ?? 0, (rect.w / 2 - disc - RIM - GAP) / 2),
-  );
+  const halfWidth = Math.max(42, Math.min(size.halfWidth ?? 0, 0.14 * rect.w));
   const above = Math.min(...replicas.map(({ y }) => y)) - disc * (replicas.length > 2 ? 0.5 : 4);
   const x = rect.x + Math.max(halfWidth, rect.w / 2 - CARD_REACH);
   const card = { ...size, y: Math.max(rect.y + size.r, above), halfWidth };

@@ -8,7 +8,7 @@ import { cardSize, planLesson, seatReplicas } from "./layout.js";
 import type { Regions } from "./regions.js";
 
 /** A disc with a smaller radius leaves its store to the table of logs, if there is one. */
-const STORE_RADIUS_MIN = 44;
+const STORE_RADIUS_MIN = 38;
 /** The least width of a replica's memory and disk. */
 const MACHINE_WIDTH_MIN = 64;
 const REGIONS_MAX = 4;

@@ -6,9 +6,10 @@ import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
 import type { DiskState, Held } from "../../../core/world/details.js";
 import { spaced } from "../../../text/message-words.js";
-import { replicaName } from "../../../text/names.js";
+import { duration, replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import { isBroken } from "../../harm/find.js";
+import { SLOW_US } from "../../lesson-facts.js";
 import type { Layout } from "../layout.js";
 import type { LogsPlan, Rect } from "../layout-tables.js";
 import { drawFolded } from "../logs/cells.js";
@@ -18,6 +19,7 @@ import { drawBigCell } from "./big-cell.js";
 import type { Plain } from "./disc-texts.js";
 import type { PlacedCell } from "./placed-grid.js";
 import { entryAt, PlacedGrid } from "./placed-grid.js";
+import { wrapped } from "./tags.js";
 
 /** The number of entries shown at the end of a log. The earlier ones are counted. */
 const SHOWN = 2;
@@ -58,6 +60,14 @@ export function drawMachines(brush: Brush, layout: Layout, picture: Picture, pla
       brush.line(seat.x, seat.y, seat.x, machine.memory.y).stroke(brush.theme.line, 2);
       drawMemory(brush, drawn, plain.held(replica));
       drawDisk(brush, drawn);
+      const isBehind =
+        replica.role === "follower" && replica.durable_index < replica.log.last_index;
+      if (isBehind && drawn.stored.waiting > 0 && picture.view.flaws.length === 0) {
+        const lines = wrapped(brush.font("center", 600, size), words.reply_waits, machine.memory.w);
+        for (const [at, text] of lines.toReversed().entries()) {
+          brush.text(text, seat.x, seat.y - seat.r - (at + 1) * (size + 2), brush.theme.muted);
+        }
+      }
       if (!picture.harm) {
         drawWrite(brush, drawn, isBroken(picture.view));
       }
@@ -183,7 +193,19 @@ function drawDisk(brush: Brush, machine: Machine): void {
     .path(new Path2D(`M${x},${y + lid} ${arc(w)} ${arc(-w)}`))
     .fill(faint)
     .stroke(rim, 1.5);
-  brush.font("center", 700, size + 2).text(words.disk, x + w / 2, y + lid, ink);
+  const names =
+    stored.write_us_max >= SLOW_US
+      ? [say(words.slow_disk_of, { time: duration(stored.write_us_max) }), words.slow_disk]
+      : [words.disk];
+  brush
+    .font("center", 700, size + 1)
+    .squeezed(
+      brush.firstFitting(names, 0.85 * w) ?? names.at(-1) ?? "",
+      x + w / 2,
+      y + lid,
+      ink,
+      0.85 * w,
+    );
   if (replica.corrupt) {
     brush.squeezed(words.unreadable, x + w / 2, y + 0.55 * h, danger.edge, w - 8);
     return;

@@ -128,7 +128,7 @@ function drawReplica(
     const width = small ? 2.5 : 4;
     brush.circle(seat.x, seat.y, seat.r - width, share).stroke(brush.theme.accent.edge, width);
   }
-  if (small) {
+  if (small && plain?.terms !== false) {
     drawSmallTexts(brush, seat, member);
   } else if (plain) {
     drawLessonTexts(brush, seat, member, plain, holdsStore);
@@ -140,7 +140,7 @@ function drawReplica(
   // A lesson shows writes only in the layout for disks.
   drawBadges(brush, seat, plain ? { ...replica, writing: false } : replica, paint, isWorded);
   if (!small && replica.status !== "crashed") {
-    drawPills(brush, seat, member, nowUs, isWorded);
+    drawPills(brush, seat, member, nowUs, isWorded, plain !== undefined);
   }
 }
 
@@ -264,6 +264,7 @@ function drawPills(
   { replica, membership }: Member,
   nowUs: number,
   isWorded: boolean,
+  isLesson: boolean,
 ): void {
   const above = y - r - 5;
   const { role, receiving, handing_over_to: successor, lease_until_us: leaseUs } = replica;
@@ -272,7 +273,14 @@ function drawPills(
   if ((role === "candidate" || role === "pre_candidate") && isCounted) {
     // The pill is wider than a badge, so it goes further up, where it does not hide the name.
     const halves = halvesOf(replica.membership);
-    drawVotesPill(brush, halves, replica.votes, isWorded ? x : x - 0.45 * r, above, isWorded);
+    drawVotesPill(
+      brush,
+      halves,
+      replica.votes,
+      isLesson ? x : x - 0.45 * r,
+      isLesson && !isWorded ? above - 3 : above,
+      isLesson,
+    );
   } else if (receiving) {
     const share = receiving.received / Math.max(1, receiving.total);
     drawReceivingPill(brush, share, x - 0.45 * r, above);

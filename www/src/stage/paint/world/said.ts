@@ -110,7 +110,9 @@ export function plateRequestsOf(
   const isRoutine = ({ kind }: PlacedMessage) => kind === "heartbeat" || kind === "append_accepted";
   const notable = flight.filter((message) => !isRoutine(message));
   const few =
-    !playing && layout.messageRadius >= RADIUS_ROOMY && notable.length <= FEW ? notable : [];
+    !playing && !picture.harm && layout.messageRadius >= RADIUS_ROOMY && notable.length <= FEW
+      ? notable
+      : [];
   const chosen =
     spotlight.about.length > 0 ? flight.filter((message) => spotlight.lights(message)) : few;
   // Routine messages (heartbeats and acknowledgements) keep their brief text, except when paused at
@@ -145,7 +147,11 @@ export function plateRequestsOf(
     const hasRoom =
       spoken.length < FULL_MAX &&
       ((chosen.length <= FEW && layout.spacing >= SPACING_TIGHT) || !spoken.includes(speech));
-    if (words && chosen.includes(message) && !isQuiet && hasRoom) {
+    // The gutter of a phone is too narrow for a sentence.
+    const isCramped =
+      layout.kind === "rows" && layout.width < PHONE_WIDTH && !hasRoomBetweenRows(layout);
+    const fits = !isCramped || (words?.lines.join().length ?? 0) <= SHORT_LINE;
+    if (words && chosen.includes(message) && !isQuiet && hasRoom && fits) {
       spoken.push(speech);
       requests.push({ message, label: labelOf(brush, layout, words), shorter: brief });
     } else {
@@ -331,7 +337,19 @@ function drawNose(brush: Brush, { spot, x, y, r, halfWidth }: Plate, colour: str
 }
 
 /** Returns the width of a line beside the rows. A short text is kept narrow, so that two fit side by side. */
-function gutterRoom({ replicas: [seat], width }: Layout, line: string): number {
+function gutterRoom(layout: Layout, line: string): number {
+  const {
+    replicas: [seat],
+    width,
+  } = layout;
   const gutter = seat ? seat.x - seat.r : 0;
-  return width < PHONE_WIDTH ? gutter - 4 : (line.length <= SHORT_LINE ? 0.5 : 0.75) * gutter;
+  if (width < PHONE_WIDTH) {
+    return hasRoomBetweenRows(layout) ? width / 2 : gutter - 14;
+  }
+  return (line.length <= SHORT_LINE ? 0.5 : 0.75) * gutter;
+}
+
+/** True if a label of two lines fits between two rows of logs. */
+function hasRoomBetweenRows({ logs }: Layout): boolean {
+  return logs !== undefined && logs.rowHeight - logs.cellHeight >= 40;
 }

@@ -1,0 +1,42 @@
+/** The length and the rhythm of the lessons. */
+import { EXAM } from "../../src/guide/course/course.js";
+import { sectionsOf } from "../../src/guide/course/outline.js";
+import { expect, test } from "../cluster.js";
+import { CHAPTERS, storySteps } from "./lesson-files.js";
+import { openScreen, press } from "./lesson-screens.js";
+
+/** Each lesson as a letter per screen: `A` if the learner acts or answers. The opening and the rule card count. */
+const RHYTHMS = CHAPTERS.slice(0, EXAM).map((chapter, at) => {
+  const screens = sectionsOf(chapter, storySteps).flatMap(({ steps, shown }) =>
+    shown.map((step) => (steps[step]?.task ? "A" : "-")),
+  );
+  return `${at === 0 ? "A" : ""}${screens.join("")}-`;
+});
+
+test("lessons 1 to 4 have at most 65 screens", () => {
+  expect(RHYTHMS.slice(0, 4).join("").length).toBeLessThanOrEqual(65);
+});
+
+test("the learner acts on at least one of any four screens in a row", () => {
+  expect(RHYTHMS.filter((rhythm) => rhythm.includes("----"))).toEqual([]);
+});
+
+test("a skipped step and a repeat keep their addresses, and each card has its minutes", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, "#learn.lesson-3.8.2");
+  await expect(cluster.getByRole("heading")).toHaveText("R1 refuses");
+  await page.goto("./#learn.lesson-1.rule");
+  await press(cluster, "Find the broken rule");
+  await expect(page).toHaveURL(/lesson-1\.7$/);
+  await press(cluster, "Lesson 1 More practice");
+  await expect(cluster.locator(".card", { hasText: /about \d+ min/ })).toHaveCount(10);
+});
+
+test("the big button stays in its place, so a double click chooses no answer", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-2.1");
+  const before = await cluster.locator(".big").boundingBox();
+  await cluster.locator(".big").dblclick();
+  await expect(cluster.locator(".answers button:enabled")).toHaveCount(2);
+  expect(await cluster.locator(".big").boundingBox()).toEqual(before);
+});
