@@ -1,5 +1,5 @@
-// Measures a first visit: when the first step's text and ring appear, when the live cluster is
-// drawn, when it starts to move, and which files were loaded until then.
+// Measures a first visit: when the opening appears, when the live cluster is ready behind it,
+// and which files were loaded until then.
 //
 //     cargo xtask build && node benches/first-load.mjs
 //
@@ -32,7 +32,7 @@ const TYPES = {
   ".css": "text/css",
   ".wasm": "application/wasm",
 };
-const TIMES = { pictureMs: "first picture", liveMs: "live cluster", movesMs: "cluster moves" };
+const TIMES = { pictureMs: "first picture", liveMs: "live cluster" };
 const SLOWDOWN = 4;
 const BYTES_PER_SECOND = 1_600_000 / 8;
 const LATENCY_MS = 150;
@@ -56,7 +56,7 @@ async function serve(folder) {
   return server;
 }
 
-/** Runs in the page. Resolves `window.times` with the three times, in milliseconds since the navigation. */
+/** Runs in the page. Resolves `window.times` with the two times, in milliseconds since the navigation. */
 function recordTimes() {
   const times = {};
   window.times = new Promise((resolve) => {
@@ -66,17 +66,16 @@ function recordTimes() {
       for (const name of Object.keys(seen).filter((key) => seen[key])) {
         times[name] ??= performance.now();
       }
-      if (seen.movesMs) {
+      if (seen.liveMs) {
         resolve(times);
         return;
       }
-      const { snapshot, controller } = document.querySelector("raft-cluster") ?? {};
+      const { snapshot } = document.querySelector("raft-cluster") ?? {};
       const live = snapshot?.view.leader !== undefined;
       const still = document.querySelector(".first-words")?.checkVisibility();
       seen = {
         pictureMs: still || live,
         liveMs: live,
-        movesMs: live && snapshot.nowUs > controller.state.guide.lesson.steps[0].from_us,
       };
       requestAnimationFrame(onFrame);
     };
@@ -144,7 +143,7 @@ const [ours, theirs] = rows;
 const ratios =
   theirs && Object.fromEntries(Object.keys(TIMES).map((key) => [key, ours[key] / theirs[key]]));
 
-/** Lists the three times of a row, or their ratios, each with its label. */
+/** Lists the two times of a row, or their ratios, each with its label. */
 function listed(row, format) {
   return Object.entries(TIMES)
     .map(([key, label]) => `${label} ${format(row[key])}`)

@@ -22,13 +22,14 @@ const TEST_FILES = [
 const EMBED = fileURLToPath(new URL("../tests/embeds/plain/index.html", import.meta.url));
 const SCHEMES = ["light", "dark"];
 
-/** The animation shows this span of virtual time, in steps of `stepUs`, each for `frameMs`. */
-const FAILOVER = { fromUs: 950_000, toUs: 1_250_000, stepUs: 3_000, frameMs: 120 };
+/** The animation plays the last `spanUs` before each step in frames of `stepUs`, and rests at the step. */
+const FAILOVER = { steps: [0, 2, 3], spanUs: 42_000, stepUs: 1_500, frameMs: 90, restMs: 3000 };
 
 /** Each `show` opens a part of the page and returns it. `film` returns the frames of an animation. */
 const PICTURES = {
   failover: { schemes: SCHEMES, film: filmFailover },
   cluster: { schemes: SCHEMES, show: showCluster },
+  endings: { schemes: ["light"], show: (page) => showLesson(page, "3.8.7", "raft-endings canvas") },
   course: { schemes: ["light"], show: showCourse },
   report: { schemes: ["light"], show: showReport },
   embed: { schemes: ["light"], show: showEmbed },
@@ -43,10 +44,11 @@ try {
     }
     for (const colorScheme of schemes) {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, colorScheme });
-      const image = film
-        ? sharp(await film(page), { join: { animated: true } })
+      const frames = await film?.(page);
+      const image = frames
+        ? sharp(frames.map(({ png }) => png), { join: { animated: true } })
         : sharp(await (await show(page)).screenshot());
-      const delay = film ? FAILOVER.frameMs : undefined;
+      const delay = frames?.map(({ ms }) => ms);
       const bytes = await image.webp({ lossless: true, loop: 0, delay }).toBuffer();
       const file = `${name}-${colorScheme}.webp`;
       await writeFile(`${FOLDER}${file}`, bytes);
@@ -59,16 +61,6 @@ try {
   server.close();
 }
 
-/** Returns the frames in which the leader crashes and the others elect a new one. */
-async function filmFailover(page) {
-  await page.goto(`${url}?scenario=leader-crash`);
-  const frames = [];
-  for (let us = FAILOVER.fromUs; us <= FAILOVER.toUs; us += FAILOVER.stepUs) {
-    await goTo(page, us, 50);
-    frames.push(await page.locator("raft-stage").screenshot());
-  }
-  return frames;
-}
 
 /** Opens the cluster just after a crash, while the new leader's first entries are in flight. */
 async function showCluster(page) {
@@ -126,4 +118,36 @@ async function showReport(page) {
   await page.getByRole("application").waitFor();
   await page.evaluate(() => new Promise(requestAnimationFrame));
   return page;
+}
+
+/** Returns the frames of lesson 2's failover that loses a value, followed by its two endings. */
+async function filmFailover(page) {
+  const { steps, spanUs, stepUs, frameMs, restMs } = FAILOVER;
+  await page.setViewportSize({ width: 1200, height: 690 });
+  const frames = [];
+  for (const step of steps) {
+    const cluster = await showLesson(page, `2.10.${step + 1}`, "raft-stage");
+    const endUs = await cluster.evaluate(({ controller }) => {
+      // The stage leaves out most messages while the guide waits.
+      controller.set({ guide: { ...controller.state.guide, phase: "trying" } });
+      return controller.frame.nowUs;
+    });
+    for (let us = endUs - spanUs; us <= endUs; us += stepUs) {
+      await goTo(page, us, 50);
+      frames.push({ png: await cluster.screenshot(), ms: us < endUs ? frameMs : restMs });
+    }
+  }
+  const endings = await showLesson(page, "2.11.5", "raft-endings canvas");
+  return [...frames, { png: await endings.screenshot(), ms: 2 * restMs }];
+}
+
+async function showLesson(page, address, selector) {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("about:blank");
+  await page.goto(`${url}#learn.lesson-${address}`);
+  await page.waitForFunction(() => document.querySelector("raft-cluster").controller?.state.guide?.place);
+  await page.locator(selector).first().waitFor();
+  await page.locator("raft-guide .big").blur();
+  await page.waitForTimeout(500);
+  return page.locator("raft-cluster");
 }

@@ -13,7 +13,8 @@ export async function useEverything(frame) {
   const laboratory = frame.getByRole("link", { name: "Laboratory" });
   if ((await laboratory.count()) > 0) {
     // The page begins with its guide.
-    await button("Next").click();
+    await frame.getByRole("link", { name: "Try it with five" }).click();
+    await button("Skip").click();
     await laboratory.click();
   }
   // Run until the cluster has some history and messages are in flight.

@@ -92,6 +92,7 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
   const { guide } = cluster.controller;
   const { school } = guide;
   if (isExercise(fragment)) {
+    cluster.controller.set({ coursePage: undefined });
     cluster.scenario = fragment;
     return;
   }
@@ -125,6 +126,7 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
     const name = story ?? FIRST_LESSON;
     const isOpening = name === school.chapters[0]?.parts[0] && name === FIRST_LESSON;
     guide.beginAt(Math.max(0, Number(step) - 1), isOpening ? { chapter: 0, part: 0 } : undefined);
+    cluster.controller.set({ coursePage: undefined });
     cluster.scenario = name;
   }
 }

@@ -4,6 +4,7 @@ import words from "../../../src/text/en/lessons.json" with { type: "json" };
 import teacherWords from "../../../src/text/en/teachers.json" with { type: "json" };
 import { download } from "../core/time/save.js";
 import { examThemes } from "../guide/course/chapters.js";
+import { themesAsked } from "../guide/course/outline.js";
 import type { NamedFile } from "../own/judge/protocol.js";
 import { counted, say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
@@ -105,7 +106,11 @@ export class RaftClass extends LitElement {
       const percent = percentRight(those, when, questions);
       return percent === undefined ? "" : say(words.percent, { percent });
     };
-    const all = withAll(this.#themes);
+    const themes = themesAsked(
+      this.#themes,
+      people.flatMap(({ before, after }) => [before, after]),
+    );
+    const all = withAll(themes);
     const whole = all.at(-1)?.questions ?? [];
     const heads = html`<th scope="col">${words.before}</th><th scope="col">${words.after}</th>`;
     return html`<table>
@@ -152,10 +157,10 @@ export class RaftClass extends LitElement {
         </table>
       </details>
       <div class="save row">
-        <button @click=${() => this.#save("raftarium-themes.csv", themesCsv(people, this.#themes))}>
+        <button @click=${() => this.#save("raftarium-themes.csv", themesCsv(people, themes))}>
           ${words.save_themes}
         </button>
-        <button @click=${() => this.#save("raftarium-people.csv", peopleCsv(people, this.#themes))}>
+        <button @click=${() => this.#save("raftarium-people.csv", peopleCsv(people, themes))}>
           ${words.save_people}
         </button>
       </div>`;

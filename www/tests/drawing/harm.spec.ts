@@ -12,7 +12,7 @@ const BAD_ENDINGS = [
   "Two leaders. R2: leader of term 1; R1: leader of term 1; R3: voted for R1 and R2.",
   "Saved value lost. R3: new leader has no x = 1; R1: committed x = 1. You were told that x = 1 was saved.",
   "Replicas disagree. R1: applied x = 2; R2: applied x = 1. You were told that x = 1 was saved.",
-  "Committed, then lost. R5: new leader has no x = 1; R2: committed x = 1.",
+  "Committed, then lost. R5: new leader has no x = 1; R1: committed x = 1.",
   "R3: Candidate, term 4. No leader",
   "Leader deposed",
   "Saved value lost. R2: new leader has no x = 1; R1: committed x = 1. You were told that x = 1 was saved.",

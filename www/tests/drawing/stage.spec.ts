@@ -32,7 +32,7 @@ test("a view that no world of the core has made is drawn", async ({ page }) => {
       chunk: () => undefined,
       message: () => undefined,
       ending: () => undefined,
-      held: () => undefined,
+      held: () => ({ applied: [], pending: undefined }),
     };
     stage.drawFrame({ ...frame, view, messages: new Float64Array() }, [], details);
     return [before, drawn()];

@@ -12,6 +12,7 @@ import {
   replica,
   runFor,
   send,
+  showAllActions,
   speedUp,
   storesOf,
   test,
@@ -99,6 +100,7 @@ test("a change that would be refused is not offered, and says why", async ({ pag
   await choose(cluster, "Make it a voter");
   await expect(replica(cluster, 4)).toHaveAccessibleName(/^R4, learner/);
   await clickOnStage(cluster, 5);
+  await showAllActions(cluster);
   const line = cluster.getByRole("menuitem", { name: "Make it a learner" });
   await expect(line).toBeDisabled();
   await expect(line).toHaveAccessibleDescription(/the membership can't change now/i);

@@ -11,6 +11,7 @@ import {
   replica,
   runFor,
   send,
+  showAllActions,
   speedUp,
   storesOf,
   test,
@@ -38,6 +39,7 @@ test("a corrupt disk: the replica comes back with an empty one, as a new replica
   await clickOnStage(cluster, victim);
   await expect(cluster.getByRole("menuitem", { name: "Restart" })).toHaveCount(0);
   // A replica that has lost its promises must not be taken for the old one.
+  await showAllActions(cluster);
   const empty = cluster.getByRole("menuitem", { name: "Give it an empty disk" });
   await expect(empty).toBeDisabled();
   await expect(empty).toHaveAccessibleDescription(/^Not now: R\d is a member/);

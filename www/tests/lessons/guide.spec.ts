@@ -4,9 +4,10 @@
  */
 import type { Locator, Page } from "@playwright/test";
 import { afterTimers, call, clickOnStage, expect, ready, replica, test, view } from "../cluster.js";
+import { boxOf, overlap } from "../looks.js";
 
-/** Opens the page as a first-time visitor, with the guide sped up. */
-async function openGuide(page: Page, query = ""): Promise<Locator> {
+/** Opens the page at its first story, with the guide sped up. */
+async function openGuide(page: Page, query = "#learn.lesson-1.1"): Promise<Locator> {
   await page.goto(`./${query}`);
   const cluster = page.locator("raft-cluster");
   await ready(cluster);
@@ -154,9 +155,7 @@ test("hints lead to the solution, and the opening to the rest of lesson 1", asyn
   await cluster.getByRole("button", { name: "Show me how" }).click();
   await expect(cluster.locator("raft-guide .yes")).toContainText("not a majority");
   await next(cluster);
-  await resting(cluster);
-  await next(cluster);
-  await expect(page).toHaveURL(/#learn\.lesson-1\.(?:[2-9]|1\d)$/);
+  await expect(page).toHaveURL(/#learn\.lesson-1\.8\.3$/);
 });
 
 test("a story opens at its address, and leads to the lessons", async ({ page }) => {
@@ -187,6 +186,11 @@ for (const [width, height, font] of [
     for (const part of ["raft-stage", "raft-guide h2", "raft-guide .big", "raft-guide-bar form"]) {
       await expect(cluster.locator(part), part).toBeInViewport({ ratio: 0.9 });
     }
+    const [stage, form] = [
+      await boxOf(cluster.locator("raft-stage")),
+      await boxOf(bar(cluster).locator("form")),
+    ];
+    expect(overlap(stage, form)).toBe(false);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(wide).toBeLessThanOrEqual(0);
   });
@@ -211,7 +215,7 @@ test("the bar says “saved” only of the value that is in it", async ({ page }
   await expect(bar(cluster).getByText("✓ saved")).toBeVisible();
   await value.fill("10");
   await expect(bar(cluster).getByText("✓ saved")).toHaveCount(0);
-  await cluster.getByRole("button", { name: "Back" }).click();
+  await page.goto("./#learn.lesson-1.1.5");
   await expect(value).toHaveValue("8");
 });
 

@@ -135,14 +135,14 @@ test("“Next” has the focus on arrival, and an action leaves the focus in the
   const cluster = await openScreen(page, "#learn.lesson-1.1");
   const step = (number: number) => cluster.getByRole("img", { name: `Step ${number} of` });
   await expect(cluster.getByRole("button", { name: "Next" })).toBeFocused();
-  const keys = { Enter: 2, Space: 3, ArrowRight: 4, ArrowLeft: 3 };
+  const keys = { Enter: 4, Space: 5, ArrowLeft: 4, ArrowRight: 5 };
   for (const [key, number] of Object.entries(keys)) {
     await page.keyboard.press(key);
     await expect(step(number)).toBeVisible();
   }
 
   await page.goto("./#learn.lesson-1.1.5");
-  await expect(step(5)).toBeVisible();
+  await expect(step(6)).toBeVisible();
   await replica(cluster, 2).press("Enter");
   await expect(cluster.getByRole("button", { name: "Crash", exact: true })).toBeVisible();
   await page.keyboard.press("Tab");
@@ -164,19 +164,24 @@ test("a lesson in another element does not take the focus", async ({ page }) => 
   expect(await page.evaluate(() => document.activeElement?.localName)).toBe("body");
 });
 
-test("on a small phone a step about cells shows the logs, and the ring on request", async ({
+test("a small phone shows the logs beside a verdict, and every action of a replica", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
-  const cluster = await openScreen(page, "#learn.lesson-4");
-  const hasRing = () =>
-    call(
-      cluster,
-      ({ renderRoot }) => renderRoot.querySelector("raft-stage")?.boxesOf("client").length === 1,
-    );
-  await expect.poll(hasRing).toBe(false);
-  await press(cluster, "Ring");
-  await expect.poll(hasRing).toBe(true);
-  await press(cluster, "Logs");
-  await expect.poll(hasRing).toBe(false);
+  const cluster = await openScreen(page, "#learn.lesson-1.6");
+  await press(cluster, "Only x = 1");
+  await press(cluster, "Check my answer");
+  await expect(cluster.locator(".not")).toBeInViewport();
+  await expect(cluster.locator("raft-stage")).toBeInViewport({ ratio: 1 });
+  expect(
+    await call(cluster, ({ renderRoot }) =>
+      renderRoot.querySelector("raft-stage")?.boxesOf({ cell: { replica: 3, index: 3 } }),
+    ),
+  ).toHaveLength(1);
+  await page.goto("./#learn.lesson-9.4");
+  await expect(cluster.getByRole("heading")).toHaveText("There and back");
+  await replica(cluster, 1).press("Enter");
+  for (const name of ["Remove it from the cluster", "Why?", "Close"]) {
+    await expect(cluster.getByRole("button", { name, exact: true })).toBeInViewport({ ratio: 1 });
+  }
 });

@@ -103,6 +103,13 @@ test("slow links and slow disks show their times", async ({ page }) => {
   expect(await textsAt(cluster, 10, cities, 2)).toEqual(including("Sydney", "120 ms", "Paris"));
   expect(await textsAt(cluster, 10, "Around the world")).toContain("200 ms");
   expect(await textsAt(cluster, 6, "Three slow disks")).toEqual(including("Slow disk, 400 ms"));
+  expect(await textsAt(cluster, 6, "With the rule: disk first")).toEqual(
+    including("writing", "reply waits for the disk"),
+  );
+  expect(await textsAt(cluster, 6, "With the rule: disk first", 2)).toEqual(
+    including("wiped", "✕ never written"),
+  );
+  expect(await textsAt(cluster, 6, "The power fails", 2)).not.toContain("✕ never written");
   expect((await textsAt(cluster, 10, "Too far behind")).join(" ")).not.toMatch(/\d ms/);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect

@@ -20,7 +20,8 @@ export interface CourseTask extends Stop {
 /** Every task of the lessons and the exam, with the defaults that the core would fill in. */
 export const TASKS: readonly CourseTask[] = CHAPTERS.flatMap(({ parts }, chapter) =>
   parts.flatMap((source, part) => {
-    const steps: Partial<Step>[] = typeof source === "string" ? storySteps(source) : source.steps;
+    const steps: Partial<Step>[] =
+      typeof source === "string" ? storySteps(source) : (source.steps as Partial<Step>[]);
     const place = { chapter, part };
     const lists = { offers: [], hints: [], not_yet: [], solution: [] };
     return steps.flatMap(({ task, may = [] }, step) => {

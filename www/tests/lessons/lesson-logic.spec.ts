@@ -53,37 +53,21 @@ test("“Not yet” waits for another beginning too, but comes for a known mista
   ]);
 });
 
-test("the small print names every move that a solution needs, and every offer", () => {
-  const verbs: Record<string, string> = {
-    crash: "crash it",
-    restart: "restart it",
-    isolate: "cut it off",
-    rejoin: "rejoin",
-    time_out: "time it out",
-    take_snapshot: "take a snapshot",
-    transfer_leadership: "hand over",
-    change_membership: "membership",
-    stall_clock: "stall its clock",
-    mislead: "next request",
-    cut: "cut it",
-    heal: "heal it",
-    request: "“Put”",
-  };
+test("the small print names each kind of thing that a solution acts on", () => {
+  const things: Record<string, string> = { mislead: "a client", cut: "a line", heal: "a line" };
   for (const { address, may, task } of WITH_MOVES) {
-    const text = meansText({ say: "", show: [], may, task }, may.includes("request"));
+    const text = meansText({ say: "", show: [], may, task });
     expect(text, address).not.toMatch(/click/i);
-    for (const offer of task.offers) {
-      expect(text, address).toContain(offer.say);
-    }
+
     for (const move of task.solution) {
       const [name = ""] = Object.keys(move.do);
-      if (!task.offers.some((offer) => isSameMove(offer.do, move.do))) {
-        expect.soft(text, `${address} needs ${name}`).toContain(verbs[name] ?? "an offer for it");
+      if (name !== "request" && !task.offers.some((offer) => isSameMove(offer.do, move.do))) {
+        expect.soft(text, `${address} needs ${name}`).toContain(things[name] ?? "a replica");
       }
     }
   }
   const step = { say: "", show: [], may: ["crash"], task: taskWith({}) };
-  expect(meansText(step, false)).toBe("Select a replica to crash it.");
+  expect(meansText(step)).toBe("Select a replica to act on it.");
 });
 
 test("a solution is given in the words of the buttons", () => {

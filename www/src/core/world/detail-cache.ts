@@ -11,6 +11,7 @@ import type {
 } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
+import { inCopy, playedTo } from "./copies.js";
 import type { DiskState } from "./details.js";
 import { type Details, endingIn } from "./details.js";
 
@@ -29,6 +30,8 @@ const KNOWN_MAX = 5000;
 /** The number of entries at the end of a log that are searched for the newest value. */
 const HELD_BACK = 8;
 const HELD_KEYS = 2;
+/** The most events that are replayed for a detail, because a frame waits for it. */
+const REPLAYED_MAX = 10_000;
 /** The number of entries at the end of a log for which the stage fetches full details. */
 const STAGE_ENTRIES = 16;
 /** The number of notices that are searched for the outcome of the user's latest request. */
@@ -126,22 +129,34 @@ export class DetailCache implements Details {
     });
   }
 
-  disk(view: View, { id, status }: ReplicaView): DiskState {
+  disk(view: View, { id, status, log }: ReplicaView): DiskState {
+    const crash =
+      status !== "crashed"
+        ? undefined
+        : this.#detail(
+            `crash ${id}`,
+            view.events,
+            (world) =>
+              world
+                .journal(ENDING_BACK)
+                .findLast(
+                  ({ what }) =>
+                    "done" in what &&
+                    "crash" in what.done.action &&
+                    what.done.action.crash.replica === id,
+                )?.event,
+          );
+    // No notice reports a write that is lost entirely, so a copy is replayed to just before the crash.
     const lostWrite =
-      status === "crashed" &&
-      this.#detail(`write ${id}`, view.events, (world) => {
-        const notices = world.journal(ENDING_BACK);
-        const crash = notices.findLast(
-          ({ what }) =>
-            "done" in what && "crash" in what.done.action && what.done.action.crash.replica === id,
-        );
-        return notices.some(
-          ({ event, what }) =>
-            event === crash?.event &&
-            "write_interrupted" in what &&
-            what.write_interrupted.whole < what.write_interrupted.records,
-        );
-      });
+      crash !== undefined &&
+      crash <= REPLAYED_MAX &&
+      this.#detail(`write ${id}`, crash, (world) =>
+        inCopy(
+          world.recording(),
+          world.seed,
+          (copy) => playedTo(copy, crash - 1).replica(id, 0).view.log.last_index > log.last_index,
+        ),
+      );
     return { stored: this.replica(view, id).disk, lostWrite };
   }
 

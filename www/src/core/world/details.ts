@@ -64,6 +64,6 @@ export interface Held {
 
 export interface DiskState {
   readonly stored: DiskView;
-  /** True if the replica is down, and its crash interrupted a write. */
+  /** True if the replica is down, and is known to have lost an entry that it had not written yet. */
   readonly lostWrite: boolean;
 }

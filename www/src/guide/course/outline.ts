@@ -98,3 +98,17 @@ export function themesOf({ parts, lessons = {} }: Chapter): Theme[] {
     };
   });
 }
+
+/** The length of the exam's first edition. A saved sitting of that length is complete. */
+export const FIRST_EDITION_QUESTIONS = 20;
+
+/** Leaves out the themes that were added later, if no sitting has reached them. */
+export function themesAsked(
+  themes: readonly Theme[],
+  sittings: readonly (readonly unknown[])[],
+): Theme[] {
+  const isFirstEdition = sittings.every(({ length }) => length <= FIRST_EDITION_QUESTIONS);
+  return themes.filter(
+    ({ questions: [first = 0] }) => !isFirstEdition || first < FIRST_EDITION_QUESTIONS,
+  );
+}

@@ -109,13 +109,12 @@ export class RaftEndings extends Part {
     const endUs = Math.max(lastUs(off), lastUs(on));
     const us = this.us ?? endUs;
     const { harm } = endingAt(off, endUs);
+    // Logs that disagree are shown where they part.
+    const [wrong, against = wrong] = [harm?.wrong?.index, harm?.against?.index];
+    const index = harm?.kind === "disagree" && wrong && against ? Math.min(wrong, against) : wrong;
     const show = off.steps.at(-1)?.show ?? [];
     this.#panels = [off, on].map((part) => ({
-      ending: endingAt(
-        part,
-        us,
-        harm?.kind === "disagree" ? harm.against?.index : harm?.wrong?.index,
-      ),
+      ending: endingAt(part, us, index),
       isOn: part === on,
       about: part === on ? endings.with : endings.without,
       verdict: us < lastUs(part) ? undefined : part === on ? endings.good : endings.bad,

@@ -5,14 +5,12 @@ import { counted, say } from "../../text/say.js";
 import { nextIcon } from "../../ui/icons.js";
 import { EXAM } from "../course/course.js";
 import type { Theme } from "../course/outline.js";
+import { FIRST_EDITION_QUESTIONS } from "../course/outline.js";
 import type { Answers, Sitting } from "../course/progress.js";
 import type { School } from "../course/school.js";
 import { bigButton } from "../panel/big-button.js";
 import { head } from "../panel/whereabouts.js";
 import type { Sheet } from "./sheet.js";
-
-/** The length of the exam's first edition. A saved sitting of that length is complete. */
-const FIRST_EDITION_QUESTIONS = 20;
 
 interface Result {
   readonly sitting: Sitting;

@@ -409,7 +409,9 @@ class Search {
     const possible = others
       .filter(({ id }) => termAt(id) <= committedIn)
       .sort((a, b) => termAt(b.id) - termAt(a.id));
-    return (others.find(({ commit_index }) => commit_index >= index) ?? possible[0])?.id;
+    const sure = others.filter(({ commit_index }) => commit_index >= index);
+    const committer = sure.find(({ role, term }) => role === "leader" && term === committedIn);
+    return (committer ?? sure[0] ?? possible[0])?.id;
   }
 
   /** Returns the put in an entry, if its client was told that it is saved. */

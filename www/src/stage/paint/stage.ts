@@ -33,30 +33,26 @@ import {
 import type { Rect } from "./layout-tables.js";
 import { drawClientCard } from "./lesson/client-card.js";
 import type { Plain } from "./lesson/disc-texts.js";
-import { drawRunningCount } from "./lesson/disc-texts.js";
 import {
   drawAskedCells,
   drawNamed,
-  drawOutlines,
   namesOf,
   outlinesNamed,
   outlinesOf,
   type Scene,
 } from "./lesson/highlights.js";
 import { planSubject, subjectHeight } from "./lesson/layouts.js";
-import { drawMachines, placeMachines } from "./lesson/machines.js";
+import { placeMachines } from "./lesson/machines.js";
 import type { PlacedGrid } from "./lesson/placed-grid.js";
 import type { Regions } from "./lesson/regions.js";
-import { drawRegions } from "./lesson/regions.js";
-import { drawRowNotes } from "./lesson/rows.js";
 import type { Spotlight } from "./lesson/spotlight.js";
-import { drawTable, placeTable } from "./lesson/table.js";
+import { drawSubject, isDrawn } from "./lesson/subject.js";
+import { placeTable } from "./lesson/table.js";
 import { drawRequestNumbers, drawSlowLinks, drawTags, placeTags, type Tag } from "./lesson/tags.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
 import { CalmPanes } from "./logs/window.js";
 import { drawClient, drawClientTies } from "./world/clients.js";
 import { Flashes } from "./world/flashes.js";
-import type { PlacedMessage } from "./world/flight.js";
 import { type Flight, type MessagePlace, placeLosses, placeMessages } from "./world/flight.js";
 import { drawHeaps, drawMessages } from "./world/messages.js";
 import { type Plate, PlateArranger } from "./world/plates.js";
@@ -277,7 +273,7 @@ export class Stage {
     // Draw from back to front. The items that the user acts on come last, so that nothing covers
     // them.
     brush.ctx.clearRect(0, 0, layout.width, layout.height);
-    this.#drawSubject(brush, scene);
+    drawSubject(brush, scene, this.#placed);
     if (facts) {
       drawSlowLinks(brush, layout, facts);
       drawRequestNumbers(brush, scene, facts);
@@ -323,30 +319,6 @@ export class Stage {
     return layout.machines
       ? placeMachines(layout, layout.logs, frame)
       : placeTable(layout, layout.logs, frame, this.#panes);
-  }
-
-  /** Draws the things that only a lesson's layouts have. They go behind the replicas and the messages. */
-  #drawSubject(brush: Brush, scene: Scene): void {
-    const { layout, picture } = scene;
-    const { plain, regions, harm } = picture;
-    if (!plain) {
-      return;
-    }
-    if (layout.machines) {
-      drawMachines(brush, layout, picture, plain);
-    } else if (this.#placed) {
-      drawTable(brush, layout, this.#placed, picture, plain);
-    } else if (layout.regions && regions) {
-      drawRegions(brush, layout, regions);
-    } else if (!plain.terms && !harm) {
-      drawRunningCount(brush, layout, picture.view);
-    }
-    if (layout.kind === "rows") {
-      drawRowNotes(brush, scene, plain);
-    }
-    if (!harm) {
-      drawOutlines(brush, scene);
-    }
   }
 
   #drawClients(brush: Brush, frame: Picture, flashes: Flashes): void {
@@ -514,15 +486,4 @@ export class Stage {
           )
         : planStage(width, height, replicaCount, clientCount, this.#shown);
   }
-}
-
-/** True unless a lesson leaves the message out, because it would distract from the step. */
-function isDrawn(message: PlacedMessage, { plain, spotlight, view }: Picture): boolean {
-  if (!plain || plain.messages === "all" || message.held || spotlight.lights(message)) {
-    return true;
-  }
-  const leader = view.replicas[message.to - 1];
-  const isIdleReply =
-    message.kind === "append_accepted" && leader?.commit_index === leader?.log.last_index;
-  return plain.messages === "notable" && message.kind !== "heartbeat" && !isIdleReply;
 }

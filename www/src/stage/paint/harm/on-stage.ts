@@ -102,7 +102,8 @@ export function drawHarm(
     drawChip(brush, place, fact, fact === harm.wrong);
   }
   if (join) {
-    drawSign(brush, harm.kind, spotAt(join, 0.5), layout.width < PHONE_WIDTH ? 11 : 18);
+    const [{ x, y }, r] = [spotAt(join, 0.5), layout.width < PHONE_WIDTH ? 11 : 18];
+    drawSign(brush, harm.kind, { x: Math.min(x, layout.width - r), y }, r);
   }
   const client = harm.lost && layout.clients[harm.lost.client - 1];
   // A client with a card draws its own torn ticket.
@@ -133,7 +134,7 @@ function joinOf(layout: Layout, from: Disc, to: Disc, isInOneLog: boolean): Trac
   }
   const isFar = Math.abs(from.y - to.y) > 1.5 * (layout.logs?.rowHeight ?? 0);
   return layout.kind === "rows" && isFar
-    ? elbowTrack(from, to, { x: layout.width - (layout.width < PHONE_WIDTH ? 12 : 22) })
+    ? elbowTrack(from, to, { x: layout.width - (layout.width < PHONE_WIDTH ? 3 : 22) })
     : { from, to, bend: 0 };
 }
 

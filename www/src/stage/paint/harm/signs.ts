@@ -1,7 +1,7 @@
 /** The signs of a harm: the stamp, a chip for each fact, the line that joins two facts, and a torn “saved”. */
 import words from "../../../../../src/text/en/harm.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { halves, TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
 import type { Evidence, HarmKind } from "../../harm/harm.js";
 import type { Disc } from "../layout.js";
@@ -55,13 +55,26 @@ export function drawChip(
     .box(x, y, w, h, h / 5)
     .fill(isWrong ? danger.fill : surface)
     .stroke(danger.edge, h > 40 ? 3 : 2);
-  brush.font("center", 600, Math.max(TEXT_MIN, Math.round(0.23 * h)));
-  brush.squeezed(caption, place.x, y + 0.26 * h, isWrong ? danger.ink : danger.edge, w - 8);
-  brush.font("center", 700, Math.max(12, Math.round((text.length > 7 ? 0.34 : 0.42) * h)));
+  brush.font("center", 600, Math.max(TEXT_MIN, Math.round(Math.min(0.23 * h, 0.12 * w))));
+  const lines = brush.width(caption) > 1.1 * w && h >= 42 ? halves(caption) : [caption];
+  for (const [at, line] of lines.entries()) {
+    brush.squeezed(
+      line,
+      place.x,
+      y + (lines.length > 1 ? 0.19 + 0.23 * at : 0.26) * h,
+      isWrong ? danger.ink : danger.edge,
+      w - 8,
+    );
+  }
+  brush.font(
+    "center",
+    700,
+    Math.max(12, Math.round((text.length > 7 ? 0.34 : 0.42) * Math.min(h, 0.65 * w))),
+  );
   brush.squeezed(
     brush.fitted(text, 1.5 * w),
     place.x,
-    y + 0.67 * h,
+    y + (lines.length > 1 ? 0.75 : 0.67) * h,
     isWrong ? danger.ink : ink,
     w - 10,
   );

@@ -58,7 +58,7 @@ export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
     });
     tags.push(trials.reduce((best, next) => (next.cost < best.cost ? next : best)).moved);
   };
-  const links = facts.remarks.length > 0 ? dotsOnLinks(layout) : [];
+  const links = facts.remarks.length > 0 && !layout.kind ? dotsOnLinks(layout) : [];
   for (const { end, lines: all, brief = all, isAlarm } of facts.remarks) {
     const lines = isSmall ? brief : all;
     const seat = end > 0 ? layout.replicas[end - 1] : layout.clients[-end - 1];
@@ -71,7 +71,13 @@ export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
         size,
         isAlarm ? "alarm" : "remark",
       );
-      add(tag, placesAround(seat, tag, width), links);
+      // In rows, a tag goes above the lane on which messages arrive.
+      const inGutter = { x: seat.x - seat.r - tag.halfWidth - 2, y: seat.y - tag.r - 8 };
+      add(
+        tag,
+        layout.kind === "rows" && end > 0 ? [inGutter] : placesAround(seat, tag, width),
+        links,
+      );
     }
   }
   for (const link of layout.kind === "regions" ? [] : facts.slowLinks) {

@@ -277,7 +277,7 @@ function drawPills(
       brush,
       halves,
       replica.votes,
-      isLesson ? x : x - 0.45 * r,
+      isWorded ? x : isLesson ? x + 1.4 * r : x - 0.45 * r,
       isLesson && !isWorded ? above - 3 : above,
       isLesson,
     );

@@ -346,6 +346,9 @@ function gutterRoom(layout: Layout, line: string): number {
   if (width < PHONE_WIDTH) {
     return hasRoomBetweenRows(layout) ? width / 2 : gutter - 14;
   }
+  if (hasRoomBetweenRows(layout) && layout.count <= 3) {
+    return 1.5 * gutter;
+  }
   return (line.length <= SHORT_LINE ? 0.5 : 0.75) * gutter;
 }
 
