@@ -96,7 +96,7 @@ function pictureMarkup(/** @type {string} */ language) {
       .replace("{key}", key)
       .replace("{number}", "1");
   const either = (/** @type {string} */ up, /** @type {string} */ down) =>
-    `<span class="if-up">${up}</span><span class="if-down">${down}</span>`;
+    `<span class="if-up">${up}</span> <span class="if-down">${down}</span>`;
   return `<div class="first-picture">
     <div class="first-step">
       <div class="first-stage">

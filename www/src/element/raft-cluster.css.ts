@@ -198,8 +198,17 @@ export const layout = css`
   raft-timeline:not(:defined) {
     height: 80px;
   }
-  :is(raft-client-form, raft-transport, raft-scenario-bar, raft-view-menu):not(:defined) {
+  :is(raft-client-form, raft-scenario-bar, raft-view-menu):not(:defined) {
     height: var(--_target);
+  }
+  raft-transport:not(:defined) {
+    height: calc(var(--_target) + 4px);
+  }
+  /* At these widths the form needs a second line. */
+  @container (56rem <= width < 78rem) {
+    .sided > raft-client-form {
+      min-height: calc(2 * var(--_target) + 0.375rem);
+    }
   }
   /* The comparison is a dialog, so it takes no room in the layout. */
   raft-compare {

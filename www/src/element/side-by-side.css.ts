@@ -68,13 +68,11 @@ export const sideBySide = css`
       inset: auto 0.5rem -0.375rem auto;
       min-width: 0;
       max-width: 75%;
-      max-height: none;
       padding-inline: 0.5rem;
       border: 1px solid var(--_line);
       border-radius: 6px;
       background: var(--_surface);
-      pointer-events: none;
-    }
+      }
     /* Put the banner above the panels, so that it covers nothing and the stage keeps its size. */
     .sided > .banner {
       display: grid;

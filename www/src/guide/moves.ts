@@ -44,6 +44,9 @@ function moveName(action: Action, { offers }: Task): string {
   }
   if ("request" in action) {
     const { operation, client = PERSON } = action.request;
+    if ("get" in operation && client === PERSON) {
+      return say(words.move_read, { key: operation.get.key });
+    }
     if ("put" in operation && client === PERSON) {
       return say(words.move_save, { key: operation.put.key, value: operation.put.value });
     }

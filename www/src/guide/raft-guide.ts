@@ -164,7 +164,7 @@ export class RaftGuide extends Part {
 
   readonly #scrollOn = () => {
     const covered = this.renderRoot.querySelector(".act")?.clientHeight ?? 0;
-    this.scrollBy({ top: 0.7 * (this.clientHeight - covered) });
+    this.scrollBy({ top: 0.5 * (this.clientHeight - covered) });
   };
 
   readonly #explore = () => {

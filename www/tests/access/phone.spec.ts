@@ -112,6 +112,7 @@ test.describe("by touch", () => {
     const cluster = await openPage(page, "?scenario=ignores-older-log");
     await goTo(cluster, 500_000);
     const leader = await boxOf(replica(cluster, 1));
+    await call(cluster, (element) => element.say("A passing message."));
     expect((await boxOf(cluster.locator("p.status"))).x).toBeGreaterThan(leader.x + leader.width);
     expect((await textsOf(cluster, "front")).join()).toContain("R3,t1");
     await speedUp(cluster);

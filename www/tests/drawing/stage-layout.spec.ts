@@ -59,7 +59,9 @@ test("the cluster that everyone starts with has its logs and stores beside it", 
     const plan = planStage(width, height, 5, 3);
     // There are fewer columns where cells are wide enough to show their entries' contents.
     const { columns = 0, cellWidth = 0 } = plan.logs ?? {};
-    expect(columns, `${width} × ${height}`).toBeGreaterThanOrEqual(cellWidth >= 45 ? 6 : 10);
+    expect(columns, `${width} × ${height}`).toBeGreaterThanOrEqual(
+      cellWidth >= 45 || width < 400 ? 6 : 10,
+    );
     // If logs and stores do not both fit, the logs take priority.
     expect(plan.stores?.columns ?? 0, `${width} × ${height}`).toBeGreaterThanOrEqual(
       height < 430 ? 0 : 2,

@@ -156,6 +156,10 @@ test("every line of the menus is two clicks away, and does what it says", async 
       .click();
     await expect(cluster.getByRole("dialog")).toHaveCount(0);
   }
+  for (const name of ["Logs", "Disks", "Regions", "Ring"]) {
+    await click(name);
+    await expect(cluster.getByRole("button", { name: `View: ${name}` })).toBeVisible();
+  }
   await expectChange("Start again", ({ events }) => events === 0);
   await expectChange("New seed", (after, before) => after.seed !== before.seed);
   await call(cluster, (element) => element.open("ignores-older-log"));

@@ -51,6 +51,7 @@ test("a corrupt disk: the replica comes back with an empty one, as a new replica
   await expect(replica(cluster, victim)).toHaveAccessibleName(/crashed/);
   const gone = told(cluster, `R${victim} gets an empty disk: it is a new replica now.`);
   await clickOnStage(cluster, victim);
+  await showAllActions(cluster);
   await expect(empty).toBeEnabled();
   await choose(cluster, "Give it an empty disk");
   await expect(gone).toBeAttached();
@@ -78,6 +79,7 @@ test("a stalled clock shows it, and starts no election", async ({ page }) => {
   await expect(told(cluster, `R${sleeper}'s clock stalls for 1.00 s.`)).toBeAttached();
   await clickOnStage(cluster, sleeper);
   await page.keyboard.press("Escape");
+  await cluster.getByText("Fields", { exact: true }).click();
   await expect(cluster.locator("raft-inspector").getByText(/^stalled until/)).toBeVisible();
   await runFor(cluster, 1_100_000);
   await expect(replica(cluster, sleeper)).not.toHaveAccessibleName(/clock is stalled/);

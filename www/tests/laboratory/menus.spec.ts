@@ -63,9 +63,11 @@ test("the menu is grouped, says what a line does, and is not over what it is abo
     }
   }
   await clickOnStage(cluster, 2);
-  await expect(menu.getByRole("group")).toHaveCount(5);
+  await expect(menu.getByRole("menuitem")).toHaveText(["Crash", "Pause", "Cut off", "More …"]);
   // An item is explained only when the user points at it.
   await expect(menu.getByText("Point at a line to see what it does.")).toBeVisible();
+  await menu.getByRole("menuitem", { name: "More" }).click();
+  await expect(menu.getByRole("group")).toHaveCount(5);
   await menu.getByRole("menuitem", { name: "Crash" }).hover();
   await expect(menu.getByText("Crash: it loses its memory but keeps its disk.")).toBeVisible();
   await menu.getByRole("menuitem", { name: "Cut off" }).hover();

@@ -33,6 +33,8 @@ function faultsOfQuestions(cluster: Locator): Promise<string[]> {
     const faults: string[] = [];
     for (const { place, step, address } of questions) {
       controller.guide.school.open(place, step);
+      // The first frame gives the stage the height that its rows need.
+      await settle();
       await settle();
       let unseen = [...(root?.querySelectorAll(".answers button") ?? [])];
       if (

@@ -79,7 +79,8 @@ test("a solution is given in the words of the buttons", () => {
   expect(solutionText(task)).toBe(
     "Time out R2 twice. Press “Slow heartbeats”. Crash R3. Put x = 1.",
   );
-  const instruction = /^(Crash|Restart|Cut|Heal|Rejoin|Time out|Take|Hand over|Press|Put|Send) /;
+  const instruction =
+    /^(Crash|Restart|Cut|Heal|Rejoin|Time out|Take|Hand over|Press|Put|Read|Send) /;
   for (const { address, task } of WITH_MOVES) {
     for (const move of task.solution) {
       expect.soft(solutionText({ ...task, solution: [move] }), address).toMatch(instruction);

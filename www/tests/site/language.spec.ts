@@ -147,6 +147,7 @@ test("the page says everything in its language", async ({ page }, testInfo) => {
   await expect(cluster.getByRole("menu")).toContainText("⟦");
   expect.soft(await foreign(), "a menu, the diagram, everything").toEqual([]);
   await does((element) => element.inspect({ kind: "replica", id: 1 }));
+  await cluster.locator("raft-inspector summary", { hasText: "votedFor" }).click();
   await expect(cluster.locator("raft-inspector dl").first()).toContainText("⟦");
   expect.soft(await foreign(), "a replica").toEqual([]);
   await does(async ({ controller }) => {

@@ -30,7 +30,7 @@ const SHEET = { ...EXERCISE, steps: [TWO_LEADERS, TWO_CRASHES] };
 /** Shows a lesson in the guide, and returns the element. */
 async function openLesson(page: Page, lesson: object): Promise<Locator> {
   const cluster = await openPage(page, "#learn");
-  await expect(cluster.getByRole("heading")).toBeVisible();
+  await expect(page.getByRole("heading", { level: 2 })).toBeVisible();
   await cluster.evaluate((element, lesson) => {
     (element as RaftCluster).controller.guide.haste = "faster";
     (element as RaftCluster).open(JSON.stringify(lesson));

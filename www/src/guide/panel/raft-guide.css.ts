@@ -10,14 +10,20 @@ export const guideStyles = css`
     padding-inline: min(2rem, 32px);
     background: var(--_column);
     overflow: auto;
-    scroll-padding-block-end: 7rem;
+    scroll-padding-block-end: min(5.5rem, 96px);
     scrollbar-width: thin;
   }
-  .where {
-    position: sticky;
-    z-index: 1;
-    inset-block-start: 0;
-    background: var(--_column);
+  /* The lesson's title stays in view, unless the window has little room for text. */
+  @media (min-height: 44em) {
+    :host {
+      scroll-padding-block-start: 3.5rem;
+    }
+    .where {
+      position: sticky;
+      z-index: 1;
+      inset-block-start: 0;
+      background: var(--_column);
+    }
   }
   .flaw {
     display: flex;

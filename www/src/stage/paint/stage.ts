@@ -132,7 +132,7 @@ const LEAST_HEIGHT = 200;
  * The heights of a lesson with logs, in layout units. With a larger font, the stage requests the
  * first height, and scales the drawing up only as long as the layout keeps the second.
  */
-const LEAST_HEIGHT_WITH_LOGS = 330;
+const LEAST_HEIGHT_WITH_LOGS = 300;
 const GOOD_HEIGHT_WITH_LOGS = 410;
 
 export class Stage {

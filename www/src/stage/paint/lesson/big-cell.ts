@@ -8,7 +8,7 @@ import type { Rect } from "../layout-tables.js";
 import type { Cell } from "../logs/cells.js";
 
 /** The least width at which a cell shows its command. */
-const WORDED = 26;
+const WORDED = 22;
 
 /** `terms` is false before a lesson has explained terms. An entry `onDisk` is pale and undashed. */
 export function drawBigCell(
@@ -82,7 +82,7 @@ function writeCommand(
     brush.font("center", isEmpty ? 400 : 700, size);
     const shown = brush.fitted(
       configuration && brush.width(line) > w ? line.replaceAll("R", "") : line,
-      1.35 * w,
+      Math.max(36, 1.35 * w),
     );
     if (isEmpty) {
       brush.ctx.font = `italic ${brush.ctx.font}`;

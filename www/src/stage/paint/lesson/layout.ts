@@ -89,7 +89,10 @@ export function planLesson(
     clients:
       below > 0
         ? [{ ...card, x: width / 2, y: inside.y + inside.h - card.r }]
-        : seatClients(ring, replicas, card).slice(0, clientCount > CORNERS ? 1 : clientCount),
+        : seatClients(ring, replicas, cardSize(ring.w)).slice(
+            0,
+            clientCount > CORNERS ? 1 : clientCount,
+          ),
     spacing: Math.min(...gaps),
     messageRadius: Math.max(8, Math.min(12, radiusIn(ring, count) * 0.22)),
     logs: table && planLogs(table, count),

@@ -47,8 +47,10 @@ export function drawRowGroups(
       brush.faded(0.5, () =>
         brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),
       );
-      brush.bar(0.62 * width - half, top - 2, 2 * half, 4, ground);
-      brush.text(text, 0.62 * width, top, danger.edge);
+      if (alone || at === 1) {
+        brush.bar(0.62 * width - half, top - 2, 2 * half, 4, ground);
+        brush.text(text, 0.62 * width, top, danger.edge);
+      }
     }
   }
 }

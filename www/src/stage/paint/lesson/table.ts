@@ -46,7 +46,7 @@ export function placeTable(
   const rows = view.replicas.map((replica) => ({ replica, standing: replica.standing }));
   const columns = Math.max(COLUMNS_MIN, Math.min(last, Math.floor(room / (isPhone ? 22 : 48))));
   const panes = calm.choose({ ...headsOf(rows, logs), last, named }, columns, logs.view, playing);
-  const gap = isPhone ? 5 : room / columns > 90 ? 14 : 8;
+  const gap = isPhone ? (columns > 5 ? 2 : 5) : room / columns > 90 ? 14 : 8;
   // Entry 1 is always the first leader's no-op, and gets a narrow column.
   const narrow = Math.min(room / columns, panes[0]?.first === 1 ? (isPhone ? 36 : 62) + gap : room);
   const pitch = Math.min(CELL_MAX, 3.6 * h, (room - narrow) / (columns - 1));

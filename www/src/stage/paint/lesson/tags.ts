@@ -38,7 +38,7 @@ const WIDTH_ROOMY = 500;
 
 export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
   const size = (layout.replicas[0]?.r ?? 0) >= RADIUS_LARGE ? 13 : TEXT_MIN;
-  const isSmall = ringBox(layout).width < WIDTH_ROOMY;
+  const isSmall = (layout.kind ? layout : ringBox(layout)).width < WIDTH_ROOMY;
   const seats = [...layout.replicas, ...layout.clients];
   const tags: Tag[] = [];
   const { width, height } = ringBox(layout);

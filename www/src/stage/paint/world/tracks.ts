@@ -207,7 +207,7 @@ function gutterTrack({ replicas, count }: Layout, from: Disc, to: Disc, link: Li
       ? { from: { ...from, x }, to, bend: 0, corners }
       : { from, to: { ...to, x }, bend: 0, corners };
   }
-  const reach = (Math.abs(link.from - link.to) - 1) / Math.max(2, count - 2);
+  const reach = (laneOf(link) - 1) / Math.max(2, count - 2);
   return elbowTrack(from, to, {
     x: edge * (0.72 - 0.4 * reach - (link.from > link.to ? 0.05 : 0)),
   });
@@ -228,10 +228,16 @@ function overheadTrack(
       ? { from: { ...from, x: seat.x }, to: { ...to, x: seat.x }, bend: 0 }
       : elbowTrack(from, to, { y: top + 0.3 * (bottom - top) });
   }
-  const reach = Math.abs(link.from - link.to);
+  const reach = laneOf(link);
   return reach === 1
     ? { from, to, bend: 0 }
     : elbowTrack(from, to, { y: bottom - ((0.8 * reach) / count) * (bottom - top) });
+}
+
+/** Returns how far a link reaches, plus a fraction that gives overlapping links of one reach their own lanes. */
+function laneOf({ from, to }: LinkView): number {
+  const reach = Math.abs(from - to);
+  return reach + ((Math.min(from, to) - 1) % reach) / reach;
 }
 
 /** Returns the straight pieces of a track, each with the distance at which it starts. */
