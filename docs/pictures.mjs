@@ -128,8 +128,9 @@ async function filmFailover(page) {
   for (const step of steps) {
     const cluster = await showLesson(page, `2.10.${step + 1}`, "raft-stage");
     const endUs = await cluster.evaluate(({ controller }) => {
-      // The stage leaves out most messages while the guide waits.
-      controller.set({ guide: { ...controller.state.guide, phase: "trying" } });
+      // A paused step draws only the messages that it is about, unless it names nothing.
+      const { lesson, at } = controller.state.guide;
+      lesson.steps[at].about = [];
       return controller.frame.nowUs;
     });
     for (let us = endUs - spanUs; us <= endUs; us += stepUs) {
