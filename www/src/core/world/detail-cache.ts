@@ -2,8 +2,17 @@
  * Caches the details that the stage shows and that the `View` lacks. Each detail costs a call into
  * the core, so it is fetched again only when it may have changed.
  */
-import type { MessageDetail, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import type {
+  MessageDetail,
+  PairView,
+  ReplicaView,
+  Simulation,
+  View,
+} from "../../../pkg/raftarium.js";
+import { payloadOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
+import { inCopy, playedTo } from "./copies.js";
+import type { DiskState } from "./details.js";
 import { type Details, endingIn } from "./details.js";
 
 /**
@@ -20,6 +29,9 @@ const TRACKED_MAX = 9;
 const KNOWN_MAX = 5000;
 /** The number of entries at the end of a log that are searched for the newest value. */
 const HELD_BACK = 8;
+const HELD_KEYS = 2;
+/** The most events that are replayed for a detail, because a frame waits for it. */
+const REPLAYED_MAX = 10_000;
 /** The number of entries at the end of a log for which the stage fetches full details. */
 const STAGE_ENTRIES = 16;
 /** The number of notices that are searched for the outcome of the user's latest request. */
@@ -98,31 +110,59 @@ export class DetailCache implements Details {
     const { id, status, log, commit_index, last_applied } = replica;
     const stamp = `${status} ${log.terms.at(-1)} ${log.last_index} ${commit_index} ${last_applied}`;
     return this.#detail(`held ${id}`, stamp, (world) => {
-      const stored = (key?: string) => {
-        const pair = world.store(id, STAGE_PAIRS).find((pair) => pair.key === (key ?? pair.key));
-        return pair && { text: `${pair.key}=${pair.value}`, sure: true };
+      const entries = status === "crashed" ? [] : world.replica(id, HELD_BACK).entries;
+      const writes = entries.flatMap(({ index, command }) =>
+        command && !("get" in command.operation)
+          ? [{ index, key: payloadOf(command.operation).key }]
+          : [],
+      );
+      const recency = ({ key }: PairView) => writes.findLastIndex((write) => write.key === key);
+      const pairs = world.store(id, STAGE_PAIRS);
+      const newest = pairs.toSorted((a, b) => recency(b) - recency(a)).slice(0, HELD_KEYS);
+      const last = writes.at(-1)?.index ?? 0;
+      return {
+        applied: pairs
+          .filter((pair) => newest.includes(pair))
+          .map(({ key, value }) => `${key}=${value}`),
+        pending: last > last_applied ? world.logCommands(id, last, 1)[0] : undefined,
       };
-      for (
-        let index = log.last_index;
-        index > Math.max(0, log.last_index - HELD_BACK);
-        index -= 1
-      ) {
-        const operation = world.entry(id, index)?.command?.operation;
-        if (operation && !("get" in operation)) {
-          const logged = {
-            text: world.logCommands(id, index, 1)[0] ?? "",
-            sure: index <= commit_index,
-          };
-          // An applied entry may have had no effect, for example if it repeats a request. So read
-          // the value from the store.
-          return (
-            (index <= last_applied && "put" in operation && stored(operation.put.key)) || logged
-          );
-        }
-      }
-      // The writes are in a snapshot, or further back.
-      return stored();
     });
+  }
+
+  disk(view: View, { id, status, log }: ReplicaView): DiskState {
+    const crash =
+      status !== "crashed"
+        ? undefined
+        : this.#detail(
+            `crash ${id}`,
+            view.events,
+            (world) =>
+              world
+                .journal(ENDING_BACK)
+                .findLast(
+                  ({ what }) =>
+                    "done" in what &&
+                    "crash" in what.done.action &&
+                    what.done.action.crash.replica === id,
+                )?.event,
+          );
+    // No notice reports a write that is lost entirely, so a copy is replayed to just before the crash.
+    const lostWrite =
+      crash !== undefined &&
+      crash <= REPLAYED_MAX &&
+      this.#detail(`write ${id}`, crash, (world) =>
+        inCopy(
+          world.recording(),
+          world.seed,
+          (copy) => playedTo(copy, crash - 1).replica(id, 0).view.log.last_index > log.last_index,
+        ),
+      );
+    return { stored: this.replica(view, id).disk, lostWrite };
+  }
+
+  /** Returns the result of `derive`, which is called once for each event. */
+  derived<T>(name: string, view: View, derive: (world: Simulation, view: View) => T): T {
+    return this.#detail(name, view.events, (world) => derive(world, view));
   }
 
   /** Returns the disk, the sessions and the last entries of a replica. */
