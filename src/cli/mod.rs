@@ -15,6 +15,7 @@ mod course;
 mod export;
 mod files;
 mod flaws;
+mod go_test;
 mod grade;
 mod help;
 mod import;
@@ -33,6 +34,7 @@ mod shrink;
 mod signals;
 mod source;
 mod swarm;
+mod virtual_time;
 mod work;
 
 use std::error::Error;
@@ -64,6 +66,8 @@ struct CommandLine {
 enum Command {
     /// Run your own replicas as a cluster with faults, and check their answers.
     Judge(judge::Options),
+    /// Run Go tests, such as those of MIT's labs, in virtual time.
+    GoTest(go_test::Options),
     /// Write a starter in which to build your own Raft, stage by stage.
     New(new::Options),
     /// Run `judge` with Maelstrom's command line.
@@ -202,6 +206,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Course(options) => course::run(&options, &mut out),
         Command::Grade(options) => grade::run(&options, &mut out),
         Command::Judge(options) => judge::run(&options, &mut out),
+        Command::GoTest(options) => go_test::run(&options, &mut out),
         Command::New(options) => new::run(&options, &mut out),
         Command::Test(options) => judge::habits::maelstrom::run(&options, &mut out),
         Command::Import(options) => import::run(&options, &mut out),

@@ -94,6 +94,32 @@ const TOPICS: &[Topic] = &[
         ],
     },
     Topic {
+        name: "go-test",
+        examples: &[
+            Example {
+                purpose: "Run each Raft test of MIT's lab with ten seeds",
+                command: "raftarium go-test 6.5840",
+            },
+            Example {
+                purpose: "Look for a rare failure in one part",
+                command: "raftarium go-test src/raft1 --run 3C --seeds 1000 --fail-fast",
+            },
+            Example {
+                purpose: "Repeat one run with its output",
+                command: "raftarium go-test src/raft1 --run TestFigure83C --seed 17",
+            },
+        ],
+        details: &[
+            "Sleeping takes no time, and the seed decides all random numbers and the order of goroutines. A run \
+             therefore repeats exactly, also after you add print statements. No file of yours is changed. It needs Go \
+             1.22 or later, on Linux or macOS.",
+            "Virtual time finds no data races, so `go test -race` is still needed. Tests that measure speed or \
+             processor time are marked as not judged.",
+            "Exit status: 0 if every run passed; 1 if a run failed; 2 if the tests do not compile or can't run in \
+             virtual time; 3 if a run is undecided or the result is incomplete.",
+        ],
+    },
+    Topic {
         name: "new",
         examples: &[
             Example {

@@ -1,0 +1,124 @@
+//! The results of all runs, which `--json` prints.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use serde::{Serialize, Serializer};
+
+use super::runner::{Obstacle, Outcome, Run};
+use crate::cli::Exit;
+use crate::cli::virtual_time::Stop;
+
+#[derive(Serialize)]
+pub(super) struct Summary {
+    pub(super) package: String,
+    pub(super) go: String,
+    pub(super) seeds: Range<u64>,
+    pub(super) interrupted: bool,
+    /// The real time that the runs took, without building.
+    pub(super) real_us: u64,
+    pub(super) tests: Vec<Row>,
+    pub(super) busy_loops: BTreeSet<String>,
+}
+
+/// The results of one test.
+#[derive(Default, Serialize)]
+pub(super) struct Row {
+    pub(super) name: String,
+    pub(super) runs: u64,
+    pub(super) failures: u64,
+    pub(super) undecided: u64,
+    pub(super) not_judged: Option<Obstacle>,
+    pub(super) virtual_us: u64,
+    /// The sum of the runs' fingerprints.
+    #[serde(serialize_with = "hexadecimal")]
+    pub(super) fingerprint: u64,
+    pub(super) first_failure: Option<Example>,
+    pub(super) first_undecided: Option<Example>,
+}
+
+/// A run that did not pass.
+#[derive(Serialize)]
+pub(super) struct Example {
+    pub(super) seed: u64,
+    pub(super) stop: Option<Stop>,
+    #[serde(serialize_with = "hexadecimal")]
+    pub(super) fingerprint: u64,
+    pub(super) explanation: Vec<String>,
+    /// The command that repeats the run with its output.
+    pub(super) command: String,
+}
+
+impl Summary {
+    pub(super) fn total(&self, count: impl Fn(&Row) -> u64) -> u64 {
+        self.tests.iter().map(count).sum()
+    }
+
+    /// True if a test could not run because it needs other processes or the network.
+    pub(super) fn needs_outside(&self) -> bool {
+        self.tests
+            .iter()
+            .any(|row| row.not_judged == Some(Obstacle::Outside))
+    }
+
+    pub(super) fn exit(&self) -> Exit {
+        let is_incomplete =
+            self.interrupted || self.needs_outside() || self.total(|row| row.runs) == 0;
+        if self.total(|row| row.failures) > 0 {
+            Exit::Violated
+        } else if is_incomplete || self.total(|row| row.undecided) > 0 {
+            Exit::Cut
+        } else {
+            Exit::Clean
+        }
+    }
+}
+
+impl Row {
+    pub(super) fn new(name: &str) -> Self {
+        Self {
+            name: name.into(),
+            // Every test of the lab reads the clock, so only the name shows that a test measures speed.
+            not_judged: name.starts_with("TestSpeed").then_some(Obstacle::Speed),
+            ..Self::default()
+        }
+    }
+
+    /// Counts a run. `example` describes it, and is called if it is the first of its kind.
+    pub(super) fn add(&mut self, run: &Run, example: impl FnOnce() -> Example) {
+        let kind = match run.outcome() {
+            Outcome::NotJudged(obstacle) => {
+                self.not_judged = Some(obstacle);
+                return;
+            }
+            Outcome::Passed => None,
+            Outcome::Failed => Some((&mut self.failures, &mut self.first_failure)),
+            Outcome::Undecided => Some((&mut self.undecided, &mut self.first_undecided)),
+        };
+        if let Some((count, first)) = kind {
+            *count += 1;
+            first.get_or_insert_with(example);
+        }
+        self.runs += 1;
+        self.virtual_us += run.report.elapsed_us;
+        self.fingerprint = self
+            .fingerprint
+            .wrapping_add(run.report.fingerprint.unwrap_or(0));
+    }
+
+    /// True if further seeds are not worth their time: the test can't be judged, or its first run reached a limit.
+    pub(super) fn is_closed(&self) -> bool {
+        let has_obstacle = self
+            .not_judged
+            .is_some_and(|obstacle| obstacle != Obstacle::Skipped);
+        has_obstacle || self.runs > 0 && self.undecided == self.runs
+    }
+}
+
+/// JavaScript can't represent every 64-bit number, so a fingerprint is a string.
+fn hexadecimal<S: Serializer>(
+    number: &impl std::fmt::LowerHex,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(&format_args!("{number:016x}"))
+}

@@ -1,0 +1,208 @@
+//! The edits that connect Go's standard library to the files in `runtime`.
+//!
+//! Each edit must match exactly once. They were checked against the source of Go 1.22 to 1.26.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::ops::RangeInclusive;
+use std::path::{Path, PathBuf};
+
+use super::{Unavailable, source};
+use Edit::{Before, Begin, Guard, Replace};
+
+/// The minor version of the oldest Go that the edits fit.
+pub(super) const OLDEST: u32 = 22;
+const ALL: RangeInclusive<u32> = OLDEST..=u32::MAX;
+
+const ADDED: [(&str, &str); 4] = [
+    ("costs", include_str!("runtime/costs.go")),
+    ("random", include_str!("runtime/random.go")),
+    ("reports", include_str!("runtime/reports.go")),
+    ("scheduler", include_str!("runtime/scheduler.go")),
+];
+
+/// A change to a file. Outside the runtime, its code calls the runtime `_vt`.
+#[derive(Clone, Copy)]
+enum Edit {
+    /// Begins a function with a statement.
+    Begin(&'static str, &'static str),
+    /// Inserts a statement before a text.
+    Before(&'static str, &'static str),
+    Replace(&'static str, &'static str),
+    /// Surrounds a mutex's method with steps. The number is the change in the count of held locks.
+    Guard(&'static str, i8),
+}
+
+const STEP: &str = "VirtualTimeStep()";
+const PROGRESS: &str = "vtProgress()";
+const IN_RUNTIME: &str = "vtEnterRuntime(); defer vtLeaveRuntime()";
+const HOLD_TIMERS: &str = "if vt.isTurnTaken { return now, 0, false }";
+const LINKED_RANDOM: &str = "//go:linkname runtime_rand runtime.rand\nfunc runtime_rand() uint64";
+const SEEDED_RANDOM: Edit = Replace(
+    LINKED_RANDOM,
+    "\nfunc runtime_rand() uint64 { return _vt.VirtualTimeRandom() }",
+);
+
+/// The files, each with the minor versions of Go for which its edits are meant.
+#[rustfmt::skip]
+const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
+    // The scheduler.
+    ("runtime/runtime2.go", ALL, &[Before("gcAssistBytes int64\n", "vt vtGoroutine")]),
+    ("runtime/proc.go", ALL, &[
+        Replace("\tgcenable()\n", "\tgcenable(); vtStart()\n"),
+        // This thread would preempt goroutines by the real clock.
+        Replace("newm(sysmon, nil, -1)", ""),
+        Before("// Try to schedule the trace reader.",
+            "if vt.isOn && !vt.isTurnTaken { if gp := vtNext(pollUntil); gp != nil { return gp, false, false }; goto top }"),
+        Before("if isSystemGoroutine(newg, false) {", "vtCreated(newg)"),
+        Begin("runqput", "if vtReady(gp) { return }"),
+        Begin("execute", "vtBeginTurn(gp)"),
+        Begin("park_m", "vtBlocked(gp)"),
+        Begin("goexit0", "vtEndTurn(gp)"),
+        Begin("Gosched", "if vtYield() { return }"),
+        Begin("newproc", "vtGo(fn)"),
+        Begin("dolockOSThread", "return"),
+        Begin("stopTheWorld", IN_RUNTIME),
+        Begin("os_beforeExit", "vtReportEnd()"),
+    ]),
+    ("runtime/proc.go", 22..=22, &[Begin("checkTimers", HOLD_TIMERS)]),
+    ("runtime/time.go", 23..=u32::MAX, &[Begin("(ts *timers) check", HOLD_TIMERS)]),
+    ("runtime/debug.go", ALL, &[Begin("GOMAXPROCS", "n = 0"), Begin("NumCPU", "return vtCores")]),
+    ("runtime/mgc.go", ALL, &[Begin("GC", IN_RUNTIME), Begin("gcStart", IN_RUNTIME)]),
+    // The scavenger would add timers, depending on how much was allocated.
+    ("runtime/mgcscavenge.go", ALL, &[Begin("(s *scavengerState) wake", "return")]),
+    // The goroutine that waits for signals would keep its turn forever.
+    ("os/signal/signal.go", ALL, &[Begin("Notify", "return")]),
+    // The tag `faketime` would put a binary header before each write.
+    ("runtime/time_fake.go", ALL, &[Begin("write", "return write1(fd, p, n)")]),
+
+    // Steps.
+    ("runtime/time.go", ALL, &[Begin("timeSleep", STEP)]),
+    ("runtime/chan.go", ALL, &[
+        Begin("chansend", STEP), Begin("chanrecv", STEP), Begin("closechan", STEP),
+        Begin("send", PROGRESS), Begin("recv", PROGRESS),
+        Before("c.qcount++", PROGRESS), Before("c.qcount--\n\t\tunlock", PROGRESS),
+    ]),
+    ("runtime/select.go", ALL, &[
+        Begin("selectgo", STEP), Before("c.qcount++", PROGRESS), Before("c.qcount--", PROGRESS),
+        Replace("cheaprandn(uint32(norder + 1))", "vt.schedule.below(int64(norder + 1))"),
+    ]),
+    ("sync/mutex.go", ALL, &[Guard("(m *Mutex) Lock", 1), Guard("(m *Mutex) Unlock", -1)]),
+    ("sync/rwmutex.go", ALL, &[
+        Guard("(rw *RWMutex) Lock", 1), Guard("(rw *RWMutex) Unlock", -1),
+        Guard("(rw *RWMutex) RLock", 1), Guard("(rw *RWMutex) RUnlock", -1),
+    ]),
+
+    // Work, in nanoseconds. RPCs and persisting spend most of their time in gob.
+    ("encoding/gob/encode.go", ALL, &[Begin("(enc *Encoder) encode", "_vt.VirtualTimeWork(150)"),
+        Begin("(enc *Encoder) encodeStruct", "_vt.VirtualTimeWork(50)")]),
+    ("encoding/gob/encoder.go", ALL, &[
+        Begin("(enc *Encoder) sendActualType", "_vt.VirtualTimeWork(500)"),
+        Begin("(enc *Encoder) writeMessage", "_vt.VirtualTimeWork(b.Len() / 2)"),
+    ]),
+    ("encoding/gob/decode.go", ALL, &[
+        Begin("(dec *Decoder) compileDec", "_vt.VirtualTimeWork(1000)"),
+        Begin("(dec *Decoder) decodeValue", "_vt.VirtualTimeWork(150)"),
+        Begin("(dec *Decoder) decodeStruct", "_vt.VirtualTimeWork(50)"),
+    ]),
+
+    // Random numbers.
+    ("runtime/rand.go", ALL, &[
+        Before("globalRand.state.Init(*seed)", "clear(seed[:])"),
+        Begin("rand", "return vtFingerprint()"),
+    ]),
+    ("math/rand/rand.go", ALL, &[SEEDED_RANDOM]),
+    ("math/rand/v2/rand.go", ALL, &[SEEDED_RANDOM]),
+    ("os/tempfile.go", ALL, &[Replace(LINKED_RANDOM, "\nfunc runtime_rand() uint64 { return _vt.VirtualTimeName() }")]),
+    ("crypto/rand/rand_unix.go", 22..=23, &[Begin("(r *reader) Read", "_vt.VirtualTimeFill(b); return len(b), nil")]),
+    ("crypto/internal/sysrand/rand.go", 24..=u32::MAX, &[Begin("Read", "_vt.VirtualTimeFill(b); return")]),
+
+    // Limits and reports.
+    ("runtime/signal_unix.go", ALL, &[Begin("sighandler", "if sig == _SIGVTALRM { vtTick(&sigctxt{info, ctxt}, gp); return }")]),
+    ("runtime/panic.go", ALL, &[Begin("startpanic_m", "vtReportEnd()")]),
+    ("runtime/netpoll.go", ALL, &[Begin("poll_runtime_pollWait", r#"VirtualTimeStop("outside")"#)]),
+    ("syscall/syscall_unix.go", ALL, &[Begin("Socket", r#"_vt.VirtualTimeStop("outside")"#)]),
+    ("os/exec.go", ALL, &[Begin("StartProcess", r#"_vt.VirtualTimeStop("outside")"#)]),
+    ("syscall/zsyscall_PLATFORM.go", ALL, &[Begin("Getrusage", r#"_vt.VirtualTimeReport("measured")"#)]),
+    ("testing/benchmark.go", ALL, &[Begin("Benchmark", r#"_vt.VirtualTimeStop("benchmark")"#)]),
+    ("testing/testing.go", ALL, &[
+        Begin("(c *common) Fail", r#"_vt.VirtualTimeReport("failed")"#),
+        Begin("(c *common) SkipNow", r#"if c.level == 1 { _vt.VirtualTimeReport("skipped") }"#),
+    ]),
+];
+
+/// Returns the edited and the added files of the standard library in `library`, for a platform such as `linux_amd64`.
+pub(super) fn apply(
+    library: &Path,
+    minor: u32,
+    platform: &str,
+) -> Result<BTreeMap<PathBuf, String>, Unavailable> {
+    let mut files = BTreeMap::new();
+    for (name, _, edits) in EDITS
+        .iter()
+        .filter(|(_, versions, _)| versions.contains(&minor))
+    {
+        let name = name.replace("PLATFORM", platform);
+        let path = library.join(&name);
+        let misfit = || Unavailable::Source {
+            minor,
+            file: name.clone(),
+        };
+        let text = files
+            .remove(&path)
+            .or_else(|| fs::read_to_string(&path).ok());
+        let mut text = text.ok_or_else(misfit)?;
+        for edit in *edits {
+            text = edit.apply(&text).ok_or_else(misfit)?;
+        }
+        files.insert(path, text);
+    }
+    for text in files.values_mut().filter(|text| text.contains("_vt.")) {
+        *text = source::importing_runtime(text);
+    }
+    for (name, text) in ADDED {
+        files.insert(
+            library.join(format!("runtime/virtual_time_{name}.go")),
+            text.into(),
+        );
+    }
+    Ok(files)
+}
+
+impl Edit {
+    /// Returns the edited text, or `None` unless the edit matches exactly once.
+    fn apply(self, text: &str) -> Option<String> {
+        let replace =
+            |old: &str, new: &str| (text.matches(old).count() == 1).then(|| text.replace(old, new));
+        let begin = |function: &str, directive: &str, statement: &str| {
+            let rest = &text[text.find(&format!("\nfunc {function}("))?..];
+            let header = &rest[..=rest.find("{\n")?];
+            replace(header, &format!("{directive}{header} {statement};"))
+        };
+        match self {
+            Begin(function, statement) => begin(function, "", statement),
+            Before(old, statement) => replace(old, &format!("{statement}; {old}")),
+            Replace(old, new) => replace(old, new),
+            // The runtime finds the method's caller through the method's frame.
+            Guard(method, change) => begin(
+                method,
+                "\n//go:noinline",
+                &format!("if _vt.VirtualTimeMutex({change}) {{ defer _vt.{STEP} }}"),
+            ),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_edit_applies_only_if_it_matches_exactly_once() {
+        let text = "\nfunc run(a int) {\n\tstop()\n}\nfunc runAll() {\n\tstop()\n}\n";
+        let edited = Begin("run", "hook()").apply(text);
+        assert_eq!(edited, Some(text.replace("int) {", "int) { hook();")));
+        assert_eq!(Begin("walk", "hook()").apply(text), None);
+        assert_eq!(Before("stop()", "hook()").apply(text), None);
+    }
+}

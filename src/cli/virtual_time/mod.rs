@@ -1,0 +1,223 @@
+//! Builds Go programs that run in virtual time and repeat exactly. Nothing here is specific to Raft.
+//!
+//! `go build -overlay` compiles edited copies of the installed Go's own source, so no file changes. The folder
+//! `runtime` has the files that are added to Go's runtime, and [`edits`] calls them from the standard library.
+//! [`source`] makes the program's loops count their rounds. `testing/synctest` would not do: its clock stops while a
+//! goroutine waits for a mutex, and many programs sleep under a lock.
+//!
+//! [`Overlay::checked`] returns the overlay or the reason why there is none, [`Overlay::flags`] builds with it,
+//! [`Program::command`] starts the result, and [`Report`] reads what the runtime reports.
+
+mod edits;
+mod report;
+mod source;
+mod toolchain;
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::Duration;
+use std::{fs, io};
+
+use serde_json::json;
+use tempfile::TempDir;
+
+pub(super) use report::{Place, Report, Stop};
+use toolchain::Toolchain;
+pub(super) use toolchain::{go, output_of};
+
+/// The real time after which the self-check counts as blocked. It needs a few milliseconds.
+const CHECK_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// The reason why programs can't run in virtual time here.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum Unavailable {
+    #[error(
+        "virtual time needs Go, but there is no `go` on the PATH; install it from https://go.dev/dl"
+    )]
+    NoGo,
+    #[error("virtual time needs Go, but `go env` fails: {0}")]
+    BrokenGo(String),
+    #[error("virtual time needs Linux (or WSL) or macOS on amd64 or arm64, but this Go is for {0}")]
+    Platform(String),
+    #[error("virtual time needs Go 1.{oldest} or later, but `go` on the PATH is 1.{0}", oldest = edits::OLDEST)]
+    OldGo(u32),
+    #[error(
+        "virtual time does not fit the file {file} of this Go 1.{minor}; it works with Go 1.22 to 1.26"
+    )]
+    Source { minor: u32, file: String },
+    #[error("virtual time does not compile with this Go: {0}")]
+    Build(String),
+    #[error("virtual time fails its self-check with this Go: a small program {0}")]
+    Check(&'static str),
+    #[error("virtual time can't use the temporary folder: {0}")]
+    Folder(#[from] io::Error),
+}
+
+/// The files that a build sees in place of the real ones.
+pub(super) struct Overlay {
+    /// The version of Go, such as `go1.26.3`.
+    pub(super) go_version: String,
+    folder: TempDir,
+    /// The contents by path. `None` hides a file.
+    pub(super) files: BTreeMap<PathBuf, Option<String>>,
+}
+
+/// A program that was built with the overlay.
+pub(super) struct Program {
+    pub(super) path: PathBuf,
+    /// The folders of third-party packages. Their mutexes are free, so that a logger does not change a run.
+    pub(super) libraries: Vec<PathBuf>,
+}
+
+impl Overlay {
+    /// Returns the overlay for the Go on the `PATH`, if every edit applies and a small program repeats exactly.
+    pub(super) fn checked() -> Result<Self, Unavailable> {
+        let folder = temporary_folder()?;
+        let toolchain = Toolchain::find(folder.path())?;
+        let Toolchain {
+            system,
+            architecture,
+            ..
+        } = &toolchain;
+        if !matches!(
+            (&**system, &**architecture),
+            ("linux" | "darwin", "amd64" | "arm64")
+        ) {
+            return Err(Unavailable::Platform(format!("{system}/{architecture}")));
+        }
+        let minor = toolchain.minor();
+        if minor < edits::OLDEST {
+            return Err(Unavailable::OldGo(minor));
+        }
+        let files = edits::apply(
+            &toolchain.root.join("src"),
+            minor,
+            &format!("{system}_{architecture}"),
+        )?;
+        let overlay = Self {
+            go_version: toolchain.version,
+            folder,
+            files: files
+                .into_iter()
+                .map(|(path, text)| (path, Some(text)))
+                .collect(),
+        };
+        overlay.check()?;
+        Ok(overlay)
+    }
+
+    /// Returns a temporary folder, which is removed with the overlay.
+    pub(super) fn folder(&self) -> &Path {
+        self.folder.path()
+    }
+
+    /// Adds one of the program's own files. A loop that spins in any other file stops the clock.
+    pub(super) fn add_source(&mut self, path: &Path, text: &str) {
+        let text = text.trim_start_matches('\u{feff}');
+        let counted = source::with_counted_loops(text);
+        let real = path.canonicalize().unwrap_or_else(|_| path.into());
+        // Without this directive, the compiler's errors would name the copy.
+        let text = format!(
+            "//line {}:1\n{}",
+            real.display(),
+            counted.as_deref().unwrap_or(text)
+        );
+        self.files.insert(path.into(), Some(text));
+    }
+
+    /// Writes the copies, and returns the flags for `go build` or `go test -c`.
+    pub(super) fn flags(&self) -> io::Result<[OsString; 4]> {
+        let mut replaced = BTreeMap::new();
+        for (number, (path, text)) in self.files.iter().enumerate() {
+            let mut copy = PathBuf::new();
+            if let Some(text) = text {
+                copy = self.folder().join(format!("{number}.go"));
+                fs::write(&copy, text)?;
+            }
+            replaced.insert(path.to_string_lossy(), copy.to_string_lossy().into_owned());
+        }
+        let list = self.folder().join("overlay.json");
+        fs::write(&list, json!({ "Replace": replaced }).to_string())?;
+        // Tracebacks need no debug information, and linking it takes time.
+        Ok([
+            "-tags=faketime".into(),
+            "-ldflags=-w".into(),
+            "-overlay".into(),
+            list.into(),
+        ])
+    }
+
+    fn check(&self) -> Result<(), Unavailable> {
+        let folder = self.folder().join("check");
+        fs::create_dir(&folder)?;
+        fs::write(folder.join("go.mod"), include_str!("check/go.mod"))?;
+        fs::write(folder.join("main.go"), include_str!("check/main.go"))?;
+        output_of(go(&folder).arg("build").args(self.flags()?)).map_err(|errors| {
+            Unavailable::Build(errors.lines().next().unwrap_or_default().trim().into())
+        })?;
+        let program = Program {
+            path: folder.join("check"),
+            libraries: Vec::new(),
+        };
+        let first = results(&program, 1, &[])?;
+        if first != results(&program, 1, &[])? {
+            return Err(Unavailable::Check("does not repeat"));
+        }
+        if first != results(&program, 1, &["print"])? {
+            return Err(Unavailable::Check("behaves differently when it prints"));
+        }
+        let second = results(&program, 2, &[])?;
+        if first.iter().zip(&second).any(|(one, other)| one == other) {
+            return Err(Unavailable::Check("ignores its seed"));
+        }
+        Ok(())
+    }
+}
+
+impl Program {
+    /// Returns the command for one run, which the runtime stops after `timeout_seconds` of virtual time.
+    pub(super) fn command(&self, seed: u64, timeout_seconds: u64) -> Command {
+        let mut libraries = OsString::new();
+        for folder in &self.libraries {
+            libraries.extend([folder.as_os_str(), "/\n".as_ref()]);
+        }
+        let mut command = Command::new(&self.path);
+        command
+            .env("RAFTARIUM_SEED", seed.to_string())
+            .env("RAFTARIUM_TIMEOUT_SECONDS", timeout_seconds.to_string())
+            .env("RAFTARIUM_MODULES", libraries)
+            .envs([
+                ("GOMAXPROCS", "1"),
+                ("GODEBUG", "asyncpreemptoff=1"),
+                ("GOGC", "300"),
+                ("GOMEMLIMIT", "1500MiB"),
+            ]);
+        command
+    }
+}
+
+/// Returns a folder that is removed when it is dropped.
+pub(super) fn temporary_folder() -> io::Result<TempDir> {
+    TempDir::with_prefix("raftarium-go-")
+}
+
+/// Runs the self-check's program, and returns its results and its fingerprint.
+fn results(program: &Program, seed: u64, arguments: &[&str]) -> Result<Vec<Vec<u8>>, Unavailable> {
+    let mut command = program.command(seed, 3_600);
+    command.args(arguments);
+    let (mut results, mut waited) = (Vec::new(), Duration::ZERO);
+    let is_blocked = || {
+        waited += report::CANCEL_INTERVAL;
+        waited > CHECK_TIMEOUT
+    };
+    let (report, status) = Report::of(command, is_blocked, |line, _| {
+        results.extend(line.strip_prefix(b"result").map(<[u8]>::to_vec));
+        Ok(())
+    })?;
+    let fingerprint = report.fingerprint.filter(|_| status.success());
+    let fingerprint = fingerprint.ok_or(Unavailable::Check("does not run to its end"))?;
+    results.push(fingerprint.to_le_bytes().into());
+    Ok(results)
+}

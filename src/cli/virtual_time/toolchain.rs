@@ -1,0 +1,93 @@
+//! Runs the `go` on the `PATH`, without the network.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use serde::Deserialize;
+
+use super::Unavailable;
+
+/// The maximum number of lines of Go's errors that are shown.
+const LINES_MAX: usize = 30;
+
+/// The values of `go env`.
+#[derive(Deserialize)]
+pub(super) struct Toolchain {
+    #[serde(rename = "GOVERSION")]
+    pub(super) version: String,
+    #[serde(rename = "GOROOT")]
+    pub(super) root: PathBuf,
+    #[serde(rename = "GOOS")]
+    pub(super) system: String,
+    #[serde(rename = "GOARCH")]
+    pub(super) architecture: String,
+}
+
+impl Toolchain {
+    pub(super) fn find(folder: &Path) -> Result<Self, Unavailable> {
+        let mut command = go(folder);
+        command.env_remove("GOFLAGS").args([
+            "env",
+            "-json",
+            "GOVERSION",
+            "GOROOT",
+            "GOOS",
+            "GOARCH",
+        ]);
+        let output = command.output().map_err(|error| match error.kind() {
+            ErrorKind::NotFound => Unavailable::NoGo,
+            _ => Unavailable::BrokenGo(error.to_string()),
+        })?;
+        serde_json::from_slice(&output.stdout).map_err(|_| {
+            Unavailable::BrokenGo(String::from_utf8_lossy(&output.stderr).trim().into())
+        })
+    }
+
+    /// Returns 26 for Go 1.26.3. Before Go 1.16, `go env` prints no version, which counts as 1.15.
+    pub(super) fn minor(&self) -> u32 {
+        let (_, rest) = self.version.split_once("go1.").unwrap_or_default();
+        let digits: String = rest.chars().take_while(char::is_ascii_digit).collect();
+        digits.parse().unwrap_or(15)
+    }
+}
+
+/// Returns the command `go`, with the user's settings overridden where they could reach the network or change a file.
+pub(in crate::cli) fn go(folder: &Path) -> Command {
+    let mut command = Command::new("go");
+    command.current_dir(folder).env("PWD", folder).envs([
+        ("CGO_ENABLED", "0"),
+        ("GO111MODULE", "on"),
+        // `GOFLAGS` must not be empty, or Go would use the flags that the user saved with `go env -w`.
+        ("GOFLAGS", "-buildvcs=false"),
+        ("GONOPROXY", "none"),
+        ("GOPROXY", "off"),
+        ("GOSUMDB", "off"),
+        ("GOTOOLCHAIN", "local"),
+        ("GOWORK", "off"),
+    ]);
+    command
+        .env_remove("GOOS")
+        .env_remove("GOARCH")
+        .stdin(Stdio::null());
+    command
+}
+
+/// Runs Go, and returns its output. The error has the first lines of its standard error, indented.
+pub(in crate::cli) fn output_of(go: &mut Command) -> Result<String, String> {
+    let output = go.output().map_err(|error| format!("    {error}"))?;
+    if output.status.success() {
+        return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
+    }
+    let errors = String::from_utf8_lossy(&output.stderr);
+    let lines = errors.lines().filter(|line| !line.starts_with("# "));
+    let lines: Vec<_> = lines
+        .take(LINES_MAX)
+        .map(|line| format!("    {line}"))
+        .collect();
+    Err(if lines.is_empty() {
+        format!("    {}", output.status)
+    } else {
+        lines.join("\n")
+    })
+}
