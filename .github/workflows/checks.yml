@@ -20,6 +20,12 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.12"
+      # The Go for virtual time. The next one replaces it on the PATH.
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache: false
+      - run: echo "RAFTARIUM_RECENT_GO=$(command -v go)" >> "$GITHUB_ENV"
       # The oldest Go that the starter and the adapter for MIT's lab support.
       - uses: actions/setup-go@v6
         with:

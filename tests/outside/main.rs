@@ -8,6 +8,8 @@ mod course_processes;
 mod error_texts;
 mod example;
 mod export;
+#[cfg(unix)]
+mod go_test;
 mod grading;
 mod http_store;
 mod ignored;

@@ -60,6 +60,11 @@ const MDBOOK: Tool = Tool {
 /// The version of Ruff, which lints and formats Python.
 const RUFF_VERSION: &str = "0.17.5";
 
+/// The version of Go with which virtual time is tested. The other checks use the Go on the PATH, which may be older.
+const RECENT_GO_VERSION: &str = "1.26";
+/// The variable that names the `go` for those tests.
+pub(crate) const RECENT_GO_VARIABLE: &str = "RAFTARIUM_RECENT_GO";
+
 /// Installs the compiler's standard library for wasm, if it is missing.
 pub(crate) fn wasm_target() -> Outcome {
     let _alone = alone("toolchain")?;
@@ -114,6 +119,51 @@ pub(crate) fn ruff() -> Result<Command, Failure> {
             .arg(format!("ruff=={RUFF_VERSION}")))?;
     }
     Ok(ruff())
+}
+
+/// Returns the path of the `go` for virtual time. It is installed from conda-forge if necessary, since Debian's is older.
+pub(crate) fn recent_go() -> Result<PathBuf, Failure> {
+    if let Some(named) = env::var_os(RECENT_GO_VARIABLE) {
+        return Ok(named.into());
+    }
+    let folder = cargo_home().join(format!("raftarium-tools/go-{RECENT_GO_VERSION}"));
+    let installed = folder.join("bin/go");
+    let is_recent = |go: &PathBuf| {
+        let version = output_of(command(go).arg("version").env("GOTOOLCHAIN", "local"));
+        version.is_some_and(|version| version.contains(&format!(" go{RECENT_GO_VERSION}.")))
+    };
+    if let Some(go) = which::which("go")
+        .into_iter()
+        .chain([installed.clone()])
+        .find(is_recent)
+    {
+        return Ok(go);
+    }
+    let missing = || {
+        Failure::new(
+            format!(
+                "Go {RECENT_GO_VERSION} was not found, and could not be installed with micromamba, mamba or conda"
+            ),
+            format!(
+                "get it from https://go.dev/dl, and set {RECENT_GO_VARIABLE} to the path of its bin/go"
+            ),
+        )
+    };
+    let installer = ["micromamba", "mamba", "conda"]
+        .into_iter()
+        .find_map(|name| which::which(name).ok());
+    let mut install = command(installer.ok_or_else(missing)?);
+    announce(&format!(
+        "installing Go {RECENT_GO_VERSION} into {} (once, for all checkouts)",
+        folder.display()
+    ));
+    install
+        .args(["create", "--quiet", "--yes", "--override-channels"])
+        .args(["--channel", "conda-forge", "--prefix"])
+        .arg(&folder)
+        .arg(format!("go-nocgo={RECENT_GO_VERSION}"));
+    run(&mut install).map_err(|_| missing())?;
+    Ok(installed)
 }
 
 /// Returns the tools' `bin` folders, to be added to the PATH.

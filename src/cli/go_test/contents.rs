@@ -41,7 +41,7 @@ impl Contents {
     }
 
     pub(super) fn write(&self, top: &Path) -> io::Result<()> {
-        fs::create_dir(top)?;
+        fs::create_dir_all(top)?;
         self.0.iter().try_for_each(|(name, bytes)| match bytes {
             Some(bytes) => fs::write(top.join(name), bytes),
             None => fs::create_dir(top.join(name)),

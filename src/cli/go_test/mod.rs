@@ -44,7 +44,7 @@ pub(super) struct Options {
     /// Run each test with this one seed, and show its output.
     #[arg(long, value_name = "N", conflicts_with = "seeds", value_parser = number_in(0..=SEED_MAX))]
     seed: Option<u64>,
-    /// Stop at the first failure.
+    /// Stop at the first run that fails or is undecided.
     #[arg(long)]
     fail_fast: bool,
     /// Fail a test that has not ended after this much virtual time.
@@ -131,6 +131,7 @@ fn prepare<'a>(
         program: package::build(&folder, &mut overlay)?,
         contents: Contents::read(&folder),
         path_prefix: format!("{}/", folder.parent().unwrap_or(&folder).display()),
+        folder,
         pattern: options.run.as_deref().unwrap_or("."),
         timeout_seconds: options.timeout,
         stop,
@@ -224,7 +225,7 @@ impl Campaign<'_> {
         summary
             .busy_loops
             .extend(loops.map(|line| line.replace(&runner.path_prefix, "")));
-        if options.fail_fast && row.failures > 0 {
+        if options.fail_fast && row.failures + row.undecided > 0 {
             runner.stop.store(true, Ordering::SeqCst);
         }
     }

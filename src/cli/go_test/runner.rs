@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use serde::Serialize;
 
 use super::contents::Contents;
-use crate::cli::virtual_time::{Place, Program, Report, Stop, temporary_folder};
+use crate::cli::virtual_time::{Program, Report, Stop, temporary_folder};
 
 /// The size of the excerpt from a run's output.
 const EXCERPT_LINES_MAX: usize = 6;
@@ -21,6 +21,8 @@ const PANIC_LINES_MAX: usize = 60;
 /// The built tests of a package.
 pub(super) struct Runner<'a> {
     pub(super) program: Program,
+    /// The canonical path of the package.
+    pub(super) folder: PathBuf,
     pub(super) contents: Contents,
     /// The start of the paths that is left out of messages.
     pub(super) path_prefix: String,
@@ -34,7 +36,7 @@ pub(super) struct Runner<'a> {
 pub(super) enum Outcome {
     Passed,
     Failed,
-    /// The run reached a limit that real time does not have.
+    /// The run reached a limit that real time does not have, or virtual time may have caused its failure.
     Undecided,
     NotJudged(Obstacle),
 }
@@ -71,7 +73,9 @@ impl Runner<'_> {
             return Err(format!("the tests can't be listed:\n    {}", lines.join("\n    ")).into());
         }
         let is_test = |line: &&str| {
-            line.starts_with("Test")
+            ["Test", "Example", "Fuzz"]
+                .iter()
+                .any(|kind| line.starts_with(kind))
                 && line
                     .chars()
                     .all(|next| next.is_alphanumeric() || next == '_')
@@ -121,7 +125,10 @@ impl Runner<'_> {
         keeps_files: bool,
     ) -> io::Result<Run> {
         let mut folder = temporary_folder()?;
-        let working = folder.path().join("run");
+        // Some tests look for a name such as `src` in the path of their folder.
+        let working = folder
+            .path()
+            .join(self.folder.strip_prefix("/").map_err(io::Error::other)?);
         self.contents.write(&working)?;
         let mut command = self.program.command(seed, self.timeout_seconds);
         command.args([argument, "-test.v", "-test.paniconexit0"]);
@@ -138,13 +145,18 @@ impl Runner<'_> {
                 out.write_all(line)
             },
         )?;
+        let mut excerpt = excerpt.lines(&self.path_prefix);
+        // The temporary folder has another name in each run.
+        for line in &mut excerpt {
+            *line = line.replace(&*working.to_string_lossy(), "$TMPDIR");
+        }
         let is_kept = keeps_files && self.contents.was_changed(&working);
         folder.disable_cleanup(is_kept);
         Ok(Run {
             seed,
             report,
             status,
-            excerpt: excerpt.lines(&self.path_prefix),
+            excerpt,
             kept: is_kept.then_some(working),
         })
     }
@@ -153,25 +165,24 @@ impl Runner<'_> {
 impl Run {
     pub(super) fn outcome(&self) -> Outcome {
         let report = &self.report;
+        // A loop that was slowed down may be a long computation, which would have ended soon in real time.
+        let failed = if report.busy_loops.is_empty() {
+            Outcome::Failed
+        } else {
+            Outcome::Undecided
+        };
         match report.stop {
             _ if report.has_read_processor_time => Outcome::NotJudged(Obstacle::ProcessorTime),
-            _ if report.has_failed_test => Outcome::Failed,
+            _ if report.has_failed_test => failed,
             Some(Stop::Outside) => Outcome::NotJudged(Obstacle::Outside),
             Some(Stop::Benchmark) => Outcome::NotJudged(Obstacle::Speed),
-            // The loop may be a long computation, which would have ended in real time.
-            Some(Stop::Timeout) if self.is_spinning() => Outcome::Undecided,
-            Some(Stop::Deadlock | Stop::Timeout) => Outcome::Failed,
+            Some(Stop::Deadlock | Stop::Timeout) => failed,
             Some(Stop::Stuck | Stop::Processor | Stop::Memory) => Outcome::Undecided,
             None if report.fingerprint.is_none() => Outcome::Undecided,
-            None if !self.status.success() => Outcome::Failed,
+            None if !self.status.success() => failed,
             None if report.has_skipped_test => Outcome::NotJudged(Obstacle::Skipped),
             None => Outcome::Passed,
         }
-    }
-
-    /// True if a loop was spinning when the run was stopped.
-    pub(super) fn is_spinning(&self) -> bool {
-        self.report.goroutines.keys().any(Place::is_spinning)
     }
 }
 

@@ -106,7 +106,7 @@ impl Row {
             .wrapping_add(run.report.fingerprint.unwrap_or(0));
     }
 
-    /// True if further seeds are not worth their time: the test can't be judged, or its first run reached a limit.
+    /// True if further seeds are not worth their time: the test can't be judged, or its first run is undecided.
     pub(super) fn is_closed(&self) -> bool {
         let has_obstacle = self
             .not_judged

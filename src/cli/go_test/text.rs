@@ -4,18 +4,32 @@ use std::cmp::Reverse;
 use std::io::{self, Write};
 
 use super::runner::{Obstacle, Run};
-use super::summary::{Example, Summary};
+use super::summary::Summary;
 use crate::cli::Exit;
-use crate::cli::virtual_time::Stop;
+use crate::cli::virtual_time::{Report, Stop};
 
 /// The maximum numbers of groups of goroutines that are shown, and of lines for each group.
 const GROUPS_MAX: usize = 8;
 const FRAMES_MAX: usize = 3;
+/// The maximum number of runs that are explained. An unfinished solution fails every test.
+const EXAMPLES_MAX: usize = 5;
 
 pub(super) const OUTSIDE: &str = "the tests start processes or use sockets, as the lab's tester does since 2026, but virtual time covers only one process; `raftarium judge --protocol mit` tests the Raft of such a lab";
 
 /// Returns the lines that explain why a run did not pass.
 pub(super) fn explanation(run: &Run, path_prefix: &str) -> Vec<String> {
+    let mut lines = ending(run);
+    lines.extend(goroutines(&run.report, path_prefix));
+    lines.extend(run.report.busy_loops.iter().map(|line| {
+        let line = line.replace(path_prefix, "");
+        format!(
+            "Slowing down the loop at {line} may have caused this. Make that loop sleep or end."
+        )
+    }));
+    lines
+}
+
+fn ending(run: &Run) -> Vec<String> {
     let report = &run.report;
     let elapsed = seconds(report.elapsed_us);
     let cause = match report.stop {
@@ -28,9 +42,6 @@ pub(super) fn explanation(run: &Run, path_prefix: &str) -> Vec<String> {
         ),
         None => return run.excerpt.clone(),
         Some(Stop::Deadlock) => format!("Deadlock after {elapsed}: every goroutine is blocked."),
-        Some(Stop::Timeout) if run.is_spinning() => {
-            format!("The test did not end in {elapsed} of virtual time, and a loop spins.")
-        }
         Some(Stop::Timeout) => format!("The test did not end in {elapsed} of virtual time."),
         Some(Stop::Stuck) => {
             "A goroutine ran for 3 s of processor time without waiting, so it probably spins."
@@ -49,6 +60,12 @@ pub(super) fn explanation(run: &Run, path_prefix: &str) -> Vec<String> {
         Vec::new()
     };
     lines.push(cause);
+    lines
+}
+
+/// Returns a line for each place where goroutines were at a stop, with the likely culprits first.
+fn goroutines(report: &Report, path_prefix: &str) -> Vec<String> {
+    let mut lines = Vec::new();
     // The goroutine that holds a lock began to wait at about the same time as the first one that wants the lock.
     let mut groups: Vec<_> = report.goroutines.iter().collect();
     let on_mutex = groups.iter().filter(|(place, _)| place.waits_for_mutex());
@@ -108,26 +125,22 @@ pub(super) fn print_end(run: &Run, out: &mut impl Write) -> io::Result<()> {
 }
 
 pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
-    for row in &summary.tests {
-        for (example, verb) in [
-            (&row.first_failure, "fails"),
-            (&row.first_undecided, "is undecided"),
-        ] {
-            if let Some(Example {
-                seed,
-                fingerprint,
-                explanation,
-                ..
-            }) = example
-            {
-                writeln!(
-                    out,
-                    "{} {verb} with seed {seed} (run {fingerprint:016x}):",
-                    row.name
-                )?;
-                writeln!(out, "    {}\n", explanation.join("\n    "))?;
-            }
-        }
+    let failures = summary
+        .tests
+        .iter()
+        .filter_map(|row| Some((&row.name, "fails", row.first_failure.as_ref()?)));
+    let undecided = summary
+        .tests
+        .iter()
+        .filter_map(|row| Some((&row.name, "is undecided", row.first_undecided.as_ref()?)));
+    let examples: Vec<_> = failures.chain(undecided).take(EXAMPLES_MAX).collect();
+    for (name, verb, example) in &examples {
+        let (seed, fingerprint) = (example.seed, example.fingerprint);
+        writeln!(
+            out,
+            "{name} {verb} with seed {seed} (run {fingerprint:016x}):"
+        )?;
+        writeln!(out, "    {}\n", example.explanation.join("\n    "))?;
     }
     print_table(summary, out)?;
     writeln!(
@@ -142,6 +155,9 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
     if summary.interrupted {
         writeln!(out, "Interrupted, so some runs are missing.")?;
     }
+    if summary.needs_outside() {
+        writeln!(out, "Some of {OUTSIDE}.")?;
+    }
     for line in &summary.busy_loops {
         writeln!(
             out,
@@ -155,11 +171,10 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
             "`--seeds {more}` looks for rarer failures. Only `go test -race` finds data races."
         )?;
     }
-    let examples = summary
-        .tests
+    let commands: Vec<_> = examples
         .iter()
-        .filter_map(|row| row.first_failure.as_ref().or(row.first_undecided.as_ref()));
-    let commands: Vec<_> = examples.map(|example| &*example.command).collect();
+        .map(|(_, _, example)| &*example.command)
+        .collect();
     if !commands.is_empty() {
         writeln!(
             out,

@@ -23,7 +23,7 @@ use std::{fs, io};
 use serde_json::json;
 use tempfile::TempDir;
 
-pub(super) use report::{Place, Report, Stop};
+pub(super) use report::{Report, Stop};
 use toolchain::Toolchain;
 pub(super) use toolchain::{go, output_of};
 

@@ -16,6 +16,8 @@ type Commands = Result<Vec<Command>, Failure>;
 const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_node::"];
 /// The modules that hold the tests that depend on real time.
 const REAL_TIME: &str = "real_time::";
+/// The module that holds the tests that need a Go with which virtual time works.
+const VIRTUAL_TIME: &str = "go_test::with_go::";
 
 /// Returns the commands that detect a broken change soonest.
 pub(super) fn quick() -> Commands {
@@ -43,7 +45,12 @@ pub(super) fn lint_page() -> Commands {
 
 pub(super) fn lint_go() -> Commands {
     /// The folders whose Go code builds by itself.
-    const MODULES: [&str; 2] = ["src/cli/new/go", "src/cli/judge/mit/go"];
+    const MODULES: [&str; 4] = [
+        "src/cli/new/go",
+        "src/cli/judge/mit/go",
+        "src/cli/virtual_time/check",
+        "tests/outside/go_test/cases",
+    ];
     // The status of `gofmt -l` is 0 even if it lists files.
     let mut gofmt = command("gofmt");
     gofmt.args(["-l", "src", "tests"]);
@@ -109,11 +116,20 @@ pub(super) fn native() -> Command {
     cargo_with("test --locked --no-fail-fast")
 }
 
-/// Returns the command for the tests in the modules of one language, except those that depend on real time.
+/// Returns the command for the tests in the modules of one language, except those that depend on real time or
+/// need a recent Go.
 pub(super) fn with_language(modules: &str) -> Command {
     let mut cargo = ignored_tests();
-    cargo.args([modules, "--skip", REAL_TIME]);
+    cargo.args([modules, "--skip", REAL_TIME, "--skip", VIRTUAL_TIME]);
     cargo
+}
+
+pub(super) fn virtual_time() -> Commands {
+    let mut cargo = ignored_tests();
+    cargo
+        .arg(VIRTUAL_TIME)
+        .env(setup::RECENT_GO_VARIABLE, setup::recent_go()?);
+    Ok(vec![cargo])
 }
 
 /// Returns the command for the tests in real time that need one language.

@@ -144,6 +144,15 @@ pub(super) const CHECKS: &[Check] = &[
         commands: || Ok(vec![commands::with_language("with_go::")]),
     },
     Check {
+        name: "virtual-time",
+        about: "native tests that need Go 1.26",
+        tier: Tier::Second,
+        lane: Lane::Compiler,
+        needs: &[],
+        after: &[],
+        commands: commands::virtual_time,
+    },
+    Check {
         name: "native-python",
         about: "native tests that need Python",
         tier: Tier::Second,

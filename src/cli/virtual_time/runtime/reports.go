@@ -39,7 +39,13 @@ func vtFindLibrary() {
 }
 
 func vtLine(pc uintptr) (string, int32) {
-	return funcline1(findfunc(pc), pc, false)
+	function := findfunc(pc)
+	file, line := funcline1(function, pc, false)
+	if line == 0 && function.valid() {
+		// The compiler gives no line to a loop that it has reduced to a jump.
+		line = function.startLine
+	}
+	return file, line
 }
 
 // vtIsProgramCode is false for the standard library and for other people's modules, such as loggers.

@@ -85,7 +85,7 @@ func vtNext(nextTimer int64) *g {
 }
 
 func vtCreated(gp *g) {
-	isProgram := vt.isOn && !isSystemGoroutine(gp, true)
+	isProgram := vt.isOn && !isSystemGoroutine(gp, false)
 	gp.vt = vtGoroutine{isProgram: isProgram, needsTurn: isProgram, since: faketime}
 }
 
