@@ -69,6 +69,8 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
     ("runtime/time.go", 23..=u32::MAX, &[Begin("(ts *timers) check", HOLD_TIMERS)]),
     ("runtime/debug.go", ALL, &[Begin("GOMAXPROCS", "n = 0"), Begin("NumCPU", "return vtCores")]),
     ("runtime/mgc.go", ALL, &[Begin("GC", IN_RUNTIME), Begin("gcStart", IN_RUNTIME)]),
+    // Waiting for the collector's goroutine in this way would start a second thread.
+    ("runtime/mgc.go", 22..=22, &[Replace("notetsleepg(&work.bgMarkReady, -1)", "for gcBgMarkWorkerPool.empty() { Gosched() }")]),
     // The scavenger would add timers, depending on how much was allocated.
     ("runtime/mgcscavenge.go", ALL, &[Begin("(s *scavengerState) wake", "return")]),
     // The goroutine that waits for signals would keep its turn forever.

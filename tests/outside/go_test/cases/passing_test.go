@@ -108,6 +108,14 @@ func TestPassGarbageIsCollected(t *testing.T) {
 	}
 }
 
+func TestPassOnOneThread(t *testing.T) {
+	runtime.GOMAXPROCS(4)
+	runtime.GC()
+	if threads, _ := runtime.ThreadCreateProfile(nil); threads != 1 {
+		t.Fatal(threads)
+	}
+}
+
 func TestPassWithBusyLoops(t *testing.T) {
 	var dead int32
 	stop := make(chan bool)
