@@ -165,7 +165,7 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
         )?;
     }
     if summary.exit() == Exit::Clean {
-        let more = (summary.seeds.end - summary.seeds.start).max(10) * 10;
+        let more = ((summary.seeds.end - summary.seeds.start) * 10).clamp(100, super::SEEDS_MAX);
         writeln!(
             out,
             "`--seeds {more}` looks for rarer failures. Only `go test -race` finds data races."
