@@ -149,10 +149,10 @@ pub(crate) fn recent_go() -> Result<PathBuf, Failure> {
             ),
         )
     };
-    let installer = ["micromamba", "mamba", "conda"]
+    let conda = ["micromamba", "mamba", "conda"]
         .into_iter()
         .find_map(|name| which::which(name).ok());
-    let mut install = command(installer.ok_or_else(missing)?);
+    let mut install = command(conda.ok_or_else(missing)?);
     announce(&format!(
         "installing Go {RECENT_GO_VERSION} into {} (once, for all checkouts)",
         folder.display()

@@ -148,7 +148,9 @@ impl Runner<'_> {
         let mut excerpt = excerpt.lines(&self.path_prefix);
         // The temporary folder has another name in each run.
         for line in &mut excerpt {
-            *line = line.replace(&*working.to_string_lossy(), "$TMPDIR");
+            *line = line
+                .replace(&*working.to_string_lossy(), "$TMPDIR")
+                .replace(&self.path_prefix, "");
         }
         let is_kept = keeps_files && self.contents.was_changed(&working);
         folder.disable_cleanup(is_kept);
@@ -215,11 +217,7 @@ impl Excerpt {
     fn lines(&self, path_prefix: &str) -> Vec<String> {
         let text = |line: &Vec<u8>| String::from_utf8_lossy(line).trim().to_owned();
         let Some(first) = self.panic.first().map(text) else {
-            return self
-                .last
-                .iter()
-                .map(|line| text(line).replace(path_prefix, ""))
-                .collect();
+            return self.last.iter().map(text).collect();
         };
         // Go prints the message of a fatal error before the end is reported, and that of a panic afterwards.
         let message = if first.is_empty() {

@@ -136,7 +136,7 @@ fn deadlocks_and_crashes_fail_with_their_lines() {
         ("Panic", line_of("panics")),
         ("Panic", "index out of range".into()),
         ("Unlock", "unlock of unlocked mutex".into()),
-        ("Exit", "apply out of order".into()),
+        ("Exit", "apply out of order, see $TMPDIR".into()),
     ] {
         let row = row(&summary, &format!("TestFail{test}"));
         assert!(

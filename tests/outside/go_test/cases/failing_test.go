@@ -60,7 +60,7 @@ func TestFailUnlock(t *testing.T) {
 }
 
 func TestFailExit(t *testing.T) {
-	log.Fatal("apply out of order")
+	log.Fatal("apply out of order, see ", os.TempDir())
 }
 
 func TestLimitSpin(t *testing.T) {
