@@ -44,8 +44,7 @@ fn ending(run: &Run) -> Vec<String> {
         Some(Stop::Deadlock) => format!("Deadlock after {elapsed}: every goroutine is blocked."),
         Some(Stop::Timeout) => format!("The test did not end in {elapsed} of virtual time."),
         Some(Stop::Stuck) => {
-            "A goroutine ran for 3 s of processor time without waiting, so it probably spins."
-                .into()
+            "A goroutine spun or computed for 3 s of processor time, without ever waiting.".into()
         }
         Some(Stop::Processor) => {
             format!("The run used 60 s of processor time for {elapsed} of virtual time.")
