@@ -168,6 +168,11 @@ pub(super) fn apply(
             text.into(),
         );
     }
+    // Go's cache ignores where Go is installed, but keeps the paths of replaced files. The runtime recognises the
+    // library by its path, so two installations must not share these files.
+    for text in files.values_mut() {
+        text.extend(["\n// ", &library.to_string_lossy(), "\n"]);
+    }
     Ok(files)
 }
 
