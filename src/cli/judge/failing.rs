@@ -64,10 +64,10 @@ pub(super) fn print_all(failures: &[Failing], subject: &str, lines: usize, text:
     for failing in ranked {
         match kinds
             .iter_mut()
-            .find(|(first, _)| first.failure.is_like(&failing.failure))
+            .find(|(first, _)| first.failure.shares_cause(&failing.failure))
         {
             Some((first, others)) => {
-                others.extend((failing.seed != first.seed).then_some(failing.seed))
+                others.extend((failing.seed != first.seed).then_some(failing.seed));
             }
             None => kinds.push((failing, BTreeSet::new())),
         }
@@ -131,25 +131,27 @@ impl Failing {
     }
 
     /// Prints the failure of a named test, with its rule and its story.
-    fn print_test(&self, test: &Test, lines: usize, text: &mut Text) {
+    fn print_test(&self, named: &Test, lines: usize, text: &mut Text) {
         let last_line = text.height() + lines;
         text.line("");
         text.wrap(
             2,
             &format!(
                 "{}: {}",
-                text.paint(BAD, &format!("test {} fails", test.name)),
+                text.paint(BAD, &format!("test {} fails", named.name)),
                 self.failure.title
             ),
         );
-        text.wrap(
-            4,
-            &format!(
-                "  {} {}",
-                text.paint(LABEL, &format!("rule {}:", test.rule)),
-                test.rule_text()
-            ),
-        );
+        if !self.failure.is_at_start {
+            text.wrap(
+                4,
+                &format!(
+                    "  {} {}",
+                    text.paint(LABEL, &format!("rule {}:", named.rule)),
+                    named.rule_text()
+                ),
+            );
+        }
         for step in self.failure.steps.iter().rev().skip(1).rev() {
             text.wrap(13, &format!("  {:>9}  {}", seconds(step.at_us), step.text));
         }
@@ -227,7 +229,14 @@ impl Failing {
                     4,
                     &format!("  {heading} of {} on standard error:", nodes.join(", ")),
                 );
-                for line in &lines[skipped..] {
+                // Only Python prints the error and the innermost frames last.
+                let keeps_end =
+                    self.tracebacks.is_empty() || lines[0].contains("most recent call last");
+                for line in if keeps_end {
+                    &lines[skipped..]
+                } else {
+                    &lines[..lines.len() - skipped]
+                } {
                     part.wrap(6, &format!("    {line}"));
                 }
                 part

@@ -21,7 +21,18 @@ pub(super) fn wrong_answer(timeline: &Timeline, failure: &Failure) -> Option<Dia
             operation.ended_us?,
         )
     }) {
-        return Some(Diagnosis::certain(Cause::AnswersByIndex, clue));
+        // A correct replica may pass such a request on to the new leader.
+        let forwards = run.messages.iter().any(|message| {
+            message.from < run.nodes.len() && crate::inferred::is_client_request(message)
+        });
+        let mut diagnosis = Diagnosis::certain(Cause::AnswersByIndex, clue);
+        diagnosis.causes.extend(
+            failure
+                .causes
+                .iter()
+                .filter(|&&cause| forwards && cause != Cause::AnswersByIndex),
+        );
+        return Some(diagnosis);
     }
     // Only a stage requires complete reports, and checks each acknowledgement against them.
     let stage = run.stage?;

@@ -1,15 +1,12 @@
 //! Checks that the votes and the leaders of a stage rest on messages, and not only on reports.
 
+use super::elections::NOT_ELECTED;
 use super::{Change, Checker, Role, Rule, Verdict};
-use crate::failure::Cause;
+use crate::failure::{Act, Breach, Cause, Objection};
 
 const VOTES_UNASKED: Rule = Rule {
-    title: "voted without being asked",
+    breach: Breach::VotesUnasked,
     cause: Cause::VotesNotRequested,
-};
-const LEADS_UNHEARD: Rule = Rule {
-    title: "leads without a majority",
-    cause: Cause::VotesMiscounted,
 };
 
 impl Checker {
@@ -40,8 +37,11 @@ impl Checker {
             return self.broken(
                 &VOTES_UNASKED,
                 *when,
-                &format!("voted for {name} in term {term}"),
-                &format!("no message from {name} had reached it"),
+                Act::Voted {
+                    candidate: Some(name.clone()),
+                    term,
+                },
+                Objection::Unheard(name.clone()),
             );
         }
         let is_heard =
@@ -50,10 +50,10 @@ impl Checker {
             && let Some(heard) = self.minority(|node, _| is_heard(node))
         {
             return self.broken(
-                &LEADS_UNHEARD,
+                &NOT_ELECTED,
                 *when,
-                &format!("became the leader of term {term}"),
-                &format!("it had heard only {heard} in that election, counting itself"),
+                Act::BecameLeader { term },
+                Objection::FewHeard(heard),
             );
         }
         Ok(())

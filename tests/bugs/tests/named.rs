@@ -4,15 +4,7 @@ use bugs::{Bug, Variant};
 use raftarium_judge::stages::named::Test;
 
 /// Only the random runs of their stages find these bugs.
-const UNCAUGHT: &[&str] = &[
-    "term-falls",
-    "voter-has-no-timer",
-    "commit-by-most-common-index",
-    "cas-ignores-batch",
-    "session-expires-early",
-    "snapshot-drops-later-entries",
-    "snapshot-never-resent",
-];
+const UNCAUGHT: &[&str] = &["cas-ignores-batch", "session-expires-early"];
 
 #[test]
 fn the_correct_node_fails_no_test_and_reaches_nine_in_ten() {

@@ -52,17 +52,17 @@ export const layout = css`
     display: flex;
     gap: 0.5rem 1rem;
     align-items: center;
-    height: 2.5rem;
+    min-height: 2.5rem;
     font-size: 0.8125rem;
   }
   .line > * {
     flex: 0 1 auto;
-    max-height: 100%;
-    overflow: auto;
   }
   .line > .status {
-    flex: 1 1 auto;
+    flex: 1 1 0;
     min-width: 20%;
+    max-height: 2.5rem;
+    overflow: auto;
   }
   .line > raft-partition {
     flex: none;
@@ -112,12 +112,14 @@ export const layout = css`
     .line {
       z-index: 2;
       height: 0;
+      min-height: 0;
       margin-block-end: -0.5rem;
       align-items: start;
       overflow: visible;
       pointer-events: none;
     }
-    .line > * {
+    .line > *,
+    .line > .status {
       max-height: none;
       margin-block-start: 0.25rem;
       /* A font may be taller than its line, which should not cause scrolling. */
@@ -130,7 +132,7 @@ export const layout = css`
       max-width: 30%;
       text-align: end;
     }
-    .line:has(> .status:not(:empty)) > raft-situation {
+    .line:has(> .status:not(:empty, [data-quiet])) > raft-situation {
       opacity: 0;
     }
     /* Only the ring has empty corners, so in other views the line needs its own space. */
@@ -192,6 +194,22 @@ export const layout = css`
   [data-comparing] ~ :is(raft-client-form, raft-timeline) {
     display: none;
   }
+  /* The parts that load later get their room at once, so that the stage does not jump. */
+  raft-timeline:not(:defined) {
+    height: 80px;
+  }
+  :is(raft-client-form, raft-scenario-bar, raft-view-menu):not(:defined) {
+    height: var(--_target);
+  }
+  raft-transport:not(:defined) {
+    height: calc(var(--_target) + 4px);
+  }
+  /* At these widths the form needs a second line. */
+  @container (56rem <= width < 78rem) {
+    .sided > raft-client-form {
+      min-height: calc(2 * var(--_target) + 0.375rem);
+    }
+  }
   /* The comparison is a dialog, so it takes no room in the layout. */
   raft-compare {
     position: absolute;
@@ -247,6 +265,14 @@ export const layout = css`
     display: block;
     min-height: 1.45em;
   }
+  .cluster.full > .line > .status[data-quiet] {
+    position: absolute;
+    width: 1px;
+    min-width: 0;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
   .status {
     color: var(--_muted);
     overflow-wrap: anywhere;
@@ -276,7 +302,7 @@ export const layout = css`
   .cluster.guided {
     position: relative;
     display: grid;
-    grid-template: minmax(auto, 1fr) auto minmax(min(13rem, 40dvh), auto) / minmax(0, 1fr);
+    grid-template: minmax(auto, 1fr) max-content minmax(min(13rem, 40dvh), auto) / minmax(0, 1fr);
     gap: 0;
     padding: 0;
     border-radius: 0;
@@ -293,10 +319,15 @@ export const layout = css`
     grid-area: 3 / 1;
   }
   /* A page of the lessons covers the guide, which stays at its current step. */
-  .guided:has(> raft-lessons) > :not(raft-lessons, .banner) {
+  .guided[data-covered] > :not(raft-lessons, .banner),
+  .guided[data-compares] > :is(raft-stage, raft-guide-bar) {
     display: none;
   }
-  .cluster.guided:has(> raft-lessons) {
+  .cluster.guided[data-compares] raft-guide {
+    grid-area: 1 / 1;
+    border: 0;
+  }
+  .cluster.guided:is([data-covered], [data-compares]) {
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .guided raft-stage {
@@ -304,50 +335,28 @@ export const layout = css`
     border: 0;
     border-radius: 0;
   }
-  /* The swap button is needed only where the ring and the logs do not both fit, as on a small
-     phone. */
-  .swap:has(+ raft-stage[data-complete]) {
-    display: none;
-  }
-  .swap {
-    position: absolute;
-    z-index: 2;
-    inset: 0.5rem 0.5rem auto auto;
-    font-size: 0.875rem;
-  }
-  @container (min-width: 36rem) {
-    .swap {
-      display: none;
-    }
-  }
   .guided raft-guide-bar {
     grid-area: 2 / 1;
     width: calc(100% - 16px);
-    /* The empty bar is as high as the bar with its form, so that the ring does not move when the form appears. */
-    min-height: calc(min(max(2.5rem, var(--_target)), 48px) + min(1rem, 16px) + 2px);
     margin: 0 8px;
   }
-  .guided raft-guide-bar[empty] {
+  .cluster.guided raft-guide-bar[empty] {
+    margin-block: 0;
+    padding: 0;
+    border: 0;
     visibility: hidden;
   }
   @container ${NARROW} {
     /* The stage gets this height, or its own minimum height if that is larger. */
-    .guided:not(:has(> raft-lessons))::before {
+    .guided:not([data-covered], [data-compares])::before {
       content: "";
       grid-area: 1 / 1;
       min-height: max(200px, min(14rem, 29dvh));
     }
-    /* A phone has no spare room for the bar, so outside a task the bar overlays the bottom of
-       the stage. */
-    .guided raft-guide-bar:not([needed]) {
-      z-index: 2;
-      grid-area: 1 / 1;
-      align-self: end;
-    }
   }
   @container ${WIDE} {
     .cluster.guided {
-      grid-template: minmax(0, 1fr) auto / min(25.5rem, 45%) minmax(0, 1fr);
+      grid-template: minmax(auto, 1fr) max-content / min(25.5rem, 45%) minmax(0, 1fr);
     }
     .guided raft-guide {
       grid-area: 1 / 1 / 3 / 2;

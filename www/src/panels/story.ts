@@ -203,10 +203,13 @@ export class RaftStory extends Part {
     if (!story) {
       return html`<p>${run.scenario.story}</p>`;
     }
+    // The steps name the replicas and times of their own seed.
+    if (storySeed(run) !== undefined) {
+      return nothing;
+    }
     const { steps, came, moments } = story;
-    // With another seed, or after the user has acted, the steps may not be true, so none is marked
-    // as reached.
-    const isAccurate = storySeed(run) === undefined && !this.#isChanged(run);
+    // After the user has acted, the steps may not be true, so none is marked as reached.
+    const isAccurate = !this.#isChanged(run);
     return html`<ol class="steps" aria-label=${words.step_by_step}>
       ${steps.map((step, at) => {
         const now = isAccurate && at === came - 1;

@@ -11,6 +11,7 @@ import {
   replica,
   runFor,
   send,
+  showAllActions,
   speedUp,
   storesOf,
   test,
@@ -38,6 +39,7 @@ test("a corrupt disk: the replica comes back with an empty one, as a new replica
   await clickOnStage(cluster, victim);
   await expect(cluster.getByRole("menuitem", { name: "Restart" })).toHaveCount(0);
   // A replica that has lost its promises must not be taken for the old one.
+  await showAllActions(cluster);
   const empty = cluster.getByRole("menuitem", { name: "Give it an empty disk" });
   await expect(empty).toBeDisabled();
   await expect(empty).toHaveAccessibleDescription(/^Not now: R\d is a member/);
@@ -49,6 +51,7 @@ test("a corrupt disk: the replica comes back with an empty one, as a new replica
   await expect(replica(cluster, victim)).toHaveAccessibleName(/crashed/);
   const gone = told(cluster, `R${victim} gets an empty disk: it is a new replica now.`);
   await clickOnStage(cluster, victim);
+  await showAllActions(cluster);
   await expect(empty).toBeEnabled();
   await choose(cluster, "Give it an empty disk");
   await expect(gone).toBeAttached();
@@ -76,6 +79,7 @@ test("a stalled clock shows it, and starts no election", async ({ page }) => {
   await expect(told(cluster, `R${sleeper}'s clock stalls for 1.00 s.`)).toBeAttached();
   await clickOnStage(cluster, sleeper);
   await page.keyboard.press("Escape");
+  await cluster.getByText("Fields", { exact: true }).click();
   await expect(cluster.locator("raft-inspector").getByText(/^stalled until/)).toBeVisible();
   await runFor(cluster, 1_100_000);
   await expect(replica(cluster, sleeper)).not.toHaveAccessibleName(/clock is stalled/);

@@ -337,3 +337,21 @@ test("a named test has its claim and its rule, and has not passed if it was not 
   await open(page, { ...run, test: { ...named, status: "not_reached", reason: "n1 slept" } });
   await expect(page.locator(".verdict")).toContainText(/Not reached.*n1 slept\./s);
 });
+
+test("possible causes have a line each, and a doubt is a sentence", async ({ page }) => {
+  const show = async (run: object) => {
+    const [chooser] = await Promise.all([
+      page.waitForEvent("filechooser"),
+      button(page, "Choose logs").click(),
+    ]);
+    const buffer = Buffer.from(JSON.stringify(run));
+    await chooser.setFiles({ name: "run.json", mimeType: "application/json", buffer });
+  };
+  const check = "Two causes.\n1. The vote.\n2. The log.";
+  await page.goto("./#own");
+  await show({ ...SAVED, failure: { ...SAVED.failure, check } });
+  expect(await page.locator(".card.check").innerText()).toContain(check);
+  await page.goto("./#own");
+  await show({ ...SAVED, failure: undefined, undecided: true, why_undecided: "the log was long" });
+  await expect(page.getByText("The log was long.", { exact: true })).toBeVisible();
+});

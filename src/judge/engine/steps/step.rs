@@ -77,7 +77,7 @@ pub(crate) enum Step {
     TimeOut(usize, Condition),
     /// Lets all timers run. From here on, a step that waits in vain fails the test. Before, the test is not reached.
     RunTimers,
-    /// Kills these replicas, loses what they have not synced, and starts them again.
+    /// Kills these replicas, loses their held messages and what they have not synced, and starts them again.
     Restart(&'static [usize]),
     /// Sends a request to this replica. Its client waits for the answer, and the script goes on.
     Send(usize, Request),

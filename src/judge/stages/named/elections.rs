@@ -128,6 +128,12 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Connect(&[N2, N3]), RunTimers, AwaitLeader],
     },
     Test {
+        name: "voters-time-out", rule: 3, cause: Cause::NoElection, nodes: 3,
+        claim: "voters start an election if their candidate vanishes",
+        setup: &[&[TimeOut(N1, VotedFor(N2, N1)), Block(N2, N1), Block(N3, N1), Until(VotedFor(N3, N1))]],
+        then: &[Connect(&[N2, N3]), RunTimers, AwaitLeader],
+    },
+    Test {
         name: "split-vote", rule: 3, cause: Cause::NoSecondElection, nodes: 3,
         claim: "candidates try again after a split vote",
         setup: &[RIVALS],
@@ -150,6 +156,16 @@ pub(super) const TESTS: &[Test] = &[
         claim: "a heartbeat from an earlier term is refused",
         setup: &[&[elect(N1), SETTLE, Hold(N1, N2), Until(Held(N1, N2))], N2_TAKES_OVER],
         then: &[Deliver(N1, N2), SETTLE, Forbid(SteppedDown(N2))],
+    },
+    Test {
+        name: "old-refusal", rule: 2, cause: Cause::TermLowered, nodes: 3,
+        claim: "a refusal from an earlier term does not lower the term",
+        setup: &[
+            &[elect(N1), SETTLE],
+            N2_TAKES_OVER,
+            &[Hold(N3, N1), Connect(&[N1, N3]), Until(Held(N3, N1)), Open(N3, N1), TimeOut(N3, VotedFor(N1, N3))],
+        ],
+        then: &[Deliver(N3, N1), SETTLE],
     },
     Test {
         name: "old-request", rule: 2, cause: Cause::OldMessageAccepted, nodes: 5,

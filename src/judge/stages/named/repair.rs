@@ -47,6 +47,16 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N1, N2), SETTLE],
     },
     Test {
+        name: "late-uncommitted-append", rule: 2, cause: Cause::LogCut, nodes: 5,
+        claim: "a late AppendEntries removes no uncommitted entry either",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Duplicate(N1, N2), Append(N1, 1), Until(HasLogOf(N2, N1)), Open(N1, N2)],
+            &[Append(N1, 1), Until(HasLogOf(N2, N1))],
+        ],
+        then: &[Deliver(N1, N2), SETTLE],
+    },
+    Test {
         name: "late-answer", rule: 7, cause: Cause::MatchIndex, nodes: 3,
         claim: "a late answer confirms only the entries that it was for",
         setup: &[N1_LEADS, &[Duplicate(N2, N1), Ask(Put(502)), Until(InStep), Connect(&[]), Append(N1, 2)]],
@@ -124,6 +134,15 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Hold(N1, N2), Connect(&[N1, N2]), Until(Follows(N1, N2)), Connect(&[]), SETTLE, Append(N2, 1),
                 Deliver(N1, N2), SETTLE],
     },
+    Test {
+        name: "figure-8", rule: 5, cause: Cause::OlderTermCommitted, nodes: 5,
+        claim: "copies of an entry from an earlier term commit nothing",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Append(N1, 35), Until(HasLogOf(N2, N1)), Connect(&[N2, N3, N4]), elect(N2)],
+        ],
+        then: &[Until(HasLogOf(N3, N2)), Until(HasLogOf(N4, N2)), SETTLE, RunTimers, Ask(Put(502))],
+    },
     // n1 has many uncommitted entries that match, and then some that don't. A message of limited size ends before those.
     Test {
         name: "commit-within-message", rule: 3, cause: Cause::FollowerCommit, nodes: 5,
@@ -134,15 +153,6 @@ pub(super) const TESTS: &[Test] = &[
             &[elect(N2), CommitEntries(2), Until(InStep), Connect(&[N1, N3, N4]), elect(N3)],
         ],
         then: &[RunTimers, Ask(Put(502)), AwaitEqualLogs],
-    },
-    Test {
-        name: "figure-8", rule: 5, cause: Cause::OlderTermCommitted, nodes: 5,
-        claim: "copies of an entry from an earlier term commit nothing",
-        setup: &[
-            N1_LEADS,
-            &[Connect(&[N1, N2]), Append(N1, 35), Until(HasLogOf(N2, N1)), Connect(&[N2, N3, N4]), elect(N2)],
-        ],
-        then: &[Until(HasLogOf(N3, N2)), Until(HasLogOf(N4, N2)), SETTLE, RunTimers, Ask(Put(502))],
     },
     Test {
         name: "match-is-reset", rule: 6, cause: Cause::MatchIndex, nodes: 5,

@@ -43,6 +43,12 @@ pub(super) const TESTS: &[Test] = &[
         then: &[RunTimers, Send(N1, Put(501)), Expect(Answered)],
     },
     Test {
+        name: "commit-reaches-followers", rule: 6, cause: Cause::CommitNotLearned, nodes: 3,
+        claim: "followers learn the commit index",
+        setup: &[&[elect(N1), Ask(Put(501))]],
+        then: &[RunTimers, AwaitEqualLogs],
+    },
+    Test {
         name: "entry-arrives-twice", rule: 4, cause: Cause::EntryMisplaced, nodes: 3,
         claim: "an entry that arrives twice is stored once",
         setup: &[N1_LEADS],
@@ -60,10 +66,10 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N2, N1), SETTLE],
     },
     Test {
-        name: "commit-reaches-followers", rule: 6, cause: Cause::CommitNotLearned, nodes: 3,
-        claim: "followers learn the commit index",
-        setup: &[&[elect(N1), Ask(Put(501))]],
-        then: &[RunTimers, AwaitEqualLogs],
+        name: "uneven-copies", rule: 5, cause: Cause::MinorityCommits, nodes: 5,
+        claim: "only a majority's index is committed if each follower has another",
+        setup: &[N1_LEADS, &[Hold(N1, N5), Ask(Put(502)), Hold(N1, N4), Ask(Put(503)), Hold(N1, N3)]],
+        then: &[Append(N1, 1), Until(HasLogOf(N2, N1)), SETTLE],
     },
     // A leader that limits the size of a message sends n3 only the first entries, with a commit index beyond them.
     Test {

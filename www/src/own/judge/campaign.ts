@@ -33,6 +33,8 @@ export class Campaign {
    * answers to check.
    */
   undecided = 0;
+  /** The judge's reason for the first undecided run that has one. */
+  whyUndecided: string | undefined;
   /** The results of the named tests, as soon as the first has finished. */
   checklist: Checklist | undefined;
   readonly failedTests: Result[] = [];
@@ -133,6 +135,7 @@ export class Campaign {
       const failure = result?.run.failure;
       this.tried.push(failure ? { seed, failure: failure.title } : { seed });
       this.undecided += Number(!failure && result?.run.undecided === true);
+      this.whyUndecided ??= result?.run.why_undecided;
       if (failure && (isPlain(result) || this.failed.length === FAILURES_MAX)) {
         return true;
       }
