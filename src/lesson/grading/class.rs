@@ -6,7 +6,7 @@ use super::columns::{Columns, TableKind};
 use super::entry::Entry;
 use super::files::{Document, is_mail, is_table, without_extension};
 use super::lines::{self, Line};
-use super::matching::{Answers, Matched, Matcher};
+use super::matching::{Answers, Doubt, Matched, Matcher};
 use super::table::Table;
 use super::{GradingOptions, codes, folders, list, moodle};
 use crate::course::formats::printed;
@@ -20,12 +20,36 @@ pub(super) struct Source {
     pub(super) columns: Columns,
     pub(super) line_end: &'static str,
     pub(super) is_plain_utf_8: bool,
+    /// True if the table has students' answers, although none of them is a code.
+    is_form_without_codes: bool,
 }
 
 impl Source {
     /// True if the table has a row for each student of the class, whether or not they have handed something in.
     pub(super) fn is_class_list(&self) -> bool {
-        self.is_importable() || !self.table.has_codes()
+        self.is_importable() || !self.has_answers()
+    }
+
+    fn has_answers(&self) -> bool {
+        self.is_form_without_codes || self.table.has_codes()
+    }
+
+    /// Returns the column with this heading if most of its cells have words, unlike points or identifiers.
+    fn answers_to(&self, question: &str) -> Option<usize> {
+        let Self { table, columns, .. } = self;
+        let column = table
+            .headings()
+            .iter()
+            .position(|heading| heading.eq_ignore_ascii_case(question))?;
+        let has_words = |cell: &str| {
+            lines::words(cell)
+                .iter()
+                .any(|word| !word.contains(char::is_numeric))
+        };
+        let answered = table.students().filter(|row| has_words(row.cell(column)));
+        let identifies = columns.name.contains(&column)
+            || [columns.number, columns.email].contains(&Some(column));
+        (!identifies && 2 * answered.count() > table.students().count()).then_some(column)
     }
 
     fn is_importable(&self) -> bool {
@@ -174,10 +198,73 @@ impl Class {
         others
     }
 
+    /// Finds the tables that have no code, but answers under a heading that has the codes in another table.
+    fn find_forms_without_codes(&mut self) {
+        let mut questions = BTreeSet::new();
+        for Source { table, columns, .. } in &self.tables {
+            // One student may have pasted a code into the wrong field, so take the column with the most codes.
+            let count = |column: &&usize| {
+                table
+                    .students()
+                    .filter(|row| codes::starts(row.cell(**column)).next().is_some())
+                    .count()
+            };
+            let column = columns
+                .codes
+                .iter()
+                .max_by_key(count)
+                .filter(|_| table.has_codes());
+            questions.extend(
+                column
+                    .and_then(|column| table.headings().get(*column))
+                    .cloned(),
+            );
+        }
+        for source in &mut self.tables {
+            if !source.is_importable()
+                && !source.has_answers()
+                && let Some(column) = questions
+                    .iter()
+                    .find_map(|question| source.answers_to(question))
+            {
+                source.columns.codes = vec![column];
+                source.is_form_without_codes = true;
+            }
+        }
+    }
+
+    /// Names the tables that were taken for class lists only because they have no codes, if there is a reason for
+    /// doubt: there are several lists, or a student in another table is unknown.
+    pub(super) fn list_warnings(&self) -> Vec<String> {
+        let lists = || self.tables.iter().filter(|source| source.is_class_list());
+        let lacks_student = self.matched.questions.iter().any(|question| {
+            question.doubt == Some(Doubt::Unknown)
+                && question.answer.is_none()
+                && !question.entry.is_file()
+        });
+        let is_doubtful = lists().count() > 1 || self.tables.len() > 1 && lacks_student;
+        let warning = |source: &Source| {
+            let path = &source.table.rows[0].path;
+            format!(
+                "“{path}” has no codes, so it was read as a class list. If it is none, leave it out."
+            )
+        };
+        lists()
+            .filter(|source| is_doubtful && !source.is_importable())
+            .map(warning)
+            .collect()
+    }
+
     /// Returns a matcher for the students in the tables, and the submissions in all tables but the main one.
     fn match_tables(&mut self, exercise: &Lesson, paths: &[&str]) -> (Matcher, Vec<Entry>) {
-        self.tables
-            .sort_by_key(|source| (source.table.has_codes(), !source.is_importable()));
+        self.find_forms_without_codes();
+        self.tables.sort_by_key(|source| {
+            (
+                source.has_answers(),
+                !source.is_importable(),
+                source.is_form_without_codes,
+            )
+        });
         let rows = self.main().map(|main| main.entries(true, exercise));
         let has_list = self.main().is_some_and(Source::is_class_list);
         let mut matcher = Matcher::new(rows.unwrap_or_default(), has_list, paths);
@@ -280,6 +367,7 @@ impl Class {
             table,
             line_end: line_end.unwrap_or("\n"),
             is_plain_utf_8: document.is_plain_utf_8,
+            is_form_without_codes: false,
         });
     }
 

@@ -5,7 +5,7 @@ use xxhash_rust::xxh64::xxh64;
 use super::codes;
 use super::files::Unread;
 use super::lines::without_markup;
-use super::matching::Detail;
+use super::matching::Caution;
 use super::number::Number;
 use crate::course::formats::printed;
 
@@ -64,8 +64,8 @@ pub(super) struct Entry {
     pub(super) row: Option<usize>,
     /// The students with whom the entry was matched. It is empty if the entry keeps its own name.
     pub(super) owners: Vec<usize>,
-    /// A detail that differs from the matched student's.
-    pub(super) differs: Option<Detail>,
+    /// The reason why the teacher should check whose submission this is.
+    pub(super) caution: Option<Caution>,
 }
 
 impl Entry {

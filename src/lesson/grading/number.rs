@@ -82,15 +82,41 @@ impl Number {
         let parts = text
             .split(['/', '_', '\t'])
             .filter(|part| digit_groups(part).concat().len() >= LONG_DIGITS);
+        parts
+            .take(GROUPS_MAX)
+            .filter_map(seed_of_number)
+            .chain(self.short())
+            .chain(self.likely())
+            .collect()
+    }
+
+    /// Returns the numbers in a free text that are as long as a year, but are none.
+    fn short(&self) -> Vec<u64> {
+        let (Self::Hint(text) | Self::Line(text)) = self else {
+            return Vec::new();
+        };
         let short = digit_groups(text)
             .into_iter()
             .filter(|group| group.len() == LONG_DIGITS && !is_day_or_year(group));
-        parts
-            .chain(short)
-            .take(GROUPS_MAX)
-            .filter_map(seed_of_number)
-            .chain(self.likely())
-            .collect()
+        short.take(GROUPS_MAX).filter_map(seed_of_number).collect()
+    }
+
+    /// Returns a hint without the digits that can be read as a year or a date, or `None` if it has no such digits.
+    pub(super) fn without_dates(&self) -> Option<Self> {
+        let Self::Hint(text) = self else {
+            return None;
+        };
+        let is_other = |character: char| !character.is_ascii_digit();
+        let mut rest = String::new();
+        for piece in text.split_inclusive(is_other) {
+            let group = piece.trim_end_matches(is_other);
+            rest.push_str(if is_year(group) || is_compact_date(group) {
+                &piece[group.len()..]
+            } else {
+                piece
+            });
+        }
+        (rest != *text).then_some(Self::Hint(rest))
     }
 
     /// Returns the number in the student's cell, or else the numbers with more digits than a year.
@@ -136,7 +162,11 @@ impl Number {
                 .iter()
                 .any(|other| are_cells || digits(*own) == digits(*other))
         };
-        self.likely().iter().any(is_comparable).then_some(false)
+        self.likely()
+            .iter()
+            .chain(&self.short())
+            .any(is_comparable)
+            .then_some(false)
     }
 
     /// Returns the letters of a number such as “bk12”, in lower case. Other students may have the same digits.
@@ -239,6 +269,26 @@ fn is_date_or_time(word: &str) -> bool {
     let is_date =
         groups.len() == 3 && short >= 2 && groups.iter().all(|group| is_day_or_year(group));
     is_time || is_date
+}
+
+/// True for groups of digits such as “20261207”, “07122026” and “261207”.
+fn is_compact_date(group: &str) -> bool {
+    let is_date = |year: &str, rest: &str| {
+        let rest: u16 = rest.parse().unwrap_or(0);
+        is_day_or_year(year)
+            && matches!(
+                (rest / 100, rest % 100),
+                (1..=12, 1..=31) | (1..=31, 1..=12)
+            )
+    };
+    let length = group.len();
+    matches!(length, 6 | 8)
+        && (is_date(&group[..length - 4], &group[length - 4..])
+            || is_date(&group[4..], &group[..4]))
+}
+
+pub(super) fn is_year(group: &str) -> bool {
+    group.len() == LONG_DIGITS && is_day_or_year(group)
 }
 
 fn is_day_or_year(word: &str) -> bool {

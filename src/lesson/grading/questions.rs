@@ -6,7 +6,7 @@ use raftarium_input::plain::counted;
 use serde::Serialize;
 
 use super::marker::Marker;
-use super::matching::{Detail, Doubt, Question};
+use super::matching::{Caution, Detail, Doubt, Question};
 use super::student::GradedStudent;
 
 /// A submission whose owner the teacher decides.
@@ -69,8 +69,20 @@ fn reason(doubt: Doubt) -> String {
     }
 }
 
+impl Caution {
+    /// Returns the note on the submission with this path.
+    pub(super) fn note(self, path: &str) -> String {
+        match self {
+            Self::Differs(detail) => format!("handed in with another {}", detail.noun()),
+            Self::MayBeDate => format!("a number in “{path}” may be a date or a student number"),
+            Self::OnlyFolder => format!("only the folder of “{path}” names this student"),
+            Self::SameName => "the table has this name too: is this one student?".into(),
+        }
+    }
+}
+
 impl Detail {
-    pub(super) fn noun(self) -> &'static str {
+    fn noun(self) -> &'static str {
         match self {
             Self::Name => "name",
             Self::Number => "student number",

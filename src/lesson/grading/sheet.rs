@@ -28,7 +28,7 @@ pub struct Sheet {
     /// True if the teacher has set how many points the exercise is worth. The text output then shows the
     /// points awarded to each student.
     shows_points: bool,
-    /// The warnings about student numbers and answers, which are a part of those in the report.
+    /// The warnings about student numbers, class lists and answers, which are a part of those in the report.
     input_warnings: Vec<String>,
 }
 
@@ -105,6 +105,7 @@ impl Sheet {
             .map(|question| GradingQuestion::new(question, &marker, &mut students))
             .collect();
         let mut input_warnings = number_warnings(&class, &students, marker.doubts_numbers);
+        input_warnings.extend(class.list_warnings());
         input_warnings.extend(class.matched.unused.iter().map(|key| {
             format!(
                 "An answer was not used, because “{}” fits no single submission or student.",

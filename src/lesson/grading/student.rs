@@ -145,8 +145,8 @@ impl GradedStudent {
             if let Some(status) = entry.status.as_ref().or(entries[0].status.as_ref()) {
                 self.review(format!("the platform says “{status}”"));
             }
-            if let Some(detail) = entry.differs {
-                self.review(format!("handed in with another {}", detail.noun()));
+            if let Some(caution) = entry.caution {
+                self.review(caution.note(&entry.path));
             }
             // The file may hold a better solution than the graded one.
             if self.code.is_some() && self.status != GradeStatus::Solved {

@@ -98,7 +98,8 @@ fn a_row_belongs_to_a_student_unless_a_detail_contradicts_it() {
         ("Ann Lee,7100500,", None),
         ("Ann Lee,,ann2@example.edu", None),
         ("Ann Lee,7100001,", None),
-        ("Gus Ortiz,7100000,", None),
+        ("Gus Ortiz,7100000,gus@example.edu", None),
+        ("Zoë,7100000,", None),
         (",7100000,zoe@example.edu", None),
     ] {
         let form = format!("Name,Student number,Email,Code\n{row},{code}\n");
@@ -147,7 +148,7 @@ fn numbers_of_another_kind_than_the_lists_contradict_nothing() {
 }
 
 /// Returns the points and the number of questions, with one cluster for all.
-fn outcome(files: &[(&str, &str)]) -> (Vec<String>, usize) {
+pub(super) fn outcome(files: &[(&str, &str)]) -> (Vec<String>, usize) {
     let sheet = grade_answered(&same_for_all(), files, &json!({}));
     (points(&sheet), questions(&sheet).len())
 }

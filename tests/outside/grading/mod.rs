@@ -1,5 +1,6 @@
 //! Grading a class: the files that come back from students, and the table that goes into the gradebook.
 
+mod cautions;
 mod exports;
 mod files;
 mod matching;

@@ -6,7 +6,7 @@ mod roster;
 
 pub use self::answers::ANSWERS_BYTES_MAX;
 pub(super) use self::answers::Answers;
-pub(super) use self::roster::{Detail, Doubt};
+pub(super) use self::roster::{Caution, Detail, Doubt};
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -133,12 +133,17 @@ impl Matcher {
         let found = self.roster.find_all(&submissions);
         for ((entry, found), owners) in submissions.into_iter().zip(found).zip(answered) {
             match (found, owners) {
+                // Only a class list can show that a name fits exactly one student.
+                (Ok(found), None) if found.is_by_name && !self.has_list => {
+                    let caution = Some(Caution::SameName);
+                    self.add_under_own_name(Entry { caution, ..entry }, false);
+                }
                 (
                     Ok(Match {
-                        students, differs, ..
+                        students, caution, ..
                     }),
                     None,
-                ) => self.give(&Entry { differs, ..entry }, &students),
+                ) => self.give(&Entry { caution, ..entry }, &students),
                 (Err(_), None) if !self.has_list => self.add_under_own_name(entry, false),
                 (found, _) => {
                     let mut answer = None;

@@ -4,6 +4,10 @@
 //! in both cases nothing contradicts it. The number that a code was made with can confirm a name, but never decides
 //! alone, because the code may be a copy.
 
+mod cautions;
+
+pub(in crate::lesson::grading) use self::cautions::Caution;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::names::{self, Phrase};
@@ -56,8 +60,7 @@ pub(in crate::lesson::grading) enum Detail {
 /// The owners of a submission: one student, or the members of a group.
 pub(super) struct Match {
     pub(super) students: Vec<usize>,
-    /// A detail that differs from the list's, but fits no other student either. The teacher should look at it.
-    pub(super) differs: Option<Detail>,
+    pub(super) caution: Option<Caution>,
     /// True if no identifier and no code confirms the match.
     pub(super) is_by_name: bool,
 }
@@ -126,7 +129,8 @@ impl Roster {
         }
         if differing.len() >= OTHER_KIND_MIN && 2 * differing.len() > entries.len() {
             for entry in entries {
-                entry.differs = (!entry.number.cell().is_empty()).then_some(Detail::Number);
+                entry.caution =
+                    (!entry.number.cell().is_empty()).then_some(Caution::Differs(Detail::Number));
                 entry.number = Number::None;
             }
         }
@@ -157,6 +161,14 @@ impl Roster {
             } else if matches!(found, Ok(found) if self.is_in_anothers_file(entry, found.students[0]))
             {
                 *found = Err(Doubt::Conflict);
+            } else if let Ok(found) = found
+                && self.may_be_in_anothers_folder(
+                    entry,
+                    found.students[0],
+                    &of_student[found.students[0]],
+                )
+            {
+                found.caution.get_or_insert(Caution::OnlyFolder);
             }
         }
         all
@@ -164,10 +176,25 @@ impl Roster {
 
     /// Applies the rule to a submission.
     pub(super) fn find(&self, entry: &Entry) -> Result<Match, Doubt> {
+        let found = self.find_as_written(entry);
+        match entry.number.without_dates().filter(|_| entry.is_file()) {
+            Some(number) => {
+                let undated = Entry {
+                    number,
+                    ..entry.clone()
+                };
+                self.weigh_date(entry, found, self.find_as_written(&undated))
+            }
+            None => found,
+        }
+    }
+
+    /// Applies the rule, and takes any number for a possible student number.
+    fn find_as_written(&self, entry: &Entry) -> Result<Match, Doubt> {
         if let Some(students) = self.named_by_platform(entry)? {
             return Ok(Match {
                 students: students.to_vec(),
-                differs: None,
+                caution: None,
                 is_by_name: false,
             });
         }
@@ -218,7 +245,12 @@ impl Roster {
         if is_by_name && has_other_address(entry, student) {
             return Err(Doubt::Differs(Detail::Email));
         }
-        let differs = compare(entry, student, is_confirmed).map_err(Doubt::Differs)?;
+        let differs = match compare(entry, student, is_confirmed) {
+            Err(Detail::Name) if is_identified && self.may_be_nickname(entry, student) => {
+                Some(Detail::Name)
+            }
+            compared => compared.map_err(Doubt::Differs)?,
+        };
         let is_named = mentions
             .iter()
             .any(|mention| !mention.phrase.text.contains(char::is_numeric));
@@ -227,7 +259,10 @@ impl Roster {
         Ok(Match {
             students: fitting,
             is_by_name,
-            differs: differs.or(other_name).or(entry.differs),
+            caution: differs
+                .or(other_name)
+                .map(Caution::Differs)
+                .or(entry.caution),
         })
     }
 
@@ -385,22 +420,6 @@ impl Roster {
             .flat_map(|mention| mention.students)
             .copied()
             .collect()
-    }
-
-    /// True if a path or a line has at least two unknown words beside the student's number. They may be a stranger's
-    /// name as well as a title.
-    fn may_have_other_name(&self, entry: &Entry, student: &Entry) -> bool {
-        let is_unknown = |word: &&String| {
-            !word.contains(char::is_numeric)
-                && !self.template.contains(*word)
-                && !names::is_within(word, &student.name)
-        };
-        let has_words = |part: &str| {
-            let number = Number::Hint(part.to_owned());
-            number.agrees_with(&student.number) == Some(true)
-                && names::words(part).iter().filter(is_unknown).count() > 1
-        };
-        student.has_name && !entry.clues.contains('@') && entry.clues.split('/').any(has_words)
     }
 
     fn is_in_a_name(&self, word: &str) -> bool {
