@@ -111,24 +111,13 @@ mod with_python {
 
     #[test]
     #[ignore = "needs Python"]
-    fn a_node_that_only_logs_there_still_fails_and_further_failures_take_a_line_each() {
+    fn a_node_that_only_logs_there_still_fails_and_its_shortest_run_is_explained() {
         let folder = folder("logs");
         let line = format!("{LOCK_STEP} --seeds 3 -- python3 node.py forgets");
         let (out, _) = run(&folder, &line, 1);
         assert_eq!(out.matches("what to check:").count(), 1, "{out}");
-        let mut further = out
-            .lines()
-            .skip_while(|line| !line.starts_with("seed 2 fails"));
         assert!(
-            further
-                .next()
-                .is_some_and(|line| line.contains("raftarium judge --seed 2 ")),
-            "{out}"
-        );
-        assert!(
-            further
-                .next()
-                .is_some_and(|line| line.starts_with("seed 3 fails")),
+            out.starts_with("seed 3 fails") && out.contains("(also seeds 1, 2)"),
             "{out}"
         );
         let log = fs::read_to_string(folder.join("node.log")).expect("the log is kept");
