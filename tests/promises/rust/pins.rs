@@ -1101,6 +1101,8 @@ fn lesson__Step() {
     let _ = |it: Step| { let _: &Vec<String> = &it.may; }; // .may
     let _ = |it: Step| { let _: &Option<lesson::Task> = &it.task; }; // .task
     let _: fn(&Step, &sim::action::Action) -> bool = Step::allows; // fn allows
+    let _ = |it: Step| { let _: &Option<lesson::StepLayout> = &it.layout; }; // .layout
+    let _ = |it: Step| { let _: &Vec<String> = &it.regions; }; // .regions
 }
 
 fn lesson__Task() {
@@ -1120,6 +1122,7 @@ fn lesson__Task() {
     let _ = |it: Task| { let _: &Vec<sim::scenario::TimedAction> = &it.solution; }; // .solution
     let _ = |it: Task| { let _: &Option<String> = &it.learned; }; // .learned
     let _: fn(&Task) -> bool = Task::is_question; // fn is_question
+    let _ = |it: Task| { let _: &Option<String> = &it.reads; }; // .reads
 }
 
 fn lesson__TaskResult() {
@@ -3436,4 +3439,13 @@ fn kv__node__Status() {
     let _ = |it: Status| { let _: &u64 = &it.store_bytes; }; // .store_bytes
     let _ = |it: Status| { let _: &u64 = &it.answer_bytes; }; // .answer_bytes
     let _ = |it: Status| { let _: &Option<kv::node::SnapshotError> = &it.snapshot_error; }; // .snapshot_error
+}
+
+fn lesson__StepLayout() {
+    use raftarium::lesson::StepLayout; // path
+    { fn pin(it: StepLayout) -> impl Clone + Debug + serde::de::DeserializeOwned + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync { it } } // Clone + Debug + serde::de::DeserializeOwned + PartialEq + serde::ser::Serialize + Copy + Eq + Send + Sync
+    let _ = StepLayout::Ring; // Ring
+    let _ = StepLayout::Rows; // Rows
+    let _ = StepLayout::Disk; // Disk
+    let _ = StepLayout::Regions; // Regions
 }
