@@ -75,7 +75,7 @@ pub enum Newer {
     },
 }
 
-/// What a wrong answer shows, if that is more than its contradiction.
+/// The anomaly that a wrong answer shows, if that is more than its contradiction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Anomaly {
     Unordered,

@@ -102,7 +102,7 @@ pub enum LabAct {
     },
 }
 
-/// What came before a command that was applied out of order, with its last index.
+/// The event before a command that was applied out of order, with its last index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Predecessor {
     SavedSnapshot(i64),

@@ -56,7 +56,7 @@ pub enum Kind {
 pub struct Failure {
     /// The kind of failure.
     pub kind: Kind,
-    /// What the judge saw. `title` and `what` are made from it, unless they are an importer's.
+    /// The observation. `title` and `what` are made from it, unless they are an importer's.
     pub symptom: Option<Box<Symptom>>,
     /// The failure in a few words: “n3 gave an old answer”.
     pub title: String,

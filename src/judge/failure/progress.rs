@@ -148,7 +148,7 @@ pub enum Stall {
     Deposed(ReignEnd),
 }
 
-/// What the judge has waited for in vain.
+/// The goal that the judge has waited for in vain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
     Leader,

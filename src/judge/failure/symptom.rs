@@ -1,4 +1,4 @@
-//! What the judge saw, and the events that led to it.
+//! The observation that fails a run, and the events that led to it.
 
 #![expect(
     missing_docs,
