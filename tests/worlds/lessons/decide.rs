@@ -56,6 +56,7 @@ fn the_rulings_of_lessons_2_to_4_are_what_the_replicas_do() {
         yes("02"),
         no("02", Flaw::IgnoresOlderLog),
         yes("03"),
+        ("03".to_owned(), false, None),
         no("03", Flaw::NoMatchCheck),
         yes("03"),
         yes("04"),

@@ -1,5 +1,5 @@
 /** A line above the stage that summarises the cluster's current situation. */
-import { css, html, nothing } from "lit";
+import { html, nothing } from "lit";
 import { situationOf } from "../text/situation.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -7,16 +7,7 @@ import { shared } from "../ui/shared.css.js";
 export class RaftSituation extends Part {
   static override readonly draws = ["frame"] as const;
 
-  static override styles = [
-    shared,
-    css`
-      @container (max-width: 36rem) {
-        span {
-          display: none;
-        }
-      }
-    `,
-  ];
+  static override styles = shared;
 
   override render() {
     const { frame } = this.controller.state;
@@ -24,6 +15,6 @@ export class RaftSituation extends Part {
       return nothing;
     }
     const { first, more } = situationOf(frame.view);
-    return html`<p><b>${first}</b> <span>${more}</span></p>`;
+    return html`<p><b>${first}</b> ${more}</p>`;
   }
 }

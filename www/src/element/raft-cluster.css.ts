@@ -71,11 +71,14 @@ export const layout = css`
   /* On a phone, keep the stage, the form, the play button and the story's current text visible
      together. */
   @container (max-width: 36rem) {
+    .cluster.full {
+      row-gap: 0.25rem;
+    }
     .cluster.full raft-stage {
-      flex-basis: clamp(19rem, calc(100dvh - 25rem), 36rem);
+      flex-basis: clamp(19rem, calc(100dvh - 26.5rem), 36rem);
     }
     .cluster.full:has(raft-flaw[shown]) raft-stage {
-      flex-basis: clamp(19rem, calc(100dvh - 25.25rem), 36rem);
+      flex-basis: clamp(19rem, calc(100dvh - 26.75rem), 36rem);
     }
     /* The banner of a broken rule leaves room for three lines only. */
     .cluster.full:has(raft-flaw[shown]) raft-now {
@@ -108,12 +111,14 @@ export const layout = css`
     .cluster.full .banner ~ .stage raft-stage {
       flex-basis: 19rem;
     }
-    /* Overlay the top edge of the stage, and show only the latest status and the link buttons. */
+    /* The situation has a row of its own. The status and the link buttons overlay the top of the stage. */
     .line {
       z-index: 2;
-      height: 0;
+      display: grid;
+      grid-template: auto 0 / minmax(0, 1fr) auto;
+      row-gap: 0;
       min-height: 0;
-      margin-block-end: -0.5rem;
+      margin-block: -0.25rem;
       align-items: start;
       overflow: visible;
       pointer-events: none;
@@ -125,24 +130,20 @@ export const layout = css`
       /* A font may be taller than its line, which should not cause scrolling. */
       overflow: visible;
     }
-    /* The corner of the stage has room for a few words, unless a status message is shown there. */
     .line > raft-situation {
-      position: absolute;
-      inset-inline-end: 1rem;
-      max-width: 30%;
-      text-align: end;
-    }
-    .line:has(> .status:not(:empty, [data-quiet])) > raft-situation {
-      opacity: 0;
+      grid-area: 1 / 1 / 2 / 3;
+      align-content: center;
+      min-height: 2lh;
+      margin: 0;
+      font-size: 0.75rem;
+      line-height: 1.2;
     }
     /* Only the ring has empty corners, so in other views the line needs its own space. */
     .line:has(+ .stage > raft-stage[hidden]) {
-      height: auto;
-      min-height: var(--_target);
-      margin-block: -0.25rem;
+      grid-template-rows: auto minmax(var(--_target), auto);
+      margin-block-end: 0;
     }
     .line > raft-partition {
-      flex: 0 1 auto;
       margin-inline: 0.25rem auto;
     }
     .line > .status:not(:empty) {
@@ -151,7 +152,7 @@ export const layout = css`
     }
     /* Put the status in the corner, because the first replica is at the middle of the top edge. */
     .line:not(:has(+ .stage > raft-stage[hidden])) > .status {
-      flex: 0 0 38%;
+      width: 36cqi;
       min-width: 0;
       margin-inline: auto 0.25rem;
       padding: 0 0.125rem;

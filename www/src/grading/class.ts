@@ -4,7 +4,7 @@
  */
 import words from "../../../src/text/en/lessons.json" with { type: "json" };
 import { fileText } from "../core/file-text.js";
-import type { Theme } from "../guide/course/outline.js";
+import { questionsAsked, type Theme } from "../guide/course/outline.js";
 import { type Answers, type Saved, savedAt, savedIn } from "../guide/course/progress.js";
 import type { NamedFile } from "../own/judge/protocol.js";
 import { say } from "../text/say.js";
@@ -130,6 +130,11 @@ export function took(person: Person, when: When): boolean {
   return person[when].some((it) => it !== undefined);
 }
 
+/** Returns how many of these questions were in a person's exam, or 0 if they did not take it. */
+export function askedIn(person: Person, when: When, questions: readonly number[]): number {
+  return took(person, when) ? questionsAsked(person[when], questions).length : 0;
+}
+
 /**
  * Returns the people who took both exams, since only they can show a difference. If there are none,
  * returns all people.
@@ -140,19 +145,17 @@ export function compared(people: readonly Person[]): readonly Person[] {
 }
 
 /**
- * Returns the percentage of correct answers to these questions, or `undefined` if no student took
- * that exam.
+ * Returns the percentage of correct answers to these questions, or `undefined` if no student was
+ * asked them in that exam.
  */
 export function percentRight(
   people: readonly Person[],
   when: When,
   questions: readonly number[],
 ): number | undefined {
-  const those = people.filter((person) => took(person, when));
-  const right = those.reduce((sum, person) => sum + rightIn(person[when], questions), 0);
-  return those.length === 0
-    ? undefined
-    : Math.round((100 * right) / (those.length * questions.length));
+  const asked = people.reduce((sum, person) => sum + askedIn(person, when, questions), 0);
+  const right = people.reduce((sum, person) => sum + rightIn(person[when], questions), 0);
+  return asked === 0 ? undefined : Math.round((100 * right) / asked);
 }
 
 /** Returns the themes, followed by one more theme that has all questions. */
@@ -172,7 +175,7 @@ export function themesCsv(people: readonly Person[], themes: readonly Theme[]): 
     title,
     questions.length,
     ...EXAMS.flatMap((when) => [
-      those.filter((person) => took(person, when)).length,
+      those.filter((person) => askedIn(person, when, questions) > 0).length,
       percentRight(those, when, questions),
     ]),
   ]);
@@ -198,7 +201,9 @@ export function peopleCsv(people: readonly Person[], themes: readonly Theme[]): 
     person.name,
     ...EXAMS.map((when) => person[when].filter((it) => it !== undefined).length),
     ...all.flatMap(({ questions }) =>
-      EXAMS.map((when) => (took(person, when) ? rightIn(person[when], questions) : undefined)),
+      EXAMS.map((when) =>
+        askedIn(person, when, questions) > 0 ? rightIn(person[when], questions) : undefined,
+      ),
     ),
   ]);
   return csv([heads, ...rows]);

@@ -9,6 +9,7 @@ import type { NamedFile } from "../own/judge/protocol.js";
 import { counted, say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
 import {
+  askedIn,
   compared,
   type HandedIn,
   type Person,
@@ -145,7 +146,10 @@ export class RaftClass extends LitElement {
             ${people.map((person) => {
               const right = (when: "before" | "after") =>
                 took(person, when)
-                  ? say(words.of, { right: rightIn(person[when], whole), whole: whole.length })
+                  ? say(words.of, {
+                      right: rightIn(person[when], whole),
+                      whole: askedIn(person, when, whole),
+                    })
                   : "";
               return html`<tr>
                 <td>${person.name}</td>

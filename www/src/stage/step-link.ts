@@ -81,8 +81,10 @@ export class StepLink {
 
 /**
  * True if the guide is playing towards the step or waiting at it, and the user has not yet acted,
- * made a prediction or asked for the solution.
+ * made a prediction that plays on, or asked for the solution.
  */
-function isAtStep({ phase, made, guessed, shown }: GuideState): boolean {
-  return (phase === "moving" || phase === "waiting") && made.length === 0 && !guessed && !shown;
+function isAtStep({ phase, made, guessed, shown, lesson, at }: GuideState): boolean {
+  const step = lesson.steps[at];
+  const hasPlayedOn = guessed && step?.task?.until_us !== step?.at_us;
+  return (phase === "moving" || phase === "waiting") && made.length === 0 && !hasPlayedOn && !shown;
 }

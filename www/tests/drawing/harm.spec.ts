@@ -88,6 +88,23 @@ test("the attribute `layout` arranges the stage, whose replicas keep their menus
   expect((await boxOf(replica(cluster, 1))).x).toBe((await boxOf(replica(cluster, 5))).x);
 });
 
+test("a question keeps its message on the stage once it is answered", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-3.8.3");
+  await press(cluster, "No");
+  await expect(cluster.locator(".yes")).toBeVisible();
+  expect((await textsOf(cluster, "front")).join(" ")).toContain("Do you have");
+});
+
+test("a phone shows the whole situation, above the stage", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openPage(page);
+  await goTo(cluster, 1000);
+  const sentence = cluster.locator("raft-situation").getByText("will ask for votes");
+  await expect(sentence).toBeInViewport({ ratio: 1 });
+  const { y, height } = await boxOf(sentence);
+  expect(y + height).toBeLessThanOrEqual((await boxOf(cluster.locator("raft-stage"))).y + 1);
+});
+
 test("the laboratory shows the stores on a phone", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openPage(page, "?scenario=agreement");

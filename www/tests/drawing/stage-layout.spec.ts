@@ -1,6 +1,7 @@
 /** The stage's plan, without a browser: for every cluster and many sizes nothing overlaps. */
 import { expect, test } from "@playwright/test";
 import { type Disc, NAMED_INSIDE, planStage } from "../../src/stage/paint/layout.js";
+import { planSubject } from "../../src/stage/paint/lesson/layouts.js";
 
 const SIZES = [
   [340, 420],
@@ -39,6 +40,13 @@ for (const [width, height] of SIZES) {
       }
     }
     expect(found).toEqual([]);
+  });
+
+  test(`in rows on ${width} × ${height}, a harm's evidence covers no replica, log or store`, () => {
+    const shown = { ring: true, logs: true, stores: false, round: true, layout: "rows" } as const;
+    const { evidence, replicas } = planSubject({ width, height, count: 3 }, 1, shown, undefined);
+    const left = Math.min(...replicas.map(({ x, r }) => x - r));
+    expect(evidence?.map(({ x, w }) => x >= 0 && x + w <= left)).toEqual([true, true, true]);
   });
 
   test(`the tables stay on the canvas of ${width} × ${height}`, () => {

@@ -19,7 +19,12 @@ const WRONG_YES = [
     "Two leaders. R2: leader of term 1; R1: leader of term 1; R3: voted for R1 and R2.",
   ],
   [2, 4, "Vote for R2", "Saved value lost. R2: new leader has no x = 1"],
-  [3, 2, "Accept", "Replicas disagree. R1: applied y = 2; R2: applied y = 1."],
+  [
+    3,
+    3,
+    "Accept",
+    "Replicas disagree. R1: applied y = 2; R2: applied y = 1. You were told that y = 2 was saved.",
+  ],
   [4, 2, "Commit entry 3", "R3: new leader has no y = 1; R1: committed y = 1."],
 ] as const;
 
@@ -42,7 +47,7 @@ test("a wrong yes breaks the rule once, plays on to the harm, and can be undone"
 });
 
 test("a wrong no drops the message, and the verdict has the delay", async ({ page }) => {
-  const cluster = await openDecision(page, 3, 3);
+  const cluster = await openDecision(page, 3, 4);
   await expect(cluster.locator(".facts")).toContainText(
     "Here are entries 5 to 6. They follow entry 4 from term 1.",
   );
@@ -50,6 +55,15 @@ test("a wrong no drops the message, and the verdict has the delay", async ({ pag
   await expect(cluster.locator(".not")).toContainText(
     /getting the entries took \d+ ms instead of 1\d ms/,
   );
+});
+
+test("the decision about a gap keeps its address, and a yes there does no harm", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, "#learn.lesson-3.9.2");
+  await expect(cluster.getByRole("heading")).toHaveText("After a gap");
+  await press(cluster, "Accept");
+  await expect(cluster.locator(".not")).toContainText("no harm followed");
 });
 
 test("in a teacher's own task, the verdict says if no harm follows", async ({ page }) => {

@@ -92,7 +92,6 @@ function faultsOfStores(cluster: Locator): Promise<string[]> {
     };
     stage.drawFrame(controller.frame);
     Reflect.deleteProperty(ctx, "fillText");
-    const harm = stage.shadowRoot?.querySelector(".harm")?.textContent ?? "";
     return (stage.layout?.replicas ?? []).flatMap(({ x, y, r }, at) => {
       const box = stage.layout?.storeBoxes?.[at] ?? { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
       const inside = written.filter(
@@ -101,10 +100,7 @@ function faultsOfStores(cluster: Locator): Promise<string[]> {
       const stored = (simulation?.store(at + 1, 10) ?? []).map(
         ({ key, value }) => `${key} = ${value}`,
       );
-      // The evidence of a harm may name an entry that the replica committed before it crashed.
-      const drawn = inside
-        .flatMap(({ text }) => text.split(", "))
-        .filter((text) => stored.includes(text) || !harm.includes(`R${at + 1}: committed ${text}`));
+      const drawn = inside.flatMap(({ text }) => text.split(", "));
       return [...new Set(drawn)].join() === stored.join()
         ? []
         : [`R${at + 1} shows [${drawn}], but holds [${stored}]`];

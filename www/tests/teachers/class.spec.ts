@@ -93,6 +93,19 @@ test("two students hand in their exams, and their teacher sees them by theme", a
   await expect.poll(own).toEqual([]);
 });
 
+test("exams of both editions are each counted out of their own questions", async ({ page }) => {
+  const part = await openClass(page);
+  const [first, second] = ["1".repeat(20), "1".repeat(22)];
+  await part
+    .getByLabel("Or paste the list here")
+    .fill(`Ada progress__${first}_${first}\nBen progress__${first}_${second}`);
+  await expect(part.getByRole("row").last()).toHaveText(/100%\s*100%/);
+  await part.getByText("By person", { exact: true }).click();
+  await expect(part.getByRole("row", { name: /^Ben/ })).toHaveText(/20 of 20\s*22 of 22/);
+  const themes = await saved(page, part, "Save by theme, as CSV");
+  expect(themes).toContainEqual(["Reads without the log", "1", "0", "", "1", "100"]);
+});
+
 test("a list with links is read as learning platforms write it", async ({ page }) => {
   const part = await openClass(page);
   const link = (answers: string) => `https://example.org/r/?a=1#learn.progress_6.2_${answers}`;

@@ -102,13 +102,21 @@ export function themesOf({ parts, lessons = {} }: Chapter): Theme[] {
 /** The length of the exam's first edition. A saved sitting of that length is complete. */
 export const FIRST_EDITION_QUESTIONS = 20;
 
-/** Leaves out the themes that were added later, if no sitting has reached them. */
+/** Leaves out the questions that were added later, if the sitting has not reached any of them. */
+export function questionsAsked(
+  sitting: readonly unknown[],
+  questions: readonly number[],
+): number[] {
+  const isFirstEdition = sitting.length <= FIRST_EDITION_QUESTIONS;
+  return questions.filter((question) => !isFirstEdition || question < FIRST_EDITION_QUESTIONS);
+}
+
+/** Returns the themes that were asked in at least one sitting. */
 export function themesAsked(
   themes: readonly Theme[],
   sittings: readonly (readonly unknown[])[],
 ): Theme[] {
-  const isFirstEdition = sittings.every(({ length }) => length <= FIRST_EDITION_QUESTIONS);
-  return themes.filter(
-    ({ questions: [first = 0] }) => !isFirstEdition || first < FIRST_EDITION_QUESTIONS,
+  return themes.filter(({ questions }) =>
+    sittings.some((sitting) => questionsAsked(sitting, questions).length > 0),
   );
 }

@@ -5,7 +5,7 @@ import { counted, say } from "../../text/say.js";
 import { nextIcon } from "../../ui/icons.js";
 import { EXAM } from "../course/course.js";
 import type { Theme } from "../course/outline.js";
-import { FIRST_EDITION_QUESTIONS } from "../course/outline.js";
+import { FIRST_EDITION_QUESTIONS, questionsAsked } from "../course/outline.js";
 import type { Answers, Sitting } from "../course/progress.js";
 import type { School } from "../course/school.js";
 import { bigButton } from "../panel/big-button.js";
@@ -110,7 +110,8 @@ function isWeak({ questions }: Theme, result: Result | undefined): boolean {
 function themeRow(school: School, theme: Theme, results: readonly Result[]) {
   const { title, questions, lesson } = theme;
   const weak = isWeak(theme, results.at(-1));
-  const scores = results.map(({ sitting, answers }) => {
+  const asked = results.filter(({ answers }) => questionsAsked(answers, questions).length > 0);
+  const scores = asked.map(({ sitting, answers }) => {
     const right = questions.filter((question) => answers[question]).length;
     const wrong = questions.filter((question) => answers[question] === false).length;
     // Show the correct marks first rather than in question order, so that they don't reveal the

@@ -182,7 +182,10 @@ class Search {
         against: holds(rival, own.key),
         lost:
           this.#acknowledged(rival, this.#violation("leader_completeness")?.index ?? index) ??
-          this.#overwritten(replica, index),
+          this.#overwritten(replica, index) ??
+          (this.#lastWrite(replica, own.key) === index && this.#lastWrite(rival, own.key) < index
+            ? this.#acknowledged(replica, index)
+            : undefined),
       }
     );
   }
@@ -292,6 +295,7 @@ class Search {
       const wrong = this.#entry(replica, index, words.committed);
       const [against, ...causes] = replicas
         .filter(({ id, durable_index }) => id !== replica && durable_index < index)
+        .sort((a, b) => Math.abs(a.id - replica) - Math.abs(b.id - replica))
         .map(({ id }) => ({
           replica: id,
           index,

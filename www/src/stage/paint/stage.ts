@@ -55,7 +55,7 @@ import { drawClient, drawClientTies } from "./world/clients.js";
 import { Flashes } from "./world/flashes.js";
 import { type Flight, type MessagePlace, placeLosses, placeMessages } from "./world/flight.js";
 import { drawHeaps, drawMessages } from "./world/messages.js";
-import { type Plate, PlateArranger } from "./world/plates.js";
+import { gapBetween, type Plate, PlateArranger } from "./world/plates.js";
 import { drawReplicas } from "./world/replicas.js";
 import { drawPlates, drawWays, hasRoomForWords, plateRequestsOf } from "./world/said.js";
 import { drawMarks, placeOf } from "./world/selection.js";
@@ -293,7 +293,12 @@ export class Stage {
       plain,
       harm !== undefined && (layout.isLesson || !frame.playing),
     );
-    drawTags(brush, tags);
+    // In rows, tags share the gutter with the evidence of a harm, which matters more.
+    const covering = layout.kind === "rows" ? signs : [];
+    drawTags(
+      brush,
+      tags.filter((tag) => covering.every((sign) => gapBetween(tag, sign) >= 0)),
+    );
     this.#drawShapes(brush, crowded ? [] : shapes, frame);
     if (fast) {
       this.#traffic.draw(this.#theme, layout, flight, this.#scale, this.#zoom);

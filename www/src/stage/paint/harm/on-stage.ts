@@ -48,7 +48,7 @@ export function placeHarm(
     }
   }
   const [from, to] = [wrong && chips.get(wrong), against && chips.get(against)];
-  const join = from && to && joinOf(layout, from, to, isInOneLog);
+  const join = from && to && joinOf(layout, from, to, isInOneLog, [...chips.values()]);
   const taken = [...layout.replicas, ...layout.clients, ...chips.values(), ...avoided];
   const stamp = placeStamp(
     brush,
@@ -103,7 +103,7 @@ export function drawHarm(
   }
   if (join) {
     const [{ x, y }, r] = [spotAt(join, 0.5), layout.width < PHONE_WIDTH ? 11 : 18];
-    drawSign(brush, harm.kind, { x: Math.min(x, layout.width - r), y }, r);
+    drawSign(brush, harm.kind, { x: Math.max(x, r), y }, r);
   }
   const client = harm.lost && layout.clients[harm.lost.client - 1];
   // A client with a card draws its own torn ticket.
@@ -128,13 +128,19 @@ function chipOf({ replicas, evidence, width }: Layout, id: number): Disc | undef
   return { x: Math.max(halfWidth + 2, Math.min(width - halfWidth - 2, seat.x)), y, r, halfWidth };
 }
 
-function joinOf(layout: Layout, from: Disc, to: Disc, isInOneLog: boolean): Track {
+function joinOf(
+  layout: Layout,
+  from: Disc,
+  to: Disc,
+  isInOneLog: boolean,
+  chips: readonly Disc[],
+): Track {
   if (isInOneLog) {
     return elbowTrack(from, to, { y: from.y - from.r - 22 });
   }
-  const isFar = Math.abs(from.y - to.y) > 1.5 * (layout.logs?.rowHeight ?? 0);
-  return layout.kind === "rows" && isFar
-    ? elbowTrack(from, to, { x: layout.width - (layout.width < PHONE_WIDTH ? 3 : 22) })
+  const isBlocked = chips.some(({ y }) => Math.min(from.y, to.y) < y && y < Math.max(from.y, to.y));
+  return layout.kind === "rows" && isBlocked
+    ? elbowTrack(from, to, { x: layout.width < PHONE_WIDTH ? 2 : 18 })
     : { from, to, bend: 0 };
 }
 

@@ -26,7 +26,7 @@ export function subjectHeight(count: number, { layout, logs }: StageParts): numb
   if (layout === "disk") {
     return 330;
   }
-  return logs && count <= LINKED_MAX ? Math.max(200, 90 + 36 * count) : 200;
+  return logs && count <= LINKED_MAX ? Math.max(270, 90 + 36 * count) : 200;
 }
 
 /** Returns the wanted layout, or the nearest one that has room. Logs that are wanted are never left out. */
@@ -93,9 +93,15 @@ function planRows(size: Size): Layout {
   );
   const storeBoxes = storeColumn(logs, width);
   const replicas = storeBoxes.map((box) => seatAt(margin + gutter + r, box.y + box.h / 2, r));
+  // The evidence is in the gutter, so that it neither hides a store nor looks like one.
   const evidence = storeBoxes.map((box) => {
     const h = Math.max(32, Math.min(60, box.h));
-    return { x: box.x - 4, y: box.y + (box.h - h) / 2, w: box.w + 8, h };
+    return {
+      x: margin + (isPhone ? -2 : 12),
+      y: box.y + (box.h - h) / 2,
+      w: Math.min(112, gutter - (isPhone ? 2 : 20)),
+      h,
+    };
   });
   return { ...layout, kind: "rows", replicas, spacing: rowHeight, logs, storeBoxes, evidence };
 }

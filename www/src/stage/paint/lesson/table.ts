@@ -133,7 +133,8 @@ function drawHeadings(
   const columns = grid.boxes.filter(({ replica }) => replica === 1);
   const worded = (index: number) => say(words.entry_number, { index });
   const fits = columns.every(
-    ({ index, w }) => brush.font("center", 400, size).width(worded(index)) <= w + 4,
+    ({ index, w }) =>
+      brush.font("center", named.includes(index) ? 700 : 400, size).width(worded(index)) <= w + 4,
   );
   for (const { index, x, w } of columns) {
     const isNamed = named.includes(index);
