@@ -152,6 +152,9 @@ export class AddressBar {
     const isLesson = face === "learn" && !isLinkText(hash);
     if (isLesson) {
       openLesson(hash, this.#cluster);
+    } else if (isLinkText(hash)) {
+      // The opening may be shown before any cluster has loaded, and would then cover the link's cluster.
+      this.#cluster.controller.set({ coursePage: undefined });
     }
     const opened = isLesson || (isLinkText(hash) && this.#cluster.open(hash));
     this.#mode = opened ? "writing" : "faulty";

@@ -184,7 +184,7 @@ test("a file that is no scenario is told, and the keys work", async () => {
   await onThePage(async (page) => {
     await appears(page, "raft-stage-a11y >>> button");
     await page.evaluate(() => document.querySelector("raft-cluster")?.open('{"replicas": 52}'));
-    const alert = await appears(page, '[role="alert"]');
+    const alert = await appears(page, 'raft-cluster >>> [role="alert"]');
     assert.match((await alert.evaluate((node) => node.textContent)) ?? "", /replicas/);
 
     await page.focus('>>> raft-stage-a11y >>> button[tabindex="0"]');
