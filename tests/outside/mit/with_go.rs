@@ -106,7 +106,15 @@ mod real_time {
                 "func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { return true }\n\nfunc (rf *Raft) last()",
             ),
         ];
-        let result = result(&Lab::new("2021", Layout::New, &edits), "3D");
+        let lab = Lab::new("2021", Layout::New, &edits);
+        let tester = lab.solution.0.with_file_name("server.go");
+        let calls = fs::read_to_string(&tester).expect("the lab has a tester");
+        fs::write(
+            tester,
+            calls.replace("rf.Snapshot()", "rf.Snapshot(); rf.CondInstallSnapshot()"),
+        )
+        .expect("it can be written");
+        let result = result(&lab, "3D");
         assert_eq!(result["status"], "passed", "{result:#}");
         assert!(result["kills"].as_u64() > Some(0), "{result:#}");
     }
