@@ -33,21 +33,7 @@ pub fn run(settings: &Settings, nodes: &mut impl Nodes) -> Option<Run> {
     let mut judge = Judge::new(settings.clone(), Clock::Virtual);
     let (mut now_us, mut looked_us) = (0, 0);
     while !judge.is_over() && nodes.go_on() {
-        for order in judge.proceed(now_us) {
-            match order {
-                Order::Start(node) => nodes.start(node),
-                Order::Kill(node) => nodes.kill(node),
-                Order::Send(node, line) => nodes.send(node, &line),
-                // A paused replica gets no input, so it needs no signal to stop.
-                Order::Pause(_) | Order::Resume(_) => {}
-            }
-        }
-        while let Some(node) = judge.busy() {
-            match nodes.hear(node) {
-                Some(said) => judge.hear(now_us, node, &said),
-                None => judge.give_up(),
-            }
-        }
+        step(&mut judge, nodes, now_us);
         if now_us >= looked_us + LOOK_US {
             looked_us = now_us;
             judge.look(|node| nodes.keeps(node));
@@ -57,4 +43,23 @@ pub fn run(settings: &Settings, nodes: &mut impl Nodes) -> Option<Run> {
     }
     let run = judge.finish(|| nodes.go_on());
     nodes.go_on().then_some(run)
+}
+
+/// Performs what is due at this time, and waits until the replica that got an input is done.
+pub(crate) fn step(judge: &mut Judge, nodes: &mut impl Nodes, now_us: u64) {
+    for order in judge.proceed(now_us) {
+        match order {
+            Order::Start(node) => nodes.start(node),
+            Order::Kill(node) => nodes.kill(node),
+            Order::Send(node, line) => nodes.send(node, &line),
+            // A paused replica gets no input, so it needs no signal to stop.
+            Order::Pause(_) | Order::Resume(_) => {}
+        }
+    }
+    while let Some(node) = judge.busy() {
+        match nodes.hear(node) {
+            Some(said) => judge.hear(now_us, node, &said),
+            None => judge.give_up(),
+        }
+    }
 }

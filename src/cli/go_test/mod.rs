@@ -13,12 +13,11 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
-use std::time::Duration;
 
 use clap::Args;
 
 use super::judge::quoted;
-use super::virtual_time::Overlay;
+use super::virtual_time::{self, Overlay};
 use super::{CliError, Exit, SEED_MAX, number_in, seeds, signals, work, write_json};
 use contents::Contents;
 use runner::{Run, Runner};
@@ -120,11 +119,7 @@ fn prepare<'a>(
     folder: &Path,
     stop: &'a AtomicBool,
 ) -> Result<(Overlay, Runner<'a>, Vec<String>), Box<dyn Error>> {
-    let progress = work::bar(
-        "{spinner} building; the first time, this includes Go's library ({elapsed})",
-        0,
-    );
-    progress.enable_steady_tick(Duration::from_millis(200));
+    let _progress = virtual_time::building();
     let folder = folder.canonicalize()?;
     let mut overlay = Overlay::checked()?;
     let runner = Runner {

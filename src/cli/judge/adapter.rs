@@ -1,11 +1,22 @@
 //! The interface of code that the judge has to wrap before it can run.
 
 use std::ffi::OsString;
+use std::io;
 
 use raftarium::judge::evidence::Finding;
 use raftarium::judge::mit::Watch;
 use raftarium::judge::stages::Stage;
 use raftarium::judge::{Run, Settings};
+
+/// The clock of an adapter's runs.
+#[derive(PartialEq, Eq)]
+pub(super) enum Timing {
+    Virtual,
+    /// The user has asked for real time.
+    Real,
+    /// Real time is used for this reason.
+    Fallback(String),
+}
 
 /// Runs code that is not a program of its own, such as a solution of MIT's lab, as a replica.
 pub(super) trait Adapter: Send + Sync {
@@ -13,13 +24,21 @@ pub(super) trait Adapter: Send + Sync {
     fn program(&self) -> Vec<OsString>;
     /// Returns the arguments of `judge` that name the user's code, quoted for a shell.
     fn arguments(&self) -> String;
+    /// Returns the clock of the runs.
+    fn timing(&self) -> &Timing;
+    /// Makes a run in virtual time. Returns `None` if `go_on` has cancelled it.
+    fn in_lock_step(
+        &self,
+        settings: &Settings,
+        go_on: &dyn Fn() -> bool,
+    ) -> io::Result<Option<Run>>;
     /// Returns the default number of runs for a stage.
-    fn runs(&self, stage: Stage) -> u64;
-    /// Returns the number of cores that one run keeps busy.
+    fn runs(&self) -> u64;
+    /// Returns the number of cores that one run in real time keeps busy.
     fn cpu_load(&self) -> f64;
     /// Changes the settings of a stage. The user's options are applied afterwards, and they alone set the stretch.
     fn adjust(&self, settings: &mut Settings);
-    /// Returns the watch that receives the replicas' output in one run before the judge does.
+    /// Returns the watch that receives the replicas' output in one run in real time, before the judge does.
     fn watch(&self, settings: &Settings) -> Watch;
     /// Adds the verdict of the watch to a finished run.
     fn review(&self, settings: &Settings, watch: Watch, run: &mut Run);

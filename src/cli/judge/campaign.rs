@@ -150,8 +150,8 @@ fn attempt(runner: &mut Runner, shared_files: &mut SharedFiles) -> Result<Attemp
     );
     let mut failures_max = FAILURES_MAX;
     if options.stage.is_some() {
-        // With an adapter (MIT's lab), each run takes many seconds, so stop at the first failure.
-        failures_max = if options.adapter.is_some() {
+        // In real time, each run of MIT's lab takes many seconds, so stop at the first failure.
+        failures_max = if options.adapter.is_some() && !options.lock_step {
             1
         } else {
             STAGE_FAILURES_MAX

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use raftarium::judge::failure::{Cause, Failure, Kind};
 use raftarium::judge::run::Clock;
 use raftarium::judge::stages::named::Test;
-use raftarium::judge::wording::possibilities;
+use raftarium::judge::wording::{Setup, possibilities};
 use raftarium::judge::{Run, seconds, short, traceback};
 use serde::Serialize;
 
@@ -54,7 +54,7 @@ pub(super) fn rank(failure: &Failure) -> impl Ord + use<> {
 pub(super) fn print_all(failures: &[Failing], subject: &str, lines: usize, text: &mut Text) {
     // Later tests rely on the rules of earlier ones, so the first failure is the one to fix.
     if let Some(first) = failures.first()
-        && let Some(test) = first.test.and_then(Test::named)
+        && let Some(test) = first.test
     {
         return first.print_test(test, lines, text);
     }
@@ -131,18 +131,19 @@ impl Failing {
     }
 
     /// Prints the failure of a named test, with its rule and its story.
-    fn print_test(&self, named: &Test, lines: usize, text: &mut Text) {
+    fn print_test(&self, name: &str, lines: usize, text: &mut Text) {
         let last_line = text.height() + lines;
         text.line("");
         text.wrap(
             2,
             &format!(
                 "{}: {}",
-                text.paint(BAD, &format!("test {} fails", named.name)),
+                text.paint(BAD, &format!("test {name} fails")),
                 self.failure.title
             ),
         );
-        if !self.failure.is_at_start {
+        let has_rules = self.failure.audience.setup != Setup::MitLab;
+        if let Some(named) = Test::named(name).filter(|_| has_rules && !self.failure.is_at_start) {
             text.wrap(
                 4,
                 &format!(

@@ -34,9 +34,10 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     options.report.as_deref().map(files::try_out).transpose()?;
     let stop = signals::interrupt()?;
     options.check_protocol()?;
-    if let Some(test) = options.test {
-        return stages::run(&options.for_test(test)?, &stop, out);
-    }
+    let options = &match options.test {
+        Some(test) => options.for_test(test)?,
+        None => options.clone(),
+    };
     match options.course.protocol {
         Protocol::Course => return course::run(options, &stop, out),
         Protocol::Mit => return mit::run(options, &stop, out),

@@ -99,6 +99,26 @@ impl Runner<'_> {
 
     /// Makes one run. Returns `None` if it was interrupted.
     fn one(&self, settings: &Settings, meter: &mut Meter) -> io::Result<Option<Run>> {
+        let run = match self
+            .options
+            .adapter
+            .as_ref()
+            .filter(|_| self.options.lock_step)
+        {
+            Some(adapter) => adapter.in_lock_step(settings, &|| self.goes_on())?,
+            None => self.with_cluster(settings, meter)?,
+        };
+        Ok(run.map(|mut run| {
+            run.source = match &self.options.adapter {
+                Some(adapter) => adapter.arguments(),
+                None => quoted(&self.options.program),
+            };
+            run.again = Some(self.options.again(settings));
+            run
+        }))
+    }
+
+    fn with_cluster(&self, settings: &Settings, meter: &mut Meter) -> io::Result<Option<Run>> {
         let mut cluster = Cluster::new(&settings.names())?;
         if let Some(left_out) = self.left_out.as_ref().filter(|_| system::HAS_LINKS) {
             cluster.separate(left_out)?;
@@ -117,11 +137,6 @@ impl Runner<'_> {
         };
         Ok(run.filter(|_| self.goes_on()).map(|mut run| {
             cluster.close(&mut run);
-            run.source = match &self.options.adapter {
-                Some(adapter) => adapter.arguments(),
-                None => quoted(&self.options.program),
-            };
-            run.again = Some(self.options.again(settings));
             run
         }))
     }

@@ -14,8 +14,9 @@ use Edit::{Before, Begin, Guard, Replace};
 pub(super) const OLDEST: u32 = 22;
 const ALL: RangeInclusive<u32> = OLDEST..=u32::MAX;
 
-const ADDED: [(&str, &str); 4] = [
+const ADDED: [(&str, &str); 5] = [
     ("costs", include_str!("runtime/costs.go")),
+    ("lock_step", include_str!("runtime/lock_step.go")),
     ("random", include_str!("runtime/random.go")),
     ("reports", include_str!("runtime/reports.go")),
     ("scheduler", include_str!("runtime/scheduler.go")),

@@ -20,12 +20,13 @@ use std::process::Command;
 use std::time::Duration;
 use std::{fs, io};
 
+use indicatif::ProgressBar;
 use serde_json::json;
 use tempfile::TempDir;
 
 pub(super) use report::{Report, Stop};
-use toolchain::Toolchain;
-pub(super) use toolchain::{go, output_of};
+
+pub(super) use toolchain::{Toolchain, go, output_of};
 
 /// The real time after which the self-check counts as blocked. It needs a few milliseconds.
 const CHECK_TIMEOUT: Duration = Duration::from_mins(2);
@@ -51,6 +52,12 @@ pub(super) enum Unavailable {
     Build(String),
     #[error("virtual time fails its self-check with this Go: a small program {0}")]
     Check(&'static str),
+    #[error(
+        "virtual time can't run a program that opens a socket, starts a process or waits for a pipe"
+    )]
+    Outside,
+    #[error("virtual time can't run this program, which ends as soon as it starts")]
+    Start,
     #[error("virtual time can't use the temporary folder: {0}")]
     Folder(#[from] io::Error),
 }
@@ -69,6 +76,12 @@ pub(super) struct Program {
     pub(super) path: PathBuf,
     /// The folders of third-party packages. Their mutexes are free, so that a logger does not change a run.
     pub(super) libraries: Vec<PathBuf>,
+}
+
+impl Unavailable {
+    pub(super) fn build(errors: &str) -> Self {
+        Self::Build(errors.lines().next().unwrap_or_default().trim().into())
+    }
 }
 
 impl Overlay {
@@ -129,17 +142,7 @@ impl Overlay {
 
     /// Writes the copies, and returns the flags for `go build` or `go test -c`.
     pub(super) fn flags(&self) -> io::Result<[OsString; 4]> {
-        let mut replaced = BTreeMap::new();
-        for (number, (path, text)) in self.files.iter().enumerate() {
-            let mut copy = PathBuf::new();
-            if let Some(text) = text {
-                copy = self.folder().join(format!("{number}.go"));
-                fs::write(&copy, text)?;
-            }
-            replaced.insert(path.to_string_lossy(), copy.to_string_lossy().into_owned());
-        }
-        let list = self.folder().join("overlay.json");
-        fs::write(&list, json!({ "Replace": replaced }).to_string())?;
+        let list = write_copies(self.folder(), &self.files)?;
         // Tracebacks need no debug information, and linking it takes time.
         Ok([
             "-tags=faketime".into(),
@@ -154,9 +157,8 @@ impl Overlay {
         fs::create_dir(&folder)?;
         fs::write(folder.join("go.mod"), include_str!("check/go.mod"))?;
         fs::write(folder.join("main.go"), include_str!("check/main.go"))?;
-        output_of(go(&folder).arg("build").args(self.flags()?)).map_err(|errors| {
-            Unavailable::Build(errors.lines().next().unwrap_or_default().trim().into())
-        })?;
+        output_of(go(&folder).arg("build").args(self.flags()?))
+            .map_err(|errors| Unavailable::build(&errors))?;
         let program = Program {
             path: folder.join("check"),
             libraries: Vec::new(),
@@ -177,6 +179,14 @@ impl Overlay {
 }
 
 impl Program {
+    /// Returns the command for one of several processes that share a clock in lock-step. They count from 1.
+    pub(super) fn command_in_lock_step(&self, seed: u64, number: u64) -> Command {
+        // The owner of the clock ends the run.
+        let mut command = self.command(seed, u32::MAX.into());
+        command.env("RAFTARIUM_PROCESS", number.to_string());
+        command
+    }
+
     /// Returns the command for one run, which the runtime stops after `timeout_seconds` of virtual time.
     pub(super) fn command(&self, seed: u64, timeout_seconds: u64) -> Command {
         let mut libraries = OsString::new();
@@ -196,6 +206,35 @@ impl Program {
             ]);
         command
     }
+}
+
+/// Shows that a build is under way, until the result is dropped.
+pub(super) fn building() -> ProgressBar {
+    let progress = super::work::bar(
+        "{spinner} building; the first time, this includes Go's library ({elapsed})",
+        0,
+    );
+    progress.enable_steady_tick(Duration::from_millis(200));
+    progress
+}
+
+/// Writes copies of files into a folder, and returns the path of their list for `go build -overlay`.
+pub(super) fn write_copies(
+    folder: &Path,
+    files: &BTreeMap<PathBuf, Option<String>>,
+) -> io::Result<PathBuf> {
+    let mut replaced = BTreeMap::new();
+    for (number, (path, text)) in files.iter().enumerate() {
+        let mut copy = PathBuf::new();
+        if let Some(text) = text {
+            copy = folder.join(format!("{number}.go"));
+            fs::write(&copy, text)?;
+        }
+        replaced.insert(path.to_string_lossy(), copy.to_string_lossy().into_owned());
+    }
+    let list = folder.join("overlay.json");
+    fs::write(&list, json!({ "Replace": replaced }).to_string())?;
+    Ok(list)
 }
 
 /// Returns a folder that is removed when it is dropped.

@@ -13,25 +13,28 @@ const LINES_MAX: usize = 30;
 
 /// The values of `go env`.
 #[derive(Deserialize)]
-pub(super) struct Toolchain {
+pub(in crate::cli) struct Toolchain {
     #[serde(rename = "GOVERSION")]
-    pub(super) version: String,
+    pub(in crate::cli) version: String,
     #[serde(rename = "GOROOT")]
-    pub(super) root: PathBuf,
+    pub(in crate::cli) root: PathBuf,
+    #[serde(rename = "GOMODCACHE")]
+    pub(in crate::cli) module_cache: PathBuf,
     #[serde(rename = "GOOS")]
-    pub(super) system: String,
+    pub(in crate::cli) system: String,
     #[serde(rename = "GOARCH")]
-    pub(super) architecture: String,
+    pub(in crate::cli) architecture: String,
 }
 
 impl Toolchain {
-    pub(super) fn find(folder: &Path) -> Result<Self, Unavailable> {
+    pub(in crate::cli) fn find(folder: &Path) -> Result<Self, Unavailable> {
         let mut command = go(folder);
         command.env_remove("GOFLAGS").args([
             "env",
             "-json",
             "GOVERSION",
             "GOROOT",
+            "GOMODCACHE",
             "GOOS",
             "GOARCH",
         ]);
@@ -45,7 +48,7 @@ impl Toolchain {
     }
 
     /// Returns 26 for Go 1.26.3. Before Go 1.16, `go env` prints no version, which counts as 1.15.
-    pub(super) fn minor(&self) -> u32 {
+    pub(in crate::cli) fn minor(&self) -> u32 {
         let (_, rest) = self.version.split_once("go1.").unwrap_or_default();
         let digits: String = rest.chars().take_while(char::is_ascii_digit).collect();
         digits.parse().unwrap_or(15)
@@ -73,9 +76,9 @@ pub(in crate::cli) fn go(folder: &Path) -> Command {
     command
 }
 
-/// Runs Go, and returns its output. The error has the first lines of its standard error, indented.
-pub(in crate::cli) fn output_of(go: &mut Command) -> Result<String, String> {
-    let output = go.output().map_err(|error| format!("    {error}"))?;
+/// Runs a command, and returns its output. The error has the first lines of its standard error, indented.
+pub(in crate::cli) fn output_of(command: &mut Command) -> Result<String, String> {
+    let output = command.output().map_err(|error| format!("    {error}"))?;
     if output.status.success() {
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }

@@ -18,6 +18,7 @@ mod kill_voters;
 mod message;
 mod network;
 mod node;
+mod observer;
 mod outages;
 mod phases;
 mod repairs;
@@ -116,6 +117,8 @@ pub struct Judge {
     progress: Progress,
     recorder: Recorder,
     orders: Vec<Order>,
+    /// The lines that [`Judge::notify`] has yet to hand over, each with its node.
+    notices: VecDeque<(usize, String)>,
 }
 
 impl Judge {
@@ -137,7 +140,7 @@ impl Judge {
         recorder.checker.stage = settings.stage;
         recorder.checker.misses_steps = !settings.profile.reports_each_step;
         recorder.checker.sees_messages = true;
-        recorder.checker.is_exact = clock == Clock::Virtual;
+        recorder.checker.is_exact = clock == Clock::Virtual && settings.profile.reports_each_step;
         let mut judge = Self {
             now_us: 0,
             phase: Phase::Starting,
@@ -170,6 +173,7 @@ impl Judge {
             progress: Progress::default(),
             recorder,
             orders: Vec::new(),
+            notices: VecDeque::new(),
             settings,
         };
         (0..nodes).for_each(|node| judge.start(node));
@@ -190,6 +194,7 @@ impl Judge {
             self.begin_requirement();
             self.watch_outages();
             self.wake_clients();
+            self.deliver_notice();
             self.deliver();
             self.tick();
             self.change_phase();
@@ -235,17 +240,6 @@ impl Judge {
         self.nodes[node].keeps || self.settings.required.durability
     }
 
-    /// Returns the run so far, without its operations and its lines.
-    pub fn run(&self) -> &Run {
-        &self.recorder.run
-    }
-
-    /// Keeps a run of a stage going after its last script, without faults, for as long as `lingers` is
-    /// true.
-    pub fn linger(&mut self, lingers: bool) {
-        self.staged.lingers = lingers;
-    }
-
     /// True if the run has ended.
     pub fn is_over(&self) -> bool {
         self.phase == Phase::Over || self.recorder.run.failure.is_some()
@@ -272,6 +266,7 @@ impl Judge {
             }))
             .chain(self.network.next_us())
             .chain(self.next_fault_us())
+            .chain(self.notices.front().map(|_| self.now_us))
             .chain(self.script.as_ref().map(Running::wakes_at_us));
         // All other checks can wait for 50 ms.
         soon.fold(self.now_us + 50_000, u64::min)
@@ -280,6 +275,15 @@ impl Judge {
     /// Ends the run and judges it. `go_on` is called periodically, and stops the linearizability check by
     /// returning false.
     pub fn finish(self, go_on: impl FnMut() -> bool) -> Run {
+        self.finish_reviewed(go_on, |_| {})
+    }
+
+    /// Like [`Judge::finish`], but `review` may change the verdict before it becomes the result of a named test.
+    pub(crate) fn finish_reviewed(
+        self,
+        go_on: impl FnMut() -> bool,
+        review: impl FnOnce(&mut Run),
+    ) -> Run {
         let excused = self.recorder.checker.excused_loss();
         let mut run = self.recorder.finish(self.now_us);
         if let Some(failure) = &mut run.failure {
@@ -316,14 +320,16 @@ impl Judge {
             };
         }
         run.prefer_failure();
-        if let Some(test) = self.settings.test {
-            test.conclude(&mut run, self.staged.story);
-        }
+
         if run.failure.is_none() && !run.undecided {
             let mut evidence = self.outages.evidence(&run, &self.settings);
             evidence.measures = self.staged.measures;
             run.findings = evidence.findings();
             run.evidence = Some(evidence);
+        }
+        review(&mut run);
+        if let Some(test) = self.settings.test {
+            test.conclude(&mut run, self.staged.story);
         }
         run
     }

@@ -202,7 +202,8 @@ impl Judge {
     /// Ends a real-time run as undecided if several writes were acknowledged after their clients had given
     /// up, because a busy machine can cause that. Returns true if it ended the run.
     pub(super) fn excuse_late_writes(&mut self) -> bool {
-        let is_excused = self.progress.late > 1 && !self.is_lock_step();
+        let is_excused =
+            self.progress.late > 1 && !(self.is_lock_step() && self.settings.profile.never_blocks);
         if is_excused {
             self.end_undecided(Doubt::LateAnswers);
         }

@@ -143,4 +143,24 @@ pub enum Doubt {
     UnreadableSnapshot,
     /// The wrapper of a solution could not do its work, for the reason that it gave.
     Unusable(String),
+    /// A Go program reached a limit that real time does not have.
+    VirtualTime {
+        /// The limit.
+        limit: Limit,
+        /// The place in the program, as `FILE:LINE`.
+        line: Option<String>,
+    },
+}
+
+/// A limit of Go's virtual time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Limit {
+    /// A loop that spins was slowed down, and then a deadline passed.
+    BusyLoop,
+    /// The program computes for too long.
+    Processor,
+    /// The program keeps too much memory.
+    Memory,
+    /// The program waits for something outside its process.
+    Outside,
 }

@@ -16,7 +16,7 @@ pub use answers::{
     Anomaly, AnswerClue, Contradiction, Exchange, Leadership, Loss, Newer, Parties, Server,
 };
 pub use cause::Cause;
-pub use clue::{Clue, Doubt, Load, LogEnd};
+pub use clue::{Clue, Doubt, Limit, Load, LogEnd};
 pub use lab::{Frames, LabAct, LabClue, LabWarning, Predecessor, StartCall};
 pub use outage::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
 pub use progress::{Defect, Flood, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall};

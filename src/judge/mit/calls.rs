@@ -63,8 +63,10 @@ impl Calls {
     }
 
     /// Returns a message for the caller of each RPC that has been lost since this function last ran, so that
-    /// its `Call` returns false.
-    pub(super) fn notices(&mut self, run: &Run) -> Vec<Order> {
+    /// its `Call` returns false. With `is_prompt`, it does so soon even if the peer is unreachable.
+    pub(super) fn notices(&mut self, run: &Run, is_prompt: bool) -> Vec<Order> {
+        let notice =
+            |caller, id, lost| notice(caller, id, if is_prompt { Lost::Dropped } else { lost });
         let mut notices = Vec::new();
         let is_rpc = |message: &Message| message.from.max(message.to) < run.nodes.len();
         let new = self.messages_seen..run.messages.len();

@@ -11,12 +11,14 @@ mod calls;
 mod catch_up;
 mod event;
 mod goroutines;
+pub mod lock_step;
 mod replication;
 mod rpc;
 mod settings;
 mod tally;
 #[cfg(test)]
 mod tests;
+mod views;
 mod votes;
 
 use applies::Applies;
@@ -30,6 +32,7 @@ use replication::Replication;
 use rpc::Request;
 pub use settings::adjust;
 pub use tally::Tally;
+use views::Views;
 use votes::Votes;
 
 use crate::failure::{
@@ -92,6 +95,8 @@ pub struct Watch {
     catch_up: CatchUp,
     replication: Replication,
     votes: Votes,
+    views: Views,
+    is_named_test: bool,
     /// The last call into a solution that was reported as slow, but not yet as hanging. It helps to explain a
     /// cluster that goes silent.
     stuck: Option<Stuck>,
@@ -117,6 +122,8 @@ impl Watch {
             catch_up: CatchUp::default(),
             replication: Replication::new(nodes),
             votes: Votes::new(nodes),
+            views: Views::new(nodes),
+            is_named_test: settings.test.is_some(),
             stuck: None,
             warnings: Vec::new(),
             failure: None,
@@ -149,9 +156,12 @@ impl Watch {
     /// Checks that lagging replicas catch up, and returns the commands that notify replicas of their lost
     /// RPCs.
     pub fn proceed(&mut self, now_us: u64, run: &Run) -> Vec<Order> {
-        let verdict = self.check_catch_up(now_us, run);
-        self.record(verdict);
-        self.calls.notices(run)
+        // A named test stops clocks and blocks links, and says itself when a peer must catch up.
+        if !self.is_named_test {
+            let verdict = self.check_catch_up(now_us, run);
+            self.record(verdict);
+        }
+        self.calls.notices(run, self.is_named_test)
     }
 
     /// True while the run should go on: either a replica has yet to catch up, or snapshots are being taken
@@ -218,6 +228,7 @@ impl Watch {
     }
 
     fn take_event(&mut self, when: When, event: Event) -> Verdict {
+        self.views.note_event(when.node, &event);
         match event {
             Event::Boot {
                 state_bytes,
@@ -259,6 +270,7 @@ impl Watch {
         let body = &message.body;
         if let Some(id) = body.msg_id {
             let request = Request::read(&body.r#type, &body.args, when.at_us);
+            self.views.note_request(when.node, &request);
             self.calls.open(when.node, id, peer, request.clone());
             return match request {
                 Request::Vote(vote) => self.check_candidate(when, &vote),
@@ -272,7 +284,16 @@ impl Watch {
             };
         }
         let answer = rpc::Answer::read(&body.reply);
-        match body.in_reply_to.and_then(|id| self.calls.close(peer, id)) {
+        let request = body.in_reply_to.and_then(|id| self.calls.close(peer, id));
+        if let Some(request) = &request {
+            self.views.note_reply(
+                when.node,
+                peer,
+                request,
+                answer.is_some_and(|answer| answer.is_yes),
+            );
+        }
+        match request {
             Some(Request::Vote(vote)) => self.check_vote(when, peer, &vote, answer),
             Some(Request::Append(append)) => self.check_acceptance(when, &append, answer),
             _ => Ok(()),

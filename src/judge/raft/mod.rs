@@ -71,6 +71,8 @@ pub(super) struct Checker {
     pub(super) sees_messages: bool,
     /// True if each report is heard in the moment of its step, as in lock-step.
     pub(super) is_exact: bool,
+    /// If this is not empty, [`Checker::view`] returns these states instead of the reported ones. No rule checks them.
+    pub(super) implied: Vec<View>,
     /// The last report that showed an excused loss.
     excused: Option<When>,
 }

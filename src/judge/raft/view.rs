@@ -29,6 +29,9 @@ pub(crate) struct View {
 
 impl Checker {
     pub(crate) fn view(&self, node: usize) -> View {
+        if let Some(&view) = self.implied.get(node) {
+            return view;
+        }
         let (state, log) = (
             self.replicas[node].state.as_ref(),
             self.replicas[node].log.as_ref(),
@@ -47,6 +50,9 @@ impl Checker {
     /// True if the log of `node` contains the last entry of the log that `other` describes, as far as the
     /// reports show.
     pub(crate) fn has_end_of(&self, node: usize, other: View) -> bool {
+        if let Some(own) = self.implied.get(node) {
+            return own.last_term >= other.last_term && own.last >= other.last;
+        }
         match (&self.replicas[node].log, other.last_term) {
             (None, _) => false,
             (Some(log), Some(term)) => !log.lacks(other.last, term),

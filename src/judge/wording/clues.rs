@@ -3,6 +3,7 @@
 use std::fmt;
 
 use super::{Audience, Setup};
+use crate::failure::Limit;
 use crate::failure::{Clue, Doubt, Failure, Load, LogEnd};
 use crate::{listed, seconds};
 
@@ -192,6 +193,15 @@ impl Doubt {
             Self::SharedFiles => "the replicas keep files in the working directory, and the runs could not be kept apart".into(),
             Self::UnreadableSnapshot => "a peer restarted from a snapshot that it had saved in a form of its own, so the judge's service could not be restored. Send that snapshot on applyCh after a restart, or save its bytes unchanged".into(),
             Self::Unusable(reason) => reason.clone(),
+            Self::VirtualTime { limit, line } => {
+                let at = line.as_ref().map(|line| format!(" at {line}")).unwrap_or_default();
+                match limit {
+                    Limit::BusyLoop => format!("the loop{at} spins without waiting, so virtual time had to slow it down. Check that it ends, and let it sleep or wait; or use --real-time"),
+                    Limit::Processor => format!("a peer computed for seconds{at}, which virtual time can't judge. Look for an endless loop there, or use --real-time"),
+                    Limit::Memory => format!("a peer kept more than 1 GiB{at}, which is the limit in virtual time. Look for goroutines that pile up, or use --real-time"),
+                    Limit::Outside => format!("a peer waited for a socket, a pipe or a process{at}, which virtual time can't do. Use --real-time"),
+                }
+            }
         };
         match excused {
             Some(failure) => format!("{reason}. The judge saw that {}", failure.what),

@@ -81,7 +81,7 @@ pub(crate) fn missed(step: Step, run: &Run) -> String {
     match step {
         Step::TimeOut(_, condition) | Step::Until(condition) => never(condition),
         Step::Deliver(from, to) => never(Condition::Held(from, to)),
-        Step::Expect(_) => "an election came in between".into(),
+        Step::Expect(_) | Step::Forbid(_) => "an election came in between".into(),
         Step::Append(node, _) => {
             format!("{} did not append the writes that it got", run.name(node))
         }
@@ -162,6 +162,7 @@ fn state(condition: Condition, run: &Run) -> String {
             format!("{} has all entries of {}", name(node), name(other))
         }
         Condition::InStep => "the connected replicas have the leader's log".into(),
+        Condition::CaughtUp => "every connected peer has applied the committed entries".into(),
         Condition::HasSnapshot(node) => format!("{} has a snapshot", name(node)),
         Condition::Held(from, to) => format!("{} sends a message to {}", name(from), name(to)),
         Condition::Answered => "the request is answered".into(),

@@ -218,7 +218,7 @@ impl Layout {
 }
 
 /// Reads a version such as `1.22.4` or `1.23rc1`.
-pub(super) fn version(text: &str) -> Option<Version> {
+fn version(text: &str) -> Option<Version> {
     let mut numbers = text.split(|character: char| !character.is_ascii_digit());
     Some(Version {
         major: numbers.next()?.parse().ok()?,

@@ -1,34 +1,37 @@
 //! `raftarium judge --protocol mit`: builds a solution of MIT's Raft lab, and judges it.
 //!
 //! [`layout`] finds the student's package, [`overlay`] puts our Go code from the folder `go` around it, and [`build`]
-//! runs the compiler. The checks are in `raftarium_judge::mit`.
+//! runs the compiler. [`peers`] runs the result in virtual time. The checks are in `raftarium_judge::mit`.
 
 mod build;
 mod layout;
 mod overlay;
+mod peers;
 mod source;
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 
 use raftarium::judge::evidence::Finding;
-use raftarium::judge::mit::{Lab, Tally, Watch};
+use raftarium::judge::mit::{Lab, Tally, Watch, lock_step};
 use raftarium::judge::stages::Stage;
 use raftarium::judge::{Run, Settings};
 
-use super::adapter::Adapter;
+use super::adapter::{Adapter, Timing};
 use super::options::{Choice, Options};
 use super::processes::system;
 use super::program::quoted;
+
 use super::stages;
-use crate::cli::{CliError, Exit};
-use build::Binary;
+use crate::cli::{CliError, Exit, virtual_time};
+use build::{Binary, Build};
 use layout::Layout;
+use peers::Peers;
 
 /// The parts A to D of the lab.
 const PARTS: [Stage; 4] = [
@@ -46,7 +49,8 @@ struct Solution {
     /// The path that the user gave.
     path: OsString,
     binary: Binary,
-    /// The number of cores that one run needs.
+    timing: Timing,
+    /// The number of cores that one run needs in real time.
     cpu_load: f64,
     lab: Lab,
     tallies: Mutex<BTreeMap<Option<Stage>, Tally>>,
@@ -67,7 +71,7 @@ pub(super) fn run(
             let cause = "this year's lab has no part D, because its tester never calls Snapshot; its stages are elections, repair and disk";
             return Err(CliError::file(path, cause));
         }
-        let solution = layout.and_then(|layout| Solution::build(path, &layout));
+        let solution = layout.and_then(|layout| Solution::build(options, path, &layout));
         Ok(Some(Arc::new(
             solution.map_err(|cause| CliError::file(path, cause))?,
         )))
@@ -76,12 +80,26 @@ pub(super) fn run(
 }
 
 impl Solution {
-    fn build(path: &Path, layout: &Layout) -> Result<Self, String> {
-        let binary = Binary::build(layout)?;
+    fn build(options: &Options, path: &Path, layout: &Layout) -> Result<Self, String> {
+        let _progress = virtual_time::building();
+        let build = Build::plan(layout)?;
+        let (binary, timing) = match (!options.real_time).then(|| build.for_virtual_time()) {
+            Some(Ok(binary)) => (binary, Timing::Virtual),
+            None => (build.for_real_time()?, Timing::Real),
+            Some(Err(reason)) => (build.for_real_time()?, Timing::Fallback(reason.to_string())),
+        };
+        if let (Timing::Fallback(reason), Some(option)) = (&timing, options.needs_virtual_time()) {
+            return Err(format!("{option} can't be used, because {reason}"));
+        }
         Ok(Self {
             path: path.into(),
-            cpu_load: cpu_load(&binary),
+            cpu_load: if timing == Timing::Virtual {
+                0.0
+            } else {
+                cpu_load(&binary)
+            },
             binary,
+            timing,
             lab: Lab {
                 root: source::with_slashes(&layout.root),
                 ignores_old_commands: layout.is_of_2021(),
@@ -89,6 +107,10 @@ impl Solution {
             },
             tallies: Mutex::default(),
         })
+    }
+
+    fn count(&self, settings: &Settings, tally: &Tally) {
+        self.tallies().entry(settings.stage).or_default().add(tally);
     }
 
     fn tallies(&self) -> MutexGuard<'_, BTreeMap<Option<Stage>, Tally>> {
@@ -108,18 +130,45 @@ fn cpu_load(binary: &Binary) -> f64 {
 
 impl Adapter for Solution {
     fn program(&self) -> Vec<OsString> {
-        vec![self.binary.path().into()]
+        vec![self.binary.program.path.clone().into()]
     }
 
     fn arguments(&self) -> String {
+        let clock = if self.timing == Timing::Real {
+            "--real-time "
+        } else {
+            ""
+        };
         format!(
-            "--protocol mit {}",
+            "{clock}--protocol mit {}",
             quoted(std::slice::from_ref(&self.path))
         )
     }
 
-    fn runs(&self, _stage: Stage) -> u64 {
-        6
+    fn timing(&self) -> &Timing {
+        &self.timing
+    }
+
+    fn in_lock_step(
+        &self,
+        settings: &Settings,
+        go_on: &dyn Fn() -> bool,
+    ) -> io::Result<Option<Run>> {
+        let mut peers = Peers::new(&self.binary.program, settings, go_on)?;
+        let run = lock_step::run(settings, self.lab.clone(), &mut peers).map(|(mut run, tally)| {
+            peers.review(&mut run);
+            self.count(settings, &tally);
+            run
+        });
+        peers.close().map(|()| run)
+    }
+
+    fn runs(&self) -> u64 {
+        if self.timing == Timing::Virtual {
+            50
+        } else {
+            6
+        }
     }
 
     fn cpu_load(&self) -> f64 {
@@ -135,11 +184,7 @@ impl Adapter for Solution {
     }
 
     fn review(&self, settings: &Settings, watch: Watch, run: &mut Run) {
-        let tally = watch.finish(run);
-        self.tallies()
-            .entry(settings.stage)
-            .or_default()
-            .add(&tally);
+        self.count(settings, &watch.finish(run));
     }
 
     fn amend(&self, stage: Stage, findings: &mut Vec<Finding>) {

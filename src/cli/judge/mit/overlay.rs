@@ -16,11 +16,13 @@ macro_rules! go_files {
     ($($name:literal),*) => { [$(($name, include_str!(concat!("go/", $name)))),*] };
 }
 
-const GO_FILES: [(&str, &str); 11] = go_files![
+const GO_FILES: [(&str, &str); 13] = go_files![
     "labgob/labgob.go",
     "labrpc/labrpc.go",
     "replica/disk.go",
     "replica/hangs.go",
+    "replica/lock_step.go",
+    "replica/real_time.go",
     "replica/replica.go",
     "replica/store.go",
     "tester1/annotations.go",
@@ -43,9 +45,11 @@ const INTERVAL: &str = "SnapShotInterval";
 pub(super) struct Overlay<'a> {
     layout: &'a Layout,
     /// The folder of Go's standard library.
-    library: &'a Path,
+    library: PathBuf,
     /// The contents by path. `None` hides a file.
     pub(super) files: BTreeMap<PathBuf, Option<String>>,
+    /// The student's own files, with their imports redirected.
+    pub(super) sources: BTreeMap<PathBuf, String>,
     /// The import paths of third-party modules that the solution uses.
     pub(super) foreign: BTreeSet<String>,
     /// The import path of the package `main`.
@@ -55,11 +59,12 @@ pub(super) struct Overlay<'a> {
 }
 
 impl<'a> Overlay<'a> {
-    pub(super) fn plan(layout: &'a Layout, library: &'a Path) -> Result<Self, String> {
+    pub(super) fn plan(layout: &'a Layout, library: PathBuf) -> Result<Self, String> {
         let mut overlay = Self {
             layout,
             library,
             files: BTreeMap::new(),
+            sources: BTreeMap::new(),
             foreign: BTreeSet::new(),
             main: String::new(),
             packages: BTreeSet::new(),
@@ -147,6 +152,7 @@ impl<'a> Overlay<'a> {
             let text = format!("//line {}:1:1\n{text}", with_slashes(&source.path));
             self.files.insert(source.path.clone(), Some(text));
         }
+        self.sources.insert(source.path.clone(), text);
         Ok(())
     }
 

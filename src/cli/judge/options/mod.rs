@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use clap::{Args, ValueEnum};
 use raftarium::judge::stages::Stage;
-use raftarium::judge::stages::named::Test;
+use raftarium::judge::stages::named::{Test, lab};
 use raftarium::judge::{Allowed, Required, Settings};
 
 use super::adapter::Adapter;
@@ -52,6 +52,9 @@ pub(in crate::cli) struct Options {
     /// quick.
     #[arg(long)]
     pub(super) lock_step: bool,
+    /// Run MIT's lab in real time, even if virtual time is possible.
+    #[arg(long, conflicts_with_all = ["lock_step", "test"])]
+    pub(super) real_time: bool,
     /// Test a finished Raft: every kind of fault, --require all, and 3 and 5 replicas in turn. Client
     /// requests are never duplicated.
     #[arg(long)]
@@ -161,10 +164,21 @@ enum Ability {
 impl Options {
     /// Returns these options with the stage and the clock that `--test` implies.
     pub(super) fn for_test(&self, test: &Test) -> Result<Self, CliError> {
+        let name = test.name;
+        let test = match self.course.protocol {
+            Protocol::Maelstrom => {
+                Test::named(name).ok_or_else(|| format!("{name} needs --protocol mit"))
+            }
+            Protocol::Mit => lab::all().find(|test| test.name == name).ok_or_else(|| {
+                format!(
+                    "{name} is not among the tests of MIT's lab; --stage 3A lists those of one part"
+                )
+            }),
+            Protocol::Course => Err("this protocol has no named tests".into()),
+        };
+        let test = test.map_err(|cause| CliError::option("--test", cause))?;
         let own = Choice::One(test.stage());
-        let cause = if self.course.protocol != Protocol::Maelstrom {
-            "this protocol has no named tests".into()
-        } else if let Some(option) = self.change_to_stage() {
+        let cause = if let Some(option) = self.change_to_stage() {
             format!("a named test makes its own situation, so it cannot be used with {option}")
         } else if !self.stages.is_empty()
             && !self.stages.contains(&own)
@@ -174,6 +188,7 @@ impl Options {
         } else {
             return Ok(Self {
                 stages: vec![own],
+                test: Some(test),
                 lock_step: true,
                 ..self.clone()
             });
@@ -181,15 +196,19 @@ impl Options {
         Err(CliError::option("--test", cause))
     }
 
-    /// True if the user asks for a whole stage of ours, which begins with its named tests.
+    /// True if the user asks for a whole stage, which begins with its named tests.
     pub(super) fn wants_tests(&self) -> bool {
-        self.seed.is_none() && self.adapter.is_none() && self.change_to_stage().is_none()
+        self.seed.is_none() && self.change_to_stage().is_none()
     }
 
     /// Returns the named tests to run for the stage that is being judged.
     pub(super) fn tests(&self) -> Vec<&'static Test> {
         let stage = self.stage.filter(|_| self.lock_step && self.wants_tests());
-        let tests = stage.into_iter().flat_map(Stage::tests);
+        let tests = stage.into_iter().flat_map(if self.adapter.is_some() {
+            lab::tests
+        } else {
+            Stage::tests
+        });
         tests
             .filter(|test| self.test.is_none_or(|only| only.name == test.name))
             .collect()
@@ -201,7 +220,7 @@ impl Options {
 
     pub(super) fn seeds(&self) -> Range<u64> {
         let runs = match (self.stage, &self.adapter) {
-            (Some(stage), Some(adapter)) => adapter.runs(stage),
+            (Some(_), Some(adapter)) => adapter.runs(),
             (Some(stage), None) => stage::runs(stage, self.lock_step),
             (None, _) if self.lock_step => 200,
             (None, _) => 20,
@@ -218,9 +237,13 @@ impl Options {
         let most = 2 * cores.min(if self.lock_step { 8 } else { 4 });
         // An adapter has measured its replicas' load, so use that measurement, and allow all six runs of a
         // stage at once if they fit.
-        let (most, cpu_load) = self.adapter.as_ref().map_or((most, cpu_load), |adapter| {
-            (most.max(6), adapter.cpu_load())
-        });
+        let (most, cpu_load) = self
+            .adapter
+            .as_ref()
+            .filter(|_| !self.lock_step)
+            .map_or((most, cpu_load), |adapter| {
+                (most.max(6), adapter.cpu_load())
+            });
         let fitting = (1..=most).rfind(|&runs| f64::from(runs) * cpu_load <= f64::from(cores));
         self.threads.unwrap_or(fitting.map_or(1, usize::from))
     }
@@ -302,11 +325,10 @@ impl Options {
                 let cause = "give only the folder of the lab; the judge builds the program itself";
                 return Err(CliError::option("--protocol mit", cause));
             }
+            Protocol::Mit if self.real_time && self.twice => ("mit --real-time", Some("--twice")),
             Protocol::Mit => (
                 "mit",
                 first_given(&[
-                    Flag::new("--lock-step", self.lock_step),
-                    Flag::new("--twice", self.twice),
                     Flag::new("--strict", self.strict),
                     Flag::new("--require", !self.require.is_empty()),
                     Flag::new("--first-node", self.first_node.is_some()),
@@ -333,6 +355,20 @@ impl Options {
             return Err(CliError::option("--nodes", cause));
         }
         Ok(())
+    }
+
+    /// True if a command for the same clock needs `--lock-step`.
+    pub(super) fn names_lock_step(&self) -> bool {
+        self.lock_step && self.adapter.is_none()
+    }
+
+    /// Returns the first given option that MIT's lab has only in virtual time.
+    pub(super) fn needs_virtual_time(&self) -> Option<&'static str> {
+        first_given(&[
+            Flag::new("--test", self.test.is_some()),
+            Flag::new("--twice", self.twice),
+            Flag::new("--lock-step", self.lock_step),
+        ])
     }
 
     /// Returns the first given option that changes what a stage tests.
@@ -415,7 +451,7 @@ impl Options {
         }
         let mut words = vec![format!("raftarium judge --seed {}", settings.seed)];
         words.extend(self.stage.map(|stage| format!("--stage {}", stage.name())));
-        words.extend(self.lock_step.then(|| "--lock-step".into()));
+        words.extend(self.names_lock_step().then(|| "--lock-step".into()));
         words.extend(self.strict.then(|| "--strict".into()));
         if settings.stretch > 1 || self.stretch.is_some() {
             words.push(format!("--stretch {}", settings.stretch));

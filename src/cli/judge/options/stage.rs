@@ -3,7 +3,7 @@
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use raftarium::judge::Settings;
 use raftarium::judge::stages::Stage;
-use raftarium::judge::stages::named::Test;
+use raftarium::judge::stages::named::{Test, lab};
 
 use crate::cli::CliError;
 
@@ -97,8 +97,15 @@ pub(super) fn runs(stage: Stage, is_lock_step: bool) -> u64 {
 
 /// Reads the name of a test.
 pub(super) fn test(name: &str) -> Result<&'static Test, String> {
-    Test::named(&name.to_lowercase()).ok_or_else(|| {
-let nearest = Test::all().map(|test| test.name).min_by_key(|other| strsim::levenshtein(name, other));
-format!("no test has this name; the nearest is {}. The checklist of --stage NAME --lock-step has all names", nearest.unwrap_or_default())
-})
+    let all = || Test::all().chain(lab::all());
+    if let Some(test) = all().find(|test| test.name.eq_ignore_ascii_case(name)) {
+        return Ok(test);
+    }
+    let nearest = all()
+        .map(|test| test.name)
+        .min_by_key(|other| strsim::levenshtein(name, other))
+        .unwrap_or_default();
+    Err(format!(
+        "no test has this name; the nearest is {nearest}. The checklist of --stage NAME --lock-step has all names"
+    ))
 }

@@ -17,7 +17,7 @@ use super::pipes::{self, Heard, Input};
 use super::system;
 
 /// The environment variable with the path of the replica's folder, which survives a kill.
-const FOLDER: &str = "RAFTARIUM_FOLDER";
+pub(in crate::cli::judge) const FOLDER: &str = "RAFTARIUM_FOLDER";
 /// The time to wait for the remaining output of a process that has ended.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum amount of output that is buffered until the caller listens, in bytes. Further lines are
@@ -339,7 +339,7 @@ impl Drop for Cluster {
 }
 
 /// Creates a temporary folder with a unique name.
-pub(in crate::cli::judge) fn make_folder() -> io::Result<PathBuf> {
+fn make_folder() -> io::Result<PathBuf> {
     static FOLDERS: AtomicU64 = AtomicU64::new(0);
     loop {
         let number = FOLDERS.fetch_add(1, Ordering::Relaxed);

@@ -86,11 +86,12 @@ pub(in crate::cli::judge) fn load_average() -> Option<String> {
 #[cfg(unix)]
 mod this {
     use std::fs;
-    use std::io::{self, PipeWriter};
+    use std::io::{self, PipeReader, PipeWriter};
     use std::os::unix::process::CommandExt as _;
     use std::path::Path;
     use std::process::{Child, ChildStdin, Command};
 
+    use rustix::event::{PollFd, PollFlags, poll};
     use rustix::io::{ioctl_fionbio, ioctl_fionread};
     use rustix::process::{Pid, Signal, getpgid, kill_process, kill_process_group};
 
@@ -121,6 +122,15 @@ mod this {
 
     pub(crate) fn has_unread(pipe: &ChildStdin) -> bool {
         ioctl_fionread(pipe).is_ok_and(|bytes| bytes > 0)
+    }
+
+    /// Waits until reading from a pipe would not block. Returns false if that takes longer than `wait`.
+    pub(crate) fn can_read(pipe: &PipeReader, wait: super::Duration) -> bool {
+        poll(
+            &mut [PollFd::new(pipe, PollFlags::IN)],
+            wait.try_into().ok().as_ref(),
+        )
+        .is_ok_and(|ready| ready > 0)
     }
 
     pub(crate) fn let_block(pipe: &PipeWriter) {
@@ -183,6 +193,10 @@ mod this {
 
     pub(crate) fn link(_: &std::path::Path, _: &std::path::Path) -> std::io::Result<()> {
         Err(std::io::ErrorKind::Unsupported.into())
+    }
+
+    pub(crate) fn can_read(_: &std::io::PipeReader, _: super::Duration) -> bool {
+        true
     }
 
     pub(crate) fn let_block(_: &std::io::PipeWriter) {}

@@ -19,6 +19,9 @@ pub(super) struct Ladder {
     pub(super) stages: Vec<Rung>,
     /// True if every chosen stage has passed.
     pub(super) clean: bool,
+    /// The reason why MIT's lab could not run in virtual time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) real_time_because: Option<String>,
     /// The error that ended the judging, such as a program that cannot be started.
     #[serde(skip)]
     pub(super) error: Option<String>,
@@ -80,6 +83,7 @@ impl Ladder {
         Self {
             stages: stages.iter().map(untried).collect(),
             clean: false,
+            real_time_because: None,
             error: None,
         }
     }

@@ -10,7 +10,7 @@ use std::sync::atomic::AtomicBool;
 
 use raftarium::judge::stages::Stage;
 
-use super::adapter::Adapter;
+use super::adapter::{Adapter, Timing};
 use super::campaign::{Judged, judge};
 use super::ending::{conclude, write_report};
 use super::options::{Choice, Options};
@@ -45,6 +45,10 @@ pub(super) fn run_with(
     let climbed = prepare().and_then(|adapter| {
         if let Some(adapter) = &adapter {
             options.program = adapter.program();
+            options.lock_step = *adapter.timing() == Timing::Virtual;
+            if let Timing::Fallback(reason) = adapter.timing() {
+                ladder.real_time_because = Some(reason.clone());
+            }
         }
         options.adapter = adapter;
         climb(&mut ladder, &options, stop, |print| {
@@ -65,6 +69,7 @@ pub(super) fn run_with(
         let mut text = Text::for_stdout();
         ladder.print_details(&mut text);
         text.print(out)?;
+        print_more_seeds(&ladder, &options, offered, out)?;
         Ok(print_next(&ladder, &options, offered, out)?)
     });
     graded?;
@@ -88,6 +93,9 @@ fn climb(
         options.stage = Some(rung.stage);
         options.check().map(|()| options)
     };
+    if let Some(reason) = &ladder.real_time_because {
+        show(&|text| text.wrap(2, &format!("the runs are in real time, because {reason}")));
+    }
     let (mut has_report, mut doubtful) = (false, Vec::new());
     let mut end = ladder.stages.len();
     for place in 0..ladder.stages.len() {
@@ -113,9 +121,14 @@ fn climb(
     for (place, is_doubtful) in doubtful.into_iter().enumerate().take(end) {
         let Judged { mut summary, shown } = judge(&for_stage(&ladder.stages[place])?, stop)?;
         if options.wants_tests() && !options.lock_step {
-            summary
-                .notes
-                .push("the named tests were left out, because they need --lock-step".into());
+            let clock = if options.adapter.is_some() {
+                "virtual time"
+            } else {
+                "--lock-step"
+            };
+            summary.notes.push(format!(
+                "the named tests were left out, because they need {clock}"
+            ));
         }
         summary.clean &= !is_doubtful;
         ladder.record(place, summary, options.change_to_stage().is_some());
@@ -144,6 +157,34 @@ fn climb(
     Ok(has_report)
 }
 
+/// After a pass of MIT's lab, prints the command for ten times as many seeds.
+fn print_more_seeds(
+    ladder: &Ladder,
+    options: &Options,
+    offered: &[Stage],
+    out: &mut impl Write,
+) -> io::Result<()> {
+    let Some(adapter) = options
+        .adapter
+        .as_ref()
+        .filter(|_| ladder.clean && options.given_seeds().is_none())
+    else {
+        return Ok(());
+    };
+    let names: Vec<&str> = ladder.stages.iter().map(|rung| rung.stage.name()).collect();
+    let stages = if names.len() == offered.len() {
+        String::new()
+    } else {
+        format!("--stage {} ", names.join(","))
+    };
+    let seeds = 10 * adapter.runs();
+    writeln!(
+        out,
+        "to look for rarer bugs: raftarium judge {stages}--seeds {seeds} {}",
+        options.subject()
+    )
+}
+
 /// Prints the command for the next stage, if there is one, all chosen stages have passed, and the user did
 /// not select a single run with `--seed`.
 fn print_next(
@@ -157,7 +198,7 @@ fn print_next(
     let Some(next) = next.filter(|_| ladder.clean && options.seed.is_none()) else {
         return Ok(());
     };
-    let clock = if options.lock_step {
+    let clock = if options.names_lock_step() {
         " --lock-step"
     } else {
         ""

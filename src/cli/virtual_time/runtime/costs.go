@@ -24,7 +24,7 @@ const (
 // vtDelay returns the time until a goroutine gets a core. It is rarely as long as a time slice of another process.
 func vtDelay() int64 {
 	switch odds := vt.schedule.below(4096); {
-	case odds == 0:
+	case odds < vt.longDelays:
 		return vt.schedule.below(2 * vtMillisecond)
 	case odds < 128:
 		return vt.schedule.below(100 * vtMicrosecond)
@@ -133,7 +133,7 @@ func (loop VirtualTimeLoop) Next() VirtualTimeLoop {
 			vtReportCaller("busy")
 		}
 		loop.hasSpun, state.isSpinning = true, true
-		vtPause(vt.schedule.below(vtMillisecond))
+		vtPause(vt.schedule.below(vt.spinDelayMax))
 	}
 	return loop
 }

@@ -35,6 +35,9 @@ var vt struct {
 	deadline    int64
 	pauseOdds   int64 // one step in this many lets other goroutines run
 
+	longDelays   int64 // the number of long delays in 4096
+	spinDelayMax int64 // the longest pause after a round of a loop that spins
+
 	schedule vtStream // for delays and select
 	program  vtStream // for math/rand and crypto/rand
 	names    vtStream // for temporary files, so that opening one for a log does not change the run
@@ -45,10 +48,12 @@ func vtStart() {
 	seed := vtStream(vtSetting("RAFTARIUM_SEED"))
 	vt.schedule, vt.program, vt.names = vtStream(seed.next()), vtStream(seed.next()), vtStream(seed.next())
 	vt.pauseOdds = 8 << (2 * seed.below(3))
+	vt.longDelays, vt.spinDelayMax = 1, vtMillisecond
 	// Programs seed their own generators from the clock.
 	faketime += seed.below(3600 * vtSecond)
 	vt.start = faketime
 	vt.deadline = faketime + vtSetting("RAFTARIUM_TIMEOUT_SECONDS")*vtSecond
+	vtJoin(&seed, vtSetting("RAFTARIUM_PROCESS"))
 	vtFindLibrary()
 
 	// The first collection starts a goroutine, which would otherwise shift the numbers of later ones.
@@ -68,6 +73,9 @@ func vtSetting(name string) (number int64) {
 
 // vtNext returns the goroutine that gets the turn. It returns nil if it has moved the clock to nextTimer instead.
 func vtNext(nextTimer int64) *g {
+	if vtIsIdle(nextTimer) {
+		return vtLockStep.driver.ptr()
+	}
 	gp := vt.queue.ptr()
 	if gp == nil && nextTimer == 0 {
 		vtStopAll("deadlock")
@@ -118,7 +126,8 @@ func vtReady(gp *g) bool {
 		return false
 	}
 	delay := vtDelay()
-	if !vt.isTurnTaken {
+	// A timer has fired. In lock-step, vtIsIdle has made it late already.
+	if !vt.isTurnTaken && vtLockStep.driver == 0 {
 		delay += vt.schedule.below(vtTimerLatenessMax)
 	}
 	vtEnqueue(gp, faketime+delay)
@@ -132,17 +141,21 @@ func vtPause(duration int64) {
 }
 
 func vtPaused(gp *g) {
+	vtSuspend(gp)
+	vtEnqueue(gp, gp.vt.due)
+	schedule()
+}
+
+func vtSuspend(gp *g) {
 	casgstatus(gp, _Grunning, _Grunnable)
 	dropg()
 	vtEndTurn(gp)
-	vtEnqueue(gp, gp.vt.due)
-	schedule()
 }
 
 // vtCanPause is true if the caller runs on behalf of the program.
 func vtCanPause() bool {
 	gp := getg()
-	return gp.vt.isProgram && gp.vt.inRuntime == 0 && gp.m.locks == 0 && gp.m.preemptoff == ""
+	return gp.vt.isProgram && gp.vt.inRuntime == 0 && gp.m.locks == 0 && gp.m.preemptoff == "" && gp != vtLockStep.driver.ptr()
 }
 
 func vtEnterRuntime() {

@@ -38,6 +38,8 @@ pub(crate) enum Condition {
     HasLogOf(usize, usize),
     /// All connected replicas have the leader's log and commit index.
     InStep,
+    /// All connected replicas have committed every entry that any replica had when the step began.
+    CaughtUp,
     HasSnapshot(usize),
     /// A message from the replica to the other is held back.
     Held(usize, usize),
@@ -93,6 +95,11 @@ impl Steps {
                         && checker.has_end_of(node, lead)
                         && (view(node).commit >= lead.last || passed_us >= COMMIT_US)
                 })
+            }),
+            Condition::CaughtUp => judge.connected().all(|node| {
+                before
+                    .iter()
+                    .all(|other| view(node).commit >= other.view.commit)
             }),
             Condition::HasSnapshot(node) => view(node).snapshot > 0,
             Condition::Held(from, to) => judge.has_held(from, to),

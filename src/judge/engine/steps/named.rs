@@ -107,6 +107,8 @@ impl Steps {
             Step::Expect(_) if passed_us < wait_us => false,
             // An election that the test did not ask for has changed the situation.
             Step::Expect(_) if self.has_term_risen(judge) => true,
+            // Requests for votes may leave one by one, so the cut may have come too late. The RPCs show who had a majority.
+            Step::Forbid(Condition::Leads(_)) if !judge.settings.profile.reports_each_step => true,
             Step::Expect(_) | Step::Forbid(_) => {
                 judge.check_reports(true);
                 let failure = story::unmet(test, step, &judge.recorder.run, passed_us);

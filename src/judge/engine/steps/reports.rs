@@ -53,6 +53,7 @@ impl Judge {
     pub(super) fn is_log_long(&self, node: usize) -> bool {
         let view = self.recorder.checker.view(node);
         self.settings.stage == Some(Stage::Snapshots)
+            && self.has_logs()
             && view.commit.saturating_sub(view.snapshot) > LOG_MAX
     }
 

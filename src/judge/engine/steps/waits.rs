@@ -208,12 +208,12 @@ impl Steps {
                 stray: judge.describe_role(node),
             };
             // Only lock-step runs fail when a settled leader is deposed. In real time, a busy machine may
-            // delay any single heartbeat.
+            // delay any single heartbeat, and so may a call that blocks.
             let has_heard =
                 |other: usize| other == leader || judge.nodes[other].news_us >= since_us;
             let is_settled = now_us >= since_us + SETTLED_US * judge.settings.stretch
                 && judge.connected().all(has_heard);
-            if judge.is_lock_step() && is_settled {
+            if judge.is_lock_step() && judge.settings.profile.never_blocks && is_settled {
                 let mut failure = Failure::of(Kind::Silent, Symptom::Stall(Stall::Deposed(end)));
                 failure.causes = vec![Cause::UnstableLeader];
                 judge.recorder.fail(Some(node), now_us, failure);

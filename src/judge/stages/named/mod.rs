@@ -7,6 +7,7 @@
 mod clients;
 mod disk;
 mod elections;
+pub mod lab;
 mod repair;
 mod replication;
 mod snapshots;
@@ -61,7 +62,7 @@ pub struct Test {
     pub name: &'static str,
     /// The statement that the test checks.
     pub claim: &'static str,
-    /// The number of the rule in the stage's text, from 1.
+    /// The number of the rule in the stage's text, from 1. It is 0 in MIT's lab, which has no such text.
     pub rule: usize,
     /// The mistake that the test looks for.
     pub(crate) cause: Cause,
@@ -215,26 +216,56 @@ impl Test {
     /// Returns the stage that has this test.
     pub fn stage(&self) -> Stage {
         let has_it = |stage: &Stage| stage.tests().iter().any(|test| test.name == self.name);
-        Stage::ALL.into_iter().find(has_it).unwrap_or(Stage::Store)
+        let stage = if self.is_of_lab() {
+            lab::part_of(self)
+        } else {
+            Stage::ALL.into_iter().find(has_it)
+        };
+        stage.unwrap_or(Stage::Store)
     }
 
     /// Returns the rule, as the stage's text states it.
     pub fn rule_text(&self) -> &'static str {
+        if self.is_of_lab() {
+            return self.claim;
+        }
         self.stage().rules().nth(self.rule - 1).unwrap_or_default()
+    }
+
+    /// True if the test is one of [MIT's lab](lab).
+    pub fn is_of_lab(&self) -> bool {
+        self.rule == 0
     }
 
     /// Returns the settings of the test's run, which must be made in lock-step.
     pub fn settings(&'static self) -> Settings {
-        Settings {
+        let mut settings = Settings {
             nodes: self.nodes,
             allowed: Allowed::default(),
             test: Some(self),
             ..self.stage().settings(1)
+        };
+        if self.is_of_lab() {
+            crate::mit::adjust(&mut settings);
         }
+        settings
     }
 
     pub(crate) fn steps(&self) -> Vec<Step> {
-        [&[Step::NewKey], &self.setup.concat()[..], self.then].concat()
+        self.halves().concat()
+    }
+
+    /// Returns the steps that make the situation, and those that test the rule.
+    fn halves(&self) -> [Vec<Step>; 2] {
+        let halves = [
+            [&[Step::NewKey], &self.setup.concat()[..]].concat(),
+            self.then.into(),
+        ];
+        if self.is_of_lab() {
+            lab::adapted(halves)
+        } else {
+            halves
+        }
     }
 
     fn result(&self, status: Status, reason: Option<String>) -> TestResult {
@@ -263,7 +294,7 @@ impl Test {
             run.test = Some(self.result(status, reason));
             return;
         };
-        let then = begun.get(self.steps().len() - self.then.len());
+        let then = begun.get(self.halves()[0].len());
         let is_in_setup =
             then.is_none_or(|&(at_us, _)| failure.at_us < at_us) && failure.causes != [self.cause];
         // The story was made to provoke this mistake, so it leads the causes that a wrong answer or a crash leaves open.
@@ -284,7 +315,16 @@ impl Test {
             .filter(|&(at_us, _)| at_us <= failure.at_us);
         let told = earlier
             .filter_map(|(at_us, step)| Some(run::Step::new(at_us, None, story::told(step, run)?)));
-        failure.steps = told.chain(failure.steps.last().cloned()).collect();
+        // The steps of a failure in the lab point to its RPCs, which the story does not.
+        let first_kept = if self.is_of_lab() {
+            0
+        } else {
+            failure.steps.len().saturating_sub(1)
+        };
+        failure.steps = told.chain(failure.steps.split_off(first_kept)).collect();
+        if let [before @ .., _] = &mut failure.steps[..] {
+            before.sort_by_key(|step| step.at_us);
+        }
         run.failure = Some(failure);
         run.test = Some(TestResult {
             is_in_setup,

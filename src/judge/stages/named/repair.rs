@@ -3,7 +3,7 @@
 use super::prelude::*;
 
 /// n1 is cut off with a long log of uncommitted entries. n2 leads, and shares a shorter, newer log with n3.
-const DIVERGED: &[Step] = &[
+pub(super) const DIVERGED: &[Step] = &[
     Connect(&[N2, N3]),
     Append(N1, 5),
     elect(N2),
@@ -11,14 +11,14 @@ const DIVERGED: &[Step] = &[
     Until(InStep),
 ];
 /// n3 lacks entries that n1 has committed with n2, and n1 is cut off.
-const N3_LAGS: &[Step] = &[
+pub(super) const N3_LAGS: &[Step] = &[
     Connect(&[N1, N2]),
     CommitEntries(3),
     Until(InStep),
     Connect(&[N2, N3]),
 ];
 /// Of five replicas, n3 replaces the entries that only n1 and n2 had. Then n1 leads again, but reaches only n4.
-const N1_RETURNS: &[Step] = &[
+pub(super) const N1_RETURNS: &[Step] = &[
     Connect(&[N3, N4, N5]),
     elect(N3),
     Ask(Put(502)),

@@ -5,9 +5,9 @@ use super::prelude::*;
 use super::clients::OVERWRITTEN;
 
 /// n3 is cut off.
-const N3_IS_AWAY: &[Step] = &[Connect(&[N1, N2])];
+pub(super) const N3_IS_AWAY: &[Step] = &[Connect(&[N1, N2])];
 /// n3 comes back after n1 has discarded the entries that it lacks, and gets a snapshot.
-const N3_INSTALLS: &[Step] = &[
+pub(super) const N3_INSTALLS: &[Step] = &[
     WriteUntilSnapshot(N1),
     SETTLE,
     Connect(ALL_THREE),

@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	tickInterval = 100 * time.Millisecond
+	tickInterval = 250 * time.Millisecond
 	// After this many ticks a call is slow, and after this many it hangs. Ticks are counted, and not the time, so
 	// that a process without a processor is not blamed.
-	slowTicks = 15
-	hangTicks = 60
+	slowTicks = 6
+	hangTicks = 24
 	dumpBytes = 1 << 20
 )
 

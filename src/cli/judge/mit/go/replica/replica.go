@@ -6,17 +6,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-
 	"reflect"
 	"sync"
-	"time"
 
 	"standins/labgob"
 	"standins/labrpc"
 	"standins/wire"
 )
-
-const sampleInterval = 15 * time.Millisecond
 
 // peer is the part of the interface that is the same in all years.
 type peer interface {
@@ -25,8 +21,9 @@ type peer interface {
 }
 
 type message struct {
-	Src  string
-	Body struct {
+	Src   string
+	NowUs int64 `json:"now_us"`
+	Body  struct {
 		labrpc.Body
 		request
 		NodeID  string   `json:"node_id"`
@@ -44,23 +41,37 @@ func Run(makePeer interface{}, asksFirst bool) {
 		os.Exit(2)
 	}
 	go watchCalls()
-	input := json.NewDecoder(os.Stdin)
 	var keys *store
-	for {
-		var next message
-		if input.Decode(&next) != nil {
-			return
-		}
+	isStarted := make(chan struct{})
+	serve(func(next *message) {
 		switch next.Body.Type {
+		case "tick":
 		case "init":
-			keys = start(maker, &next, asksFirst)
-			wire.Send(next.Src, wire.Fields{"type": "init_ok", "in_reply_to": next.Body.ID})
+			go func() {
+				keys = start(maker, next, asksFirst)
+				close(isStarted)
+				wire.Send(next.Src, wire.Fields{"type": "init_ok", "in_reply_to": next.Body.ID})
+			}()
 		case "read", "write", "cas":
-			go keys.submit(next.Src, next.Body.Type, next.Body.ID, next.Body.request)
+			go func() {
+				<-isStarted
+				keys.submit(next.Src, next.Body.Type, next.Body.ID, next.Body.request)
+			}()
 		default:
 			labrpc.Receive(next.Src, next.Body.Body)
 		}
+	})
+}
+
+var input = json.NewDecoder(os.Stdin)
+
+// read returns the judge's next message, or nil if there will be no more.
+func read() *message {
+	var next message
+	if input.Decode(&next) != nil {
+		return nil
 	}
+	return &next
 }
 
 // checkSignature returns the reason why Make can't be called, or nothing.
@@ -145,7 +156,7 @@ func sample(raft peer) {
 			wire.Report("state", wire.Fields{"term": term, "is_leader": isLeader})
 		}
 		lastTerm, wasLeader = term, isLeader
-		time.Sleep(sampleInterval)
+		awaitSample()
 	}
 }
 

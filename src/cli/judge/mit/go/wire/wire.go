@@ -9,8 +9,12 @@ import (
 	"io/ioutil"
 	"math/rand"
 	"os"
+	"strconv"
 	"sync"
 )
+
+// marker begins each of our lines in lock-step.
+const marker = "\x1fraftarium\t"
 
 // Fields is a JSON object.
 type Fields map[string]interface{}
@@ -19,10 +23,15 @@ var (
 	// Self is the name of this replica. It is set before Make is called.
 	Self string
 
+	// In lock-step, the solution's prints share a pipe with our lines, and messages wait for the end of the step.
+	isLockStep = os.Getenv("RAFTARIUM_PROCESS") != ""
+
 	// flush makes the persister durable.
 	flush  = func() error { return nil }
 	lock   sync.Mutex
 	output os.File
+	// The lines that have yet to be written.
+	pending []byte
 
 	warned sync.Map
 )
@@ -57,12 +66,18 @@ func Send(dest string, body interface{}) {
 		Src  string      `json:"src"`
 		Dest string      `json:"dest"`
 		Body interface{} `json:"body"`
-	}{Self, dest, body})
+	}{Self, dest, body}, isLockStep)
 }
 
 // Report reports an event to the judge.
 func Report(event string, fields Fields) {
-	write(Fields{"lab": Fields{event: fields}})
+	write(Fields{"lab": Fields{event: fields}}, false)
+}
+
+// Done ends a step in lock-step, and asks for a tick. No other goroutine runs meanwhile, though one may hold the lock.
+func Done(wakeUs int64) {
+	pending = appendLine(pending, []byte(`{"done":true,"wake_us":`+strconv.FormatInt(wakeUs, 10)+"}"))
+	writePending()
 }
 
 // Warn reports a probable mistake, once.
@@ -83,12 +98,12 @@ func BeforeOutput(call func() error) {
 func Must(err error) {
 	if err != nil {
 		line, _ := json.Marshal(Fields{"lab": Fields{"unusable": Fields{"text": err.Error()}}})
-		output.Write(append(line, '\n'))
+		output.Write(appendLine(nil, line))
 		os.Exit(1)
 	}
 }
 
-func write(value interface{}) {
+func write(value interface{}, mayWait bool) {
 	line, err := json.Marshal(value)
 	if err != nil {
 		panic(err)
@@ -96,8 +111,23 @@ func write(value interface{}) {
 	lock.Lock()
 	defer lock.Unlock()
 	Must(flush())
-	if _, err := output.Write(append(line, '\n')); err != nil {
+	pending = appendLine(pending, line)
+	if !mayWait {
+		writePending()
+	}
+}
+
+func appendLine(lines, line []byte) []byte {
+	if isLockStep {
+		lines = append(lines, marker...)
+	}
+	return append(append(lines, line...), '\n')
+}
+
+func writePending() {
+	if _, err := output.Write(pending); err != nil {
 		// The judge has gone.
 		os.Exit(0)
 	}
+	pending = pending[:0]
 }

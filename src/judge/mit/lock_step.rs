@@ -1,0 +1,74 @@
+//! Runs a solution in virtual time, with a [`Watch`] between its peers and the judge.
+
+use super::{Lab, Tally, Watch};
+use crate::lock_step::{Nodes, step};
+use crate::run::Clock;
+use crate::{Judge, Order, Run, Said, Settings};
+
+/// The start of the line with which the Go program around a solution ends a step.
+pub const DONE: &str = r#"{"done":"#;
+
+/// Peers whose output passes through a watch.
+struct Watched<'a, N> {
+    peers: &'a mut N,
+    watch: &'a mut Watch,
+    now_us: u64,
+}
+
+/// Performs a run and judges it. Returns `None` if the run was cancelled.
+pub fn run(settings: &Settings, lab: Lab, peers: &mut impl Nodes) -> Option<(Run, Tally)> {
+    let mut judge = Judge::new(settings.clone(), Clock::Virtual);
+    let mut watch = Watch::new(settings, lab);
+    let mut now_us = 0;
+    while !judge.is_over() && !watch.is_over() && peers.go_on() {
+        step(
+            &mut judge,
+            &mut Watched {
+                peers,
+                watch: &mut watch,
+                now_us,
+            },
+            now_us,
+        );
+        for order in watch.proceed(now_us, judge.run()) {
+            if let Order::Send(node, line) = order {
+                judge.notify(node, line);
+            }
+        }
+        // A named test makes a long log, so no run has to go on for that.
+        judge.linger(watch.catch_up.is_waiting());
+        if watch.is_named_test {
+            judge.imply(watch.views.all());
+        }
+        now_us = judge.wakes_at_us().max(now_us + 1);
+    }
+    let mut tally = Tally::default();
+    let run = judge.finish_reviewed(|| peers.go_on(), |run| tally = watch.finish(run));
+    peers.go_on().then_some((run, tally))
+}
+
+impl<N: Nodes> Nodes for Watched<'_, N> {
+    fn start(&mut self, node: usize) {
+        self.peers.start(node);
+    }
+
+    fn kill(&mut self, node: usize) {
+        self.peers.kill(node);
+    }
+
+    fn send(&mut self, node: usize, line: &str) {
+        self.peers.send(node, line);
+    }
+
+    fn hear(&mut self, node: usize) -> Option<Said> {
+        loop {
+            let said = match self.peers.hear(node)? {
+                Said::Out(line) if line.starts_with(DONE) => Some(Said::Out(line)),
+                said => self.watch.hear(self.now_us, node, said),
+            };
+            if said.is_some() {
+                return said;
+            }
+        }
+    }
+}

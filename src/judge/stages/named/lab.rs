@@ -1,0 +1,254 @@
+//! The named tests of MIT's lab: those of the stages for which `GetState`, `applyCh` and the RPCs show enough.
+//!
+//! Some get other steps. The lab's network delivers nothing twice, so a message is held back instead. And a peer does
+//! not report its log or its vote, so it is made to show them in a `RequestVote` or in its reply.
+
+use std::sync::LazyLock;
+
+use super::prelude::*;
+use super::repair::{DIVERGED, N1_RETURNS, N3_LAGS};
+use super::snapshots::{N3_INSTALLS, N3_IS_AWAY};
+use crate::stages::Stage;
+
+static PARTS: LazyLock<[(Stage, Vec<Test>); 4]> = LazyLock::new(|| {
+    [
+        (Stage::Elections, part_a()),
+        (Stage::Repair, part_b()),
+        (Stage::Disk, part_c()),
+        (Stage::Snapshots, part_d()),
+    ]
+});
+
+/// Returns the tests of a part, in the order in which they run.
+pub fn tests(part: Stage) -> &'static [Test] {
+    PARTS
+        .iter()
+        .find(|(stage, _)| *stage == part)
+        .map_or(&[], |(_, tests)| tests)
+}
+
+/// Returns the tests of all parts.
+pub fn all() -> impl Iterator<Item = &'static Test> {
+    PARTS.iter().flat_map(|(_, tests)| tests)
+}
+
+pub(super) fn part_of(test: &Test) -> Option<Stage> {
+    PARTS
+        .iter()
+        .find(|(_, tests)| tests.contains(test))
+        .map(|&(part, _)| part)
+}
+
+/// Replaces the steps that the lab can't take as they are.
+pub(super) fn adapted([setup, mut then]: [Vec<Step>; 2]) -> [Vec<Step>; 2] {
+    // Many solutions commit and apply only when a timer fires.
+    then.push(HEARTBEATS);
+    let adapt = |step| match step {
+        // No two commands may be equal, even if a client tries again.
+        Ask(Put(_) | Swap(..)) => vec![Ask(Write)],
+        Send(node, Put(_) | Swap(..)) => vec![Send(node, Write)],
+        // A new leader need not commit anything before it gets a command.
+        AwaitEqualLogs => vec![Ask(Write), Expect(CaughtUp)],
+        step => vec![step],
+    };
+    [setup, then].map(|steps| steps.into_iter().flat_map(adapt).collect())
+}
+
+/// Returns the test of a stage.
+fn shared(name: &str) -> Test {
+    Test {
+        rule: 0,
+        ..*Test::named(name).expect("a stage has this test")
+    }
+}
+
+/// Returns the test of a stage, with a claim in the lab's words.
+fn reworded(name: &str, claim: &'static str) -> Test {
+    Test {
+        claim,
+        ..shared(name)
+    }
+}
+
+#[rustfmt::skip]
+fn part_a() -> Vec<Test> {
+    vec![
+        shared("timeout"),
+        shared("minority-of-votes"),
+        shared("majority-of-votes"),
+        reworded("random-timeouts", "peers that start together elect a leader"),
+        shared("one-vote"),
+        Test {
+            setup: const { &[&[campaign(N1), Hold(N1, N3)], N2_TAKES_OVER, &[Until(SameTerm(N1, N2)), HEARTBEATS]] },
+            then: &[Deliver(N1, N3)],
+            ..shared("vote-is-kept")
+        },
+        Test {
+            name: "leader-keeps-vote",
+            claim: "a leader grants no vote in its own term",
+            setup: const { &[&[campaign(N1), Hold(N1, N2)], N2_TAKES_OVER, &[Until(SameTerm(N1, N2)), SETTLE]] },
+            then: &[Hold(N2, N1), Deliver(N1, N2), SETTLE],
+            ..shared("vote-is-kept")
+        },
+        shared("refused-vote"),
+        shared("old-vote"),
+        shared("new-count"),
+        shared("leader-is-replaced"),
+        shared("voters-time-out"),
+        shared("split-vote"),
+        shared("leader-steps-down"),
+        shared("old-heartbeat"),
+        shared("old-refusal"),
+        shared("deposed-leader"),
+    ]
+}
+
+#[rustfmt::skip]
+fn part_b() -> Vec<Test> {
+    vec![
+        reworded("write-is-served", "the leader commits and applies its commands"),
+        reworded("answer-waits", "a command is not applied while only the leader has it"),
+        shared("minority-of-copies"),
+        shared("commit-reaches-followers"),
+        Test {
+            setup: &[
+                N1_LEADS,
+                &[Connect(&[]), Append(N1, 1), Hold(N2, N1), Connect(&[N1, N2]), Until(HasLogOf(N2, N1))],
+                &[Connect(&[]), Append(N1, 1)],
+            ],
+            ..reworded("slow-answer", "a reply confirms only the entries that it was for")
+        },
+        shared("uneven-copies"),
+        shared("lost-entries"),
+        // n1 commits the entries, but n2 does not learn that.
+        Test {
+            claim: "a late AppendEntries removes no entry",
+            setup: &[
+                N1_LEADS,
+                &[Connect(&[N1, N2]), Hold(N1, N2), Append(N1, 1), HEARTBEATS, Open(N1, N2), Hold(N2, N1)],
+                &[Append(N1, 3), Until(HasLogOf(N2, N1)), Connect(&[]), SETTLE, Deliver(N2, N1), HEARTBEATS],
+            ],
+            then: &[Deliver(N1, N2), SETTLE, TimeOut(N2, SeeksVotes(N2))],
+            ..shared("late-append")
+        },
+        shared("equal-log-wins"),
+        Test { setup: &[N1_LEADS, N3_LAGS], ..shared("shorter-log-loses") },
+        shared("older-term-loses"),
+        shared("newer-term-wins"),
+        shared("leader-steps-back"),
+        shared("conflict-is-replaced"),
+        shared("previous-term"),
+        Test {
+            setup: &[N1_LEADS, &[Hold(N1, N3)], DIVERGED, &[Connect(&[])]],
+            then: &[Deliver(N1, N3), SETTLE, TimeOut(N3, SeeksVotes(N3))],
+            ..shared("old-append")
+        },
+        shared("longer-follower"),
+        Test {
+            then: &[Until(HasLogOf(N3, N2)), Until(HasLogOf(N4, N2)), HEARTBEATS, RunTimers, Ask(Write)],
+            ..shared("figure-8")
+        },
+        shared("commit-within-message"),
+        shared("match-is-reset"),
+        Test {
+            setup: &[
+                N1_LEADS,
+                &[Connect(&[]), Append(N1, 6), Hold(N2, N1), Connect(&[N1, N2]), Until(HasLogOf(N2, N1))],
+                N1_RETURNS,
+                &[Append(N1, 1), Until(HasLogOf(N4, N1)), SETTLE],
+            ],
+            ..reworded("old-answer", "a reply from an earlier term is not counted as a copy")
+        },
+    ]
+}
+
+#[rustfmt::skip]
+fn part_c() -> Vec<Test> {
+    vec![
+        Test {
+            setup: &[N2_TAKES_OVER, &[Connect(&[])]],
+            then: const { &[Restart(&[N2]), Connect(&[N1, N2]), campaign(N1)] },
+            ..shared("candidate-restarts")
+        },
+        Test {
+            setup: &[&[Connect(&[N2, N3]), TimeOut(N2, VotedFor(N3, N2)), Connect(&[])]],
+            then: const { &[Restart(&[N3]), Connect(&[N1, N3]), campaign(N1)] },
+            ..shared("voter-restarts")
+        },
+        Test {
+            setup: const { &[
+                &[elect(N5), Ask(Write), Until(InStep), Connect(&[N1, N3, N4, N5]), Ask(Write), Until(InStep)],
+                &[Connect(&[N2, N3]), TimeOut(N2, HasAsked(N2, N3))],
+                &[Connect(&[N1, N3]), TimeOut(N1, VotedFor(N3, N1)), Connect(&[])],
+            ] },
+            then: const { &[Restart(&[N3]), Connect(&[N3, N4]), campaign(N4), Until(SameTerm(N4, N1))] },
+            ..shared("later-vote")
+        },
+        Test {
+            setup: &[N1_LEADS, &[CommitEntries(3), Connect(&[])]],
+            then: &[Restart(&[N1]), TimeOut(N1, SeeksVotes(N1))],
+            ..shared("leader-restarts")
+        },
+        Test {
+            setup: &[N1_LEADS, &[Connect(&[N1, N2]), CommitEntries(3), Connect(&[])]],
+            then: &[Restart(&[N2]), TimeOut(N2, SeeksVotes(N2))],
+            ..shared("follower-restarts")
+        },
+        reworded("store-is-rebuilt", "commands are applied after all peers were killed"),
+        reworded("uncommitted-is-not-applied", "a restarted peer applies only committed entries"),
+    ]
+}
+
+#[rustfmt::skip]
+fn part_d() -> Vec<Test> {
+    vec![
+        // A log of this length exceeds the lab's limit, unless it is trimmed.
+        Test {
+            then: &[RunTimers, CommitEntries(240), AwaitEqualLogs],
+            ..reworded("short-log", "Snapshot keeps the persisted state small")
+        },
+        reworded("snapshot-restarts", "a restarted peer goes on after its snapshot"),
+        Test {
+            name: "snapshot-is-kept", cause: Cause::SnapshotUnsaved,
+            ..reworded("snapshot-is-a-copy", "the snapshot survives later saves and a second kill")
+        },
+        shared("vote-after-snapshot"),
+        Test {
+            setup: &[
+                N1_LEADS,
+                &[Hold(N1, N2), Ask(Write), HEARTBEATS, Open(N1, N2), WriteUntilSnapshot(N1), Until(HasSnapshot(N2))],
+            ],
+            ..shared("append-before-snapshot")
+        },
+        shared("snapshot-is-sent"),
+        shared("lost-snapshot"),
+        Test {
+            setup: &[
+                N1_LEADS,
+                N3_IS_AWAY,
+                &[WriteUntilSnapshot(N1), Until(HasSnapshot(N2)), HEARTBEATS, Restart(&[N2])],
+                N2_TAKES_OVER,
+            ],
+            ..shared("loaded-snapshot-is-sent")
+        },
+        reworded("installed-store", "a peer can lead after it has installed a snapshot"),
+        Test {
+            setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS],
+            then: &[Connect(&[N1, N2]), SETTLE, Restart(&[N3]), Connect(ALL_THREE), RunTimers, AwaitEqualLogs],
+            ..reworded("installed-restarts", "a peer that is killed after InstallSnapshot catches up")
+        },
+        reworded("snapshot-is-confirmed", "a snapshot is confirmed again if the first reply was lost"),
+        Test {
+            setup: &[
+                N1_LEADS,
+                N3_IS_AWAY,
+                &[WriteUntilSnapshot(N1), SETTLE, Hold(N1, N3), HEARTBEATS, Open(N1, N3), Connect(&[N1, N3])],
+                &[CommitEntries(3), Until(InStep), Connect(&[])],
+            ],
+            then: &[Deliver(N1, N3), SETTLE, TimeOut(N3, SeeksVotes(N3)), Connect(ALL_THREE), RunTimers,
+                    AwaitEqualLogs],
+            ..reworded("late-snapshot", "a late snapshot removes no later entry")
+        },
+        shared("conflicting-suffix"),
+    ]
+}
