@@ -51,7 +51,9 @@ impl Checker {
     /// reports show.
     pub(crate) fn has_end_of(&self, node: usize, other: View) -> bool {
         if let Some(own) = self.implied.get(node) {
-            return own.last_term >= other.last_term && own.last >= other.last;
+            // Applied entries show even if the RPCs can't be read.
+            return own.commit >= other.last
+                || own.last_term >= other.last_term && own.last >= other.last;
         }
         match (&self.replicas[node].log, other.last_term) {
             (None, _) => false,

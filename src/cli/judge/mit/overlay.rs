@@ -132,9 +132,12 @@ impl<'a> Overlay<'a> {
         if !source.functions().all(is_original) {
             return self.add_source(source, folder);
         }
-        add("persister", PERSISTER);
         if source.functions().any(|name| name == "clone") {
+            add("persister", PERSISTER);
             add("clone", CLONE);
+        } else {
+            // Without `clone`, the lab's empty persister returns nil and not an empty slice. Solutions rely on either.
+            add("persister", &PERSISTER.replace("[]byte{}", "[]byte(nil)"));
         }
         self.files.insert(source.path.clone(), None);
         Ok(())

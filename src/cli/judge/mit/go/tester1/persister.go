@@ -42,7 +42,7 @@ func (ps *Persister) Checkpoint() *Persister { return ps.Copy() }
 func (ps *Persister) read(part *[]byte) []byte {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
-	return append([]byte(nil), *part...)
+	return append([]byte{}, *part...)
 }
 
 // update replaces the parts that are not nil.
