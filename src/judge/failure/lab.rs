@@ -160,3 +160,29 @@ pub enum LabWarning {
     OldSnapshot,
     Quoted(String),
 }
+
+/// The reason why a rule can't be checked in a solution's RPCs. `rpc` names a request or a reply.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Obstacle {
+    MissingField {
+        rpc: String,
+        wanted: &'static str,
+        fields: Vec<String>,
+    },
+    UnclearResult {
+        rpc: String,
+        wanted: &'static str,
+        fields: Vec<String>,
+    },
+    MayBeReply {
+        rpc: String,
+    },
+    MayBePreVote {
+        rpc: String,
+        fields: Vec<String>,
+    },
+    OtherIndex {
+        sent: i64,
+        applied: i64,
+    },
+}

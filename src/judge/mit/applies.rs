@@ -185,7 +185,7 @@ impl Watch {
         if let Some(earlier) = self.applies.log.get(&index) {
             let first = &earlier.command;
             if first == command {
-                self.replication.calibrate(command, index);
+                self.calibrate(command, index);
                 return Ok(());
             }
             let did = LabAct::Applied {
@@ -221,7 +221,7 @@ impl Watch {
             }
             self.check_place(when, number)?;
         }
-        self.replication.calibrate(command, index);
+        self.calibrate(command, index);
         self.check_committed(when, index)
     }
 
@@ -366,7 +366,7 @@ impl Watch {
             &[Cause::EntryMisplaced]
         } else if own.term > other.term {
             &[Cause::IncompleteLeader, Cause::LogUnsaved]
-        } else if own.term == other.term || !self.replication.is_understood() {
+        } else if own.term == other.term || !self.understands_entries() {
             &[]
         } else if was_checked {
             &[Cause::LogUnchecked]

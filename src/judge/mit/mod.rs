@@ -10,8 +10,11 @@ mod applies;
 mod calls;
 mod catch_up;
 mod event;
+mod fields;
 mod goroutines;
+mod obstacles;
 mod replication;
+mod replies;
 mod rpc;
 mod settings;
 mod tally;
@@ -24,6 +27,7 @@ use calls::Calls;
 use catch_up::CatchUp;
 pub use event::Command;
 use event::{Event, Written};
+use fields::Fields;
 use goroutines::Stuck;
 pub use goroutines::Wait;
 use replication::Replication;
@@ -192,7 +196,7 @@ impl Watch {
             evidence.is_sampled = true;
         }
         self.advise(run);
-        self.tally.understands_entries = self.replication.is_understood();
+        self.tally.knows_acceptance = self.replication.replies.is_binding();
         self.tally
     }
 
@@ -260,21 +264,30 @@ impl Watch {
         if let Some(id) = body.msg_id {
             let request = Request::read(&body.r#type, &body.args, when.at_us);
             self.calls.open(when.node, id, peer, request.clone());
+            self.tally.obstacles.note_request(&request, body);
             return match request {
                 Request::Vote(vote) => self.check_candidate(when, &vote),
                 Request::Append(append) => self.check_sender(when, peer, &append),
-                Request::UnclearVote | Request::UnclearAppend => {
-                    self.votes.is_unclear |= request == Request::UnclearVote;
-                    self.replication.is_unclear |= request == Request::UnclearAppend;
-                    Ok(())
-                }
-                Request::Other => Ok(()),
+                _ => Ok(()),
             };
         }
-        let answer = rpc::Answer::read(&body.reply);
-        match body.in_reply_to.and_then(|id| self.calls.close(peer, id)) {
-            Some(Request::Vote(vote)) => self.check_vote(when, peer, &vote, answer),
-            Some(Request::Append(append)) => self.check_acceptance(when, &append, answer),
+        let Some(request) = body.in_reply_to.and_then(|id| self.calls.close(peer, id)) else {
+            return Ok(());
+        };
+        let reply = Fields::of(&body.reply);
+        let answer = match &request {
+            Request::Vote(vote) => self.votes.replies.read(&reply, vote.term, vote.term),
+            Request::Append(append) => {
+                self.replication
+                    .replies
+                    .read(&reply, append.term, append.end)
+            }
+            _ => None,
+        };
+        self.tally.obstacles.note_reply(&request, answer, body);
+        match (&request, answer) {
+            (Request::Vote(vote), Some(answer)) => self.check_vote(when, peer, vote, answer),
+            (Request::Append(append), Some(answer)) => self.check_acceptance(when, append, answer),
             _ => Ok(()),
         }
     }

@@ -6,18 +6,17 @@
 use std::collections::BTreeMap;
 
 use super::event::Command;
-use super::rpc::{Answer, Append, Request, Vote};
+use super::replies::{Answer, Meaning, Replies};
+use super::rpc::{Append, Request, Vote};
 use super::{Verdict, Watch, When};
-use crate::failure::{Breach, Cause, LabAct};
+use crate::failure::{Breach, Cause, LabAct, Obstacle};
 use crate::keys::EntryId;
 
 #[derive(Debug, Default)]
 pub(super) struct Replication {
-    /// True if an RPC with log entries or its reply could not be read, or if a command was applied at another
-    /// index than the RPCs gave it.
-    pub(super) is_unclear: bool,
+    pub(super) replies: Replies,
     /// True once a command that was seen in an `AppendEntries` has been applied, so that its two indices
-    /// could be compared. It is also set if they differ, which `is_unclear` records.
+    /// could be compared.
     is_confirmed: bool,
     /// The index of each command, according to the first `AppendEntries` that carried it.
     indices: BTreeMap<i64, i64>,
@@ -31,7 +30,7 @@ pub(super) struct Replication {
 struct Term {
     /// The lowest index that is known to have an entry from this term.
     first_own: Option<i64>,
-    /// By follower: the highest index through which it has accepted an RPC, which may have been a heartbeat.
+    /// By follower: the highest index through which it may have accepted an RPC, even a heartbeat.
     matched: BTreeMap<usize, i64>,
     /// By follower: the entries with the highest index that it has accepted.
     stored: BTreeMap<usize, Stored>,
@@ -76,21 +75,6 @@ impl Replication {
         }
     }
 
-    pub(super) fn is_understood(&self) -> bool {
-        self.is_confirmed && !self.is_unclear
-    }
-
-    /// Verifies that the RPCs are read correctly, by comparing the index at which a command is applied with
-    /// its index in an `AppendEntries`. A mismatch marks the RPCs as not understood.
-    pub(super) fn calibrate(&mut self, command: &Command, index: i64) {
-        if let Command::Number(number) = command
-            && let Some(&sent) = self.indices.get(number)
-        {
-            self.is_confirmed = true;
-            self.is_unclear |= sent != index;
-        }
-    }
-
     /// True if a follower has accepted entries through this index from the latest leader.
     pub(super) fn has_stored(&self, node: usize, index: i64) -> bool {
         let stored = self
@@ -126,6 +110,27 @@ impl Term {
 }
 
 impl Watch {
+    pub(super) fn understands_entries(&self) -> bool {
+        self.replication.is_confirmed && self.tally.obstacles.commits.is_none()
+    }
+
+    /// Verifies that the RPCs are read correctly, by comparing the index at which a command is applied with
+    /// its index in an `AppendEntries`. A mismatch marks the RPCs as not understood.
+    pub(super) fn calibrate(&mut self, command: &Command, applied: i64) {
+        if let Command::Number(number) = command
+            && let Some(&sent) = self.replication.indices.get(number)
+        {
+            self.replication.is_confirmed = true;
+            self.replication.replies.confirm(sent);
+            if sent != applied {
+                self.tally
+                    .obstacles
+                    .commits
+                    .get_or_insert(Obstacle::OtherIndex { sent, applied });
+            }
+        }
+    }
+
     pub(super) fn check_sender(&mut self, when: When, follower: usize, append: &Append) -> Verdict {
         let state = &mut self.replication;
         let term = state.terms.entry(append.term).or_default();
@@ -150,14 +155,12 @@ impl Watch {
         &mut self,
         when: When,
         append: &Append,
-        answer: Option<Answer>,
+        answer: Answer,
     ) -> Verdict {
-        self.replication.is_unclear |= answer.is_none();
-        let is_own = self.votes.leader_of(append.term) == Some(when.node);
-        let Some(answer) = answer.filter(|_| !is_own) else {
+        if self.votes.leader_of(append.term) == Some(when.node) {
             return Ok(());
-        };
-        if !answer.is_yes {
+        }
+        if answer.meaning == Meaning::No {
             return self.check_rejection(when, append, answer);
         }
         let term = self.replication.terms.entry(append.term).or_default();
@@ -168,6 +171,7 @@ impl Watch {
             .get(&when.node)
             .is_none_or(|stored| stored.end < append.end);
         if is_news
+            && answer.meaning == Meaning::Yes
             && !answer.has_conflict
             && !append.entries.is_empty()
             && answer.term.is_none_or(|own| own <= append.term)
@@ -190,10 +194,11 @@ impl Watch {
         let overtakes = |request: &Request| match request {
             Request::Append(other) => other.term == append.term && other.end > end,
             Request::Vote(_) | Request::UnclearVote => false,
-            Request::UnclearAppend | Request::Other => true,
+            Request::Snapshot(_) | Request::UnclearAppend(_) | Request::Other => true,
         };
-        let is_provable = self.replication.is_understood()
+        let is_provable = self.understands_entries()
             && answer.term == Some(append.term)
+            && term.is_some_and(|term| term.matched[&when.node] == end)
             && append.previous == end
             && append.previous_term == Some(append.term)
             && !append.entries.is_empty()
@@ -218,7 +223,7 @@ impl Watch {
     /// Checks that an index is committed when the first replica applies it.
     pub(super) fn check_committed(&mut self, when: When, index: i64) -> Verdict {
         let nodes = self.names.len();
-        if !self.replication.is_understood() {
+        if !self.understands_entries() {
             return Ok(());
         }
         self.tally.commits += 1;
@@ -288,7 +293,10 @@ impl Watch {
         let (floor, log_end) = self.replication.floors[node].zip(vote.log_end)?;
         // Allow a difference of one, because some solutions count the last log index from 0.
         let is_behind = (log_end.term, log_end.index + 1) < (floor.term, floor.index);
-        (is_behind && vote.term > floor.term && self.replication.is_understood())
-            .then_some(Shortfall { log_end, floor })
+        (is_behind
+            && self.replication.replies.is_binding()
+            && vote.term > floor.term
+            && self.understands_entries())
+        .then_some(Shortfall { log_end, floor })
     }
 }

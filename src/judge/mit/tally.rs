@@ -1,6 +1,7 @@
 //! Sums up what the watch has checked in passing runs, and what it could not check.
 
 use super::applies::STATE_BYTES_MAX;
+use super::obstacles::Obstacles;
 use crate::counted;
 use crate::evidence::{Finding, Status};
 use crate::stages::Stage;
@@ -17,8 +18,9 @@ pub struct Tally {
     pub(super) applies: usize,
     /// The number of commits that were compared with the replies to `AppendEntries`.
     pub(super) commits: usize,
-    /// True if, in at least one run, the RPCs that carry entries were understood until the end.
-    pub(super) understands_entries: bool,
+    /// True if at least one run has shown how a follower says yes and no.
+    pub(super) knows_acceptance: bool,
+    pub(super) obstacles: Obstacles,
     /// The number of snapshots delivered on `applyCh` that raised a replica's applied index.
     pub(super) installs: usize,
     /// The highest index at which the size of the state was measured.
@@ -34,7 +36,8 @@ impl Tally {
         self.votes += other.votes;
         self.applies += other.applies;
         self.commits += other.commits;
-        self.understands_entries |= other.understands_entries;
+        self.knows_acceptance |= other.knows_acceptance;
+        self.obstacles.add(&other.obstacles);
         self.installs += other.installs;
         self.measured_index = self.measured_index.max(other.measured_index);
         self.state_bytes = self.state_bytes.max(other.state_bytes);
@@ -54,6 +57,7 @@ impl Tally {
             let applies = counted(self.applies, "command", "commands");
             let text = format!("{applies} on applyCh, in order, and equal at each index");
             rows.extend([row("applies", Status::Shown, text), self.commits_row()]);
+            rows.extend(self.logs_row());
         }
         if stage == Stage::Snapshots {
             rows.push(self.snapshots_row());
@@ -72,8 +76,16 @@ impl Tally {
     }
 
     fn votes_row(&self) -> Finding {
+        let unbound = self
+            .obstacles
+            .if_no_votes
+            .as_ref()
+            .filter(|_| self.votes == 0);
+        if let Some(obstacle) = self.obstacles.votes.as_ref().or(unbound) {
+            return row("votes", Status::NotTested, obstacle.to_string());
+        }
         if self.votes == 0 {
-            let text = "no RequestVote with the fields of Figure 2 was granted, so only the leaders were compared";
+            let text = "no RPC asked for a vote, as far as the judge can tell. Name that RPC `RequestVote`";
             return row("votes", Status::NotTested, text.into());
         }
         let (votes, leaders) = (
@@ -86,8 +98,11 @@ impl Tally {
     }
 
     fn commits_row(&self) -> Finding {
-        if !self.understands_entries {
-            let text = "AppendEntries does not have the fields and indices of Figure 2, so the rules for commits and for a voter's log were not checked";
+        if let Some(obstacle) = &self.obstacles.commits {
+            return row("commits", Status::NotTested, obstacle.to_string());
+        }
+        if self.commits == 0 {
+            let text = "no applied command was seen in an AppendEntries. Keep the command in a field of its entry, as Start got it";
             return row("commits", Status::NotTested, text.into());
         }
         let commits = counted(self.commits, "entry", "entries");
@@ -95,6 +110,17 @@ impl Tally {
             "{commits} applied only after a majority had accepted an entry from the leader's term"
         );
         row("commits", Status::Shown, text)
+    }
+
+    /// Returns a row if the rules for lost entries and for a voter's log could not be checked.
+    fn logs_row(&self) -> Option<Finding> {
+        let unbound = self
+            .obstacles
+            .if_no_acceptance
+            .as_ref()
+            .filter(|_| !self.knows_acceptance);
+        let obstacle = self.obstacles.logs.as_ref().or(unbound)?;
+        Some(row("lost entries", Status::NotTested, obstacle.to_string()))
     }
 
     fn snapshots_row(&self) -> Finding {

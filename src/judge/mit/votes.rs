@@ -3,22 +3,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::replication::Shortfall;
-use super::rpc::{Answer, Vote};
+use super::replies::{Answer, Meaning, Replies};
+use super::rpc::Vote;
 use super::{Verdict, Watch, When};
 use crate::failure::{Breach, Cause, Clue, LabAct, LabClue, Names, Seconds};
 use crate::keys::{EntryId, NodeInTerm};
 
 #[derive(Debug, Default)]
 pub(super) struct Votes {
-    /// True if a request for a vote, or its reply, could not be read.
-    pub(super) is_unclear: bool,
+    pub(super) replies: Replies,
     /// For each term, the first replica that was seen to lead it.
     leaders: BTreeMap<i64, Leader>,
     /// The time of each candidate's first request for a vote in a term. Possible pre-votes do not count.
     campaigns: BTreeMap<NodeInTerm<i64>, u64>,
     /// Each voter's first vote in a term.
     cast: BTreeMap<NodeInTerm<i64>, Ballot>,
-    /// By term and candidate: the other replicas that said yes, also to a pre-vote.
+    /// By term and candidate: the other replicas that may have said yes, also to a pre-vote.
     voters: BTreeMap<NodeInTerm<i64>, BTreeSet<usize>>,
     /// By replica: the highest terms that `GetState` has returned.
     terms: Vec<HighestTerms>,
@@ -127,6 +127,7 @@ impl Watch {
         }
         self.votes.leaders.insert(term, Leader { when, source });
         self.votes.promise(when, term);
+        self.votes.replies.confirm(term);
         self.tally.leaders += 1;
         let Some(voters) = self.lacking_majority(when.node, term) else {
             return Ok(());
@@ -168,12 +169,11 @@ impl Watch {
         when: When,
         candidate: usize,
         vote: &Vote,
-        answer: Option<Answer>,
+        answer: Answer,
     ) -> Verdict {
-        self.votes.is_unclear |= answer.is_none();
-        let Some(answer) = answer.filter(|answer| answer.is_yes && candidate != when.node) else {
+        if answer.meaning == Meaning::No || candidate == when.node {
             return Ok(());
-        };
+        }
         let term = vote.term;
         let campaign = NodeInTerm {
             term,
@@ -183,7 +183,14 @@ impl Watch {
         voters.insert(when.node);
         // Don't count a possible pre-vote as a vote, nor a reply with a higher term than the request's, which
         // the candidate discards.
-        if !vote.is_binding || answer.term.is_some_and(|own| own > term) {
+        if !vote.is_binding
+            || answer.meaning != Meaning::Yes
+            || answer.term.is_some_and(|own| own > term)
+        {
+            return Ok(());
+        }
+        if !self.votes.replies.is_binding() {
+            self.votes.cast(when, term, candidate);
             return Ok(());
         }
         self.tally.votes += 1;
@@ -254,7 +261,7 @@ impl Watch {
 
     /// If the RPCs prove that a replica had no majority in this term, returns the others that voted for it.
     fn lacking_majority(&self, node: usize, term: i64) -> Option<Names> {
-        if self.votes.is_unclear || self.votes.campaigns.is_empty() {
+        if self.tally.obstacles.votes.is_some() || self.votes.campaigns.is_empty() {
             return None;
         }
         let voters = self

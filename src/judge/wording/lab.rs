@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::values::optional;
 use crate::counted;
-use crate::failure::{Frames, LabAct, LabClue, LabWarning, Predecessor, StartCall};
+use crate::failure::{Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, StartCall};
 use crate::mit::Wait;
 
 #[rustfmt::skip]
@@ -97,6 +97,26 @@ impl fmt::Display for LabWarning {
             Self::OldSnapshot => write!(out, "A snapshot on applyCh moved a service back to an earlier index. The lab's tester allows that, but its handout does not."),
             Self::Quoted(text) => write!(out, "{text}"),
         }
+    }
+}
+
+#[rustfmt::skip]
+impl fmt::Display for Obstacle {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::MissingField { rpc, wanted, fields } => write!(out, "the judge finds no `{wanted}` in {rpc}, which has {}. Give the field that name, as in Figure 2", quoted(fields)),
+            Self::UnclearResult { rpc, wanted, fields } => write!(out, "the runs did not show how {rpc} says yes and no; it has {}. Give it one boolean, named `{wanted}`", quoted(fields)),
+            Self::MayBeReply { rpc } => write!(out, "{rpc} may carry replies as well as requests. Send entries in an AppendEntries that has only the fields of Figure 2"),
+            Self::MayBePreVote { rpc, fields } => write!(out, "{rpc} may be a pre-vote; it has {}. Ask for real votes in a RequestVote that has only the fields of Figure 2", quoted(fields)),
+            Self::OtherIndex { sent, applied } => write!(out, "a command that has index {sent} by `PrevLogIndex` was applied with `CommandIndex` {applied}. Count both in the same way"),
+        }
+    }
+}
+
+fn quoted(fields: &[String]) -> String {
+    match fields {
+        [] => "no fields".into(),
+        _ => format!("`{}`", fields.join("`, `")),
     }
 }
 

@@ -1,5 +1,7 @@
 //! Tests the `Watch` by feeding it scripted output of three replicas.
 
+mod renamed;
+
 use serde_json::{Value as Json, json};
 
 use super::{Lab, Watch};
@@ -15,6 +17,8 @@ struct Scene {
     watch: Watch,
     run: Run,
     now_us: u64,
+    /// The fields of a reply that says yes and of one that says no, unless they are those of Figure 2.
+    form: Option<[Json; 2]>,
 }
 
 impl Scene {
@@ -35,6 +39,7 @@ impl Scene {
                 ..Run::default()
             },
             now_us: 0,
+            form: None,
         };
         (0..3).for_each(|node| scene.boot(node, 0));
         scene
@@ -43,10 +48,23 @@ impl Scene {
     /// Returns a scene in which n0 leads term 1, n1 has accepted `X` at index 1, and n0 has applied it.
     fn with_commit() -> Self {
         let mut scene = Self::new();
-        scene.vote(0, 1, 1, (0, 0));
-        scene.append(0, 1, 1, (0, 0), &[(1, X)], true);
-        scene.apply(0, 1, X);
+        scene.commit_first();
         scene
+    }
+
+    fn commit_first(&mut self) {
+        self.vote(0, 1, 1, (0, 0));
+        self.append(0, 1, 1, (0, 0), &[(1, X)], true);
+        self.apply(0, 1, X);
+    }
+
+    fn reply(&self, term: i64, name: &str, is_yes: bool) -> Json {
+        let mut reply = match &self.form {
+            Some(form) => form[usize::from(!is_yes)].clone(),
+            None => json!({ name: is_yes }),
+        };
+        reply["Term"] = term.into();
+        reply
     }
 
     fn say(&mut self, node: usize, line: &Json) -> Option<Said> {
@@ -102,8 +120,19 @@ impl Scene {
     /// Plays a `RequestVote` and a reply that grants it. `last` is the term and index of the candidate's last
     /// entry.
     fn vote(&mut self, candidate: usize, voter: usize, term: i64, last: (i64, i64)) {
+        self.ask(candidate, voter, term, last, true);
+    }
+
+    fn ask(
+        &mut self,
+        candidate: usize,
+        voter: usize,
+        term: i64,
+        last: (i64, i64),
+        is_granted: bool,
+    ) {
         let args = json!({ "Term": term, "CandidateId": candidate, "LastLogTerm": last.0, "LastLogIndex": last.1 });
-        let reply = json!({ "Term": term, "VoteGranted": true });
+        let reply = self.reply(term, "VoteGranted", is_granted);
         self.call((candidate, voter), "RequestVote", &args, &reply);
     }
 
@@ -123,7 +152,7 @@ impl Scene {
             (from, to),
             "AppendEntries",
             &args,
-            &json!({ "Term": term, "Success": success }),
+            &self.reply(term, "Success", success),
         );
     }
 
@@ -154,7 +183,7 @@ fn a_correct_cluster_passes_through_a_restart_and_a_new_leader() {
     scene.append(1, 2, 2, (0, 0), &[(1, X), (2, Y)], true);
     scene.apply(1, 1, X);
     scene.apply(1, 2, Y);
-    assert!(scene.watch.replication.is_understood());
+    assert!(scene.watch.understands_entries());
     assert_eq!(scene.finish(), None);
 }
 
@@ -309,19 +338,6 @@ fn a_reply_in_the_form_of_a_request_makes_no_leader() {
     let args = json!({ "Term": 1, "PrevLogIndex": 1, "Entries": [], "Reject": false });
     scene.call((1, 0), "Step", &args, &json!({}));
     assert_eq!(scene.finish(), None);
-}
-
-#[test]
-fn a_reply_with_a_second_flag_is_not_understood() {
-    let mut scene = Scene::with_commit();
-    let args = json!({ "Term": 1, "PrevLogIndex": 1, "Entries": [] });
-    scene.call(
-        (0, 2),
-        "AppendEntries",
-        &args,
-        &json!({ "Success": true, "Repair": { "Done": false } }),
-    );
-    assert!(!scene.watch.replication.is_understood());
 }
 
 #[test]
