@@ -104,6 +104,8 @@ pub enum Status {
     NotTested,
     /// The row is a measurement, which can't fail.
     Measured,
+    /// The runs have shown a habit that fails none of them, but may fail the tests of MIT's lab.
+    Warning,
 }
 
 const REQUIRE_FAILOVER: &str = "--require failover tests it.";

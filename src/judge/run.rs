@@ -32,6 +32,9 @@ pub struct Run {
     /// The stage that was judged, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stage: Option<Stage>,
+    /// The part of MIT's lab that was judged, such as `3B`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub part: Option<String>,
     /// The named test that this run performed, with its result.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub test: Option<TestResult>,
@@ -67,6 +70,9 @@ pub struct Run {
     pub lines: Vec<Line>,
     /// The states that the replicas reported, or that were inferred.
     pub states: Vec<State>,
+    /// The logs that the RPCs imply, for replicas that report none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub implied_logs: Vec<ImpliedState>,
     /// The failure, if the run failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failure: Option<Failure>,
@@ -231,6 +237,9 @@ pub struct Message {
     pub lost: Option<Lost>,
     /// The type of the message, as its sender named it.
     pub kind: String,
+    /// The gist of the message, for its arrow: `prev 18, +5`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub label: Option<String>,
     /// The text of the message, usually JSON. A long text is truncated, and ends in `…`.
     pub text: String,
     /// True if the message and its fate were inferred from the wording of a log.
@@ -423,6 +432,19 @@ pub struct State {
     pub guessed: bool,
 }
 
+/// A replica's log from a given time on, as its messages imply it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ImpliedState {
+    /// The replica.
+    pub node: usize,
+    /// The time from which the replica had this log.
+    pub at_us: u64,
+    /// The last index that the replica has applied.
+    pub applied: u64,
+    /// The change since the replica's previous log.
+    pub log: LogChange,
+}
+
 /// The role of a replica.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -473,12 +495,28 @@ pub struct Step {
     pub lane: Option<usize>,
     /// The event in a sentence, without its full stop.
     pub text: String,
+    /// The message that the event is about, as an index into the run's `messages`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub message: Option<usize>,
+    /// The log index that the event is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub index: Option<u64>,
+    /// True if this event most likely did the damage. A report opens there.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_culprit: bool,
 }
 
 impl Step {
     /// Returns a step at this time, in this lane.
     pub fn new(at_us: u64, lane: Option<usize>, text: String) -> Self {
-        Self { at_us, lane, text }
+        Self {
+            at_us,
+            lane,
+            text,
+            message: None,
+            index: None,
+            is_culprit: false,
+        }
     }
 }
 

@@ -162,6 +162,18 @@ impl Failing {
     fn print(&self, last_line: usize, text: &mut Text) {
         let failure = &self.failure;
         text.wrap(2, &format!("  {}", failure.what));
+        // A named test has printed all its steps.
+        if let Some(step) = failure
+            .steps
+            .iter()
+            .find(|step| step.is_culprit && self.test.is_none())
+        {
+            let label = text.paint(
+                LABEL,
+                &format!("the RPC to look at, at {}:", seconds(step.at_us)),
+            );
+            text.wrap(4, &format!("  {label} {}", step.text));
+        }
         let end = self.advice(text);
         let note = |hint: &String| {
             let mut part = text.part();

@@ -12,6 +12,7 @@ pub(super) fn print<'a>(findings: impl Iterator<Item = &'a Finding>, text: &mut 
             Status::Shown => (GOOD, "shown"),
             Status::NotShown => (UNSURE, "not shown"),
             Status::NotTested => (UNSURE, "not tested"),
+            Status::Warning => (UNSURE, "warning"),
             Status::Measured => (LABEL, "measured"),
         };
         let advice = finding
@@ -62,6 +63,7 @@ pub(super) fn gaps(findings: &[Finding]) -> String {
     let labels = [
         (Status::NotShown, "Not shown"),
         (Status::NotTested, "Not tested"),
+        (Status::Warning, "Warning"),
     ];
     labels.into_iter().filter_map(gap).collect()
 }

@@ -22,6 +22,9 @@ const NOTES_MAX: usize = 10;
 
 #[derive(Default, Serialize)]
 pub(super) struct Summary {
+    /// The name of the stage in MIT's lab, such as `3B`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) part: Option<String>,
     runs: u64,
     /// The number of runs that were requested. Fewer are made if the campaign is interrupted, reaches its
     /// limit of failing runs, or has a failure at startup.
@@ -91,6 +94,7 @@ impl Summary {
 
     pub(super) fn add(&mut self, run: &Run) {
         let seed = run.seed.unwrap_or_default();
+        self.part.clone_from(&run.part);
         self.runs += 1;
         self.answered += run
             .operations
@@ -156,6 +160,7 @@ impl Summary {
 
     /// Adds the run of a named test that has failed or is undecided.
     pub(super) fn add_test(&mut self, run: &Run) {
+        self.part.clone_from(&run.part);
         self.failures.extend(Failing::of(run));
         // A slow repair only keeps a test from its situation. Any other doubt may hide a failure.
         self.clean &= run.doubt == Some(Doubt::SlowRepair);

@@ -2,7 +2,7 @@
 
 #![expect(
     missing_docs,
-    reason = "the sentences in `wording/lab.rs` explain the variants and fields"
+    reason = "the sentences in `wording/lab.rs` and `wording/rpcs.rs` explain the variants and fields"
 )]
 
 use super::{Names, Seconds};
@@ -50,6 +50,7 @@ pub enum LabAct {
     LedToo {
         source: &'static str,
     },
+    HadLed,
     LedMinority {
         term: i64,
         source: &'static str,
@@ -159,6 +160,21 @@ pub enum LabWarning {
     Resumes,
     OldSnapshot,
     Quoted(String),
+    PostponedElection {
+        node: String,
+        refusals: usize,
+        since: Seconds,
+        wait: Seconds,
+    },
+    SlowBackup {
+        leader: String,
+        follower: String,
+        rejections: usize,
+        from: i64,
+        to: i64,
+        since: Seconds,
+        took: Seconds,
+    },
 }
 
 /// The reason why a rule can't be checked in a solution's RPCs. `rpc` names a request or a reply.
@@ -184,5 +200,111 @@ pub enum Obstacle {
     OtherIndex {
         sent: i64,
         applied: i64,
+    },
+}
+
+/// An RPC that leads to a failure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RpcStep {
+    pub caller: String,
+    pub receiver: String,
+    pub event: RpcEvent,
+}
+
+/// The part that an RPC has in a failure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RpcEvent {
+    Granted {
+        term: i64,
+    },
+    Accepted {
+        term: i64,
+        end: i64,
+    },
+    StaleVote {
+        asked: i64,
+        term: i64,
+    },
+    LastVote {
+        is_granted: bool,
+        needed: usize,
+    },
+    NewTermInRequest {
+        term: i64,
+    },
+    NewTermInReply {
+        term: i64,
+    },
+    SecondVote {
+        term: i64,
+        first: Option<String>,
+        has_led: bool,
+        restart: Option<Seconds>,
+    },
+    OlderLog {
+        index: i64,
+        term: i64,
+        own_index: i64,
+        own_term: i64,
+    },
+    ShortAppend {
+        sent: Seconds,
+        previous: i64,
+        end: i64,
+        had: i64,
+    },
+    ShortSnapshot {
+        sent: Seconds,
+        end: i64,
+        had: i64,
+    },
+    Unsaved {
+        end: i64,
+        restart: Seconds,
+    },
+    EmptySnapshot {
+        end: i64,
+        restart: Option<Seconds>,
+    },
+    OlderTerm {
+        end: i64,
+        entry_term: i64,
+        term: i64,
+    },
+    StaleAcceptance {
+        asked: i64,
+        end: i64,
+        term: i64,
+    },
+    ShortAcceptance {
+        end: i64,
+        index: i64,
+    },
+    LastRejection {
+        index: i64,
+    },
+    LastAcceptance {
+        index: i64,
+        needed: usize,
+    },
+    BeyondCommit {
+        commit: i64,
+        index: i64,
+    },
+    UnmatchedCommit {
+        commit: i64,
+        end: i64,
+        index: i64,
+        own_term: i64,
+    },
+    KeptConflict {
+        index: i64,
+        own_term: i64,
+    },
+    Mismatch {
+        previous: i64,
+        previous_term: i64,
+        index: i64,
+        own_term: i64,
     },
 }

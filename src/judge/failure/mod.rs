@@ -17,7 +17,9 @@ pub use answers::{
 };
 pub use cause::Cause;
 pub use clue::{Clue, Doubt, Load, LogEnd};
-pub use lab::{Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, StartCall};
+pub use lab::{
+    Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, RpcEvent, RpcStep, StartCall,
+};
 pub use outage::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
 pub use progress::{Defect, Flood, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall};
 pub use rules::{Act, Breach, Earlier, EntryAt, Objection};

@@ -29,6 +29,8 @@ pub(super) struct Applies {
     started: BTreeMap<i64, Started>,
     /// The highest index that `Start` has returned.
     started_max: i64,
+    /// The term of the first command that was applied at the index of another.
+    pub(super) conflicting_term: Option<i64>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -105,6 +107,10 @@ impl Applies {
         self.log.keys().next_back().copied().unwrap_or(0)
     }
 
+    pub(super) fn has_started_in(&self, term: i64) -> bool {
+        self.started.values().any(|started| started.term == term)
+    }
+
     pub(super) fn commands_started(&self) -> usize {
         self.started.len()
     }
@@ -115,6 +121,16 @@ impl Applies {
         self.replicas
             .iter()
             .any(|replica| replica.compacted >= index)
+    }
+
+    /// Returns the time at which `Start` accepted the command that was applied at this index.
+    pub(super) fn started_us(&self, index: i64) -> Option<u64> {
+        Some(self.origin(&self.log.get(&index)?.command)?.when.at_us)
+    }
+
+    /// Returns the term of the command that was applied at this index.
+    pub(super) fn term_at(&self, index: i64) -> Option<i64> {
+        Some(self.origin(&self.log.get(&index)?.command)?.term)
     }
 
     fn origin(&self, command: &Command) -> Option<Started> {
@@ -192,6 +208,14 @@ impl Watch {
                 command: command.clone(),
                 index,
             };
+            let term = self
+                .applies
+                .origin(command)
+                .filter(|own| own.index == index)
+                .map(|own| own.term);
+            if self.failure.is_none() {
+                self.applies.conflicting_term = term;
+            }
             let Conflict { hint, causes } = self.explain_conflict(when.node, index, command, first);
             let mut failure = self.blame(when, Breach::AppliesOtherCommand, did, causes);
             failure.clues.extend(hint.map(Clue::Lab));

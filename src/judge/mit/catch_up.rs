@@ -97,6 +97,16 @@ impl Watch {
             }
             return Ok(());
         }
+        // A new leader that does not know of the commit learns of it only with an entry of its own (§5.4.2).
+        let idle = self
+            .replication
+            .idle_term()
+            .filter(|&term| !self.applies.has_started_in(term))
+            .and_then(|term| self.votes.leader_of(term));
+        if idle.is_some_and(|leader| self.applies.index_of(leader) < goal.index) {
+            (state.needs_goal, state.goal) = (true, None);
+            return Ok(());
+        }
         let (index, reached) = (goal.index, self.applies.index_of(node));
         let did = LabAct::Lagged {
             reached,

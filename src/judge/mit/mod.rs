@@ -12,9 +12,11 @@ mod catch_up;
 mod event;
 mod fields;
 mod goroutines;
+mod logs;
 mod obstacles;
 mod replication;
 mod replies;
+mod report;
 mod rpc;
 mod settings;
 mod tally;
@@ -30,7 +32,10 @@ use event::{Event, Written};
 use fields::Fields;
 use goroutines::Stuck;
 pub use goroutines::Wait;
+pub use logs::ImpliedLog;
+use logs::Logs;
 use replication::Replication;
+use replies::Meaning;
 use rpc::Request;
 pub use settings::adjust;
 pub use tally::Tally;
@@ -39,8 +44,9 @@ use votes::Votes;
 use crate::failure::{
     Breach, Cause, Doubt, Earlier, Incident, Kind, LabAct, LabWarning, Seconds, Symptom,
 };
-use crate::keys::NodeInTerm;
+use crate::keys::{EntryId, NodeInTerm};
 use crate::run::{Failure, Step};
+use crate::stages::Stage;
 use crate::{Order, Run, Said, Settings, short};
 
 /// The name of the virtual folder in which the Go compiler sees the judge's replacements for the lab's
@@ -63,6 +69,22 @@ pub struct Lab {
     pub ignores_old_commands: bool,
     /// True if the lab's tester never reads the saved snapshot, as in 2021. A solution may then save it in any form.
     pub ignores_saved_snapshot: bool,
+    /// True if the parts are named 2A to 2D, as until 2023, and not 3A to 3D.
+    pub is_lab_2: bool,
+}
+
+impl Lab {
+    /// Returns the lab's name for a stage, such as `3B`.
+    pub fn part(&self, stage: Stage) -> Option<String> {
+        let letter = match stage {
+            Stage::Elections => 'A',
+            Stage::Repair => 'B',
+            Stage::Disk => 'C',
+            Stage::Snapshots => 'D',
+            _ => return None,
+        };
+        Some(format!("{}{letter}", if self.is_lab_2 { 2 } else { 3 }))
+    }
 }
 
 /// A replica and a moment.
@@ -94,6 +116,7 @@ pub struct Watch {
     applies: Applies,
     calls: Calls,
     catch_up: CatchUp,
+    logs: Logs,
     replication: Replication,
     votes: Votes,
     /// The last call into a solution that was reported as slow, but not yet as hanging. It helps to explain a
@@ -119,6 +142,7 @@ impl Watch {
             applies: Applies::new(nodes),
             calls: Calls::default(),
             catch_up: CatchUp::default(),
+            logs: Logs::new(nodes),
             replication: Replication::new(nodes),
             votes: Votes::new(nodes),
             stuck: None,
@@ -140,7 +164,9 @@ impl Watch {
             Some(Written::Message(message)) => (self.take_message(when, &message), Some(said)),
             Some(Written::Event(event)) => {
                 let shown = self.show(node, &event).map(Said::Log);
-                (self.take_event(when, event), shown)
+                let verdict = self.take_event(when, event);
+                self.logs.note_applied(when, self.applies.index_of(node));
+                (verdict, shown)
             }
             // Treat other output as a log line: a package of the solution may print before the judge's Go
             // wrapper has redirected standard output.
@@ -163,6 +189,15 @@ impl Watch {
     pub fn is_waiting(&self, now_us: u64) -> bool {
         let is_short = (1..tally::LONG_LOG).contains(&self.tally.measured_index);
         self.catch_up.is_waiting() || is_short && now_us < FILL_US_MAX
+    }
+
+    /// Returns a peer's log as the RPCs so far imply it, or `None` if their entries or indices can't be read.
+    pub fn log_of(&self, node: usize) -> Option<ImpliedLog<'_>> {
+        self.tally
+            .obstacles
+            .commits
+            .is_none()
+            .then(|| self.logs.ending(self.logs.end_of(node)))
     }
 
     /// True if the run should end at once.
@@ -195,6 +230,7 @@ impl Watch {
         if let Some(evidence) = &mut run.evidence {
             evidence.is_sampled = true;
         }
+        self.explain(run);
         self.advise(run);
         self.tally.knows_acceptance = self.replication.replies.is_binding();
         self.tally
@@ -228,6 +264,9 @@ impl Watch {
                 snapshot,
                 ..
             } => {
+                if !self.boots_us[when.node].is_empty() {
+                    self.logs.note_restart(when.node);
+                }
                 self.boots_us[when.node].push(when.at_us);
                 self.boot_bytes[when.node] = state_bytes;
                 self.votes.restart(when.node);
@@ -238,7 +277,10 @@ impl Watch {
                 command,
                 index,
                 term,
-            } => return self.check_start(when, command, index, term),
+            } => {
+                self.logs.note_start(when, EntryId { term, index });
+                return self.check_start(when, command, index, term);
+            }
             Event::Apply { index, command } => return self.check_apply(when, index, &command),
             Event::Snapshot { index, state_bytes } => {
                 return self.check_size(when, index, state_bytes);
@@ -263,7 +305,8 @@ impl Watch {
         let body = &message.body;
         if let Some(id) = body.msg_id {
             let request = Request::read(&body.r#type, &body.args, when.at_us);
-            self.calls.open(when.node, id, peer, request.clone());
+            self.logs.note_request(when, &request);
+            self.calls.open(when, id, peer, request.clone());
             self.tally.obstacles.note_request(&request, body);
             return match request {
                 Request::Vote(vote) => self.check_candidate(when, &vote),
@@ -271,7 +314,10 @@ impl Watch {
                 _ => Ok(()),
             };
         }
-        let Some(request) = body.in_reply_to.and_then(|id| self.calls.close(peer, id)) else {
+        let Some((id, request)) = body
+            .in_reply_to
+            .and_then(|id| Some((id, self.calls.close(peer, id)?)))
+        else {
             return Ok(());
         };
         let reply = Fields::of(&body.reply);
@@ -285,6 +331,19 @@ impl Watch {
             _ => None,
         };
         self.tally.obstacles.note_reply(&request, answer, body);
+        let (meaning, term) = (
+            answer.map_or(Meaning::Unknown, |answer| answer.meaning),
+            reply.term(),
+        );
+        self.calls.note_reply(
+            peer,
+            id,
+            when.at_us,
+            meaning,
+            term,
+            self.logs.end_of(when.node),
+        );
+        self.logs.note_reply(when, &request, meaning, term);
         match (&request, answer) {
             (Request::Vote(vote), Some(answer)) => self.check_vote(when, peer, vote, answer),
             (Request::Append(append), Some(answer)) => self.check_acceptance(when, append, answer),
@@ -299,11 +358,11 @@ impl Watch {
         }
     }
 
-    /// Returns the time of a replica's last restart, if that was at or after `since_us`. The first start does
+    /// Returns the time of a replica's last restart, if that was after `since_us`. The first start does
     /// not count.
     fn restart_since(&self, node: usize, since_us: u64) -> Option<u64> {
         let restarts = self.boots_us[node].iter().skip(1);
-        restarts.copied().next_back().filter(|&us| us >= since_us)
+        restarts.copied().next_back().filter(|&us| us > since_us)
     }
 
     /// Returns a failure that blames the replica in `when`.

@@ -34,6 +34,8 @@ struct Term {
     matched: BTreeMap<usize, i64>,
     /// By follower: the entries with the highest index that it has accepted.
     stored: BTreeMap<usize, Stored>,
+    /// By follower: the time at which the newest RPC that it has answered was sent.
+    newest_us: BTreeMap<usize, u64>,
 }
 
 /// A follower's acceptance of entries.
@@ -73,6 +75,12 @@ impl Replication {
             floors: vec![None; nodes],
             ..Self::default()
         }
+    }
+
+    /// Returns the latest term with an `AppendEntries`, if its leader has sent no entry from that term.
+    pub(super) fn idle_term(&self) -> Option<i64> {
+        let (&number, term) = self.terms.last_key_value()?;
+        term.first_own.is_none().then_some(number)
     }
 
     /// True if a follower has accepted entries through this index from the latest leader.
@@ -160,10 +168,16 @@ impl Watch {
         if self.votes.leader_of(append.term) == Some(when.node) {
             return Ok(());
         }
-        if answer.meaning == Meaning::No {
-            return self.check_rejection(when, append, answer);
-        }
         let term = self.replication.terms.entry(append.term).or_default();
+        let newest_us = term.newest_us.entry(when.node).or_default();
+        // A solution may number its RPCs, and refuse one that a later one has overtaken.
+        let is_overtaken = *newest_us >= append.sent_us;
+        *newest_us = append.sent_us.max(*newest_us);
+        match answer.meaning {
+            Meaning::No if is_overtaken => return Ok(()),
+            Meaning::No => return self.check_rejection(when, append, answer),
+            _ => {}
+        }
         let matched = term.matched.entry(when.node).or_insert(append.end);
         *matched = append.end.max(*matched);
         let is_news = term

@@ -60,6 +60,24 @@ pub(super) struct Snapshot {
     pub(super) term: Option<i64>,
     /// The last index that the snapshot covers.
     pub(super) end: Option<i64>,
+    pub(super) end_term: Option<i64>,
+    /// True if its data has no bytes.
+    pub(super) is_empty: bool,
+}
+
+impl Append {
+    /// Returns the entries of the leader's log that the RPC shows, beginning with the previous one.
+    pub(super) fn ids(&self) -> impl Iterator<Item = EntryId<i64>> {
+        let previous = self.previous_term.map(|term| EntryId {
+            term,
+            index: self.previous,
+        });
+        previous.into_iter().chain(
+            self.entries
+                .iter()
+                .map(|&Entry { term, index, .. }| EntryId { term, index }),
+        )
+    }
 }
 
 impl Request {
@@ -71,7 +89,9 @@ impl Request {
         if method.contains("snap") {
             return Self::Snapshot(Snapshot {
                 term: fields.term(),
-                end: fields.index_named(""),
+                end: fields.index_named("last").or(fields.index_named("snap")),
+                end_term: fields.term_named("last").or(fields.term_named("snap")),
+                is_empty: fields.iter().any(|field| field.value == "0 bytes"),
             });
         }
         match append(&fields, sent_us) {

@@ -1,7 +1,10 @@
 //! Sums up what the watch has checked in passing runs, and what it could not check.
 
+use std::collections::BTreeMap;
+
 use super::applies::STATE_BYTES_MAX;
 use super::obstacles::Obstacles;
+use super::report::Sighting;
 use crate::counted;
 use crate::evidence::{Finding, Status};
 use crate::stages::Stage;
@@ -21,6 +24,8 @@ pub struct Tally {
     /// True if at least one run has shown how a follower says yes and no.
     pub(super) knows_acceptance: bool,
     pub(super) obstacles: Obstacles,
+    /// By topic: the first run that has earned a warning.
+    pub(super) warnings: BTreeMap<&'static str, Sighting>,
     /// The number of snapshots delivered on `applyCh` that raised a replica's applied index.
     pub(super) installs: usize,
     /// The highest index at which the size of the state was measured.
@@ -38,6 +43,15 @@ impl Tally {
         self.commits += other.commits;
         self.knows_acceptance |= other.knows_acceptance;
         self.obstacles.add(&other.obstacles);
+        for (topic, sighting) in &other.warnings {
+            if self
+                .warnings
+                .get(topic)
+                .is_none_or(|own| sighting.place < own.place)
+            {
+                self.warnings.insert(topic, sighting.clone());
+            }
+        }
         self.installs += other.installs;
         self.measured_index = self.measured_index.max(other.measured_index);
         self.state_bytes = self.state_bytes.max(other.state_bytes);
@@ -49,7 +63,7 @@ impl Tally {
         findings.retain(|finding| {
             !matches!(
                 finding.topic,
-                "Raft's rules" | "logs" | "repeats" | "snapshots"
+                "Raft's rules" | "answers" | "logs" | "repeats" | "snapshots"
             )
         });
         let mut rows = vec![self.votes_row()];
@@ -73,6 +87,14 @@ impl Tally {
             .position(|finding| finding.status == Status::Measured);
         let place = measurements.unwrap_or(findings.len());
         findings.splice(place..place, rows);
+        findings.extend(self.warnings());
+    }
+
+    /// Returns a row for each habit that fails no run, but may fail the lab's tests.
+    pub fn warnings(&self) -> impl Iterator<Item = Finding> {
+        self.warnings
+            .iter()
+            .map(|(topic, sighting)| sighting.row(topic))
     }
 
     fn votes_row(&self) -> Finding {

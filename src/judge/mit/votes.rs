@@ -85,6 +85,11 @@ impl Votes {
         *self.cast.entry(when.in_term(term)).or_insert(ballot)
     }
 
+    /// Returns the time at which a replica first asked for votes in a term.
+    pub(super) fn campaign_us(&self, campaign: NodeInTerm<i64>) -> Option<u64> {
+        self.campaigns.get(&campaign).copied()
+    }
+
     pub(super) fn leader_of(&self, term: i64) -> Option<usize> {
         self.leaders.get(&term).map(|leader| leader.when.node)
     }
@@ -208,13 +213,24 @@ impl Watch {
     fn check_one_vote(&mut self, when: When, candidate: usize, term: i64) -> Verdict {
         let cast = self.votes.cast(when, term, candidate);
         // A candidate that gives up may safely vote for another candidate. So its vote for itself counts as a
-        // conflict only if it has restarted since, and may have forgotten that vote.
+        // conflict only if it has won, or has restarted since and may have forgotten that vote.
         let campaign = self.votes.campaigns.get(&when.in_term(term));
         let own = campaign.map(|&at_us| Ballot {
             candidate: when.node,
             at_us,
         });
         let own = own.filter(|own| self.restart_since(when.node, own.at_us).is_some());
+        let won = self
+            .votes
+            .leaders
+            .get(&term)
+            .filter(|leader| leader.when.node == when.node);
+        let own = won
+            .map(|leader| Ballot {
+                candidate: when.node,
+                at_us: leader.when.at_us,
+            })
+            .or(own);
         let Some(earlier) = Some(cast).filter(|it| it.candidate != candidate).or(own) else {
             return Ok(());
         };
@@ -231,8 +247,9 @@ impl Watch {
         failure
             .clues
             .extend(restart_us.map(|us| Clue::Lab(LabClue::Restarted(Seconds(us)))));
-        let done = LabAct::HadVoted {
-            candidate: (first != when.node).then(|| self.names[first].clone()),
+        let done = match (first != when.node).then(|| self.names[first].clone()) {
+            None if won.is_some() => LabAct::HadLed,
+            candidate => LabAct::HadVoted { candidate },
         };
         Err(self.though(failure, When { at_us, ..when }, done))
     }
@@ -260,7 +277,7 @@ impl Watch {
     }
 
     /// If the RPCs prove that a replica had no majority in this term, returns the others that voted for it.
-    fn lacking_majority(&self, node: usize, term: i64) -> Option<Names> {
+    pub(super) fn lacking_majority(&self, node: usize, term: i64) -> Option<Names> {
         if self.tally.obstacles.votes.is_some() || self.votes.campaigns.is_empty() {
             return None;
         }

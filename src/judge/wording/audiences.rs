@@ -60,7 +60,7 @@ pub(super) fn stage(cause: Cause, stage: Stage) -> Option<&'static str> {
 #[rustfmt::skip]
 pub(super) fn mit_lab(cause: Cause) -> Option<&'static str> {
     Some(match cause {
-        Cause::VotesTwice => "Record each vote in votedFor, and grant one only if votedFor is empty or already that candidate. Clear votedFor only when the term rises, not whenever the peer becomes a follower or hears from a leader. Raft paper, §5.2",
+        Cause::VotesTwice => "Record each vote in votedFor, and grant one only if votedFor is empty or already that candidate. Clear votedFor only when the term rises, not whenever the peer becomes a follower or the leader, or hears from a leader. Raft paper, §5.2",
         Cause::VotesMiscounted => "A candidate needs the votes of more than half of all peers, counting each once. When a reply arrives, check that the peer is still a candidate in the term of the request. Raft paper, §5.2",
         Cause::KeepsLeading => "This peer led an earlier term, and never asked for votes in this one. A leader that sees a higher term must become a follower in the same step. Check the role under the lock that is held while the arguments of AppendEntries are filled in. Raft paper, §5.1",
         Cause::VotesForOlderLog => "Refuse a candidate whose log is less up to date: compare the terms of the last entries first, and the indices only if the terms are equal. With snapshots, the last entry may be the one that ends the snapshot. Raft paper, §5.4.1",

@@ -25,7 +25,8 @@ impl fmt::Display for LabAct {
             Self::VotedInTerm(term) => write!(out, "voted in term {term}"),
             Self::Led { term, source } => write!(out, "acted as the leader of term {term} (in {source})"),
             Self::LedToo { source } => write!(out, "done the same (in {source})"),
-            Self::LedMinority { term, source, voters, all } => write!(out, "acted as the leader of term {term} (in {source}), though in that term it had only its own vote{}, among {all} replicas", optional(" and that of ", (!voters.0.is_empty()).then_some(voters))),
+            Self::HadLed => write!(out, "become the leader of that term"),
+            Self::LedMinority { term, source, voters, all } => write!(out, "acted as the leader of term {term} (in {source}), though in that term it had only its own vote{}, among {all} peers", optional(" and that of ", (!voters.0.is_empty()).then_some(voters))),
             Self::AskedForVotes { index, term } => write!(out, "asked for votes with a log that ends at index {index} in term {term}"),
             Self::Granted { candidate, term } => write!(out, "granted {candidate} its vote in term {term}"),
             Self::HadVoted { candidate } => write!(out, "voted for {} in that term", candidate.as_deref().unwrap_or("itself")),
@@ -34,7 +35,7 @@ impl fmt::Display for LabAct {
             Self::Rejected { after, term } => write!(out, "rejected the entries after index {after} in term {term}"),
             Self::Accepted(index) => write!(out, "accepted entry {index} from the same leader"),
             Self::AppliedOlderTerm { index, term } => write!(out, "applied index {index}, an entry from a term before {term}, though no majority had an entry from term {term} yet"),
-            Self::AppliedEarly { index, copies, nodes } => write!(out, "applied index {index}, though only {} of {nodes} had accepted it", counted(*copies, "replica", "replicas")),
+            Self::AppliedEarly { index, copies, nodes } => write!(out, "applied index {index}, though only {} of {nodes} had accepted it", counted(*copies, "peer", "peers")),
             Self::Lagged { reached, wait, index, at } => write!(out, "has applied nothing after index {reached} for {wait}, though there was no fault, and index {index} was committed at {at}"),
             Self::Blocked { call, wait } => write!(out, "has not returned from {call} for {wait}"),
         }
@@ -95,6 +96,8 @@ impl fmt::Display for LabWarning {
         match self {
             Self::Resumes => write!(out, "After a restart, a peer did not apply its log again from index 1. The lab's tester allows that, but a real service has lost those commands: lastApplied is volatile in Figure 2."),
             Self::OldSnapshot => write!(out, "A snapshot on applyCh moved a service back to an earlier index. The lab's tester allows that, but its handout does not."),
+            Self::PostponedElection { node, refusals, since, wait } => write!(out, "{node} heard from no leader and granted no vote for {wait} from {since} on, yet started no election. It refused {refusals} votes in that time, which seems to reset its timer."),
+            Self::SlowBackup { leader, follower, rejections, from, to, since, took } => write!(out, "{leader} needed {rejections} rejections and {took} to back up from index {from} to {to} for {follower}, from {since} on."),
             Self::Quoted(text) => write!(out, "{text}"),
         }
     }
@@ -109,6 +112,18 @@ impl fmt::Display for Obstacle {
             Self::MayBeReply { rpc } => write!(out, "{rpc} may carry replies as well as requests. Send entries in an AppendEntries that has only the fields of Figure 2"),
             Self::MayBePreVote { rpc, fields } => write!(out, "{rpc} may be a pre-vote; it has {}. Ask for real votes in a RequestVote that has only the fields of Figure 2", quoted(fields)),
             Self::OtherIndex { sent, applied } => write!(out, "a command that has index {sent} by `PrevLogIndex` was applied with `CommandIndex` {applied}. Count both in the same way"),
+        }
+    }
+}
+
+#[rustfmt::skip]
+impl LabWarning {
+    /// Returns the cure, unless the warning's own sentence has it.
+    pub(crate) fn advice(&self) -> Option<&'static str> {
+        match self {
+            Self::PostponedElection { .. } => Some("Reset a follower's election timer when it grants a vote or hears from the current leader, but not when it only sees a higher term. Otherwise a peer with a stale log can keep the others from being elected. Raft paper, Figure 2"),
+            Self::SlowBackup { .. } => Some("Backing up entry by entry is safe, but usually too slow for the lab's test Figure 8 (unreliable). Let a rejection carry XTerm, XIndex and XLen, and move nextIndex back by a whole term. Raft paper, end of §5.3"),
+            _ => None,
         }
     }
 }

@@ -8,6 +8,7 @@ mod imported;
 mod lab;
 mod outage;
 mod progress;
+mod rpcs;
 mod rules;
 pub(crate) mod story;
 mod symptom;

@@ -14,6 +14,7 @@ const STATUSES = {
   not_shown: ["!", words.not_shown],
   not_tested: ["!", words.not_tested],
   measured: ["·", words.measured],
+  warning: ["!", words.warning],
 } as const;
 
 /** The styles of the findings table, and of the hints that are shown instead when a run fails. */
@@ -44,19 +45,19 @@ export const findingsStyle = css`
   .findings .shown .sign {
     color: var(--_success);
   }
-  .findings > :is(.not_shown, .not_tested) {
+  .findings > :is(.not_shown, .not_tested, .warning) {
     padding: 0.5rem 0.75rem 0.5rem 2.25rem;
     border: 2px solid var(--_ink);
     border-radius: 10px;
     background: var(--_surface);
   }
-  .findings :is(.not_shown, .not_tested) .sign {
+  .findings :is(.not_shown, .not_tested, .warning) .sign {
     inset-inline-start: 0.5rem;
     border-radius: 50%;
     background: var(--_ink);
     color: var(--_surface);
   }
-  .findings :is(.not_shown, .not_tested) .remedy {
+  .findings :is(.not_shown, .not_tested, .warning) .remedy {
     margin-block-start: 0.25rem;
     color: var(--_ink);
   }
@@ -102,7 +103,7 @@ export const findingsStyle = css`
  * stop at the word “Passed”.
  */
 export function findingsTable(findings: readonly Finding[] = []) {
-  const isGap = ({ status }: Finding) => status === "not_shown" || status === "not_tested";
+  const isGap = ({ status }: Finding) => status !== "shown" && status !== "measured";
   const rows = [...findings.filter(isGap), ...findings.filter((finding) => !isGap(finding))];
   return rows.length > 0 ? html`<dl class="findings">${rows.map(row)}</dl>` : nothing;
 }

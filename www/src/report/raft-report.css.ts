@@ -104,6 +104,12 @@ export const style = css`
     color: var(--_accent);
     font-size: 0.875rem;
   }
+  .culprit {
+    border-color: var(--_danger);
+  }
+  .culprit b {
+    color: var(--_danger);
+  }
   .advice {
     gap: 0.625rem;
   }

@@ -26,7 +26,7 @@ import { type Listed, ReportList } from "./list.js";
 import { Causes } from "./model/causes.js";
 import { guessesText, thingText } from "./model/descriptions.js";
 import { Lanes } from "./model/lanes.js";
-import { failureSpan, wholeSpan } from "./model/spans.js";
+import { failureSpan, viewOfCulprit, wholeSpan } from "./model/spans.js";
 import { style } from "./raft-report.css.js";
 import { type Run, withRun } from "./run.js";
 import { hasStage, ReportStage } from "./stage.js";
@@ -143,7 +143,7 @@ export class RaftReport extends LitElement {
     const { look } = this;
     const { picked, causes, step } = look;
     const lookAt = this.#lookAt;
-    const guesses = guessesText(lanes);
+    const guesses = lanes.run.part ? words.labels_about : guessesText(lanes);
     return html`<div class="report ${this.showsRing ? "ring" : ""}" @keydown=${this.#key}>
       <div class="column" tabindex="0">
         ${guard([], () => verdict(lanes))}
@@ -228,8 +228,13 @@ export class RaftReport extends LitElement {
   }
 }
 
-function opening(run: Run): Pick<Look, "span" | "cursorUs"> {
-  return { span: failureSpan(run) ?? wholeSpan(run), cursorUs: run.failure?.at_us ?? run.end_us };
+function opening(run: Run): Pick<Look, "span" | "cursorUs" | "step"> {
+  return (
+    viewOfCulprit(run) ?? {
+      span: failureSpan(run) ?? wholeSpan(run),
+      cursorUs: run.failure?.at_us ?? run.end_us,
+    }
+  );
 }
 
 /**

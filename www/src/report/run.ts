@@ -8,7 +8,7 @@ const LOSSES = ["cut", "dropped", "down", "unknown"] as const;
 const OUTCOMES = ["ok", "fail", "info"] as const;
 const FAULTS = ["cut", "mute", "deaf", "loss", "pause", "kill", "hold", "other"] as const;
 const ROLES = ["follower", "pre_candidate", "candidate", "leader", "unknown"] as const;
-const STATUSES = ["shown", "not_shown", "not_tested", "measured"] as const;
+const STATUSES = ["shown", "not_shown", "not_tested", "measured", "warning"] as const;
 const TEST_STATUSES = ["passed", "failed", "not_reached"] as const;
 
 export interface Run {
@@ -28,6 +28,7 @@ export interface Run {
   unanswered?: Unanswered[];
   lines: Line[];
   states: State[];
+  implied_logs?: ImpliedState[];
   failure?: Failure;
   undecided: boolean;
   why_undecided?: string;
@@ -36,6 +37,7 @@ export interface Run {
   campaign: Tried[];
   findings?: Finding[];
   stage?: string;
+  part?: string;
   test?: TestResult;
   costs?: Cost[];
 }
@@ -55,6 +57,7 @@ export interface Message {
   arrived_us?: number;
   lost?: (typeof LOSSES)[number];
   kind: string;
+  label?: string;
   text: string;
   guessed?: boolean;
 }
@@ -102,8 +105,27 @@ export interface State {
   role: (typeof ROLES)[number];
   vote?: number;
   commit?: number;
-  log?: { from: number; entries: Entry[]; snapshot?: boolean };
+  log?: LogChange;
   guessed?: boolean;
+}
+
+export interface ImpliedState {
+  node: number;
+  at_us: number;
+  applied: number;
+  log: LogChange;
+}
+
+export interface LogChange {
+  from: number;
+  entries: Entry[];
+  snapshot?: boolean;
+}
+
+export interface Step extends Line {
+  message?: number;
+  index?: number;
+  is_culprit?: boolean;
 }
 
 export interface Entry {
@@ -119,7 +141,7 @@ export interface Failure {
   node?: string | null;
   operations: string[];
   contradicting: number[];
-  steps: Line[];
+  steps: Step[];
   hints?: string[];
   check?: string;
   is_at_start: boolean;
@@ -244,8 +266,10 @@ function checked(run: Partial<Run>): Run {
   const node = below("a replica", nodes);
   const lane = below("a lane", nodes + (run.clients?.length ?? 0));
   const operations = list(below("an operation", run.operations?.length ?? 0));
-  const lines = list(fields({ lane: maybe(lane), at_us: whole, text }));
+  const line = { lane: maybe(lane), at_us: whole, text };
+  const sent = below("a message", run.messages?.length ?? 0);
   const entries = list(fields({ term: whole, command: maybe(text) }));
+  const log = fields({ from: whole, entries });
   const message = fields({
     from: lane,
     to: lane,
@@ -253,6 +277,7 @@ function checked(run: Partial<Run>): Run {
     arrived_us: maybe(whole),
     lost: maybe(oneOf(LOSSES)),
     kind: text,
+    label: maybe(text),
     text,
   });
   const operation = fields({
@@ -287,7 +312,7 @@ function checked(run: Partial<Run>): Run {
     role: oneOf(ROLES),
     vote: maybe(node),
     commit: maybe(whole),
-    log: maybe(fields({ from: whole, entries })),
+    log: maybe(log),
   });
   const failure = fields({
     kind: text,
@@ -296,7 +321,7 @@ function checked(run: Partial<Run>): Run {
     at_us: whole,
     operations: list(text),
     contradicting: operations,
-    steps: lines,
+    steps: list(fields({ ...line, message: maybe(sent), index: maybe(whole) })),
     hints: maybe(list(text)),
     check: maybe(text),
   });
@@ -318,8 +343,9 @@ function checked(run: Partial<Run>): Run {
     order: maybe(operations),
     faults: list(fault),
     unanswered: maybe(list(unanswered)),
-    lines,
+    lines: list(fields(line)),
     states: list(state),
+    implied_logs: maybe(list(fields({ node, at_us: whole, applied: whole, log }))),
     failure: maybe(failure),
     why_undecided: maybe(text),
     notes: list(text),
@@ -327,6 +353,7 @@ function checked(run: Partial<Run>): Run {
     campaign: list(fields({ seed: whole, failure: maybe(text), again: maybe(text) })),
     findings: maybe(list(finding)),
     stage: maybe(text),
+    part: maybe(text),
     test: maybe(
       fields({
         name: text,

@@ -78,6 +78,9 @@ export class ReportStage extends Drawn {
           flex: 0 0 100%;
         }
       }
+      small {
+        font-size: 0.8125rem;
+      }
       .play {
         min-width: 6rem;
       }
@@ -165,14 +168,19 @@ export class ReportStage extends Drawn {
         <b id="why">${words.why}</b>
         ${lanes.nodes.map((node) => html`<button aria-describedby="why" @click=${() => this.#pick(node)}>${lanes.name(node)}</button>`)}
       </p>
-      <canvas role="img" aria-label=${descriptions.join("; ")} @click=${this.#click}></canvas>`;
+      <canvas role="img" aria-label=${descriptions.join("; ")} @click=${this.#click}></canvas>
+      <small class="muted" ?hidden=${!lanes.run.implied_logs}>${words.logs_implied}</small>`;
   }
 
   protected draw({ brush, width, height }: Sheet): void {
     const { lanes } = this;
-    const { cursorUs, picked } = this.look;
+    const { cursorUs, picked, step = -1 } = this.look;
     const { view, logs } = momentOf(lanes, cursorUs);
-    const shown = { ring: true, logs: lanes.reports.logs, stores: false };
+    const shown = {
+      ring: true,
+      logs: lanes.reports.logs || Boolean(lanes.run.implied_logs),
+      stores: false,
+    };
     const plan = this.large ? planLesson : planStage;
     const both = plan(width, height, lanes.nodes.length, 0, shown);
     // If ring and logs do not both fit, drop the ring: the diagram also shows the roles, but not
@@ -182,8 +190,10 @@ export class ReportStage extends Drawn {
         ? planStage(width, height, lanes.nodes.length, 0, { ...shown, ring: false })
         : both;
     const watched = picked?.kind === "replica" ? picked.at + 1 : undefined;
-    const selected =
-      watched && picked?.index ? { replica: watched, index: picked.index } : undefined;
+    const { lane, index, at_us } = lanes.run.failure?.steps[step] ?? {};
+    const ofStep =
+      lane !== undefined && index && at_us === cursorUs ? { replica: lane + 1, index } : undefined;
+    const selected = watched && picked?.index ? { replica: watched, index: picked.index } : ofStep;
     const picture = {
       view,
       selected: watched ? [watched] : [],

@@ -12,7 +12,7 @@ import type { LookAt } from "./drawn.js";
 import { costsTable, findingsTable } from "./findings.js";
 import { faultText, LOSSES, marked, thingText, unansweredText } from "./model/descriptions.js";
 import { arrival, type Lanes } from "./model/lanes.js";
-import { spanAt } from "./model/spans.js";
+import { spanAt, viewOfStep } from "./model/spans.js";
 import { stallOf } from "./model/stall.js";
 import { type Picked, pick } from "./model/things.js";
 import type { Failure, Operation, Run, TestResult } from "./run.js";
@@ -49,6 +49,10 @@ export function verdictOf(run: Run) {
   if (test?.status === "not_reached") {
     const what = test.reason ? stopped(test.reason, run) : "";
     return { look: "", word: words.not_reached, title: words.not_reached_title, what };
+  }
+  if (run.part && !test) {
+    const title = say(words.part_passed_title, { part: run.part });
+    return { look: "passed", word: words.passed, title, what: words.part_passed_what };
   }
   // A stage of the programming exercise has its own pass criteria, and can pass without any client
   // request.
@@ -114,8 +118,7 @@ export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
   const now = step ?? -1;
   const current = all[now];
   const go = (step: number) => (event: Event) => {
-    const cursorUs = all[step]?.at_us ?? 0;
-    lookAt({ step, cursorUs, picked: undefined, span: spanAt(lanes.run, cursorUs) });
+    lookAt({ ...viewOfStep(lanes.run, step), picked: undefined });
     // On a phone the diagram is below the steps, so scroll the steps to the top.
     const box = (event.target as Element).closest(".steps");
     if (box?.parentElement?.clientWidth === 0) {
@@ -133,7 +136,8 @@ export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
     <div aria-live="polite">
       ${
         current &&
-        html`<p class="card step">
+        html`<p class="card step ${current.is_culprit ? "culprit" : ""}">
+        ${current.is_culprit ? html`<b>${words.culprit}</b>` : nothing}
         <b>${say(words.step_of, { step: now + 1, steps: all.length, time: lanes.time(current.at_us) })}</b>
         ${stopped(current.text, lanes.run)}
       </p>`

@@ -91,6 +91,12 @@ impl Part {
 }
 
 impl Layout {
+    /// True if the lab's tests call its parts 2A to 2D.
+    pub(super) fn is_lab_2(&self) -> bool {
+        let tests = fs::read_to_string(self.package.join("test_test.go"));
+        tests.is_ok_and(|tests| tests.contains("func TestInitialElection2A("))
+    }
+
     /// Finds the one Raft package at or below a path.
     pub(super) fn find(path: &Path) -> Result<Self, String> {
         // Don't canonicalize the path on Windows, because Go does not understand canonical Windows paths.

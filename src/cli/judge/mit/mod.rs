@@ -86,6 +86,7 @@ impl Solution {
                 root: source::with_slashes(&layout.root),
                 ignores_old_commands: layout.is_of_2021(),
                 ignores_saved_snapshot: layout.is_of_2021(),
+                is_lab_2: layout.is_lab_2(),
             },
             tallies: Mutex::default(),
         })

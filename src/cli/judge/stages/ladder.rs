@@ -116,7 +116,7 @@ impl Ladder {
             let status = text.paint(rung.status.style(), &format!("{:<10}", rung.status.label()));
             text.wrap(
                 14,
-                &format!("  {status}  {}: {}", rung.stage.name(), rung.verdict()),
+                &format!("  {status}  {}: {}", rung.name(), rung.verdict()),
             );
         }
     }
@@ -125,7 +125,7 @@ impl Ladder {
     pub(super) fn print_tests(&self, place: usize, text: &mut Text) {
         let rung = &self.stages[place];
         if self.stages.len() > 1 && rung.status == Status::Failed {
-            text.line(&format!("stage {}:", rung.stage.name()));
+            text.line(&format!("{} {}:", self.noun(), rung.name()));
             rung.print_tests(text);
             text.line("");
         } else if self.stages.len() == 1 && rung.summary.is_none() {
@@ -133,6 +133,28 @@ impl Ladder {
         } else if self.stages.len() == 1 {
             rung.print_tests(text);
         }
+    }
+
+    /// Returns the word for a stage. MIT's lab has parts.
+    fn noun(&self) -> &'static str {
+        if self.stages.iter().any(|rung| rung.part().is_some()) {
+            "part"
+        } else {
+            "stage"
+        }
+    }
+
+    /// Returns each warning once, from the first stage that has passed with it.
+    fn warnings(&self) -> impl Iterator<Item = &evidence::Finding> {
+        let mut topics = BTreeSet::new();
+        let passed = self
+            .stages
+            .iter()
+            .filter(|rung| rung.status == Status::Passed);
+        passed
+            .flat_map(|rung| &rung.summary)
+            .flat_map(|summary| &summary.findings)
+            .filter(move |row| row.status == evidence::Status::Warning && topics.insert(row.topic))
     }
 
     /// Returns each cost once, from the highest stage that has measured it.
@@ -171,11 +193,17 @@ impl Ladder {
                 let last = self.stages.last().and_then(|rung| rung.summary.as_ref());
                 let rows = last.iter().flat_map(|summary| &summary.findings);
                 findings::print(
-                    rows.filter(|finding| finding.status != evidence::Status::Shown),
+                    rows.filter(|finding| {
+                        !matches!(
+                            finding.status,
+                            evidence::Status::Shown | evidence::Status::Warning
+                        )
+                    }),
                     text,
                 );
                 print_costs(&self.costs(), text);
             }
+            findings::print(self.warnings(), text);
             for note in notes {
                 text.wrap(2, &note);
             }
@@ -191,7 +219,7 @@ impl Ladder {
     /// Returns a sentence that names the stage that failed, or else the first stage that did not pass, or
     /// says that all have passed.
     pub(super) fn verdict(&self) -> String {
-        let total = self.stages.len();
+        let (total, noun) = (self.stages.len(), self.noun());
         let failed = self
             .stages
             .iter()
@@ -202,7 +230,7 @@ impl Ladder {
             .find(|rung| rung.status != Status::Passed);
         let rung = failed.or(open).unwrap_or(&self.stages[0]);
         let outcome = match rung.status {
-            Status::Passed if total > 1 => return format!("all {total} stages pass"),
+            Status::Passed if total > 1 => return format!("all {total} {noun}s pass"),
             Status::Passed => "passes",
             Status::Changed => "was changed by your options, so this does not count as a pass",
             Status::Failed => "fails",
@@ -210,10 +238,10 @@ impl Ladder {
             Status::Interrupted => "was interrupted",
             Status::NotTried => "was not tried",
         };
-        let sentence = format!("stage {} {outcome}", rung.stage.name());
+        let sentence = format!("{noun} {} {outcome}", rung.name());
         match total {
             1 => sentence,
-            _ => format!("{sentence}; {} of {total} stages passed", self.passed()),
+            _ => format!("{sentence}; {} of {total} {noun}s passed", self.passed()),
         }
     }
 
@@ -225,6 +253,14 @@ impl Ladder {
 }
 
 impl Rung {
+    fn part(&self) -> Option<&str> {
+        self.summary.as_ref()?.part.as_deref()
+    }
+
+    fn name(&self) -> &str {
+        self.part().unwrap_or(self.stage.name())
+    }
+
     /// Prints all results of the stage.
     pub(super) fn print(&self, text: &mut Text) {
         self.print_tests(text);

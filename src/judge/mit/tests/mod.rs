@@ -29,8 +29,7 @@ impl Scene {
         };
         let lab = Lab {
             root: "/lab".into(),
-            ignores_old_commands: false,
-            ignores_saved_snapshot: false,
+            ..Lab::default()
         };
         let mut scene = Self {
             watch: Watch::new(&settings, lab),
@@ -110,11 +109,44 @@ impl Scene {
     }
 
     fn call(&mut self, (from, to): (usize, usize), method: &str, args: &Json, reply: &Json) {
-        let id = self.now_us;
-        let request = json!({ "type": method, "msg_id": id, "args": args });
-        self.say(from, &json!({ "dest": format!("n{to}"), "body": request }));
-        let answer = json!({ "type": "Reply", "in_reply_to": id, "reply": reply });
-        self.say(to, &json!({ "dest": format!("n{from}"), "body": answer }));
+        let request = self.send((from, to), method, args);
+        let reply = self.answer(request, reply);
+        self.deliver(reply);
+    }
+
+    /// Sends a message, and returns its index in the run.
+    fn post(&mut self, from: usize, to: usize, body: &Json) -> usize {
+        let line = json!({ "dest": format!("n{to}"), "body": body });
+        self.say(from, &line);
+        self.run
+            .messages
+            .push(Message::new(from, to, self.now_us, "", &line.to_string()));
+        self.run.messages.len() - 1
+    }
+
+    fn send(&mut self, (from, to): (usize, usize), method: &str, args: &Json) -> usize {
+        let id = self.run.messages.len();
+        self.post(
+            from,
+            to,
+            &json!({ "type": method, "msg_id": id, "args": args }),
+        )
+    }
+
+    fn deliver(&mut self, message: usize) {
+        self.now_us += 1_000;
+        self.run.messages[message].arrived_us = Some(self.now_us);
+    }
+
+    /// Delivers a request, and sends its reply.
+    fn answer(&mut self, request: usize, reply: &Json) -> usize {
+        self.deliver(request);
+        let Message { from, to, .. } = self.run.messages[request];
+        self.post(
+            to,
+            from,
+            &json!({ "type": "Reply", "in_reply_to": request, "reply": reply }),
+        )
     }
 
     /// Plays a `RequestVote` and a reply that grants it. `last` is the term and index of the candidate's last

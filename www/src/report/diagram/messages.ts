@@ -12,7 +12,7 @@ import { signed } from "../model/descriptions.js";
 import { lateness } from "../model/lanes.js";
 import type { Message } from "../run.js";
 import type { Pen } from "./pen.js";
-import { BAND } from "./rows.js";
+import { BAND, hidesClients } from "./rows.js";
 
 /**
  * Thresholds for the level of detail, in pixels of diagram width per message. Sampling leaves about
@@ -49,13 +49,17 @@ export class MessagesInSight {
   readonly #room: number;
 
   constructor(pen: Pen) {
-    const { messages } = pen.lanes.run;
+    const { messages, nodes } = pen.lanes.run;
+    const isRpcOnly = hidesClients(pen.lanes) && !pen.look.allClients;
     const { from_us, to_us } = pen.look.span;
     const [lost, others]: [number[], number[]] = [[], []];
     for (let at = 0; at < messages.length; at += 1) {
       const it = messages[at];
       if (!it || it.sent_us > to_us) {
         break;
+      }
+      if (isRpcOnly && Math.max(it.from, it.to) >= nodes.length) {
+        continue;
       }
       if ((it.arrived_us ?? it.sent_us) >= from_us && endInSight(pen, it) !== "neither") {
         (it.lost ? lost : others).push(at);
@@ -108,6 +112,7 @@ export class MessagesInSight {
       const { x, y, w, h } = wayOf(pen, lanes.trigger);
       pen.line(x, y, x + w, y + h, theme.danger.edge, 2.5);
     }
+    const marked = this.#drawSteps();
     if (picked) {
       const { x, y, w, h } = wayOf(pen, picked);
       pen.line(x, y, x + w, y + h, theme.ground, 7);
@@ -134,7 +139,10 @@ export class MessagesInSight {
     pen.font(11);
     // Label a very late message first, because only one end of its line is drawn.
     const isLate = ({ message }: Stroke) => endInSight(pen, message) !== undefined;
-    const all = this.#drawn.toReversed().sort((a, b) => Number(isLate(b)) - Number(isLate(a)));
+    const all = this.#drawn
+      .filter(({ at }) => !marked.includes(at))
+      .reverse()
+      .sort((a, b) => Number(isLate(b)) - Number(isLate(a)));
     for (const drawn of all) {
       const { at, message, way } = drawn;
       const { lost } = message;
@@ -147,7 +155,7 @@ export class MessagesInSight {
       if (isLate(drawn)) {
         places.unshift([way.x - pen.width(text) - 4, way.y + way.h / 4]);
       }
-      const hasRoom = isLate(drawn) || this.#room >= ROOM.named;
+      const hasRoom = isLate(drawn) || message.label !== undefined || this.#room >= ROOM.named;
       const isNamed = lost || (hasRoom && !this.#isOfClient(message));
       const place = isNamed && places.find((it) => pen.isFree(text, ...it));
       if (place) {
@@ -157,6 +165,46 @@ export class MessagesInSight {
         );
       }
     }
+  }
+
+  /** Draws the messages of the failure's steps in bold, with their labels. Returns their indices. */
+  #drawSteps(): number[] {
+    const pen = this.#pen;
+    const { theme, lanes } = pen;
+    const marks = (lanes.run.failure?.steps ?? []).flatMap(({ message: at = -1, is_culprit }) => {
+      const message = lanes.run.messages[at];
+      const isInSight =
+        message &&
+        pen.stretch(message.sent_us, message.arrived_us ?? 0, 0, 0) &&
+        endInSight(pen, message) !== "neither";
+      return isInSight
+        ? { at, message, way: wayOf(pen, message), paint: is_culprit ? theme.danger : theme.accent }
+        : [];
+    });
+    for (const { way, paint } of marks) {
+      const { x, y, w, h } = way;
+      pen.line(x, y, x + w, y + h, theme.ground, 7);
+      pen.line(x, y, x + w, y + h, paint.edge, 3.5);
+      pen.dot(x + w, y + h, 5, paint.edge);
+    }
+    pen.font(13, 700);
+    for (const { at, message, way, paint } of marks.toReversed()) {
+      const short = labelOf(pen, message);
+      const full = message.label ? `${message.kind}: ${short}` : short;
+      const text = pen.width(full) < (pen.right - pen.left) / 2 ? full : short;
+      const width = pen.width(text);
+      // Beside a short line, which the label would hide, and otherwise on it.
+      const aside = way.w < width ? width + 12 : width / 2;
+      const places = [0.5, 0.7, 0.3, 0.85, 0.15].map((share) => {
+        const x = Math.min(way.x + share * way.w - aside, pen.right - width - 4);
+        return [Math.max(pen.left + 4, x), way.y + share * way.h] as const;
+      });
+      const place = places.find((it) => pen.isFree(text, ...it)) ?? places[0];
+      if (place) {
+        pen.note({ kind: "message", at }, pen.label(text, ...place, paint.ink, paint.fill));
+      }
+    }
+    return marks.map(({ at }) => at);
   }
 
   /**
@@ -183,7 +231,7 @@ export class MessagesInSight {
 }
 
 function labelOf(pen: Pen, message: Message): string {
-  const kind = message.kind.slice(0, 24);
+  const kind = message.label?.slice(0, 40) ?? message.kind.slice(0, 24);
   const end = endInSight(pen, message);
   if (!end) {
     return message.lost ? MARKS[message.lost] : kind;

@@ -47,7 +47,7 @@ export function paint(pen: Pen): void {
   messages.drawWords();
   drawMoments(pen);
   drawContradiction(pen);
-  const isCrowded = !look.hidesOrder && drawOrder(pen);
+  const isCrowded = !look.hidesOrder && pen.rows.between > 0 && drawOrder(pen);
   drawStep(pen);
   ctx.restore();
   drawNames(pen, rows, messages.every);

@@ -21,6 +21,9 @@ const CHARACTERS_MAX = 44;
  */
 const STAMP = /^(\d[\d:.,/TZ-]{5,} +){1,2}/;
 
+/** The tag of the lines that the judge adds in MIT's lab. They get a tick, and text only if selected. */
+const JUDGE_TAG = "[judge] ";
+
 export function drawBands(pen: Pen, row: Row, node: number): void {
   const { theme, lanes } = pen;
   const y = row.y - BAND / 2;
@@ -125,7 +128,7 @@ export function drawLines(pen: Pen, row: Row, lane: number): void {
     // The user cannot pan beyond the end, so put the last texts to the left of their ticks.
     const isBefore = x + width > edge && x - width > pen.left;
     const start = isBefore ? x - width : x;
-    let level = 0;
+    let level = lanes.run.part && line.text.startsWith(JUDGE_TAG) ? levels : 0;
     while (level < levels && (ends[level] ?? 0) > start) {
       level += 1;
     }

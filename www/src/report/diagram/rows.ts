@@ -60,9 +60,14 @@ const TRACKS_MAX = { key: 12, strip: 3 };
 const CLIENT = { least: 22, most: 44 };
 const NODE = { least: 36, most: 150 };
 
-/** True if some clients share a row in the default view, where “all clients” is switched off. */
+/** True if the clients are beside the point. In MIT's lab, they and their store are the judge's. */
+export function hidesClients({ run }: Lanes): boolean {
+  return run.part !== undefined && contradicting(run).length === 0;
+}
+
+/** True if some clients have no row of their own in the default view, where “all clients” is switched off. */
 export function hasCrowd(lanes: Lanes): boolean {
-  return clientGroups(lanes, false).some((row) => row.length > 1);
+  return clientGroups(lanes, false).some((row) => row.length > 1 || hidesClients(lanes));
 }
 
 /**
@@ -126,7 +131,7 @@ export function planRows(lanes: Lanes, room: number, look: Look): Rows {
   // Leave one line above a band for its faults. The replica's stderr lines go below the band.
   const y = Math.min(node - BAND / 2 - 1, run.lines.length > 0 ? 26 : Math.max(26, node / 2));
   section(
-    nodes.length > 0 ? words.replicas_did : words.log_says,
+    run.part ? words.peers_did : nodes.length > 0 ? words.replicas_did : words.log_says,
     below.map((lane) => ({ name: lanes.name(lane), lanes: [lane] })),
     node,
     y,
@@ -186,6 +191,9 @@ function keyRows({ run }: Lanes): Content[] {
 }
 
 function clientRows(lanes: Lanes, allClients: boolean): Content[] {
+  if (hidesClients(lanes) && !allClients) {
+    return [];
+  }
   const { operations } = lanes.run;
   const asked = grouped(operations.keys(), (at) => operations[at]?.client);
   return clientGroups(lanes, allClients).map((group, _, { length }) => ({

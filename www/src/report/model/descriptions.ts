@@ -140,7 +140,8 @@ export function thingText(lanes: Lanes, { kind, at }: Thing, us: number): string
   const { messages, operations, lines, faults } = lanes.run;
   const [message, operation, line, fault] = [messages[at], operations[at], lines[at], faults[at]];
   if (kind === "message" && message) {
-    return `${lanes.name(message.from)} → ${lanes.name(message.to)}: ${message.kind}, ${fateText(lanes, message)}`;
+    const kind = message.label ? `${message.kind} (${message.label})` : message.kind;
+    return `${lanes.name(message.from)} → ${lanes.name(message.to)}: ${kind}, ${fateText(lanes, message)}`;
   }
   if (kind === "operation" && operation) {
     return `${lanes.name(operation.client)}, ${operationText(operation)}`;

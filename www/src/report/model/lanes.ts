@@ -1,7 +1,7 @@
 /** Indexes a run by lane, for fast look-up of a lane's state at any moment. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { listed } from "../../text/names.js";
-import type { Fault, Message, Run, State } from "../run.js";
+import type { Fault, ImpliedState, Message, Run, State } from "../run.js";
 import { timeText } from "./clock.js";
 import { Order } from "./order.js";
 import { countUntil } from "./sorted.js";
@@ -48,6 +48,8 @@ export class Lane {
   readonly states: State[] = [];
   /** All states, both reported and inferred. An inferred state has only a role and a term. */
   readonly roles: State[] = [];
+  /** The logs that the messages imply. They are drawn, but explain nothing. */
+  readonly implied: ImpliedState[] = [];
   readonly faults: Fault[] = [];
   readonly bands: Band[] = [];
   /** True if a message from this lane to a lane with a higher index was lost. */
@@ -72,7 +74,8 @@ export class Lanes {
 
   /**
    * The last message that the failing replica received before it broke a rule or exited. It is
-   * `undefined` if the run passed or failed in another way.
+   * `undefined` if the run passed or failed in another way. In MIT's lab a broken rule shows only
+   * later, so the failure's steps name the message instead.
    */
   readonly trigger: Message | undefined;
 
@@ -113,6 +116,9 @@ export class Lanes {
     for (const state of this.reported) {
       this.of(state.node).states.push(state);
     }
+    for (const state of run.implied_logs ?? []) {
+      this.of(state.node).implied.push(state);
+    }
     for (const fault of run.faults) {
       for (const node of fault.nodes) {
         this.of(node).faults.push(fault);
@@ -124,9 +130,8 @@ export class Lanes {
     }
     this.reigns = reignsOf(this.all);
     const { kind = "", node, at_us = 0 } = run.failure ?? {};
-    const { received } = this.of(
-      ["raft", "form", "ended"].includes(kind) ? run.nodes.indexOf(node ?? "") : -1,
-    );
+    const kinds = run.part ? ["ended"] : ["raft", "form", "ended"];
+    const { received } = this.of(kinds.includes(kind) ? run.nodes.indexOf(node ?? "") : -1);
     this.trigger = received[countUntil(received, at_us, arrival) - 1];
   }
 

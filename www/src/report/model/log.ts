@@ -1,5 +1,5 @@
 /** A replica's log at a moment, rebuilt from the changes that the replica reported. */
-import type { Entry } from "../run.js";
+import type { Entry, State } from "../run.js";
 import type { Lanes } from "./lanes.js";
 
 export class Log {
@@ -43,6 +43,11 @@ export function logAt(lanes: Lanes, node: number, us: number): Log | undefined {
   if (!lanes.stateAt(node, us) || !states.some(({ log }) => log)) {
     return undefined;
   }
+  return replay(states, us);
+}
+
+/** Returns the log that these changes have made by a moment. */
+export function replay(states: readonly Pick<State, "at_us" | "log">[], us: number): Log {
   const log = new Log();
   for (const { at_us, log: change } of states) {
     if (at_us > us) {

@@ -90,6 +90,35 @@ export function spanAt(run: Run, us: number): Span {
   return { from_us: Math.max(0, us - half), to_us: Math.min(us + half, wholeSpan(run).to_us) };
 }
 
+/**
+ * Returns the view of one of the failure's steps. A step about a message shows its whole way, unless
+ * it was under way for so long that nothing else would be legible.
+ */
+export function viewOfStep(run: Run, step: number) {
+  const { at_us: cursorUs = 0, message = -1 } = run.failure?.steps[step] ?? {};
+  const sentUs = run.messages[message]?.sent_us;
+  if (sentUs === undefined) {
+    return { step, cursorUs, span: spanAt(run, cursorUs) };
+  }
+  const close = Math.max(closeUs(run, cursorUs), SHORTEST_US);
+  const flight = cursorUs - sentUs;
+  const crossed = run.messages.filter(
+    (it) => it.label && it.sent_us >= sentUs && it.sent_us <= cursorUs,
+  );
+  const isWhole = flight < close || crossed.length <= 2 * LEGIBLE;
+  const length = isWhole
+    ? Math.max(flight, Math.min(close / 3, 8 * flight), SHORTEST_US)
+    : close / 2;
+  const span = { from_us: Math.max(0, cursorUs - 1.2 * length), to_us: cursorUs + 0.3 * length };
+  return { step, cursorUs, span };
+}
+
+/** Returns the view of the step that did the damage, if the judge has found it. */
+export function viewOfCulprit(run: Run) {
+  const step = run.failure?.steps.findIndex(({ is_culprit }) => is_culprit) ?? -1;
+  return step < 0 ? undefined : viewOfStep(run, step);
+}
+
 /** Returns the span of the whole run, with room for the label of a failure at its end. */
 export function wholeSpan(run: Run): Span {
   return {

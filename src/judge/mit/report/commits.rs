@@ -1,0 +1,151 @@
+//! Finds the guilty RPC of a failure that is about an applied entry.
+
+use super::culprit::Story;
+use crate::failure::RpcEvent;
+use crate::mit::calls::Call;
+use crate::mit::replies::Meaning;
+use crate::mit::{Watch, When};
+
+impl Watch {
+    /// Blames the reply that gave an entry from an earlier term its majority (Figure 8).
+    pub(super) fn older_term_commit(&self, when: When, index: i64, term: i64) -> Option<Story> {
+        let leader = When {
+            node: self.votes.leader_of(term)?,
+            ..when
+        };
+        let mut followers = std::collections::BTreeSet::new();
+        let call = self
+            .returned_to(leader)
+            .into_iter()
+            .filter(|call| {
+                call.term() == Some(term) && call.end() >= Some(index) && !call.says(Meaning::No)
+            })
+            .filter(|call| followers.insert(call.receiver))
+            .nth((self.names.len() / 2).checked_sub(1)?)?;
+        let last = call.append()?.ids().last()?;
+        let event = RpcEvent::OlderTerm {
+            end: last.index,
+            entry_term: last.term,
+            term,
+        };
+        let step = self.reply_step(call, event).filter(|_| last.term < term)?;
+        Some(
+            Story::of(step)
+                .after(self.acceptance_step(call))
+                .about(index),
+        )
+    }
+
+    /// Explains why an index was applied that no majority has.
+    pub(super) fn early_commit(&self, when: When, index: i64) -> Option<Story> {
+        let is_own = |call: &&Call| call.caller == when.node && call.out.sent_us <= when.at_us;
+        let led = self
+            .calls
+            .history
+            .iter()
+            .filter(is_own)
+            .filter_map(Call::append)
+            .map(|append| append.term)
+            .max();
+        let followed = self
+            .handled_by(when)
+            .into_iter()
+            .rfind(|call| call.append().is_some() && call.term() > led);
+        let Some(call) = followed else {
+            return self.miscounted_reply(when, index, led?);
+        };
+        let append = call.append()?;
+        match append.commit? {
+            commit if commit < index => Some(
+                Story::of(self.request_step(call, RpcEvent::BeyondCommit { commit, index })?)
+                    .about(index),
+            ),
+            _ => self.miscounted_reply(
+                When {
+                    node: call.caller,
+                    at_us: call.out.sent_us,
+                },
+                index,
+                append.term,
+            ),
+        }
+    }
+
+    /// Blames a reply that the leader of `term` may have taken for a copy of the entry at `index`.
+    fn miscounted_reply(&self, leader: When, index: i64, term: i64) -> Option<Story> {
+        let since_us = self.votes.campaign_us(leader.in_term(term))?;
+        let mut replies = self.returned_to(leader);
+        replies.retain(|call| call.append().is_some() && call.returned_us() >= Some(since_us));
+        let is_stale = |call: &Call| call.term() < Some(term) && !call.says(Meaning::No);
+        let reaching = replies
+            .iter()
+            .rfind(|call| is_stale(call) && call.end() >= Some(index));
+        // Any other reply can only have counted if the entry existed when it arrived.
+        let started_us = self.applies.started_us(index).unwrap_or(0);
+        let call = reaching.or(replies
+            .last()
+            .filter(|call| call.returned_us() >= Some(started_us)))?;
+        let (asked, end) = (call.term()?, call.end()?);
+        let event = if is_stale(call) {
+            RpcEvent::StaleAcceptance { asked, end, term }
+        } else if call.says(Meaning::No) {
+            RpcEvent::LastRejection { index }
+        } else if end < index {
+            RpcEvent::ShortAcceptance { end, index }
+        } else {
+            RpcEvent::LastAcceptance {
+                index,
+                needed: self.names.len() / 2 + 1,
+            }
+        };
+        let accepted = self
+            .acceptance_step(call)
+            .filter(|_| call.says(Meaning::Yes));
+        Some(
+            Story::of(self.reply_step(call, event)?)
+                .after(accepted)
+                .about(index),
+        )
+    }
+
+    /// Explains why a peer has applied another entry at this index than the others.
+    pub(super) fn wrong_entry(&self, when: When, index: i64) -> Option<Story> {
+        let own_term = self.applies.conflicting_term?;
+        let mut calls = self.handled_by(when);
+        calls.retain(|call| call.append().is_some_and(|append| append.term > own_term));
+        if self.applies.term_at(index)? < own_term {
+            let leader = self.votes.leader_of(own_term)?;
+            return self.vote_for_older_log(when, |call| {
+                call.caller == leader && call.term() == Some(own_term)
+            });
+        }
+        let covering = calls
+            .iter()
+            .find(|call| call.end() >= Some(index) && call.says(Meaning::Yes));
+        let call = covering.or_else(|| {
+            calls.iter().rfind(|call| {
+                call.append()
+                    .is_some_and(|append| append.commit >= Some(index))
+            })
+        })?;
+        let append = call.append()?;
+        let event = if append.end < index {
+            RpcEvent::UnmatchedCommit {
+                commit: append.commit?,
+                end: append.end,
+                index,
+                own_term,
+            }
+        } else if append.previous < index && !call.says(Meaning::No) {
+            RpcEvent::KeptConflict { index, own_term }
+        } else {
+            RpcEvent::Mismatch {
+                previous: append.previous,
+                previous_term: append.previous_term?,
+                index,
+                own_term,
+            }
+        };
+        Some(Story::of(self.request_step(call, event)?).about(index))
+    }
+}

@@ -1,0 +1,276 @@
+//! Finds the RPC that did the damage, which may lie long before the failure, and makes it a step.
+
+use crate::failure::{Breach, Cause, LabAct, RpcEvent, RpcStep, Seconds, Symptom};
+use crate::mit::calls::Call;
+use crate::mit::replies::Meaning;
+use crate::mit::rpc::Request;
+use crate::mit::{Watch, When};
+use crate::run::{Failure, Step};
+
+/// The RPCs behind a failure.
+pub(super) struct Story {
+    pub(super) culprit: Step,
+    /// The earlier RPCs without which the guilty one would be harmless.
+    pub(super) before: Vec<Step>,
+    /// The cause, if the guilty RPC leaves only one.
+    pub(super) cause: Option<Cause>,
+    /// The index after which the guilty RPC has cut the log.
+    cut: Option<i64>,
+}
+
+impl Story {
+    pub(super) fn of(culprit: Step) -> Self {
+        Self {
+            culprit,
+            before: Vec::new(),
+            cause: None,
+            cut: None,
+        }
+    }
+
+    pub(super) fn after(mut self, earlier: Option<Step>) -> Self {
+        self.before.extend(earlier);
+        self
+    }
+
+    pub(super) fn because(self, cause: Cause) -> Self {
+        Self {
+            cause: Some(cause),
+            ..self
+        }
+    }
+
+    /// Marks the entry that the story is about.
+    pub(super) fn about(mut self, index: i64) -> Self {
+        self.culprit.index = u64::try_from(index).ok();
+        self
+    }
+}
+
+impl Watch {
+    pub(super) fn add_culprit(&mut self, failure: &mut Failure) {
+        let Some(node) = self
+            .names
+            .iter()
+            .position(|name| Some(name) == failure.node.as_ref())
+        else {
+            return;
+        };
+        let when = When {
+            node,
+            at_us: failure.at_us,
+        };
+        let Some(Story {
+            mut culprit,
+            mut before,
+            cause,
+            cut,
+        }) = self.story(when, failure)
+        else {
+            return;
+        };
+        if let Some(index) = cut {
+            self.logs.note_loss(when, index);
+        }
+        if let Some(cause) = cause {
+            failure.causes = vec![cause];
+        }
+        let last = failure.steps.pop().map(|last| Step {
+            index: culprit.index,
+            ..last
+        });
+        // An RPC says more than the bare fact that it established.
+        failure.steps.retain(|old| {
+            !before
+                .iter()
+                .chain([&culprit])
+                .any(|new| (new.at_us, new.lane) == (old.at_us, old.lane))
+        });
+        culprit.is_culprit = true;
+        before.push(culprit);
+        failure.steps.append(&mut before);
+        failure.steps.sort_by_key(|step| step.at_us);
+        failure.steps.extend(last);
+    }
+
+    fn story(&self, when: When, failure: &Failure) -> Option<Story> {
+        let Symptom::Lab {
+            breach,
+            did,
+            earlier,
+            ..
+        } = failure.symptom.as_deref()?
+        else {
+            return None;
+        };
+        let held = match earlier.as_ref().map(|earlier| &earlier.done) {
+            Some(&(LabAct::StoredCommitted { index, .. } | LabAct::Accepted(index))) => Some(index),
+            _ => None,
+        };
+        match *did {
+            LabAct::Led { term, .. } | LabAct::LedMinority { term, .. } => {
+                self.false_election(when, term)
+            }
+            LabAct::Granted { term, .. } => self.second_vote(when, term),
+            LabAct::VotedForLog { .. } => {
+                self.vote_for_older_log(when, |call| call.receiver == when.node)
+            }
+            LabAct::AskedForVotes { index, .. } => self.lost_entry(when, held?, Some(index)),
+            LabAct::Rejected { .. } => self.lost_entry(when, held?, None),
+            LabAct::AppliedOlderTerm { index, term } => self.older_term_commit(when, index, term),
+            LabAct::AppliedEarly { index, .. } => self.early_commit(when, index),
+            LabAct::Applied { index, .. } if *breach == Breach::AppliesOtherCommand => {
+                self.wrong_entry(when, index)
+            }
+            LabAct::Delivered { index, holds: ..=0 } => self.empty_snapshot(when, Some(index)),
+            LabAct::SavedOtherBytes | LabAct::AppliedOutOfOrder { .. } | LabAct::Lagged { .. } => {
+                self.empty_snapshot(when, None)
+            }
+            _ => None,
+        }
+    }
+
+    /// Explains why a peer no longer has the entry at `index`. `log_end` is where its log is known to end now.
+    fn lost_entry(&self, when: When, index: i64, log_end: Option<i64>) -> Option<Story> {
+        let mut accepted = self.handled_by(when);
+        accepted.retain(|call| !call.says(Meaning::No) && call.end().is_some());
+        let last = accepted.iter().rposition(|call| call.end() >= Some(index));
+        let (earlier, later) = accepted.split_at(last.map_or(0, |last| last + 1));
+        let is_heartbeat = |call: &Call| {
+            call.append()
+                .is_some_and(|append| append.entries.is_empty())
+        };
+        let stored = earlier
+            .iter()
+            .rfind(|call| call.end() >= Some(index) && !is_heartbeat(call));
+        let had = |call: &Call| call.reply.as_ref().map_or(0, |reply| reply.log.entry.index);
+        let cuts = later
+            .iter()
+            .filter(|call| had(call) >= index && log_end.is_none_or(|end| call.end() == Some(end)));
+        let cut = cuts.min_by_key(|call| is_heartbeat(call));
+        let since_us = earlier
+            .last()
+            .and_then(|call| call.handled_us())
+            .unwrap_or(0);
+        if let Some(restart_us) = self.restart_since(when.node, since_us) {
+            let event = RpcEvent::Unsaved {
+                end: stored?.end()?,
+                restart: Seconds(restart_us),
+            };
+            return Some(Story::of(self.request_step(stored?, event)?).about(index));
+        }
+        let (cut, end) = (cut?, cut?.end()?);
+        let (sent, had) = (Seconds(cut.out.sent_us), had(cut));
+        let event = match cut.append() {
+            Some(append) => RpcEvent::ShortAppend {
+                sent,
+                previous: append.previous,
+                end,
+                had,
+            },
+            None => RpcEvent::ShortSnapshot { sent, end, had },
+        };
+        let stored = stored.and_then(|call| self.acceptance_step(call));
+        let story = Story::of(self.request_step(cut, event)?)
+            .after(stored)
+            .about(end + 1);
+        Some(Story {
+            cut: Some(end),
+            ..story
+        })
+    }
+
+    /// Blames the last `InstallSnapshot` that a peer has received, if it had no bytes.
+    fn empty_snapshot(&self, when: When, index: Option<i64>) -> Option<Story> {
+        let (call, snapshot) =
+            self.handled_by(when)
+                .into_iter()
+                .rev()
+                .find_map(|call| match &call.request {
+                    Request::Snapshot(snapshot) if index.is_none() || snapshot.end == index => {
+                        Some((call, snapshot))
+                    }
+                    _ => None,
+                })?;
+        let end = snapshot.end.filter(|&end| end > 0 && snapshot.is_empty)?;
+        let restart = self
+            .restart_since(call.caller, 0)
+            .filter(|&us| us <= call.out.sent_us)
+            .map(Seconds);
+        Some(Story::of(self.request_step(
+            call,
+            RpcEvent::EmptySnapshot { end, restart },
+        )?))
+    }
+
+    /// Returns the calls that have reached a peer by this time, in the order in which it handled them.
+    pub(super) fn handled_by(&self, when: When) -> Vec<&Call> {
+        let has_arrived = |call: &&Call| {
+            call.receiver == when.node && call.out.arrived_us.is_some_and(|us| us <= when.at_us)
+        };
+        let mut calls: Vec<&Call> = self.calls.history.iter().filter(has_arrived).collect();
+        calls.sort_by_key(|call| {
+            call.reply
+                .as_ref()
+                .map_or((call.handled_us(), usize::MAX), |reply| {
+                    (call.handled_us(), reply.number)
+                })
+        });
+        calls
+    }
+
+    /// Returns the calls of a peer whose replies have reached it by this time, in that order.
+    pub(super) fn returned_to(&self, when: When) -> Vec<&Call> {
+        let has_returned = |call: &&Call| {
+            call.caller == when.node && call.returned_us().is_some_and(|us| us <= when.at_us)
+        };
+        let mut calls: Vec<&Call> = self.calls.history.iter().filter(has_returned).collect();
+        calls.sort_by_key(|call| call.returned_us());
+        calls
+    }
+
+    /// Returns the step in which a request is handled.
+    pub(super) fn request_step(&self, call: &Call, event: RpcEvent) -> Option<Step> {
+        let step = Step::of(
+            call.handled_us()?,
+            Some(call.receiver),
+            &self.worded(call, event),
+        );
+        Some(Step {
+            message: Some(call.out.message?),
+            ..step
+        })
+    }
+
+    /// Returns the step in which a reply arrives.
+    pub(super) fn reply_step(&self, call: &Call, event: RpcEvent) -> Option<Step> {
+        let step = Step::of(
+            call.returned_us()?,
+            Some(call.caller),
+            &self.worded(call, event),
+        );
+        Some(Step {
+            message: Some(call.reply.as_ref()?.back.message?),
+            ..step
+        })
+    }
+
+    pub(super) fn acceptance_step(&self, call: &Call) -> Option<Step> {
+        let append = call.append()?;
+        self.request_step(
+            call,
+            RpcEvent::Accepted {
+                term: append.term,
+                end: append.end,
+            },
+        )
+    }
+
+    fn worded(&self, call: &Call, event: RpcEvent) -> RpcStep {
+        RpcStep {
+            caller: self.names[call.caller].clone(),
+            receiver: self.names[call.receiver].clone(),
+            event,
+        }
+    }
+}

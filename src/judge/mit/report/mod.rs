@@ -1,0 +1,44 @@
+//! Reads the RPCs of a finished run, to explain it. Nothing here changes a verdict.
+
+mod commits;
+mod culprit;
+mod elections;
+mod picture;
+mod warnings;
+
+pub(super) use warnings::Sighting;
+
+use super::Watch;
+use crate::Run;
+use crate::failure::{Clue, LabClue};
+
+impl Watch {
+    /// Adds the guilty RPC, the labels of the messages, the implied logs and the warnings.
+    pub(super) fn explain(&mut self, run: &mut Run) {
+        self.calls.link(run);
+        run.part = run.stage.and_then(|stage| self.lab.part(stage));
+        if let Some(failure) = &mut run.failure {
+            self.add_culprit(failure);
+        }
+        self.label_messages(run);
+        if self.tally.obstacles.commits.is_none() {
+            run.implied_logs = self.implied_logs();
+        }
+        for (topic, warning) in [
+            ("election timer", self.postponed_election()),
+            ("backing up", self.slow_backup()),
+        ] {
+            let Some(warning) = warning else { continue };
+            match &mut run.failure {
+                Some(failure) => failure
+                    .clues
+                    .push(Clue::Lab(LabClue::Warning(warning.clone()))),
+                None if run.undecided => run.note(warning.advice().unwrap_or_default()),
+                None => {}
+            }
+            self.tally
+                .warnings
+                .insert(topic, Sighting::of(warning, run));
+        }
+    }
+}
