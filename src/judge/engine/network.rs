@@ -372,14 +372,16 @@ impl Judge {
             .any(|packet| (packet.from, packet.to) == (from, to))
     }
 
-    /// Delivers the held messages of one link, in their order, and before any later message.
-    pub(super) fn release_link(&mut self, from: usize, to: usize) {
+    /// Delivers the held messages of one link, in their order and `gap_us` apart. Without a gap, they come
+    /// before any later message.
+    pub(super) fn release_link(&mut self, from: usize, to: usize, gap_us: u64) {
         let held = self
             .network
             .held
             .extract_if(.., |packet| (packet.from, packet.to) == (from, to));
-        for packet in held.collect::<Vec<_>>() {
-            self.network.schedule(0, packet);
+        let first_us = if gap_us == 0 { 0 } else { self.now_us };
+        for (place, packet) in (0..).zip(held.collect::<Vec<_>>()) {
+            self.network.schedule(first_us + place * gap_us, packet);
         }
     }
 

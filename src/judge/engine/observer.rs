@@ -22,6 +22,11 @@ impl Judge {
         self.recorder.checker.implied = views;
     }
 
+    /// True while a named test stops the clocks of idle replicas.
+    pub(crate) fn stops_clocks(&self) -> bool {
+        self.control.stops_clocks
+    }
+
     /// Queues a JSON object as an input for a node in lock-step. It is no message: it is not recorded, and no fault
     /// affects it.
     pub(crate) fn notify(&mut self, node: usize, line: String) {

@@ -37,8 +37,11 @@ pub fn run(settings: &Settings, lab: Lab, peers: &mut impl Nodes) -> Option<(Run
         }
         // A named test makes a long log, so no run has to go on for that.
         judge.linger(watch.catch_up.is_waiting());
-        if watch.is_named_test {
-            judge.imply(watch.views.all());
+        if settings.test.is_some() {
+            judge.imply((0..settings.nodes).map(|node| watch.view(node)).collect());
+        }
+        if judge.stops_clocks() {
+            watch.stopped_until_us = now_us;
         }
         now_us = judge.wakes_at_us().max(now_us + 1);
     }

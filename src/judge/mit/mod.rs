@@ -10,9 +10,14 @@ mod applies;
 mod calls;
 mod catch_up;
 mod event;
+mod fields;
 mod goroutines;
 pub mod lock_step;
+mod logs;
+mod obstacles;
 mod replication;
+mod replies;
+mod report;
 mod rpc;
 mod settings;
 mod tally;
@@ -26,9 +31,13 @@ use calls::Calls;
 use catch_up::CatchUp;
 pub use event::Command;
 use event::{Event, Written};
+use fields::Fields;
 use goroutines::Stuck;
 pub use goroutines::Wait;
+pub use logs::ImpliedLog;
+use logs::Logs;
 use replication::Replication;
+use replies::Meaning;
 use rpc::Request;
 pub use settings::adjust;
 pub use tally::Tally;
@@ -38,8 +47,10 @@ use votes::Votes;
 use crate::failure::{
     Breach, Cause, Doubt, Earlier, Incident, Kind, LabAct, LabWarning, Seconds, Symptom,
 };
-use crate::keys::NodeInTerm;
+use crate::keys::{EntryId, NodeInTerm};
 use crate::run::{Failure, Step};
+use crate::stages::Stage;
+use crate::stages::named::Test;
 use crate::{Order, Run, Said, Settings, short};
 
 /// The name of the virtual folder in which the Go compiler sees the judge's replacements for the lab's
@@ -62,6 +73,22 @@ pub struct Lab {
     pub ignores_old_commands: bool,
     /// True if the lab's tester never reads the saved snapshot, as in 2021. A solution may then save it in any form.
     pub ignores_saved_snapshot: bool,
+    /// True if the parts are named 2A to 2D, as until 2023, and not 3A to 3D.
+    pub is_lab_2: bool,
+}
+
+impl Lab {
+    /// Returns the lab's name for a stage, such as `3B`.
+    pub fn part(&self, stage: Stage) -> Option<String> {
+        let letter = match stage {
+            Stage::Elections => 'A',
+            Stage::Repair => 'B',
+            Stage::Disk => 'C',
+            Stage::Snapshots => 'D',
+            _ => return None,
+        };
+        Some(format!("{}{letter}", if self.is_lab_2 { 2 } else { 3 }))
+    }
 }
 
 /// A replica and a moment.
@@ -93,10 +120,13 @@ pub struct Watch {
     applies: Applies,
     calls: Calls,
     catch_up: CatchUp,
+    logs: Logs,
     replication: Replication,
     votes: Votes,
     views: Views,
-    is_named_test: bool,
+    test: Option<&'static Test>,
+    /// The time until which a named test has stopped the clocks of idle peers.
+    stopped_until_us: u64,
     /// The last call into a solution that was reported as slow, but not yet as hanging. It helps to explain a
     /// cluster that goes silent.
     stuck: Option<Stuck>,
@@ -120,10 +150,12 @@ impl Watch {
             applies: Applies::new(nodes),
             calls: Calls::default(),
             catch_up: CatchUp::default(),
+            logs: Logs::new(nodes),
             replication: Replication::new(nodes),
             votes: Votes::new(nodes),
             views: Views::new(nodes),
-            is_named_test: settings.test.is_some(),
+            test: settings.test,
+            stopped_until_us: 0,
             stuck: None,
             warnings: Vec::new(),
             failure: None,
@@ -143,7 +175,9 @@ impl Watch {
             Some(Written::Message(message)) => (self.take_message(when, &message), Some(said)),
             Some(Written::Event(event)) => {
                 let shown = self.show(node, &event).map(Said::Log);
-                (self.take_event(when, event), shown)
+                let verdict = self.take_event(when, event);
+                self.logs.note_applied(when, self.applies.index_of(node));
+                (verdict, shown)
             }
             // Treat other output as a log line: a package of the solution may print before the judge's Go
             // wrapper has redirected standard output.
@@ -157,11 +191,11 @@ impl Watch {
     /// RPCs.
     pub fn proceed(&mut self, now_us: u64, run: &Run) -> Vec<Order> {
         // A named test stops clocks and blocks links, and says itself when a peer must catch up.
-        if !self.is_named_test {
+        if self.test.is_none() {
             let verdict = self.check_catch_up(now_us, run);
             self.record(verdict);
         }
-        self.calls.notices(run, self.is_named_test)
+        self.calls.notices(run, self.test.is_some())
     }
 
     /// True while the run should go on: either a replica has yet to catch up, or snapshots are being taken
@@ -169,6 +203,15 @@ impl Watch {
     pub fn is_waiting(&self, now_us: u64) -> bool {
         let is_short = (1..tally::LONG_LOG).contains(&self.tally.measured_index);
         self.catch_up.is_waiting() || is_short && now_us < FILL_US_MAX
+    }
+
+    /// Returns a peer's log as the RPCs so far imply it, or `None` if their entries or indices can't be read.
+    pub fn log_of(&self, node: usize) -> Option<ImpliedLog<'_>> {
+        self.tally
+            .obstacles
+            .commits
+            .is_none()
+            .then(|| self.logs.ending(self.logs.end_of(node)))
     }
 
     /// True if the run should end at once.
@@ -201,8 +244,9 @@ impl Watch {
         if let Some(evidence) = &mut run.evidence {
             evidence.is_sampled = true;
         }
+        self.explain(run);
         self.advise(run);
-        self.tally.understands_entries = self.replication.is_understood();
+        self.tally.knows_acceptance = self.replication.replies.is_binding();
         self.tally
     }
 
@@ -235,6 +279,9 @@ impl Watch {
                 snapshot,
                 ..
             } => {
+                if !self.boots_us[when.node].is_empty() {
+                    self.logs.note_restart(when.node);
+                }
                 self.boots_us[when.node].push(when.at_us);
                 self.boot_bytes[when.node] = state_bytes;
                 self.votes.restart(when.node);
@@ -245,7 +292,10 @@ impl Watch {
                 command,
                 index,
                 term,
-            } => return self.check_start(when, command, index, term),
+            } => {
+                self.logs.note_start(when, EntryId { term, index });
+                return self.check_start(when, command, index, term);
+            }
             Event::Apply { index, command } => return self.check_apply(when, index, &command),
             Event::Snapshot { index, state_bytes } => {
                 return self.check_size(when, index, state_bytes);
@@ -270,32 +320,50 @@ impl Watch {
         let body = &message.body;
         if let Some(id) = body.msg_id {
             let request = Request::read(&body.r#type, &body.args, when.at_us);
+            self.logs.note_request(when, &request);
             self.views.note_request(when.node, &request);
-            self.calls.open(when.node, id, peer, request.clone());
+            self.calls.open(when, id, peer, request.clone());
+            self.tally.obstacles.note_request(&request, body);
             return match request {
                 Request::Vote(vote) => self.check_candidate(when, &vote),
                 Request::Append(append) => self.check_sender(when, peer, &append),
-                Request::UnclearVote | Request::UnclearAppend => {
-                    self.votes.is_unclear |= request == Request::UnclearVote;
-                    self.replication.is_unclear |= request == Request::UnclearAppend;
-                    Ok(())
-                }
-                Request::Other => Ok(()),
+                _ => Ok(()),
             };
         }
-        let answer = rpc::Answer::read(&body.reply);
-        let request = body.in_reply_to.and_then(|id| self.calls.close(peer, id));
-        if let Some(request) = &request {
-            self.views.note_reply(
-                when.node,
-                peer,
-                request,
-                answer.is_some_and(|answer| answer.is_yes),
-            );
-        }
-        match request {
-            Some(Request::Vote(vote)) => self.check_vote(when, peer, &vote, answer),
-            Some(Request::Append(append)) => self.check_acceptance(when, &append, answer),
+        let Some((id, request)) = body
+            .in_reply_to
+            .and_then(|id| Some((id, self.calls.close(peer, id)?)))
+        else {
+            return Ok(());
+        };
+        let reply = Fields::of(&body.reply);
+        let answer = match &request {
+            Request::Vote(vote) => self.votes.replies.read(&reply, vote.term, vote.term),
+            Request::Append(append) => {
+                self.replication
+                    .replies
+                    .read(&reply, append.term, append.end)
+            }
+            _ => None,
+        };
+        self.tally.obstacles.note_reply(&request, answer, body);
+        let (meaning, term) = (
+            answer.map_or(Meaning::Unknown, |answer| answer.meaning),
+            reply.term(),
+        );
+        self.calls.note_reply(
+            peer,
+            id,
+            when.at_us,
+            meaning,
+            term,
+            self.logs.end_of(when.node),
+        );
+        self.logs.note_reply(when, &request, meaning, term);
+        self.views.note_reply(when.node, peer, &request, meaning);
+        match (&request, answer) {
+            (Request::Vote(vote), Some(answer)) => self.check_vote(when, peer, vote, answer),
+            (Request::Append(append), Some(answer)) => self.check_acceptance(when, append, answer),
             _ => Ok(()),
         }
     }
@@ -307,11 +375,11 @@ impl Watch {
         }
     }
 
-    /// Returns the time of a replica's last restart, if that was at or after `since_us`. The first start does
+    /// Returns the time of a replica's last restart, if that was after `since_us`. The first start does
     /// not count.
     fn restart_since(&self, node: usize, since_us: u64) -> Option<u64> {
         let restarts = self.boots_us[node].iter().skip(1);
-        restarts.copied().next_back().filter(|&us| us >= since_us)
+        restarts.copied().next_back().filter(|&us| us > since_us)
     }
 
     /// Returns a failure that blames the replica in `when`.

@@ -1,7 +1,9 @@
 //! The state of each peer, as far as `GetState`, `applyCh` and the RPCs show it. A named test waits for these states
 //! to make its situation. If one is wrong, the test makes another situation, but the rules that judge it still hold.
 
+use super::Watch;
 use super::event::Event;
+use super::replies::Meaning;
 use super::rpc::Request;
 use crate::raft::View;
 use crate::run::Role;
@@ -11,7 +13,7 @@ pub(super) struct Views(Vec<Peer>);
 
 #[derive(Clone, Debug, Default)]
 struct Peer {
-    /// The state, without the vote and with no other role than `GetState` shows.
+    /// The state as `GetState`, `Start` and `applyCh` show it.
     view: View,
     /// The term in which the peer has last asked for votes, unless it has heard a leader since.
     campaign: Option<u64>,
@@ -22,28 +24,6 @@ struct Peer {
 impl Views {
     pub(super) fn new(nodes: usize) -> Self {
         Self(vec![Peer::default(); nodes])
-    }
-
-    pub(super) fn all(&self) -> Vec<View> {
-        let view = |(node, peer): (usize, &Peer)| {
-            let View { term, role, .. } = peer.view;
-            let granted = peer
-                .vote
-                .filter(|&(of, _)| of == term)
-                .map(|(_, candidate)| candidate);
-            let (role, vote) = match peer.campaign {
-                _ if role == Role::Leader => (role, Some(node)),
-                Some(asked) if asked == term && granted.is_none() => (Role::Candidate, Some(node)),
-                Some(asked) if asked > term => (Role::PreCandidate, granted),
-                _ => (role, granted),
-            };
-            View {
-                role,
-                vote,
-                ..peer.view
-            }
-        };
-        self.0.iter().enumerate().map(view).collect()
     }
 
     pub(super) fn note_event(&mut self, node: usize, event: &Event) {
@@ -61,7 +41,9 @@ impl Views {
                     Role::Follower
                 };
             }
-            Event::Start { index, term, .. } => peer.reach(index, term),
+            Event::Start { index, term, .. } => {
+                (view.last, view.last_term) = (natural(index), Some(natural(term)))
+            }
             Event::Apply { index, .. } => view.commit = natural(index),
             Event::Snapshot { index, .. } => view.snapshot = natural(index),
             Event::Install { index, .. } => {
@@ -76,7 +58,6 @@ impl Views {
         if let Request::Vote(vote) = request {
             peer.campaign = peer.campaign.max(Some(natural(vote.term)));
         }
-        peer.store(request);
     }
 
     pub(super) fn note_reply(
@@ -84,11 +65,11 @@ impl Views {
         receiver: usize,
         sender: usize,
         request: &Request,
-        is_yes: bool,
+        meaning: Meaning,
     ) {
         let peer = &mut self.0[receiver];
         match request {
-            Request::Vote(vote) if is_yes && sender != receiver => {
+            Request::Vote(vote) if meaning != Meaning::No && sender != receiver => {
                 peer.vote = Some((natural(vote.term), sender))
             }
             Request::Append(append) if natural(append.term) >= peer.view.term => {
@@ -96,31 +77,31 @@ impl Views {
             }
             _ => {}
         }
-        if is_yes {
-            peer.store(request);
-        }
     }
 }
 
-impl Peer {
-    /// Notes that the log has the entries of this request.
-    fn store(&mut self, request: &Request) {
-        if let Request::Append(append) = request
-            && let Some(term) = append
-                .entries
-                .last()
-                .map(|entry| entry.term)
-                .or(append.previous_term)
-        {
-            self.reach(append.end, term);
+impl Watch {
+    pub(super) fn view(&self, node: usize) -> View {
+        let peer = &self.views.0[node];
+        let mut view = peer.view;
+        let granted = peer
+            .vote
+            .filter(|&(term, _)| term == view.term)
+            .map(|(_, candidate)| candidate);
+        (view.role, view.vote) = match peer.campaign {
+            _ if view.role == Role::Leader => (Role::Leader, Some(node)),
+            Some(term) if term == view.term && granted.is_none() => (Role::Candidate, Some(node)),
+            Some(term) if term > view.term => (Role::PreCandidate, granted),
+            _ => (Role::Follower, granted),
+        };
+        if let Some(log) = self.log_of(node) {
+            (view.last, view.last_term) = (
+                natural(log.last_index()),
+                log.term_at(log.last_index()).map(natural),
+            );
         }
-    }
-
-    /// Notes that the log has this entry.
-    fn reach(&mut self, index: i64, term: i64) {
-        let view = &mut self.view;
-        (view.last_term, view.last) =
-            (view.last_term, view.last).max((Some(natural(term)), natural(index)));
+        view.last = view.last.max(view.commit);
+        view
     }
 }
 

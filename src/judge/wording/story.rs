@@ -28,6 +28,7 @@ pub(crate) fn told(step: Step, run: &Run) -> Option<String> {
         Step::Duplicate(from, to) => format!("copies of the {} are held back", link(from, to)),
         Step::Open(from, to) => format!("new {} pass", link(from, to)),
         Step::Deliver(from, to) => format!("the held {} arrive", link(from, to)),
+        Step::DeliverSlowly(from, to) => format!("the held {} arrive one by one", link(from, to)),
         Step::TimeOut(node, Condition::Leads(_)) => {
             format!("{} times out first, to be elected", name(node))
         }

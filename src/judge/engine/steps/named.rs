@@ -15,6 +15,8 @@ use crate::wording::story;
 pub(super) const SENDER: usize = 3;
 /// The client of the steps `Append` and `WriteUntilSnapshot`.
 const WRITER: usize = 4;
+/// The time between two messages of the step `DeliverSlowly`.
+const SLOW_DELIVERY_US: u64 = 100_000;
 /// The time for which a killed replica is down.
 const DOWN_US: u64 = 20_000;
 /// If a chosen replica's election has not succeeded after this time, the voters' clocks run too.
@@ -150,7 +152,8 @@ impl Steps {
             Step::Block(from, to) => _ = links.insert((from, to), Fate::Lose(Lost::Dropped)),
             Step::Duplicate(from, to) => _ = links.insert((from, to), Fate::Copy),
             Step::Open(from, to) => _ = links.remove(&(from, to)),
-            Step::Deliver(from, to) if judge.has_held(from, to) => judge.release_link(from, to),
+            Step::Deliver(from, to) if judge.has_held(from, to) => judge.release_link(from, to, 0),
+            Step::DeliverSlowly(from, to) => judge.release_link(from, to, SLOW_DELIVERY_US),
             Step::Deliver(..) => return false,
             Step::TimeOut(node, condition) => return self.time_out(judge, node, condition),
             Step::RunTimers => judge.control.stops_clocks = false,

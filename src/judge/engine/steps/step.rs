@@ -73,6 +73,8 @@ pub(crate) enum Step {
     Open(usize, usize),
     /// Waits until a link has held messages, and delivers them through any cut.
     Deliver(usize, usize),
+    /// Delivers the held messages of a link one by one, at shorter intervals than any election timeout.
+    DeliverSlowly(usize, usize),
     /// Lets only this replica's election timer expire, again and again, until the condition holds.
     TimeOut(usize, Condition),
     /// Lets all timers run. From here on, a step that waits in vain fails the test. Before, the test is not reached.

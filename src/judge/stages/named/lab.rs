@@ -133,11 +133,31 @@ fn part_b() -> Vec<Test> {
         },
         shared("equal-log-wins"),
         Test { setup: &[N1_LEADS, N3_LAGS], ..shared("shorter-log-loses") },
+        // The watch warns if these refusals keep n2 from timing out.
+        Test {
+            name: "many-refusals",
+            claim: "a candidate with a shorter log gets no vote, however often it asks",
+            setup: &[N1_LEADS, N3_LAGS, &[Hold(N3, N2), Connect(&[])], &[TimeOut(N3, Campaigns(N3)); 90]],
+            then: &[RunTimers, DeliverSlowly(N3, N2), Wait(9_000_000)],
+            ..shared("shorter-log-loses")
+        },
         shared("older-term-loses"),
         shared("newer-term-wins"),
         shared("leader-steps-back"),
         shared("conflict-is-replaced"),
         shared("previous-term"),
+        // The watch warns if n3 goes back entry by entry.
+        Test {
+            name: "long-conflict",
+            claim: "a long log of conflicting entries is replaced",
+            setup: const { &[
+                N1_LEADS,
+                &[Connect(&[N2, N3]), Append(N1, 35), elect(N2), CommitEntries(35), Until(InStep)],
+                &[Connect(&[N1, N3]), elect(N3)],
+            ] },
+            then: &[RunTimers, AwaitEqualLogs],
+            ..shared("conflict-is-replaced")
+        },
         Test {
             setup: &[N1_LEADS, &[Hold(N1, N3)], DIVERGED, &[Connect(&[])]],
             then: &[Deliver(N1, N3), SETTLE, TimeOut(N3, SeeksVotes(N3))],

@@ -281,7 +281,13 @@ impl Test {
     }
 
     /// Adds the result to the test's finished run, and tells the story in the steps of its failure.
-    pub(crate) fn conclude(&self, run: &mut Run, Story { begun, missed, .. }: Story) {
+    pub(crate) fn conclude(
+        &self,
+        run: &mut Run,
+        Story {
+            mut begun, missed, ..
+        }: Story,
+    ) {
         let Some(mut failure) = run.failure.take() else {
             let reason = missed
                 .map(|step| story::missed(step, run))
@@ -310,6 +316,8 @@ impl Test {
                 .retain(|&cause| cause != self.cause && !is_covered(cause));
             failure.causes.insert(0, self.cause);
         }
+        // The lab has a test that repeats one step many times.
+        begun.dedup_by(|(_, one), (_, other)| one == other && self.is_of_lab());
         let earlier = begun
             .into_iter()
             .filter(|&(at_us, _)| at_us <= failure.at_us);
