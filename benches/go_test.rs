@@ -1,4 +1,5 @@
-//! Compares `raftarium go-test` with `go test`, for solutions of MIT's lab. Building is not measured.
+//! Compares `raftarium go-test` with `go test`, for solutions of MIT's lab, and times the judge's four parts.
+//! Building is not measured.
 //!
 //! ```text
 //! cargo bench --bench go_test -- [--seeds=N] [--threads=N] FOLDER...
@@ -22,6 +23,7 @@ struct Lab {
     seconds: f64,
     processor_seconds: f64,
     failures: u64,
+    judge_seconds: f64,
 }
 
 fn main() {
@@ -42,9 +44,9 @@ fn main() {
         .map(|folder| thread::spawn(move || in_real_time(folder.path())))
         .collect();
     println!(
-        "| lab | `go test` | `go-test` | failures | times as fast | processor time | times as fast per core |"
+        "| lab | `go test` | `go-test` | failures | times as fast | processor time | times as fast per core | `judge` |"
     );
-    println!("|---|--:|--:|--:|--:|--:|--:|");
+    println!("|---|--:|--:|--:|--:|--:|--:|--:|");
     let (mut ratios, mut ratios_per_core) = (Vec::new(), Vec::new());
     for (lab, real) in labs.iter().zip(running) {
         let (real_seconds, has_passed) = real.join().expect("the tests ran");
@@ -54,19 +56,21 @@ fn main() {
         );
         let remark = if has_passed { "" } else { " (failed)" };
         println!(
-            "| {} | {real_seconds:.0} s{remark} | {:.1} s | {} | {ratio:.0} | {:.1} s | {per_core:.0} |",
+            "| {} | {real_seconds:.0} s{remark} | {:.1} s | {} | {ratio:.0} | {:.1} s | {per_core:.0} | {:.0} s |",
             lab.package.display(),
             lab.seconds,
             lab.failures,
-            lab.processor_seconds
+            lab.processor_seconds,
+            lab.judge_seconds
         );
         ratios.push(ratio);
         ratios_per_core.push(per_core);
     }
     println!(
-        "| median | | | | {:.0} | | {:.0} |",
+        "| median | | | | {:.0} | | {:.0} | {:.0} s |",
         median(ratios),
-        median(ratios_per_core)
+        median(ratios_per_core),
+        median(labs.iter().map(|lab| lab.judge_seconds).collect())
     );
 }
 
@@ -88,7 +92,49 @@ fn in_virtual_time(folder: &str, options: &[String]) -> Lab {
             .iter()
             .filter_map(|test| test["failures"].as_u64())
             .sum(),
+        judge_seconds: judge_seconds(folder),
     }
+}
+
+/// Returns the time for the named tests and the 50 seeds of every part. Unlike the judge, it goes on after failures.
+fn judge_seconds(folder: &str) -> f64 {
+    // This test takes milliseconds, so the command only builds.
+    judge(folder, "--test timeout");
+    let (_, building_seconds) = judge(folder, "--test timeout");
+    let mut total = 0.0;
+    for part in ["3A", "3B", "3C", "3D"] {
+        let (mut seed, mut change) = (1, "");
+        while seed <= 50
+            && let (Some(runs), seconds) = judge(
+                folder,
+                &format!("--stage {part} --seeds {seed}..51 {change}"),
+            )
+        {
+            total += seconds - building_seconds;
+            // This is the default, but naming it leaves the named tests out.
+            (seed, change) = (seed + runs, "--latency 0");
+        }
+    }
+    total
+}
+
+/// Returns the number of seeds that the judge has run, or `None` if the lab lacks the part, and the seconds.
+fn judge(folder: &str, options: &str) -> (Option<u64>, f64) {
+    let reports = TempDir::new().expect("a temporary folder can be made");
+    let mut judge = Command::new(env!("CARGO_BIN_EXE_raftarium"));
+    judge
+        .current_dir(&reports)
+        .args(["judge", "--json", "--lock-step", "--protocol=mit"]);
+    judge
+        .arg(Path::new(folder).canonicalize().expect("the lab exists"))
+        .args(options.split_whitespace());
+    let start = Instant::now();
+    let output = judge.output().expect("the judge starts");
+    let ladder: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
+    (
+        ladder["stages"][0]["runs"].as_u64(),
+        start.elapsed().as_secs_f64(),
+    )
 }
 
 /// Returns the output of `go-test`, and its processor time in seconds.

@@ -24,6 +24,8 @@ pub(super) trait Adapter: Send + Sync {
     fn program(&self) -> Vec<OsString>;
     /// Returns the arguments of `judge` that name the user's code, quoted for a shell.
     fn arguments(&self) -> String;
+    /// Returns the name that the user knows a stage by, if it has one of its own.
+    fn part(&self, stage: Stage) -> Option<String>;
     /// Returns the clock of the runs.
     fn timing(&self) -> &Timing;
     /// Makes a run in virtual time. Returns `None` if `go_on` has cancelled it.

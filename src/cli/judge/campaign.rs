@@ -9,7 +9,7 @@ use raftarium::judge::compare::first_difference;
 use raftarium::judge::failure::{Cause, Kind};
 use raftarium::judge::run::Outcome;
 use raftarium::judge::shrink::{Shrunk, fails_alike, shrink};
-use raftarium::judge::stages::Stage;
+
 use raftarium::judge::{Run, Settings};
 
 use super::failing::{Failing, rank};
@@ -145,7 +145,9 @@ fn attempt(runner: &mut Runner, shared_files: &mut SharedFiles) -> Result<Attemp
     let mut summary = Summary::of(runs_asked);
     let progress = Progress::new(
         options,
-        options.stage.map_or("judging", Stage::name),
+        &options
+            .stage
+            .map_or("judging".into(), |stage| options.name_of(stage)),
         runs_asked,
     );
     let mut failures_max = FAILURES_MAX;

@@ -1,6 +1,6 @@
 //! `raftarium go-test`, with the Go tests in `cases`.
 
-mod with_go;
+pub(crate) mod with_go;
 
 use std::fs;
 use std::path::{Path, PathBuf};

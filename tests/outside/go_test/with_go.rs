@@ -22,18 +22,26 @@ fn go() -> PathBuf {
     named.or_else(on_path).expect("Go is installed")
 }
 
-fn go_test(folder: impl AsRef<Path>, options: &str) -> Command {
+/// Gives a command the Go with which virtual time works.
+pub(crate) fn with_recent_go(mut command: Command) -> Command {
     // Otherwise each test's thread would compile Go's library.
     static COMPILED: Once = Once::new();
-    let with_go = |folder: &Path| {
-        let mut command = super::go_test(folder);
+    fn set_go(command: &mut Command) -> &mut Command {
         command
             .env("PATH", go().with_file_name(""))
-            .env_remove("GOROOT");
-        command
-    };
-    COMPILED.call_once(|| _ = with_go("cases".as_ref()).arg("--run=None").output());
-    let mut command = with_go(folder.as_ref());
+            .env_remove("GOROOT")
+    }
+    COMPILED.call_once(|| {
+        _ = set_go(&mut super::go_test("cases"))
+            .arg("--run=None")
+            .output()
+    });
+    set_go(&mut command);
+    command
+}
+
+fn go_test(folder: impl AsRef<Path>, options: &str) -> Command {
+    let mut command = with_recent_go(super::go_test(folder));
     command.args(options.split_whitespace());
     command
 }

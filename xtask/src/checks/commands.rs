@@ -16,8 +16,8 @@ type Commands = Result<Vec<Command>, Failure>;
 const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_node::"];
 /// The modules that hold the tests that depend on real time.
 const REAL_TIME: &str = "real_time::";
-/// The module that holds the tests that need a Go with which virtual time works.
-const VIRTUAL_TIME: &str = "go_test::with_go::";
+/// The modules that hold the tests that need a Go with which virtual time works.
+const VIRTUAL_TIME: [&str; 2] = ["go_test::with_go::", "with_go::virtual_time::"];
 
 /// Returns the commands that detect a broken change soonest.
 pub(super) fn quick() -> Commands {
@@ -120,14 +120,15 @@ pub(super) fn native() -> Command {
 /// need a recent Go.
 pub(super) fn with_language(modules: &str) -> Command {
     let mut cargo = ignored_tests();
-    cargo.args([modules, "--skip", REAL_TIME, "--skip", VIRTUAL_TIME]);
+    cargo.args([modules, "--skip", REAL_TIME]);
+    cargo.args(VIRTUAL_TIME.iter().flat_map(|module| ["--skip", module]));
     cargo
 }
 
 pub(super) fn virtual_time() -> Commands {
     let mut cargo = ignored_tests();
     cargo
-        .arg(VIRTUAL_TIME)
+        .args(VIRTUAL_TIME)
         .env(setup::RECENT_GO_VARIABLE, setup::recent_go()?);
     Ok(vec![cargo])
 }

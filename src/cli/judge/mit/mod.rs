@@ -68,7 +68,7 @@ pub(super) fn run(
     let offered = &PARTS[..PARTS.len() - usize::from(lacks_part_d && !names_part_d)];
     let prepare = || -> Result<Option<Arc<dyn Adapter>>, CliError> {
         if lacks_part_d && names_part_d {
-            let cause = "this year's lab has no part D, because its tester never calls Snapshot; its stages are elections, repair and disk";
+            let cause = "this year's lab has no part D, because its tester never calls Snapshot; its parts are 2A, 2B and 2C";
             return Err(CliError::file(path, cause));
         }
         let solution = layout.and_then(|layout| Solution::build(options, path, &layout));
@@ -144,6 +144,10 @@ impl Adapter for Solution {
             "{clock}--protocol mit {}",
             quoted(std::slice::from_ref(&self.path))
         )
+    }
+
+    fn part(&self, stage: Stage) -> Option<String> {
+        self.lab.part(stage)
     }
 
     fn timing(&self) -> &Timing {

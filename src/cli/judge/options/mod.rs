@@ -357,6 +357,14 @@ impl Options {
         Ok(())
     }
 
+    /// Returns the name of a stage, or that of its part in MIT's lab.
+    pub(super) fn name_of(&self, stage: Stage) -> String {
+        self.adapter
+            .as_ref()
+            .and_then(|adapter| adapter.part(stage))
+            .unwrap_or_else(|| stage.name().into())
+    }
+
     /// True if a command for the same clock needs `--lock-step`.
     pub(super) fn names_lock_step(&self) -> bool {
         self.lock_step && self.adapter.is_none()
@@ -450,7 +458,10 @@ impl Options {
             );
         }
         let mut words = vec![format!("raftarium judge --seed {}", settings.seed)];
-        words.extend(self.stage.map(|stage| format!("--stage {}", stage.name())));
+        words.extend(
+            self.stage
+                .map(|stage| format!("--stage {}", self.name_of(stage))),
+        );
         words.extend(self.names_lock_step().then(|| "--lock-step".into()));
         words.extend(self.strict.then(|| "--strict".into()));
         if settings.stretch > 1 || self.stretch.is_some() {

@@ -44,7 +44,10 @@ pub(super) fn run(options: &Options, stop: &Arc<AtomicBool>) -> Result<Tested, C
 
 fn attempt(runner: &Runner, shared_files: &mut SharedFiles) -> Result<Tested, CliError> {
     let (options, tests) = (runner.options, runner.options.tests());
-    let stage = options.stage.map_or("", |stage| stage.name());
+    let stage = options
+        .stage
+        .map(|stage| options.name_of(stage))
+        .unwrap_or_default();
     let progress = Progress::new(
         options,
         &format!("the named tests of {stage}"),

@@ -140,7 +140,7 @@ impl Ladder {
     }
 
     /// Returns the word for a stage. MIT's lab has parts.
-    fn noun(&self) -> &'static str {
+    pub(super) fn noun(&self) -> &'static str {
         if self.stages.iter().any(|rung| rung.part().is_some()) {
             "part"
         } else {

@@ -171,7 +171,11 @@ fn print_more_seeds(
     else {
         return Ok(());
     };
-    let names: Vec<&str> = ladder.stages.iter().map(|rung| rung.stage.name()).collect();
+    let names: Vec<String> = ladder
+        .stages
+        .iter()
+        .map(|rung| options.name_of(rung.stage))
+        .collect();
     let stages = if names.len() == offered.len() {
         String::new()
     } else {
@@ -203,10 +207,10 @@ fn print_next(
     } else {
         ""
     };
-    let (name, subject) = (next.name(), options.subject());
+    let (noun, name, subject) = (ladder.noun(), options.name_of(*next), options.subject());
     writeln!(
         out,
-        "the next stage: raftarium judge --stage {name}{clock} {subject}"
+        "the next {noun}: raftarium judge --stage {name}{clock} {subject}"
     )
 }
 
