@@ -46,6 +46,7 @@ pub(super) fn rank(failure: &Failure) -> impl Ord + use<> {
     (
         !failure.may_be(Cause::NothingSaved),
         failure.kind,
+        !failure.steps.iter().any(|step| step.is_culprit),
         failure.at_us,
     )
 }

@@ -128,6 +128,14 @@ impl Applies {
         Some(self.origin(&self.log.get(&index)?.command)?.when.at_us)
     }
 
+    /// Returns the number that was applied at this index.
+    pub(super) fn command_at(&self, index: i64) -> Option<i64> {
+        match self.log.get(&index)?.command {
+            Command::Number(number) => Some(number),
+            Command::Other(_) => None,
+        }
+    }
+
     /// Returns the term of the command that was applied at this index.
     pub(super) fn term_at(&self, index: i64) -> Option<i64> {
         Some(self.origin(&self.log.get(&index)?.command)?.term)

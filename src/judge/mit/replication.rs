@@ -18,8 +18,8 @@ pub(super) struct Replication {
     /// True once a command that was seen in an `AppendEntries` has been applied, so that its two indices
     /// could be compared.
     is_confirmed: bool,
-    /// The index of each command, according to the first `AppendEntries` that carried it.
-    indices: BTreeMap<i64, i64>,
+    /// The index and term of each command, according to the first `AppendEntries` that carried it.
+    places: BTreeMap<i64, EntryId<i64>>,
     terms: BTreeMap<i64, Term>,
     /// By replica: the last committed entry that it is known to have stored.
     floors: Vec<Option<Floor>>,
@@ -126,7 +126,7 @@ impl Watch {
     /// its index in an `AppendEntries`. A mismatch marks the RPCs as not understood.
     pub(super) fn calibrate(&mut self, command: &Command, applied: i64) {
         if let Command::Number(number) = command
-            && let Some(&sent) = self.replication.indices.get(number)
+            && let Some(&EntryId { index: sent, .. }) = self.replication.places.get(number)
         {
             self.replication.is_confirmed = true;
             self.replication.replies.confirm(sent);
@@ -151,7 +151,10 @@ impl Watch {
         term.first_own = own.map(|(index, _)| index).chain(term.first_own).min();
         for entry in &append.entries {
             if let Some(command) = entry.command {
-                state.indices.entry(command).or_insert(entry.index);
+                state.places.entry(command).or_insert(EntryId {
+                    term: entry.term,
+                    index: entry.index,
+                });
             }
         }
         self.catch_up
@@ -241,14 +244,24 @@ impl Watch {
             return Ok(());
         }
         self.tally.commits += 1;
-        let terms = &self.replication.terms;
-        if terms.values().rev().any(|term| term.commits(index, nodes)) {
+        // What followers accepted at this index before the entry's own term was another entry.
+        let terms = self
+            .replication
+            .terms
+            .range(self.entry_term(index).unwrap_or(i64::MIN)..);
+        if terms
+            .clone()
+            .rev()
+            .any(|(_, term)| term.commits(index, nodes))
+        {
             self.raise_floors(when, index);
             return Ok(());
         }
         let copies = |(&number, term): (&i64, &Term)| (1 + term.followers_with(index), number);
-        let (copies, term) = terms.iter().map(copies).max().unwrap_or((1, 0));
-        let leads = terms
+        let (copies, term) = terms.map(copies).max().unwrap_or((1, 0));
+        let leads = self
+            .replication
+            .terms
             .keys()
             .next_back()
             .and_then(|&term| self.votes.leader_of(term));
@@ -273,6 +286,15 @@ impl Watch {
             };
             self.blame(when, Breach::TooFewCopies, did, causes)
         })
+    }
+
+    /// Returns the term of an applied entry. Only the RPCs count, since `Start` may read its term too late.
+    fn entry_term(&self, index: i64) -> Option<i64> {
+        let sent = self
+            .applies
+            .command_at(index)
+            .and_then(|command| self.replication.places.get(&command));
+        sent.map(|entry| entry.term)
     }
 
     fn raise_floors(&mut self, when: When, index: i64) {

@@ -277,7 +277,7 @@ impl Watch {
     }
 
     /// If the RPCs prove that a replica had no majority in this term, returns the others that voted for it.
-    pub(super) fn lacking_majority(&self, node: usize, term: i64) -> Option<Names> {
+    fn lacking_majority(&self, node: usize, term: i64) -> Option<Names> {
         if self.tally.obstacles.votes.is_some() || self.votes.campaigns.is_empty() {
             return None;
         }

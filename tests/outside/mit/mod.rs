@@ -1,6 +1,7 @@
 //! `raftarium judge --protocol mit`, with the solution in `tests/mit`.
 
 mod lab;
+mod reports;
 mod with_go;
 
 use std::fs;

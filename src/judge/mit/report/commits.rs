@@ -114,10 +114,7 @@ impl Watch {
         let mut calls = self.handled_by(when);
         calls.retain(|call| call.append().is_some_and(|append| append.term > own_term));
         if self.applies.term_at(index)? < own_term {
-            let leader = self.votes.leader_of(own_term)?;
-            return self.vote_for_older_log(when, |call| {
-                call.caller == leader && call.term() == Some(own_term)
-            });
+            return self.incomplete_leader(when, own_term, index);
         }
         let covering = calls
             .iter()

@@ -108,6 +108,9 @@ impl Watch {
             _ => None,
         };
         match *did {
+            LabAct::Led { term, .. } if failure.may_be(Cause::VotesTwice) => {
+                (0..self.names.len()).find_map(|node| self.second_vote(When { node, ..when }, term))
+            }
             LabAct::Led { term, .. } | LabAct::LedMinority { term, .. } => {
                 self.false_election(when, term)
             }
@@ -178,6 +181,28 @@ impl Watch {
             cut: Some(end),
             ..story
         })
+    }
+
+    /// Explains why the leader of a term lacked the committed entry at `index`.
+    pub(super) fn incomplete_leader(&self, when: When, term: i64, index: i64) -> Option<Story> {
+        let node = self.votes.leader_of(term)?;
+        let is_campaign =
+            |call: &Call| call.caller == node && call.vote().is_some_and(|vote| vote.term == term);
+        let campaign = self.calls.history.iter().find(|call| is_campaign(call))?;
+        let log_end = campaign.vote()?.log_end?.index;
+        let lost = self.lost_entry(
+            When {
+                node,
+                at_us: campaign.out.sent_us,
+            },
+            index,
+            Some(log_end),
+        );
+        match lost.filter(|story| story.cut.is_some()) {
+            // The campaign has already shown the shorter log.
+            Some(story) => Some(Story { cut: None, ..story }.because(Cause::LogCut)),
+            None => self.vote_for_older_log(when, is_campaign),
+        }
     }
 
     /// Blames the last `InstallSnapshot` that a peer has received, if it had no bytes.

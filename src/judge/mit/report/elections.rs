@@ -7,12 +7,8 @@ use crate::mit::replies::Meaning;
 use crate::mit::{Watch, When};
 
 impl Watch {
-    /// Explains how a peer came to lead a term that it has not won, or that has another leader.
+    /// Explains how a peer came to lead a term that it has not won.
     pub(super) fn false_election(&self, when: When, term: i64) -> Option<Story> {
-        if self.lacking_majority(when.node, term).is_none() {
-            return (0..self.names.len())
-                .find_map(|node| self.second_vote(When { node, ..when }, term));
-        }
         let is_campaign = |call: &&Call| {
             call.caller == when.node && call.vote().is_some_and(|vote| vote.term == term)
         };
@@ -22,7 +18,11 @@ impl Watch {
             .map(|call| call.out.sent_us)
             .or(news.as_ref().map(|story| story.culprit.at_us))?;
         let mut replies = self.returned_to(when);
-        replies.retain(|call| call.vote().is_some() && call.returned_us() >= Some(since_us));
+        replies.retain(|call| call.vote().is_some());
+        // A reply may wait for the lock while the next election begins, so the last one always counts.
+        let old = replies.partition_point(|call| call.returned_us() < Some(since_us));
+        let kept = usize::from(campaign.is_some() && old == replies.len());
+        replies.drain(..old.saturating_sub(kept));
         let Some(stale) = replies
             .iter()
             .rfind(|call| granted_term(call).is_some_and(|asked| asked < term))
@@ -30,7 +30,7 @@ impl Watch {
             if campaign.is_none() {
                 return news;
             }
-            let last = replies.last()?;
+            let last = replies.last().filter(|call| call.term() == Some(term))?;
             let event = RpcEvent::LastVote {
                 is_granted: !last.says(Meaning::No),
                 needed: self.names.len() / 2 + 1,

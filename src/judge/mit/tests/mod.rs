@@ -1,6 +1,9 @@
 //! Tests the `Watch` by feeding it scripted output of three replicas.
 
+mod culprits;
+mod interleavings;
 mod renamed;
+mod warnings;
 
 use serde_json::{Value as Json, json};
 

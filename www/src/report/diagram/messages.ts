@@ -18,9 +18,9 @@ import { BAND, hidesClients } from "./rows.js";
  * Thresholds for the level of detail, in pixels of diagram width per message. Sampling leaves about
  * `drawn` pixels or more for each message, and `lost` for each lost message. With at least `bold`
  * pixels each, messages are drawn in bold. With at least `named`, ordinary messages get labels too,
- * and not only lost and late ones.
+ * and not only lost and late ones. A message with a short label of its own needs only `labelled`.
  */
-const ROOM = { drawn: 1, lost: 4, bold: 7, named: 16 };
+const ROOM = { drawn: 1, lost: 4, bold: 7, labelled: 10, named: 16 };
 /** The dash pattern of an inferred message. */
 const GUESSED = [4, 4];
 const MARKS = {
@@ -50,7 +50,7 @@ export class MessagesInSight {
 
   constructor(pen: Pen) {
     const { messages, nodes } = pen.lanes.run;
-    const isRpcOnly = hidesClients(pen.lanes) && !pen.look.allClients;
+    const isRpcOnly = hidesClients(pen.lanes.run) && !pen.look.allClients;
     const { from_us, to_us } = pen.look.span;
     const [lost, others]: [number[], number[]] = [[], []];
     for (let at = 0; at < messages.length; at += 1) {
@@ -112,7 +112,6 @@ export class MessagesInSight {
       const { x, y, w, h } = wayOf(pen, lanes.trigger);
       pen.line(x, y, x + w, y + h, theme.danger.edge, 2.5);
     }
-    const marked = this.#drawSteps();
     if (picked) {
       const { x, y, w, h } = wayOf(pen, picked);
       pen.line(x, y, x + w, y + h, theme.ground, 7);
@@ -133,6 +132,7 @@ export class MessagesInSight {
       pen.take(cross);
       pen.note({ kind: "message", at }, cross);
     }
+    const marked = this.#drawSteps();
     if (!isBold) {
       return;
     }
@@ -155,7 +155,7 @@ export class MessagesInSight {
       if (isLate(drawn)) {
         places.unshift([way.x - pen.width(text) - 4, way.y + way.h / 4]);
       }
-      const hasRoom = isLate(drawn) || message.label !== undefined || this.#room >= ROOM.named;
+      const hasRoom = isLate(drawn) || this.#room >= (message.label ? ROOM.labelled : ROOM.named);
       const isNamed = lost || (hasRoom && !this.#isOfClient(message));
       const place = isNamed && places.find((it) => pen.isFree(text, ...it));
       if (place) {
@@ -194,7 +194,7 @@ export class MessagesInSight {
       const text = pen.width(full) < (pen.right - pen.left) / 2 ? full : short;
       const width = pen.width(text);
       // Beside a short line, which the label would hide, and otherwise on it.
-      const aside = way.w < width ? width + 12 : width / 2;
+      const aside = way.w < width / 3 ? width + 12 : width / 2;
       const places = [0.5, 0.7, 0.3, 0.85, 0.15].map((share) => {
         const x = Math.min(way.x + share * way.w - aside, pen.right - width - 4);
         return [Math.max(pen.left + 4, x), way.y + share * way.h] as const;

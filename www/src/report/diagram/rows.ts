@@ -5,7 +5,7 @@ import { keyName } from "../model/descriptions.js";
 import type { Band, Lanes } from "../model/lanes.js";
 import { grouped, onTracks } from "../model/sorted.js";
 import { contradicting } from "../model/spans.js";
-import type { Fault } from "../run.js";
+import type { Fault, Run } from "../run.js";
 
 /** The content of a row. */
 interface Content {
@@ -61,13 +61,13 @@ const CLIENT = { least: 22, most: 44 };
 const NODE = { least: 36, most: 150 };
 
 /** True if the clients are beside the point. In MIT's lab, they and their store are the judge's. */
-export function hidesClients({ run }: Lanes): boolean {
+export function hidesClients(run: Run): boolean {
   return run.part !== undefined && contradicting(run).length === 0;
 }
 
 /** True if some clients have no row of their own in the default view, where “all clients” is switched off. */
 export function hasCrowd(lanes: Lanes): boolean {
-  return clientGroups(lanes, false).some((row) => row.length > 1 || hidesClients(lanes));
+  return clientGroups(lanes, false).some((row) => row.length > 1 || hidesClients(lanes.run));
 }
 
 /**
@@ -191,7 +191,7 @@ function keyRows({ run }: Lanes): Content[] {
 }
 
 function clientRows(lanes: Lanes, allClients: boolean): Content[] {
-  if (hidesClients(lanes) && !allClients) {
+  if (hidesClients(lanes.run) && !allClients) {
     return [];
   }
   const { operations } = lanes.run;

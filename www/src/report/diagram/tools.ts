@@ -5,6 +5,7 @@ import { zoomInIcon, zoomOutIcon } from "../../ui/icons.js";
 import type { Look, LookAt } from "../drawn.js";
 import { nearer } from "../model/spans.js";
 import type { Run } from "../run.js";
+import { hidesClients } from "./rows.js";
 
 export const toolsStyle = css`
   .tools, .tools p {
@@ -39,12 +40,13 @@ export function zoomButtons(zoom: (by: number) => void) {
 
 export function diagramButtons(
   run: Run,
-  { span, cursorUs, byKey, hidesOrder }: Look,
+  { span, cursorUs, byKey, hidesOrder, allClients }: Look,
   lookAt: LookAt,
 ) {
+  const hasClients = allClients || byKey || !hidesClients(run);
   return html`${zoomButtons((by) => lookAt({ span: nearer(run, span, cursorUs, by) }))}
-    <button class="plain" ?hidden=${run.operations.length === 0} aria-pressed=${Boolean(byKey)}
+    <button class="plain" ?hidden=${run.operations.length === 0 || !hasClients} aria-pressed=${Boolean(byKey)}
       @click=${() => lookAt({ byKey: !byKey })}>${words.by_key}</button>
-    <button class="plain" ?hidden=${!run.order} aria-pressed=${!hidesOrder} title=${words.order_about}
+    <button class="plain" ?hidden=${!run.order || !hasClients} aria-pressed=${!hidesOrder} title=${words.order_about}
       @click=${() => lookAt({ hidesOrder: !hidesOrder })}><span class="dot" aria-hidden="true">●</span>${words.order}</button>`;
 }

@@ -1,0 +1,38 @@
+//! The summary and the report, for RPCs that a real solution sends.
+
+mod with_go {
+    mod real_time {
+        use std::fs;
+
+        use crate::mit::ARGUMENTS;
+        use crate::mit::lab::{Lab, Layout};
+        use crate::program::{raftarium_in, stdout};
+
+        #[test]
+        #[ignore = "needs Go and real time"]
+        fn a_reply_with_ok_is_understood_and_the_summary_has_the_labs_words() {
+            let lab = Lab::new("renamed", Layout::Old, &[]);
+            let (path, text) = &lab.solution;
+            fs::write(path, text.replace("Success", "Ok")).expect("it can be written");
+            let tests =
+                "package raft\nimport \"testing\"\nfunc TestInitialElection2A(t *testing.T) {}";
+            fs::write(path.with_file_name("test_test.go"), tests).expect("it can be written");
+            let options = "--stage 2B --seed 1 --wait 30 --report report.html".split(' ');
+            let judged = raftarium_in(
+                &lab.folder,
+                &Vec::from_iter(ARGUMENTS.into_iter().chain(options)),
+            );
+            let summary = stdout(&judged);
+            for words in ["shown       commits:", "part 2B passes"] {
+                assert!(summary.contains(words), "{judged:?}");
+            }
+            for word in ["linearizable", "paused", "requests", "warning"] {
+                assert!(!summary.contains(word), "{summary}");
+            }
+            let report = fs::read_to_string(lab.folder.join("report.html")).expect("it is written");
+            assert!(
+                report.contains(r#""label":"ok to "#) && report.contains(r#""implied_logs":[{"#)
+            );
+        }
+    }
+}
