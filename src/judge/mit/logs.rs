@@ -10,7 +10,7 @@ use super::replies::Meaning;
 use super::rpc::{Append, Request};
 use crate::keys::EntryId;
 
-pub(super) const EMPTY: EntryId<i64> = EntryId { term: 0, index: 0 };
+const EMPTY: EntryId<i64> = EntryId { term: 0, index: 0 };
 /// An index beyond this is a solution's mistake, and is not followed.
 const INDEX_MAX: i64 = 100_000;
 const CHANGES_MAX: usize = 300_000;
@@ -47,7 +47,7 @@ impl ImpliedLog<'_> {
     }
 
     /// True if the log ends before this entry, or is known to have another in its place.
-    pub(super) fn lacks(&self, entry: EntryId<i64>) -> bool {
+    fn lacks(&self, entry: EntryId<i64>) -> bool {
         entry.index > self.last_index()
             || self
                 .term_at(entry.index)
@@ -173,7 +173,7 @@ impl Logs {
             (Request::Snapshot(snapshot), _) => {
                 match (snapshot.term, snapshot.end, snapshot.end_term) {
                     (Some(leaders), Some(index), Some(term)) => {
-                        self.hold(when, leaders, EntryId { term, index })
+                        self.hold(when, leaders, EntryId { term, index });
                     }
                     _ => self.peers[when.node].end.is_current = false,
                 }

@@ -20,7 +20,7 @@ mod with_go {
             let options = "--stage 2B --seed 1 --wait 30 --report report.html".split(' ');
             let judged = raftarium_in(
                 &lab.folder,
-                &Vec::from_iter(ARGUMENTS.into_iter().chain(options)),
+                &ARGUMENTS.into_iter().chain(options).collect::<Vec<_>>(),
             );
             let summary = stdout(&judged);
             for words in ["shown       commits:", "part 2B passes"] {

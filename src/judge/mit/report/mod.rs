@@ -29,12 +29,17 @@ impl Watch {
             ("backing up", self.slow_backup()),
         ] {
             let Some(warning) = warning else { continue };
-            match &mut run.failure {
-                Some(failure) => failure
+            if let Some(failure) = &mut run.failure {
+                failure
                     .clues
-                    .push(Clue::Lab(LabClue::Warning(warning.clone()))),
-                None if run.undecided => run.note(warning.advice().unwrap_or_default()),
-                None => {}
+                    .push(Clue::Lab(LabClue::Warning(warning.clone())));
+            }
+            // A stage that does not pass has no table. The note has no figures, so that all runs share it.
+            if let Some(advice) = warning
+                .advice()
+                .filter(|_| run.failure.is_some() || run.undecided)
+            {
+                run.note(&format!("Warning ({topic}): {advice}"));
             }
             self.tally
                 .warnings

@@ -15,7 +15,7 @@ fn blames(mut scene: Scene, message: usize, words: &str) -> Run {
         .filter(|step| step.is_culprit)
         .collect();
     assert_eq!(
-        Vec::from_iter(guilty.iter().map(|step| step.message)),
+        guilty.iter().map(|step| step.message).collect::<Vec<_>>(),
         [Some(message)],
         "{failure:#?}"
     );
@@ -55,7 +55,8 @@ fn a_lost_entry_is_blamed_on_the_late_append_and_not_on_a_heartbeat() {
     );
     let own = run.implied_logs.iter().filter(|state| state.node == 1);
     assert_eq!(
-        Vec::from_iter(own.map(|state| (state.log.from, state.log.entries.len()))),
+        own.map(|state| (state.log.from, state.log.entries.len()))
+            .collect::<Vec<_>>(),
         [(1, 1), (2, 2), (3, 0)]
     );
 }

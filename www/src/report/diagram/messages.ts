@@ -18,7 +18,8 @@ import { BAND, hidesClients } from "./rows.js";
  * Thresholds for the level of detail, in pixels of diagram width per message. Sampling leaves about
  * `drawn` pixels or more for each message, and `lost` for each lost message. With at least `bold`
  * pixels each, messages are drawn in bold. With at least `named`, ordinary messages get labels too,
- * and not only lost and late ones. A message with a short label of its own needs only `labelled`.
+ * and not only lost and late ones. A message with a short label of its own needs only
+ * `labelled`.
  */
 const ROOM = { drawn: 1, lost: 4, bold: 7, labelled: 10, named: 16 };
 /** The dash pattern of an inferred message. */
@@ -78,7 +79,10 @@ export class MessagesInSight {
     const pen = this.#pen;
     const { ctx, theme, lanes, look } = pen;
     const isBold = this.#room >= ROOM.bold;
-    const strength = Math.max(0.22, Math.min(1, this.#room / ROOM.bold / 1.5));
+    // The message of the current step stands out from paler ones.
+    const isStepShown =
+      !look.causes && lanes.run.failure?.steps[look.step ?? -1]?.message !== undefined;
+    const strength = Math.max(0.22, Math.min(isStepShown ? 0.5 : 1, this.#room / ROOM.bold / 1.5));
     for (const { at, message, way } of this.#drawn) {
       const side = look.causes?.sideOf(message);
       const isAside = look.causes ? !side : this.#isOfClient(message);
@@ -202,6 +206,12 @@ export class MessagesInSight {
       const place = places.find((it) => pen.isFree(text, ...it)) ?? places[0];
       if (place) {
         pen.note({ kind: "message", at }, pen.label(text, ...place, paint.ink, paint.fill));
+      }
+    }
+    // Keep the other labels off these lines.
+    for (const { x, y, w, h } of marks.map(({ way }) => way)) {
+      for (let share = 0; share <= 1; share += 1 / 32) {
+        pen.take({ x: x + share * w - 2, y: y + share * h - 2, w: 4, h: 4 });
       }
     }
     return marks.map(({ at }) => at);

@@ -109,7 +109,10 @@ export function viewOfStep(run: Run, step: number) {
   const length = isWhole
     ? Math.max(flight, Math.min(close / 3, 8 * flight), SHORTEST_US)
     : close / 2;
-  const span = { from_us: Math.max(0, cursorUs - 1.2 * length), to_us: cursorUs + 0.3 * length };
+  // Include the failure if it follows soon.
+  const failedUs = Math.max(cursorUs, run.failure?.at_us ?? 0);
+  const lastUs = failedUs - cursorUs <= 2 * length ? failedUs : cursorUs;
+  const span = { from_us: Math.max(0, cursorUs - 1.2 * length), to_us: lastUs + 0.3 * length };
   return { step, cursorUs, span };
 }
 
