@@ -102,7 +102,7 @@ impl Replies {
         }
     }
 
-    /// True if a yes can be held against the peer that gave it. A field that never varies may only mean “received”.
+    /// True if a yes binds the peer that gave it. A field that never varies may only mean “received”.
     pub(super) fn is_binding(&self) -> bool {
         self.yes.is_some() && (self.is_named || self.results.len() > 1)
     }
