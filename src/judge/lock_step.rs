@@ -30,10 +30,36 @@ pub trait Nodes {
 
 /// Performs a run and judges it. Returns `None` if the run was cancelled.
 pub fn run(settings: &Settings, nodes: &mut impl Nodes) -> Option<Run> {
-    let mut judge = Judge::new(settings.clone(), Clock::Virtual);
-    let (mut now_us, mut looked_us) = (0, 0);
-    while !judge.is_over() && nodes.go_on() {
-        for order in judge.proceed(now_us) {
+    let mut driver = Driver::new(settings);
+    while !driver.judge.is_over() && nodes.go_on() {
+        let orders = driver.judge.proceed(driver.next_us);
+        driver.execute(orders, nodes);
+    }
+    let run = driver.judge.finish(|| nodes.go_on());
+    nodes.go_on().then_some(run)
+}
+
+/// A judge with its virtual clock.
+pub(crate) struct Driver {
+    pub(crate) judge: Judge,
+    /// The time at which the judge proceeds next.
+    pub(crate) next_us: u64,
+    looked_us: u64,
+}
+
+impl Driver {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        Self {
+            judge: Judge::new(settings.clone(), Clock::Virtual),
+            next_us: 0,
+            looked_us: 0,
+        }
+    }
+
+    /// Executes the commands that the judge has given at `next_us`, passes it the output, and advances the clock.
+    pub(crate) fn execute(&mut self, orders: Vec<Order>, nodes: &mut impl Nodes) {
+        let (judge, now_us) = (&mut self.judge, self.next_us);
+        for order in orders {
             match order {
                 Order::Start(node) => nodes.start(node),
                 Order::Kill(node) => nodes.kill(node),
@@ -48,13 +74,11 @@ pub fn run(settings: &Settings, nodes: &mut impl Nodes) -> Option<Run> {
                 None => judge.give_up(),
             }
         }
-        if now_us >= looked_us + LOOK_US {
-            looked_us = now_us;
+        if now_us >= self.looked_us + LOOK_US {
+            self.looked_us = now_us;
             judge.look(|node| nodes.keeps(node));
         }
         // Each input gets its own microsecond, so that the times show the order of cause and effect.
-        now_us = judge.wakes_at_us().max(now_us + 1);
+        self.next_us = judge.wakes_at_us().max(now_us + 1);
     }
-    let run = judge.finish(|| nodes.go_on());
-    nodes.go_on().then_some(run)
 }

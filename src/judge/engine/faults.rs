@@ -42,7 +42,7 @@ pub(super) struct Active {
     pub(super) nodes: Vec<usize>,
     pub(super) until_us: u64,
     /// The index of the fault in the run's `faults`.
-    recorded: usize,
+    pub(super) recorded: usize,
 }
 
 /// Draws the faults of a run.

@@ -15,6 +15,7 @@ mod control;
 mod disk;
 mod faults;
 mod kill_voters;
+pub mod manual;
 mod message;
 mod network;
 mod node;

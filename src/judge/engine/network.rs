@@ -398,6 +398,19 @@ impl Judge {
         }
     }
 
+    /// Loses the messages in flight that have these indices in the run. The indices must be sorted.
+    pub(super) fn lose(&mut self, places: &[usize], lost: Lost) {
+        let packets = self.network.in_flight.extract_if(.., |_, packet| {
+            packet
+                .recorded
+                .is_some_and(|place| places.binary_search(&place).is_ok())
+        });
+        for (_, packet) in packets.collect::<Vec<_>>() {
+            self.network.bytes -= packet.text.len();
+            self.arrive(packet.recorded, Some(lost));
+        }
+    }
+
     fn send_after(&mut self, from: usize, to: usize, message: &Message, takes_us: u64) {
         let packet = self.pack(from, to, message);
         self.network.schedule(self.now_us + takes_us, packet);

@@ -7,6 +7,7 @@ use raftarium_judge::wording::Setup;
 use raftarium_judge::{Allowed, Settings, lock_step, shrink};
 use wasm_bindgen::prelude::*;
 
+use crate::replay::Shrunk;
 use crate::replicas::Replicas;
 
 /// The result of one run.
@@ -16,6 +17,8 @@ pub struct Judged {
     pub run: Option<String>,
     /// The run's `Evidence` as JSON, if it passed. `summary` adds these up over many runs.
     pub evidence: Option<String>,
+    /// The reduced settings of a shrunk run as JSON, with which `replay` repeats it.
+    pub shrunk: Option<String>,
 }
 
 /// Runs the judge once on the JavaScript replicas. `faults` is a comma-separated list of fault names. If
@@ -47,9 +50,12 @@ pub fn judge(
     };
     let once = |settings: &Settings| lock_step::run(settings, &mut replicas.fresh(settings.nodes));
     let mut run = once(&settings)?;
+    let mut shrunk = None;
     if wanted == "shrunk" && run.failure.is_some() {
         let all = |all: &[Settings]| all.iter().filter_map(once).collect();
-        run = shrink::shrink(&settings, run, 1, all).run;
+        let smallest = shrink::shrink(&settings, run, 1, all);
+        run = smallest.run;
+        shrunk = serde_json::to_string(&Shrunk::of(smallest.settings)).ok();
     }
     let is_wanted = wanted != "verdict" || run.failure.is_some() || run.undecided;
     let evidence = run.evidence.as_ref();
@@ -58,6 +64,7 @@ pub fn judge(
             .then(|| serde_json::to_string(&run).ok())
             .flatten(),
         evidence: evidence.and_then(|evidence| serde_json::to_string(evidence).ok()),
+        shrunk,
     })
 }
 

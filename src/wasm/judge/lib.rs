@@ -5,6 +5,7 @@
 
 pub mod exports;
 pub mod named;
+pub mod replay;
 pub mod replicas;
 
 use wasm_bindgen::prelude::*;

@@ -9,6 +9,19 @@ use wasm_bindgen::prelude::*;
 
 use crate::replicas::Replicas;
 
+/// Returns the stage, the name, the claim and the rule of every named test, as JSON.
+#[wasm_bindgen(js_name = allTests)]
+pub fn all_tests() -> String {
+    let describe = |test: &Test| {
+        let (stage, rule) = (test.stage(), test.rule_text());
+        serde_json::json!({ "stage": stage, "name": test.name, "claim": test.claim, "rule": rule })
+    };
+    Test::all()
+        .map(describe)
+        .collect::<serde_json::Value>()
+        .to_string()
+}
+
 /// A stage's named tests, which run one after another, and their results so far.
 #[wasm_bindgen]
 pub struct NamedTests {

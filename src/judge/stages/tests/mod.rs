@@ -1,5 +1,6 @@
 //! The stages, over solutions that run in this process.
 
+mod manual;
 mod named;
 mod replica;
 

@@ -1,0 +1,351 @@
+//! The manual mode, in which a user's [`Action`]s take the place of the scripts, the random faults and the clients.
+//!
+//! Nothing has a deadline, so only the safety rules can fail the run. The mode may begin at any moment of an ordinary
+//! run. It keeps no state between calls: to go on or to go back, the caller [`replay`]s the actions.
+
+mod blame;
+
+use std::collections::BTreeMap;
+
+pub use blame::{Blame, Field, Harm, Offence};
+use raftarium_history::{Completion, Operation};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use super::clients::Client;
+use super::control::{Control, Fate};
+use super::faults::{Active, BRIDGE};
+use super::{Judge, Order, Phase, Status};
+use crate::failure::{Stall, Symptom};
+use crate::lock_step::{Driver, Nodes};
+use crate::run::{FaultKind, Lost, Message};
+use crate::stages::Stage;
+use crate::{Allowed, Run, Settings};
+
+/// The time that is added to each message between replicas, so that the user can catch it.
+const LATENCY_US: u64 = 4_000;
+/// The index of the client that sends the user's requests.
+const USER: usize = 0;
+
+/// An action of the user. Replicas count from 0. Browsers store actions, so their JSON never changes.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[expect(missing_docs, reason = "the variants explain their fields")]
+pub enum Action {
+    /// Kills a replica. Before the stage `disk` it keeps its memory, since it need not save anything yet.
+    Crash { node: usize },
+    /// Starts a crashed replica, or resumes a paused one.
+    Restart { node: usize },
+    /// Cuts the links between a replica and these peers, and loses the messages on them.
+    Cut { node: usize, peers: Vec<usize> },
+    /// Heals the links between a replica and these peers.
+    Heal { node: usize, peers: Vec<usize> },
+    /// Loses a message of the type `name`. Other code has other times, so the one sent nearest to `sent_us` is taken.
+    Drop {
+        from: usize,
+        to: usize,
+        name: String,
+        sent_us: u64,
+    },
+    /// Sends a write to a replica.
+    Write { node: usize, key: u32, value: i64 },
+    /// Sends a read to a replica.
+    Read { node: usize, key: u32 },
+}
+
+/// An action, which follows all steps up to its time.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub struct TimedAction {
+    /// The time of the action.
+    pub at_us: u64,
+    /// The action.
+    pub action: Action,
+}
+
+/// The manual part of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+pub struct Play {
+    /// The time at which the user takes over. With 0, that is as soon as all replicas have started.
+    pub from_us: u64,
+    /// The actions, in the order of their times.
+    pub actions: Vec<TimedAction>,
+    /// The time at which the run ends, unless it fails before.
+    pub until_us: u64,
+}
+
+/// A run, with the facts that are needed to step through it.
+#[derive(Debug, Default, Serialize)]
+pub struct Replay {
+    /// The run.
+    pub run: Run,
+    /// The time of each input to a replica, in the order of the calls of [`Nodes::send`].
+    pub inputs_us: Vec<u64>,
+    /// The messages that actions have taken out of the network: the index of each in the run, and the time.
+    pub removed: Vec<(usize, u64)>,
+    /// The number of actions that were impossible, such as dropping a message that was not sent.
+    pub missed: usize,
+    /// The place at which to look for the cause of the run's failure.
+    pub blame: Option<Blame>,
+}
+
+/// Performs a run in lock-step. Without `play`, that is the run of [`lock_step::run`](crate::lock_step::run).
+pub fn replay(settings: &Settings, play: Option<&Play>, nodes: &mut impl Nodes) -> Replay {
+    let (mut driver, mut replay) = (Driver::new(settings), Replay::default());
+    let from_us = play.map_or(u64::MAX, |play| play.from_us);
+    while !driver.judge.is_over()
+        && (driver.next_us <= from_us || driver.judge.phase == Phase::Starting)
+    {
+        let orders = driver.judge.proceed(driver.next_us);
+        replay.execute(&mut driver, orders, nodes);
+    }
+    let play = play.filter(|_| driver.judge.run().failure.is_none());
+    if let Some(play) = play {
+        replay.play(&mut driver, play, nodes);
+    }
+    let awaited = driver.judge.awaited();
+    replay.run = driver.judge.finish(|| true);
+    // The user need not send reads.
+    replay.run.failure.take_if(|failure| {
+        play.is_some()
+            && matches!(
+                failure.symptom.as_deref(),
+                Some(Symptom::Stall(Stall::NoRead { .. }))
+            )
+    });
+    replay.blame = Blame::of(&replay.run, awaited);
+    replay
+}
+
+impl Replay {
+    fn execute(&mut self, driver: &mut Driver, orders: Vec<Order>, nodes: &mut impl Nodes) {
+        let inputs = orders
+            .iter()
+            .filter(|order| matches!(order, Order::Send(..)));
+        self.inputs_us.extend(inputs.map(|_| driver.next_us));
+        driver.execute(orders, nodes);
+    }
+
+    fn play(&mut self, driver: &mut Driver, play: &Play, nodes: &mut impl Nodes) {
+        // With other code, the scripts may have ended before the user's time.
+        driver.judge.advance(play.from_us.min(driver.next_us - 1));
+        driver.judge.take_over();
+        for TimedAction { at_us, action } in &play.actions {
+            self.run_until(driver, *at_us, nodes);
+            if driver.judge.is_over() {
+                return;
+            }
+            let was_possible = driver.judge.act(action, &mut self.removed);
+            self.missed += usize::from(!was_possible);
+        }
+        self.run_until(driver, play.until_us, nodes);
+    }
+
+    fn run_until(&mut self, driver: &mut Driver, until_us: u64, nodes: &mut impl Nodes) {
+        driver.next_us = driver.judge.now_us + 1;
+        while !driver.judge.is_over() && driver.next_us <= until_us {
+            let orders = driver.judge.proceed_manually(driver.next_us);
+            self.execute(driver, orders, nodes);
+            driver.judge.settle();
+        }
+        if !driver.judge.is_over() {
+            driver.judge.advance(until_us);
+        }
+    }
+}
+
+impl Judge {
+    /// Ends the scripts. Cut links and single stopped replicas stay as they are; all other faults end.
+    fn take_over(&mut self) {
+        let count = self.nodes.len();
+        let loses = |from, to| {
+            self.faults
+                .iter()
+                .any(|fault| fault.loses(from, to, false).is_some())
+        };
+        let cuts: Vec<_> = (0..count)
+            .flat_map(|one| (0..one).map(move |other| (other, one)))
+            .filter(|&(one, other)| loses(one, other) || loses(other, one))
+            .collect();
+        // A named test decides the fate of a message on arrival, so its last messages still need their links' rules.
+        let both_ways = cuts
+            .iter()
+            .flat_map(|&(one, other)| [(one, other), (other, one)]);
+        let mut links: BTreeMap<_, _> = both_ways
+            .map(|link| (link, Fate::Lose(Lost::Cut)))
+            .collect();
+        links.retain(|link, _| self.control.links.get(link) != Some(&Fate::Hold));
+        self.control = Control {
+            links,
+            ..Control::default()
+        };
+        self.heal();
+        for node in 0..count {
+            self.end_fault_at(u64::MAX, |fault| stops(fault, node));
+        }
+        self.end_faults();
+        // Each link gets a fault of its own, so that the user can heal it alone.
+        for (one, other) in cuts {
+            self.begin(BRIDGE, vec![one, other], u64::MAX);
+        }
+        (0..count).for_each(|node| self.release_held(node, LATENCY_US));
+        self.script = None;
+        self.plan.clear();
+        (self.settings.test, self.settings.allowed) = (None, Allowed::default());
+        self.settings.latency_us = LATENCY_US;
+        self.enter(Phase::Faults);
+        if self.clients.is_empty() {
+            self.add_user();
+        }
+    }
+
+    /// Gives a run without clients one. Its lane comes before the judge's.
+    fn add_user(&mut self) {
+        let (lane, run) = (self.own_lane(), &mut self.recorder.run);
+        self.clients.push(Client::new(self.settings.seed, 1));
+        run.clients.insert(USER, "c1".into());
+        for message in &mut run.messages {
+            message.from += usize::from(message.from >= lane);
+            message.to += usize::from(message.to >= lane);
+        }
+    }
+
+    /// Does the part of [`Judge::proceed`] that needs no script, no client and no deadline.
+    fn proceed_manually(&mut self, now_us: u64) -> Vec<Order> {
+        self.advance(now_us);
+        for client in &mut self.clients {
+            client.wakes_at_us = u64::MAX;
+        }
+        self.deliver();
+        self.tick();
+        std::mem::take(&mut self.orders)
+    }
+
+    /// Performs an action, and adds the messages that it loses to `removed`. Returns false if it is impossible.
+    fn act(&mut self, action: &Action, removed: &mut Vec<(usize, u64)>) -> bool {
+        let (count, now_us) = (self.nodes.len(), self.now_us);
+        match *action {
+            Action::Crash { node } => return node < count && self.crash(node),
+            Action::Restart { node } => self.end_fault_at(now_us, |fault| stops(fault, node)),
+            Action::Cut { node, ref peers } => {
+                for &peer in peers {
+                    if node.max(peer) >= count || node == peer {
+                        return false;
+                    }
+                    removed.extend(
+                        self.cut(node, peer)
+                            .into_iter()
+                            .map(|place| (place, now_us)),
+                    );
+                }
+            }
+            Action::Heal { node, ref peers } => {
+                self.end_fault_at(now_us, |fault| {
+                    peers.iter().any(|&peer| separates(fault, node, peer))
+                });
+            }
+            Action::Drop {
+                from,
+                to,
+                ref name,
+                sent_us,
+            } => {
+                let alike = self.in_flight(|message| {
+                    (message.from, message.to, &message.kind) == (from, to, name)
+                });
+                let distance_us =
+                    |&place: &usize| self.run().messages[place].sent_us.abs_diff(sent_us);
+                let Some(place) = alike.into_iter().min_by_key(distance_us) else {
+                    return false;
+                };
+                self.lose(&[place], Lost::Dropped);
+                removed.push((place, now_us));
+            }
+            Action::Write { node, key, value } => {
+                return self.send_for_user(node, key, Some(value));
+            }
+            Action::Read { node, key } => return self.send_for_user(node, key, None),
+        }
+        self.end_faults();
+        true
+    }
+
+    fn end_fault_at(&mut self, until_us: u64, is_meant: impl Fn(&Active) -> bool) {
+        for fault in self.faults.iter_mut().filter(|fault| is_meant(fault)) {
+            fault.until_us = until_us;
+            self.recorder.run.faults[fault.recorded].until_us = until_us;
+        }
+    }
+
+    fn crash(&mut self, node: usize) -> bool {
+        if self.nodes[node].status != Status::Running || self.nodes[node].init.is_some() {
+            return false;
+        }
+        if self.settings.stage.is_some_and(|stage| stage < Stage::Disk) {
+            self.begin(FaultKind::Pause, vec![node], u64::MAX);
+            self.nodes[node].status = Status::Down;
+        } else {
+            // Random faults spare a replica that has saved nothing, but the user does not.
+            let keeps = std::mem::replace(&mut self.nodes[node].keeps, true);
+            self.begin(FaultKind::Kill, vec![node], u64::MAX);
+            self.nodes[node].keeps = keeps;
+        }
+        true
+    }
+
+    /// Cuts a link, and returns the indices of the messages that were on it.
+    fn cut(&mut self, one: usize, other: usize) -> Vec<usize> {
+        if !self.faults.iter().any(|fault| separates(fault, one, other)) {
+            self.begin(BRIDGE, vec![one, other], u64::MAX);
+        }
+        let lost = self.in_flight(|message| {
+            [(one, other), (other, one)].contains(&(message.from, message.to))
+        });
+        self.lose(&lost, Lost::Cut);
+        lost
+    }
+
+    /// Returns the indices of the matching messages that have neither arrived nor been lost, in ascending order.
+    fn in_flight(&self, is_meant: impl Fn(&Message) -> bool) -> Vec<usize> {
+        let messages = self.run().messages.iter().enumerate();
+        messages
+            .filter(|(_, message)| {
+                message.arrived_us.is_none() && message.lost.is_none() && is_meant(message)
+            })
+            .map(|(place, _)| place)
+            .collect()
+    }
+
+    /// Sends a write of `value`, or else a read, and gives the user's previous request up.
+    fn send_for_user(&mut self, node: usize, key: u32, value: Option<i64>) -> bool {
+        if node >= self.nodes.len() || key as usize >= self.known.len() {
+            return false;
+        }
+        if self.clients[USER].open.is_some() {
+            self.end(USER, None, Completion::Info);
+        }
+        self.clients[USER].requests += 1;
+        let operation = value.map_or(Operation::Read, |value| Operation::Write(value.into()));
+        if self.has_reads() || value.is_some() && self.settings.stage != Some(Stage::Elections) {
+            self.call(USER, node, key, operation);
+        } else {
+            // The stage has no rule for this request yet, so its answer stays out of the history.
+            let kind = operation.name();
+            let mut body =
+                json!({ "type": kind, "msg_id": self.clients[USER].requests, "key": key });
+            if let Some(value) = value {
+                body["value"] = value.into();
+            }
+            self.send(self.nodes.len() + USER, node, kind, body.to_string());
+        }
+        true
+    }
+}
+
+/// True if a fault has killed or paused this replica, and no other.
+fn stops(fault: &Active, node: usize) -> bool {
+    matches!(fault.kind, FaultKind::Kill | FaultKind::Pause) && fault.nodes == [node]
+}
+
+fn separates(fault: &Active, one: usize, other: usize) -> bool {
+    fault.loses(one, other, false).is_some()
+}
