@@ -16,10 +16,12 @@ import { loadingText } from "./text/failures.js";
 import { say } from "./text/say.js";
 import { submitByScript } from "./ui/forms.js";
 import { loadCore } from "./wasm/load.js";
+import { restoreWayBack } from "./way-back.js";
 
 // Compile the core during the page's first render. The element reports any failure.
 loadCore().catch(() => undefined);
 const cluster = document.querySelector("raft-cluster");
+restoreWayBack();
 showFace(faceOf(location), cluster);
 RaftCluster.define();
 if (cluster) {

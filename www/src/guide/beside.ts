@@ -10,7 +10,7 @@ const EDGE = 4;
 /** Moves `box`, which must have the same offset parent as the stage. */
 export function placeBeside(
   box: HTMLElement,
-  stage: RaftStage,
+  stage: Pick<RaftStage, "placeOf" | "clientWidth" | "clientHeight" | "offsetLeft" | "offsetTop">,
   subject: Subject,
   replicas: readonly number[],
 ): void {

@@ -187,6 +187,16 @@ export const layout = css`
       flex: none;
       height: auto;
     }
+    /* The page has no fixed height here, so the workbench takes the window less the header. */
+    raft-workshop.room {
+      height: calc(100dvh - 3.5rem);
+      min-height: 26rem;
+    }
+  }
+  @media (width <= 56rem) {
+    raft-workshop.room {
+      height: calc(100dvh - min(3rem, 9dvh));
+    }
   }
   /* At these widths the report has two columns, and needs a height. */
   @media (56rem <= width < 60rem) {

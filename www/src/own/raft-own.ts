@@ -1,6 +1,6 @@
 /**
  * `<raft-own>`: the section “Your own Raft”. It shows one view (a room) at a time, chosen by the
- * address: the start page, the editor, the report, the report's ring, or the element's children,
+ * address: the start page, the workbench, the report, or the element's children,
  * which are the table of test files. Files that the user chooses here are passed to the page by the
  * event `raft-files`, and are handled like dropped files.
  */
@@ -10,7 +10,6 @@ import words from "../../../src/text/en/own.json" with { type: "json" };
 import { fileText } from "../core/file-text.js";
 import { RaftReport } from "../report/raft-report.js";
 import { type Run, runIn } from "../report/run.js";
-import { hasStage as hasRing } from "../report/stage.js";
 import { count, counted, say } from "../text/say.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
@@ -18,16 +17,15 @@ import { areOfOneTest, BYTES_MAX, FILES_MAX } from "./dropped.js";
 import { initialField, withInitial } from "./initial.js";
 import type { Campaign } from "./judge/campaign.js";
 import type { NamedFile, ReadRequest } from "./judge/protocol.js";
-import { readLogs } from "./judge/workers.js";
+import { readLogs, replayRun } from "./judge/workers.js";
 import { common, layout } from "./own.css.js";
-import { addressOf, STAGES } from "./stage-names.js";
+import { addressOf, RUN_REPORT, STAGES } from "./stage-names.js";
 import { start } from "./start.js";
 
 const ROOMS = {
   start: ["#own", words.start],
   write: ["#own.write", words.editor],
   report: ["#own.report", words.report],
-  ring: ["#own.ring", words.ring],
   course: ["#course", words.test_files],
 } as const;
 type Room = keyof typeof ROOMS;
@@ -38,7 +36,9 @@ type Room = keyof typeof ROOMS;
  */
 interface Judged {
   readonly run: Run;
-  readonly campaign?: Campaign;
+  readonly campaign?: Campaign | undefined;
+  /** The address of the report, if the run is the workbench's. */
+  readonly address?: string;
   /** The logs that the run was read from. They can be read again with another initial value. */
   readonly logs?: ReadRequest;
 }
@@ -121,7 +121,7 @@ export class RaftOwn extends LitElement {
 
   override render() {
     const { room, judged } = this;
-    const isReport = room === "report" || room === "ring";
+    const isReport = room === "report";
     if (isReport) {
       this.#shown = judged?.run;
     }
@@ -131,19 +131,18 @@ export class RaftOwn extends LitElement {
       start: true,
       write: true,
       report: judged,
-      ring: judged && hasRing(judged.run),
       course: room === "course",
     };
     const rooms = Object.entries(ROOMS).filter(([name]) => hasTab[name as Room]);
     const take = (detail: NamedFile[]) =>
       this.dispatchEvent(new CustomEvent("raft-files", { detail }));
     const hear = ({ detail }: CustomEvent<Judged>) => {
-      this.judged = detail;
+      this.judged = { ...detail, address: RUN_REPORT };
     };
-    return html`<nav aria-label=${words.rooms}>
+    return html`<nav ?hidden=${room === "write"} aria-label=${words.rooms}>
         ${rooms.map(
           ([name, [href, label]]) =>
-            html`<a href=${href} aria-current=${name === room ? "page" : nothing}>${label}</a>`,
+            html`<a href=${(name === "report" && judged?.address) || href} aria-current=${name === room ? "page" : nothing}>${label}</a>`,
         )}
       </nav>
       <div aria-live="polite">${this.#busy()}</div>
@@ -160,7 +159,6 @@ export class RaftOwn extends LitElement {
               class="room"
               tabindex="-1"
               ?hidden=${!isReport}
-              .showsRing=${room === "ring"}
               .run=${this.#shown}
               @raft-seed=${this.#showSeed}
             >${this.#initial()}</raft-report>`
@@ -203,12 +201,13 @@ export class RaftOwn extends LitElement {
   #follow(): void {
     const { hash } = location;
     this.problem = undefined;
-    if (/^#own\.(write|code|stage)/.test(hash)) {
+    // The workbench repeats its run after a reload. It has also taken the place of `#own.ring`.
+    const isRun = hash === "#own.ring" || (hash === RUN_REPORT && !this.judged);
+    if (isRun || /^#own\.(write|code|stage)/.test(hash)) {
       this.room = "write";
-      void this.#workshop().then((workshop) => workshop?.follow(hash));
-    } else if (hash === ROOMS.report[0] || hash === ROOMS.ring[0]) {
-      const isRing = hash === ROOMS.ring[0] && this.judged && hasRing(this.judged.run);
-      this.room = isRing ? "ring" : this.judged ? "report" : "start";
+      void this.#workshop().then((workshop) => workshop?.follow(isRun ? undefined : hash));
+    } else if (hash === ROOMS.report[0] || hash === RUN_REPORT) {
+      this.room = this.judged ? "report" : "start";
       this.problem = this.judged ? undefined : words.report_gone;
     } else {
       this.room = hash === ROOMS.course[0] ? "course" : "start";
@@ -229,14 +228,22 @@ export class RaftOwn extends LitElement {
   }
 
   #showSeed(event: CustomEvent<number>): void {
-    const campaign = this.judged?.campaign;
-    if (campaign) {
+    const { campaign, run: before } = this.judged ?? {};
+    if (campaign && before) {
       event.preventDefault();
       void this.#wait(say(words.running_seed, { seed: event.detail }), async (signal) => {
-        const result = await campaign.show(event.detail, signal);
+        const plan = await campaign.planOf(event.detail, signal);
         // If the user pressed Stop, still show the run, although it is not shrunk.
-        if (result && signal === this.#stop.signal) {
-          this.judged = { run: result.run, campaign };
+        const { run } = await replayRun(
+          campaign.code,
+          plan,
+          signal.aborted ? new AbortController().signal : signal,
+        );
+        if (signal === this.#stop.signal) {
+          this.judged = {
+            ...this.judged,
+            run: { ...campaign.reportOf(run, plan), source: before.source },
+          };
         }
       });
     }

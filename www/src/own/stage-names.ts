@@ -59,3 +59,6 @@ export function titleOf(stage: Stage): string {
 export function addressOf(stage: Stage): string {
   return `#own.stage.${stage}`;
 }
+
+/** The address of the report on the run that the workbench shows. After a reload it opens the workbench. */
+export const RUN_REPORT = "#own.run";

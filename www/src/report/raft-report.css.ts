@@ -171,7 +171,7 @@ export const style = css`
   .guesses {
     font-size: 0.8125rem;
   }
-  raft-report-diagram, [large] {
+  raft-report-diagram {
     flex: 1 0 19rem;
   }
   .drawer {
@@ -272,13 +272,6 @@ export const style = css`
     raft-report-diagram {
       flex: none;
       height: 29rem;
-    }
-    [large] {
-      flex: none;
-      height: 32rem;
-    }
-    .ring .pictures {
-      order: -1;
     }
     .drawer {
       flex: none;

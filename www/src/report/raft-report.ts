@@ -47,7 +47,6 @@ export class RaftReport extends LitElement {
   static override properties = {
     run: { attribute: false },
     isSaved: { attribute: false },
-    showsRing: { attribute: false },
     look: { state: true },
     drawer: { state: true },
     status: { state: true },
@@ -55,8 +54,6 @@ export class RaftReport extends LitElement {
   declare run: Run | undefined;
   /** True if the report is already a file, so that the Save button is hidden. */
   declare isSaved: boolean | undefined;
-  /** True if the ring takes the place of the diagram. */
-  declare showsRing: boolean | undefined;
   declare look: Look;
   declare drawer: Drawer | undefined;
   declare status: string;
@@ -95,8 +92,8 @@ export class RaftReport extends LitElement {
     if (changed.has("run")) {
       this.#lanes = run && new Lanes(run);
     }
-    if (this.#lanes && (changed.has("run") || changed.has("showsRing"))) {
-      this.look = (this.showsRing ? openingOfRing : opening)(this.#lanes.run);
+    if (this.#lanes && changed.has("run")) {
+      this.look = opening(this.#lanes.run);
       this.drawer = firstDrawer(this.#lanes);
       this.status = "";
     }
@@ -116,9 +113,7 @@ export class RaftReport extends LitElement {
     if ("picked" in change) {
       look.causes = picked && Causes.of(lanes, picked);
       if (!picked && this.renderRoot.querySelector(".inspector:focus-within")) {
-        this.renderRoot
-          .querySelector<HTMLElement>(this.showsRing ? ".column" : "raft-report-diagram")
-          ?.focus();
+        this.renderRoot.querySelector<HTMLElement>("raft-report-diagram")?.focus();
       }
     }
     this.look = look;
@@ -144,7 +139,7 @@ export class RaftReport extends LitElement {
     const { picked, causes, step } = look;
     const lookAt = this.#lookAt;
     const guesses = guessesText(lanes);
-    return html`<div class="report ${this.showsRing ? "ring" : ""}" @keydown=${this.#key}>
+    return html`<div class="report" @keydown=${this.#key}>
       <div class="column" tabindex="0">
         ${guard([], () => verdict(lanes))}
         ${guard([step], () => steps(lanes, step, lookAt))}
@@ -157,14 +152,10 @@ export class RaftReport extends LitElement {
         </div>
       </div>
       <div class="pictures">
-        ${
-          this.showsRing
-            ? html`<raft-report-stage large .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-stage>`
-            : html`<raft-report-diagram .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-diagram>`
-        }
+        <raft-report-diagram .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-diagram>
         <raft-report-overview .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-overview>
         ${guesses ? html`<p class="guesses muted">${guesses}</p>` : nothing}
-        ${this.showsRing ? nothing : [this.#tools(lanes), this.#drawer(lanes)]}
+        ${[this.#tools(lanes), this.#drawer(lanes)]}
         ${
           lanes.run.campaign.length > 1
             ? html`<raft-report-campaign .lanes=${lanes} .lookAt=${lookAt}
@@ -230,14 +221,6 @@ export class RaftReport extends LitElement {
 
 function opening(run: Run): Pick<Look, "span" | "cursorUs"> {
   return { span: failureSpan(run) ?? wholeSpan(run), cursorUs: run.failure?.at_us ?? run.end_us };
-}
-
-/**
- * Returns the ring's initial view: the whole run, with the cursor at the start or shortly before
- * the failure.
- */
-function openingOfRing(run: Run): Pick<Look, "span" | "cursorUs"> {
-  return { span: wholeSpan(run), cursorUs: Math.floor(failureSpan(run)?.from_us ?? 0) };
 }
 
 /**

@@ -7,7 +7,6 @@ import words from "../../../src/text/en/report.json" with { type: "json" };
 import { FOLLOWING } from "../core/log-window.js";
 import { BackPainter } from "../stage/paint/back.js";
 import { type Layout, planStage } from "../stage/paint/layout.js";
-import { planLesson } from "../stage/paint/lesson/layout.js";
 import { drawReplicas } from "../stage/paint/world/replicas.js";
 import { say } from "../text/say.js";
 import { pauseIcon, playIcon } from "../ui/icons.js";
@@ -37,7 +36,7 @@ export function hasStage({ states, nodes }: Run): boolean {
 }
 
 export class ReportStage extends Drawn {
-  static override properties = { large: { type: Boolean }, isPlaying: { state: true } };
+  static override properties = { isPlaying: { state: true } };
   static override styles = [
     shared,
     canvasStyle,
@@ -64,20 +63,6 @@ export class ReportStage extends Drawn {
       button {
         flex: none;
       }
-      :host([large]) p {
-        flex-wrap: wrap;
-      }
-      :host([large]) .play {
-        min-height: 2.75rem;
-        border-radius: 10px;
-        font-size: 1rem;
-      }
-      /* “Why?” begins the second line, beside its buttons. */
-      @media (width < 30rem) {
-        :host([large]) span {
-          flex: 0 0 100%;
-        }
-      }
       .play {
         min-width: 6rem;
       }
@@ -90,11 +75,6 @@ export class ReportStage extends Drawn {
     `,
   ];
 
-  /**
-   * True if this element is the main picture, in place of the diagram. It then uses the lessons'
-   * ring layout, and starts playing at once unless the user prefers reduced motion.
-   */
-  declare large: boolean | undefined;
   declare private isPlaying: boolean | undefined;
 
   readonly #back = new BackPainter();
@@ -106,9 +86,6 @@ export class ReportStage extends Drawn {
   override connectedCallback(): void {
     super.connectedCallback();
     this.#playback = new Playback(this.lanes);
-    if (this.large && !matchMedia("(prefers-reduced-motion: reduce)").matches) {
-      this.#play();
-    }
   }
 
   override disconnectedCallback(): void {
@@ -150,7 +127,7 @@ export class ReportStage extends Drawn {
       this.#speed = Number((target as HTMLSelectElement).value);
     };
     return html`<p>
-        <button class=${this.large ? "play primary" : "play"} @click=${this.isPlaying ? this.#pause : this.#play}>
+        <button class="play" @click=${this.isPlaying ? this.#pause : this.#play}>
           ${this.isPlaying ? [pauseIcon, words.pause] : [playIcon, words.play]}
         </button>
         <select aria-label=${words.speed} @change=${chooseSpeed}>
@@ -173,8 +150,7 @@ export class ReportStage extends Drawn {
     const { cursorUs, picked } = this.look;
     const { view, logs } = momentOf(lanes, cursorUs);
     const shown = { ring: true, logs: lanes.reports.logs, stores: false };
-    const plan = this.large ? planLesson : planStage;
-    const both = plan(width, height, lanes.nodes.length, 0, shown);
+    const both = planStage(width, height, lanes.nodes.length, 0, shown);
     // If ring and logs do not both fit, drop the ring: the diagram also shows the roles, but not
     // the logs.
     const layout =
@@ -196,7 +172,7 @@ export class ReportStage extends Drawn {
     };
     this.#layout = layout;
     this.#back.draw(brush, layout, picture);
-    if (this.large || this.isPlaying) {
+    if (this.isPlaying) {
       this.#playback?.draw(brush, layout, cursorUs);
     }
     drawReplicas(brush, layout, view.replicas, cursorUs);

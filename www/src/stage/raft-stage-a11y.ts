@@ -35,6 +35,7 @@ export interface Item {
 export class RaftStageA11y extends LitElement {
   static override properties = {
     frame: { attribute: false },
+    listed: { attribute: false },
     playing: { attribute: false },
     selected: { attribute: false },
     place: { attribute: false },
@@ -46,6 +47,8 @@ export class RaftStageA11y extends LitElement {
     current: { state: true },
   };
   declare frame: Frame | undefined;
+  /** The items and the description of the keys, for a stage that has no `frame` of the simulator. */
+  declare listed: { readonly items: Item[]; readonly keys: string } | undefined;
   declare playing: boolean;
   declare selected: readonly number[];
   /** Returns the position of a subject on the stage. */
@@ -90,16 +93,15 @@ export class RaftStageA11y extends LitElement {
 
   override willUpdate(): void {
     const { frame } = this;
-    if (!frame) {
-      return;
-    }
-    this.#items = [
-      ...frame.view.replicas.map((replica) => this.#replica(replica, frame.view)),
-      ...links(frame),
-      ...(this.playing ? [] : messages(frame)),
-      ...frame.view.clients.map(client),
-      ...(this.playing ? [] : this.entries()),
-    ];
+    this.#items = frame
+      ? [
+          ...frame.view.replicas.map((replica) => this.#replica(replica, frame.view)),
+          ...links(frame),
+          ...(this.playing ? [] : messages(frame)),
+          ...frame.view.clients.map(client),
+          ...(this.playing ? [] : this.entries()),
+        ]
+      : (this.listed?.items ?? []);
     if (!this.#items.some(({ subject }) => sameSubject(subject, this.current))) {
       // The focused item is gone, so move to another item of the same kind.
       const { current } = this;
@@ -113,7 +115,7 @@ export class RaftStageA11y extends LitElement {
 
   override render() {
     return html`<p id="keys">
-        ${spokenKeys()}
+        ${this.listed?.keys ?? spokenKeys()}
       </p>
       <div
       role="group"

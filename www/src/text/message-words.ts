@@ -106,7 +106,11 @@ export function lostWords(kind: MessageKind): Words {
 }
 
 /** Returns the full text of a request or reply, in one or two short sentences. */
-export function fullWords(detail: MessageDetail, view: View, taught: Taught): Words {
+export function fullWords(
+  detail: MessageDetail,
+  view: Pick<View, "replicas" | "clients">,
+  taught: Taught,
+): Words {
   const said = match(detail.body, sentencesOf(detail, view, taught));
   return typeof said === "string" ? { lines: [said] } : said;
 }
@@ -167,7 +171,7 @@ export function outcomeText(
 
 function sentencesOf(
   detail: MessageDetail,
-  view: View,
+  view: Pick<View, "replicas" | "clients">,
   taught: Taught,
 ): Cases<BodyView, string | Words> {
   const { from, to, term } = detail.view;
@@ -276,7 +280,7 @@ function isHeartbeat({ view, entries }: MessageDetail, taught: Taught): boolean 
 function appendWords(
   { prev_log: before, leader_commit: commit }: Payload<BodyView, "append_entries">,
   detail: MessageDetail,
-  { replicas }: View,
+  { replicas }: Pick<View, "replicas">,
   taught: Taught,
 ): string | Words {
   const {

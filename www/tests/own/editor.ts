@@ -11,14 +11,32 @@ export const link = (scope: Scope, name: string) => scope.getByRole("link", { na
 export const editor = (scope: Scope) => scope.getByRole("textbox", { name: "The replica's code" });
 export const menu = (scope: Scope) => scope.getByRole("combobox", { name: "Replica", exact: true });
 
+export const heading = (scope: Scope) => scope.locator("raft-bench-step h2");
+
+/** Shows a part of the workbench, if the window is so narrow that the parts are tabs. */
+export async function turnTo(scope: Scope, tab: string): Promise<void> {
+  await scope.locator("raft-workshop .act").waitFor();
+  if (await button(scope, tab).isVisible()) {
+    await button(scope, tab).click();
+  }
+}
+
 /** Replaces the code in the editor. */
 export async function write(scope: Scope, code: string): Promise<void> {
+  await turnTo(scope, "Code");
   await editor(scope).press("Control+a");
   await editor(scope).page().keyboard.insertText(code);
 }
 
-/** Runs the code, and returns the verdict. */
+/** Runs the tests, and waits for their end. */
+export async function runTests(scope: Scope): Promise<void> {
+  await button(scope, "Run the tests").click();
+  await button(scope, "Run the tests").waitFor();
+}
+
+/** Runs the tests, and returns the verdict. */
 export async function run(scope: Scope): Promise<string> {
-  await button(scope, "Run").click();
-  return scope.locator("raft-workshop .verdict").innerText();
+  await runTests(scope);
+  await button(scope, "Verdict").click();
+  return `${await heading(scope).innerText()}\n${await scope.locator("raft-workshop .verdict").innerText()}`;
 }

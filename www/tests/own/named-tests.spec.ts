@@ -4,20 +4,27 @@ import type { Page } from "@playwright/test";
 import { STAGES } from "../../src/own/stage-names.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
-import { button, link, read, run, write } from "./editor.js";
+import { button, link, read, run, turnTo, write } from "./editor.js";
 
 const ELECTIONS = read("../../src/own/stages/elections.js");
 const STORE = read("../../src/own/stages/store.js");
-const signs = async (page: Page) =>
-  (await page.locator(".checklist .sign").allTextContents()).join("");
+const SIGNS: Record<string, string> = { Passed: "✓", Failed: "✗", "Not reached": "–" };
+
+async function signs(page: Page): Promise<string> {
+  const titles = await page
+    .locator(".named .sign")
+    .evaluateAll((all) => all.map((sign) => sign.getAttribute("title")));
+  return titles.map((title) => SIGNS[`${title}`] ?? "?").join("");
+}
 
 for (const stage of STAGES) {
   test(`the solution of ${stage} reaches and passes every test of its stage`, async ({ page }) => {
     await page.goto(`./#own.write.solution-${stage}`);
     await expect(page.locator(".task ol")).toHaveCSS("list-style-type", "decimal");
-    await button(page, "Run").click();
-    await page.locator(".checklist.complete").waitFor();
-    expect(await page.locator(".checklist li:not(.passed)").allTextContents()).toEqual([]);
+    await page.locator(".named.waiting").first().waitFor();
+    await button(page, "Run the tests").click();
+    await expect(page.locator(".named.waiting")).toHaveCount(0);
+    expect(await page.locator(".named:not(.passed)").allTextContents()).toEqual([]);
     expect(await signs(page)).toMatch(/^✓{6,}$/);
   });
 }
@@ -36,16 +43,16 @@ test("each failed test has its rule, its steps and its report, and no random run
   expect(await violations(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 
+  await turnTo(page, "Task");
   await button(page, "A vote from an earlier term is not counted").press("Enter");
-  await expect(page.locator(".outcome")).toContainText("Test: A vote from an earlier term");
-  await page.keyboard.press("Tab");
-  await page.keyboard.press("Enter");
+  await expect(page.locator(".verdict")).toContainText("Test: A vote from an earlier term");
+  await link(page, "Report").press("Enter");
   const report = page.locator("raft-report");
   await expect(report.locator(".source")).toContainText("test old-vote");
   await expect(report.locator(".test")).toContainText(/earlier term.*Count only granted/s);
   await expect(report).not.toContainText("seed");
-  await link(page, "Editor").click();
-  await expect(link(page, "Stage 2: Elections")).toBeVisible();
+  await link(page, "Workbench").click();
+  await expect(page.locator(".cm-red")).toBeVisible();
 });
 
 test("a crash in a test has its line, and an endless loop ends the tests", async ({ page }) => {

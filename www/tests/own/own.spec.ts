@@ -51,7 +51,7 @@ test("the right replica passes under a strict policy, and a seed gives the same 
   await underPolicy(page, policy, "#own.write.right");
   await choose(page, "Runs", "10");
   expect(await run(page)).toMatch(/10 runs passed.*Shown: failover.*Shown: Raft's rules/s);
-  await link(page, "See the report").click();
+  await link(page, "Report").click();
   const ofSeed = async (detail: number) => {
     await page
       .locator("raft-report")
@@ -73,7 +73,7 @@ test("a link and a draft that know six kinds of faults repeat their runs", async
   const repeatsItsRun = async () => {
     await expect(page.getByText("3 replicas · 1 run · 6 kinds of faults")).toBeVisible();
     expect(await run(page)).toContain("1 run passed");
-    await link(page, "See the report").click();
+    await link(page, "Report").click();
     const { messages, end_us } = (await shown(page)) ?? {};
     expect([messages?.length, end_us]).toEqual([1865, 7_372_360]);
   };
@@ -88,7 +88,7 @@ test("a link and a draft that know six kinds of faults repeat their runs", async
   await choose(page, "Runs", "1");
   await repeatsItsRun();
 
-  await link(page, "Editor").click();
+  await link(page, "Workbench").click();
   await page.getByText(/ runs? · /).click();
   await page.getByRole("checkbox", { name: "Figure 8" }).check();
   await menu(page).selectOption("right");
@@ -109,12 +109,12 @@ test("a replica that saves and reports nothing is advised in the editor's words"
   expect(verdict).toMatch(/Not tested: restarts.*disk\.save.*Not tested: Raft's rules.*onShow/s);
   expect(verdict).not.toMatch(/--|RAFTARIUM|standard error/);
   expect(await violations(page)).toEqual([]);
-  await link(page, "See the report").click();
+  await link(page, "Report").click();
   await expect(page.locator("raft-report")).toContainText(
     /Not tested: restarts.*led when \(guessed/s,
   );
 
-  await link(page, "Editor").click();
+  await link(page, "Workbench").click();
   await write(page, quiet.replace("votes.add(from).size", "votes.size"));
   expect(await run(page)).toMatch(/Clues.*No replica ever led.*Are votes counted\?/s);
 });
@@ -129,6 +129,8 @@ for (const [name, verdict, tag] of [
     await choose(page, "Runs", "10");
     await menu(page).selectOption(name);
     expect(await run(page)).toMatch(verdict);
+    await expect(page.locator(".checklist .seed.chosen")).toHaveText(verdict);
+    await expect(page.locator(".cm-red")).toBeInViewport();
   });
 }
 
@@ -178,11 +180,11 @@ test("code that can't go on is told why and where, and other code runs after it"
   expect(await run(page)).toContain("1 of 1 run failed");
   await choose(page, "Replicas", "1");
   await choose(page, "Runs", "1000");
-  await button(page, "Run").click();
+  await button(page, "Run the tests").click();
   await page.getByText(/[1-9]\d* of 1000 runs/).waitFor();
   await button(page, "Stop").click();
   await expect(page.locator(".verdict")).toContainText(
-    /passed\s*You stopped before.*Choose three replicas.*Not tested: restarts/s,
+    /You stopped before.*Choose three replicas.*Not tested: restarts/s,
   );
 });
 
@@ -208,12 +210,12 @@ test("code outlives a reload, an example and a link, whose code waits to be run"
   await write(page, "// another");
   await menu(page).selectOption("My replica");
   await expect(editor(page)).toHaveText("// mine");
-  expect(page.workers()).toEqual([]);
+  await expect.poll(() => page.workers()).toEqual([]);
 });
 
 test("where no worker may start, the page says what it needs", async ({ page, complaints }) => {
   await underPolicy(page, "worker-src 'none'", "#own.write");
-  await button(page, "Run").click();
+  await button(page, "Run the tests").click();
   await expect(page.getByRole("alert")).toContainText("worker-src 'self'");
   complaints.splice(0);
 });
@@ -238,7 +240,7 @@ test("a module that cannot be fetched is reported, and the next run fetches it",
   await page.goto("./#own.write.right");
   await choose(page, "Runs", "1");
   await page.route("**/emscripten-module*.wasm", (route) => route.fulfill({ status: 503 }));
-  await button(page, "Run").click();
+  await button(page, "Run the tests").click();
   await expect(page.getByRole("alert")).toContainText(/could not be loaded: .* 503/);
   await page.unroute("**/emscripten-module*.wasm");
   expect(await run(page)).toContain("1 run passed");
@@ -385,7 +387,7 @@ test("axe finds nothing wrong, and a phone has room", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   for (const [fragment, colorScheme, name] of [
     ["#own", "light", "Choose logs"],
-    ["#own.write", "dark", "Run"],
+    ["#own.write", "dark", "Run the tests"],
   ] as const) {
     await page.emulateMedia({ colorScheme });
     await page.goto(`./${fragment}`);

@@ -1,13 +1,12 @@
-/** The seven stages in the editor: the ladder, its ticks, hints and solutions, and the ring. */
+/** The seven stages in the editor: the ladder, its ticks, hints and solutions. */
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { stageText } from "../../packaging/words.mjs";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import type { RaftReport } from "../../src/report/raft-report.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
-import { button, editor, link, menu, read, run, write } from "./editor.js";
+import { button, editor, link, menu, read, run, turnTo, write } from "./editor.js";
 
 const OWN_STORE = read("../../src/own/stages/store.js").replaceAll("store", "mine");
 
@@ -38,40 +37,34 @@ test("a newcomer passes the first stage, and takes the code and the tick along",
   await expect(link(page, "Stage 2: Elections")).toHaveAttribute("aria-current", "step");
 });
 
-test("a solution leaves the learner's code alone, earns a lesser tick, and plays on the ring", async ({
+test("a solution leaves the learner's code alone, earns a lesser tick, and shows its cluster", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.emulateMedia({ colorScheme: "dark" });
   await page.goto("./#own.stage.elections");
+  await turnTo(page, "Code");
   await expect(menu(page).locator("option:checked")).toHaveText("Solution: Store");
   await write(page, "// mine");
+  await turnTo(page, "Task");
   const hint = page.locator(".task .hints");
   await expect(hint).toBeHidden();
-  await page.getByText("Hint and solution").click();
+  await button(page, "Hint").click();
   await expect(hint).toContainText("term");
   await button(page, "Open this stage’s solution").click();
   await editor(page).press("Control+End");
   await page.keyboard.insertText("let changed;");
   expect(await run(page)).toMatch(/Stage 2 passed.*published solution.*Costs.*target/s);
+  expect(await violations(page)).toEqual([]);
+  await turnTo(page, "Task");
   await expect(link(page, "Stage 2: Elections, passed with the published solution")).toBeVisible();
   expect(await violations(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 
-  await link(page, "Watch on the ring").click();
-  const report = page.locator("raft-report");
-  await expect(report.locator(".source b")).toHaveText("Passed");
-  await page.getByRole("combobox", { name: "Speed" }).selectOption("5");
-  await expect(page.locator("raft-report-stage canvas")).toHaveAccessibleName(/leader/i);
-  await button(page, "Pause").click();
-  const cursorUs = () => report.evaluate((element) => (element as RaftReport).look.cursorUs);
-  const pausedUs = await cursorUs();
-  expect(await violations(page)).toEqual([]);
-  expect(await cursorUs()).toBe(pausedUs);
-  await button(page, "Play").click();
-  await expect.poll(cursorUs).toBeGreaterThan(pausedUs);
+  await turnTo(page, "Cluster");
+  await expect(page.getByRole("button", { name: /^n\d, leader/ })).toHaveCount(1);
 
-  await link(page, "Editor").click();
+  await turnTo(page, "Code");
   await menu(page).selectOption("My replica");
   await expect(editor(page)).toHaveText("// mine");
 });
@@ -85,7 +78,7 @@ test("a link keeps its stage, and an unknown stage is named", async ({ page, con
   await page.goto("./#own.stage.discs");
   await expect(page.getByRole("alert")).toContainText(/no stage “discs”.*snapshots/);
   await page.goto("./#own.write.puzzle-1");
-  await expect(page.locator(".task")).toHaveCount(0);
+  await expect(page.locator(".task .rules")).toHaveCount(0);
   await page.goto(address);
   await expect(page.getByRole("heading", { name: "Stage 5: Disk" })).toBeVisible();
 });
@@ -112,6 +105,13 @@ test("a stage works in a narrow sandboxed frame, which has no storage", async ({
   expect(await run(frame)).toContain("Stage 1 passed");
   await link(frame, "Go on to stage 2: Elections").click();
   await expect(link(frame, "Stage 1: Store, passed")).toBeVisible();
+  await turnTo(frame, "Cluster");
+  await button(frame, "Play").click();
+  await button(frame, "Write to n1").click();
+  await expect(frame.locator("raft-bench-cluster .card")).toHaveText("You: ✓ k0=7");
+  await button(frame, "Keep as a test").click();
+  await expect(frame.locator(".kept.passed")).toHaveText("Write 7 to n1");
+  await turnTo(frame, "Code");
   await expect(editor(frame)).toContainText("const mine");
   await expect(frame.getByRole("alert")).toContainText("does not keep your code");
   expect(complaints.splice(0).filter((text) => !text.includes("favicon"))).toEqual([]);
@@ -131,7 +131,7 @@ test("a lesson ends with its stage, but not in another page", async ({ page }) =
     await expect(stageLink).toHaveAttribute("href", `#own.stage.${stage}`);
   }
   await stageLink.click();
-  await link(page, "lesson 2").click();
+  await link(page, "Lesson 2").click();
   await expect(page.locator("raft-guide")).toContainText("Lesson 2");
 
   await page.locator("raft-cluster").evaluate((element) => {

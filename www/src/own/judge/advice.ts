@@ -50,11 +50,13 @@ export function findingInOwnWords(
  * Rewrites the run's failure so that it states the cause of the crash, and removes the judge's
  * advice. The judge itself knows only that a replica ended.
  */
-export function withCrash(run: Run, { kind, message, lines: [line] }: Crash): Run {
+export function withCrash(run: Run, crash: Crash | undefined): Run {
   const { failure } = run;
-  if (!failure) {
+  if (failure?.kind !== "ended" || !crash) {
     return run;
   }
+  const { kind, message, lines } = crash;
+  const [line] = lines;
   const node = failure.node ?? "";
   const { title, reason } = {
     syntax: { title: words.syntax_error, reason: plainly(message) },

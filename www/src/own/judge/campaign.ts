@@ -1,12 +1,13 @@
 /**
- * Runs one replica's code through its stage's named tests, if it has a stage, and then with many
- * seeds, counting from 1. Provides the run to display.
+ * Runs one replica's code through its stage's named tests and the user's kept tests, and then with
+ * many seeds, counting from 1. It keeps only the verdicts: a run is made again when it is shown.
  */
 import words from "../../../../src/text/en/own.json" with { type: "json" };
-import type { Run } from "../../report/run.js";
+import type { Run, TestResult } from "../../report/run.js";
 import { findingInOwnWords, withCrash } from "./advice.js";
-import type { Checklist, Crash, Evidence, Settings, Summary } from "./protocol.js";
-import { runReplicas, runTests, sumUp } from "./workers.js";
+import type { Plan, Replay } from "./plan.js";
+import type { Checklist, Evidence, RunResult, Settings, Summary } from "./protocol.js";
+import { replayRun, runReplicas, runTests, sumUp } from "./workers.js";
 
 /**
  * A campaign (a series of runs with different seeds) stops after this many failures. More would add
@@ -15,114 +16,145 @@ import { runReplicas, runTests, sumUp } from "./workers.js";
 const FAILURES_MAX = 5;
 const WORKERS_MAX = 6;
 
-export interface Result {
-  readonly run: Run;
-  readonly crash: Crash | undefined;
+/** The verdicts of a campaign so far, as data that survives a reload. */
+export interface Results {
+  /** The results of the named tests, as soon as the first has finished. */
+  checklist?: Checklist;
+  /** The results of the kept tests, by their IDs. */
+  readonly kept: Record<string, TestResult["status"]>;
+  /**
+   * The results of the finished seeds, from seed 1 up to the first that is still running. Later
+   * results are held back, so that the outcome does not depend on which worker is faster. A plain
+   * failure needs neither more runs nor shrinking: it is a crash, or occurs at startup.
+   */
+  readonly tried: { seed: number; failure?: string; isPlain?: boolean; shrunk?: unknown }[];
+  /** The number of runs that neither passed nor failed, such as those with too many answers to check. */
+  undecided: number;
+  /** The judge's reason for the first undecided run that has one. */
+  whyUndecided?: string | undefined;
+  /** The findings and the costs, if all runs in `tried` passed. */
+  summary?: Summary;
 }
 
 export class Campaign {
   readonly code: string;
   readonly settings: Settings;
-  /**
-   * The results of the finished seeds, from seed 1 up to the first that is still running. Later
-   * results are held back, so that the outcome does not depend on which worker is faster.
-   */
-  readonly tried: { seed: number; failure?: string }[] = [];
-  /**
-   * The number of runs that neither passed nor failed, for example because they had too many
-   * answers to check.
-   */
-  undecided = 0;
-  /** The judge's reason for the first undecided run that has one. */
-  whyUndecided: string | undefined;
-  /** The results of the named tests, as soon as the first has finished. */
-  checklist: Checklist | undefined;
-  readonly failedTests: Result[] = [];
+  readonly results: Results;
 
-  readonly #name: string;
-  readonly #results = new Map<number, Result | undefined>();
-  readonly #shrunk = new Set<number>();
-  readonly #evidence = new Map<number, Evidence>();
-  /** The findings and the costs. They are empty unless all runs in `tried` passed. */
-  #summary: Summary = { findings: [], costs: [] };
+  readonly #finished = new Map<number, RunResult>();
+  readonly #evidence: Evidence[] = [];
 
-  constructor(name: string, code: string, settings: Settings) {
-    this.#name = name;
+  constructor(
+    code: string,
+    settings: Settings,
+    results: Results = { kept: {}, tried: [], undecided: 0 },
+  ) {
     this.code = code;
     this.settings = settings;
+    this.results = results;
   }
 
-  get failed(): number[] {
-    return this.tried.filter(({ failure }) => failure !== undefined).map(({ seed }) => seed);
+  get failedSeeds(): number[] {
+    return this.results.tried
+      .filter(({ failure }) => failure !== undefined)
+      .map(({ seed }) => seed);
+  }
+
+  get failedTest(): TestResult | undefined {
+    return this.results.checklist?.rows.find(({ status }) => status === "failed");
   }
 
   /** True if all of the requested runs have finished and passed. */
   get hasPassed(): boolean {
-    const { tried, failed, undecided, settings } = this;
-    return tried.length === settings.runs && failed.length === 0 && undecided === 0;
+    const { tried, undecided } = this.results;
+    return tried.length === this.settings.runs && this.failedSeeds.length === 0 && undecided === 0;
   }
 
-  /** Runs the named tests, and then the seeds unless a test has failed. */
-  async run(signal: AbortSignal, progress: () => void): Promise<void> {
+  /**
+   * Runs the named and the kept tests, and then the seeds unless a named test has failed. A kept
+   * test holds nothing up, since its faults may be beyond the stage.
+   */
+  async run(
+    kept: readonly { id: string; plan: Plan }[],
+    signal: AbortSignal,
+    progress: () => void,
+  ): Promise<void> {
+    const { code, results } = this;
     const { stage } = this.settings;
+    let hangs = false;
     if (stage) {
-      const tests = runTests({ code: this.code, stage }, signal, ({ checklist, run, crash }) => {
-        this.checklist = checklist;
-        if (run !== undefined) {
-          this.failedTests.push(this.#resultOf(JSON.parse(run), crash));
-        }
+      const tests = runTests({ code, stage }, signal, ({ checklist, crash }) => {
+        results.checklist = checklist;
+        hangs ||= crash?.kind === "endless";
         progress();
       });
       await unlessStopped(tests, signal);
     }
-    if (this.failedTests.length === 0) {
+    for (const { id, plan } of kept) {
+      // Each further test would wait for the same endless loop.
+      const replay: Replay | undefined = hangs
+        ? undefined
+        : await unlessStopped(replayRun(code, plan, signal), signal);
+      if (replay) {
+        results.kept[id] = statusOf(replay);
+        hangs = replay.crash?.kind === "endless";
+        progress();
+      }
+    }
+    if (!this.failedTest) {
       await this.#runSeeds(signal, progress);
     }
   }
 
+  /** Returns the plan for a seed. A failing run is shrunk first, unless it is plain or `signal` aborts. */
+  async planOf(seed: number, signal: AbortSignal): Promise<Plan> {
+    const { code, settings } = this;
+    const tried = this.results.tried[seed - 1];
+    if (tried?.failure !== undefined && !tried.isPlain && !tried.shrunk) {
+      const shrinking = runReplicas({ code, seed, settings, wanted: "shrunk" }, signal);
+      tried.shrunk = (await unlessStopped(shrinking, signal))?.shrunk;
+    }
+    return { ...seedPlan(settings, seed), shrunk: tried?.shrunk };
+  }
+
+  /** Returns the run of one of the seeds with the results of all, for the report. */
+  reportOf(run: Run, plan: Plan): Run {
+    const { tried, summary } = this.results;
+    const campaign = tried.map(({ seed, failure }) => (failure ? { seed, failure } : { seed }));
+    const notes = plan.shrunk ? [...run.notes, words.shrunk] : run.notes;
+    return { ...run, notes, campaign, findings: [], ...summary };
+  }
+
   /**
-   * Runs until all seeds are tried, `FAILURES_MAX` runs have failed, one run crashes or fails at
-   * startup, or `signal` aborts. Then computes the findings and the costs if all finished runs
-   * passed.
+   * Runs until all seeds are tried, `FAILURES_MAX` runs have failed, one failure is plain, or
+   * `signal` aborts. Then computes the findings and the costs if all finished runs passed.
    */
   async #runSeeds(signal: AbortSignal, progress: () => void): Promise<void> {
+    const { code, settings, results } = this;
     let next = 1;
     let isOver = false;
     const work = async () => {
-      while (next <= this.settings.runs && !isOver) {
+      while (next <= settings.runs && !isOver) {
         const seed = next++;
-        this.#results.set(seed, await this.#request(seed, seed === 1 ? "run" : "verdict", signal));
+        this.#finished.set(
+          seed,
+          await runReplicas({ code, seed, settings, wanted: "verdict" }, signal),
+        );
         isOver ||= this.#count();
         progress();
       }
     };
     const length = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
     await unlessStopped(Promise.all(Array.from({ length }, work)), signal);
-    const evidence = this.tried.flatMap(({ seed }) => this.#evidence.get(seed) ?? []);
-    if (evidence.length > 0 && this.failed.length === 0 && this.undecided === 0) {
+    this.#finished.clear();
+    const evidence = this.#evidence;
+    if (evidence.length > 0 && this.failedSeeds.length === 0 && results.undecided === 0) {
       const { findings, costs } = await sumUp(evidence);
-      const reworded = findings.map((row) => findingInOwnWords(row, this.settings, evidence));
-      this.#summary = { findings: reworded, costs };
+      results.summary = {
+        findings: findings.map((row) => findingInOwnWords(row, settings, evidence)),
+        costs,
+      };
     }
-  }
-
-  /**
-   * Returns the run of a seed, with the campaign's results added. A failing run is shrunk first,
-   * unless the failure is a crash or occurs at startup, or `signal` aborts.
-   */
-  async show(seed: number, signal: AbortSignal): Promise<Result | undefined> {
-    let result =
-      this.#results.get(seed) ?? (await unlessStopped(this.#request(seed, "run", signal), signal));
-    if (result?.run.failure && !isPlain(result) && !this.#shrunk.has(seed)) {
-      const shrunk = await unlessStopped(this.#request(seed, "shrunk", signal), signal);
-      if (shrunk) {
-        result = shrunk;
-        this.#results.set(seed, shrunk);
-        this.#shrunk.add(seed);
-      }
-    }
-    const ofAll = { campaign: [...this.tried], ...this.#summary };
-    return result && { ...result, run: { ...result.run, ...ofAll } };
   }
 
   /**
@@ -130,49 +162,31 @@ export class Campaign {
    * stop early.
    */
   #count(): boolean {
-    for (let seed = this.tried.length + 1; this.#results.has(seed); seed++) {
-      const result = this.#results.get(seed);
-      const failure = result?.run.failure;
-      this.tried.push(failure ? { seed, failure: failure.title } : { seed });
-      this.undecided += Number(!failure && result?.run.undecided === true);
-      this.whyUndecided ??= result?.run.why_undecided;
-      if (failure && (isPlain(result) || this.failed.length === FAILURES_MAX)) {
+    const { results } = this;
+    for (let seed = results.tried.length + 1; this.#finished.has(seed); seed++) {
+      const { run: json, crash, evidence } = this.#finished.get(seed) as RunResult;
+      const run = json === undefined ? undefined : withCrash(JSON.parse(json), crash);
+      const failure = run?.failure;
+      const isPlain = failure?.kind === "ended" || failure?.is_at_start === true;
+      this.#evidence.push(...(evidence ? [evidence] : []));
+      results.tried.push(failure ? { seed, failure: failure.title, isPlain } : { seed });
+      results.undecided += Number(!failure && run?.undecided === true);
+      results.whyUndecided ??= run?.why_undecided;
+      if (isPlain || this.failedSeeds.length === FAILURES_MAX) {
         return true;
       }
     }
     return false;
   }
-
-  async #request(seed: number, wanted: "verdict" | "run" | "shrunk", signal: AbortSignal) {
-    const { code, settings } = this;
-    const done = await runReplicas({ code, seed, settings, wanted }, signal);
-    if (done.evidence) {
-      this.#evidence.set(seed, done.evidence);
-    }
-    if (done.run === undefined) {
-      return undefined;
-    }
-    const judged: Run = JSON.parse(done.run);
-    const notes = [...judged.notes];
-    if (judged.failure && wanted === "shrunk") {
-      notes.push(words.shrunk);
-    }
-    return this.#resultOf({ ...judged, notes }, done.crash);
-  }
-
-  #resultOf(judged: Run, lastCrash: Crash | undefined): Result {
-    const run = { ...judged, source: this.#name };
-    const crash = run.failure?.kind === "ended" ? lastCrash : undefined;
-    return { run: crash ? withCrash(run, crash) : run, crash };
-  }
 }
 
-/**
- * True if a failure can be understood without more runs or shrinking: it is a crash, or occurs at
- * startup.
- */
-function isPlain({ run, crash }: Result): boolean {
-  return crash !== undefined || run.failure?.is_at_start === true;
+export function seedPlan({ stage, nodes, faults }: Settings, seed: number): Plan {
+  return stage ? { stage, seed } : { seed, nodes, faults };
+}
+
+/** Returns the result of a kept test. It is not reached if one of its actions was impossible. */
+export function statusOf({ run, missed }: Replay): TestResult["status"] {
+  return run.failure ? "failed" : missed > 0 || run.undecided ? "not_reached" : "passed";
 }
 
 function unlessStopped<T>(work: Promise<T>, signal: AbortSignal): Promise<T | undefined> {

@@ -60,14 +60,18 @@ export interface RunRequest {
   readonly seed: number;
   readonly settings: Settings;
   /**
-   * The result to return. `run` returns the full run. `verdict` does the same, but returns only the
-   * statistics if the run passes. `shrunk` returns the full run, minimised if it fails.
+   * The result to return. `verdict` returns the full run if it fails, and otherwise its statistics.
+   * `shrunk` minimises a failing run.
    */
-  readonly wanted: "verdict" | "run" | "shrunk";
+  readonly wanted: "verdict" | "shrunk";
 }
 
 export interface TestRequest {
   readonly code: string;
+  readonly stage: Stage;
+}
+
+export interface NamedTest extends Pick<TestResult, "name" | "claim" | "rule"> {
   readonly stage: Stage;
 }
 
@@ -81,8 +85,6 @@ export interface Checklist {
 /** The worker's report after each named test. */
 export interface TestProgress {
   readonly checklist: Checklist;
-  /** The test's run as JSON, if the test failed. */
-  readonly run: string | undefined;
   readonly crash: Crash | undefined;
 }
 
@@ -105,5 +107,7 @@ export interface RunResult {
   /** The run, as JSON. */
   readonly run: string | undefined;
   readonly evidence: Evidence | undefined;
+  /** The reduced settings of a run that was shrunk. */
+  readonly shrunk: unknown;
   readonly crash: Crash | undefined;
 }

@@ -5,6 +5,8 @@
  * the same in every browser.
  */
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from "quickjs-emscripten-core";
+import type { Exchange } from "../trace/protocol.js";
+import tracer from "../trace/tracer.js?raw";
 import type { Crash } from "./protocol.js";
 import runtime from "./runtime.js?raw";
 import type { CallCounter } from "./watchdog.js";
@@ -24,6 +26,9 @@ const INPUT_MS_MAX = 10_000;
  */
 const STACK_BYTES_MAX = 48 * 1024;
 
+/** A run's exchanges are kept up to this many characters. */
+const EXCHANGES_LENGTH_MAX = 30_000_000;
+
 class Crashed extends Error {
   readonly crash: Crash;
 
@@ -41,9 +46,17 @@ class Replica {
   #asked = 0;
   #sinceMs = 0;
 
-  constructor(interpreter: QuickJSWASMModule) {
+  constructor(interpreter: QuickJSWASMModule, isTraced: boolean) {
     this.#context = interpreter.newContext();
     this.#door = this.#context.evalCode(runtime, "runtime.js", { type: "global" }).unwrap();
+    if (isTraced) {
+      const context = this.#context;
+      const wrap = context.evalCode(tracer, "tracer.js", { type: "global" }).unwrap();
+      this.#door = this.#door.consume((plain) =>
+        context.callFunction(wrap, context.undefined, plain).unwrap(),
+      );
+      wrap.dispose();
+    }
     this.#context.runtime.setMaxStackSize(STACK_BYTES_MAX);
     this.#context.runtime.setInterruptHandler(() => {
       this.#asked += performance.now() - this.#sinceMs > INPUT_MS_MAX ? ASKED_MAX : 1;
@@ -126,12 +139,15 @@ export class Replicas {
    * discarded without freeing its objects.
    */
   isTorn = false;
+  /** If this is a list, each input and its output are added to it. */
+  exchanges: Exchange[] | undefined;
 
   readonly #interpreter: QuickJSWASMModule;
   readonly #code: string;
   readonly #calls: CallCounter;
   readonly #living = new Map<number, Replica>();
   readonly #disks = new Map<number, string>();
+  #exchangesLength = 0;
 
   constructor(interpreter: QuickJSWASMModule, code: string, calls: CallCounter) {
     this.#interpreter = interpreter;
@@ -174,13 +190,41 @@ export class Replicas {
    * the line is then `init`. After a crash, the output ends with the line `!`, which tells the
    * judge that the replica has ended.
    */
-  answer(node: number, line: string): string {
+  answer(node: number, input: string): string {
+    const disk = this.#living.has(node) ? undefined : (this.#disks.get(node) ?? "");
+    const output = this.#answer(node, input, disk, false);
+    this.#exchangesLength += input.length + output.length + (disk?.length ?? 0);
+    if (this.#exchangesLength <= EXCHANGES_LENGTH_MAX) {
+      this.exchanges?.push({ node, input, output, disk });
+    }
+    return output;
+  }
+
+  /** Gives instrumented code an earlier input. With options for `tracer.js`, also returns a `Trace` as JSON. */
+  repeat({ node, input, disk }: Exchange, options: { watchesState: boolean } | undefined) {
+    const output = this.#answer(node, input, disk, true, options);
+    return {
+      output,
+      trace: options && this.#guard(() => this.#living.get(node)?.call("recorded")),
+    };
+  }
+
+  #answer(
+    node: number,
+    line: string,
+    disk: string | undefined,
+    isTraced: boolean,
+    options?: object,
+  ): string {
     let replica = this.#living.get(node);
     const said = this.#guard(() => {
-      if (!replica) {
-        replica = new Replica(this.#interpreter);
-        this.#living.set(node, replica);
-        replica.begin(this.#code, line, this.#disks.get(node) ?? "");
+      replica ??= new Replica(this.#interpreter, isTraced);
+      this.#living.set(node, replica);
+      if (options) {
+        replica.call("record", JSON.stringify(options));
+      }
+      if (disk !== undefined) {
+        replica.begin(this.#code, line, disk);
       }
       return replica.answer(line);
     });

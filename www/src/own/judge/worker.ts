@@ -5,10 +5,21 @@ import {
   newVariant,
   type QuickJSWASMModule,
 } from "quickjs-emscripten-core";
-import init, { Logs, NamedTests, judge as runJudged, summary } from "../../../pkg/judge.js";
+import init, {
+  allTests,
+  Logs,
+  NamedTests,
+  replay,
+  judge as runJudged,
+  summary,
+} from "../../../pkg/judge.js";
 import { serve } from "../../jobs/serve.js";
+import type { Trace, TraceRequest } from "../trace/protocol.js";
+import { retrace } from "../trace/retrace.js";
+import type { Plan, Replay } from "./plan.js";
 import type {
   Evidence,
+  NamedTest,
   ReadRequest,
   RunRequest,
   RunResult,
@@ -27,14 +38,23 @@ const MEMORY = { initial: 256, maximum: 4096 };
 
 interface Modules {
   readonly judge: WebAssembly.Module;
-  /** Only the jobs `run` and `test` need the interpreter. */
+  /** Only the jobs that run code need the interpreter. */
   readonly interpreter?: WebAssembly.Module;
 }
 
 let interpreter: WebAssembly.Module | undefined;
 let quickJs: QuickJSWASMModule | undefined;
 
-const JOBS = { load, read, run: runReplicas, test: runTests, sumUp };
+const JOBS = {
+  load,
+  read,
+  run: runReplicas,
+  test: runTests,
+  replay: replayRun,
+  trace,
+  listTests,
+  sumUp,
+};
 export type JudgeJobs = typeof JOBS;
 serve(JOBS);
 
@@ -51,9 +71,14 @@ async function runReplicas(
   const { result, crash } = await withReplicas(code, new CallCounter(watch, report), (replicas) =>
     runJudged(replicas, seed, nodes, faults.join(), stage, wanted),
   );
-  const { run, evidence } = result ?? {};
+  const { run, evidence, shrunk } = result ?? {};
   result?.free();
-  return { run, crash, evidence: evidence === undefined ? undefined : JSON.parse(evidence) };
+  return {
+    run,
+    crash,
+    evidence: evidence && JSON.parse(evidence),
+    shrunk: shrunk && JSON.parse(shrunk),
+  };
 }
 
 async function runTests(
@@ -63,13 +88,40 @@ async function runTests(
   const calls = new CallCounter(watch, report);
   const tests = new NamedTests(stage);
   while (tests.remaining() > 0) {
-    const { result, crash } = await withReplicas(code, calls, (replicas) =>
-      tests.runNext(replicas),
-    );
+    const { crash } = await withReplicas(code, calls, (replicas) => tests.runNext(replicas));
     const checklist = { rows: JSON.parse(tests.rows()), remaining: tests.remaining() };
-    report({ checklist, run: result, crash });
+    report({ checklist, crash });
   }
   tests.free();
+}
+
+function listTests(): NamedTest[] {
+  return JSON.parse(allTests());
+}
+
+async function replayRun(
+  { code, plan, watch }: { code: string; plan: Plan; watch: Watch },
+  report: (pulse: Pulse) => void,
+): Promise<Replay> {
+  const { result, crash } = await withReplicas(code, new CallCounter(watch, report), (replicas) => {
+    replicas.exchanges = [];
+    return { ...JSON.parse(replay(replicas, JSON.stringify(plan))), exchanges: replicas.exchanges };
+  });
+  return { ...result, crash: result.run.failure?.kind === "ended" ? crash : undefined };
+}
+
+async function trace(
+  request: TraceRequest & { watch: Watch },
+  report: (pulse: Pulse) => void,
+): Promise<Trace[]> {
+  const { code, exchanges, skipped, watch } = request;
+  const calls = new CallCounter(watch, report);
+  const attempt = async (watchesState: boolean) =>
+    (await withReplicas(code, calls, (replicas) => retrace(replicas, request, watchesState)))
+      .result;
+  const traces = await attempt(true);
+  // An `onShow` with side effects can't be called between statements. The lines are found without it.
+  return traces.length < exchanges.length - skipped ? attempt(false) : traces;
 }
 
 /** Calls `judge` with replicas that run the code. Returns its result, and their crash if any. */

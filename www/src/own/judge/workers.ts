@@ -5,9 +5,13 @@ import type { WorkerScript } from "../../jobs/start.js";
 import { say } from "../../text/say.js";
 import { compile } from "../../wasm/compile.js";
 import { errorText } from "../../wasm/errors.js";
+import type { Trace, TraceRequest } from "../trace/protocol.js";
+import { withCrash } from "./advice.js";
 import { fetchModule, type ModuleName } from "./module-source.js";
+import type { Plan, Replay } from "./plan.js";
 import type {
   Evidence,
+  NamedTest,
   ReadRequest,
   RunRequest,
   RunResult,
@@ -77,6 +81,27 @@ export function runTests(
         onTest(progress);
       }
     }),
+  );
+}
+
+/** Returns the named tests of all stages. No code runs for this. */
+export function listTests(): Promise<NamedTest[]> {
+  const worker = new JobWorker(READER);
+  return worker.run("listTests", undefined).finally(() => worker.stop());
+}
+
+/** Makes the run of a plan, and returns it with all inputs and outputs. The signal ends the worker. */
+export async function replayRun(code: string, plan: Plan, signal: AbortSignal): Promise<Replay> {
+  const replay = await inWatchedWorker(signal, (worker, watch, onPulse) =>
+    worker.run("replay", { code, plan, watch }, onPulse),
+  );
+  return { ...replay, run: withCrash(replay.run, replay.crash) };
+}
+
+/** Returns the traces of some of a replica's steps. The signal ends the worker. */
+export function traceSteps(request: TraceRequest, signal: AbortSignal): Promise<Trace[]> {
+  return inWatchedWorker(signal, (worker, watch, onPulse) =>
+    worker.run("trace", { ...request, watch }, onPulse),
   );
 }
 

@@ -8,7 +8,7 @@ import { solutionOf, solvedBy } from "./solutions.js";
 
 export interface Example {
   readonly name: string;
-  readonly about: string;
+  readonly about?: string;
   readonly code: string;
   readonly hints: readonly string[];
 }
@@ -22,7 +22,7 @@ function puzzle(name: string, place: string, fault: string, hints: string[]): Ex
 
 /** The examples, by the names that addresses use. These names must not change. */
 export const EXAMPLES = {
-  skeleton: { name: words.skeleton, about: words.skeleton_about, code: skeleton, hints: [] },
+  skeleton: { name: words.skeleton, code: skeleton, hints: [] },
   "puzzle-1": puzzle(
     words.puzzle_1,
     "  else propose(",
@@ -58,7 +58,6 @@ export function exampleOf(id: string | undefined): Example | undefined {
     const name = stageWords[stage];
     return {
       name: say(stageWords.solution, { name }),
-      about: say(stageWords.solution_about, { name }),
       code: solutionOf(stage),
       hints: [],
     };

@@ -1,4 +1,4 @@
-// Each replica runs this code. "Functions that you call", on this page, lists what it can use.
+// Each replica runs this code. "Functions", beside the task, lists what it can use.
 const store = new Map();
 
 // Handles a message from a client, such as "c1". In later stages, replicas send messages too.

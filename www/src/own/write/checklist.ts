@@ -1,80 +1,167 @@
-/** The results of a stage's named tests. */
-import { css, html, nothing } from "lit";
-import { keyed } from "lit/directives/keyed.js";
-import words from "../../../../src/text/en/stages.json" with { type: "json" };
-import type { TestResult } from "../../report/run.js";
+/** The list of the named tests, the kept tests and the random runs, with their results. A row shows its run. */
+import { html, nothing } from "lit";
+import words from "../../../../src/text/en/bench.json" with { type: "json" };
+import ownWords from "../../../../src/text/en/own.json" with { type: "json" };
+import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
+import { withCode } from "../../report/code-spans.js";
 import { sentenceCase } from "../../text/names.js";
-import { say } from "../../text/say.js";
-import type { Campaign, Result } from "../judge/campaign.js";
+import { counted, say } from "../../text/say.js";
+import { itemAfter } from "../../ui/keys.js";
+import type { Bench } from "../bench/bench.js";
+import { binIcon, crossIcon, dashIcon, tickIcon } from "../bench/icons.js";
+import type { Settings } from "../judge/protocol.js";
 
 const SIGNS = {
-  passed: ["✓", words.test_passed],
-  failed: ["✗", words.test_failed],
-  not_reached: ["–", words.test_not_reached],
+  passed: [tickIcon, stageWords.test_passed],
+  failed: [crossIcon, stageWords.test_failed],
+  not_reached: [dashIcon, stageWords.test_not_reached],
+  waiting: [nothing, words.not_run],
 } as const;
 
-export const checklistStyle = css`
-  .checklist {
-    scroll-margin-block-start: 8rem;
-  }
-  .checklist ol {
-    display: grid;
-    gap: 0.375rem;
-    font-size: 0.9375rem;
-  }
-  .checklist li {
-    display: grid;
-    grid-template-columns: 1.5rem minmax(0, 1fr);
-  }
-  .checklist .sign {
-    color: var(--_mood, var(--_muted));
-    font-weight: 700;
-  }
-  .checklist button.link {
-    display: block;
-    min-height: 1.5rem;
-    font: inherit;
-    white-space: normal;
-  }
-  .checklist button[aria-current="true"] {
-    font-weight: 700;
-  }
-  .checklist small {
-    grid-column: 2;
-  }
-`;
+interface Row {
+  readonly kind: "named" | "kept" | "random" | "seed";
+  readonly id: string;
+  readonly title: string;
+  readonly status: keyof typeof SIGNS;
+  readonly isOld: boolean;
+  /** A note that is always shown, and a text that is shown while the row is chosen. */
+  readonly note?: string | undefined;
+  readonly about?: string | undefined;
+  show(): Promise<unknown>;
+}
 
-/** Renders the results so far. A failed test is a button, which calls `show` with its failure. */
+/** Renders the list. While `isLocked`, no row runs the code. `choose` gets the function that shows a row's run. */
 export function checklist(
-  campaign: Campaign | undefined,
-  shown: Result | undefined,
-  show: (failure: Result) => void,
+  bench: Bench,
+  settings: Settings,
+  isLocked: boolean,
+  choose: (show: Row["show"]) => void,
 ) {
-  if (!campaign?.checklist) {
-    return nothing;
-  }
-  const { rows, remaining } = campaign.checklist;
-  const row = ({ name, claim, status, reason }: TestResult) => {
-    const [sign, label] = SIGNS[status];
-    const failure = campaign.failedTests.find(({ run }) => run.test?.name === name);
-    return html`<li class=${status}>
-      <span class="sign" role="img" aria-label=${label}>${sign}</span>
+  const rows = [...namedRows(bench), ...keptRows(bench, settings), ...randomRows(bench, settings)];
+  const chosen = rows.findLast(({ id }) => id === bench.player.choice?.row?.id);
+  const counting = rows.filter(({ kind }) => kind !== "seed");
+  const [passed, all] = [
+    counting.filter(({ status }) => status === "passed").length,
+    counting.length,
+  ];
+  const score =
+    passed === all ? say(words.all_pass, { all }) : say(words.some_pass, { passed, all });
+  const item = (row: Row) => {
+    const { kind, id, title, status, isOld, note, about } = row;
+    const [icon, label] = SIGNS[status];
+    const [isChosen, isDoomed] = [row === chosen, bench.doomed === id];
+    return html`<li class="${kind} ${status} ${isOld ? "old" : ""} ${isChosen ? "chosen" : ""}">
+      <button class="choose" aria-current=${isChosen} aria-description=${isOld && status !== "waiting" ? `${label}, ${words.older_results}` : label}
+        tabindex=${row === (chosen ?? rows[0]) ? 0 : -1} aria-disabled=${isLocked} @click=${() => isLocked || choose(row.show)}>
+        <span class="sign ${status === "failed" ? "cross" : ""}" title=${label} aria-hidden="true">${icon}</span>${title}
+      </button>
       ${
-        failure
-          ? html`<button class="link" aria-current=${failure === shown} @click=${() => show(failure)}>${sentenceCase(claim)}</button>`
-          : html`<span>${sentenceCase(claim)}</span>`
+        kind === "kept"
+          ? html`<button class="plain remove" aria-label=${isDoomed ? words.really_remove : say(words.remove_test, { name: title })}
+              @click=${() => bench.remove(id)} @blur=${() => bench.remove(undefined)}>${binIcon}</button>`
+          : nothing
       }
-      ${reason && html`<small class="muted">${say(words.not_reached_because, { reason })}</small>`}
+      ${note || isDoomed ? html`<small>${isDoomed ? words.really_remove : note}</small>` : nothing}
+      ${about && isChosen ? html`<small>${withCode(about)}</small>` : nothing}
     </li>`;
   };
-  const passed = rows.filter(({ status }) => status === "passed").length;
-  const all = rows.length + remaining;
-  // Beneath a verdict, a list that has only passes is folded.
-  return keyed(
-    campaign,
-    html`<details class="checklist ${remaining === 0 ? "complete" : ""}" ?open=${!shown || passed < all}>
-      <summary>${say(words.tests_passed, { passed, all })}</summary>
-      <ol>${rows.map(row)}</ol>
-    </details>`,
+  return html`<section class="checklist" aria-labelledby="tests">
+    <header>
+      <h3 id="tests" tabindex="-1">${words.tests}</h3>
+      <span class="muted score" aria-live=${bench.work ? "off" : "polite"}>${bench.campaign && (bench.isCurrent ? score : words.older_results)}</span>
+    </header>
+    <ol @keydown=${moveFocus}>${rows.map(item)}</ol>
+  </section>`;
+}
+
+/** The list is one stop of the Tab key. The arrow keys move within it. */
+function moveFocus(event: KeyboardEvent): void {
+  const buttons = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(".choose")];
+  const next = itemAfter(
+    event.key,
+    buttons,
+    buttons.indexOf(event.target as HTMLElement),
+    "column",
   );
+  if (next) {
+    event.preventDefault();
+    next.focus();
+  }
+}
+
+function namedRows(bench: Bench): Row[] {
+  const results = bench.campaign?.results.checklist?.rows ?? [];
+  return bench.tests.map((test, place) => {
+    const { status = "waiting", reason } = results[place] ?? {};
+    const isRepeated = reason === results[place - 1]?.reason;
+    return {
+      kind: "named",
+      id: test.name,
+      title: sentenceCase(test.claim),
+      status,
+      isOld: !bench.isCurrent,
+      note: reason && !isRepeated ? say(stageWords.not_reached_because, { reason }) : undefined,
+      // Code that cannot start has broken no rule.
+      about: bench.player.failure?.is_at_start ? undefined : test.rule,
+      show: () => bench.showTest(test),
+    };
+  });
+}
+
+function keptRows(bench: Bench, { stage }: Settings): Row[] {
+  return bench.kept.of(stage).map((test) => {
+    const { status = "waiting", code } = bench.resultOf(test);
+    const note =
+      status === "not_reached"
+        ? say(stageWords.not_reached_because, { reason: words.action_missed })
+        : undefined;
+    return {
+      ...test,
+      kind: "kept",
+      status,
+      note,
+      isOld: code !== bench.player.code,
+      show: () => bench.showKept(test),
+    };
+  });
+}
+
+function randomRows(bench: Bench, { runs }: Settings): Row[] {
+  const { campaign, work } = bench;
+  const { tried = [], undecided = 0 } = campaign?.results ?? {};
+  const failed = campaign?.failedSeeds ?? [];
+  const row = (seed: number) => ({
+    id: `seed ${seed}`,
+    isOld: !bench.isCurrent,
+    show: () => bench.showSeed(seed),
+  });
+  const progress = say(ownWords.progress, {
+    done: tried.length,
+    all: campaign?.settings.runs ?? runs,
+    failed: failed.length,
+  });
+  return [
+    {
+      ...row(failed[0] ?? 1),
+      kind: "random",
+      title: counted(words.random_runs, runs),
+      status:
+        failed.length > 0
+          ? "failed"
+          : campaign?.hasPassed
+            ? "passed"
+            : undecided > 0
+              ? "not_reached"
+              : "waiting",
+      note: !work && tried.length > 0 && !campaign?.hasPassed ? progress : undefined,
+    },
+    ...failed.map(
+      (seed): Row => ({
+        ...row(seed),
+        kind: "seed",
+        status: "failed",
+        title: say(words.failed_seed, { seed, failure: tried[seed - 1]?.failure ?? "" }),
+      }),
+    ),
+  ];
 }

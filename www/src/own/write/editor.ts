@@ -9,21 +9,21 @@ import {
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { javascript, javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
-import { setDiagnostics } from "@codemirror/lint";
 import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
 import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import words from "../../../../src/text/en/own.json" with { type: "json" };
+import { type Marks, mainLineOf, setMarks, stepMarks } from "./marks.js";
 import { GIVEN } from "./reference.js";
 
 const theme = EditorView.theme({
-  "&": { height: "100%", fontSize: "0.875rem" },
+  "&": { height: "100%", fontSize: "0.8125rem" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--_mono)", lineHeight: "1.55" },
-  ".cm-content": { caretColor: "var(--_ink)", paddingBlock: "0.75rem" },
+  ".cm-content": { caretColor: "var(--_ink)", paddingBlock: "0.25rem" },
   ".cm-gutters": { background: "var(--_ground)", color: "var(--_muted)", border: "none" },
-  ".cm-lineNumbers .cm-gutterElement": { paddingInline: "0.75rem" },
+  ".cm-lineNumbers .cm-gutterElement": { paddingInline: "1rem 0.75rem" },
   ".cm-activeLine": { background: "none" },
   "&.cm-focused .cm-activeLine, .cm-selectionMatch": { background: "var(--_tint)" },
   ".cm-panels, .cm-tooltip, .cm-button, .cm-textfield": {
@@ -33,7 +33,6 @@ const theme = EditorView.theme({
   },
   ".cm-panels": { zIndex: "2" },
   ".cm-panel.cm-search label": { fontSize: "inherit" },
-  ".cm-lintRange-error": { backgroundColor: "color-mix(in srgb, var(--_danger) 10%, transparent)" },
   ".tok-keyword": { color: "var(--_accent)" },
   ".tok-comment": { color: "var(--_muted)" },
   ".tok-string, .tok-string2": { color: "light-dark(#116632, #6fd68f)" },
@@ -49,6 +48,7 @@ const completions = GIVEN.map(([call, info]) => {
 export class Editor {
   readonly #view: EditorView;
   readonly #extensions: Extension;
+  #mainLine: number | undefined;
 
   /** `changed` is called for the user's edits, but not for calls of `open`. */
   constructor(parent: Element, changed: (code: string) => void) {
@@ -70,6 +70,8 @@ export class Editor {
       }),
       syntaxHighlighting(classHighlighter),
       theme,
+      stepMarks,
+      EditorView.lineWrapping,
       keymap.of([
         // The workshop runs the code on this key, wherever the focus is, so the editor must not act
         // on it.
@@ -97,13 +99,21 @@ export class Editor {
     this.#view.dispatch({ scrollIntoView: true });
   }
 
-  /** Marks a line as having an error. Without a line, clears the mark. */
-  mark(line?: number, message = ""): void {
-    const { state } = this.#view;
-    const places = line === undefined ? [] : [this.#place(line)];
-    const marks = places.map((place) => ({ ...place, severity: "error" as const, message }));
-    const effects = places.map(({ from }) => EditorView.scrollIntoView(from, { yMargin: 80 }));
-    this.#view.dispatch(setDiagnostics(state, marks), { effects });
+  /** Marks the lines of a step, or clears the marks. If `scrolls`, it brings the main line into sight. */
+  mark(marks: Marks | undefined, scrolls: boolean): void {
+    this.#view.dispatch({ effects: setMarks.of(marks) });
+    this.#mainLine = marks && mainLineOf(marks);
+    if (scrolls) {
+      this.showMarks();
+    }
+  }
+
+  showMarks(): void {
+    const [view, line] = [this.#view, this.#mainLine];
+    if (line !== undefined) {
+      const yMargin = 0.4 * view.scrollDOM.clientHeight;
+      view.dispatch({ effects: EditorView.scrollIntoView(this.#place(line).from, { yMargin }) });
+    }
   }
 
   goTo(line: number): void {

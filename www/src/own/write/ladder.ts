@@ -4,10 +4,12 @@
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/stages.json" with { type: "json" };
 import { say } from "../../text/say.js";
+import { tickIcon } from "../bench/icons.js";
 import { addressOf, numberOf, STAGES, type Stage, titleOf } from "../stage-names.js";
-import { stored } from "./storage.js";
+import { fingerprint, stored } from "./storage.js";
 
 const TICK = "raftarium.stage.";
+const CODE = "raftarium.stage-code.";
 
 /** Records how a stage was passed: with the learner's own code, or with a published solution. */
 export type Tick = "own" | "solution";
@@ -18,34 +20,60 @@ export type Tick = "own" | "solution";
  */
 export class Ticks {
   readonly #earned = new Map<Stage, Tick>();
+  readonly #fingerprints = new Map<Stage, string>();
 
   get(stage: Stage): Tick | undefined {
     const known = [this.#earned.get(stage), stored((storage) => storage.getItem(TICK + stage))];
     return (["own", "solution"] as const).find((tick) => known.includes(tick));
   }
 
+  /** Returns the fingerprint of the code that earned a tick. The ticks of earlier versions have none. */
+  fingerprintOf(stage: Stage): string | undefined {
+    return (
+      this.#fingerprints.get(stage) ??
+      stored((storage) => storage.getItem(CODE + stage)) ??
+      undefined
+    );
+  }
+
   /** Records a pass. A pass with the solution does not replace one with the learner's own code. */
-  earn(stage: Stage, tick: Tick): void {
-    if (this.get(stage) !== "own") {
+  earn(stage: Stage, tick: Tick, code: string): void {
+    if (tick === "own" || this.get(stage) !== "own") {
       this.#earned.set(stage, tick);
-      stored((storage) => storage.setItem(TICK + stage, tick));
+      this.#fingerprints.set(stage, fingerprint(code));
+      stored((storage) => {
+        storage.setItem(TICK + stage, tick);
+        storage.setItem(CODE + stage, fingerprint(code));
+      });
     }
+  }
+
+  /** Returns the stages up to the open one, or up to the last that has a tick. */
+  soFar(current: Stage): Stage[] {
+    return STAGES.slice(
+      0,
+      STAGES.findLastIndex((stage) => stage === current || this.get(stage)) + 1,
+    );
   }
 }
 
-export function ladder(current: Stage | undefined, ticks: Ticks) {
+export function ladder(current: Stage | undefined, ticks: Ticks, code: string) {
+  const own = fingerprint(code);
+  const isOld = (stage: Stage) => current && ticks.get(stage) && ticks.fingerprintOf(stage) !== own;
   const rung = (stage: Stage) => {
     const [tick, title] = [ticks.get(stage), titleOf(stage)];
     const label = tick
       ? say(tick === "own" ? words.ticked : words.ticked_by_solution, { title })
       : title;
+    const age = ticks.fingerprintOf(stage) ? words.older_code : words.unknown_code;
     return html`<li>
-      <a class=${tick ?? ""} href=${addressOf(stage)} aria-label=${label} title=${label}
-        aria-current=${stage === current ? "step" : nothing}>
-        <span class="mark">${tick ? "✓" : numberOf(stage)}</span>
-        <span class="name">${words[stage]}${tick === "solution" ? html`<small>${words.by_solution}</small>` : nothing}</span>
-      </a>
+      <a class="${tick ?? ""} ${isOld(stage) ? "old" : ""}" href=${addressOf(stage)} aria-label=${label}
+        title=${isOld(stage) ? `${label}. ${age}` : label}
+        aria-current=${stage === current ? "step" : nothing}>${tick ? tickIcon : numberOf(stage)}</a>
     </li>`;
   };
-  return html`<nav class="ladder" aria-label=${words.ladder}><ol>${STAGES.map(rung)}</ol></nav>`;
+  return html`<nav class="ladder" aria-label=${words.ladder}>
+    <ol>${STAGES.map(rung)}</ol>
+    ${STAGES.some(isOld) ? html`<p class="muted">${words.grey_ticks}</p>` : nothing}
+  </nav>`;
 }

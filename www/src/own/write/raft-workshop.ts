@@ -1,55 +1,67 @@
 /**
- * `<raft-workshop>`: the editor in which the user writes a replica and has it judged. The event
- * `raft-judged` carries the run for the report. No code runs until the user starts it.
+ * `<raft-workshop>`: the workbench, in which the user writes a replica, tests it and plays with it.
+ * The event `raft-judged` carries the run for the report. No code runs until the user starts it.
  */
 import { html, LitElement, nothing } from "lit";
-import { live } from "lit/directives/live.js";
+import benchWords from "../../../../src/text/en/bench.json" with { type: "json" };
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
 import status from "../../../../src/text/en/status.json" with { type: "json" };
 import { fileText } from "../../core/file-text.js";
 import { download } from "../../core/time/save.js";
+import { define } from "../../report/drawn.js";
 import { findingsStyle } from "../../report/findings.js";
 import { listed } from "../../text/names.js";
 import { say } from "../../text/say.js";
-import { linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
+import { linkIcon, saveIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
-import { Campaign, type Result } from "../judge/campaign.js";
-import { BASIC_FAULTS, FAULTS, type Settings } from "../judge/protocol.js";
-import { manual } from "../manual.js";
+import { setWayBack } from "../../way-back.js";
+import { Bench } from "../bench/bench.js";
+import { binIcon } from "../bench/icons.js";
+import { benchStyle } from "../bench/part.js";
+import { BenchCalls } from "../bench/raft-bench-calls.js";
+import { BenchCluster } from "../bench/raft-bench-cluster.js";
+import { BenchStep } from "../bench/raft-bench-step.js";
+import { BenchTimeline } from "../bench/raft-bench-timeline.js";
+import { Splitters } from "../bench/splitters.js";
+import { FAULTS, type Settings } from "../judge/protocol.js";
 import { common } from "../own.css.js";
-import { AFTER, EXAMPLES, exampleOf } from "../replicas/examples.js";
-import { isFromSolution, solutionId } from "../replicas/solutions.js";
+import { AFTER, exampleOf } from "../replicas/examples.js";
+import { solutionId } from "../replicas/solutions.js";
 import { addressOf, STAGES, type Stage, stageNamed } from "../stage-names.js";
-import { checklist, checklistStyle } from "./checklist.js";
+import { keepButton, nextPuzzle, runButtons, tickOf } from "./buttons.js";
+import { checklist } from "./checklist.js";
 import { type Draft, Drafts } from "./drafts.js";
 import { Editor } from "./editor.js";
-import { ladder, type Tick, Ticks } from "./ladder.js";
+import { ladder, Ticks } from "./ladder.js";
 import { CODE_BYTES_MAX, fragmentOf, linkedIn, SETTINGS, settingsFor } from "./link.js";
+import { menu } from "./menu.js";
 import { isForStages, type Opened, openedExample, startOf, takenTo } from "./opened.js";
-import { progress } from "./progress.js";
-import { reference } from "./reference.js";
+import { keepSession, type Session, takeSession } from "./session.js";
 import { settingsFields } from "./settings.js";
-import { task } from "./task.js";
+import { sideStyle } from "./side.css.js";
+import { puzzleHints, type Section, task } from "./task.js";
 import { verdict } from "./verdict.js";
 import { layout } from "./workshop.css.js";
 
 export class RaftWorkshop extends LitElement {
   static override properties = {
+    tab: { reflect: true },
     opened: { state: true },
     settings: { state: true },
-    result: { state: true },
-    work: { state: true },
+    section: { state: true },
     hints: { state: true },
     said: { state: true },
     problem: { state: true },
     link: { state: true },
   };
+  /** The part that a narrow window shows. */
+  declare private tab: Session["tab"];
   declare private opened: Opened;
   declare private settings: Settings;
-  declare private result: Result | undefined;
-  declare private work: "runs" | "shows" | undefined;
+  /** The section of the task that the user has unfolded. At first, the rules are unfolded until a run. */
+  declare private section: Section | "first" | undefined;
   /** The number of hints that are shown. */
   declare private hints: number;
   declare private said: string;
@@ -59,26 +71,29 @@ export class RaftWorkshop extends LitElement {
 
   readonly #drafts = new Drafts();
   readonly #ticks = new Ticks();
-  /**
-   * The way the latest runs passed the stage (own code or solution), or `undefined` if they did not
-   * pass one.
-   */
-  #earned: Tick | undefined;
+  readonly #bench = new Bench(() => this.requestUpdate());
+  readonly #splitters = new Splitters(this);
   #editor: Editor | undefined;
-  #campaign: Campaign | undefined;
-  #stop = new AbortController();
+  /** The state before the reload, until the first address has been followed. */
+  #session = takeSession();
+  /** The row of the checklist that was last scrolled into view. */
+  #row: unknown;
   /**
    * The URL fragment that the address bar should have for the open code: that of its stage, example
    * or link, or `#own.write`.
    */
   #fragment: string;
 
-  static override styles = [shared, common, layout, findingsStyle, checklistStyle];
+  static override styles = [shared, common, benchStyle, findingsStyle, sideStyle, layout];
 
   static define(): void {
-    if (!customElements.get("raft-workshop")) {
-      customElements.define("raft-workshop", RaftWorkshop);
-    }
+    define({
+      "raft-bench-calls": BenchCalls,
+      "raft-bench-cluster": BenchCluster,
+      "raft-bench-step": BenchStep,
+      "raft-bench-timeline": BenchTimeline,
+      "raft-workshop": RaftWorkshop,
+    });
   }
 
   constructor() {
@@ -89,6 +104,13 @@ export class RaftWorkshop extends LitElement {
     this.#fragment = fragmentFor(this.opened);
     this.hints = 0;
     this.said = "";
+    [this.tab, this.section] = ["task", "first"];
+    keepSession(() => {
+      const { opened, settings, tab } = this;
+      return { opened, settings, tab, fragment: this.#fragment, bench: this.#bench.saved };
+    });
+    // Time stands still while another part of the page is shown.
+    new ResizeObserver(() => this.clientWidth === 0 && this.#bench.player.pause()).observe(this);
     this.addEventListener("keydown", (event) => {
       if ((event.ctrlKey || event.metaKey) && ["Enter", "s"].includes(event.key)) {
         event.preventDefault();
@@ -112,8 +134,13 @@ export class RaftWorkshop extends LitElement {
     });
   }
 
-  /** Opens the stage, the example or the code that an address names. */
-  async follow(fragment: string): Promise<void> {
+  /** Opens the stage, the example or the code that an address names. The default is the last one in this tab. */
+  async follow(fragment = this.#session?.fragment ?? this.#fragment): Promise<void> {
+    if (this.#session?.fragment === fragment) {
+      this.#restore(this.#session);
+    }
+    this.#session = undefined;
+    setWayBack(null);
     const example = openedExample(fragment.replace("#own.write.", ""));
     if (fragment === this.#fragment || fragment === "#own.write") {
       this.#name(this.#fragment);
@@ -151,157 +178,141 @@ export class RaftWorkshop extends LitElement {
       this.#editor = new Editor(parent, (code) => this.#change(code));
       this.#editor.open(this.opened.code);
     }
+    this.#splitters.restore();
+  }
+
+  override willUpdate(): void {
+    this.#bench.use(this.opened.code, this.settings);
+    // A narrow window has its errors above the code.
+    if (this.#problem && this.#problem !== this.#find(".problem")?.textContent) {
+      this.tab = "code";
+    }
   }
 
   override render() {
-    const { opened, work, result } = this;
-    // Hide the description of the skeleton or solution once the user has edited it, since it may no
-    // longer apply.
-    const example = opened.kind === "draft" && isForStages(opened) ? undefined : opened.example;
-    const about = opened.kind === "link" ? words.link_about : exampleOf(example)?.about;
-    const isJudged = result && !result.crash && this.#isCurrent;
-    const { stage } = opened;
-    return html`${ladder(stage, this.#ticks)}
+    const [{ opened, settings }, bench] = [this, this.#bench];
+    const { player } = bench;
+    const isSolved = nextPuzzle(bench, opened) !== undefined;
+    const { title, body } = verdict({
+      bench,
+      isSolved,
+      isPuzzle: AFTER.has(opened.example ?? ""),
+      tick: tickOf(bench, opened),
+      goToLine: (line) => this.#editor?.goTo(line),
+    });
+    const isLocked = opened.kind === "link" && !bench.campaign && !player.recording;
+    const stages = opened.stage ? this.#ticks.soFar(opened.stage) : [];
+    const idle = player.recording && !(player.isStale && this.tab === "code") ? "" : "idle";
+    const tab = (tab: Session["tab"]) =>
+      html`<button aria-pressed=${tab === this.tab} @click=${() => Object.assign(this, { tab })}>${benchWords[tab]}</button>`;
+    return html`<div class="tabs" role="group" aria-label=${benchWords.parts}>${tab("task")}${tab("code")}${tab("cluster")}</div>
       <div class="side">
-        <div class="controls">
-          ${
-            stage
-              ? task(
-                  stage,
-                  (solved) => this.#openSolution(solved),
-                  () => this.#showReference(),
-                )
-              : nothing
-          }
-          ${this.#menu()} ${about && !this.#next ? html`<p class="muted">${about}</p>` : nothing}
-          <div class="act">
-            <button
-              class=${work || isJudged ? "big" : "big primary"}
-              aria-keyshortcuts="Control+Enter"
-              @click=${() => (work ? this.#stop.abort() : this.#run())}
-            >
-              ${work ? words.stop : [playIcon, words.run]}
-            </button>
-            ${work && this.#campaign ? progress(this.#campaign, work) : nothing}
-          </div>
-          <div class="outcome" role="status" tabindex="-1">${result ? this.#verdict(result) : nothing}</div>
-          ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
-          ${this.#drafts.areKept ? nothing : html`<p class="problem" role="alert">${words.not_kept}</p>`}
-          ${checklist(this.#campaign, result, (failure) => this.#chooseTest(failure))}
-          ${this.#hints()}
-          ${settingsFields(this.settings, (settings) => this.#choose(settings))}
-        </div>
-        <div class="reference">${reference} ${manual("own", words.more_in_manual)}</div>
+        ${ladder(opened.stage, this.#ticks, opened.code)} ${this.#task(isSolved)}
+        ${checklist(bench, settings, isLocked, (show) => this.#showing(show))}
       </div>
-      <div class="code">
-        <div class="editor"></div>
-        ${this.#tools()}
-      </div>`;
+      ${runButtons(
+        bench,
+        opened,
+        stages.length,
+        () => this.#run(),
+        () => this.#runStages(stages),
+      )}
+      ${this.#splitters.render("task")} ${this.#code()} ${this.#splitters.render("step")}
+      <raft-bench-step class=${idle} .player=${player} .verdictTitle=${title} @raft-report=${this.#report}>${body}</raft-bench-step>
+      ${this.#splitters.render("cluster")}
+      <raft-bench-cluster .player=${player}></raft-bench-cluster>
+      <raft-bench-timeline class=${idle} .player=${player}>${keepButton(bench)}</raft-bench-timeline>`;
   }
 
   override updated(changed: Map<string, unknown>): void {
     const before = changed.get("opened") as Opened | undefined;
-    const find = (selector: string) => this.renderRoot.querySelector<HTMLElement>(selector);
+    const focused = this.shadowRoot?.activeElement;
     if (before && before.stage !== this.opened.stage) {
-      find(".side")?.scrollTo(0, 0);
+      this.#find(".task")?.scrollTo(0, 0);
       // Move the focus, since the link or button that led here may be gone. Leave it on the menu,
       // where the user may be using the arrow keys.
-      if (this.shadowRoot?.activeElement !== find(".menu")) {
-        (find("#stage") ?? find(".menu"))?.focus();
+      if (focused !== this.#find(".menu")) {
+        this.#find(this.#bench.work ? ".act .run" : "#stage")?.focus();
       }
-    } else if ((changed.has("result") && this.result) || (changed.has("problem") && this.problem)) {
-      // Scroll the verdict or error into view, since the stage's text above it may fill the column.
-      find(this.result ? ".outcome" : ".problem")?.scrollIntoView({ block: "nearest" });
+    } else if (changed.has("tab") && focused?.clientWidth === 0) {
+      this.#find('.tabs [aria-pressed="true"]')?.focus();
+    }
+    if (changed.has("tab")) {
+      this.#editor?.showMarks();
+    }
+    const row =
+      this.#find(".checklist .chosen") ??
+      (this.#bench.player.mode === "play"
+        ? [...this.renderRoot.querySelectorAll(".kept")].at(-1)
+        : null);
+    if (row !== this.#row || changed.has("tab")) {
+      this.#row = row;
+      row?.scrollIntoView({ block: "nearest" });
     }
   }
 
-  /** True if the verdict is for the current code and settings. */
-  get #isCurrent(): boolean {
-    return this.#campaign?.code === this.opened.code && this.#campaign.settings === this.settings;
+  get #problem(): string | undefined {
+    return this.problem ?? this.#bench.player.problem;
   }
 
-  /**
-   * The next example, if the open code is a solved puzzle. A pass with easier settings does not
-   * count, since they may hide the bug.
-   */
-  get #next(): string | undefined {
-    const { nodes, runs, faults, stage } = this.settings;
-    const isHard = nodes >= SETTINGS.nodes && BASIC_FAULTS.every((kind) => faults.includes(kind));
-    const passes = runs >= SETTINGS.runs && !stage && this.#campaign?.hasPassed;
-    const isSolved = this.result && this.#isCurrent && isHard && passes;
-    return isSolved ? AFTER.get(this.opened.example ?? "") : undefined;
+  #find(selector: string): HTMLElement | null {
+    return this.renderRoot.querySelector(selector);
   }
 
-  #menu() {
-    const { opened } = this;
-    const { names } = this.#drafts;
-    const option = (kind: Opened["kind"], value: string, name: string) =>
-      html`<option value=${value} .selected=${live(opened.kind === kind && opened.name === name)}>${name}</option>`;
-    const choose = ({ target }: Event) => {
-      const { value } = target as HTMLSelectElement;
-      const draft = value.startsWith(":") ? this.#drafts.get(value.slice(1)) : undefined;
-      // If the draft belongs to a stage, stay in the stage that is open rather than switching to
-      // the draft's.
-      const stage = draft?.stage && (opened.stage ?? draft.stage);
-      return draft ? this.#openDraft({ ...draft, stage }) : this.follow(`#own.write.${value}`);
-    };
-    const isUnlisted =
-      opened.kind === "link" || (opened.kind === "example" && !(`${opened.example}` in EXAMPLES));
-    const drafts = names.map((name) => option("draft", `:${name}`, name));
-    return html`<select class="menu" aria-label=${words.replica} @change=${choose}>
-      ${isUnlisted ? option(opened.kind, "", opened.name) : nothing}
-      ${names.length > 0 ? html`<optgroup label=${words.yours}>${drafts}</optgroup>` : nothing}
-      <optgroup label=${words.examples}>
-        ${Object.entries(EXAMPLES).map(([id, { name }]) => option("example", id, name))}
-      </optgroup>
-    </select>`;
+  #task(isSolved: boolean) {
+    const { opened, section } = this;
+    const hasRun = this.#bench.campaign ?? this.#bench.player.choice;
+    const example = exampleOf(opened.example);
+    // The menu's name says enough about the code with which a stage begins.
+    const isDescribed = !isSolved && (opened.kind === "link" || !isForStages(opened));
+    const about = opened.kind === "link" ? words.link_about : example?.about;
+    return task({
+      opened,
+      about: [
+        about && isDescribed ? html`<p class="muted">${about}</p>` : nothing,
+        puzzleHints(example?.hints ?? [], this.hints, isSolved, (hints) =>
+          Object.assign(this, { hints }),
+        ),
+      ],
+      settings: settingsFields(this.settings, (settings) => this.#choose(settings)),
+      section: section === "first" ? (hasRun ? undefined : "rules") : section,
+      unfold: (section) => Object.assign(this, { section }),
+      openSolution: (solved) => this.#openSolution(solved),
+    });
   }
 
-  #verdict(result: Result) {
-    const campaign = this.#campaign;
-    return (
-      campaign &&
-      verdict({
-        campaign,
-        result,
-        isCurrent: this.#isCurrent,
-        isPuzzle: AFTER.has(this.opened.example ?? ""),
-        nextExample: this.#next,
-        tick: this.#earned,
-        goToLine: (line) => this.#editor?.goTo(line),
-        report: () => this.#report(),
-      })
-    );
-  }
-
-  #hints() {
-    const hints = exampleOf(this.opened.example)?.hints ?? [];
-    if (hints.length === 0) {
-      return nothing;
-    }
-    if (this.#next) {
-      return html`<div class="hints"><p>${hints.at(-1)}</p></div>`;
-    }
-    const left = hints.length - this.hints;
-    const more = () => {
-      this.hints = left === 0 ? 0 : this.hints + 1;
-    };
-    return html`<div class="hints">
-      <div aria-live="polite">${hints.slice(0, this.hints).map((hint) => html`<p>${hint}</p>`)}</div>
-      <button @click=${more}>${[words.hide_hints, words.solution][left] ?? words.hint}</button>
-    </div>`;
-  }
-
-  #tools() {
+  #code() {
     const select = ({ target }: Event) => (target as HTMLInputElement).select();
-    return html`<div class="tools row">
-      <button class="plain" @click=${this.#share}>${linkIcon}${words.copy_link}</button>
-      <button class="plain" @click=${this.#save}>${saveIcon}${words.save_file}</button>
-      ${this.opened.kind === "draft" ? html`<button class="plain" @click=${this.#delete}>${words.delete}</button>` : nothing}
+    const tool = (label: string, icon: unknown, press: () => unknown) =>
+      html`<button class="plain" aria-label=${label} title=${label} @click=${press}>${icon}</button>`;
+    return html`<div class="code">
+      <div class="bar">
+        ${menu(
+          this.opened,
+          this.#drafts,
+          (draft) => this.#openDraft(draft),
+          (id) => this.follow(`#own.write.${id}`),
+        )}
+        ${tool(words.copy_link, linkIcon, this.#share)} ${tool(words.save_file, saveIcon, this.#save)}
+        ${this.opened.kind === "draft" ? tool(words.delete, binIcon, this.#delete) : nothing}
+      </div>
+      <p class="said" aria-live="polite">${this.said || nothing}</p>
       ${this.link ? html`<input readonly aria-label=${words.link} .value=${this.link} @focus=${select} />` : nothing}
-      <p aria-live="polite">${this.said}</p>
-      ${this.said ? nothing : html`<p class="keys muted">${words.keys}</p>`}
+      ${this.#problem ? html`<p class="problem" role="alert">${this.#problem}</p>` : nothing}
+      ${this.#drafts.areKept ? nothing : html`<p class="problem" role="alert">${words.not_kept}</p>`}
+      <div class="editor"></div>
+      <raft-bench-calls .player=${this.#bench.player} .editor=${this.#editor}></raft-bench-calls>
     </div>`;
+  }
+
+  #restore({ opened, settings, tab, fragment, bench }: Session): void {
+    // Another tab may have changed or deleted the draft.
+    const { code } = (opened.kind === "draft" ? this.#drafts.get(opened.name) : opened) ?? {};
+    if (code !== undefined) {
+      this.#open({ ...opened, code }, fragment);
+      [this.settings, this.tab] = [settings, tab];
+      this.#bench.restore(bench);
+    }
   }
 
   /** Opens a stage with the user's code. Without a name, that is the stage that the user was in last. */
@@ -328,28 +339,24 @@ export class RaftWorkshop extends LitElement {
     const solution = openedExample(solutionId(solved));
     if (solution) {
       this.#open({ ...solution, stage: this.opened.stage });
+      [this.tab, this.section] = ["code", undefined];
       this.said = say(stageWords.solution_opened, { name: stageWords[solved] });
     }
   }
 
-  #showReference(): void {
-    const reference = this.renderRoot.querySelector(".reference");
-    reference?.scrollIntoView();
-    reference?.querySelector("summary")?.focus();
-  }
-
   #open(opened: Opened, fragment = fragmentFor(opened)): void {
     const isSameCode = opened.name === this.opened.name && opened.code === this.opened.code;
-    this.#stop.abort();
-    this.#campaign = this.work = this.result = this.problem = this.link = undefined;
+    this.#bench.close();
+    if (opened.stage !== this.opened.stage) {
+      [this.tab, this.section] = ["task", "first"];
+    }
+    this.problem = this.link = undefined;
     this.opened = opened;
     this.settings = settingsFor(this.settings, opened);
     this.hints = 0;
     this.said = "";
     // Code that moves on to another stage keeps its cursor and its undo history.
-    if (isSameCode) {
-      this.#editor?.mark();
-    } else {
+    if (!isSameCode) {
       this.#editor?.open(opened.code);
     }
     this.#name(fragment);
@@ -396,64 +403,54 @@ export class RaftWorkshop extends LitElement {
     }
   }
 
-  async #run(): Promise<void> {
-    this.#stop.abort();
-    const stop = new AbortController();
-    const { name, code, example, stage } = this.opened;
-    const campaign = new Campaign(name, code, this.settings);
-    [this.#stop, this.#campaign, this.work, this.result] = [stop, campaign, "runs", undefined];
-    this.#earned = undefined;
-    this.#editor?.mark();
-    // During any `await`, the user may start another run or open other code.
-    const isWanted = () => this.#campaign === campaign;
-    await this.#showingErrors(async () => {
-      await campaign.run(stop.signal, () => this.#showProgress());
-      if (isWanted()) {
-        this.work = "shows";
-        if (stage && campaign.hasPassed) {
-          this.#earned = isFromSolution(stage, code, example) ? "solution" : "own";
-          this.#ticks.earn(stage, this.#earned);
-        }
-      }
-      const result =
-        campaign.failedTests[0] ?? (await campaign.show(campaign.failed[0] ?? 1, stop.signal));
-      // The user may have chosen a failed test already.
-      if (isWanted() && result && !this.result) {
-        this.#show(result);
+  /** Runs the open code's tests. Returns true if all of them passed. */
+  async #run(): Promise<boolean> {
+    const [{ opened, settings }, bench] = [this, this.#bench];
+    let hasPassed = false;
+    await this.#showing(async () => {
+      const campaign = await bench.run(opened.code, settings);
+      const tick = campaign && tickOf(bench, opened);
+      if (opened.stage && tick) {
+        this.#ticks.earn(opened.stage, tick, opened.code);
+        hasPassed = !Object.values(campaign.results.kept).includes("failed");
       }
     });
-    stop.abort();
-    if (isWanted()) {
-      this.work = undefined;
+    return hasPassed;
+  }
+
+  /** Takes the code through these stages, and stays in the first that fails. */
+  async #runStages(stages: readonly Stage[]): Promise<void> {
+    for (const stage of stages) {
+      this.#open({ ...this.opened, stage });
+      if (!(await this.#run())) {
+        return;
+      }
     }
   }
 
-  /** Renders the progress, and scrolls to the checklist when it appears beneath the task. */
-  #showProgress(): void {
-    const find = () => this.renderRoot.querySelector(".checklist");
+  /** Awaits work that opens a run, and then turns to the part that says most about that run. */
+  async #showing(work: () => Promise<unknown>): Promise<void> {
+    const { player } = this.#bench;
+    const before = player.recording;
+    await this.#showingErrors(work);
+    const { recording, failure, mode } = player;
+    if (recording && recording !== before && mode === "test") {
+      const { blame, crash } = recording.replay;
+      // Without a line to blame, the judge's advice says more than the step.
+      const hasLine = crash || (blame?.harm && blame.offence !== "stall");
+      const isVerdict = failure ? !hasLine : this.#bench.shownCampaign !== undefined;
+      if (isVerdict && !failure) {
+        player.goTo(recording.endUs);
+      }
+      (this.#find("raft-bench-step") as BenchStep).showVerdict(isVerdict);
+      this.tab = failure || isVerdict ? "code" : "cluster";
+    }
     this.requestUpdate();
-    if (!find()) {
-      void this.updateComplete.then(() => find()?.scrollIntoView());
-    }
-  }
-
-  #chooseTest(failure: Result): void {
-    this.#show(failure);
-    const outcome = this.renderRoot.querySelector<HTMLElement>(".outcome");
-    outcome?.focus();
-    void this.updateComplete.then(() => outcome?.scrollIntoView());
-  }
-
-  #show(result: Result): void {
-    this.result = result;
-    this.#report();
-    if (this.#isCurrent) {
-      this.#editor?.mark(result.crash?.lines[0], result.run.failure?.what);
-    }
   }
 
   #report(): void {
-    const detail = { run: this.result?.run, campaign: this.#campaign };
+    const { report, shownCampaign: campaign } = this.#bench;
+    const detail = { run: { ...report, source: this.opened.name }, campaign };
     this.dispatchEvent(new CustomEvent("raft-judged", { detail }));
   }
 
@@ -484,7 +481,7 @@ export class RaftWorkshop extends LitElement {
   }
 
   /** Runs `work`, and displays the error if it throws. */
-  async #showingErrors(work: () => Promise<void>): Promise<void> {
+  async #showingErrors(work: () => Promise<unknown>): Promise<void> {
     this.problem = undefined;
     try {
       await work();

@@ -9,3 +9,12 @@ export function stored<T>(use: (storage: Storage) => T): T | undefined {
     return undefined;
   }
 }
+
+/** Returns a short name for a text: its length and its FNV-1a hash. Browsers store these, so the function never changes. */
+export function fingerprint(text: string): string {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) {
+    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  }
+  return `${text.length}-${(hash >>> 0).toString(36)}`;
+}

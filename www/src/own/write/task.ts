@@ -1,10 +1,16 @@
-/** A stage's task and rules, the links to its lessons, and on demand its hint and solution. */
+/** The task, the links to its lessons, and on demand its rules, its hint and solution, or the reference. */
 import { html, nothing } from "lit";
-import { keyed } from "lit/directives/keyed.js";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
+import benchWords from "../../../../src/text/en/bench.json" with { type: "json" };
+import ownWords from "../../../../src/text/en/own.json" with { type: "json" };
 import words from "../../../../src/text/en/stages.json" with { type: "json" };
-import { say, shown } from "../../text/say.js";
+import { sentenceCase } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { setWayBack } from "../../way-back.js";
+import { manual } from "../manual.js";
 import { LESSONS, neighbourOf, numberOf, type Stage, titleOf } from "../stage-names.js";
+import type { Opened } from "./opened.js";
+import { reference } from "./reference.js";
 
 /** A stage's text as HTML. `packaging/words.mjs` makes it, and refuses raw HTML and links. */
 interface StageText {
@@ -17,40 +23,75 @@ const TEXTS = import.meta.glob<StageText>("../../../../src/text/en/stages/*.md",
   import: "default",
 });
 
-/**
- * Renders a stage's task. `openSolution` puts the solution of this stage, or of the previous stage,
- * into the editor.
- */
-export function task(
-  stage: Stage,
-  openSolution: (solved: Stage) => void,
-  showReference: () => void,
-) {
+export type Section = "rules" | "hint" | "functions";
+
+interface Task {
+  readonly opened: Opened;
+  /** The description of the code, with a puzzle's hints. */
+  readonly about: unknown;
+  readonly settings: unknown;
+  /** The section that is unfolded. */
+  readonly section: Section | undefined;
+  unfold(section: Section | undefined): void;
+  /** Puts the solution of this stage, or of the previous stage, into the editor. */
+  openSolution(solved: Stage): void;
+}
+
+export function task({
+  opened: { stage, name },
+  about,
+  settings,
+  section,
+  unfold,
+  openSolution,
+}: Task) {
   const text = TEXTS[`../../../../src/text/en/stages/${stage}.md`];
-  const previous = neighbourOf(stage, -1);
-  const links = LESSONS[stage].map(
-    (number, place) =>
-      html`${place > 0 ? ", " : ""}<a href="#learn.lesson-${number}">${say(words.lesson, { number })}</a>`,
-  );
-  // Each stage gets new elements, so that its hint begins closed.
-  return keyed(
-    stage,
-    html`<section class="task" aria-labelledby="stage">
-      <h2 id="stage" tabindex="-1">${titleOf(stage)}</h2>
-      <p class="muted">
-        ${shown(words.lessons, { links })}<br />
-        <button class="link" @click=${showReference}>${words.reference}</button>
-      </p>
-      ${unsafeHTML(text?.task)}
-      <details>
-        <summary>${words.hint_and_solution}</summary>
-        <div class="hints">${unsafeHTML(text?.hint)}</div>
-        <div class="row">
+  const previous = stage && neighbourOf(stage, -1);
+  const toggle = (own: Section) =>
+    html`<button class="link" aria-expanded=${own === section} @click=${() => unfold(own === section ? undefined : own)}>${words[own]}</button>`;
+  return html`<section class="task" aria-labelledby="stage">
+    <h2 id="stage" tabindex="-1">${stage ? titleOf(stage) : name}</h2>
+    ${stage && html`<p class="goal">${words[`${stage}_goal`]}</p>`} ${about} ${stage ? nothing : settings}
+    <div class="sections row">${stage && [toggle("rules"), toggle("hint")]} ${toggle("functions")} ${stage && lessons(stage)}</div>
+    ${
+      stage &&
+      html`<div class="rules" ?hidden=${section !== "rules"}>${unsafeHTML(text?.task)} ${settings}</div>
+        <div class="help" ?hidden=${section !== "hint"}>
+          <div class="hints">${unsafeHTML(text?.hint)}</div>
           <button @click=${() => openSolution(stage)}>${words.open_solution}</button>
-          ${previous ? html`<button @click=${() => openSolution(previous)}>${say(words.open_previous, { number: numberOf(previous) })}</button>` : nothing}
-        </div>
-        <p class="muted">${words.code_stays}</p>
-      </details>
-    </section>`,
+          ${previous && html`<button @click=${() => openSolution(previous)}>${say(words.open_previous, { number: numberOf(previous) })}</button>`}
+          <p class="muted">${words.code_stays}</p>
+        </div>`
+    }
+    <div class="reference" ?hidden=${section !== "functions"}>${reference} ${manual("own", ownWords.more_in_manual)}</div>
+  </section>`;
+}
+
+/** Renders the first `shown` hints of a puzzle, and the button for the next. The last hint is the solution. */
+export function puzzleHints(
+  hints: readonly string[],
+  shown: number,
+  isSolved: boolean,
+  show: (count: number) => void,
+) {
+  if (hints.length === 0) {
+    return nothing;
+  }
+  if (isSolved) {
+    return html`<div class="hints"><p>${hints.at(-1)}</p></div>`;
+  }
+  const left = hints.length - shown;
+  return html`<div class="hints">
+    <div aria-live="polite">${hints.slice(0, shown).map((hint) => html`<p>${hint}</p>`)}</div>
+    <button @click=${() => show(left === 0 ? 0 : shown + 1)}>${[ownWords.hide_hints, ownWords.solution][left] ?? ownWords.hint}</button>
+  </div>`;
+}
+
+function lessons(stage: Stage) {
+  const label = say(benchWords.back_to_stage, { title: titleOf(stage) });
+  const leave = () => setWayBack({ href: location.hash, label, note: benchWords.lesson_names });
+  return LESSONS[stage].map(
+    (number) =>
+      html`<a href="#learn.lesson-${number}" @click=${leave}>${sentenceCase(say(words.lesson, { number }))}</a>`,
   );
 }

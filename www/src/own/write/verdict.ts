@@ -1,61 +1,60 @@
-/** The editor's verdict on a campaign: a pass with its costs, or the first failure with its advice. */
+/** The verdict on the shown run: a pass with its costs, or a failure with its advice. */
 import { html, nothing } from "lit";
+import benchWords from "../../../../src/text/en/bench.json" with { type: "json" };
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
 import { withCode } from "../../report/code-spans.js";
 import { costsTable, findingsTable } from "../../report/findings.js";
 import type { Run } from "../../report/run.js";
-import { hasStage as hasRing } from "../../report/stage.js";
 import { clues, stopped, testAndRule } from "../../report/verdict.js";
 import { counted, say } from "../../text/say.js";
-import type { Campaign, Result } from "../judge/campaign.js";
-import { AFTER } from "../replicas/examples.js";
-import { addressOf, neighbourOf, numberOf, type Stage } from "../stage-names.js";
+import type { Bench } from "../bench/bench.js";
+import type { Results } from "../judge/campaign.js";
+import { neighbourOf, numberOf } from "../stage-names.js";
 import type { Tick } from "./ladder.js";
 
 export interface Verdict {
-  readonly campaign: Campaign;
-  readonly result: Result;
-  /** True if the code and the settings have not changed since the runs. */
-  readonly isCurrent: boolean;
+  readonly bench: Bench;
   /** True for a puzzle, whose bug the advice would give away. */
   readonly isPuzzle: boolean;
-  /** The example that follows a solved puzzle. */
-  readonly nextExample: string | undefined;
-  /**
-   * The way the runs passed the stage (own code or solution), or `undefined` if they did not pass
-   * one.
-   */
+  readonly isSolved: boolean;
+  /** The way in which the runs passed the stage, if they did. */
   readonly tick: Tick | undefined;
   goToLine(line: number): void;
-  /** Gives the run to the report. */
-  report(): void;
 }
 
+/** Returns the verdict's title, and its body. */
 export function verdict(given: Verdict) {
-  const { campaign, result, isCurrent, isPuzzle } = given;
-  const { tried, failed, settings } = campaign;
-  const { failure, findings, costs, test } = result.run;
-  // Code that cannot start has broken no rule.
-  const tellsTest = test && !failure?.is_at_start;
+  const { bench, isPuzzle, goToLine } = given;
+  const { report: run, shownCampaign: campaign } = bench;
+  const { failure, recording, isStale } = bench.player;
+  const crash = failure && recording?.replay.crash;
   const [title, ...sentences] = failure ? [failure.title, sentence(failure.what)] : passText(given);
-  return html`<div class="verdict ${failure ? "failed" : campaign.hasPassed ? "passed" : ""}">
-    <h2>${withCode(title ?? "")}</h2>
+  const line = (line: number, place: number) =>
+    html`<button @click=${() => goToLine(line)}>${place === 0 ? say(words.go_to_line, { line }) : say(words.called_from, { line })}</button>`;
+  const count = campaign?.results.tried.length ?? 0;
+  // Code that cannot start has broken no rule.
+  const test = failure?.is_at_start ? undefined : run?.test;
+  const body =
+    run &&
+    html`<div class="verdict">
     ${sentences.map((text) => html`<p>${withCode(text)}</p>`)}
-    ${tellsTest ? [testAndRule(test), story(result.run)] : nothing}
     ${failure?.check && !isPuzzle ? html`<p class="check">${withCode(failure.check)}</p>` : nothing}
+    ${crash && !isStale ? html`<div class="row">${crash.lines.map(line)}</div>` : nothing}
+    ${isPuzzle ? nothing : clues(failure)}
+    ${test && [testAndRule(test), story(run)]}
     ${
-      failure && !result.crash && !test
+      failure && !crash && campaign && count > 0
         ? html`<p class="muted">
-            ${say(words.failed, { failed: failed.length, count: tried.length })}
-            ${tried.length < settings.runs ? words.ended_early : nothing}
+            ${say(words.failed, { failed: campaign.failedSeeds.length, count })}
+            ${count < campaign.settings.runs ? words.ended_early : nothing}
           </p>`
         : nothing
     }
-    ${isCurrent ? nothing : html`<p class="muted">${words.changed_since}</p>`}
-    ${actions(given)} ${findingsTable(findings)} ${costsTable(costs)}
-    ${isPuzzle ? nothing : clues(failure)}
+    ${campaign && !bench.isCurrent ? html`<p class="muted">${words.changed_since}</p>` : nothing}
+    ${findingsTable(run.findings)} ${costsTable(run.costs)}
   </div>`;
+  return { title, body };
 }
 
 /** Lists a test's steps. The last is the failure itself, which the verdict has stated. */
@@ -67,9 +66,21 @@ function story({ failure }: Run) {
 }
 
 /** Returns the title and the sentences for runs without a failure. */
-function passText({ campaign, result, nextExample, tick }: Verdict): string[] {
-  const { tried, undecided, settings } = campaign;
-  const { stage, runs } = settings;
+function passText({ bench, isSolved, tick }: Verdict): string[] {
+  const { shownCampaign: campaign, player } = bench;
+  if (!campaign || campaign.results.tried.length === 0 || campaign.failedSeeds.length > 0) {
+    const { test, why_undecided } = player.recording?.run ?? {};
+    const reason =
+      test?.reason ??
+      why_undecided ??
+      (player.recording?.replay.missed ? benchWords.action_missed : undefined);
+    return [
+      benchWords.run_passed,
+      reason ? say(stageWords.not_reached_because, { reason }) : benchWords.one_run,
+    ];
+  }
+  const { tried, undecided } = campaign.results;
+  const { stage, runs } = campaign.settings;
   if (stage && tick) {
     return [
       say(stageWords.passed, { number: numberOf(stage), name: stageWords[stage] }),
@@ -77,52 +88,22 @@ function passText({ campaign, result, nextExample, tick }: Verdict): string[] {
       ...(neighbourOf(stage, 1) ? [] : [stageWords.last_passed]),
     ];
   }
-  const about = nextExample ? words.solved : words.passed_about;
+  const about = isSolved ? words.solved : words.passed_about;
   return [
     counted(words.passed, tried.length - undecided),
     ...(tried.length < runs ? [words.stopped] : stage ? [] : [about]),
-    ...(undecided > 0 ? undecidedText(campaign) : []),
-    ...result.run.notes,
+    ...(undecided > 0 ? undecidedText(campaign.results) : []),
+    ...(bench.report?.notes ?? []),
   ];
 }
 
-function undecidedText({ undecided, whyUndecided }: Campaign): string[] {
+function undecidedText({ undecided, whyUndecided }: Results): string[] {
   return whyUndecided
     ? [counted(words.no_verdict, undecided), sentence(whyUndecided)]
     : [counted(words.undecided, undecided)];
 }
 
-function actions({ campaign, result, isCurrent, nextExample, tick, goToLine, report }: Verdict) {
-  const { run, crash } = result;
-  const { stage } = campaign.settings;
-  const next = stage && tick ? nextStage(stage) : nextExample && nextPuzzle(nextExample);
-  const line = (line: number, place: number) =>
-    html`<button @click=${() => goToLine(line)}>
-      ${place === 0 ? say(words.go_to_line, { line }) : say(words.called_from, { line })}
-    </button>`;
-  const look = !crash && !next && isCurrent ? "primary" : "";
-  const links = html`<a class="button ${look}" href="#own.report" @click=${report}>${words.see_report}</a>
-    ${hasRing(run) ? html`<a class="button" href="#own.ring" @click=${report}>${words.watch}</a>` : nothing}`;
-  return html`<div class="row">
-    ${next} ${crash?.lines.map(line)} ${crash?.kind === "syntax" ? nothing : links}
-  </div>`;
-}
-
-function nextStage(passed: Stage) {
-  const stage = neighbourOf(passed, 1);
-  return (
-    stage &&
-    html`<a class="button primary next" href=${addressOf(stage)}>${say(stageWords.next, { number: numberOf(stage), name: stageWords[stage] })}</a>`
-  );
-}
-
-function nextPuzzle(example: string) {
-  return AFTER.has(example)
-    ? html`<a class="button primary next" href="#own.write.${example}">${words.next_puzzle}</a>`
-    : html`<a class="button primary next" href="#own.stage">${words.write_your_own}</a>`;
-}
-
 /** Returns a text with a capital and a full stop. A name such as n1 stays unchanged. */
-function sentence(text: string): string {
+export function sentence(text: string): string {
   return stopped(text.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase()));
 }

@@ -1,158 +1,67 @@
+/** The grid of the workbench at its three widths. */
 import { css } from "lit";
 
 export const layout = css`
   :host {
+    --_margin: 1.5rem;
+    --_bar: 3.25rem;
+    position: relative;
     display: grid;
-    grid-template: auto minmax(0, 1fr) / 25.5rem minmax(0, 1fr);
+    grid-template-areas: "side code cluster" "side step time" "act step time";
+    grid-template-columns: var(--_task-size, clamp(19.5rem, 21%, 25rem)) minmax(0, 1fr) var(--_cluster-size, 33.75%);
+    grid-template-rows: calc(100% - var(--_step-size, clamp(15.5rem, 30%, 20rem))) minmax(0, 1fr) auto;
   }
-  .ladder {
-    grid-column: 1 / -1;
-    padding: 0.25rem 1.25rem;
-    border-block-end: 1px solid var(--_line);
-  }
-  .ladder ol {
-    display: flex;
-    gap: 0.25rem;
-  }
-  .ladder li {
-    flex: 1;
-  }
-  .ladder a {
-    display: flex;
-    gap: 0.5rem;
-    align-items: center;
-    min-height: 2.75rem;
-    padding-inline: 0.625rem;
-    border: 2px solid transparent;
-    border-radius: 10px;
-    color: inherit;
-    text-decoration: none;
-    white-space: nowrap;
-  }
-  .ladder a:hover {
-    background: var(--_tint);
-  }
-  .ladder [aria-current] {
-    border-color: var(--_accent);
-    font-weight: 700;
-  }
-  .ladder small {
-    display: block;
-    color: var(--_muted);
-    font-size: 0.75rem;
-    font-weight: 400;
-    line-height: 1;
-  }
-  .mark {
-    display: grid;
-    flex: none;
-    place-items: center;
-    width: 1.75rem;
-    height: 1.75rem;
-    border: 1px solid var(--_edge);
-    border-radius: 50%;
-    font-weight: 700;
-  }
-  .own .mark {
-    border-color: var(--_success);
-    background: var(--_success);
-    color: var(--_ground);
-  }
-  .solution .mark {
-    border: 2px dashed var(--_success);
-    color: var(--_success);
-  }
-  .task {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.625rem;
-    font-size: 0.9375rem;
-  }
-  .task h2 {
-    outline: none;
-    scroll-margin-block-start: 12rem;
-    font-size: 1.5rem;
-    font-weight: 700;
-    line-height: 1.25;
-  }
-  .task h3 {
-    color: inherit;
-    font-size: 1rem;
-    font-weight: 700;
-  }
-  .task ol, .story {
-    display: grid;
-    gap: 0.375rem;
-    padding-inline-start: 1.75rem;
-    list-style: decimal;
-  }
-  .task button.link {
-    min-height: 0;
-  }
-  .task .row {
-    margin-block-end: 0.5rem;
-  }
-  /* Run stays in sight below a long task. */
-  .act {
-    position: sticky;
-    z-index: 1;
-    bottom: 0;
-    display: grid;
-    gap: 0.5rem;
-    margin: -0.5rem -0.25rem;
-    padding: 0.5rem 0.25rem;
-    background: var(--_panel);
-    /* The text above fades out, which shows that it goes on. */
-    box-shadow: 0 -0.375rem 0.5rem var(--_panel);
-  }
-  /* Run must not cover the control that has the focus. */
-  .task :is(a, button, summary), .menu {
-    scroll-margin-block-end: 6rem;
-  }
-  .outcome {
-    outline: none;
-    scroll-margin-block: 4.5rem 1rem;
-  }
-  .next {
-    width: 100%;
-    min-height: 2.75rem;
-  }
-  .leave {
-    padding-block-end: 0.75rem;
-  }
-  button.link, button.link:hover:not(:disabled) {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--_accent);
-    text-align: start;
-    text-decoration: underline;
+  .tabs {
+    display: none;
   }
   .side {
-    overflow-y: auto;
-    border-inline-end: 1px solid var(--_line);
+    grid-area: side;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
     background: var(--_panel);
   }
-  .controls {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.75rem;
-    padding: 1.5rem 2rem 0;
+  .act {
+    grid-area: act;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.375rem 0.5rem;
+    padding: 0.5rem var(--_margin) 1rem;
+    border-block-start: 1px solid var(--_line);
+    background: var(--_panel);
   }
-  .reference {
-    padding: 0 2rem 2rem;
-  }
-  .menu {
-    min-height: 2.75rem;
-    border-radius: 8px;
+  .act .big {
+    flex: 1;
+    gap: 0.5rem;
+    min-height: 3.5rem;
+    padding-inline: 0.5rem;
+    border-radius: 12px;
     font-size: 1.125rem;
     font-weight: 700;
+    line-height: 1.2;
+    text-align: center;
   }
-  .menu * {
+  .act .big.next {
     font-size: 1rem;
+  }
+  .act .big.again {
+    flex: 0 0 3.5rem;
+    border-color: var(--_line);
+  }
+  .act svg {
+    flex: none;
+    width: 1.25rem;
+    fill: currentColor;
+  }
+  .act > :is(.progress, .link) {
+    width: 100%;
+  }
+  .act > button.link {
+    font-size: 0.8125rem;
   }
   .progress {
     display: grid;
+    gap: 0;
     color: var(--_muted);
     font-variant-numeric: tabular-nums;
   }
@@ -160,111 +69,169 @@ export const layout = css`
     width: 100%;
     accent-color: var(--_accent);
   }
-  .outcome:empty {
-    margin-block-start: -0.75rem;
+  .code {
+    grid-area: code;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    isolation: isolate;
+  }
+  .code .menu {
+    margin-inline-end: auto;
+  }
+  .editor {
+    flex: 1;
+    min-height: 0;
+  }
+  .said:not(:empty), .code > input, .problem {
+    margin: 0 var(--_margin) 0.5rem;
+  }
+  .problem {
+    padding: 0.375rem 0.75rem;
+  }
+  raft-bench-calls {
+    flex: none;
+  }
+  raft-bench-step {
+    grid-area: step;
+    min-height: 0;
+    border-block-start: 1px solid var(--_line);
+  }
+  raft-bench-cluster {
+    grid-area: cluster;
+    min-height: 0;
+    overflow: hidden auto;
+  }
+  raft-bench-timeline {
+    grid-area: time;
+    min-height: 0;
+    border-block-start: 1px solid var(--_line);
+  }
+  .keep {
+    min-height: 2.5rem;
+    padding-inline: 0.5rem;
+    gap: 0.125rem;
+    font-weight: 700;
+  }
+  .splitter {
+    z-index: 1;
+    justify-self: start;
+    width: 9px;
+    margin-inline-start: -5px;
+    background: linear-gradient(var(--_line) 0 0) center / 1px 100% no-repeat;
+    cursor: col-resize;
+    touch-action: none;
+    user-select: none;
+  }
+  .of-task {
+    grid-area: 1 / 2 / -1;
+  }
+  .of-cluster {
+    grid-area: cluster-start / 3 / -1;
+  }
+  .of-step {
+    grid-area: 2 / 2 / auto / -1;
+    width: 100%;
+    height: 9px;
+    margin: -4px 0 0;
+    background: none;
+    cursor: row-resize;
+  }
+  .splitter:is(:hover, :focus-visible) {
+    background: var(--_tint);
+    outline-offset: -2px;
   }
   .verdict {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.5rem;
-    padding: 1rem;
-    border: 1px solid var(--_mood, var(--_edge));
-    border-radius: 12px;
-    background: var(--_surface);
   }
-  .verdict h2 {
-    color: var(--_mood);
-    font-size: 1.125rem;
-  }
-  .failed {
-    --_mood: var(--_danger);
-  }
-  .passed {
-    --_mood: var(--_success);
-  }
-  .hints p,
-  .check {
-    margin-block-end: 0.5rem;
-    padding: 0.75rem 1rem;
-    border-radius: 12px;
+  .hints p, .check {
+    padding: 0.5rem 0.75rem;
+    border-radius: 8px;
     background: var(--_tint);
     white-space: pre-line;
   }
-  details {
-    border-block-start: 1px solid var(--_line);
-  }
-  summary {
-    padding-block: 0.75rem;
-    font-weight: 700;
-    cursor: pointer;
-  }
-  .fields {
+  .rules ol, .story {
     display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 0.625rem 0.5rem;
-    padding-block-end: 1rem;
+    gap: 0.375rem;
+    padding-inline-start: 1.75rem;
+    list-style: decimal;
   }
-  .fields input {
-    flex: none;
-  }
-  dt {
-    white-space: pre-wrap;
-  }
-  dd {
-    margin-block-end: 0.625rem;
-    color: var(--_muted);
-  }
-  .code {
-    display: grid;
-    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
-    isolation: isolate;
-  }
-  .editor {
-    overflow-wrap: normal;
-  }
-  .tools {
-    padding: 0.25rem 0.75rem;
-    border-block-start: 1px solid var(--_line);
-  }
-  .keys {
-    margin-inline-start: auto;
-    font-size: 0.75rem;
-  }
-  @media (pointer: coarse) {
-    .keys {
-      display: none;
-    }
-  }
-  /* One column: the controls, the code, the reference. */
-  @media (width < 60rem) {
+  /* The ring goes under the code. */
+  @media (width < 75rem) {
     :host {
-      grid-template: auto / minmax(0, 1fr);
+      --_margin: 1rem;
+      --_bar: 2.75rem;
+      grid-template-areas: "side code code" "side step cluster" "side time cluster" "act time cluster";
+      grid-template-columns: var(--_task-size, 16rem) minmax(0, 1fr) var(--_cluster-size, 37%);
+      grid-template-rows: calc(100% - var(--_step-size, 57%)) minmax(0, 1fr) auto auto;
     }
-    .ladder {
-      padding-inline: 0.5rem;
+    raft-bench-cluster {
+      border-block-start: 1px solid var(--_line);
     }
-    .ladder ol {
-      gap: 0;
+    raft-bench-timeline::part(lanes) {
+      flex: 0 0 5.75rem;
     }
-    .ladder a {
-      justify-content: center;
-      padding-inline: 0;
+  }
+  /* The parts are tabs. The step is beneath the code. */
+  @media (width < 56.25rem) {
+    :host {
+      --_margin: 0.75rem;
+      display: flex;
+      flex-direction: column;
     }
-    .ladder .name {
+    .tabs {
+      display: flex;
+      flex: none;
+      border-block-end: 1px solid var(--_line);
+    }
+    .tabs button {
+      flex: 1;
+      min-height: 2.75rem;
+      border: solid transparent;
+      border-width: 0 0 3px;
+      border-radius: 0;
+      background: none;
+      color: var(--_muted);
+      outline-offset: -2px;
+    }
+    .tabs [aria-pressed="true"] {
+      border-color: var(--_accent);
+      color: var(--_ink);
+      font-weight: 700;
+    }
+    .side, .code, raft-bench-cluster {
+      flex: 1;
+      border: 0;
+    }
+    raft-bench-step {
+      flex: 0 0 27%;
+    }
+    raft-bench-timeline {
+      flex: none;
+    }
+    .act {
+      position: sticky;
+      bottom: 0;
+      order: 1;
+      padding-block: 0.375rem;
+    }
+    .act .big {
+      min-height: 2.75rem;
+      font-size: 1rem;
+    }
+    .splitter, .idle, :host(:not([tab="task"])) :is(.side, .act > .link) {
       display: none;
     }
-    .side {
-      display: contents;
+    :host(:not([tab="code"])) :is(.code, raft-bench-step), :host(:not([tab="cluster"])) raft-bench-cluster {
+      display: none;
     }
-    .controls, .reference {
-      padding-inline: 1rem;
-      background: var(--_panel);
+    :host([tab="task"]) raft-bench-timeline {
+      display: none;
     }
-    .reference {
-      order: 1;
-    }
-    .code {
-      height: 75dvh;
+    :host([tab="code"]) ::part(lanes), :host([tab="code"]) ::part(slider) {
+      display: none;
     }
   }
 `;

@@ -17,7 +17,7 @@ type Names<Union> = Union extends object ? keyof Union : never;
 type Fields<Name extends Names<Violation>> = Extract<Violation, Record<Name, unknown>>[Name];
 
 /** True if a checker has found a violation, whether or not it has stopped the world. */
-export function isBroken({ violation, broken }: View): boolean {
+export function isBroken({ violation, broken }: Pick<View, "violation" | "broken">): boolean {
   return violation !== undefined || broken.length > 0;
 }
 

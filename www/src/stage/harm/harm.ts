@@ -37,9 +37,9 @@ export function evidenceOf({ wrong, against, causes = [] }: Harm): Evidence[] {
 }
 
 /** Returns the picture of a harm in words, for screen readers. */
-export function harmText(harm: Harm): string {
+export function harmText(harm: Harm, nameOf = replicaName): string {
   const facts = evidenceOf(harm).map(({ replica, caption, text }) =>
-    say(words.spoken_fact, { replica: replicaName(replica), caption, text }),
+    say(words.spoken_fact, { replica: nameOf(replica), caption, text }),
   );
   const title = words.titles[harm.kind];
   const lost =

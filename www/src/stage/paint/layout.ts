@@ -63,6 +63,8 @@ export interface StageParts extends Tables {
   readonly layout?: StepLayout | undefined;
   /** True if a lesson's stage keeps room for the user's client. */
   readonly client?: boolean;
+  /** True for replicas that report no stores, and for which a lesson's stage always keeps its ring. */
+  readonly external?: boolean;
 }
 
 export const ALL_SHOWN: StageParts = { ring: true, logs: true, stores: true };

@@ -6,6 +6,8 @@ import { fitEnds } from "../../canvas/canvas-text.js";
 /** A replica that may have its own name, as external replicas do. */
 export interface Named extends ReplicaView {
   readonly name?: string | undefined;
+  /** The name of the replica in `voted_for`. */
+  readonly voteName?: string | undefined;
   /** True if the replica's term is 0 only because it is unknown. */
   readonly isTermUnknown?: boolean;
 }

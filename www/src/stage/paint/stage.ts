@@ -31,7 +31,7 @@ import {
   type StageParts,
 } from "./layout.js";
 import type { Rect } from "./layout-tables.js";
-import { drawClientCard } from "./lesson/client-card.js";
+import { type Card, drawCard, drawClientCard } from "./lesson/client-card.js";
 import type { Plain } from "./lesson/disc-texts.js";
 import {
   drawAskedCells,
@@ -64,7 +64,12 @@ import { TrafficDensity } from "./world/traffic-density.js";
 
 /** All the data needed to draw one frame. */
 export interface Picture extends BackPicture {
-  readonly view: View;
+  readonly view: BackPicture["view"] & Pick<View, "clients" | "violation" | "broken" | "flaws">;
+  /** The texts of a cluster that is not the simulator's, and so has messages and clients of its own. */
+  readonly external?: {
+    label(message: number): string;
+    readonly card: Card | undefined;
+  };
   /** The messages in flight, in the core's packed format. */
   readonly messages: Float64Array;
   /** The virtual time at which moving items are drawn. */
@@ -258,7 +263,11 @@ export class Stage {
     const shapes = fast || worded ? [] : flight;
     const tags = facts && !crowded ? placeTags(brush, layout, facts) : [];
     this.#placed = this.#placeLogs(frame);
-    const harm = frame.harm && placeHarm(brush, layout, this.grid, frame.harm, tags);
+    // The messages of external replicas explain their harm, so its stamp keeps clear of them.
+    const labels =
+      frame.external && worded ? flight.map(({ x, y }) => ({ x, y, r: 12, halfWidth: 32 })) : [];
+    const harm =
+      frame.harm && placeHarm(brush, layout, this.grid, frame.harm, [...tags, ...labels]);
     const signs = harm
       ? [
           harm.stamp,
@@ -328,6 +337,10 @@ export class Stage {
 
   #drawClients(brush: Brush, frame: Picture, flashes: Flashes): void {
     const { view, nowUs, recent, ending, plain, focus } = frame;
+    const [first] = this.#layout.clients;
+    if (frame.external?.card && first) {
+      drawCard(brush, first, frame.external.card, frame.harm !== undefined);
+    }
     for (const client of view.clients) {
       const seat = this.#layout.clients[client.id - 1];
       const isFocused = focus?.kind === "client" && focus.id === client.id;
@@ -464,15 +477,12 @@ export class Stage {
     return place && { x: place.x * zoom, y: place.y * zoom, r: place.r * zoom };
   }
 
-  #arrange({ view: { replicas, clients }, regions }: Picture): Layout {
+  #arrange({ view: { replicas, clients }, regions, external }: Picture): Layout {
+    const clientCount = external ? 1 : clients.length;
     const hasMoved = JSON.stringify(regions) !== JSON.stringify(this.#regions);
     this.#regions = regions;
-    if (
-      hasMoved ||
-      this.#layout.count !== replicas.length ||
-      this.#clientCount !== clients.length
-    ) {
-      this.#plan(replicas.length, clients.length);
+    if (hasMoved || this.#layout.count !== replicas.length || this.#clientCount !== clientCount) {
+      this.#plan(replicas.length, clientCount);
     }
     return this.#layout;
   }

@@ -1,6 +1,5 @@
 /** Draws a harm over a stage of any layout. It needs only the positions of the replicas and their entries. */
 
-import type { ReplicaView } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { replicaName } from "../../../text/names.js";
@@ -8,6 +7,7 @@ import { type Evidence, evidenceOf, type Harm } from "../../harm/harm.js";
 import type { Disc, Layout } from "../layout.js";
 import { boxAround, discIn, MARGIN, NAMED_INSIDE, PHONE_WIDTH, ringBox } from "../layout.js";
 import type { LogGrid } from "../logs/grid.js";
+import type { Named } from "../name.js";
 import { gapBetween } from "../world/plates.js";
 import { drawBadges } from "../world/replicas.js";
 import type { Track } from "../world/tracks.js";
@@ -66,7 +66,7 @@ export function drawHarm(
   layout: Layout,
   grid: LogGrid | undefined,
   placed: PlacedHarm,
-  replicas: readonly ReplicaView[] = [],
+  replicas: readonly Named[] = [],
 ): void {
   const { harm, stamp, chips, join } = placed;
   const { danger, ground, ink } = brush.theme;
@@ -81,7 +81,12 @@ export function drawHarm(
       brush.circle(seat.x, seat.y, seat.r - 2).fill(danger.tint);
       brush
         .font("center", 700, Math.max(TEXT_MIN, Math.round(0.34 * seat.r)))
-        .text(replicaName(replica), seat.x, seat.y - 0.5 * seat.r, ink);
+        .text(
+          replicas[replica - 1]?.name ?? replicaName(replica),
+          seat.x,
+          seat.y - 0.5 * seat.r,
+          ink,
+        );
     }
     if (seat) {
       brush.circle(seat.x, seat.y, seat.r).stroke(danger.edge, 4);

@@ -44,16 +44,38 @@ export function drawClientCard(
     return;
   }
   const state = stateOf(client, ending, w >= WIDE);
+  drawCard(brush, seat, { name, state, isAway: client.away }, harm !== undefined || isBroken(view));
+}
+
+/** The texts on a client's card. */
+export interface Card {
+  readonly name: string;
+  readonly state:
+    | { readonly kind: "waiting" | "done" | "failed"; readonly text: string }
+    | undefined;
+  readonly isAway?: boolean;
+}
+
+/** Draws a card. Beside a harm, an answer is not coloured as a success. */
+export function drawCard(
+  brush: Brush,
+  seat: Disc,
+  { name, state, isAway }: Card,
+  isHarmed: boolean,
+) {
+  const { theme } = brush;
+  const { x, y, w, h } = boxAround(seat);
+  const [left, size] = [x + 1.55 * seat.r, Math.max(TEXT_MIN, Math.round(0.48 * seat.r))];
   brush
     .box(x, y, w, h, 0.5 * seat.r)
     .fill(theme.surface)
-    .stroke(theme.ink, 2, client.away ? [4, 4] : []);
+    .stroke(theme.ink, 2, isAway ? [4, 4] : []);
   brush.shape(PERSON_SHAPE, x + 0.85 * seat.r, seat.y, 0.45 * seat.r).fill(theme.ink);
   brush
     .font("left", 700, size)
     .text(name, left, state ? seat.y - 0.38 * seat.r : seat.y, theme.ink);
   if (state) {
-    const done = harm || isBroken(view) ? theme.ink : theme.success.edge;
+    const done = isHarmed ? theme.ink : theme.success.edge;
     const colour = { waiting: theme.muted, done, failed: theme.danger.edge }[state.kind];
     const room = x + w - left - 0.3 * seat.r;
     brush.font("left", 700, Math.max(TEXT_MIN, Math.round(0.55 * seat.r)));

@@ -12,6 +12,7 @@ import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import type { Disc, Layout } from "../layout.js";
 import type { Rect } from "../layout-tables.js";
+import { termOf } from "../name.js";
 import type { Member } from "../world/replicas.js";
 
 /** The display options of a lesson's step. */
@@ -53,13 +54,15 @@ export function drawLessonTexts(
   const small = Math.round(Math.max(TEXT_MIN, Math.min(14, r * 0.28)));
   const box = Math.max(15, r * (values.length > 1 ? 0.43 : 0.5));
   const room = Math.max(0, Math.floor((1.62 * r - size - values.length * box) / (small + 2)));
-  const term = plain.terms && !crashed ? say(words.term, { term: replica.term }) : undefined;
+  const term = plain.terms && !crashed ? say(words.term, { term: termOf(replica) }) : undefined;
   const role =
     room >= (term ? 2 : 1) && (!term || r >= ROLE_RADIUS_MIN) ? roleOf(member, plain) : undefined;
   const lines = [role, room > 0 ? term : undefined].filter((line) => line !== undefined);
   let top = y - Math.max(2 * size, size + lines.length * (small + 2) + values.length * box + 4) / 2;
   top += lines.length + values.length === 0 ? size / 2 : 0;
-  brush.font("center", 700, size).text(replicaName(replica.id), x, top + size / 2, ink);
+  brush
+    .font("center", 700, size)
+    .text(replica.name ?? replicaName(replica.id), x, top + size / 2, ink);
   top += size + 1;
   for (const line of lines) {
     brush.font("center", line === role ? 700 : 400, small);
@@ -96,7 +99,9 @@ function roleOf({ replica, standing }: Member, { terms }: Plain): string | undef
   }
   // Show a follower's vote only until it hears from the new leader.
   const hasVoted = terms && leader === undefined && vote !== undefined && vote !== replica.id;
-  return hasVoted ? say(words.voted_for, { replica: replicaName(vote) }) : undefined;
+  return hasVoted
+    ? say(words.voted_for, { replica: replica.voteName ?? replicaName(vote) })
+    : undefined;
 }
 
 /** Draws a value. A pending one, which is only in the log, is dashed and in lighter letters. */
@@ -115,7 +120,7 @@ function drawValue(brush: Brush, { x, y, w, h }: Rect, value: string, isPending:
 export function drawRunningCount(
   brush: Brush,
   { replicas: seats, count }: Layout,
-  { replicas }: View,
+  { replicas }: Pick<View, "replicas">,
 ): void {
   const running = replicas.filter(({ status }) => status !== "crashed").length;
   const [x, y] = [

@@ -38,7 +38,7 @@ export function planSubject(
 ): Layout {
   const { width, height, count } = size;
   const ring = planLesson(width, height, count, clients, shown);
-  if (!ring.isLesson) {
+  if (!ring.isLesson || shown.external) {
     return ring;
   }
   if (shown.layout === "regions" && regions && regions.groups.length <= REGIONS_MAX) {

@@ -5,7 +5,7 @@
  * for more virtual time, so that they are visible at any speed.
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import type { Notice, ReplicaView, TraceEvent, View } from "../../../../pkg/raftarium.js";
+import type { Notice, ReplicaView, TraceEvent } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { flashKind, lifeUs } from "../../../core/time/flash-kinds.js";
 import { isBroken } from "../../harm/find.js";
@@ -14,6 +14,7 @@ import type { Rect } from "../layout-tables.js";
 import type { LogGrid } from "../logs/grid.js";
 import { drawCrossBadge } from "../marks/badges.js";
 import { CROSS } from "../marks/shapes.js";
+import type { Picture } from "../stage.js";
 import { answerText } from "./clients.js";
 import { endOf, spotOnTrack, trackBetween } from "./tracks.js";
 
@@ -116,7 +117,7 @@ export class Flashes {
     brush: Brush,
     layout: Layout,
     grid: LogGrid | undefined,
-    view: View,
+    view: Picture["view"],
     spotlit: boolean,
   ): void {
     for (const flash of this.#flashes) {
@@ -139,7 +140,7 @@ function drawFlash(
   brush: Brush,
   layout: Layout,
   grid: LogGrid | undefined,
-  view: View,
+  view: Picture["view"],
   flash: Flash,
 ): void {
   const { what, before } = flash;

@@ -35,7 +35,7 @@ import {
   drawWaitingPill,
 } from "../marks/pills.js";
 import { CROSS } from "../marks/shapes.js";
-import { nameOf, termOf } from "../name.js";
+import { type Named, nameOf, termOf } from "../name.js";
 import { drawDisc, drawTimer } from "./discs.js";
 
 /**
@@ -54,7 +54,7 @@ const ROLE_NAMES: Record<RoleKind, readonly string[]> = {
 
 /** A replica with its membership status and its colours. */
 export interface Member {
-  readonly replica: ReplicaView;
+  readonly replica: Named;
   readonly standing: MemberKind;
   readonly membership: MembershipView | undefined;
   readonly paint: Paint;

@@ -99,6 +99,13 @@ export function plateRequestsOf(
   picture: Picture,
 ): PlateRequest[] {
   const { spotlight, view, plain, playing, facts } = picture;
+  const { external } = picture;
+  if (external) {
+    return flight.map((message) => ({
+      message,
+      label: labelOf(brush, layout, { lines: [external.label(message.id)] }),
+    }));
+  }
   const taught = {
     logs: !plain || plain.logs,
     terms: !plain || plain.terms,

@@ -1,0 +1,251 @@
+/** `<raft-bench-cluster>`: the user's replicas on the lessons' stage, with their actions and the client's form. */
+import { html, nothing } from "lit";
+import words from "../../../../src/text/en/bench.json" with { type: "json" };
+import stageWords from "../../../../src/text/en/stage.json" with { type: "json" };
+import { pointOn } from "../../canvas/pixels.js";
+import { type Subject, sameSubject } from "../../core/subject.js";
+import { placeBeside } from "../../guide/beside.js";
+import { harmText } from "../../stage/harm/harm.js";
+import { PERSON_SHAPE } from "../../stage/paint/lesson/client-card.js";
+import { type Picture, Stage } from "../../stage/paint/stage.js";
+import type { RaftStageA11y } from "../../stage/raft-stage-a11y.js";
+import { say } from "../../text/say.js";
+import { restartIcon } from "../../ui/icons.js";
+import { shared } from "../../ui/shared.css.js";
+import { errorText } from "../../wasm/errors.js";
+import { loadCore } from "../../wasm/load.js";
+import type { Action } from "../judge/plan.js";
+import { NODES } from "../write/link.js";
+import { clusterStyle } from "./bench.css.js";
+import { type Offer, offersIn } from "./offers.js";
+import { BenchPart, benchStyle } from "./part.js";
+import { emptyRecording, pictureAt } from "./picture.js";
+import type { Mode } from "./player.js";
+
+/** With reduced motion, a playing cluster is a series of still pictures, each for this long. */
+const STILL_MS = 500;
+
+export class BenchCluster extends BenchPart {
+  static override properties = { opened: { state: true }, pointed: { state: true } };
+  static override styles = [shared, benchStyle, clusterStyle];
+
+  /** The subject whose actions are shown. */
+  declare private opened: Subject | undefined;
+  /** The subject under the pointer or the keyboard's focus. */
+  declare private pointed: Subject | undefined;
+
+  #stage: Stage | undefined;
+  #problem: string | undefined;
+  #showsLogs: boolean | undefined;
+  #picture: Picture | undefined;
+  #offers: Offer[] = [];
+  #drawnMs = 0;
+  /** The replica that the user chose last. Without one, requests go to the newest leader. */
+  #target: number | undefined;
+  readonly #motion = matchMedia("(prefers-reduced-motion: reduce)");
+
+  override async firstUpdated(): Promise<void> {
+    try {
+      // The stage's painters take the kinds of messages from the core.
+      await loadCore();
+      const canvas = (name: string) => this.#find(name) as HTMLCanvasElement;
+      const stage = new Stage(canvas(".back"), canvas(".between"), canvas(".front"));
+      const refresh = () => {
+        stage.refreshTheme();
+        stage.resize();
+        this.requestUpdate();
+      };
+      new ResizeObserver(refresh).observe(canvas(".front"));
+      canvas(".front").addEventListener("transitionend", refresh);
+      this.#stage = stage;
+    } catch (error) {
+      this.#problem = errorText(error);
+    }
+    this.requestUpdate();
+  }
+
+  override willUpdate(): void {
+    const { recording, cursorUs, isPlaying, actionUs, clusterSize } = this.player;
+    const [stage, reducedMotion] = [this.#stage, this.#motion.matches];
+    if (!stage || (reducedMotion && isPlaying && performance.now() - this.#drawnMs < STILL_MS)) {
+      return;
+    }
+    this.#target = this.player.isOpening ? undefined : this.#target;
+    const shown = recording ?? emptyRecording(clusterSize);
+    const { logs } = shown.lanes.reports;
+    if (logs !== this.#showsLogs) {
+      this.#showsLogs = logs;
+      stage.shown = { ring: true, round: true, external: true, stores: false, logs };
+    }
+    this.#picture = {
+      ...pictureAt(shown, cursorUs, isPlaying),
+      focus: this.opened ?? this.pointed,
+      reducedMotion,
+    };
+    this.#offers =
+      recording && !this.player.isOpening ? offersIn(recording, this.#picture, actionUs) : [];
+    this.opened = this.#offerOf(this.opened) && this.opened;
+    this.#drawnMs = performance.now();
+    stage.draw(this.#picture);
+  }
+
+  override render() {
+    const { recording, isLoading, isPlaying } = this.player;
+    const { harm, external } = this.#picture ?? {};
+    const card = external?.card;
+    const isSpoken = card && (!isPlaying || card.name === stageWords.card_you);
+    const point = (subject: Subject | undefined) => {
+      this.pointed = sameSubject(subject, this.pointed) ? this.pointed : subject;
+    };
+    return html`${this.#bar()}
+      <div class="stage">
+        <canvas class="back" aria-hidden="true"></canvas>
+        <canvas class="between" aria-hidden="true"></canvas>
+        <canvas class="front ${this.pointed ? "pointing" : ""}" aria-hidden="true"
+          @pointermove=${(event: PointerEvent) => point(this.#at(event))}
+          @pointerleave=${() => point(undefined)}
+          @pointerdown=${this.#press}
+          @click=${(event: MouseEvent) => this.#open(this.#at(event))}></canvas>
+        <raft-stage-a11y ?hidden=${!recording}
+          .listed=${{ items: this.#offers, keys: words.stage_keys }}
+          .place=${this.#place}
+          .open=${(subject: Subject) => this.#open(subject)}
+          .moved=${point}></raft-stage-a11y>
+        ${this.#actions()}
+        ${isLoading ? html`<p class="loading">${words.loading}</p>` : nothing}
+      </div>
+      <p class="unseen harm" aria-live="polite">${harm && harmText(harm, (id) => `n${id}`)}</p>
+      <p class="unseen card" aria-live="polite">${isSpoken ? `${card.name}: ${card.state?.text}` : nothing}</p>
+      ${recording && !this.#problem ? this.#form() : html`<p class="client muted">${this.#problem ?? words.no_run}</p>`}`;
+  }
+
+  override updated(): void {
+    const [box, canvas] = [this.#find(".actions"), this.#find(".front")];
+    if (box && canvas && this.opened) {
+      const { clientWidth, clientHeight } = canvas;
+      const stage = {
+        clientWidth,
+        clientHeight,
+        offsetLeft: 0,
+        offsetTop: 0,
+        placeOf: this.#place,
+      };
+      placeBeside(box, stage, this.opened, this.#picture?.view.replicas.map(({ id }) => id) ?? []);
+    }
+  }
+
+  #bar() {
+    const { player } = this;
+    const size = player.recording?.run.nodes.length ?? player.clusterSize;
+    const sizes = player.settings?.stage === "store" ? [1] : [...new Set([...NODES, size])].sort();
+    const start = (nodes: number) => player.startCluster(nodes);
+    const segment = (mode: Mode) =>
+      html`<button aria-pressed=${player.mode === mode} ?disabled=${mode === "test" && !player.choices.test}
+        @click=${() => player.turnTo(mode)}>${words[mode]}</button>`;
+    return html`<div class="bar">
+      ${
+        player.mode === "play"
+          ? html`<select aria-label=${words.cluster_size} @change=${({ target }: Event) => start(Number((target as HTMLSelectElement).value))}>
+                ${sizes.map((count) => html`<option value=${count} .selected=${count === size}>${say(words.cluster_of, { count })}</option>`)}
+              </select>
+              <button class="plain" aria-label=${words.new_cluster} title=${words.new_cluster} @click=${() => start(size)}>${restartIcon}</button>`
+          : html`<h2>${player.choice?.row?.title ?? words.your_cluster}</h2>`
+      }
+      <div class="segments" role="group" aria-label=${words.mode}>${segment("test")}${segment("play")}</div>
+    </div>`;
+  }
+
+  #actions() {
+    const offer = this.#offerOf(this.opened);
+    if (!offer) {
+      return nothing;
+    }
+    const close = () => {
+      this.opened = undefined;
+      // After a click, the focus would leave a ring around the subject.
+      if (this.#find(".actions :focus-visible")) {
+        (this.#find("raft-stage-a11y") as RaftStageA11y).focusOn(offer.subject);
+      }
+    };
+    const act = (action: Action) => {
+      close();
+      this.#target = action.kind === "crash" ? undefined : this.#target;
+      void this.player.act(action);
+    };
+    const leave = ({ currentTarget, relatedTarget }: FocusEvent) => {
+      if (relatedTarget instanceof Node && !(currentTarget as Node).contains(relatedTarget)) {
+        this.opened = undefined;
+      }
+    };
+    return html`<div class="actions" role="group" aria-label=${offer.label} @focusout=${leave}
+      @mousedown=${(event: Event) => event.preventDefault()}
+      @keydown=${({ key }: KeyboardEvent) => key === "Escape" && close()}>
+      ${offer.actions.map(([icon, label, action]) => html`<button @click=${() => act(action)}>${icon}${label}</button>`)}
+      ${offer.note && html`<small class="muted">${offer.note}</small>`}
+    </div>`;
+  }
+
+  #form() {
+    const { player } = this;
+    const replicas = this.#picture?.view.replicas ?? [];
+    const running = replicas.filter(({ status }) => status === "running");
+    const [leader] = running
+      .filter(({ role }) => role === "leader")
+      .sort((one, other) => other.term - one.term);
+    const id = (replicas[this.#target ?? -1] ?? leader ?? running[0])?.id ?? 1;
+    const [node, name] = [id - 1, `n${id}`];
+    // Go on with the key that the test's clients have used last.
+    const key = Number(
+      player.recording?.run.operations.findLast(({ called_us }) => called_us <= player.actionUs)
+        ?.key ?? 0,
+    );
+    const write = (event: SubmitEvent) => {
+      event.preventDefault();
+      const field = this.#find("input") as HTMLInputElement;
+      void player.act({ kind: "write", node, key, value: field.valueAsNumber });
+      // A read shows which write it has seen only if the values differ.
+      field.stepUp();
+    };
+    return html`<form class="client" @submit=${write}>
+      <svg viewBox="-1 -1 2 2" aria-hidden="true"><path d=${PERSON_SHAPE} /></svg>
+      <b>${stageWords.card_you}</b>
+      <span>k${key} =</span>
+      <input type="number" required min="0" max="999999" value="7" aria-label=${words.value} />
+      <button>${say(words.write_to, { node: name })}</button>
+      <button type="button" aria-label=${say(words.read_from, { node: name })} @click=${() => player.act({ kind: "read", node, key })}>${words.read}</button>
+    </form>`;
+  }
+
+  /** Stops time when a message is pressed, so that it is still there for the click. */
+  #press(event: PointerEvent): void {
+    if (this.#at(event)?.kind === "message") {
+      this.player.pause();
+    }
+  }
+
+  async #open(subject: Subject | undefined): Promise<void> {
+    this.opened = subject;
+    this.#target = subject?.kind === "replica" ? subject.id - 1 : subject && this.#target;
+    this.requestUpdate();
+    await this.updateComplete;
+    this.#find(".actions button")?.focus({ preventScroll: true });
+  }
+
+  #at(event: MouseEvent): Subject | undefined {
+    const { x, y } = pointOn(event.target as HTMLElement, event);
+    const subject = this.#stage?.at(x, y);
+    return this.#offerOf(subject) || (subject?.kind === "message" && this.player.isPlaying)
+      ? subject
+      : undefined;
+  }
+
+  #offerOf(subject: Subject | undefined): Offer | undefined {
+    return this.#offers.find((offer) => sameSubject(offer.subject, subject));
+  }
+
+  readonly #place = (subject: Subject) => this.#stage?.place(subject);
+
+  #find(selector: string): HTMLElement | null {
+    return this.renderRoot.querySelector(selector);
+  }
+}

@@ -1,0 +1,152 @@
+/** A run of the user's code as a list of steps. In each step, one replica handles one input. */
+import { Lanes } from "../../report/model/lanes.js";
+import { countUntil } from "../../report/model/sorted.js";
+import type { Message, Run } from "../../report/run.js";
+import type { Blame, Plan, Replay } from "../judge/plan.js";
+import { type Exchange, FIELDS, type Field } from "../trace/protocol.js";
+
+/** The usual times of a message between replicas, in a test and in the manual mode. */
+const FLIGHT_US = { test: 2500, play: 7000 };
+/** Only this many of the latest messages are searched for those in flight. */
+const SEARCHED_MAX = 500;
+
+export interface Step extends Exchange {
+  /** The place of the step in the run. */
+  readonly index: number;
+  readonly us: number;
+}
+
+/** A message that is drawn at some moment. Its ID is its index in the run. */
+export interface Flying extends Message {
+  readonly id: number;
+  /** The time at which it arrives, or would have arrived. */
+  readonly dueUs: number;
+}
+
+export class Recording {
+  readonly code: string;
+  readonly plan: Plan;
+  readonly replay: Replay;
+  readonly run: Run;
+  readonly lanes: Lanes;
+  /** The time of the failure, or else of the run's end. */
+  readonly endUs: number;
+  readonly steps: readonly Step[];
+  /** The step at which a failure opens. */
+  readonly blamed: Step | undefined;
+  readonly #removedUs: ReadonlyMap<number, number>;
+
+  constructor(code: string, plan: Plan, replay: Replay) {
+    const { run, exchanges, inputs_us, blame, removed } = replay;
+    this.code = code;
+    this.plan = plan;
+    this.replay = replay;
+    this.run = run;
+    this.lanes = new Lanes(run);
+    this.endUs = run.failure?.at_us ?? run.end_us;
+    this.steps = exchanges
+      .map((exchange, index) => ({ ...exchange, index, us: inputs_us[index] ?? 0 }))
+      .filter(({ us }) => us <= this.endUs);
+    this.blamed = blame && this.stepAt(this.endUs) ? this.#stepOf(blame) : undefined;
+    this.#removedUs = new Map(removed);
+  }
+
+  /** The time from which the failure is a fact. */
+  get failedUs(): number {
+    const sinceUs = this.replay.blame?.offence === "state" ? this.blamed?.us : undefined;
+    return sinceUs ?? this.run.failure?.at_us ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Returns the last step up to a time, unless the run was too large to keep that step. */
+  stepAt(us: number): Step | undefined {
+    return this.steps[countUntil(this.replay.inputs_us, us, (at) => at) - 1];
+  }
+
+  stepAfter(us: number): Step | undefined {
+    return this.steps[countUntil(this.steps, us, (step) => step.us)];
+  }
+
+  /** Returns the fields of the reported state that a step has changed. */
+  changesOf({ node, us }: Step): Field[] {
+    const [before, after] = [this.lanes.stateAt(node, us - 1), this.lanes.stateAt(node, us)];
+    if (!before || !after || before === after) {
+      return [];
+    }
+    return FIELDS.filter((field) =>
+      field === "log"
+        ? after.log
+        : field === "snapshot"
+          ? after.log?.snapshot
+          : before[field] !== after[field],
+    );
+  }
+
+  /** Returns a replica's last step up to a time that changed a field. With an index, it must have written that entry. */
+  lastChange(
+    node: number,
+    field: Field,
+    untilUs: number,
+    index = Number.POSITIVE_INFINITY,
+  ): Step | undefined {
+    return this.steps.findLast(
+      (step) =>
+        step.node === node &&
+        step.us <= untilUs &&
+        this.changesOf(step).includes(field) &&
+        (this.lanes.stateAt(node, step.us)?.log?.from ?? 0) <= index,
+    );
+  }
+
+  flightUs(us: number): number {
+    return this.plan.play && us >= this.plan.play.from_us ? FLIGHT_US.play : FLIGHT_US.test;
+  }
+
+  /** Returns the messages in flight at a time, including one that arrives just then. */
+  flyingAt(us: number): Flying[] {
+    const { messages, nodes } = this.run;
+    const end = countUntil(messages, us, ({ sent_us }) => sent_us);
+    const start = Math.max(0, end - SEARCHED_MAX);
+    return messages.slice(start, end).flatMap((message, place) => {
+      const { from, to, sent_us, arrived_us, lost } = message;
+      const [id, flightUs] = [start + place, this.flightUs(sent_us)];
+      // An answer reaches its client at once, but is drawn for a while.
+      const dueUs =
+        lost || to >= nodes.length ? sent_us + flightUs : (arrived_us ?? Number.POSITIVE_INFINITY);
+      const goneUs =
+        this.#removedUs.get(id) ?? (lost && lost !== "down" ? dueUs - flightUs / 2 : dueUs + 1);
+      const isShown = us < goneUs && from !== to && this.lanes.name(Math.max(from, to)) !== "c0";
+      return isShown ? [{ ...message, id, dueUs }] : [];
+    });
+  }
+
+  /** True if a message is still in the network, where the user can drop it. */
+  canDrop({ id, to, lost, dueUs }: Flying, us: number): boolean {
+    return to < this.run.nodes.length && us < dueUs && (!lost || this.#removedUs.has(id));
+  }
+
+  #stepOf({ offence, node, field, index, at_us }: Blame): Step | undefined {
+    const own = this.steps.filter((step) => step.node === (node ?? step.node));
+    const last = own.findLast(({ us }) => us <= at_us);
+    if (offence === "stall") {
+      return own.find(({ us, disk }) => us >= at_us && disk === undefined) ?? last;
+    }
+    if (node === null || field === null || !["state", "forgot"].includes(offence)) {
+      return last;
+    }
+    // A new term can make an unchanged vote or role wrong.
+    const changes =
+      offence === "state"
+        ? [this.lastChange(node, field, at_us), this.lastChange(node, "term", at_us)]
+        : [this.lastChange(node, field, at_us - 1, index ?? undefined)];
+    return own.findLast((step) => changes.includes(step)) ?? last;
+  }
+}
+
+/** Returns the body of a message, or an empty object if the judge has cut its text short. */
+export function bodyOf({ text }: Pick<Message, "text">): Record<string, unknown> {
+  try {
+    return Object(JSON.parse(text).body);
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,35 @@
+/** The request and the result of the job that finds the lines which a replica ran. */
+
+export const FIELDS = ["term", "role", "vote", "commit", "log", "snapshot"] as const;
+/** A field of a state report. */
+export type Field = (typeof FIELDS)[number];
+
+/** One input of a replica with its output, as lines of the judge's protocol. */
+export interface Exchange {
+  readonly node: number;
+  readonly input: string;
+  readonly output: string;
+  /** The disk's contents as JSON or the empty string, if the replica started with this input. */
+  readonly disk: string | undefined;
+}
+
+export interface TraceRequest {
+  /** The instrumented code. */
+  readonly code: string;
+  /** The exchanges of one replica, from one of its starts on. */
+  readonly exchanges: readonly Exchange[];
+  /** The number of exchanges at the beginning that need no trace. */
+  readonly skipped: number;
+}
+
+/** The record of what the code did with one input. A probe is an index into the code's probes. */
+export interface Trace {
+  /** The probes that ran, in the order of their first execution. */
+  readonly ran: readonly number[];
+  /** The changes of the reported state, in order. The values are JSON; a log is given by its length. */
+  readonly changes: readonly { probe: number; field: Field; from: string; to: string }[];
+  readonly sends: readonly { probe?: number; to: string }[];
+  readonly timersMs: readonly number[];
+  /** The beginning of the JSON that was saved last, if the handler saved anything. */
+  readonly saved?: string;
+}

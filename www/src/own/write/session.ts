@@ -1,0 +1,32 @@
+/** Keeps the workbench's state in this tab across a reload. */
+import type { SavedBench } from "../bench/bench.js";
+import type { Settings } from "../judge/protocol.js";
+import type { Opened } from "./opened.js";
+import { stored } from "./storage.js";
+
+/** The key needs a new number whenever `Session` changes, because a reload may load a newer page. */
+const KEY = "raftarium.workbench.1";
+
+export interface Session {
+  readonly fragment: string;
+  readonly opened: Opened;
+  readonly settings: Settings;
+  readonly tab: "task" | "code" | "cluster";
+  readonly bench: SavedBench;
+}
+
+/** Returns the state that the last page in this tab has left, and removes it. */
+export function takeSession(): Session | undefined {
+  return stored(() => {
+    const text = sessionStorage.getItem(KEY);
+    sessionStorage.removeItem(KEY);
+    return JSON.parse(text ?? "");
+  });
+}
+
+/** Saves the state whenever the page may be about to end. */
+export function keepSession(state: () => Session): void {
+  const keep = () => stored(() => sessionStorage.setItem(KEY, JSON.stringify(state())));
+  window.addEventListener("pagehide", keep);
+  document.addEventListener("visibilitychange", keep);
+}

@@ -1,0 +1,302 @@
+/** The workbench: a failure's step and lines, playing with one's own cluster, and what survives. */
+import { deflateSync } from "node:zlib";
+import type { Page } from "@playwright/test";
+import { violations } from "../access/axe.js";
+import { expect, test } from "../cluster.js";
+import { button, editor, heading, link, read, runTests, turnTo, write } from "./editor.js";
+
+const solution = (stage: string) => read(`../../src/own/stages/${stage}.js`);
+const ELECTIONS = solution("elections");
+const VOTES_TWICE = ELECTIONS.replace(" && (vote === null || vote === from)", "");
+
+const slider = (page: Page) => page.getByRole("slider", { name: "Time in the run" });
+const onStage = (page: Page, name: RegExp) =>
+  page.locator("raft-bench-cluster raft-stage-a11y").getByRole("button", { name });
+
+async function open(page: Page, stage: string, code: string): Promise<void> {
+  await page.goto(`./#own.stage.${stage}`);
+  await write(page, code);
+}
+
+/** Starts a cluster, and pauses it at its start. */
+async function startPaused(page: Page): Promise<void> {
+  await button(page, "Play").press("Enter");
+  await button(page, "Pause").press("Enter");
+  await slider(page).press("Home");
+}
+
+/** Goes from one change of a state to the next, until a step has this title. */
+async function stepUntil(page: Page, title: RegExp): Promise<void> {
+  await expect(async () => {
+    await slider(page).press("PageDown");
+    expect(await heading(page).innerText()).toMatch(title);
+  }).toPass({ intervals: [0], timeout: 60_000 });
+}
+
+async function act(page: Page, subject: RegExp, action: string): Promise<void> {
+  await onStage(page, subject).first().press("Enter");
+  await button(page, action).press("Enter");
+  await expect(page.locator(".loading")).toHaveCount(0);
+}
+
+test("a failure opens at its line, the marks follow the steps, and a reload returns there", async ({
+  page,
+}) => {
+  await open(page, "elections", VOTES_TWICE);
+  await runTests(page);
+  const [red, step] = [page.locator(".cm-red"), page.locator("raft-bench-step .step")];
+  await expect(red).toHaveText("vote = from;");
+  await expect(red).toHaveAttribute("data-note", 'vote "n2" → "n1"');
+  await expect(step).toContainText(
+    /Received from n1.*"vote".*Sent to n1.*granted:\strue.*Saved nothing/s,
+  );
+  await expect(step.locator(".wrong td")).toHaveText(['"n2"', '"n1"']);
+  await expect(page.locator("raft-bench-cluster .harm")).toHaveText(
+    "Voted twice. n3: voted for n2 and n1.",
+  );
+  for (const part of [
+    ".goal",
+    ".checklist .chosen",
+    ".cm-red",
+    ".wrong",
+    "raft-bench-cluster",
+    ".transport",
+  ]) {
+    await expect(page.locator(`raft-workshop ${part}`)).toBeInViewport({ ratio: 0.9 });
+  }
+  expect(await violations(page)).toEqual([]);
+
+  await button(page, "Go to the step in which n1 sent it").click();
+  await expect(page.locator(".cm-ran", { hasText: "function startElection" })).toBeInViewport();
+  await expect(red).toHaveCount(0);
+  await link(page, "Report").click();
+  await expect(page.locator("raft-report")).toContainText("test one-vote");
+  await page.reload();
+  await expect(heading(page)).toHaveText("n1 started an election for term 1");
+  await expect(page).toHaveURL(/#own\.stage\.elections$/);
+  await expect(page.locator(".checklist .chosen.failed")).toContainText("A second candidate");
+  await expect(page.locator(".cm-ran")).not.toHaveCount(0);
+
+  await write(page, ELECTIONS);
+  await expect(page.locator(".cm-ran")).toHaveCount(0);
+  await expect(page.locator(".score")).toHaveText("results of older code");
+  await button(page, "Repeat it with the new code").click();
+  await expect(step).toContainText("No rule is broken");
+});
+
+for (const [stage, claim, right, wrong, red] of [
+  [
+    "disk",
+    /^A granted vote survives/,
+    /vote = from;\s+persist\(\);/,
+    "vote = from;",
+    "vote = from;",
+  ],
+  [
+    "elections",
+    /^A heartbeat from an earlier term/,
+    /if \(body.term < term\).*/,
+    "",
+    'role = "follower";',
+  ],
+  [
+    "clients",
+    /^A replaced leader answers no read/,
+    "else propose(",
+    'else if (command.type === "read") reply(client, command, apply(command));\nelse propose(',
+    /^\s*else if/,
+  ],
+] as const) {
+  test(`the test ${claim.source.slice(1)} leads to its line`, async ({ page }) => {
+    await open(page, stage, solution(stage).replace(right, wrong));
+    await page.getByRole("button", { name: claim }).click();
+    await expect(page.locator(".cm-red")).toHaveText(red);
+  });
+}
+
+test("code that notices the instruments keeps its run, and gets no false marks", async ({
+  page,
+}) => {
+  const show = async (code: string) => {
+    await write(page, code);
+    await page.getByRole("button", { name: /^A second candidate/ }).click();
+    await expect(heading(page)).toHaveText("n3 voted twice in one term");
+  };
+  await page.goto("./#own.stage.elections");
+  await show(VOTES_TWICE.replace("return { term,", "Math.random(); return { term,"));
+  await expect(button(page, "onVote")).toBeVisible();
+  await expect(page.locator(".cm-red")).toHaveCount(0);
+  await show(`${VOTES_TWICE}console.log(String(onVote).length);`);
+  await expect(page.locator("raft-bench-calls")).toContainText("can’t be shown");
+  await expect(page.locator(".cm-ran")).toHaveCount(0);
+});
+
+test("the keyboard drops a message, writes, reads, cuts a leader off and goes back", async ({
+  page,
+}) => {
+  await page.goto("./#own.write.solution-clients");
+  await startPaused(page);
+  await stepUntil(page, /started an election/);
+  await onStage(page, /^n1/).press("ArrowUp");
+  await expect(onStage(page, /^vote from/).first()).toBeFocused();
+  await act(page, /^vote from/, "Drop");
+  await expect(onStage(page, /^vote from/)).toHaveCount(1);
+  await expect(page.locator("raft-bench-step")).toContainText(/\(lost\).*Saved\s*\{\sterm:\s1/s);
+  await stepUntil(page, /became the leader of term 1/);
+
+  const card = page.locator("raft-bench-cluster .card");
+  await page.getByRole("spinbutton", { name: "Value" }).press("Enter");
+  await expect(card).toHaveText("You: k0=7 …");
+  await stepUntil(page, /committed up to entry 2/);
+  await page.getByRole("button", { name: /^Read from/ }).press("Enter");
+  await expect(card).toHaveText("You: read k0 …");
+  await stepUntil(page, /committed up to entry 3/);
+  await expect(card).toHaveText("You: ✓ k0=7");
+
+  await act(page, /leader/, "Cut off");
+  await stepUntil(page, /became the leader of term [2-9]/);
+  await expect(onStage(page, /leader/)).toHaveCount(2);
+  await page.reload();
+  await expect(onStage(page, /, cut$/)).toHaveCount(2);
+  await act(page, /, cut$/, "Heal");
+  await expect(onStage(page, /, cut$/)).toHaveCount(1);
+  await slider(page).press("Home");
+  await expect(onStage(page, /leader|cut$/)).toHaveCount(0);
+});
+
+test("a rule that is broken in play leads to its line, and the kept test runs with new code", async ({
+  page,
+}) => {
+  await open(page, "disk", solution("disk").replace(/vote = from;\s+persist\(\);/, "vote = from;"));
+  await startPaused(page);
+  await stepUntil(page, /voted for/);
+  await act(page, /follower, term 1/, "Crash");
+  await act(page, /crashed/, "Restart");
+  await expect(page.locator("raft-bench-cluster .harm")).toContainText("Not on disk");
+  await button(page, "Go to the step that made the change").click();
+  await expect(page.locator(".cm-red")).toHaveText("vote = from;");
+  await button(page, "Keep as a test").click();
+  await expect(page.locator(".kept.failed")).toHaveText(/Crash n\d, restart n\d/);
+  await expect(page.locator(".kept")).toBeInViewport();
+
+  await page.reload();
+  await write(page, solution("disk"));
+  await button(page, "Run the tests").click();
+  await expect(page.locator(".kept.passed")).toHaveCount(1);
+  await page.getByRole("button", { name: /^Remove the test/ }).press("Enter");
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".kept")).toHaveCount(0);
+});
+
+test("a click on a replica takes a test over, and the test stays as it was", async ({ page }) => {
+  await open(page, "elections", VOTES_TWICE);
+  await page.getByRole("button", { name: /^A second candidate/ }).click();
+  // The canvas beneath the invisible button gets the click.
+  await onStage(page, /^n3/).click({ force: true });
+  await button(page, "Crash").click();
+  await expect(button(page, "Play")).toHaveAttribute("aria-pressed", "true");
+  await expect(onStage(page, /^n3, crashed/)).toHaveCount(1);
+  await expect(onStage(page, /^n1, candidate, term [2-9]/)).toHaveCount(1);
+  await button(page, "Test").click();
+  await expect(heading(page)).toHaveText("n3 voted twice in one term");
+});
+
+test("an endless loop, a flood and too much memory each stop the cluster with their cause", async ({
+  page,
+}) => {
+  await page.goto("./#own.stage.store");
+  await startPaused(page);
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("25");
+  for (const [line, cause] of [
+    ["for (;;) body.a = 1;", /endless loop/],
+    ['for (let n = 0; n < 1500; n++) send("n1", { type: "again" });', /flood/],
+    ["new ArrayBuffer(3e8);", /out of memory/],
+  ] as const) {
+    await write(page, `function onMessage(from, body) {\n${line}\n}`);
+    await button(page, "Start a new cluster").click();
+    await button(page, "Pause").waitFor();
+    await button(page, "Write to n1").click();
+    await expect(heading(page)).toHaveText(cause);
+    await expect(button(page, "Resume")).toBeVisible();
+    await expect(page.locator(".cm-ran").last()).toHaveText(line);
+  }
+});
+
+test("a link's code runs only on request, also after a reload and with another run open", async ({
+  page,
+}) => {
+  await open(page, "elections", ELECTIONS);
+  await startPaused(page);
+  const linked = deflateSync(JSON.stringify({ code: "throw Error('it ran')", stage: "elections" }));
+  await page.goto(`./#own.code.1.${linked.toString("base64url")}`);
+  await expect(editor(page)).toContainText("it ran");
+  await expect(heading(page)).toHaveText("No run is open yet");
+  await page.reload();
+  await page.locator(".named .choose").first().click({ force: true });
+  await expect(page.locator(".loading, .checklist .chosen")).toHaveCount(0);
+  await expect(heading(page)).toHaveText("No run is open yet");
+  await button(page, "Play").click();
+  await expect(heading(page)).toHaveText("n1 threw an error");
+});
+
+test("a tick of older code says so, and one button runs the stages until one fails", async ({
+  page,
+}) => {
+  await open(page, "replication", VOTES_TWICE);
+  await button(page, "Run stages 1 to 3").click();
+  await expect(heading(page)).toHaveText("n3 voted twice in one term");
+  await expect(page).toHaveURL(/elections$/);
+  const tick = link(page, "Stage 1: Store, passed with the published solution").or(
+    link(page, "Stage 1: Store, passed"),
+  );
+  await expect(tick).not.toHaveAccessibleDescription(/Older code/);
+  await write(page, "// broken");
+  await page.reload();
+  await expect(tick).toHaveAccessibleDescription(/Older code earned this tick/);
+});
+
+test("a lesson leads back to its stage, and the old address of the ring opens the workbench", async ({
+  page,
+}) => {
+  await open(page, "elections", "// mine");
+  await link(page, "Lesson 2").click();
+  await expect(page.locator("raft-guide")).toContainText("Lesson 2");
+  await page.reload();
+  await link(page, "← Back to Stage 2: Elections").click();
+  await expect(editor(page)).toHaveText("// mine");
+  await expect(page.locator(".way-back")).toHaveCount(0);
+  await page.goto("./index.html#own.ring");
+  await expect(editor(page)).toHaveText("// mine");
+});
+
+test("splitters move by pointer and keys, and a phone has tabs with Run in reach", async ({
+  page,
+}) => {
+  await open(page, "elections", VOTES_TWICE);
+  const splitter = page.getByRole("separator", { name: "Width of the task" });
+  const width = () => page.locator("raft-workshop .side").evaluate((side) => side.clientWidth);
+  await splitter.hover();
+  await page.mouse.down();
+  await page.mouse.move(400, 300);
+  await page.mouse.up();
+  expect(await width()).toBe(400);
+  await splitter.press("ArrowLeft");
+  await page.reload();
+  await expect.poll(width).toBe(374);
+
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.emulateMedia({ colorScheme: "dark" });
+  await page.getByRole("button", { name: /^A second candidate/ }).click();
+  await expect(page.locator(".cm-red")).toBeInViewport();
+  expect(
+    await page.locator(".cm-scroller").evaluate((code) => code.scrollWidth),
+  ).toBeLessThanOrEqual(360);
+  for (const tab of ["Code", "Cluster", "Task"]) {
+    await turnTo(page, tab);
+    await expect(button(page, "Run the tests")).toBeInViewport({ ratio: 1 });
+    expect(await violations(page)).toEqual([]);
+    expect(
+      await page.locator("html").evaluate((root) => [root.scrollWidth, root.scrollHeight]),
+    ).toEqual([360, 640]);
+  }
+});
