@@ -28,6 +28,7 @@ try {
   for (const stage of stages) {
     await page.goto(`${url}#own.write.solution-${stage}`);
     await page.locator(`a[aria-current][href$=".${stage}"]`).waitFor();
+    await page.locator(".named.waiting").first().waitFor();
     const start = await clocks();
     const print = async (locator) => {
       const text = await locator.innerText({ timeout: 300_000 });
@@ -35,10 +36,10 @@ try {
       const [wall, processor] = (await clocks()).map(seconds);
       console.log(`${stage.padEnd(12)}${wall}${processor} of processor time   ${text}`);
     };
-    await page.getByRole("button", { name: "Run", exact: true }).click();
-    await print(page.locator(".checklist.complete summary"));
+    await page.getByRole("button", { name: "Run the tests" }).click();
+    await print(page.locator(".checklist:not(:has(.named.waiting)) .score"));
     if (!values.tests) {
-      await print(page.locator("raft-workshop .verdict h2"));
+      await print(page.locator("raft-bench-step h2", { hasText: /^Stage/ }));
     }
   }
 } finally {

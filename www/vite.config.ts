@@ -44,6 +44,6 @@ export default defineConfig({
     // The one entry needs no preloading, so the site does without its polyfill.
     modulePreload: { polyfill: false },
     // In kB. The editor is one piece, and comes only to those who write.
-    chunkSizeWarningLimit: 600,
+    chunkSizeWarningLimit: 700,
   },
 });

@@ -300,3 +300,48 @@ test("splitters move by pointer and keys, and a phone has tabs with Run in reach
     ).toEqual([360, 640]);
   }
 });
+
+test("a request without an answer opens at its commit, and blames no line", async ({ page }) => {
+  await open(
+    page,
+    "replication",
+    solution("replication").replace("reply(client, command, result)", ""),
+  );
+  await page.locator(".named .choose").first().click();
+  await expect(heading(page)).toContainText("served no");
+  await expect(button(page, "commitUpTo")).toBeVisible();
+  await expect(page.locator(".cm-red")).toHaveCount(0);
+});
+
+test("a kept test in the stored format runs, and says if an action is impossible", async ({
+  page,
+}) => {
+  const actions = [
+    { kind: "crash", node: 0 },
+    { kind: "restart", node: 0 },
+    { kind: "cut", node: 1, peers: [0, 2] },
+    { kind: "heal", node: 1, peers: [0] },
+    { kind: "write", node: 2, key: 0, value: 7 },
+    { kind: "read", node: 2, key: 0 },
+    { kind: "drop", from: 0, to: 1, name: "never sent", sent_us: 5 },
+  ].map((action) => ({ at_us: 2000, action }));
+  const plan = {
+    stage: "disk",
+    seed: 1,
+    nodes: 3,
+    faults: [],
+    play: { from_us: 0, actions, until_us: 9000 },
+  };
+  await page.addInitScript(
+    (text) => {
+      localStorage.setItem("raftarium.kept-test.a", text);
+      localStorage.setItem("raftarium.kept-test.b", "{ damaged");
+    },
+    JSON.stringify({ id: "a", title: "Mine", number: 1, plan }),
+  );
+  await page.goto("./#own.write.solution-disk");
+  await button(page, "Mine").click();
+  await expect(page.locator(".verdict")).toContainText("one of the actions was impossible");
+  await slider(page).press("End");
+  await expect(onStage(page, /, cut$/)).toHaveAccessibleName("Link between n2 and n3, cut");
+});

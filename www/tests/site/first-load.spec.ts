@@ -105,3 +105,20 @@ test("the attribute `instruments` can be removed and added again", async ({ page
   await expect(search).toBeVisible();
   expect(await call(cluster, (element) => element.instruments)).toBe(true);
 });
+
+test("the workbench and the judge are loaded only when a stage is opened", async ({ page }) => {
+  const asked: string[] = [];
+  page.on("request", (request) =>
+    asked.push(...(/raft-workshop|judge_bg|emscripten/.exec(request.url()) ?? [])),
+  );
+  await openPage(page);
+  await page.getByRole("link", { name: "Your own Raft" }).click();
+  const stages = page.getByRole("link", { name: "Go to the stages" });
+  await stages.waitFor();
+  expect(asked).toEqual([]);
+  await stages.click();
+  await page.locator(".checklist .named").first().waitFor();
+  expect(asked).toEqual(["raft-workshop", "judge_bg"]);
+  await page.getByRole("link", { name: "Your own Raft" }).click();
+  await stages.waitFor();
+});

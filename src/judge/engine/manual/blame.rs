@@ -5,7 +5,9 @@ use serde::Serialize;
 use crate::Run;
 use crate::engine::Judge;
 use crate::engine::steps::{Condition, Step};
-use crate::failure::{Act, Anomaly, Breach, Contradiction, Failure, Kind, Objection, Symptom};
+use crate::failure::{
+    Act, Anomaly, Breach, Contradiction, Failure, Kind, Objection, Problem, Symptom,
+};
 
 /// The place of a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -158,13 +160,20 @@ impl Blame {
                 (blame.node, blame.at_us) = (last.answered_by, last.ended_us?);
                 (blame.offence, blame.harm) = (Offence::Answer, Some(Harm::Broken));
             }
-            (_, unmet) if matches!(failure.kind, Kind::Silent | Kind::Failover) => {
+            (symptom, unmet) if matches!(failure.kind, Kind::Silent | Kind::Failover) => {
                 (blame.offence, blame.harm) = (Offence::Stall, Some(Harm::Stalled));
                 // A replica that the failure names was still wrong in its last step.
                 blame.at_us = awaited
                     .since_us
                     .filter(|_| blame.node.is_none())
                     .unwrap_or(failure.at_us);
+                if let Some(Symptom::Replica {
+                    problem: Problem::LongLog { .. },
+                    ..
+                }) = symptom
+                {
+                    blame.field = Some(Field::Commit);
+                }
                 if let Some(Step::Expect(condition)) = unmet {
                     blame.node = subject_of(condition).map(|(node, _)| node);
                 }

@@ -16,7 +16,8 @@ export const clusterStyle = css`
   .stage {
     position: relative;
     flex: 1;
-    min-height: 12rem;
+    /* The logs never fold away. If they have no room, the cluster scrolls. */
+    min-height: calc(13.5rem + var(--_log-rows) * 1.5rem);
     margin-inline: calc(var(--_margin) - 0.75rem);
     overflow: hidden;
   }
@@ -78,6 +79,9 @@ export const clusterStyle = css`
     }
   }
   .client {
+    position: sticky;
+    bottom: 0;
+    background: var(--_ground);
     display: flex;
     flex: none;
     flex-wrap: wrap;
@@ -135,6 +139,7 @@ export const timelineStyle = css`
     margin: 0 0 0.25rem;
     background: linear-gradient(var(--_line) 0 0) center / 100% 3px no-repeat;
     appearance: none;
+    outline-offset: -2px;
     cursor: pointer;
   }
   input:disabled {
@@ -282,7 +287,7 @@ export const callsStyle = css`
   :host {
     position: relative;
     display: flex;
-    gap: 0.625rem;
+    gap: 0 0.625rem;
     align-items: center;
     min-height: 1.875rem;
     padding-inline: var(--_margin);
@@ -306,11 +311,20 @@ export const callsStyle = css`
     vertical-align: middle;
   }
   button.link.red {
+    min-width: 1.5rem;
     color: var(--_danger);
   }
   .keys, .stale {
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  /* While time runs the list changes often, and keeps its height. */
+  @media (width >= 56.25rem) {
+    :host([paused]) {
+      flex-wrap: wrap;
+      max-height: 3.125rem;
+      overflow: hidden auto;
+    }
   }
   @media (pointer: coarse), (width < 56.25rem) {
     .keys {

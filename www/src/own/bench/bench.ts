@@ -59,10 +59,7 @@ export class Bench {
   /** The shown run, for the verdict and the report. */
   get report(): Run | undefined {
     const { recording } = this.player;
-    if (recording?.plan.play) {
-      // Findings are about the judge's faults, and not the user's.
-      return { ...recording.run, findings: [] };
-    }
+    // Findings need the random runs.
     return (
       recording &&
       (this.shownCampaign?.reportOf(recording.run, recording.plan) ?? {
@@ -106,6 +103,7 @@ export class Bench {
 
   stop(): void {
     this.#stop.abort();
+    this.player.cancel();
   }
 
   /** Forgets the results and the runs. */
@@ -173,8 +171,13 @@ export class Bench {
   keep(): void {
     const { recording, endUs } = this.player;
     if (recording?.plan.play) {
-      const { id } = this.kept.keep(recording.plan, recording.plan.play, endUs);
-      this.#justKept.set(id, { code: recording.code, status: statusOf(recording.replay) });
+      const { id, plan } = this.kept.keep(recording.plan, recording.plan.play, endUs);
+      // The recording may reach further than the test.
+      const failsLater = recording.run.failure && recording.endUs > (plan.play?.until_us ?? 0);
+      this.#justKept.set(id, {
+        code: recording.code,
+        status: failsLater ? "passed" : statusOf(recording.replay),
+      });
       this.player.pause();
     }
   }

@@ -28,14 +28,16 @@ export function harmOf(recording: Recording): Harm | undefined {
   if (node === null || offence === "stall") {
     return { kind };
   }
-  // A failure's first step is the earlier fact, except in a named test, whose steps tell its story.
-  const sinceUs = run.failure?.steps.find(({ lane }) => lane === other)?.at_us ?? at_us;
-  const isAlike = other !== null && (blame.index !== null || kind === "two_leaders");
-  return {
-    kind,
-    wrong: evidence(recording, blame, node, at_us),
-    against: isAlike ? evidence(recording, blame, other, sinceUs) : undefined,
-  };
+  const wrong = evidence(recording, blame, node, at_us);
+  if (other === null || !wrong) {
+    return { kind, wrong };
+  }
+  if (kind === "two_leaders") {
+    return { kind, wrong, against: { ...wrong, replica: other + 1 } };
+  }
+  // The other replica may have replaced its entry since. Only a difference that is still there is drawn.
+  const against = blame.index === null ? undefined : evidence(recording, blame, other, at_us);
+  return { kind, wrong, against: against?.text === wrong.text ? undefined : against };
 }
 
 /** Returns the offending part of a replica's state. */

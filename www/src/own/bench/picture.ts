@@ -126,9 +126,9 @@ export function labelOf(kind = ""): string {
   return kind.length > LABEL_LENGTH_MAX ? `${kind.slice(0, LABEL_LENGTH_MAX)}…` : kind || "{…}";
 }
 
-/** Returns the messages to draw. An answer takes the place of the message that it answers. */
+/** Returns the messages to draw. A reply takes the place of its request, and a client's card that of its answer. */
 export function drawnAt(recording: Recording, us: number): Flying[] {
-  const flying = recording.flyingAt(us);
+  const flying = recording.flyingAt(us).filter(({ to }) => to < recording.run.nodes.length);
   const answered = flying.filter(({ sent_us }) => sent_us === us).map(({ to }) => to);
   return flying.filter(({ from, dueUs }) => dueUs !== us || !answered.includes(from));
 }

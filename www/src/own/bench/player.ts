@@ -101,6 +101,15 @@ export class Player extends EventTarget {
     );
   }
 
+  /** Gives up a run that is being opened. */
+  cancel(): void {
+    if (this.isOpening) {
+      this.#loading?.stop.abort();
+      this.#loading = this.recording = undefined;
+      this.pause();
+    }
+  }
+
   /** Forgets all runs. */
   close(): void {
     this.#loading?.stop.abort();

@@ -21,6 +21,7 @@ export class BenchCalls extends BenchPart {
 
   override willUpdate(): void {
     const { step, traces, isStale, isPlaying } = this.player;
+    this.toggleAttribute("paused", !isPlaying);
     const marked = [this.editor, step, step && traces?.has(step), isStale, isPlaying];
     if (marked.some((value, place) => value !== this.#marked[place])) {
       // An undo brings the marks back, but must not scroll away from the cursor.
@@ -39,15 +40,18 @@ export class BenchCalls extends BenchPart {
     if (!step || !traces || !this.#marks) {
       return html`<span class="keys">${ownWords.keys}</span>`;
     }
-    const { red, lines } = this.#marks;
+    const { red, lines, callers } = this.#marks;
     const functions = traces.functionsOf(step).filter(({ name }) => name);
     return html`${
       red === undefined
         ? nothing
-        : html`<button class="link red" title=${words.red_line_about} @click=${() => this.editor?.goTo(red)}>${say(words.red_line, { line: red })}</button>`
+        : html`<button class="link red" aria-label=${say(ownWords.go_to_line, { line: red })} title=${words.red_line_about} @click=${() => this.editor?.goTo(red)}>${say(words.red_line, { line: red })}</button>`
     }
+      ${callers.length > 0 ? html`<span>${words.called_from}</span>` : nothing}
+      ${callers.map((line) => html`<button class="link red" aria-label=${say(ownWords.called_from, { line })} @click=${() => this.editor?.goTo(line)}>${line}</button>`)}
       ${traces.has(step) && !traces.get(step) ? words.no_lines : html`<span><i></i>${say(words.ran_on, { node: `n${step.node + 1}` })}</span>`}
       ${functions.map(({ name, line }) => html`<button class="link" @click=${() => this.editor?.goTo(line)}>${name}</button>`)}
+      ${traces.unreadLine && html`<span>${say(words.unread, { line: traces.unreadLine })}</span>`}
       <span class="unseen">${lines.size > 0 ? say(words.lines_ran, { lines: [...lines].join(", ") }) : nothing}</span>`;
   }
 }

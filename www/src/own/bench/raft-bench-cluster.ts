@@ -12,6 +12,7 @@ import type { RaftStageA11y } from "../../stage/raft-stage-a11y.js";
 import { say } from "../../text/say.js";
 import { restartIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
+import { styled } from "../../ui/styled.js";
 import { errorText } from "../../wasm/errors.js";
 import { loadCore } from "../../wasm/load.js";
 import type { Action } from "../judge/plan.js";
@@ -98,7 +99,7 @@ export class BenchCluster extends BenchPart {
       this.pointed = sameSubject(subject, this.pointed) ? this.pointed : subject;
     };
     return html`${this.#bar()}
-      <div class="stage">
+      <div class="stage" ${styled({ "--_log-rows": `${this.#showsLogs ? recording?.run.nodes.length : 0}` })}>
         <canvas class="back" aria-hidden="true"></canvas>
         <canvas class="between" aria-hidden="true"></canvas>
         <canvas class="front ${this.pointed ? "pointing" : ""}" aria-hidden="true"

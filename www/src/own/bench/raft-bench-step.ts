@@ -90,7 +90,7 @@ export class BenchStep extends BenchPart {
       </div>`;
   }
 
-  #about({ blamed, endUs, replay, plan }: Recording, isFailing: boolean) {
+  #about({ blamed, endUs, replay, plan, isCutShort }: Recording, isFailing: boolean) {
     const { failure, step, cursorUs } = this.player;
     if (!failure) {
       const isTimeUp = plan.play && cursorUs >= plan.play.from_us + PLAY_US_MAX;
@@ -101,12 +101,17 @@ export class BenchStep extends BenchPart {
     if (!isFailing) {
       return [words.before_failure, " ", this.#link(words.to_failure, blamed?.us ?? endUs)];
     }
-    const what = [withCode(sentence(failure.what)), " "];
+    const hasFaults =
+      plan.stage === "replication" && plan.play?.actions.some(({ action }) => !("key" in action));
+    const what = [withCode(sentence(failure.what)), " ", hasFaults ? `${words.beyond_stage} ` : ""];
+    if (isCutShort) {
+      return [what, step && words.no_details];
+    }
     const offence = blamed && blamed.us < endUs ? replay.blame?.offence : undefined;
     if (offence === "stall") {
       return [what, step === blamed ? words.blamed_stall : this.#link(words.to_wait, blamed?.us)];
     }
-    if (offence && step !== blamed) {
+    if ((offence === "state" || offence === "forgot") && step !== blamed) {
       return [what, this.#link(words.to_change, blamed?.us)];
     }
     return offence === "forgot"
@@ -176,11 +181,15 @@ export class BenchStep extends BenchPart {
     const fields = FIELDS.filter((field) => before[field] ?? after[field]);
     const changes = recording.changesOf(step);
     const row = (field: Field) => {
-      const isWrong = isFailing && field === replay.blame?.field && node === replay.blame.node;
+      const isWrong =
+        isFailing &&
+        replay.blame?.offence !== "stall" &&
+        field === replay.blame?.field &&
+        node === replay.blame.node;
       const earlier = recording.lastChange(node, field, us - 1);
       return html`<tr class=${isWrong ? "wrong" : changes.includes(field) ? "changed" : ""}>
         <th scope="row">${this.#link(field, earlier?.us, say(words.to_last_change, { field }))}</th>
-        ${[before, after].map((state) => html`<td title=${field === "log" ? words.log_terms : nothing}>${state[field] ?? "–"}</td>`)}
+        ${[before, after].map((state) => html`<td>${state[field] ?? "–"}</td>`)}
       </tr>`;
     };
     return fields.length === 0

@@ -9,7 +9,6 @@ import stageWords from "../../../../src/text/en/stage.json" with { type: "json" 
 import type { Brush } from "../../canvas/brush.js";
 import { bandPaint } from "../../canvas/palette.js";
 import { Surface } from "../../canvas/surface.js";
-import { seconds } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { pauseIcon, playIcon, stepBackIcon, stepIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
@@ -18,7 +17,7 @@ import { BenchPart, benchStyle } from "./part.js";
 import { emptyRecording } from "./picture.js";
 import type { Recording } from "./recording.js";
 import { StepScale } from "./step-scale.js";
-import { titleOf } from "./step-text.js";
+import { timeText, titleOf } from "./step-text.js";
 
 const SPEEDS = [1, 5, 25];
 const LABEL_PITCH = 90;
@@ -50,8 +49,8 @@ export class BenchTimeline extends BenchPart {
     };
     const moment =
       recording && step && !isPlaying
-        ? `${seconds(cursorUs)}, ${titleOf(recording, step)}`
-        : seconds(cursorUs);
+        ? `${timeText(cursorUs)}, ${titleOf(recording, step)}`
+        : timeText(cursorUs);
     return html`<div class="lanes" part="lanes">
         <canvas aria-hidden="true" @pointerdown=${this.#point} @pointermove=${this.#point} @transitionend=${() => this.requestUpdate()}></canvas>
       </div>
@@ -63,7 +62,7 @@ export class BenchTimeline extends BenchPart {
         ${button(isPlaying ? words.pause : words.resume, isPlaying ? pauseIcon : playIcon, () => player.toggle())}
         ${button(words.next_step, stepIcon, () => player.stepBy(1))}
         <div class="clock">
-          <b>${seconds(cursorUs)}</b>
+          <b>${timeText(cursorUs)}</b>
           <select aria-label=${words.speed} @change=${chooseSpeed}>${SPEEDS.map((speed) => html`<option value=${speed}>${speed}×</option>`)}</select>
         </div>
         <slot>${this.#failure()}</slot>
@@ -114,7 +113,7 @@ export class BenchTimeline extends BenchPart {
     if (this.player.recording) {
       const first = LEFT + LABEL_PITCH - ((this.#scrolled + LABEL_PITCH / 2) % LABEL_PITCH);
       for (let x = first; x < Math.min(width - 24, this.#x(endUs)); x += LABEL_PITCH) {
-        brush.font("center", 400, 12).text(seconds(this.#us(x)), x, bottom + 12, theme.muted);
+        brush.font("center", 400, 12).text(timeText(this.#us(x)), x, bottom + 12, theme.muted);
       }
       brush.bar(this.#x(cursorUs) - 1, 2, 2, bottom - 2, theme.accent.fill);
       brush.box(this.#x(cursorUs) - 6, 0, 12, 14, 4).fill(theme.accent.fill);
@@ -139,13 +138,18 @@ export class BenchTimeline extends BenchPart {
     const [{ theme }, h] = [brush, Math.min(20, this.#pitch - 6)];
     const [firstUs, lastUs] = [
       this.#us(LEFT),
-      Math.min(this.#us(this.#surface.width - RIGHT), this.player.endUs),
+      Math.min(Math.round(this.#us(this.#surface.width - RIGHT)), this.player.endUs),
     ];
     const extent = (fromUs: number, toUs: number) => {
       const x = this.#x(Math.max(firstUs, fromUs));
       return { x, w: this.#x(Math.min(lastUs, toUs)) - x };
     };
     brush.box(LEFT, y - h / 2, this.#x(lastUs) - LEFT, h, 4).fill(theme.soil);
+    const cuts = lanes
+      .of(node)
+      .faults.filter(({ kind, nodes }) => kind === "cut" || (kind === "other" && nodes[0] === node))
+      .filter(({ from_us }) => from_us >= firstUs && from_us <= lastUs)
+      .map(({ from_us }) => this.#x(from_us));
     for (const { from_us, to_us, term, role, guessed } of lanes.of(node).bands) {
       const { x, w } = extent(from_us, to_us);
       if (w >= 0 && !guessed && term > 0) {
@@ -164,11 +168,18 @@ export class BenchTimeline extends BenchPart {
           role === "leader"
             ? [say(words.leads_term, { term }), "★"]
             : [...voted, say(stageWords.term, { term })];
-        const text = brush.font("left", role === "leader" ? 700 : 400).firstFitting(texts, w - 20);
-        brush.text(h >= 12 ? (text ?? "") : "", x + 10, y, paint.ink);
+        // The text stands after a cut that would cross it.
+        const left = cuts.reduce(
+          (left, cut) => (cut > left - 8 && cut < Math.min(x + w, left + 105) ? cut + 4 : left),
+          x,
+        );
+        const text = brush
+          .font("left", role === "leader" ? 700 : 400)
+          .firstFitting(texts, x + w - left - 16);
+        brush.text(h >= 12 ? (text ?? "") : "", left + 8, y, paint.ink);
       }
     }
-    for (const { kind, nodes, from_us, until_us } of lanes.of(node).faults) {
+    for (const { kind, from_us, until_us } of lanes.of(node).faults) {
       const { x, w } = extent(from_us, until_us);
       if (w >= 0 && (kind === "kill" || kind === "pause")) {
         brush.bar(x, y - h / 2 - 1, w + 1, h + 2, theme.ground);
@@ -177,16 +188,13 @@ export class BenchTimeline extends BenchPart {
           .shape(CROSS, x + 6, y, 3.5)
           .stroke(theme.ground, 6)
           .stroke(theme.danger.edge, 2);
-      } else if (
-        w >= 0 &&
-        from_us >= firstUs &&
-        (kind === "cut" || (kind === "other" && nodes[0] === node))
-      ) {
-        brush
-          .shape(SLASHES, x, y, h / 2 - 1)
-          .stroke(theme.ground, 5)
-          .stroke(theme.danger.edge, 2);
       }
+    }
+    for (const x of cuts) {
+      brush
+        .shape(SLASHES, x, y, h / 2 - 1)
+        .stroke(theme.ground, 7)
+        .stroke(theme.danger.edge, 2);
     }
     const own = steps.filter(
       (step) => step.node === node && step.us >= firstUs && step.us <= lastUs,

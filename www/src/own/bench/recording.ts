@@ -1,5 +1,6 @@
 /** A run of the user's code as a list of steps. In each step, one replica handles one input. */
 import { Lanes } from "../../report/model/lanes.js";
+import { logAt } from "../../report/model/log.js";
 import { countUntil } from "../../report/model/sorted.js";
 import type { Message, Run } from "../../report/run.js";
 import type { Blame, Plan, Replay } from "../judge/plan.js";
@@ -47,8 +48,13 @@ export class Recording {
     this.steps = exchanges
       .map((exchange, index) => ({ ...exchange, index, us: inputs_us[index] ?? 0 }))
       .filter(({ us }) => us <= this.endUs);
-    this.blamed = blame && this.stepAt(this.endUs) ? this.#stepOf(blame) : undefined;
+    this.blamed = blame ? this.#stepOf(blame) : undefined;
     this.#removedUs = new Map(removed);
+  }
+
+  /** True if the run was too large to keep all its steps. */
+  get isCutShort(): boolean {
+    return this.stepAt(this.endUs) === undefined;
   }
 
   /** The time from which the failure is a fact. */
@@ -109,7 +115,7 @@ export class Recording {
     return messages.slice(start, end).flatMap((message, place) => {
       const { from, to, sent_us, arrived_us, lost } = message;
       const [id, flightUs] = [start + place, this.flightUs(sent_us)];
-      // An answer reaches its client at once, but is drawn for a while.
+      // An answer reaches its client at once, but keeps time slow for a while.
       const dueUs =
         lost || to >= nodes.length ? sent_us + flightUs : (arrived_us ?? Number.POSITIVE_INFINITY);
       const goneUs =
@@ -127,10 +133,11 @@ export class Recording {
   #stepOf({ offence, node, field, index, at_us }: Blame): Step | undefined {
     const own = this.steps.filter((step) => step.node === (node ?? step.node));
     const last = own.findLast(({ us }) => us <= at_us);
-    if (offence === "stall") {
-      return own.find(({ us, disk }) => us >= at_us && disk === undefined) ?? last;
+    if (offence === "stall" && field === null) {
+      const waiting = own.filter(({ us, disk }) => us >= at_us && disk === undefined);
+      return this.#answerDue(waiting) ?? waiting[0] ?? last;
     }
-    if (node === null || field === null || !["state", "forgot"].includes(offence)) {
+    if (node === null || field === null || offence === "step" || offence === "answer") {
       return last;
     }
     // A new term can make an unchanged vote or role wrong.
@@ -139,6 +146,21 @@ export class Recording {
         ? [this.lastChange(node, field, at_us), this.lastChange(node, "term", at_us)]
         : [this.lastChange(node, field, at_us - 1, index ?? undefined)];
     return own.findLast((step) => changes.includes(step)) ?? last;
+  }
+
+  /** Returns the step that committed the first request among these steps, or else the one that got it. */
+  #answerDue(steps: readonly Step[]): Step | undefined {
+    const { messages, nodes } = this.run;
+    const requests = messages.filter(({ from, kind }) => from >= nodes.length && kind !== "init");
+    const arrivals = new Set(requests.map(({ arrived_us }) => arrived_us));
+    const asked = steps.find(({ us }) => arrivals.has(us));
+    const index =
+      asked &&
+      this.changesOf(asked).includes("log") &&
+      logAt(this.lanes, asked.node, asked.us)?.last;
+    const commits = ({ node, us }: Step) =>
+      index && node === asked.node && (this.lanes.stateAt(node, us)?.commit ?? 0) >= index;
+    return steps.find(commits) ?? asked;
   }
 }
 

@@ -2,6 +2,7 @@
 import words from "../../../../src/text/en/bench.json" with { type: "json" };
 import type { Lanes } from "../../report/model/lanes.js";
 import { logAt } from "../../report/model/log.js";
+import { seconds } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import type { Field } from "../trace/protocol.js";
 import { labelOf } from "./picture.js";
@@ -10,8 +11,12 @@ import type { Recording, Step } from "./recording.js";
 const TEXT_LENGTH_MAX = 1500;
 /** A longer list shows only its last items. */
 const ITEMS_MAX = 4;
-const TERMS_MAX = 5;
 const DEPTH_MAX = 8;
+
+/** Formats a time like the judge, which rounds down. */
+export function timeText(us: number): string {
+  return seconds(us - (us % 1000));
+}
 
 /** Returns the message that a step handled, or `undefined` for a start or a timer. */
 export function receivedIn({ input }: Step): { src: string; body: { type?: unknown } } | undefined {
@@ -77,14 +82,12 @@ export function stateTexts(lanes: Lanes, node: number, us: number): Partial<Reco
   if (!state) {
     return {};
   }
-  const terms = log?.entries.map(({ term }) => term) ?? [];
-  const earlier = terms.length > TERMS_MAX ? `…${terms.length - TERMS_MAX}… ` : "";
   return {
     term: `${state.term}`,
     role: `"${state.role}"`,
     vote: state.vote === undefined ? "null" : `"${lanes.name(state.vote)}"`,
     ...(state.commit !== undefined && { commit: `${state.commit}` }),
-    ...(log && { log: `[${earlier}${terms.slice(-TERMS_MAX).join(" ")}]` }),
+    ...(log && { log: log.last > 0 ? say(words.log_end, { index: log.last }) : "[]" }),
     ...(log && log.first > 1 && { snapshot: `${log.first - 1}` }),
   };
 }

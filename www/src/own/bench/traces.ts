@@ -4,7 +4,7 @@ import { grouped } from "../../report/model/sorted.js";
 import { say } from "../../text/say.js";
 import { traceSteps } from "../judge/workers.js";
 import { type Instrumented, instrument, type Probe } from "../trace/instrument.js";
-import type { Trace } from "../trace/protocol.js";
+import type { Stack, Trace } from "../trace/protocol.js";
 import type { Marks } from "../write/marks.js";
 import type { Recording, Step } from "./recording.js";
 
@@ -42,6 +42,13 @@ export class Traces {
 
   stop(): void {
     this.#stop.abort();
+  }
+
+  /** The first line of valid code whose function can get no marks. */
+  get unreadLine(): number | undefined {
+    return this.#recording.replay.crash?.kind === "syntax"
+      ? undefined
+      : this.#instrumented.unreadLine;
   }
 
   has(step: Step): boolean {
@@ -93,38 +100,44 @@ export class Traces {
       ),
     );
     const skipped = probes.filter((probe) => !ran.has(probe) && lines.has(probe.line));
-    const changes = grouped(this.get(step)?.changes ?? [], ({ probe }) => probes[probe]?.line ?? 1);
+    const changes = grouped(
+      this.get(step)?.changes ?? [],
+      ({ stack: [probe = 0] }) => probes[probe]?.line ?? 1,
+    );
     const notes = new Map([...changes].map(([line, ofLine]) => [line, noteOf(ofLine)]));
-    const red = step === this.#recording.blamed ? this.#offending(step) : undefined;
-    if (red?.note) {
-      notes.set(red.line, red.note);
+    const { blamed, isCutShort, replay } = this.#recording;
+    const isGuilty = step === blamed && !isCutShort && replay.blame?.offence !== "stall";
+    const offending = isGuilty ? this.#offending(step) : undefined;
+    const [red, ...callers] = new Set(offending?.lines);
+    if (red && offending?.note) {
+      notes.set(red, offending.note);
     }
-    return { lines, skipped: skipped.flatMap(({ range }) => range ?? []), notes, red: red?.line };
+    return { lines, skipped: skipped.flatMap(({ range }) => range ?? []), notes, red, callers };
   }
 
   #ran(step: Step): Probe[] {
     return this.get(step)?.ran.flatMap((probe) => this.#instrumented.probes[probe] ?? []) ?? [];
   }
 
-  /** Returns the line that crashed, sent the wrong answer or changed the offending state. */
-  #offending(step: Step): { line: number; note: string | undefined } | undefined {
+  /** Returns the line that crashed, sent the wrong answer or changed the offending state, and its callers. */
+  #offending(step: Step): { lines: readonly number[]; note: string | undefined } {
     const { crash, blame, run } = this.#recording.replay;
     const { changes = [], sends = [] } = this.get(step) ?? {};
-    const at = (probe: number | undefined, note?: string) => {
-      const line = this.#instrumented.probes[probe ?? -1]?.line;
-      return line === undefined ? undefined : { line, note };
-    };
-    if (crash?.lines[0] !== undefined) {
-      return { line: crash.lines[0], note: words.stopped_here };
+    const at = (stack: Stack = [], note?: string) => ({
+      lines: stack.flatMap((probe) => this.#instrumented.probes[probe]?.line ?? []),
+      note,
+    });
+    if (crash) {
+      return { lines: crash.lines, note: words.stopped_here };
     }
     if (blame?.offence === "answer") {
       const { client } = run.operations[run.failure?.contradicting.at(-1) ?? -1] ?? {};
       const clients = client === undefined ? run.clients : [this.#recording.lanes.name(client)];
-      return at(sends.findLast(({ to }) => clients.includes(to))?.probe, words.answered_here);
+      return at(sends.findLast(({ to }) => clients.includes(to))?.stack, words.answered_here);
     }
     const offending = changes.filter(({ field }) => field === blame?.field);
     // Entries are removed before others take their place.
-    return at(offending.at(blame?.harm === "entry_lost" ? 0 : -1)?.probe);
+    return at(offending.at(blame?.harm === "entry_lost" ? 0 : -1)?.stack);
   }
 }
 

@@ -47,6 +47,8 @@ export interface Instrumented {
   readonly code: string;
   /** The probes. The inserted calls name each by its index. */
   readonly probes: readonly Probe[];
+  /** The first line that the parser can't read, although it may be valid. */
+  readonly unreadLine: number | undefined;
 }
 
 /** Returns the code with its probes. A top-level statement that the parser can't read gets none. */
@@ -64,8 +66,12 @@ class Rewriter {
   constructor(text: Text) {
     this.#text = text;
     const source = text.toString();
+    let unreadLine: number | undefined;
     for (const statement of childrenOf(javascriptLanguage.parser.parse(source).topNode)) {
-      if (!find(statement, ({ type }) => type.isError)) {
+      const error = find(statement, ({ type }) => type.isError);
+      if (error) {
+        unreadLine ??= text.lineAt(error.from).number;
+      } else {
         this.#visit(statement, -1);
       }
     }
@@ -73,7 +79,11 @@ class Rewriter {
     const pieces = sorted.map(
       ({ at, text }, place) => source.slice(sorted[place - 1]?.at, at) + text,
     );
-    this.result = { code: pieces.join("") + source.slice(sorted.at(-1)?.at), probes: this.#probes };
+    this.result = {
+      code: pieces.join("") + source.slice(sorted.at(-1)?.at),
+      unreadLine,
+      probes: this.#probes,
+    };
   }
 
   /** `outer` is the probe of the statement or function around the node. */

@@ -22,13 +22,16 @@ export interface TraceRequest {
   readonly skipped: number;
 }
 
+/** The probe of an expression, followed by those of the calls that led to it. */
+export type Stack = readonly number[];
+
 /** The record of what the code did with one input. A probe is an index into the code's probes. */
 export interface Trace {
   /** The probes that ran, in the order of their first execution. */
   readonly ran: readonly number[];
   /** The changes of the reported state, in order. The values are JSON; a log is given by its length. */
-  readonly changes: readonly { probe: number; field: Field; from: string; to: string }[];
-  readonly sends: readonly { probe?: number; to: string }[];
+  readonly changes: readonly { stack: Stack; field: Field; from: string; to: string }[];
+  readonly sends: readonly { stack: Stack; to: string }[];
   readonly timersMs: readonly number[];
   /** The beginning of the JSON that was saved last, if the handler saved anything. */
   readonly saved?: string;

@@ -17,6 +17,8 @@ export interface Marks {
   readonly notes: ReadonlyMap<number, string>;
   /** The line that caused the failure. */
   readonly red: number | undefined;
+  /** The lines whose calls led to the red one, innermost first. */
+  readonly callers: readonly number[];
 }
 
 export const setMarks = StateEffect.define<Marks | undefined>();
@@ -60,7 +62,7 @@ const theme = EditorView.theme({
     textIndent: "-6ch",
   },
   ".cm-line.cm-ran, .cm-ran-number": {
-    background: "color-mix(in srgb, var(--_accent) 9%, var(--_ground))",
+    background: "light-dark(#f0eefb, #23253a)",
   },
   ".cm-content .cm-line.cm-ran.cm-red, .cm-red-number": { background: "var(--_danger-tint)" },
   ".cm-ran-number": {

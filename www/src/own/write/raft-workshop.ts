@@ -13,7 +13,7 @@ import { define } from "../../report/drawn.js";
 import { findingsStyle } from "../../report/findings.js";
 import { listed } from "../../text/names.js";
 import { say } from "../../text/say.js";
-import { linkIcon, saveIcon } from "../../ui/icons.js";
+import { linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
 import { setWayBack } from "../../way-back.js";
@@ -198,7 +198,6 @@ export class RaftWorkshop extends LitElement {
       isSolved,
       isPuzzle: AFTER.has(opened.example ?? ""),
       tick: tickOf(bench, opened),
-      goToLine: (line) => this.#editor?.goTo(line),
     });
     const isLocked = opened.kind === "link" && !bench.campaign && !player.recording;
     const stages = opened.stage ? this.#ticks.soFar(opened.stage) : [];
@@ -295,6 +294,7 @@ export class RaftWorkshop extends LitElement {
         )}
         ${tool(words.copy_link, linkIcon, this.#share)} ${tool(words.save_file, saveIcon, this.#save)}
         ${this.opened.kind === "draft" ? tool(words.delete, binIcon, this.#delete) : nothing}
+        <button class="plain near" aria-label=${words.run} @click=${this.#run}>${playIcon}</button>
       </div>
       <p class="said" aria-live="polite">${this.said || nothing}</p>
       ${this.link ? html`<input readonly aria-label=${words.link} .value=${this.link} @focus=${select} />` : nothing}
@@ -327,7 +327,10 @@ export class RaftWorkshop extends LitElement {
       return;
     }
     const { kind, ...taken } = takenTo(stage, this.opened, draft);
-    if (kind === "draft") {
+    if (stage === this.opened.stage && taken.name === this.opened.name) {
+      // The results and the run stay.
+      this.#name(this.#fragment);
+    } else if (kind === "draft") {
       this.#openDraft(taken);
     } else {
       this.#open({ ...taken, kind });
@@ -422,7 +425,7 @@ export class RaftWorkshop extends LitElement {
   async #runStages(stages: readonly Stage[]): Promise<void> {
     for (const stage of stages) {
       this.#open({ ...this.opened, stage });
-      if (!(await this.#run())) {
+      if (!(await this.#run()) || !this.#bench.player.recording) {
         return;
       }
     }

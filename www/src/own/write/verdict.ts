@@ -20,18 +20,15 @@ export interface Verdict {
   readonly isSolved: boolean;
   /** The way in which the runs passed the stage, if they did. */
   readonly tick: Tick | undefined;
-  goToLine(line: number): void;
 }
 
 /** Returns the verdict's title, and its body. */
 export function verdict(given: Verdict) {
-  const { bench, isPuzzle, goToLine } = given;
+  const { bench, isPuzzle } = given;
   const { report: run, shownCampaign: campaign } = bench;
-  const { failure, recording, isStale } = bench.player;
+  const { failure, recording } = bench.player;
   const crash = failure && recording?.replay.crash;
   const [title, ...sentences] = failure ? [failure.title, sentence(failure.what)] : passText(given);
-  const line = (line: number, place: number) =>
-    html`<button @click=${() => goToLine(line)}>${place === 0 ? say(words.go_to_line, { line }) : say(words.called_from, { line })}</button>`;
   const count = campaign?.results.tried.length ?? 0;
   // Code that cannot start has broken no rule.
   const test = failure?.is_at_start ? undefined : run?.test;
@@ -40,7 +37,6 @@ export function verdict(given: Verdict) {
     html`<div class="verdict">
     ${sentences.map((text) => html`<p>${withCode(text)}</p>`)}
     ${failure?.check && !isPuzzle ? html`<p class="check">${withCode(failure.check)}</p>` : nothing}
-    ${crash && !isStale ? html`<div class="row">${crash.lines.map(line)}</div>` : nothing}
     ${isPuzzle ? nothing : clues(failure)}
     ${test && [testAndRule(test), story(run)]}
     ${

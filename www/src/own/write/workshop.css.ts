@@ -11,7 +11,7 @@ export const layout = css`
     grid-template-columns: var(--_task-size, clamp(19.5rem, 21%, 25rem)) minmax(0, 1fr) var(--_cluster-size, 33.75%);
     grid-template-rows: calc(100% - var(--_step-size, clamp(15.5rem, 30%, 20rem))) minmax(0, 1fr) auto;
   }
-  .tabs {
+  .tabs, .bar .near {
     display: none;
   }
   .side {
@@ -165,7 +165,7 @@ export const layout = css`
       --_bar: 2.75rem;
       grid-template-areas: "side code code" "side step cluster" "side time cluster" "act time cluster";
       grid-template-columns: var(--_task-size, 16rem) minmax(0, 1fr) var(--_cluster-size, 37%);
-      grid-template-rows: calc(100% - var(--_step-size, 57%)) minmax(0, 1fr) auto auto;
+      grid-template-rows: calc(100% - var(--_step-size, 61%)) minmax(0, 1fr) auto auto;
     }
     raft-bench-cluster {
       border-block-start: 1px solid var(--_line);
@@ -185,6 +185,17 @@ export const layout = css`
       display: flex;
       flex: none;
       border-block-end: 1px solid var(--_line);
+    }
+    /* A keyboard on the screen covers the big button. */
+    .bar .near {
+      display: flex;
+      color: var(--_accent);
+    }
+    .keep {
+      font-size: 0.8125rem;
+    }
+    .keep svg {
+      display: none;
     }
     .tabs button {
       flex: 1;
@@ -206,7 +217,7 @@ export const layout = css`
       border: 0;
     }
     raft-bench-step {
-      flex: 0 0 27%;
+      flex: 0 0 30%;
     }
     raft-bench-timeline {
       flex: none;
@@ -231,6 +242,11 @@ export const layout = css`
       display: none;
     }
     :host([tab="code"]) ::part(lanes), :host([tab="code"]) ::part(slider) {
+      display: none;
+    }
+  }
+  @media (width < 56.25rem) and (height < 50rem) {
+    raft-bench-timeline::part(lanes) {
       display: none;
     }
   }

@@ -316,13 +316,16 @@ export class Stage {
       drawHeaps(brush, shapes, layout.messageRadius);
     }
     flashes.draw(brush, layout, this.grid, view, spotlight.strength > 0);
+    // An external cluster always has a selected replica, whose ring must not cross the labels.
+    const [behind, inFront] = frame.external ? [selected, []] : [[], selected];
+    drawMarks(brush, layout, [], behind, undefined, this.grid);
     if (harm) {
       drawHarm(brush, layout, this.grid, harm, view.replicas);
     }
     drawPlates(brush, layout, plates, spotlight);
     drawAskedCells(brush, scene);
     drawNamed(brush, scene);
-    drawMarks(brush, layout, this.#messages, selected, focus, this.grid);
+    drawMarks(brush, layout, this.#messages, inFront, focus, this.grid);
   }
 
   #placeLogs(frame: Picture): PlacedGrid | undefined {
