@@ -7,7 +7,7 @@ import type { Page } from "@playwright/test";
 import type { RaftReport } from "../../src/report/raft-report.js";
 import { violations } from "../access/axe.js";
 import { call, expect, openPage, test } from "../cluster.js";
-import { button, editor, link, menu, read, run, write } from "./editor.js";
+import { button, editor, heading, link, menu, read, run, write } from "./editor.js";
 
 const shown = (page: Page) => page.locator("raft-report").evaluate((it) => (it as RaftReport).run);
 
@@ -129,7 +129,9 @@ for (const [name, verdict, tag] of [
     await choose(page, "Runs", "10");
     await menu(page).selectOption(name);
     expect(await run(page)).toMatch(verdict);
-    await expect(page.locator(".checklist .seed.chosen")).toHaveText(verdict);
+    await expect(page.locator(".checklist .seed.chosen")).toContainText(
+      await heading(page).innerText(),
+    );
     await expect(page.locator(".cm-red")).toBeInViewport();
   });
 }

@@ -196,7 +196,7 @@ test("a click on a replica takes a test over, and the test stays as it was", asy
   await button(page, "Crash").click();
   await expect(button(page, "Play")).toHaveAttribute("aria-pressed", "true");
   await expect(onStage(page, /^n3, crashed/)).toHaveCount(1);
-  await expect(onStage(page, /^n1, candidate, term [2-9]/)).toHaveCount(1);
+  await expect(onStage(page, /^n1, candidate, term (?!1$)/)).toHaveCount(1);
   await button(page, "Test").click();
   await expect(heading(page)).toHaveText("n3 voted twice in one term");
 });
@@ -206,7 +206,6 @@ test("an endless loop, a flood and too much memory each stop the cluster with th
 }) => {
   await page.goto("./#own.stage.store");
   await startPaused(page);
-  await page.getByRole("combobox", { name: "Speed" }).selectOption("25");
   for (const [line, cause] of [
     ["for (;;) body.a = 1;", /endless loop/],
     ['for (let n = 0; n < 1500; n++) send("n1", { type: "again" });', /flood/],

@@ -204,6 +204,9 @@ export const stepStyle = css`
     letter-spacing: -0.01em;
     line-height: 1.2;
   }
+  .passed {
+    color: var(--_success);
+  }
   .failed {
     color: var(--_danger);
   }

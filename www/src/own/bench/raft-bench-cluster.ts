@@ -99,7 +99,7 @@ export class BenchCluster extends BenchPart {
       this.pointed = sameSubject(subject, this.pointed) ? this.pointed : subject;
     };
     return html`${this.#bar()}
-      <div class="stage" ${styled({ "--_log-rows": `${this.#showsLogs ? recording?.run.nodes.length : 0}` })}>
+      <div class="stage" part="stage" ${styled({ "--_log-rows": `${this.#showsLogs ? recording?.run.nodes.length : 0}` })}>
         <canvas class="back" aria-hidden="true"></canvas>
         <canvas class="between" aria-hidden="true"></canvas>
         <canvas class="front ${this.pointed ? "pointing" : ""}" aria-hidden="true"
@@ -170,7 +170,8 @@ export class BenchCluster extends BenchPart {
     };
     const act = (action: Action) => {
       close();
-      this.#target = action.kind === "crash" ? undefined : this.#target;
+      // A request to a replica that was just cut off is worth trying. Otherwise the leader gets it.
+      this.#target = action.kind === "cut" ? this.#target : undefined;
       void this.player.act(action);
     };
     const leave = ({ currentTarget, relatedTarget }: FocusEvent) => {

@@ -23,10 +23,14 @@ import { jsonText, outputOf, receivedIn, stateTexts, titleOf, valueText } from "
 const SENT_MAX = 12;
 
 export class BenchStep extends BenchPart {
-  static override properties = { verdictTitle: { attribute: false } };
+  static override properties = {
+    verdictTitle: { attribute: false },
+    hasPassed: { attribute: false },
+  };
   static override styles = [shared, benchStyle, stepStyle];
 
   declare verdictTitle: string | undefined;
+  declare hasPassed: boolean | undefined;
   /** The moment for which the verdict was opened. Any move returns to the step. */
   #verdictAt: { recording: Recording | undefined; us: number } | undefined;
   #shown: Step | string | undefined;
@@ -68,7 +72,7 @@ export class BenchStep extends BenchPart {
         ? this.verdictTitle
         : step && titleOf(recording, step);
     return html`<header>
-        <h2 class=${isFailing ? "failed" : ""} aria-live=${isPlaying ? "off" : "polite"}>
+        <h2 class=${isFailing ? "failed" : isVerdict && this.hasPassed ? "passed" : ""} aria-live=${isPlaying ? "off" : "polite"}>
           ${isFailing ? html`<span class="cross">${crossIcon}</span>` : nothing}<span>${withCode(title ?? words.step)}</span>
         </h2>
         <div class="segments">

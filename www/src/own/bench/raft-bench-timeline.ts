@@ -145,6 +145,10 @@ export class BenchTimeline extends BenchPart {
       return { x, w: this.#x(Math.min(lastUs, toUs)) - x };
     };
     brush.box(LEFT, y - h / 2, this.#x(lastUs) - LEFT, h, 4).fill(theme.soil);
+    const pauses = lanes
+      .of(node)
+      .faults.filter(({ kind }) => kind === "pause")
+      .map(({ from_us }) => this.#x(from_us));
     const cuts = lanes
       .of(node)
       .faults.filter(({ kind, nodes }) => kind === "cut" || (kind === "other" && nodes[0] === node))
@@ -175,7 +179,7 @@ export class BenchTimeline extends BenchPart {
         );
         const text = brush
           .font("left", role === "leader" ? 700 : 400)
-          .firstFitting(texts, x + w - left - 16);
+          .firstFitting(texts, Math.min(x + w, ...pauses.filter((at) => at >= x)) - left - 16);
         brush.text(h >= 12 ? (text ?? "") : "", left + 8, y, paint.ink);
       }
     }

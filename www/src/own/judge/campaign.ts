@@ -112,7 +112,12 @@ export class Campaign {
     const tried = this.results.tried[seed - 1];
     if (tried?.failure !== undefined && !tried.isPlain && !tried.shrunk) {
       const shrinking = runReplicas({ code, seed, settings, wanted: "shrunk" }, signal);
-      tried.shrunk = (await unlessStopped(shrinking, signal))?.shrunk;
+      const { run, crash, shrunk } = (await unlessStopped(shrinking, signal)) ?? {};
+      if (run !== undefined) {
+        // The smaller run may fail at another replica.
+        tried.failure = withCrash(JSON.parse(run), crash).failure?.title ?? tried.failure;
+        tried.shrunk = shrunk;
+      }
     }
     return { ...seedPlan(settings, seed), shrunk: tried?.shrunk };
   }

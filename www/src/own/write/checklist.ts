@@ -68,7 +68,7 @@ export function checklist(
   return html`<section class="checklist" aria-labelledby="tests">
     <header>
       <h3 id="tests" tabindex="-1">${words.tests}</h3>
-      <span class="muted score" aria-live=${bench.work ? "off" : "polite"}>${bench.campaign && (bench.isCurrent ? score : words.older_results)}</span>
+      <span class="muted score" aria-live=${bench.work ? "off" : "polite"}>${bench.campaign && (bench.isCurrent ? (all > 1 ? score : "") : words.older_results)}</span>
     </header>
     <ol @keydown=${moveFocus}>${rows.map(item)}</ol>
   </section>`;

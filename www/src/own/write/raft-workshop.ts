@@ -183,6 +183,8 @@ export class RaftWorkshop extends LitElement {
 
   override willUpdate(): void {
     this.#bench.use(this.opened.code, this.settings);
+    const { recording, isStale } = this.#bench.player;
+    this.toggleAttribute("writing", !recording || isStale);
     // A narrow window has its errors above the code.
     if (this.#problem && this.#problem !== this.#find(".problem")?.textContent) {
       this.tab = "code";
@@ -201,7 +203,6 @@ export class RaftWorkshop extends LitElement {
     });
     const isLocked = opened.kind === "link" && !bench.campaign && !player.recording;
     const stages = opened.stage ? this.#ticks.soFar(opened.stage) : [];
-    const idle = player.recording && !(player.isStale && this.tab === "code") ? "" : "idle";
     const tab = (tab: Session["tab"]) =>
       html`<button aria-pressed=${tab === this.tab} @click=${() => Object.assign(this, { tab })}>${benchWords[tab]}</button>`;
     return html`<div class="tabs" role="group" aria-label=${benchWords.parts}>${tab("task")}${tab("code")}${tab("cluster")}</div>
@@ -217,10 +218,10 @@ export class RaftWorkshop extends LitElement {
         () => this.#runStages(stages),
       )}
       ${this.#splitters.render("task")} ${this.#code()} ${this.#splitters.render("step")}
-      <raft-bench-step class=${idle} .player=${player} .verdictTitle=${title} @raft-report=${this.#report}>${body}</raft-bench-step>
+      <raft-bench-step .player=${player} .verdictTitle=${title} .hasPassed=${bench.shownCampaign?.hasPassed} @raft-report=${this.#report}>${body}</raft-bench-step>
       ${this.#splitters.render("cluster")}
       <raft-bench-cluster .player=${player}></raft-bench-cluster>
-      <raft-bench-timeline class=${idle} .player=${player}>${keepButton(bench)}</raft-bench-timeline>`;
+      <raft-bench-timeline .player=${player}>${keepButton(bench)}</raft-bench-timeline>`;
   }
 
   override updated(changed: Map<string, unknown>): void {

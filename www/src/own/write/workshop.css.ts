@@ -165,13 +165,25 @@ export const layout = css`
       --_bar: 2.75rem;
       grid-template-areas: "side code code" "side step cluster" "side time cluster" "act time cluster";
       grid-template-columns: var(--_task-size, 16rem) minmax(0, 1fr) var(--_cluster-size, 37%);
-      grid-template-rows: calc(100% - var(--_step-size, 61%)) minmax(0, 1fr) auto auto;
+      grid-template-rows: calc(100% - max(18rem, var(--_step-size, 61%))) minmax(0, 1fr) auto auto;
     }
     raft-bench-cluster {
       border-block-start: 1px solid var(--_line);
     }
     raft-bench-timeline::part(lanes) {
       flex: 0 0 5.75rem;
+    }
+  }
+  /* While the code has no run, it gets the room of the ring. */
+  @media (56.25rem <= width < 75rem) {
+    :host([writing]) {
+      grid-template-rows: calc(100% - 10rem) minmax(0, 1fr) 0 auto;
+    }
+    :host([writing]) raft-bench-step {
+      grid-row-end: -1;
+    }
+    :host([writing]) :is(raft-bench-timeline, .of-step), :host([writing]) ::part(stage) {
+      display: none;
     }
   }
   /* The parts are tabs. The step is beneath the code. */
@@ -232,7 +244,7 @@ export const layout = css`
       min-height: 2.75rem;
       font-size: 1rem;
     }
-    .splitter, .idle, :host(:not([tab="task"])) :is(.side, .act > .link) {
+    .splitter, :host([writing][tab="code"]) :is(raft-bench-step, raft-bench-timeline), :host(:not([tab="task"])) :is(.side, .act > .link) {
       display: none;
     }
     :host(:not([tab="code"])) :is(.code, raft-bench-step), :host(:not([tab="cluster"])) raft-bench-cluster {
