@@ -1,4 +1,4 @@
-/** The workbench's icons, which are drawn with lines. Each stands beside a label. */
+/** The workbench's icons, which are drawn with lines. Each has a label. */
 import { html } from "lit";
 
 function icon(path: string) {

@@ -22,7 +22,7 @@ export abstract class BenchPart extends LitElement {
 
 export const benchStyle = css`
   :host {
-    --_danger-tint: color-mix(in srgb, var(--_danger) 9%, var(--_ground));
+    --_danger-tint: light-dark(#fbebed, #361f26);
   }
   button, input, select {
     border-radius: 8px;

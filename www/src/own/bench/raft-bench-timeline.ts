@@ -1,6 +1,6 @@
 /**
  * `<raft-bench-timeline>`: each replica's roles and steps around the cursor, a slider for the whole
- * run, and the buttons that move time. Its children stand beside those buttons.
+ * run, and the buttons that move time. Its children are shown beside those buttons.
  */
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
@@ -32,12 +32,19 @@ export class BenchTimeline extends BenchPart {
     resized: () => this.requestUpdate(),
     colours: () => getComputedStyle(this).color,
   });
-  #scale: StepScale | undefined;
+  #scale = new StepScale(emptyRecording(0));
   /** The width of the part of the run that has scrolled out to the left. */
   #scrolled = 0;
   /** The factor that makes a short run fill the lanes. */
   #stretch = 1;
   #pitch = 1;
+
+  override willUpdate(): void {
+    const { recording = emptyRecording(this.player.clusterSize) } = this.player;
+    if (recording !== this.#scale.recording) {
+      this.#scale = new StepScale(recording);
+    }
+  }
 
   override render() {
     const { player } = this;
@@ -55,8 +62,8 @@ export class BenchTimeline extends BenchPart {
         <canvas aria-hidden="true" @pointerdown=${this.#point} @pointermove=${this.#point} @transitionend=${() => this.requestUpdate()}></canvas>
       </div>
       <input type="range" part="slider" aria-label=${words.time} title=${words.time_keys} aria-valuetext=${moment}
-        ?disabled=${!recording} max=${player.endUs} .value=${live(String(cursorUs))}
-        @input=${({ target }: Event) => player.goTo((target as HTMLInputElement).valueAsNumber)} @keydown=${this.#key} />
+        ?disabled=${!recording} max=${Math.ceil(this.#scale.x(player.endUs))} .value=${live(String(Math.ceil(this.#scale.x(cursorUs))))}
+        @input=${this.#slide} @keydown=${this.#key} />
       <div class="transport">
         ${button(words.previous_step, stepBackIcon, () => player.stepBy(-1))}
         ${button(isPlaying ? words.pause : words.resume, isPlaying ? pauseIcon : playIcon, () => player.toggle())}
@@ -73,12 +80,7 @@ export class BenchTimeline extends BenchPart {
     const { width, height } = this.#surface;
     const brush = width > 0 && height > TOP + AXIS && this.#surface.clear(width, height);
     if (brush) {
-      this.#draw(
-        brush,
-        this.player.recording ?? emptyRecording(this.player.clusterSize),
-        width,
-        height,
-      );
+      this.#draw(brush, this.#scale.recording, width, height);
     }
   }
 
@@ -94,14 +96,14 @@ export class BenchTimeline extends BenchPart {
     const { cursorUs, endUs, mode, step, failure } = this.player;
     const { nodes } = recording.lanes;
     const { theme } = brush;
-    const scale = this.#scale?.recording === recording ? this.#scale : new StepScale(recording);
+    const scale = this.#scale;
     const [room, cursor, whole] = [width - LEFT - RIGHT, scale.x(cursorUs), scale.x(endUs)];
     // The lanes scroll only when the cursor comes near their edge.
     const near = Math.max(cursor - 0.8 * room, Math.min(this.#scrolled, cursor - 0.2 * room));
     this.#scrolled = Math.max(0, Math.min(near, whole - room));
     this.#stretch = mode === "play" ? 1 : Math.max(1, room / whole);
     const pitch = Math.min(36, (height - TOP - AXIS) / nodes.length);
-    [this.#scale, this.#pitch] = [scale, pitch];
+    this.#pitch = pitch;
     const middle = (node: number) => TOP + (node + 0.5) * pitch;
     for (const node of nodes) {
       brush
@@ -127,11 +129,11 @@ export class BenchTimeline extends BenchPart {
   }
 
   #x(us: number): number {
-    return LEFT + (this.#scale?.x(us) ?? 0) * this.#stretch - this.#scrolled;
+    return LEFT + this.#scale.x(us) * this.#stretch - this.#scrolled;
   }
 
   #us(x: number): number {
-    return this.#scale?.us((x - LEFT + this.#scrolled) / this.#stretch) ?? 0;
+    return this.#scale.us((x - LEFT + this.#scrolled) / this.#stretch);
   }
 
   #drawLane(brush: Brush, { lanes, steps }: Recording, node: number, y: number): void {
@@ -206,6 +208,12 @@ export class BenchTimeline extends BenchPart {
     for (const x of new Set(own.map(({ us }) => Math.round(this.#x(us))))) {
       brush.bar(x, y + h / 2 + 1, 1.5, 3, theme.rim);
     }
+  }
+
+  #slide({ target }: Event): void {
+    const { recording, endUs } = this.player;
+    const us = this.#scale.us((target as HTMLInputElement).valueAsNumber);
+    this.player.goTo(us >= endUs ? endUs : (recording?.stepAt(us)?.us ?? us));
   }
 
   /** Goes to the nearest step of the replica under the pointer. */

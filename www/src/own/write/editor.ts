@@ -25,7 +25,8 @@ const theme = EditorView.theme({
   ".cm-gutters": { background: "var(--_ground)", color: "var(--_muted)", border: "none" },
   ".cm-lineNumbers .cm-gutterElement": { paddingInline: "1rem 0.75rem" },
   ".cm-activeLine": { background: "none" },
-  "&.cm-focused .cm-activeLine, .cm-selectionMatch": { background: "var(--_tint)" },
+  "&.cm-focused .cm-activeLine:not(.cm-ran)": { background: "var(--_panel)" },
+  ".cm-selectionMatch": { background: "var(--_tint)" },
   ".cm-panels, .cm-tooltip, .cm-button, .cm-textfield": {
     background: "var(--_panel)",
     color: "var(--_ink)",

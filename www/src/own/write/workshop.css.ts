@@ -9,7 +9,7 @@ export const layout = css`
     display: grid;
     grid-template-areas: "side code cluster" "side step time" "act step time";
     grid-template-columns: var(--_task-size, clamp(19.5rem, 21%, 25rem)) minmax(0, 1fr) var(--_cluster-size, 33.75%);
-    grid-template-rows: calc(100% - var(--_step-size, clamp(15.5rem, 30%, 20rem))) minmax(0, 1fr) auto;
+    grid-template-rows: calc(100% - var(--_step-size, clamp(min(15.5rem, 36%), 30%, 20rem))) minmax(0, 1fr) auto;
   }
   .tabs, .bar .near {
     display: none;
