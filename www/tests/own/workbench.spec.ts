@@ -306,7 +306,7 @@ test("a request without an answer opens at its commit, and blames no line", asyn
     "replication",
     solution("replication").replace("reply(client, command, result)", ""),
   );
-  await page.locator(".named .choose").first().click();
+  await page.getByRole("button", { name: /^The leader logs, commits/ }).click();
   await expect(heading(page)).toContainText("served no");
   await expect(button(page, "commitUpTo")).toBeVisible();
   await expect(page.locator(".cm-red")).toHaveCount(0);

@@ -92,9 +92,8 @@ pub struct Replay {
 pub fn replay(settings: &Settings, play: Option<&Play>, nodes: &mut impl Nodes) -> Replay {
     let (mut driver, mut replay) = (Driver::new(settings), Replay::default());
     let from_us = play.map_or(u64::MAX, |play| play.from_us);
-    while !driver.judge.is_over()
-        && (driver.next_us <= from_us || driver.judge.phase == Phase::Starting)
-    {
+    let is_starting = |judge: &Judge| judge.phase == Phase::Starting && !judge.is_ready();
+    while !driver.judge.is_over() && (driver.next_us <= from_us || is_starting(&driver.judge)) {
         let orders = driver.judge.proceed(driver.next_us);
         replay.execute(&mut driver, orders, nodes);
     }

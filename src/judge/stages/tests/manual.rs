@@ -51,6 +51,7 @@ fn nothing_happens_unasked_and_nothing_has_a_deadline() {
         (run.faults.len(), run.operations.len(), run.reigns().len()),
         (2, 0, 0)
     );
+    assert_eq!(run.faults[0].from_us, 1_000);
     assert_eq!((run.failure, run.end_us), (None, 60 * SECOND_US));
 }
 
