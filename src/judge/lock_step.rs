@@ -30,36 +30,55 @@ pub trait Nodes {
 
 /// Performs a run and judges it. Returns `None` if the run was cancelled.
 pub fn run(settings: &Settings, nodes: &mut impl Nodes) -> Option<Run> {
-    let mut judge = Judge::new(settings.clone(), Clock::Virtual);
-    let (mut now_us, mut looked_us) = (0, 0);
-    while !judge.is_over() && nodes.go_on() {
-        step(&mut judge, nodes, now_us);
-        if now_us >= looked_us + LOOK_US {
-            looked_us = now_us;
-            judge.look(|node| nodes.keeps(node));
-        }
-        // Each input gets its own microsecond, so that the times show the order of cause and effect.
-        now_us = judge.wakes_at_us().max(now_us + 1);
+    let mut driver = Driver::new(settings);
+    while !driver.judge.is_over() && nodes.go_on() {
+        let orders = driver.judge.proceed(driver.next_us);
+        driver.execute(orders, nodes);
     }
-    let run = judge.finish(|| nodes.go_on());
+    let run = driver.judge.finish(|| nodes.go_on());
     nodes.go_on().then_some(run)
 }
 
-/// Performs what is due at this time, and waits until the replica that got an input is done.
-pub(crate) fn step(judge: &mut Judge, nodes: &mut impl Nodes, now_us: u64) {
-    for order in judge.proceed(now_us) {
-        match order {
-            Order::Start(node) => nodes.start(node),
-            Order::Kill(node) => nodes.kill(node),
-            Order::Send(node, line) => nodes.send(node, &line),
-            // A paused replica gets no input, so it needs no signal to stop.
-            Order::Pause(_) | Order::Resume(_) => {}
+/// A judge with its virtual clock.
+pub(crate) struct Driver {
+    pub(crate) judge: Judge,
+    /// The time at which the judge proceeds next.
+    pub(crate) next_us: u64,
+    looked_us: u64,
+}
+
+impl Driver {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        Self {
+            judge: Judge::new(settings.clone(), Clock::Virtual),
+            next_us: 0,
+            looked_us: 0,
         }
     }
-    while let Some(node) = judge.busy() {
-        match nodes.hear(node) {
-            Some(said) => judge.hear(now_us, node, &said),
-            None => judge.give_up(),
+
+    /// Executes the commands that the judge has given at `next_us`, passes it the output, and advances the clock.
+    pub(crate) fn execute(&mut self, orders: Vec<Order>, nodes: &mut impl Nodes) {
+        let (judge, now_us) = (&mut self.judge, self.next_us);
+        for order in orders {
+            match order {
+                Order::Start(node) => nodes.start(node),
+                Order::Kill(node) => nodes.kill(node),
+                Order::Send(node, line) => nodes.send(node, &line),
+                // A paused replica gets no input, so it needs no signal to stop.
+                Order::Pause(_) | Order::Resume(_) => {}
+            }
         }
+        while let Some(node) = judge.busy() {
+            match nodes.hear(node) {
+                Some(said) => judge.hear(now_us, node, &said),
+                None => judge.give_up(),
+            }
+        }
+        if now_us >= self.looked_us + LOOK_US {
+            self.looked_us = now_us;
+            judge.look(|node| nodes.keeps(node));
+        }
+        // Each input gets its own microsecond, so that the times show the order of cause and effect.
+        self.next_us = judge.wakes_at_us().max(now_us + 1);
     }
 }

@@ -1,9 +1,9 @@
 //! Runs a solution in virtual time, with a [`Watch`] between its peers and the judge.
 
 use super::{Lab, Tally, Watch};
-use crate::lock_step::{Nodes, step};
-use crate::run::Clock;
-use crate::{Judge, Order, Run, Said, Settings};
+use crate::lock_step::{Driver, Nodes};
+
+use crate::{Order, Run, Said, Settings};
 
 /// The start of the line with which the Go program around a solution ends a step.
 pub const DONE: &str = r#"{"done":"#;
@@ -17,19 +17,20 @@ struct Watched<'a, N> {
 
 /// Performs a run and judges it. Returns `None` if the run was cancelled.
 pub fn run(settings: &Settings, lab: Lab, peers: &mut impl Nodes) -> Option<(Run, Tally)> {
-    let mut judge = Judge::new(settings.clone(), Clock::Virtual);
+    let mut driver = Driver::new(settings);
     let mut watch = Watch::new(settings, lab);
-    let mut now_us = 0;
-    while !judge.is_over() && !watch.is_over() && peers.go_on() {
-        step(
-            &mut judge,
+    while !driver.judge.is_over() && !watch.is_over() && peers.go_on() {
+        let now_us = driver.next_us;
+        let orders = driver.judge.proceed(now_us);
+        driver.execute(
+            orders,
             &mut Watched {
                 peers,
                 watch: &mut watch,
                 now_us,
             },
-            now_us,
         );
+        let judge = &mut driver.judge;
         for order in watch.proceed(now_us, judge.run()) {
             if let Order::Send(node, line) = order {
                 judge.notify(node, line);
@@ -43,10 +44,13 @@ pub fn run(settings: &Settings, lab: Lab, peers: &mut impl Nodes) -> Option<(Run
         if judge.stops_clocks() {
             watch.stopped_until_us = now_us;
         }
-        now_us = judge.wakes_at_us().max(now_us + 1);
+        // The notices may have brought the next event forward.
+        driver.next_us = judge.wakes_at_us().max(now_us + 1);
     }
     let mut tally = Tally::default();
-    let run = judge.finish_reviewed(|| peers.go_on(), |run| tally = watch.finish(run));
+    let run = driver
+        .judge
+        .finish_reviewed(|| peers.go_on(), |run| tally = watch.finish(run));
     peers.go_on().then_some((run, tally))
 }
 

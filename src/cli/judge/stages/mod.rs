@@ -8,6 +8,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
+use raftarium::judge::evidence;
 use raftarium::judge::stages::Stage;
 
 use super::adapter::{Adapter, Timing};
@@ -107,6 +108,12 @@ fn climb(
         doubtful.push(!summary.clean);
         let is_last = !summary.failures.is_empty() || summary.interrupted || options.test.is_some();
         if is_last {
+            if let Some(adapter) = options.adapter.as_ref().filter(|_| summary.clean) {
+                adapter.amend(ladder.stages[place].stage, &mut summary.findings);
+                summary
+                    .findings
+                    .retain(|finding| finding.status == evidence::Status::Warning);
+            }
             summary.report = shown.and_then(|run| write_report(&run, options));
             has_report = summary.report.is_some();
             ladder.record(place, summary, options.test.is_some());

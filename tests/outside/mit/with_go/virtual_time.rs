@@ -147,10 +147,12 @@ fn a_timer_that_refusals_reset_and_slow_backing_up_pass_with_warnings() {
             "if rf.next[peer]--; rf.next[peer] < reply.Retry { rf.next[peer] = reply.Retry }",
         ),
     ];
-    let result = result(
-        &Lab::new("habits", Layout::New, &habits),
-        "--stage 3B --seeds 1",
+    let lab = Lab::new("habits", Layout::New, &habits);
+    assert_eq!(
+        warnings(&result(&lab, "--test many-refusals")),
+        ["election timer"]
     );
+    let result = result(&lab, "--stage 3B --seeds 1");
     assert_eq!(result["status"], "passed", "{result:#}");
     assert_eq!(warnings(&result), ["backing up", "election timer"]);
 }
