@@ -153,7 +153,11 @@ export class ReportStage extends Drawn {
     const { lanes } = this;
     const { cursorUs, picked, step = -1 } = this.look;
     const { view, logs } = momentOf(lanes, cursorUs);
-    const shown = { ring: true, logs: lanes.reports.logs || Boolean(lanes.run.implied_logs), stores: false };
+    const shown = {
+      ring: true,
+      logs: lanes.reports.logs || Boolean(lanes.run.implied_logs),
+      stores: false,
+    };
     const both = planStage(width, height, lanes.nodes.length, 0, shown);
     // If ring and logs do not both fit, drop the ring: the diagram also shows the roles, but not
     // the logs.
