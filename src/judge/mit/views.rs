@@ -31,7 +31,7 @@ impl Views {
         let view = &mut peer.view;
         match *event {
             Event::Boot { snapshot, .. } => {
-                (view.role, view.commit, peer.campaign) = (Role::Follower, natural(snapshot), None)
+                (view.role, view.commit, peer.campaign) = (Role::Follower, natural(snapshot), None);
             }
             Event::State { term, is_leader } => {
                 view.term = natural(term);
@@ -42,12 +42,12 @@ impl Views {
                 };
             }
             Event::Start { index, term, .. } => {
-                (view.last, view.last_term) = (natural(index), Some(natural(term)))
+                (view.last, view.last_term) = (natural(index), Some(natural(term)));
             }
             Event::Apply { index, .. } => view.commit = natural(index),
             Event::Snapshot { index, .. } => view.snapshot = natural(index),
             Event::Install { index, .. } => {
-                (view.snapshot, view.commit) = (natural(index), natural(index))
+                (view.snapshot, view.commit) = (natural(index), natural(index));
             }
             _ => {}
         }
@@ -70,10 +70,10 @@ impl Views {
         let peer = &mut self.0[receiver];
         match request {
             Request::Vote(vote) if meaning != Meaning::No && sender != receiver => {
-                peer.vote = Some((natural(vote.term), sender))
+                peer.vote = Some((natural(vote.term), sender));
             }
             Request::Append(append) if natural(append.term) >= peer.view.term => {
-                peer.campaign = None
+                peer.campaign = None;
             }
             _ => {}
         }

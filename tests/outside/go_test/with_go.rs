@@ -34,7 +34,7 @@ pub(crate) fn with_recent_go(mut command: Command) -> Command {
     COMPILED.call_once(|| {
         _ = set_go(&mut super::go_test("cases"))
             .arg("--run=None")
-            .output()
+            .output();
     });
     set_go(&mut command);
     command

@@ -169,6 +169,7 @@ impl Steps {
             Step::Append(node, count) => return self.append(judge, node, count),
             Step::WriteUntilSnapshot(node) => return self.write_until_snapshot(judge, node),
             Step::NextClient => self.requests.client = (self.requests.client + 1) % SENDER,
+            Step::Expect(Condition::CaughtUp) => return self.catch_up(judge),
             Step::Until(condition) | Step::Expect(condition) => {
                 return self.holds(judge, condition);
             }
@@ -226,6 +227,16 @@ impl Steps {
             self.write_if(judge, node, is_answered);
         }
         false
+    }
+
+    /// Waits for `CaughtUp`. It makes further writes, because a new leader commits earlier entries only with its own.
+    fn catch_up(&mut self, judge: &mut Judge) -> bool {
+        if judge.now_us >= self.since_us + RETRY_US
+            && let Some(leader) = judge.connected_leader()
+        {
+            self.write_if(judge, leader, false);
+        }
+        self.holds(judge, Condition::CaughtUp)
     }
 
     /// Sends a write if the last one is done, or is overdue.

@@ -269,6 +269,9 @@ fn part_d() -> Vec<Test> {
                     AwaitEqualLogs],
             ..reworded("late-snapshot", "a late snapshot removes no later entry")
         },
-        shared("conflicting-suffix"),
+        Test {
+            cause: Cause::LogNotRepaired,
+            ..reworded("conflicting-suffix", "a peer whose log conflicts with a snapshot catches up")
+        },
     ]
 }

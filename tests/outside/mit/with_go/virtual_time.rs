@@ -357,3 +357,17 @@ fn a_deadlock_fails_with_its_line() {
     let lab = Lab::new("hangs", Layout::New, &[bug]);
     assert_fails(&lab, "3D", "hangs", &lab.line_of("term, _ :="));
 }
+
+#[test]
+#[ignore = "needs Go"]
+fn a_follower_that_learns_of_a_commit_only_with_the_next_entry_catches_up() {
+    let lazy = (
+        "if end := previous + len(args.Entries); end <",
+        "if end := previous + len(args.Entries); end == previous {} else if end <",
+    );
+    let result = result(
+        &Lab::new("lazy", Layout::New, &[lazy]),
+        "--test commit-reaches-followers",
+    );
+    assert_eq!(result["tests"][0]["status"], "passed", "{result:#}");
+}

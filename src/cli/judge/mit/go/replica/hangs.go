@@ -48,7 +48,8 @@ func watchCalls() {
 			if open.ticks++; hasSaved {
 				open.ticks = 0
 			}
-			if open.ticks > oldest.ticks {
+			// The order of this map depends on addresses, so the name breaks a tie.
+			if open.ticks > oldest.ticks || open.ticks == oldest.ticks && open.name < oldest.name {
 				oldest = open
 			}
 			return true
