@@ -179,13 +179,50 @@ test("a rule that is broken in play leads to its line, and the kept test runs wi
   await expect(page.locator(".kept.failed")).toHaveText(/Crash n\d, restart n\d/);
   await expect(page.locator(".kept")).toBeInViewport();
 
+  const failure = await heading(page).innerText();
   await page.reload();
+  await expect(page.locator(".cm-red")).toHaveText("vote = from;");
+  expect(await heading(page).innerText()).toBe(failure);
   await write(page, solution("disk"));
   await button(page, "Run the tests").click();
   await expect(page.locator(".kept.passed")).toHaveCount(1);
   await page.getByRole("button", { name: /^Remove the test/ }).press("Enter");
   await page.keyboard.press("Enter");
   await expect(page.locator(".kept")).toHaveCount(0);
+});
+
+test("keeping the same actions again does not shorten their test", async ({ page }) => {
+  await page.goto("./#own.write.solution-store");
+  await startPaused(page);
+  await button(page, "Keep as a test").click();
+  const key = await page.evaluate(() => {
+    const key = Object.keys(localStorage).find((key) => key.includes("kept-test")) ?? "";
+    localStorage[key] = localStorage[key].replace(/"until_us":\d+/, '"until_us":121000000');
+    return key;
+  });
+  await page.locator("button.keep").press("Enter");
+  expect(await page.evaluate((key) => localStorage[key], key)).toContain('"until_us":121000000');
+});
+
+test("a seed that is being shrunk does not replace a run that is chosen later", async ({
+  page,
+}) => {
+  await page.goto("./#own.write.puzzle-1");
+  await write(page, solution("store"));
+  await runTests(page);
+  // Both clicks are in one task, so that the shrinking can't end between them.
+  await page
+    .locator(".seed .choose")
+    .last()
+    .evaluate(
+      (seed: HTMLElement, play) => {
+        seed.click();
+        (play as HTMLElement).click();
+      },
+      await button(page, "Play").elementHandle(),
+    );
+  await button(page, "Run the tests").waitFor();
+  expect(await button(page, "Play").getAttribute("aria-pressed")).toBe("true");
 });
 
 test("a click on a replica takes a test over, and the test stays as it was", async ({ page }) => {

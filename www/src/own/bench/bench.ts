@@ -167,10 +167,10 @@ export class Bench {
     );
   }
 
-  /** Adds the actions of the live cluster to the checklist. */
+  /** Adds the actions of the live cluster to the checklist, unless a test already covers them. */
   keep(): void {
     const { recording, endUs } = this.player;
-    if (recording?.plan.play) {
+    if (recording?.plan.play && !this.kept.has(recording.plan, endUs)) {
       const { id, plan } = this.kept.keep(recording.plan, recording.plan.play, endUs);
       // The recording may reach further than the test.
       const failsLater = recording.run.failure && recording.endUs > (plan.play?.until_us ?? 0);
@@ -178,8 +178,8 @@ export class Bench {
         code: recording.code,
         status: failsLater ? "passed" : statusOf(recording.replay),
       });
-      this.player.pause();
     }
+    this.player.pause();
   }
 
   /** Removes a kept test at the second call. Without an ID, it forgets the first call. */
@@ -193,6 +193,7 @@ export class Bench {
 
   async #showSeed(seed: number, signal: AbortSignal, code?: string): Promise<void> {
     const { campaign, player } = this;
+    const [stop, mode, row] = [this.#stop, player.mode, player.choice?.row];
     if (!signal.aborted && campaign?.failedSeeds.includes(seed)) {
       this.work = "shrinks";
       this.#changed();
@@ -200,7 +201,9 @@ export class Bench {
     const plan =
       (await campaign?.planOf(seed, signal)) ??
       (player.settings && seedPlan(player.settings, seed));
-    if (plan && campaign === this.campaign) {
+    // During the shrinking, the user may have chosen another seed or run.
+    const isWanted = stop === this.#stop && mode === player.mode && row === player.choice?.row;
+    if (plan && campaign === this.campaign && isWanted) {
       await player.open(
         { plan, row: { id: `seed ${seed}`, title: say(words.seed, { seed }) } },
         code,

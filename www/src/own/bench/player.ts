@@ -31,6 +31,8 @@ export interface Choice {
   readonly row?: { readonly id: string; readonly title: string };
   /** The moment to show. The default is the failure, or the start of a run without one. */
   readonly cursorUs?: number | undefined;
+  /** The latest moment that the user has seen. The default is that of the last action. */
+  readonly reachedUs?: number;
 }
 
 export type Mode = "test" | "play";
@@ -259,12 +261,13 @@ export class Player extends EventTarget {
       Math.max(recording.steps[0]?.us ?? 0, Math.round(us)),
     );
     this.cursorUs = cursorUs;
-    this.choices[this.mode] = { ...choice, cursorUs };
     this.#reachedUs = Math.max(this.#reachedUs, cursorUs);
+    const moved = { ...choice, cursorUs, reachedUs: this.#reachedUs };
+    this.choices[this.mode] = moved;
     const { play } = choice.plan;
     if (play && this.#canGrow && !this.#loading && recording.endUs - cursorUs < AHEAD_US / 2) {
       void this.#load(
-        { plan: { ...choice.plan, play: ahead(play, recording.endUs) }, cursorUs },
+        { ...moved, plan: { ...choice.plan, play: ahead(play, recording.endUs) } },
         recording.code,
         "extend",
       );
@@ -295,7 +298,7 @@ export class Player extends EventTarget {
         undefined,
       ];
       if (purpose !== "extend") {
-        this.#reachedUs = choice.plan.play?.actions.at(-1)?.at_us ?? 0;
+        this.#reachedUs = choice.reachedUs ?? choice.plan.play?.actions.at(-1)?.at_us ?? 0;
         this.cursorUs = choice.cursorUs ?? recording.blamed?.us ?? replay.run.failure?.at_us ?? 0;
       }
       this.#move(this.cursorUs);
