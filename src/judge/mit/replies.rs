@@ -15,7 +15,7 @@ const RESULT_WORDS: [&str; 5] = ["err", "stat", "result", "code", "outcome"];
 /// A result with more values than this is not an enum.
 const VALUES_MAX: usize = 32;
 
-/// What a reply says. A rule must hold however an unknown reply was meant.
+/// The meaning of a reply. A rule must hold however an unknown reply was meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Meaning {
     Yes,
@@ -32,7 +32,7 @@ pub(super) struct Answer {
     pub(super) term: Option<i64>,
 }
 
-/// What a run has shown about the replies to one kind of RPC.
+/// The facts that a run has shown about the replies to one kind of RPC.
 #[derive(Debug, Default)]
 pub(super) struct Replies {
     /// The result that means yes, once the run has shown it.
