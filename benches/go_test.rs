@@ -100,7 +100,8 @@ fn in_virtual_time(folder: &str, options: &[String]) -> Lab {
 fn judge_seconds(folder: &str) -> f64 {
     // This test takes milliseconds, so the command only builds.
     judge(folder, "--test timeout");
-    let (_, building_seconds) = judge(folder, "--test timeout");
+    let (runs, building_seconds) = judge(folder, "--test timeout");
+    assert!(runs.is_some(), "{folder} can't be judged in virtual time");
     let mut total = 0.0;
     for part in ["3A", "3B", "3C", "3D"] {
         let (mut seed, mut change) = (1, "");
@@ -110,6 +111,7 @@ fn judge_seconds(folder: &str) -> f64 {
                 &format!("--stage {part} --seeds {seed}..51 {change}"),
             )
         {
+            assert!(runs > 0 || change.is_empty(), "{folder}: no seed was run");
             total += seconds - building_seconds;
             // This is the default, but naming it leaves the named tests out.
             (seed, change) = (seed + runs, "--latency 0");

@@ -123,10 +123,7 @@ fn options_that_contradict_a_stage_or_a_protocol_are_refused() {
             "--nodes: it cannot be used",
         ),
         ("--protocol course a.json", "the program is missing"),
-        (
-            "--protocol mit lab --lock-step",
-            "--lock-step: it cannot be used",
-        ),
+        ("--protocol mit lab --strict", "--strict: it cannot be used"),
         ("--protocol mit lab -- x", "give only the folder"),
     ] {
         let refused = judge(Path::new(env!("CARGO_TARGET_TMPDIR")), arguments);
