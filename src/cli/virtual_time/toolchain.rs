@@ -18,7 +18,7 @@ pub(in crate::cli) struct Toolchain {
     pub(in crate::cli) version: String,
     #[serde(rename = "GOROOT")]
     pub(in crate::cli) root: PathBuf,
-    #[serde(rename = "GOMODCACHE")]
+    #[serde(rename = "GOMODCACHE", default)]
     pub(in crate::cli) module_cache: PathBuf,
     #[serde(rename = "GOOS")]
     pub(in crate::cli) system: String,
