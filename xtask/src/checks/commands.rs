@@ -126,11 +126,14 @@ pub(super) fn with_language(modules: &str) -> Command {
 }
 
 pub(super) fn virtual_time() -> Commands {
-    let mut cargo = ignored_tests();
-    cargo
-        .args(VIRTUAL_TIME)
-        .env(setup::RECENT_GO_VARIABLE, setup::recent_go()?);
-    Ok(vec![cargo])
+    let go = setup::recent_go()?;
+    // The harness of the golden tests takes only one filter.
+    let tests = VIRTUAL_TIME.map(|module| {
+        let mut cargo = ignored_tests();
+        cargo.arg(module).env(setup::RECENT_GO_VARIABLE, &go);
+        cargo
+    });
+    Ok(tests.into())
 }
 
 /// Returns the command for the tests in real time that need one language.
