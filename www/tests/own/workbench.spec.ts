@@ -376,6 +376,8 @@ test("a kept test in the stored format runs, and says if an action is impossible
     JSON.stringify({ id: "a", title: "Mine", number: 1, plan }),
   );
   await page.goto("./#own.write.solution-disk");
+  // The named tests load later, and move the rows below them.
+  await expect(button(page, "A granted vote survives a kill")).toBeVisible();
   await button(page, "Mine").click();
   await expect(page.locator(".verdict")).toContainText("one of the actions was impossible");
   await slider(page).press("End");
