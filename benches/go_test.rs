@@ -5,25 +5,28 @@
 //! cargo bench --bench go_test -- [--seeds=N] [--threads=N] FOLDER...
 //! ```
 //!
-//! The tests in real time mostly sleep, so all labs run them at once. The figures are for one run of every test.
+//! The figures are for one run of every test. A test is left out on both sides if it fails in real time, or lacks a
+//! verdict for a seed. The tests in real time mostly sleep, so all labs run them at once. The judge uses all cores.
 
 #![expect(clippy::disallowed_types, reason = "a benchmark measures real time")]
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 use std::time::Instant;
 use std::{env, thread};
 
 use serde_json::Value;
 use tempfile::TempDir;
 
-/// The measurements of one lab in virtual time.
-struct Lab {
-    package: PathBuf,
+/// The seconds of each test in real time, or `None` if the test is left out.
+type RealTimes = BTreeMap<String, Option<f64>>;
+
+/// The measurements of one lab in virtual time. The seconds are for one seed.
+struct Virtual {
     seconds: f64,
     processor_seconds: f64,
-    failures: u64,
-    judge_seconds: f64,
+    failures: f64,
 }
 
 fn main() {
@@ -34,94 +37,127 @@ fn main() {
         println!("go_test: name the folders of the labs to measure");
         return;
     }
-    let labs: Vec<_> = folders
+    let built: Vec<_> = folders
         .iter()
-        .map(|folder| in_virtual_time(folder, &options))
+        .map(|folder| build(&package_in(folder)))
         .collect();
-    let built: Vec<_> = labs.iter().map(|lab| build(&lab.package)).collect();
     let running: Vec<_> = built
         .into_iter()
         .map(|folder| thread::spawn(move || in_real_time(folder.path())))
         .collect();
+    let real: Vec<_> = running
+        .into_iter()
+        .map(|lab| lab.join().expect("the tests ran"))
+        .collect();
     println!(
-        "| lab | `go test` | `go-test` | failures | times as fast | processor time | times as fast per core | `judge` |"
+        "{} cores\n",
+        thread::available_parallelism().map_or(1, usize::from)
     );
-    println!("|---|--:|--:|--:|--:|--:|--:|--:|");
-    let (mut ratios, mut ratios_per_core) = (Vec::new(), Vec::new());
-    for (lab, real) in labs.iter().zip(running) {
-        let (real_seconds, has_passed) = real.join().expect("the tests ran");
-        let (ratio, per_core) = (
-            real_seconds / lab.seconds,
-            real_seconds / lab.processor_seconds,
-        );
-        let remark = if has_passed { "" } else { " (failed)" };
+    println!(
+        "| lab | tests | `go test` | `go-test` | failed runs | times as fast | per core | `judge` | failed runs |"
+    );
+    println!("|---|--:|--:|--:|--:|--:|--:|--:|--:|");
+    let (mut ratios, mut ratios_per_core, mut judge_times) = (Vec::new(), Vec::new(), Vec::new());
+    for (folder, mut tests) in folders.iter().zip(real) {
+        let Virtual {
+            seconds,
+            processor_seconds,
+            failures,
+        } = in_virtual_time(folder, &options, &mut tests);
+        let real_seconds: f64 = tests.values().flatten().sum();
+        let (ratio, per_core) = (real_seconds / seconds, real_seconds / processor_seconds);
+        let judged = judge_all(folder).map_or("no part D |".into(), |(seconds, failures)| {
+            judge_times.push(seconds);
+            format!("{seconds:.0} s | {failures}")
+        });
+        let (compared, all) = (tests.values().flatten().count(), tests.len());
         println!(
-            "| {} | {real_seconds:.0} s{remark} | {:.1} s | {} | {ratio:.0} | {:.1} s | {per_core:.0} | {:.0} s |",
-            lab.package.display(),
-            lab.seconds,
-            lab.failures,
-            lab.processor_seconds,
-            lab.judge_seconds
+            "| {folder} | {compared} of {all} | {real_seconds:.0} s | {seconds:.1} s | {failures} | {ratio:.0} | {per_core:.0} | {judged} |"
         );
         ratios.push(ratio);
         ratios_per_core.push(per_core);
     }
-    println!(
-        "| median | | | | {:.0} | | {:.0} | {:.0} s |",
-        median(ratios),
-        median(ratios_per_core),
-        median(labs.iter().map(|lab| lab.judge_seconds).collect())
-    );
+    let [ratio, per_core, seconds] = [ratios, ratios_per_core, judge_times].map(median);
+    println!("| median | | | | | {ratio:.0} | {per_core:.0} | {seconds:.0} s | |");
 }
 
-fn in_virtual_time(folder: &str, options: &[String]) -> Lab {
-    // No test has this name, so the command only builds. The first call fills Go's cache.
-    let no_test = ["--run=^$".to_owned()];
-    go_test(folder, &no_test);
-    let (_, building_seconds) = go_test(folder, &no_test);
-    let (printed, total_seconds) = go_test(folder, options);
-    let summary: Value = serde_json::from_str(&printed).unwrap_or_else(|_| panic!("{printed}"));
-    let number = |value: &Value| value.as_f64().expect("it is a number");
-    let seeds = number(&summary["seeds"]["end"]) - number(&summary["seeds"]["start"]);
-    let tests = summary["tests"].as_array().expect("it is a list");
-    Lab {
-        package: summary["package"].as_str().expect("it is a path").into(),
-        seconds: number(&summary["real_us"]) / 1e6 / seeds,
-        processor_seconds: (total_seconds - building_seconds) / seeds,
-        failures: tests
+/// Returns the folder of a lab's Raft. It also fills Go's cache, and panics if `go-test` refuses the lab.
+fn package_in(folder: &str) -> PathBuf {
+    let (printed, _) = go_test(
+        folder,
+        &["--run=InitialElection".into(), "--seeds=1".into()],
+    );
+    parsed(&printed)["package"]
+        .as_str()
+        .expect("it is a path")
+        .into()
+}
+
+fn in_virtual_time(folder: &str, options: &[String], tests: &mut RealTimes) -> Virtual {
+    // No test has this name, so the command only builds.
+    let (_, building_seconds) = go_test(folder, &["--run=^$".into()]);
+    loop {
+        let names: Vec<&str> = tests
             .iter()
-            .filter_map(|test| test["failures"].as_u64())
-            .sum(),
-        judge_seconds: judge_seconds(folder),
+            .filter_map(|(name, seconds)| seconds.and(Some(name.as_str())))
+            .collect();
+        let pattern = format!("--run=^({})$", names.join("|"));
+        let (printed, total_seconds) = go_test(folder, &[options, &[pattern]].concat());
+        let summary = parsed(&printed);
+        let number = |value: &Value| value.as_f64().expect("it is a number");
+        let seeds = number(&summary["seeds"]["end"]) - number(&summary["seeds"]["start"]);
+        let rows = summary["tests"].as_array().expect("it is a list");
+        let incomplete: Vec<_> = rows
+            .iter()
+            .filter(|row| number(&row["runs"]) - number(&row["undecided"]) < seeds)
+            .collect();
+        if incomplete.is_empty() {
+            return Virtual {
+                seconds: number(&summary["real_us"]) / 1e6 / seeds,
+                processor_seconds: (total_seconds - building_seconds) / seeds,
+                failures: rows.iter().map(|row| number(&row["failures"])).sum(),
+            };
+        }
+        for row in incomplete {
+            tests.insert(row["name"].as_str().expect("it is a name").into(), None);
+        }
     }
 }
 
-/// Returns the time for the named tests and the 50 seeds of every part. Unlike the judge, it goes on after failures.
-fn judge_seconds(folder: &str) -> f64 {
+/// Returns the seconds and the failures of the named tests and the 50 seeds of every part, or `None` if the lab has no
+/// part D. Unlike the judge, it goes on after failures.
+fn judge_all(folder: &str) -> Option<(f64, usize)> {
     // This test takes milliseconds, so the command only builds.
-    judge(folder, "--test timeout");
-    let (runs, building_seconds) = judge(folder, "--test timeout");
-    assert!(runs.is_some(), "{folder} can't be judged in virtual time");
-    let mut total = 0.0;
+    let (first, _) = judge(folder, "--test timeout");
+    assert!(first.status.success(), "{first:?}");
+    let (_, building_seconds) = judge(folder, "--test timeout");
+    if judge(folder, "--test snapshot-is-sent").0.status.code() == Some(2) {
+        return None;
+    }
+    let (mut total, mut failures) = (0.0, 0);
     for part in ["3A", "3B", "3C", "3D"] {
         let (mut seed, mut change) = (1, "");
-        while seed <= 50
-            && let (Some(runs), seconds) = judge(
+        while seed <= 50 {
+            let (output, seconds) = judge(
                 folder,
                 &format!("--stage {part} --seeds {seed}..51 {change}"),
-            )
-        {
+            );
+            let ladder: Value =
+                serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
+            let result = &ladder["stages"][0];
+            let runs = result["runs"].as_u64().expect("it is a number");
             assert!(runs > 0 || change.is_empty(), "{folder}: no seed was run");
             total += seconds - building_seconds;
+            failures += result["failures"].as_array().map_or(0, Vec::len);
             // This is the default, but naming it leaves the named tests out.
             (seed, change) = (seed + runs, "--latency 0");
         }
     }
-    total
+    Some((total, failures))
 }
 
-/// Returns the number of seeds that the judge has run, or `None` if the lab lacks the part, and the seconds.
-fn judge(folder: &str, options: &str) -> (Option<u64>, f64) {
+/// Returns the judge's output, and its seconds.
+fn judge(folder: &str, options: &str) -> (Output, f64) {
     let reports = TempDir::new().expect("a temporary folder can be made");
     let mut judge = Command::new(env!("CARGO_BIN_EXE_raftarium"));
     judge
@@ -132,11 +168,7 @@ fn judge(folder: &str, options: &str) -> (Option<u64>, f64) {
         .args(options.split_whitespace());
     let start = Instant::now();
     let output = judge.output().expect("the judge starts");
-    let ladder: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
-    (
-        ladder["stages"][0]["runs"].as_u64(),
-        start.elapsed().as_secs_f64(),
-    )
+    (output, start.elapsed().as_secs_f64())
 }
 
 /// Returns the output of `go-test`, and its processor time in seconds.
@@ -186,22 +218,46 @@ fn build(package: &Path) -> TempDir {
     folder
 }
 
-/// Returns the seconds that the tests take, and true if they pass.
-fn in_real_time(folder: &Path) -> (f64, bool) {
-    let mut tests = Command::new(folder.join("tests"));
-    tests
-        .arg("-test.timeout=20m")
-        .current_dir(folder)
-        .env("TMPDIR", folder);
-    let start = Instant::now();
-    let status = tests.stdout(Stdio::null()).stderr(Stdio::null()).status();
-    (
-        start.elapsed().as_secs_f64(),
-        status.expect("the tests start").success(),
-    )
+/// Runs each test in a process of its own, so that a panic ends no other test.
+fn in_real_time(folder: &Path) -> RealTimes {
+    let tests = |option: &str| {
+        let mut tests = Command::new(folder.join("tests"));
+        tests
+            .args(["-test.timeout=150s", option])
+            .current_dir(folder)
+            .env("TMPDIR", folder)
+            .stderr(Stdio::null());
+        tests
+    };
+    let time = |name: &str| {
+        let start = Instant::now();
+        let status = tests(&format!("-test.run=^{name}$"))
+            .stdout(Stdio::null())
+            .status();
+        let has_passed = status.expect("the test starts").success();
+        (
+            name.into(),
+            has_passed.then(|| start.elapsed().as_secs_f64()),
+        )
+    };
+    let list = tests("-test.list=^Test")
+        .output()
+        .expect("the tests start")
+        .stdout;
+    String::from_utf8_lossy(&list)
+        .lines()
+        .filter(|line| line.starts_with("Test"))
+        .map(time)
+        .collect()
+}
+
+fn parsed(printed: &str) -> Value {
+    serde_json::from_str(printed).unwrap_or_else(|_| panic!("{printed}"))
 }
 
 fn median(mut values: Vec<f64>) -> f64 {
     values.sort_by(f64::total_cmp);
-    values[(values.len() - 1) / 2].midpoint(values[values.len() / 2])
+    values.get(values.len() / 2).map_or(f64::NAN, |upper| {
+        upper.midpoint(values[(values.len() - 1) / 2])
+    })
 }
