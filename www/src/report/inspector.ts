@@ -7,7 +7,7 @@ import type { LookAt } from "./drawn.js";
 import type { Causes } from "./model/causes.js";
 import { fateText, indented, operationStory, thingText } from "./model/descriptions.js";
 import type { Lanes } from "./model/lanes.js";
-import { logAt } from "./model/log.js";
+import { impliedAt, logAt } from "./model/log.js";
 import { beside, type Picked } from "./model/things.js";
 import { STAGED_MAX } from "./stage.js";
 import { command } from "./verdict.js";
@@ -104,7 +104,7 @@ function replica(lanes: Lanes, picked: Picked, lookAt: LookAt) {
       (text) => html`<p>${text}</p>`,
     );
   }
-  const last = logAt(lanes, node, us)?.last ?? 0;
+  const { last } = logAt(lanes, node, us) ?? impliedAt(lanes, node, us).log;
   // Default to the first uncommitted entry, or to the last entry if all are committed.
   const index = picked.index ?? Math.min(last, (lanes.stateAt(node, us)?.commit ?? last) + 1);
   const choose = ({ target }: Event) => {

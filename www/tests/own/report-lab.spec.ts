@@ -6,6 +6,7 @@ import { Lanes } from "../../src/report/model/lanes.js";
 import { viewOfCulprit } from "../../src/report/model/spans.js";
 import { momentOf } from "../../src/report/model/view.js";
 import { type Run, runIn, withRun } from "../../src/report/run.js";
+import { whyEntry } from "../../src/report/why/entry.js";
 import { longRun } from "../long-run.mjs";
 
 const append = { from: 0, to: 1, kind: "AppendEntries", text: "{}" };
@@ -47,6 +48,13 @@ test("the guilty RPC is in sight from end to end, with the log that it meets", (
   const peer = (us: number) => momentOf(new Lanes(RUN), us).view.replicas[1];
   expect(peer(300_000)).toMatchObject({ commit_index: 1, log: { terms: [1, 2] } });
   expect(peer(805_000)?.log.terms).toEqual([1]);
+});
+
+test("an entry of an implied log is explained", () => {
+  const why = (index: number) => whyEntry(new Lanes(RUN), 1, index, 300_000).reasons.join(" ");
+  expect(why(1)).toMatch(/in term 1\. \w+ has applied it/);
+  expect(why(2)).toMatch(/in term 2\. \w+ has not applied it/);
+  expect(why(3)).toContain("its log ends at 2");
 });
 
 test("a step about a message that the run lacks is refused", () => {

@@ -46,8 +46,15 @@ export function logAt(lanes: Lanes, node: number, us: number): Log | undefined {
   return replay(states, us);
 }
 
+/** Returns a peer's log as the RPCs of MIT's lab imply it, and the last index that it has applied. */
+export function impliedAt(lanes: Lanes, node: number, us: number): { log: Log; applied: number } {
+  const { implied } = lanes.of(node);
+  const applied = implied.findLast(({ at_us }) => at_us <= us)?.applied ?? 0;
+  return { log: replay(implied, us), applied };
+}
+
 /** Returns the log that these changes have made by a moment. */
-export function replay(states: readonly Pick<State, "at_us" | "log">[], us: number): Log {
+function replay(states: readonly Pick<State, "at_us" | "log">[], us: number): Log {
   const log = new Log();
   for (const { at_us, log: change } of states) {
     if (at_us > us) {

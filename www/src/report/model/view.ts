@@ -9,7 +9,7 @@ import type { Named } from "../../stage/paint/name.js";
 import type { Fault } from "../run.js";
 import { votersOf } from "../why/vote.js";
 import type { Lanes } from "./lanes.js";
-import { type Log, logAt, replay } from "./log.js";
+import { impliedAt, type Log, logAt } from "./log.js";
 
 export interface Moment {
   readonly view: BackPicture["view"];
@@ -47,15 +47,14 @@ const NO_TERM = 0.5;
 
 export function momentOf(lanes: Lanes, us: number): Moment {
   const faults = lanes.faultsAt(us);
-  const logs = lanes.nodes.map(
-    (node) => logAt(lanes, node, us) ?? replay(lanes.of(node).implied, us),
-  );
+  const implied = lanes.nodes.map((node) => impliedAt(lanes, node, us));
+  const logs = implied.map(({ log }, node) => logAt(lanes, node, us) ?? log);
   const voters = lanes.nodes.map((node) => node + 1);
   const replicas = logs.map((log, node): Named => {
     const has = (kind: Fault["kind"]) =>
       faults.some((it) => it.kind === kind && it.nodes.includes(node));
     const [state, band] = [lanes.stateAt(node, us), lanes.bandAt(node, us)];
-    const applied = lanes.of(node).implied.findLast(({ at_us }) => at_us <= us)?.applied ?? 0;
+    const applied = implied[node]?.applied ?? 0;
     const hasVotes = band?.role === "candidate" && !band.guessed && lanes.reports.votes;
     const votes = hasVotes ? votersOf(lanes, band, us) : [];
     const term = lanes.roleAt(node, us)?.term ?? 0;

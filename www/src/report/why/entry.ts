@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/reasons.json" with { type: "json" };
 import { say } from "../../text/say.js";
 import { roleText } from "../model/descriptions.js";
 import type { Lanes } from "../model/lanes.js";
-import { logAt } from "../model/log.js";
+import { impliedAt, logAt } from "../model/log.js";
 import type { Entry } from "../run.js";
 import { type Answer, hindrances } from "./answer.js";
 
@@ -13,6 +13,9 @@ export function whyEntry(lanes: Lanes, node: number, index: number, us: number):
   const entry = log?.at(index);
   const commit = lanes.stateAt(node, us)?.commit;
   const open = say(words.is_committed, { index, name });
+  if (lanes.run.implied_logs) {
+    return { question: open, reasons: implied(lanes, node, index, us) };
+  }
   if (!log || index > log.last) {
     return {
       question: open,
@@ -53,6 +56,20 @@ export function whyEntry(lanes: Lanes, node: number, index: number, us: number):
     question: say(words.why_not_committed, { index, name }),
     reasons: [what, commitText, ...reasons],
   };
+}
+
+/** Describes an entry of a log that the RPCs imply. Its peer's commit index is unknown. */
+function implied(lanes: Lanes, node: number, index: number, us: number): string[] {
+  const { log, applied } = impliedAt(lanes, node, us);
+  if (index > log.last) {
+    return [say(words.log_ends, { index: log.last }), words.log_implied];
+  }
+  const term = log.at(index)?.term;
+  return [
+    term ? say(words.entry_of, { term }) : words.entry_term_untold,
+    say(index <= applied ? words.applied : words.not_applied, { name: lanes.name(node) }),
+    words.log_implied,
+  ];
 }
 
 /**
