@@ -38,3 +38,12 @@ pub(crate) fn unwrapped(output: &Output) -> String {
         .collect::<Vec<_>>()
         .join(" ")
 }
+
+/// Returns the run inside a report.
+pub(crate) fn run_in(report: &Path) -> serde_json::Value {
+    let page = std::fs::read_to_string(report).expect("there is a report");
+    let run = &page[page.find(r#"{"judged_run":1,"#).expect("it has a run")..];
+    run[..run.find("</script>").expect("it ends")]
+        .parse()
+        .expect("it is JSON")
+}

@@ -262,6 +262,10 @@ pub enum RpcEvent {
         end: i64,
         restart: Seconds,
     },
+    SnapshotEnd {
+        end: i64,
+        term: i64,
+    },
     EmptySnapshot {
         end: i64,
         restart: Option<Seconds>,
@@ -279,6 +283,10 @@ pub enum RpcEvent {
     ShortAcceptance {
         end: i64,
         index: i64,
+    },
+    EndlessRejection {
+        previous: i64,
+        repeats: usize,
     },
     LastRejection {
         index: i64,

@@ -173,6 +173,7 @@ pub enum Sign {
     WritesUnanswered,
     NothingAnswered,
     RequestsUnanswered,
+    NotApplied,
     Repeated {
         client: u64,
         at: Seconds,

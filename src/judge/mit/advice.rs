@@ -1,7 +1,7 @@
 //! Adds what the watch has seen to a failure: panics, blocked calls, empty persisters and warnings.
 
 use super::{Watch, goroutines};
-use crate::failure::{Cause, Clue, Kind, LabClue, Problem, Seconds, Symptom};
+use crate::failure::{Cause, Clue, Kind, LabClue, Problem, Seconds, Sign, Stall, Symptom};
 use crate::run::{Failure, FaultKind};
 use crate::wording::{Audience, Setup};
 use crate::{Run, short};
@@ -103,6 +103,7 @@ impl Watch {
     }
 
     fn explain_silence(&self, failure: &mut Failure) {
+        hide_answers(failure);
         let commands = self.applies.commands_started();
         if let Some(stuck) = &self.stuck {
             let heading = LabClue::Blocked {
@@ -123,6 +124,30 @@ impl Watch {
                 .clues
                 .insert(0, Clue::Lab(LabClue::NothingApplied { commands }));
             failure.causes = vec![Cause::NeverApplies];
+        }
+    }
+}
+
+/// Rewords a stall that quotes the answers of the store, which the student has not written.
+fn hide_answers(failure: &mut Failure) {
+    if let Some(Symptom::Stall(mut stall)) = failure.symptom.as_deref().cloned()
+        && let Stall::AfterStart { sign, .. }
+        | Stall::AfterFaults { sign, .. }
+        | Stall::Majority { sign, .. }
+        | Stall::Cluster { sign, .. } = &mut stall
+        && matches!(
+            sign,
+            Sign::LastRefusal(_)
+                | Sign::LastAnswer(_)
+                | Sign::WritesUnanswered
+                | Sign::NothingAnswered
+                | Sign::RequestsUnanswered
+        )
+    {
+        *sign = Sign::NotApplied;
+        failure.set_symptom(Symptom::Stall(stall));
+        if let Some(step) = failure.steps.last_mut() {
+            step.text.clone_from(&failure.what);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Lab, Tally, Watch};
 use crate::lock_step::{Driver, Nodes};
-
+use crate::stages::named::{Status, Test, TestResult, lab};
 use crate::{Order, Run, Said, Settings};
 
 /// The start of the line with which the Go program around a solution ends a step.
@@ -48,10 +48,34 @@ pub fn run(settings: &Settings, lab: Lab, peers: &mut impl Nodes) -> Option<(Run
         driver.next_us = judge.wakes_at_us().max(now_us + 1);
     }
     let mut tally = Tally::default();
-    let run = driver
+    let mut run = driver
         .judge
         .finish_reviewed(|| peers.go_on(), |run| tally = watch.finish(run));
+    if let Some((test, row)) = settings
+        .test
+        .zip(run.test.as_mut())
+        .filter(|_| !run.undecided)
+    {
+        name_obstacle(test, row, &tally);
+    }
     peers.go_on().then_some((run, tally))
+}
+
+/// Marks a test as not reached if the RPCs could not have shown its bug.
+fn name_obstacle(test: &Test, row: &mut TestResult, tally: &Tally) {
+    let obstacle = match row.status {
+        Status::Passed => lab::facts_for(test)
+            .iter()
+            .find_map(|&fact| tally.obstacle_to(fact)),
+        // Without the implied logs, a test may have overlooked its situation.
+        Status::NotReached if test.awaits_log() => {
+            tally.obstacles.commits.as_ref().map(ToString::to_string)
+        }
+        _ => None,
+    };
+    if obstacle.is_some() {
+        (row.status, row.reason) = (Status::NotReached, obstacle);
+    }
 }
 
 impl<N: Nodes> Nodes for Watched<'_, N> {

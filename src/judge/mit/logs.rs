@@ -184,7 +184,9 @@ impl Logs {
 
     /// Records that a peer has turned out to lack the entries after this index.
     pub(super) fn note_loss(&mut self, when: When, index: i64) {
-        if let Some(term) = self.ending(self.end_of(when.node)).term_at(index) {
+        if index == 0 {
+            self.set_end(when, EMPTY);
+        } else if let Some(term) = self.ending(self.end_of(when.node)).term_at(index) {
             self.set_end(when, EntryId { term, index });
         }
     }

@@ -247,6 +247,7 @@ impl Watch {
         self.explain(run);
         self.advise(run);
         self.tally.knows_acceptance = self.replication.replies.is_binding();
+        self.tally.knows_votes = self.tally.knows_campaigns && self.votes.replies.is_binding();
         self.tally
     }
 

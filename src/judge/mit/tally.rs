@@ -7,11 +7,17 @@ use super::obstacles::Obstacles;
 use super::report::Sighting;
 use crate::counted;
 use crate::evidence::{Finding, Status};
+use crate::failure::Obstacle;
 use crate::stages::Stage;
+use crate::stages::named::lab::Fact;
 
 /// The log length at which an untrimmed log would exceed the limit on the persisted state. A run must get
 /// this far to show that snapshots trim the log.
 pub(super) const LONG_LOG: i64 = 199;
+
+const NO_VOTE_REQUEST: &str =
+    "no RPC asked for a vote, as far as the judge can tell. Name that RPC `RequestVote`";
+const NO_COMMAND: &str = "no applied command was seen in an AppendEntries. Keep the command in a field of its entry, as Start got it";
 
 /// The counts of what was checked in one or more runs of MIT's lab.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,6 +29,10 @@ pub struct Tally {
     pub(super) commits: usize,
     /// True if at least one run has shown how a follower says yes and no.
     pub(super) knows_acceptance: bool,
+    /// True if at least one run has shown how a voter says yes and no, to a request that is no pre-vote.
+    pub(super) knows_votes: bool,
+    /// True if at least one run had a request for votes that is no pre-vote.
+    pub(super) knows_campaigns: bool,
     pub(super) obstacles: Obstacles,
     /// By topic: the first run that has earned a warning.
     pub(super) warnings: BTreeMap<&'static str, Sighting>,
@@ -42,6 +52,8 @@ impl Tally {
         self.applies += other.applies;
         self.commits += other.commits;
         self.knows_acceptance |= other.knows_acceptance;
+        self.knows_votes |= other.knows_votes;
+        self.knows_campaigns |= other.knows_campaigns;
         self.obstacles.add(&other.obstacles);
         for (topic, sighting) in &other.warnings {
             if self
@@ -79,7 +91,7 @@ impl Tally {
         let unchecked = if stage == Stage::Elections {
             "a reign that ends between two calls of GetState may be missed, and votedFor is seen only in replies"
         } else {
-            "Log Matching, Leader Append-Only, nextIndex and matchIndex are checked only by their effects; GetState is sampled, so a short reign may be missed"
+            "Log Matching, Leader Append-Only, nextIndex and matchIndex are checked only by their effects; a reign that ends between two calls of GetState may be missed"
         };
         rows.push(row("inner state", Status::NotTested, unchecked.into()));
         let measurements = findings
@@ -97,18 +109,29 @@ impl Tally {
             .map(|(topic, sighting)| sighting.row(topic))
     }
 
-    fn votes_row(&self) -> Finding {
-        let unbound = self
-            .obstacles
-            .if_no_votes
-            .as_ref()
-            .filter(|_| self.votes == 0);
-        if let Some(obstacle) = self.obstacles.votes.as_ref().or(unbound) {
-            return row("votes", Status::NotTested, obstacle.to_string());
+    /// Returns the reason why the RPCs did not show facts of this kind, with the cure.
+    pub(super) fn obstacle_to(&self, fact: Fact) -> Option<String> {
+        let Obstacles {
+            votes,
+            commits,
+            logs,
+            if_no_votes,
+            if_no_acceptance,
+        } = &self.obstacles;
+        let described = |obstacle: &Option<Obstacle>| obstacle.as_ref().map(Obstacle::to_string);
+        let unbound = || described(if_no_votes).unwrap_or_else(|| NO_VOTE_REQUEST.into());
+        match fact {
+            Fact::Vote => described(votes).or((!self.knows_votes).then(unbound)),
+            Fact::Copy => described(commits).or((self.commits == 0).then(|| NO_COMMAND.into())),
+            Fact::LogEnd => described(logs)
+                .or(described(if_no_acceptance).filter(|_| !self.knows_acceptance))
+                .or((!self.knows_campaigns).then(unbound)),
         }
-        if self.votes == 0 {
-            let text = "no RPC asked for a vote, as far as the judge can tell. Name that RPC `RequestVote`";
-            return row("votes", Status::NotTested, text.into());
+    }
+
+    fn votes_row(&self) -> Finding {
+        if let Some(obstacle) = self.obstacle_to(Fact::Vote) {
+            return row("votes", Status::NotTested, obstacle);
         }
         let (votes, leaders) = (
             counted(self.votes, "vote", "votes"),
@@ -120,12 +143,8 @@ impl Tally {
     }
 
     fn commits_row(&self) -> Finding {
-        if let Some(obstacle) = &self.obstacles.commits {
-            return row("commits", Status::NotTested, obstacle.to_string());
-        }
-        if self.commits == 0 {
-            let text = "no applied command was seen in an AppendEntries. Keep the command in a field of its entry, as Start got it";
-            return row("commits", Status::NotTested, text.into());
+        if let Some(obstacle) = self.obstacle_to(Fact::Copy) {
+            return row("commits", Status::NotTested, obstacle);
         }
         let commits = counted(self.commits, "entry", "entries");
         let text = format!(
@@ -136,13 +155,11 @@ impl Tally {
 
     /// Returns a row if the rules for lost entries and for a voter's log could not be checked.
     fn logs_row(&self) -> Option<Finding> {
-        let unbound = self
-            .obstacles
-            .if_no_acceptance
-            .as_ref()
-            .filter(|_| !self.knows_acceptance);
-        let obstacle = self.obstacles.logs.as_ref().or(unbound)?;
-        Some(row("lost entries", Status::NotTested, obstacle.to_string()))
+        Some(row(
+            "lost entries",
+            Status::NotTested,
+            self.obstacle_to(Fact::LogEnd)?,
+        ))
     }
 
     fn snapshots_row(&self) -> Finding {

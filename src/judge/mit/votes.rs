@@ -151,6 +151,7 @@ impl Watch {
         if !vote.is_binding {
             return Ok(());
         }
+        self.tally.knows_campaigns = true;
         let campaign = when.in_term(vote.term);
         self.votes.campaigns.entry(campaign).or_insert(when.at_us);
         let Some(Shortfall { log_end, floor }) = self.behind_floor(when.node, vote) else {

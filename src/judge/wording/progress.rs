@@ -153,6 +153,7 @@ impl fmt::Display for Sign {
             Self::LastAnswer(last) => write!(out, "the last answer was {last}"),
             Self::WritesUnanswered => write!(out, "writes were not answered at all"),
             Self::NothingAnswered => write!(out, "no request was answered at all"),
+            Self::NotApplied => write!(out, "no peer both accepted such a command in Start and delivered it on applyCh in time"),
             Self::RequestsUnanswered => write!(out, "the requests were not answered at all"),
             Self::Repeated { client, at, count } => write!(out, "c{client} first sent it at {at}, got no answer, and sent it {count} more times"),
             Self::Roles(roles) => write!(out, "in the end, {}", list(roles)),

@@ -15,6 +15,7 @@ use serde_json::Value;
 
 use crate::example::example;
 use crate::program;
+use crate::program::run_in;
 
 fn folder(name: &str) -> PathBuf {
     Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("course-{name}"))
@@ -35,15 +36,6 @@ fn judge(name: &str, files: &[(&str, Value)]) -> Command {
         command.arg(name);
     }
     command
-}
-
-/// The run inside a report.
-fn run_in(report: &Path) -> Value {
-    let page = fs::read_to_string(report).expect("there is a report");
-    let run = &page[page.find(r#"{"judged_run":1,"#).expect("it has a run")..];
-    run[..run.find("</script>").expect("it ends")]
-        .parse()
-        .expect("it is JSON")
 }
 
 #[test]

@@ -114,6 +114,12 @@ fn climb(
                     .findings
                     .retain(|finding| finding.status == evidence::Status::Warning);
             }
+            if options.shrink && !summary.failures.is_empty() {
+                summary.notes.push(
+                    "--shrink works on runs with random faults, and leaves a named test as it is"
+                        .into(),
+                );
+            }
             summary.report = shown.and_then(|run| write_report(&run, options));
             has_report = summary.report.is_some();
             ladder.record(place, summary, options.test.is_some());

@@ -1,6 +1,8 @@
 //! Finds the RPC that did the damage, which may lie long before the failure, and makes it a step.
 
-use crate::failure::{Breach, Cause, LabAct, RpcEvent, RpcStep, Seconds, Symptom};
+use crate::failure::{
+    Breach, Cause, Clue, LabAct, OutageClue, RpcEvent, RpcStep, Seconds, Symptom,
+};
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
 use crate::mit::rpc::Request;
@@ -14,7 +16,7 @@ pub(super) struct Story {
     pub(super) before: Vec<Step>,
     /// The cause, if the guilty RPC leaves only one.
     pub(super) cause: Option<Cause>,
-    /// The index after which the guilty RPC has cut the log.
+    /// The index after which the log has lost its entries.
     cut: Option<i64>,
 }
 
@@ -49,27 +51,34 @@ impl Story {
 
 impl Watch {
     pub(super) fn add_culprit(&mut self, failure: &mut Failure) {
-        let Some(node) = self
+        let node = self
             .names
             .iter()
-            .position(|name| Some(name) == failure.node.as_ref())
-        else {
-            return;
-        };
-        let when = When {
-            node,
-            at_us: failure.at_us,
+            .position(|name| Some(name) == failure.node.as_ref());
+        let at_us = failure.at_us;
+        let when = node.map(|node| When { node, at_us });
+        let story = match failure.symptom.as_deref() {
+            Some(Symptom::Lab { .. }) => when.and_then(|when| self.story(when, failure)),
+            _ if failure.is_outage() && self.stuck.is_none() => {
+                self.endless_rejection(at_us, None).inspect(|_| {
+                    // This clue counts the replies of all followers together, and so points elsewhere.
+                    failure.clues.retain(|clue| {
+                        !matches!(clue, Clue::Outage(OutageClue::AppendsAnswered { .. }))
+                    });
+                })
+            }
+            _ => None,
         };
         let Some(Story {
             mut culprit,
             mut before,
             cause,
             cut,
-        }) = self.story(when, failure)
+        }) = story
         else {
             return;
         };
-        if let Some(index) = cut {
+        if let Some((when, index)) = when.zip(cut) {
             self.logs.note_loss(when, index);
         }
         if let Some(cause) = cause {
@@ -118,7 +127,9 @@ impl Watch {
             LabAct::VotedForLog { .. } => {
                 self.vote_for_older_log(when, |call| call.receiver == when.node)
             }
-            LabAct::AskedForVotes { index, .. } => self.lost_entry(when, held?, Some(index)),
+            LabAct::AskedForVotes { index, term } => self
+                .misread_snapshot(when, index, term)
+                .or_else(|| self.lost_entry(when, held?, Some(index))),
             LabAct::Rejected { .. } => self.lost_entry(when, held?, None),
             LabAct::AppliedOlderTerm { index, term } => self.older_term_commit(when, index, term),
             LabAct::AppliedEarly { index, .. } => self.early_commit(when, index),
@@ -126,7 +137,10 @@ impl Watch {
                 self.wrong_entry(when, index)
             }
             LabAct::Delivered { index, holds: ..=0 } => self.empty_snapshot(when, Some(index)),
-            LabAct::SavedOtherBytes | LabAct::AppliedOutOfOrder { .. } | LabAct::Lagged { .. } => {
+            LabAct::Lagged { .. } => self
+                .empty_snapshot(when, None)
+                .or_else(|| self.endless_rejection(when.at_us, Some(when.node))),
+            LabAct::SavedOtherBytes | LabAct::AppliedOutOfOrder { .. } => {
                 self.empty_snapshot(when, None)
             }
             _ => None,
@@ -155,12 +169,19 @@ impl Watch {
             .last()
             .and_then(|call| call.handled_us())
             .unwrap_or(0);
-        if let Some(restart_us) = self.restart_since(when.node, since_us) {
+        // A late RPC that ends exactly where the log now ends explains the loss better than a restart.
+        let is_explained = log_end.is_some() && cut.is_some_and(|call| !is_heartbeat(call));
+        let restart_us = self.restart_since(when.node, since_us);
+        if let Some(restart_us) = restart_us.filter(|_| !is_explained) {
             let event = RpcEvent::Unsaved {
                 end: stored?.end()?,
                 restart: Seconds(restart_us),
             };
-            return Some(Story::of(self.request_step(stored?, event)?).about(index));
+            return Some(Story {
+                // A rejection shows only that this entry is gone.
+                cut: log_end.is_none().then_some(index - 1),
+                ..Story::of(self.request_step(stored?, event)?).about(index)
+            });
         }
         let (cut, end) = (cut?, cut?.end()?);
         let (sent, had) = (Seconds(cut.out.sent_us), had(cut));
@@ -179,8 +200,37 @@ impl Watch {
             .about(end + 1);
         Some(Story {
             cut: Some(end),
-            ..story
+            ..story.because(Cause::LogCut)
         })
+    }
+
+    /// Blames the last change of a peer's log, if that was an `InstallSnapshot` and the log now ends with an earlier term.
+    fn misread_snapshot(&self, when: When, index: i64, own_term: i64) -> Option<Story> {
+        let changes_log = |call: &&Call| {
+            !call.says(Meaning::No)
+                && call.end().is_some()
+                && call
+                    .append()
+                    .is_none_or(|append| !append.entries.is_empty())
+        };
+        let call = self.handled_by(when).into_iter().rfind(changes_log)?;
+        let Request::Snapshot(snapshot) = &call.request else {
+            return None;
+        };
+        let (end, term) = snapshot.end.zip(snapshot.end_term)?;
+        if end > index
+            || term <= own_term
+            || self.restart_since(when.node, call.handled_us()?).is_some()
+        {
+            return None;
+        }
+        let cause = if end == index {
+            Cause::SnapshotLastTerm
+        } else {
+            Cause::SuffixKept
+        };
+        let step = self.request_step(call, RpcEvent::SnapshotEnd { end, term })?;
+        Some(Story::of(step).about(end).because(cause))
     }
 
     /// Explains why the leader of a term lacked the committed entry at `index`.
@@ -200,7 +250,7 @@ impl Watch {
         );
         match lost.filter(|story| story.cut.is_some()) {
             // The campaign has already shown the shorter log.
-            Some(story) => Some(Story { cut: None, ..story }.because(Cause::LogCut)),
+            Some(story) => Some(Story { cut: None, ..story }),
             None => self.vote_for_older_log(when, is_campaign),
         }
     }

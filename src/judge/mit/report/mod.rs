@@ -4,6 +4,7 @@ mod commits;
 mod culprit;
 mod elections;
 mod picture;
+mod stalls;
 mod warnings;
 
 pub(super) use warnings::Sighting;

@@ -226,3 +226,62 @@ fn a_leader_that_lacks_a_committed_entry_is_traced_to_the_append_that_cut_it() {
     scene.apply(1, 2, Z);
     blames(scene, 6, "must keep the entries after 1");
 }
+
+#[test]
+fn a_late_append_that_ends_where_the_log_does_is_blamed_despite_a_restart() {
+    let mut scene = Scene::with_commit();
+    let late = scene.send((0, 1), "AppendEntries", &entry_2());
+    let entries = [(1, Y), (1, Z), (1, Z + 10_000)];
+    scene.append(0, 1, 1, (1, 1), &entries, true);
+    for (index, (_, command)) in (2..).zip(entries) {
+        scene.apply(0, index, command);
+    }
+    scene.answer(late, &json!({ "Term": 1, "Success": true }));
+    scene.boot(1, 0);
+    scene.ask(1, 2, 2, (1, 2), false);
+    let run = blames(scene, late, "must keep the entries after 2");
+    assert_eq!(run.failure.expect("it fails").causes, [Cause::LogCut]);
+}
+
+#[test]
+fn an_entry_that_a_rejection_shows_to_be_lost_leaves_the_picture() {
+    let mut scene = Scene::with_commit();
+    scene.boot(1, 0);
+    scene.append(0, 1, 1, (1, 1), &[(1, Y)], false);
+    let run = blames(scene, 2, "must persist");
+    let last = run.implied_logs.iter().rfind(|state| state.node == 1);
+    assert_eq!(
+        last.map(|state| (state.log.from, state.log.entries.len())),
+        Some((1, 0))
+    );
+}
+
+#[test]
+fn a_log_that_ends_before_the_term_of_its_snapshot_is_blamed_on_that_snapshot() {
+    for (index, cause) in [(9, Cause::SnapshotLastTerm), (11, Cause::SuffixKept)] {
+        let mut scene = Scene::with_commit();
+        let args = json!({ "Term": 1, "LastIncludedIndex": 9, "LastIncludedTerm": 1 });
+        scene.call((0, 1), "InstallSnapshot", &args, &json!({ "Term": 1 }));
+        scene.ask(1, 2, 2, (0, index), false);
+        let run = blames(scene, 4, "LastLogTerm must be at least 1");
+        assert_eq!(run.failure.expect("it fails").causes, [cause]);
+    }
+}
+
+#[test]
+fn a_stall_is_blamed_on_a_repeated_rejection_only_if_the_logs_never_match() {
+    for (step, is_repaired, expected) in [(0, false, Some(5)), (0, true, None), (1, false, None)] {
+        let mut scene = Scene::with_commit();
+        for round in 0..12 {
+            scene.append(0, 2, 1, (1, 20 - round * step), &[], false);
+            scene.append(0, 1, 1, (1, 20), &[], true);
+        }
+        scene.append(0, 2, 1, (1, 20), &[], is_repaired);
+        scene.run.failure = Some(Failure {
+            at_us: scene.now_us,
+            ..Failure::new(Kind::Silent, "stall".into(), String::new())
+        });
+        let steps = scene.finish().expect("it fails").steps;
+        assert_eq!(steps.iter().find_map(|step| step.message), expected);
+    }
+}

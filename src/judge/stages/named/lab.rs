@@ -19,6 +19,35 @@ static PARTS: LazyLock<[(Stage, Vec<Test>); 4]> = LazyLock::new(|| {
     ]
 });
 
+/// A fact that only the RPCs show.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Fact {
+    /// A peer has granted its vote.
+    Vote,
+    /// A follower has a copy of an entry.
+    Copy,
+    /// A candidate's log lacks an entry that a peer has stored.
+    LogEnd,
+}
+
+/// The tests whose bug shows only in the RPCs, with the facts that reveal it.
+#[rustfmt::skip]
+const RELIANCES: [(&[Fact], &[&str]); 4] = [
+    (&[Fact::Vote], &["one-vote", "vote-is-kept", "leader-keeps-vote", "candidate-restarts", "voter-restarts", "later-vote"]),
+    (&[Fact::Copy], &["minority-of-copies", "slow-answer", "uneven-copies", "longer-follower", "figure-8", "match-is-reset",
+                      "old-answer"]),
+    (&[Fact::Copy, Fact::LogEnd], &["late-append", "old-append", "leader-restarts", "follower-restarts", "late-snapshot"]),
+    (&[Fact::Copy, Fact::LogEnd, Fact::Vote], &["shorter-log-loses", "many-refusals", "older-term-loses", "vote-after-snapshot"]),
+];
+
+/// Returns the facts that the judge must be able to read, for a pass of this test to mean anything.
+pub(crate) fn facts_for(test: &Test) -> &'static [Fact] {
+    let found = RELIANCES
+        .iter()
+        .find(|(_, names)| names.contains(&test.name));
+    found.map_or(&[], |(facts, _)| facts)
+}
+
 /// Returns the tests of a part, in the order in which they run.
 pub fn tests(part: Stage) -> &'static [Test] {
     PARTS
@@ -74,7 +103,10 @@ fn reworded(name: &str, claim: &'static str) -> Test {
 fn part_a() -> Vec<Test> {
     vec![
         shared("timeout"),
-        shared("minority-of-votes"),
+        Test {
+            setup: const { &[&[campaign(N1), Connect(&[N1, N2]), Until(VotedFor(N2, N1))]] },
+            ..shared("minority-of-votes")
+        },
         shared("majority-of-votes"),
         reworded("random-timeouts", "peers that start together elect a leader"),
         shared("one-vote"),
@@ -108,7 +140,7 @@ fn part_b() -> Vec<Test> {
     vec![
         reworded("write-is-served", "the leader commits and applies its commands"),
         reworded("answer-waits", "a command is not applied while only the leader has it"),
-        shared("minority-of-copies"),
+        Test { setup: &[N1_LEADS, &[Hold(N1, N3), Hold(N1, N4), Hold(N1, N5)]], ..shared("minority-of-copies") },
         shared("commit-reaches-followers"),
         Test {
             setup: &[
@@ -241,7 +273,14 @@ fn part_d() -> Vec<Test> {
             ..shared("append-before-snapshot")
         },
         shared("snapshot-is-sent"),
-        shared("lost-snapshot"),
+        Test {
+            setup: &[
+                N1_LEADS,
+                N3_IS_AWAY,
+                &[WriteUntilSnapshot(N1), HEARTBEATS, Hold(N3, N1), Connect(ALL_THREE), HEARTBEATS],
+            ],
+            ..reworded("lost-snapshot", "a peer catches up even if a snapshot is lost")
+        },
         Test {
             setup: &[
                 N1_LEADS,
@@ -257,7 +296,7 @@ fn part_d() -> Vec<Test> {
             then: &[Connect(&[N1, N2]), SETTLE, Restart(&[N3]), Connect(ALL_THREE), RunTimers, AwaitEqualLogs],
             ..reworded("installed-restarts", "a peer that is killed after InstallSnapshot catches up")
         },
-        reworded("snapshot-is-confirmed", "a snapshot is confirmed again if the first reply was lost"),
+        reworded("snapshot-is-confirmed", "a peer catches up even if its reply to a snapshot is lost"),
         Test {
             setup: &[
                 N1_LEADS,
@@ -274,4 +313,18 @@ fn part_d() -> Vec<Test> {
             ..reworded("conflicting-suffix", "a peer whose log conflicts with a snapshot catches up")
         },
     ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_name_among_the_reliances_is_that_of_a_different_test() {
+        let names = RELIANCES.iter().flat_map(|(_, names)| *names);
+        assert_eq!(
+            names.count(),
+            all().filter(|test| !facts_for(test).is_empty()).count()
+        );
+    }
 }

@@ -16,7 +16,7 @@ mod store;
 use serde::Serialize;
 
 use super::Stage;
-use crate::engine::steps::Step;
+use crate::engine::steps::{Condition, Step};
 use crate::failure::{Cause, Kind};
 use crate::wording::story;
 use crate::{Allowed, Run, Settings, run};
@@ -253,6 +253,13 @@ impl Test {
 
     pub(crate) fn steps(&self) -> Vec<Step> {
         self.halves().concat()
+    }
+
+    /// True if a step waits until a replica has the entries of another.
+    pub(crate) fn awaits_log(&self) -> bool {
+        self.steps()
+            .iter()
+            .any(|step| matches!(step, Step::Until(Condition::HasLogOf(..))))
     }
 
     /// Returns the steps that make the situation, and those that test the rule.

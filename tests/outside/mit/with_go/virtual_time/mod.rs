@@ -1,5 +1,7 @@
 //! The judge in virtual time. No result here depends on the machine's speed.
 
+mod named_tests;
+
 use std::fs;
 use std::process::Output;
 
@@ -7,9 +9,7 @@ use serde_json::Value as Json;
 
 use super::{ARGUMENTS, IMPORTS_OS, Lab, Layout, STARTS_PROCESS, refusal};
 use crate::go_test::with_go::with_recent_go;
-use crate::program::{command, stderr, stdout};
-
-const COMMITS_OLD_TERM: (&str, &str) = (" && rf.termAt(index) == rf.Term {", " {");
+use crate::program::{command, run_in, stderr, stdout};
 
 fn judge(lab: &Lab, options: &str) -> Output {
     let mut judge = with_recent_go(command());
@@ -31,6 +31,12 @@ fn ladder(lab: &Lab, options: &str) -> Json {
 /// Returns the result of the first part.
 fn result(lab: &Lab, options: &str) -> Json {
     ladder(lab, options)["stages"][0].take()
+}
+
+/// Returns the run that the report shows.
+fn run(lab: &Lab, options: &str) -> Json {
+    ladder(lab, &format!("{options} --report report.html"));
+    run_in(&lab.folder.join("report.html"))
 }
 
 fn items(list: &Json) -> &[Json] {
@@ -82,60 +88,6 @@ fn a_part_has_fifty_runs_and_its_pass_ends_with_the_command_for_more() {
 
 #[test]
 #[ignore = "needs Go"]
-fn each_bug_fails_its_named_test() {
-    let bugs = [
-        (
-            "old-vote",
-            (
-                "reply.VoteGranted && rf.Term == args.Term",
-                "reply.VoteGranted",
-            ),
-            "only its own vote",
-        ),
-        (
-            "late-append",
-            ("rf.termAt(index) != entry.Term", "entry.Term > 0"),
-            "ends at index 2",
-        ),
-        ("figure-8", COMMITS_OLD_TERM, "a term before 2"),
-        (
-            "old-answer",
-            (
-                "if rf.Term != term {",
-                "if end > rf.last() { end = rf.last() }; if !rf.isLeader {",
-            ),
-            "only 2 peers of 5",
-        ),
-        (
-            "later-vote",
-            (
-                "args.Candidate, true\n\t\trf.persist()",
-                "args.Candidate, true",
-            ),
-            "had voted for n0",
-        ),
-        (
-            "loaded-snapshot-is-sent",
-            (", snapshot: persister.ReadSnapshot()}", "}"),
-            "empty or damaged",
-        ),
-    ];
-    for (test, bug, words) in bugs {
-        let result = result(
-            &Lab::new(test, Layout::New, &[bug]),
-            &format!("--test {test}"),
-        );
-        let failure = &result["failures"][0];
-        assert!(failure["what"].to_string().contains(words), "{result:#}");
-        assert_eq!(
-            failure["again"],
-            format!("raftarium judge --test {test} --protocol mit 'my lab'")
-        );
-    }
-}
-
-#[test]
-#[ignore = "needs Go"]
 fn a_timer_that_refusals_reset_and_slow_backing_up_pass_with_warnings() {
     let habits = [
         (
@@ -160,18 +112,24 @@ fn a_timer_that_refusals_reset_and_slow_backing_up_pass_with_warnings() {
 #[test]
 #[ignore = "needs Go"]
 fn a_run_repeats_exactly_even_with_prints() {
-    let options = "--stage 3D --seed 3 --twice";
-    let quiet = result(&Lab::new("quiet", Layout::New, &[]), options);
-    assert_eq!(quiet["twice"].to_string(), r#"{"first_difference":null}"#);
+    let (quiet, options) = (Lab::new("quiet", Layout::New, &[]), "--stage 3D --seed 3");
+    let twice = result(&quiet, &format!("{options} --twice"));
+    assert_eq!(twice["status"], "passed");
+    assert_eq!(twice["twice"].to_string(), r#"{"first_difference":null}"#);
     // The print has no line break, and allocates enough for further garbage collections.
     let print = (
         "var state bytes.Buffer",
         "var state bytes.Buffer; fmt.Print(time.Now(), map[int]Saved{1: rf.Saved, 2: {}}, len(make([]byte, 100000+rf.me)))",
     );
-    assert_eq!(
-        result(&Lab::new("loud", Layout::New, &[print]), options),
-        quiet
-    );
+    let [quiet, loud] =
+        [quiet, Lab::new("loud", Layout::New, &[print])].map(|lab| run(&lab, options));
+    assert!(items(&loud["lines"]).len() > items(&quiet["lines"]).len() + 100);
+    for list in ["messages", "states", "operations"] {
+        assert!(
+            items(&quiet[list]) == items(&loud[list]),
+            "the {list} differ"
+        );
+    }
 }
 
 #[test]

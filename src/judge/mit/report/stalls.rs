@@ -1,0 +1,60 @@
+//! Finds the RPC that a leader repeats in vain, while the cluster or a peer makes no progress.
+
+use std::collections::BTreeMap;
+
+use super::culprit::Story;
+use crate::failure::{Cause, RpcEvent};
+use crate::mit::Watch;
+use crate::mit::calls::Call;
+use crate::mit::replies::Meaning;
+
+/// A leader is stuck if it has heard this many rejections of one `PrevLogIndex`, and has tried it again after each.
+const ROUNDS_MIN: usize = 10;
+
+impl Watch {
+    /// Blames the rejection that the latest leader has heard most often before a deadline, from `follower` or from any.
+    pub(super) fn endless_rejection(&self, at_us: u64, follower: Option<usize>) -> Option<Story> {
+        let since_us = at_us.saturating_sub(self.wait_us);
+        let is_recent = |call: &&Call| {
+            call.returned_us()
+                .is_some_and(|us| (since_us..=at_us).contains(&us))
+        };
+        let appends = self
+            .calls
+            .history
+            .iter()
+            .filter(is_recent)
+            .filter_map(|call| Some((call, call.append()?)));
+        let term = appends.clone().map(|(_, append)| append.term).max()?;
+        let mut rounds: BTreeMap<(usize, i64), Vec<&Call>> = BTreeMap::new();
+        for (call, append) in appends {
+            if append.term != term || follower.is_some_and(|node| node != call.receiver) {
+                continue;
+            }
+            if !call.says(Meaning::No) {
+                rounds
+                    .retain(|&(node, previous), _| node != call.receiver || previous > append.end);
+            } else if call.reply.as_ref()?.term <= Some(term) {
+                let earlier = rounds.entry((call.receiver, append.previous)).or_default();
+                if earlier.last().and_then(|last| last.returned_us()) <= Some(call.out.sent_us) {
+                    earlier.push(call);
+                }
+            }
+        }
+        let stuck = rounds
+            .into_iter()
+            .filter(|(_, calls)| calls.len() >= ROUNDS_MIN);
+        let ((_, previous), calls) = stuck.max_by_key(|(_, calls)| calls.len())?;
+        let event = RpcEvent::EndlessRejection {
+            previous,
+            repeats: calls.len() - 1,
+        };
+        let story = Story::of(self.reply_step(calls[0], event)?).about(previous);
+        // A peer's own lag has its advice already, which may be about snapshots.
+        Some(if follower.is_some() {
+            story
+        } else {
+            story.because(Cause::LogNotRepaired)
+        })
+    }
+}
