@@ -38,7 +38,7 @@ type Drawer = "stage" | Listed;
 /**
  * The minimum window height, in pixels, at which the ring's drawer is open by default. In a smaller
  * window the drawer would shrink the diagram, so it opens by default only if a Raft rule was
- * broken.
+ * broken or an RPC is to blame.
  */
 const ROOMY = 1000;
 
@@ -244,7 +244,9 @@ function firstDrawer({ run, reported }: Lanes): Drawer | undefined {
   if (run.nodes.length === 0 && run.operations.length > 0 && run.clients.length < 10) {
     return "operation";
   }
-  return hasStage(run) && reported.length > 0 && (kind === "raft" || innerHeight >= ROOMY)
+  return hasStage(run) &&
+    reported.length > 0 &&
+    (kind === "raft" || viewOfCulprit(run) || innerHeight >= ROOMY)
     ? "stage"
     : undefined;
 }

@@ -105,7 +105,7 @@ export function verdict({ run }: Lanes) {
 export function testAndRule({ claim, rule }: TestResult) {
   return html`<div class="test">
     <p><b>${words.test}</b> ${stopped(claim)}</p>
-    <p><b>${words.rule}</b> ${withCode(rule)}</p>
+    <p ?hidden=${rule === claim}><b>${words.rule}</b> ${withCode(rule)}</p>
   </div>`;
 }
 

@@ -10,9 +10,11 @@ import { whyEntry } from "../../src/report/why/entry.js";
 import { longRun } from "../long-run.mjs";
 
 const append = { from: 0, to: 1, kind: "AppendEntries", text: "{}" };
+const CLAIM = "a late AppendEntries removes no entry";
 const RUN: Run = {
   ...longRun(0, 3, 0),
   part: "3B",
+  test: { name: "late-append", claim: CLAIM, rule: CLAIM, status: "failed" },
   end_us: 900_000,
   messages: [
     { ...append, sent_us: 100_000, arrived_us: 300_000, label: "prev 0, +1" },
@@ -25,7 +27,7 @@ const RUN: Run = {
     { node: 1, at_us: 805_000, applied: 1, log: { from: 2, entries: [] } },
   ],
   failure: {
-    kind: "raft",
+    kind: "silent",
     title: "n1 lost an entry",
     what: "it rejected entry 3",
     at_us: 805_000,
@@ -78,6 +80,7 @@ test("the report opens on the guilty RPC, labels the arrows, and comes back to i
     "CanvasRenderingContext2D.prototype.fillText = (text) => noteText(text)",
   );
   await page.goto(pathToFileURL(file).href);
+  await expect(page.locator(".test p:visible")).toHaveCount(1);
   const step = page.locator(".step");
   await expect(step).toContainText(/The RPC to look at\s+Step 2 of 3.*must keep entry 2/s);
   await expect
