@@ -5,8 +5,9 @@
 //! cargo bench --bench go_test -- [--seeds=N] [--threads=N] FOLDER...
 //! ```
 //!
-//! The figures are for one run of every test. A test is left out on both sides if it fails in real time, or lacks a
-//! verdict for a seed. The tests in real time mostly sleep, so all labs run them at once. The judge uses all cores.
+//! The figures are for one run of every test. A test that fails in real time is left out. One that lacks a verdict for a
+//! seed counts with its real time on both sides. The tests in real time mostly sleep, so all labs run them at once.
+//! The judge uses all cores.
 
 #![expect(clippy::disallowed_types, reason = "a benchmark measures real time")]
 
@@ -19,7 +20,7 @@ use std::{env, thread};
 use serde_json::Value;
 use tempfile::TempDir;
 
-/// The seconds of each test in real time, or `None` if the test is left out.
+/// The seconds of each test in real time, or `None` if it has failed.
 type RealTimes = BTreeMap<String, Option<f64>>;
 
 /// The measurements of one lab in virtual time. The seconds are for one seed.
@@ -58,12 +59,12 @@ fn main() {
     );
     println!("|---|--:|--:|--:|--:|--:|--:|--:|--:|");
     let (mut ratios, mut ratios_per_core, mut judge_times) = (Vec::new(), Vec::new(), Vec::new());
-    for (folder, mut tests) in folders.iter().zip(real) {
+    for (folder, tests) in folders.iter().zip(real) {
         let Virtual {
             seconds,
             processor_seconds,
             failures,
-        } = in_virtual_time(folder, &options, &mut tests);
+        } = in_virtual_time(folder, &options, tests.clone());
         let real_seconds: f64 = tests.values().flatten().sum();
         let (ratio, per_core) = (real_seconds / seconds, real_seconds / processor_seconds);
         let judged = judge_all(folder).map_or("no part D |".into(), |(seconds, failures)| {
@@ -93,9 +94,10 @@ fn package_in(folder: &str) -> PathBuf {
         .into()
 }
 
-fn in_virtual_time(folder: &str, options: &[String], tests: &mut RealTimes) -> Virtual {
+fn in_virtual_time(folder: &str, options: &[String], mut tests: RealTimes) -> Virtual {
     // No test has this name, so the command only builds.
     let (_, building_seconds) = go_test(folder, &["--run=^$".into()]);
+    let mut unjudged_seconds = 0.0;
     loop {
         let names: Vec<&str> = tests
             .iter()
@@ -113,13 +115,18 @@ fn in_virtual_time(folder: &str, options: &[String], tests: &mut RealTimes) -> V
             .collect();
         if incomplete.is_empty() {
             return Virtual {
-                seconds: number(&summary["real_us"]) / 1e6 / seeds,
-                processor_seconds: (total_seconds - building_seconds) / seeds,
+                seconds: number(&summary["real_us"]) / 1e6 / seeds + unjudged_seconds,
+                processor_seconds: (total_seconds - building_seconds) / seeds + unjudged_seconds,
                 failures: rows.iter().map(|row| number(&row["failures"])).sum(),
             };
         }
         for row in incomplete {
-            tests.insert(row["name"].as_str().expect("it is a name").into(), None);
+            let name = row["name"].as_str().expect("it is a name");
+            eprintln!("{folder}: {name} lacks a verdict in virtual time");
+            unjudged_seconds += tests
+                .remove(name)
+                .flatten()
+                .expect("it has passed in real time");
         }
     }
 }
