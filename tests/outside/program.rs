@@ -1,6 +1,8 @@
 //! Starts the program `raftarium`. Every test that needs the program uses this file.
 
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 /// The path of the program, for tests that start it from a shell.
@@ -41,9 +43,20 @@ pub(crate) fn unwrapped(output: &Output) -> String {
 
 /// Returns the run inside a report.
 pub(crate) fn run_in(report: &Path) -> serde_json::Value {
-    let page = std::fs::read_to_string(report).expect("there is a report");
+    let page = fs::read_to_string(report).expect("there is a report");
     let run = &page[page.find(r#"{"judged_run":1,"#).expect("it has a run")..];
     run[..run.find("</script>").expect("it ends")]
         .parse()
         .expect("it is JSON")
+}
+
+/// Returns the contents of every file below a folder, to check that the program changes none.
+pub(crate) fn files_in(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    let (mut files, mut paths) = (BTreeMap::new(), vec![folder.to_owned()]);
+    while let Some(path) = paths.pop() {
+        let entries = fs::read_dir(&path).into_iter().flatten().flatten();
+        paths.extend(entries.map(|entry| entry.path()));
+        files.insert(path.clone(), fs::read(path).unwrap_or_default());
+    }
+    files
 }

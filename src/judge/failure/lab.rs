@@ -197,6 +197,10 @@ pub enum Obstacle {
         rpc: String,
         fields: Vec<String>,
     },
+    ConflictInYes {
+        rpc: String,
+        fields: Vec<String>,
+    },
     OtherIndex {
         sent: i64,
         applied: i64,

@@ -360,6 +360,13 @@ impl Watch {
             term,
             self.logs.end_of(when.node),
         );
+        if let Request::Snapshot(snapshot) = &request
+            && snapshot
+                .end
+                .is_some_and(|end| end < self.logs.end_of(when.node).entry.index)
+        {
+            self.tally.late_snapshots += 1;
+        }
         self.logs.note_reply(when, &request, meaning, term);
         self.views.note_reply(when.node, peer, &request, meaning);
         match (&request, answer) {

@@ -4,7 +4,7 @@ use serde_json::Value as Json;
 
 use super::event::Body;
 use super::fields::Fields;
-use super::replies::Answer;
+use super::replies::{Answer, Meaning, names_conflict};
 use super::rpc::Request;
 use crate::failure::Obstacle;
 
@@ -71,6 +71,16 @@ impl Obstacles {
                         rpc: body.r#type.clone(),
                         wanted: "Term",
                         fields: names(&body.reply),
+                    });
+                }
+                if answer.meaning == Meaning::Yes && answer.has_conflict {
+                    self.logs.get_or_insert_with(|| Obstacle::ConflictInYes {
+                        rpc: body.r#type.clone(),
+                        fields: Fields::of(&body.reply)
+                            .iter()
+                            .filter(|field| names_conflict(field))
+                            .map(|field| field.spelling.into())
+                            .collect(),
                     });
                 }
                 (&mut self.if_no_acceptance, "Success")

@@ -82,10 +82,7 @@ impl Replies {
             let highest = self.results.entry(result).or_insert(mark);
             *highest = mark.max(*highest);
         }
-        let has_conflict = reply.iter().any(|field| {
-            (field.mentions(&["conflict"]) || field.name.starts_with('x'))
-                && field.value.as_i64() > Some(0)
-        });
+        let has_conflict = reply.iter().any(names_conflict);
         Some(Answer {
             meaning,
             has_conflict,
@@ -106,6 +103,11 @@ impl Replies {
     pub(super) fn is_binding(&self) -> bool {
         self.yes.is_some() && (self.is_named || self.results.len() > 1)
     }
+}
+
+/// True if a field is one of those for backing up quickly, such as `ConflictIndex` or `XLen`, and is set.
+pub(super) fn names_conflict(field: &Field) -> bool {
+    (field.mentions(&["conflict"]) || field.name.starts_with('x')) && field.value.as_i64() > Some(0)
 }
 
 fn says_yes(field: &Field) -> bool {

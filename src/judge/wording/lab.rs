@@ -111,6 +111,7 @@ impl fmt::Display for Obstacle {
             Self::UnclearResult { rpc, wanted, fields } => write!(out, "the runs did not show how {rpc} says yes and no; it has {}. Give it one boolean, named `{wanted}`", quoted(fields)),
             Self::MayBeReply { rpc } => write!(out, "{rpc} may carry replies as well as requests. Send entries in an AppendEntries that has only the fields of Figure 2"),
             Self::MayBePreVote { rpc, fields } => write!(out, "{rpc} may be a pre-vote; it has {}. Ask for real votes in a RequestVote that has only the fields of Figure 2", quoted(fields)),
+            Self::ConflictInYes { rpc, fields } => write!(out, "{rpc} says yes but sets {}, so it may mean no. Name a conflict only in a reply that says no", quoted(fields)),
             Self::OtherIndex { sent, applied } => write!(out, "a command that has index {sent} by `PrevLogIndex` was applied with `CommandIndex` {applied}. Count both in the same way"),
         }
     }

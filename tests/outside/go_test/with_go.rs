@@ -9,7 +9,7 @@ use std::{env, fs};
 use serde_json::{Value, json};
 
 use super::{HERE, folder_with, refusal};
-use crate::program::stdout;
+use crate::program::{files_in, stdout};
 
 fn go() -> PathBuf {
     let path = env::var_os("PATH").unwrap_or_default();
@@ -81,6 +81,7 @@ fn line_of(comment: &str) -> String {
 #[test]
 #[ignore = "needs Go 1.22 or later"]
 fn correct_tests_pass_and_repeat_with_prints_and_on_any_number_of_threads() {
+    let before = files_in(Path::new(HERE));
     let quiet = summary(&mut go_test("cases", "--run Pass --seeds 4 --threads 1"), 0);
     let loud = summary(
         go_test("cases", "--run Pass --seeds 4 --threads 3").env("PRINTS", "1"),
@@ -92,7 +93,19 @@ fn correct_tests_pass_and_repeat_with_prints_and_on_any_number_of_threads() {
         quiet["busy_loops"],
         json!([line_of("polls an atomic"), line_of("polls a channel")])
     );
-    assert!(!Path::new(HERE).join("cases/debug.log").exists());
+    let other = summary(&mut go_test("cases", "--run Pass --seeds 5..9"), 0);
+    assert_ne!(
+        other["tests"][0]["fingerprint"],
+        quiet["tests"][0]["fingerprint"]
+    );
+    assert!(
+        printed(
+            go_test("cases", "--run Pass --seed 1").env("PRINTS", "1"),
+            0
+        )
+        .contains(" map[")
+    );
+    assert!(files_in(Path::new(HERE)) == before, "a file has changed");
 }
 
 #[test]
@@ -204,7 +217,10 @@ fn the_raft_of_a_lab_without_a_module_is_found_and_built() {
             ("src/labrpc/a.go", labrpc),
             ("src/mr/a_test.go", ""),
         ];
-        let summary = summary(&mut go_test(folder_with("old", &files), "--seeds 1"), 0);
+        let folder = folder_with("old", &files);
+        let before = files_in(&folder);
+        let summary = summary(&mut go_test(&folder, "--seeds 1"), 0);
+        assert_eq!(files_in(&folder), before);
         assert_eq!(summary["busy_loops"], json!(["labrpc/a.go:3"]), "{import}");
     }
 }

@@ -1,5 +1,6 @@
 //! Writes the solution in `tests/mit` into a folder, in one of the lab's layouts.
 
+use crate::program::files_in;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -100,13 +101,7 @@ impl Lab {
 
     /// Returns the contents of every file in the lab.
     pub(super) fn files(&self) -> BTreeMap<PathBuf, Vec<u8>> {
-        let (mut files, mut paths) = (BTreeMap::new(), vec![self.folder.join("my lab")]);
-        while let Some(path) = paths.pop() {
-            let entries = fs::read_dir(&path).into_iter().flatten().flatten();
-            paths.extend(entries.map(|entry| entry.path()));
-            files.insert(path.clone(), fs::read(path).unwrap_or_default());
-        }
-        files
+        files_in(&self.folder.join("my lab"))
     }
 }
 

@@ -50,11 +50,12 @@ impl Watch {
             repeats: calls.len() - 1,
         };
         let story = Story::of(self.reply_step(calls[0], event)?).about(previous);
-        // A peer's own lag has its advice already, which may be about snapshots.
-        Some(if follower.is_some() {
-            story
-        } else {
-            story.because(Cause::LogNotRepaired)
-        })
+        Some(
+            story.because(if self.applies.may_be_compacted(previous.max(1)) {
+                Cause::SnapshotNotSent
+            } else {
+                Cause::LogNotRepaired
+            }),
+        )
     }
 }

@@ -28,15 +28,18 @@ pub(crate) enum Fact {
     Copy,
     /// A candidate's log lacks an entry that a peer has stored.
     LogEnd,
+    /// A snapshot has reached a peer whose log goes beyond it.
+    LateSnapshot,
 }
 
 /// The tests whose bug shows only in the RPCs, with the facts that reveal it.
 #[rustfmt::skip]
-const RELIANCES: [(&[Fact], &[&str]); 4] = [
+const RELIANCES: [(&[Fact], &[&str]); 5] = [
     (&[Fact::Vote], &["one-vote", "vote-is-kept", "leader-keeps-vote", "candidate-restarts", "voter-restarts", "later-vote"]),
     (&[Fact::Copy], &["minority-of-copies", "slow-answer", "uneven-copies", "longer-follower", "figure-8", "match-is-reset",
                       "old-answer"]),
-    (&[Fact::Copy, Fact::LogEnd], &["late-append", "old-append", "leader-restarts", "follower-restarts", "late-snapshot"]),
+    (&[Fact::Copy, Fact::LogEnd], &["late-append", "old-append", "leader-restarts", "follower-restarts"]),
+    (&[Fact::Copy, Fact::LogEnd, Fact::LateSnapshot], &["late-snapshot"]),
     (&[Fact::Copy, Fact::LogEnd, Fact::Vote], &["shorter-log-loses", "many-refusals", "older-term-loses", "vote-after-snapshot"]),
 ];
 
@@ -200,7 +203,7 @@ fn part_b() -> Vec<Test> {
             then: &[Until(HasLogOf(N3, N2)), Until(HasLogOf(N4, N2)), HEARTBEATS, RunTimers, Ask(Write)],
             ..shared("figure-8")
         },
-        shared("commit-within-message"),
+        reworded("commit-within-message", "a follower applies no conflicting entry while it catches up"),
         shared("match-is-reset"),
         Test {
             setup: &[

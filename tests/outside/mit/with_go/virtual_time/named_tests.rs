@@ -195,7 +195,20 @@ fn a_test_whose_rpcs_cannot_be_read_is_not_reached_and_names_the_cure() {
         ("Term, PrevLogIndex,", "Term, After,"),
         ("args.PrevLogIndex", "args.After"),
     ];
+    let length_in_yes: &[Edit] = &[
+        ("Term, Retry int", "Term, Retry, XLen int"),
+        (
+            "reply.Success = true",
+            "reply.Success, reply.XLen = true, len(rf.Log)",
+        ),
+    ];
     for (test, bug, renamed, cure) in [
+        (
+            "late-append",
+            ALWAYS_TRUNCATES,
+            length_in_yes,
+            "sets `XLen`",
+        ),
         (
             "one-vote",
             VOTES_TWICE,
@@ -280,5 +293,38 @@ fn shrink_says_that_it_leaves_a_named_test_as_it_is() {
     assert!(
         crate::program::stdout(&judged).contains("--shrink works on runs with random faults"),
         "{judged:?}"
+    );
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn a_leader_that_sends_a_snapshot_only_after_a_rejection_does_not_reach_the_late_snapshot() {
+    let optimistic = (
+        "rf.Term, rf.last())",
+        "rf.Term, rf.last()); rf.next[peer] = rf.last() + 1",
+    );
+    let result = result(
+        &Lab::new("optimistic", Layout::New, &[optimistic]),
+        "--test late-snapshot",
+    );
+    assert_eq!(result["tests"][0]["status"], "not_reached", "{result:#}");
+}
+
+#[test]
+#[ignore = "needs Go"]
+fn a_leader_that_is_rejected_at_its_snapshot_is_advised_to_send_it() {
+    let bug = (
+        "range rf.next {",
+        "range rf.next { if next <= rf.First { next = rf.First + 1 }",
+    );
+    let result = result(
+        &Lab::new("clamped", Layout::New, &[bug]),
+        "--test snapshot-is-sent",
+    );
+    assert!(
+        result["failures"][0]["check"]
+            .to_string()
+            .contains("InstallSnapshot"),
+        "{result:#}"
     );
 }
