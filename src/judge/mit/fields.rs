@@ -6,7 +6,7 @@ use serde_json::Value as Json;
 const ENTRY_WORDS: [&str; 8] = [
     "pre", "last", "conflict", "log", "entry", "snap", "commit", "first",
 ];
-/// The words that may stand before `Term` in the name of a peer's own term.
+/// The words that may precede `Term` in the name of a peer's own term.
 const OWNERS: [&str; 16] = [
     "",
     "current",

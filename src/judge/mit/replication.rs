@@ -244,7 +244,7 @@ impl Watch {
             return Ok(());
         }
         self.tally.commits += 1;
-        // What followers accepted at this index before the entry's own term was another entry.
+        // An acceptance of this index before the entry's own term was for another entry.
         let terms = self
             .replication
             .terms
