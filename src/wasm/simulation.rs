@@ -325,6 +325,13 @@ impl Simulation {
         pairs.iter().map(give).collect()
     }
 
+    /// The index up to which a replica knew its durable entries to be committed when it last crashed, or 0.
+    #[wasm_bindgen(js_name = commitAtCrash)]
+    pub fn commit_at_crash(&self, id: f64) -> Result<f64, JsValue> {
+        let id = self.known_replica(id)?;
+        Ok(js_number(self.world().commit_at_crash(id).0))
+    }
+
     /// The digest of all that happened so far, in 16 hexadecimal digits.
     pub fn digest(&self) -> String {
         format!("{:016x}", self.world().digest())

@@ -18,8 +18,8 @@ use std::sync::Arc;
 use raftarium_raft::flaw::Flaws;
 use raftarium_raft::rng::Pcg32;
 use raftarium_raft::{
-    Body, Config, Durable, Input, Lease, Log, Membership, Message, Replica, ReplicaId, Replication,
-    Role, Settings, Term,
+    Body, Config, Durable, Input, Lease, Log, LogIndex, Membership, Message, Replica, ReplicaId,
+    Replication, Role, Settings, Term,
 };
 
 use self::clock::Clock;
@@ -52,6 +52,8 @@ pub(super) struct Server {
     volatile: Option<Volatile>,
     /// The number of times that the server has been restarted.
     pub(super) restarts: u64,
+    /// The commit index at the latest crash. Only pictures use it; the restarted replica never does.
+    pub(super) commit_at_crash: LogIndex,
     /// True if the disk has ever been replaced. The replica then omits itself from its initial configuration
     /// at every start, so it is a member only if its log or snapshot says so.
     wiped: bool,
@@ -98,6 +100,7 @@ impl Server {
             flaws: scenario.flaw.into(),
             volatile: None,
             restarts: 0,
+            commit_at_crash: LogIndex(0),
             wiped: false,
             spare: Spare::default(),
             scenario: Arc::clone(scenario),
@@ -252,6 +255,10 @@ impl Server {
     fn crash(&mut self, write: UnfinishedWrite, out: &mut impl Output) {
         self.set_tick(None, out);
         let volatile = self.volatile.take();
+        if let Some(Volatile { replica, .. }) = &volatile {
+            // An entry whose replacement is not written yet stays on the disk, and was never committed.
+            self.commit_at_crash = replica.commit_index().min(self.disk.durable_index());
+        }
         if let Some(records) = self.disk.crash() {
             out.alarm(Alarm::Persist(self.id), None);
             self.end_write(write, &records, out);

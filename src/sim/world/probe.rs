@@ -20,6 +20,12 @@ impl World {
         Some((&volatile.replica, volatile.last_applied))
     }
 
+    /// Returns the index up to which a replica knew its durable entries to be committed when it last crashed.
+    #[doc(hidden)]
+    pub fn commit_at_crash(&self, id: ReplicaId) -> LogIndex {
+        self.server(id).commit_at_crash
+    }
+
     /// Returns a replica, or `None` if it has crashed or is paused.
     #[doc(hidden)]
     pub fn running_replica(&self, id: ReplicaId) -> Option<&Replica> {
