@@ -64,16 +64,17 @@ export function setFont(
   family: string,
   size: number,
   weight: Weight = 400,
+  isItalic = false,
 ): void {
   let ofFamily = faces.get(family);
   if (!ofFamily) {
     ofFamily = new Map();
     faces.set(family, ofFamily);
   }
-  const key = size * 1024 + weight;
+  const key = (size * 1024 + weight) * (isItalic ? -1 : 1);
   let found = ofFamily.get(key);
   if (!found) {
-    found = new Face(`${weight} ${size}px ${family}`);
+    found = new Face(`${isItalic ? "italic " : ""}${weight} ${size}px ${family}`);
     ofFamily.set(key, found);
   }
   face = found;

@@ -4,7 +4,7 @@
  */
 import type { LitElement, ReactiveController } from "lit";
 import { fontScale } from "../ui/own-rem.js";
-import { Brush } from "./brush.js";
+import { CanvasBrush } from "./canvas-brush.js";
 import { readTheme, type Theme } from "./palette.js";
 import { pixelRatio, pointOn, sizeCanvas } from "./pixels.js";
 
@@ -77,7 +77,7 @@ export class Surface implements ReactiveController {
   }
 
   /** Gives the canvas a size, empties it, and returns a brush for it. */
-  clear(width: number, height: number, pixels = pixelRatio()): Brush | undefined {
+  clear(width: number, height: number, pixels = pixelRatio()): CanvasBrush | undefined {
     const { plain = false } = this.#options;
     const ctx = this.canvas?.getContext("2d", { alpha: plain });
     if (!ctx) {
@@ -92,7 +92,7 @@ export class Surface implements ReactiveController {
     // The canvas has whole pixels, and may be a little larger than the drawing.
     ctx.fillStyle = this.#theme.ground;
     ctx[plain ? "clearRect" : "fillRect"](0, 0, width + 1, height + 1);
-    return new Brush(ctx, this.#theme);
+    return new CanvasBrush(ctx, this.#theme);
   }
 
   pointOf(event: MouseEvent): { x: number; y: number } {

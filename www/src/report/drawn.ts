@@ -1,6 +1,6 @@
 /** The view state and the base classes that the parts of a report share. */
 import { css, LitElement, type PropertyDeclarations } from "lit";
-import type { Brush } from "../canvas/brush.js";
+import type { CanvasBrush } from "../canvas/canvas-brush.js";
 import { Surface } from "../canvas/surface.js";
 import type { Span } from "../core/time/scale.js";
 import type { Causes } from "./model/causes.js";
@@ -53,7 +53,7 @@ export abstract class ReportPart extends LitElement {
 
 /** A canvas that is ready to be drawn on, in CSS pixels. */
 export interface Sheet {
-  readonly brush: Brush;
+  readonly brush: CanvasBrush;
   readonly width: number;
   readonly height: number;
 }

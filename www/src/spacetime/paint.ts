@@ -10,7 +10,7 @@ import words from "../../../src/text/en/spacetime.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
 import { HappeningField, HappeningKind } from "../../pkg/raftarium.js";
 import type { Axis } from "../canvas/axis.js";
-import type { Brush } from "../canvas/brush.js";
+import type { CanvasBrush } from "../canvas/canvas-brush.js";
 import { bandPaint, termPaint } from "../canvas/palette.js";
 import type { Stretch, Trace } from "../core/time/trace.js";
 import { CROSS } from "../stage/paint/marks/shapes.js";
@@ -72,7 +72,7 @@ const LOOK_OF: { readonly [Kind in MessageKind]: Look } = {
  * Draws the partitions, lanes, messages and marks in the picture's time span. `drawFrame` adds the
  * lane names and the time axis.
  */
-export function drawStretch(brush: Brush, picture: Picture): void {
+export function drawStretch(brush: CanvasBrush, picture: Picture): void {
   const { trace, sampler, lanes, axis } = picture;
   brush.bar(0, 0, lanes.width, lanes.height, brush.theme.ground);
   drawPartitions(brush, picture);
@@ -112,7 +112,7 @@ function inSight<T extends { fromUs: number }>({ trace, axis }: Picture, all: re
  * Shades the lanes of replicas that have a cut link, with one colour per group. A dashed line above
  * the lanes marks any time with cuts.
  */
-function drawPartitions(brush: Brush, picture: Picture): void {
+function drawPartitions(brush: CanvasBrush, picture: Picture): void {
   const { theme } = brush;
   const { trace, lanes } = picture;
   for (const { state, from, to } of inSight(picture, trace.cuts)) {
@@ -134,7 +134,7 @@ function drawPartitions(brush: Brush, picture: Picture): void {
   }
 }
 
-function drawLanes(brush: Brush, picture: Picture): void {
+function drawLanes(brush: CanvasBrush, picture: Picture): void {
   const { trace, lanes, axis } = picture;
   const end = Math.min(lanes.width, axis.x(trace.uptoUs));
   const begin = Math.max(LABELS, axis.x(trace.fromUs));
@@ -152,7 +152,13 @@ function drawLanes(brush: Brush, picture: Picture): void {
  * leader, outlined for a candidate or pre-candidate, and marked with pause signs while paused. A
  * crashed replica gets only a dotted red line.
  */
-function drawReign(brush: Brush, stretch: Stretch, from: number, to: number, y: number): void {
+function drawReign(
+  brush: CanvasBrush,
+  stretch: Stretch,
+  from: number,
+  to: number,
+  y: number,
+): void {
   const { theme } = brush;
   const { term, role, status } = stretch;
   const paint = bandPaint(theme, term, role === 3);
@@ -180,7 +186,7 @@ function drawReign(brush: Brush, stretch: Stretch, from: number, to: number, y: 
  * any other period only if it is the first visible one of its term in that lane. Crashed periods
  * and term 0 get no label.
  */
-export function drawTerms(brush: Brush, picture: Picture): void {
+export function drawTerms(brush: CanvasBrush, picture: Picture): void {
   brush.font("left", 600);
   for (const [place, stretches] of picture.trace.stretches) {
     const y = laneY(picture.lanes, place) ?? 0;
@@ -203,7 +209,12 @@ export function drawTerms(brush: Brush, picture: Picture): void {
 
 const ENDS: ReadonlySet<HappeningKind> = new Set([HappeningKind.Received, HappeningKind.Lost]);
 
-function drawMessages(brush: Brush, picture: Picture, rows: readonly number[], heads: boolean) {
+function drawMessages(
+  brush: CanvasBrush,
+  picture: Picture,
+  rows: readonly number[],
+  heads: boolean,
+) {
   const { trace, lanes, axis, relations } = picture;
   const bundles = new Map<string, Bundle>();
   const losses: [x: number, y: number][] = [];
@@ -253,9 +264,9 @@ interface Bundle {
   readonly path: Path2D;
 }
 
-function drawBundle(brush: Brush, { look, term, faded, path }: Bundle): void {
+function drawBundle(brush: CanvasBrush, { look, term, faded, path }: Bundle): void {
   const { theme } = brush;
-  const strokes: Record<Look, Parameters<Brush["stroke"]>> = {
+  const strokes: Record<Look, Parameters<CanvasBrush["stroke"]>> = {
     heartbeat: [theme.muted, 1],
     other: [theme.rim, 1],
     yes: [theme.success.edge, 1.5],
@@ -280,7 +291,7 @@ function traceHead(path: Path2D, x1: number, y1: number, x2: number, y2: number)
 // --- lane names, axis and highlights ---
 
 /** Draws the lane names, the time axis and the line at the current time. */
-export function drawFrame(brush: Brush, { lanes, axis }: Picture, nowUs: number): void {
+export function drawFrame(brush: CanvasBrush, { lanes, axis }: Picture, nowUs: number): void {
   const { theme } = brush;
   const { width, height } = lanes;
   brush.bar(0, 0, LABELS, height, theme.ground);
@@ -299,7 +310,12 @@ export function drawFrame(brush: Brush, { lanes, axis }: Picture, nowUs: number)
 }
 
 /** Highlights an event with a ring, and its message with a thick line. */
-export function drawRing(brush: Brush, picture: Picture, row: number | undefined, width: number) {
+export function drawRing(
+  brush: CanvasBrush,
+  picture: Picture,
+  row: number | undefined,
+  width: number,
+) {
   const { trace, lanes, axis } = picture;
   const { edge } = brush.theme.accent;
   const line = row !== undefined && lineOf(trace, lanes, axis, row);

@@ -1,5 +1,5 @@
 import { Axis } from "../canvas/axis.js";
-import { Brush } from "../canvas/brush.js";
+import { CanvasBrush } from "../canvas/canvas-brush.js";
 import type { Theme } from "../canvas/palette.js";
 import { sizeCanvas } from "../canvas/pixels.js";
 import { LABELS } from "./layout.js";
@@ -34,7 +34,7 @@ export class Tiles {
    * Draws the picture's time span from cached tiles, and renders missing tiles within a time
    * budget. Returns true if some tiles had to wait for the next frame.
    */
-  draw(brush: Brush, picture: Picture): boolean {
+  draw(brush: CanvasBrush, picture: Picture): boolean {
     const { lanes, axis } = picture;
     const { span } = axis;
     const scale = brush.ctx.getTransform().a;
@@ -76,7 +76,7 @@ export class Tiles {
     if (ctx) {
       sizeCanvas(ctx, TILE_PX, lanes.height, scale);
       ctx.translate(-LABELS, 0);
-      drawStretch(new Brush(ctx, theme), {
+      drawStretch(new CanvasBrush(ctx, theme), {
         ...picture,
         lanes,
         axis: new Axis(span, LABELS, lanes.width),

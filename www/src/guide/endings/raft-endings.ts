@@ -3,7 +3,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import type { Lesson } from "../../../pkg/raftarium.js";
-import { Brush } from "../../canvas/brush.js";
+import { CanvasBrush } from "../../canvas/canvas-brush.js";
 import { readTheme } from "../../canvas/palette.js";
 import { pixelRatio, sizeCanvas } from "../../canvas/pixels.js";
 import { download } from "../../core/time/save.js";
@@ -153,7 +153,7 @@ export class RaftEndings extends Part {
         const theme = readTheme(canvas, ctx);
         sizeCanvas(ctx, w, h, pixelRatio());
         ctx.clearRect(0, 0, w, h);
-        drawPanel(new Brush(ctx, theme), { x: 0, y: 0, w, h }, panel);
+        drawPanel(new CanvasBrush(ctx, theme), { x: 0, y: 0, w, h }, panel);
       }
     }
   }
@@ -170,7 +170,7 @@ export class RaftEndings extends Part {
       return;
     }
     const { width, height, margin, top, scale } = SAVED;
-    const brush = new Brush(ctx, readTheme(shown, ctx));
+    const brush = new CanvasBrush(ctx, readTheme(shown, ctx));
     sizeCanvas(ctx, width, height, scale);
     brush.bar(0, 0, width, height, brush.theme.soil);
     brush.font("left", 700, 28).text(title, margin, 44, brush.theme.ink);

@@ -4,7 +4,7 @@
  */
 
 import { Axis } from "../../canvas/axis.js";
-import type { Brush } from "../../canvas/brush.js";
+import type { CanvasBrush } from "../../canvas/canvas-brush.js";
 import { setFont } from "../../canvas/canvas-text.js";
 import { gapToLine, nearest } from "../../canvas/hit.js";
 import type { Theme } from "../../canvas/palette.js";
@@ -25,7 +25,7 @@ function overlap(a: Rect, b: Rect): boolean {
  * Cuts notches into the upper and lower edges of a band, like a postage stamp's. They mark the band
  * as a guess.
  */
-export function notch(brush: Brush, { x, y, w, h }: Rect, ground: string): void {
+export function notch(brush: CanvasBrush, { x, y, w, h }: Rect, ground: string): void {
   const depth = h / 5;
   for (const edge of [y + depth / 2 - 0.75, y + h - depth / 2 + 0.75]) {
     brush.line(x + 2, edge, x + Math.max(2, w - 2), edge).stroke(ground, depth, [2, 5]);
@@ -47,7 +47,7 @@ export class Pen extends Axis {
   /** The upper and lower edges of the visible lanes. */
   readonly top: number;
   readonly bottom: number;
-  readonly #brush: Brush;
+  readonly #brush: CanvasBrush;
   readonly #boxes: Target[] = [];
   /**
    * The lines that can be selected. Each runs from one corner of its rectangle to the opposite

@@ -1,7 +1,6 @@
 /** Formats the name and the term of a replica for the stage. */
 import type { ReplicaView } from "../../../pkg/raftarium.js";
 import type { Brush } from "../../canvas/brush.js";
-import { fitEnds } from "../../canvas/canvas-text.js";
 
 /** A replica that may have its own name, as external replicas do. */
 export interface Named extends ReplicaView {
@@ -24,5 +23,5 @@ export function nameOf(
   room: number,
   prefix = "R",
 ): string {
-  return name === undefined ? `${prefix}${id}` : fitEnds(brush.ctx, name, room);
+  return name === undefined ? `${prefix}${id}` : brush.fittedEnds(name, room);
 }

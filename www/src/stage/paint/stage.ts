@@ -4,7 +4,7 @@
  * the position of everything, has no loop or clock of its own, and keeps only the last frame.
  */
 import type { MessageDetail, Notice, StepSubject, View } from "../../../pkg/raftarium.js";
-import { Brush } from "../../canvas/brush.js";
+import { CanvasBrush } from "../../canvas/canvas-brush.js";
 import { forgetTexts } from "../../canvas/canvas-text.js";
 import { readTheme, type Theme } from "../../canvas/palette.js";
 import { pixelRatio, sizeCanvas } from "../../canvas/pixels.js";
@@ -252,9 +252,9 @@ export class Stage {
     sizeCanvas(this.#behind, layout.width, layout.height, this.#scale);
     sizeCanvas(this.#ctx, layout.width, layout.height, this.#scale);
     const flashes = new Flashes(frame.recent, frame.nowUs, frame.speed, reducedMotion);
-    this.#back.draw(new Brush(this.#behind, this.#theme), layout, frame, flashes.cut);
+    this.#back.draw(new CanvasBrush(this.#behind, this.#theme), layout, frame, flashes.cut);
 
-    const brush = new Brush(this.#ctx, this.#theme);
+    const brush = new CanvasBrush(this.#ctx, this.#theme);
     const fast = frame.playing && !reducedMotion && !isFollowable(frame.speed);
     // In a large cluster, messages pass over unrelated replicas, so they are drawn behind the
     // replicas.
@@ -338,7 +338,7 @@ export class Stage {
       : placeTable(layout, layout.logs, frame, this.#panes);
   }
 
-  #drawClients(brush: Brush, frame: Picture, flashes: Flashes): void {
+  #drawClients(brush: CanvasBrush, frame: Picture, flashes: Flashes): void {
     const { view, nowUs, recent, ending, plain, focus } = frame;
     const [first] = this.#layout.clients;
     if (frame.external?.card && first) {
@@ -368,7 +368,7 @@ export class Stage {
    * lesson step is about. Also records the positions for hit testing.
    */
   #placePlates(
-    brush: Brush,
+    brush: CanvasBrush,
     flight: Flight,
     frame: Picture,
     tags: readonly Tag[],
@@ -406,7 +406,11 @@ export class Stage {
     return plates;
   }
 
-  #drawShapes(brush: Brush, flight: Flight, { playing, reducedMotion, chunk }: Picture): void {
+  #drawShapes(
+    brush: CanvasBrush,
+    flight: Flight,
+    { playing, reducedMotion, chunk }: Picture,
+  ): void {
     const radius = this.#layout.messageRadius;
     const many = this.#layout.count > SHAPED_REPLICAS_MAX || flight.length > SHAPED_MESSAGES_MAX;
     const tails = !reducedMotion && !many && radius >= TAILED_RADIUS;

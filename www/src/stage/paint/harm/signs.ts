@@ -20,22 +20,20 @@ export function stampSize(brush: Brush, kind: HarmKind, size: number, room: numb
 }
 
 export function drawStamp(brush: Brush, kind: HarmKind, { x, y, r, halfWidth = r }: Disc): void {
-  const { ctx, theme } = brush;
+  const { theme } = brush;
   const inset = r / 7;
-  ctx.save();
-  ctx.translate(x, y);
-  ctx.rotate(TILT);
-  brush
-    .box(-halfWidth, -r, 2 * halfWidth, 2 * r, r / 3)
-    .stroke(theme.ground, 4)
-    .fill(theme.danger.fill);
-  brush
-    .box(inset - halfWidth, inset - r, 2 * (halfWidth - inset), 2 * (r - inset), r / 4)
-    .stroke(theme.danger.ink, 1.5);
-  brush
-    .font("center", 700, Math.max(TEXT_MIN, Math.floor(r)))
-    .squeezed(stampText(kind), 0, 0, theme.danger.ink, 2 * halfWidth - r);
-  ctx.restore();
+  brush.turned(x, y, TILT, () => {
+    brush
+      .box(-halfWidth, -r, 2 * halfWidth, 2 * r, r / 3)
+      .stroke(theme.ground, 4)
+      .fill(theme.danger.fill);
+    brush
+      .box(inset - halfWidth, inset - r, 2 * (halfWidth - inset), 2 * (r - inset), r / 4)
+      .stroke(theme.danger.ink, 1.5);
+    brush
+      .font("center", 700, Math.max(TEXT_MIN, Math.floor(r)))
+      .squeezed(stampText(kind), 0, 0, theme.danger.ink, 2 * halfWidth - r);
+  });
 }
 
 function stampText(kind: HarmKind): string {
@@ -101,7 +99,7 @@ export function drawSign(brush: Brush, kind: HarmKind, { x, y }: Point, r: numbe
 
 /** Draws “x = 1 saved” as a ticket that is torn in two. */
 export function drawTorn(brush: Brush, { x, y, r, halfWidth = r }: Disc, command: string): void {
-  const { ctx, theme } = brush;
+  const { theme } = brush;
   const tooth = r / 6;
   const tear = [-1, -0.5, 0, 0.5, 1].map(
     (down, at) => `${at % 2 === 0 ? tooth : -tooth},${down * r}`,
@@ -111,27 +109,23 @@ export function drawTorn(brush: Brush, { x, y, r, halfWidth = r }: Disc, command
     [-1, command],
     [1, words.saved],
   ] as const) {
-    const half = new Path2D(`M${tear.join(" ")}`);
-    half.arcTo(side * width, r, side * width, 0, r / 3);
-    half.arcTo(side * width, -r, 0, -r, r / 3);
-    half.closePath();
-    ctx.save();
-    ctx.translate(x + side * tooth, y - 2);
-    ctx.rotate(side * 0.08);
-    brush.path(half).fill(theme.danger.tint).stroke(theme.danger.edge, 2);
-    brush.font("center", 700, Math.max(TEXT_MIN, Math.round(0.72 * r)));
-    brush.squeezed(
-      brush.fitted(text, 1.4 * width),
-      (side * width) / 2,
-      0,
-      theme.danger.edge,
-      width - 3 * tooth,
-    );
-    if (side > 0) {
-      brush
-        .line(0.16 * width, 0.12 * r, 0.86 * width, -0.02 * r, "round")
-        .stroke(theme.danger.edge, r / 12);
-    }
-    ctx.restore();
+    const [edge, corner] = [side * width, side * (width - r / 3)];
+    const half = `M${tear.join(" ")} H${corner} Q${edge},${r} ${edge},${r - r / 3} V${r / 3 - r} Q${edge},${-r} ${corner},${-r} z`;
+    brush.turned(x + side * tooth, y - 2, side * 0.08, () => {
+      brush.path(half).fill(theme.danger.tint).stroke(theme.danger.edge, 2);
+      brush.font("center", 700, Math.max(TEXT_MIN, Math.round(0.72 * r)));
+      brush.squeezed(
+        brush.fitted(text, 1.4 * width),
+        (side * width) / 2,
+        0,
+        theme.danger.edge,
+        width - 3 * tooth,
+      );
+      if (side > 0) {
+        brush
+          .line(0.16 * width, 0.12 * r, 0.86 * width, -0.02 * r, "round")
+          .stroke(theme.danger.edge, r / 12);
+      }
+    });
   }
 }

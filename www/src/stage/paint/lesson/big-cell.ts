@@ -79,14 +79,11 @@ function writeCommand(
     Math.floor(most * Math.min(1, Math.min(w - 6, 0.8 * w) / widest)),
   );
   for (const [at, line] of lines.entries()) {
-    brush.font("center", isEmpty ? 400 : 700, size);
+    brush.font("center", isEmpty ? 400 : 700, size, isEmpty);
     const shown = brush.fitted(
       configuration && brush.width(line) > w ? line.replaceAll("R", "") : line,
       Math.max(36, 1.35 * w),
     );
-    if (isEmpty) {
-      brush.ctx.font = `italic ${brush.ctx.font}`;
-    }
     brush.squeezed(shown, x + w / 2, y + h / 2 + (at - (lines.length - 1) / 2) * size, ink, w - 5);
   }
 }

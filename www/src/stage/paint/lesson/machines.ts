@@ -186,11 +186,11 @@ function drawDisk(brush: Brush, machine: Machine): void {
   const lid = 0.11 * h;
   const arc = (by: number) => `a${w / 2},${lid} 0 0 0 ${by},0`;
   brush
-    .path(new Path2D(`M${x},${y + lid} v${h - 2 * lid} ${arc(w)} V${y + lid}`))
+    .path(`M${x},${y + lid} v${h - 2 * lid} ${arc(w)} V${y + lid}`)
     .fill(soil)
     .stroke(rim, 1.5);
   brush
-    .path(new Path2D(`M${x},${y + lid} ${arc(w)} ${arc(-w)}`))
+    .path(`M${x},${y + lid} ${arc(w)} ${arc(-w)}`)
     .fill(faint)
     .stroke(rim, 1.5);
   const names =

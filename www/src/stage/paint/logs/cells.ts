@@ -3,7 +3,7 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { ReplicaView } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
-import { fit, TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
 import { say } from "../../../text/say.js";
 import type { Rect } from "../layout-tables.js";
@@ -103,13 +103,13 @@ function writeCommand(brush: Brush, { x, y, w, h }: Rect, { term, text = "" }: C
   const isStacked = h >= HIGH || (w < NARROW && h >= HIGH_ENOUGH);
   const room = w - 6 - (isStacked ? 0 : brush.width(String(term)) + 1);
   // A text that is too long gets a smaller font, is then squeezed, and only then cut short.
-  if (brush.font("center", empty ? 400 : 600, w >= WIDE && h >= 30 ? 15 : 12).width(text) > room) {
+  if (
+    brush.font("center", empty ? 400 : 600, w >= WIDE && h >= 30 ? 15 : 12, empty).width(text) >
+    room
+  ) {
     brush.font("center");
   }
-  const shown = fit(brush.ctx, text, room * 1.25);
-  if (empty) {
-    brush.ctx.font = `italic ${brush.ctx.font}`;
-  }
+  const shown = brush.fitted(text, room * 1.25);
   brush.squeezed(shown, x + 3 + room / 2, y + h / 2 + (isStacked ? 3.8 : 0.3), ink, room);
 }
 

@@ -7,7 +7,7 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { MemberKind, PairView, ReplicaView } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
-import { fitEnds, TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { HEADER, type Rect, type StoresPlan } from "../layout-tables.js";
 import { drawRowLabel } from "./row-label.js";
 import { CALM_MS } from "./window.js";
@@ -151,7 +151,7 @@ function drawValue(brush: Brush, { value, odd }: Held, { x, y, w, h }: Rect): vo
   }
   brush.font("left", odd ? 600 : 400, h >= 26 ? 13 : TEXT_MIN);
   const text = value === undefined ? "–" : value === "" ? "“”" : value;
-  const shown = odd ? fitEnds(brush.ctx, text, w - 10) : text;
+  const shown = odd ? brush.fittedEnds(text, w - 10) : text;
   brush.text(shown, x + 5, y + h / 2, value === undefined ? theme.muted : theme.ink, w - 10);
 }
 

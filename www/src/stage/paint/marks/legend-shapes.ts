@@ -3,7 +3,7 @@
  * so the legend always matches the stage.
  */
 import type { MemberKind, MessageKind, RoleKind } from "../../../../pkg/raftarium.js";
-import { Brush } from "../../../canvas/brush.js";
+import { CanvasBrush } from "../../../canvas/canvas-brush.js";
 import { readTheme, termPaint } from "../../../canvas/palette.js";
 import { pixelRatio, sizeCanvas } from "../../../canvas/pixels.js";
 import { MESSAGES } from "../../../text/messages.js";
@@ -59,7 +59,7 @@ export function drawLegendShape(canvas: HTMLCanvasElement, kind: LegendKind): vo
   const { clientWidth: width, clientHeight: height } = canvas;
   sizeCanvas(ctx, width, height, pixelRatio());
   ctx.clearRect(0, 0, width, height);
-  const brush = new Brush(ctx, readTheme(canvas, ctx));
+  const brush = new CanvasBrush(ctx, readTheme(canvas, ctx));
   if (isMessage(kind)) {
     drawMessage(brush, kind, 14, height / 2);
   } else {
@@ -75,7 +75,7 @@ export function isMessage(kind: LegendKind): kind is MessageKind {
  * Draws both forms of a message: the shape used on a crowded stage, and beside it the text label
  * used otherwise.
  */
-function drawMessage(brush: Brush, kind: MessageKind, x: number, y: number): void {
+function drawMessage(brush: CanvasBrush, kind: MessageKind, x: number, y: number): void {
   const client = kind.startsWith("client_");
   const paint = client ? brush.theme.plain : termPaint(brush.theme, TERM);
   drawMessageShape(brush, paint, { kind, x, y, angle: 0, duplicate: false }, MESSAGE_RADIUS);
@@ -86,7 +86,7 @@ function drawMessage(brush: Brush, kind: MessageKind, x: number, y: number): voi
 }
 
 /** Draws one shape of the legend, centred on (x, y). */
-type Draw = (brush: Brush, x: number, y: number) => void;
+type Draw = (brush: CanvasBrush, x: number, y: number) => void;
 
 /** The drawing function for each shape other than a message, in the order of the legend. */
 const DRAWS = {
@@ -150,6 +150,6 @@ function entry(text: string, change: Partial<Cell> = {}): Draw {
 }
 
 /** Returns a function that draws a link across the width of the canvas. */
-function link(draw: (brush: Brush, from: Disc, to: Disc) => void): Draw {
+function link(draw: (brush: CanvasBrush, from: Disc, to: Disc) => void): Draw {
   return (brush, x, y) => draw(brush, { x: 2, y, r: 0 }, { x: 2 * x - 2, y, r: 0 });
 }

@@ -7,7 +7,6 @@ import requests from "../../../../../src/text/en/requests.json" with { type: "js
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Answer, ClientView, Operation } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
-import { fit } from "../../../canvas/canvas-text.js";
 import { clientName, replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import { type Cases, match } from "../../../wasm/match.js";
@@ -81,7 +80,7 @@ function drawClientTexts(
     brush.text(answer, left + signWidth, y - 7, theme.ink, room - signWidth);
   } else if (current) {
     const waiting = queued > 0 ? ` +${queued}` : "";
-    const text = fit(brush.ctx, match(current.operation, OPERATIONS), room - brush.width(waiting));
+    const text = brush.fitted(match(current.operation, OPERATIONS), room - brush.width(waiting));
     brush.text(text + waiting, left, y - 7, theme.ink);
   }
   brush.font("left");

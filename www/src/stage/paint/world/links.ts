@@ -47,7 +47,7 @@ export function drawNetwork(
 
   const line = (link: LinkView) => {
     const track = linkTrack(layout, link);
-    return brush.path(track ? pathOf(track) : new Path2D());
+    return brush.path(track ? pathOf(track) : "");
   };
   if (layout.kind === "rows") {
     drawRowGroups(brush, layout, islands);
@@ -106,7 +106,7 @@ function drawIslands(
     const soil = isLesson ? theme.soil : (theme.islands[at % theme.islands.length] ?? theme.faint);
     // The path ends with a tiny segment, because the path around a single replica would otherwise
     // have no length and draw nothing.
-    brush.path(new Path2D(`M${hull.map(({ x, y }) => `${x},${y}`).join(" ")} h.1 z`), "round");
+    brush.path(`M${hull.map(({ x, y }) => `${x},${y}`).join(" ")} h.1 z`, "round");
     brush.stroke(isLesson ? (islands.length > 1 ? theme.line : soil) : theme.rim, 2 * shore);
     brush.stroke(soil, 2 * shore - 2.5).fill(soil);
   }

@@ -284,10 +284,9 @@ function drawTail(brush: Brush, { message, spot, lines }: Plate): void {
   const length = Math.min(TAIL * strength, spot.along);
   const { x, y, angle } = spot;
   const [endX, endY] = [x - Math.cos(angle) * length, y - Math.sin(angle) * length];
-  const fade = brush.ctx.createLinearGradient(endX, endY, x, y);
-  fade.addColorStop(0, "transparent");
-  fade.addColorStop(1, paintOf(brush, message).edge);
-  brush.line(endX, endY, x, y, "round").stroke(fade, 5 * strength);
+  brush.faded(0.4, () =>
+    brush.line(endX, endY, x, y, "round").stroke(paintOf(brush, message).edge, 5 * strength),
+  );
 }
 
 function drawPlate(brush: Brush, plate: Plate, size: number, hasNose: boolean): void {

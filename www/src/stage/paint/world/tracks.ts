@@ -172,7 +172,7 @@ export function spotAt(track: Track, part: number, aside = 0): Spot {
 }
 
 /** Returns the track as a curve, from the sender's centre up to a spot on it, or to the receiver's centre. */
-export function pathOf(track: Track, until?: Spot): Path2D {
+export function pathOf(track: Track, until?: Spot): string {
   if (track.corners) {
     return corneredPath(track, until);
   }
@@ -181,15 +181,8 @@ export function pathOf(track: Track, until?: Spot): Path2D {
   // The middle of a quadratic curve lies halfway to its control point, so double the bend.
   const control = spotAt(track, 0.5, track.bend);
   const end = spotAt(track, part);
-  const path = new Path2D();
-  path.moveTo(from.x, from.y);
-  path.quadraticCurveTo(
-    from.x + (control.x - from.x) * part,
-    from.y + (control.y - from.y) * part,
-    end.x,
-    end.y,
-  );
-  return path;
+  const [x, y] = [from.x + (control.x - from.x) * part, from.y + (control.y - from.y) * part];
+  return `M${from.x},${from.y} Q${x},${y} ${end.x},${end.y}`;
 }
 
 /** Returns a track that runs out to a vertical or horizontal lane, along it, and back in. */
@@ -259,16 +252,16 @@ function lengthOf(track: Track): number {
   );
 }
 
-function corneredPath(track: Track, until = spotAt(track, 1)): Path2D {
+function corneredPath(track: Track, until = spotAt(track, 1)): string {
   const pieces = piecesIn(track).filter(({ start }) => start < until.along);
-  const path = new Path2D();
-  path.moveTo(track.from.x, track.from.y);
-  for (const [at, { piece, start, length }] of pieces.slice(1).entries()) {
+  const whole = lengthOf(track);
+  const bends = pieces.slice(1).map(({ piece: { from: corner }, start, length }, at) => {
     const radius = Math.min(22, length / 2, (pieces[at]?.length ?? 0) / 2, until.along - start);
-    path.arcTo(piece.from.x, piece.from.y, piece.to.x, piece.to.y, radius);
-  }
-  path.lineTo(until.x, until.y);
-  return path;
+    const before = spotAt(track, (start - radius) / whole);
+    const after = spotAt(track, (start + radius) / whole);
+    return `L${before.x},${before.y} Q${corner.x},${corner.y} ${after.x},${after.y}`;
+  });
+  return `M${track.from.x},${track.from.y} ${bends.join(" ")} L${until.x},${until.y}`;
 }
 
 /** Returns the line of a link that works. */

@@ -5,7 +5,7 @@
  * because copying them to another canvas would cost more than drawing them.
  */
 
-import { Brush } from "../../../canvas/brush.js";
+import { CanvasBrush } from "../../../canvas/canvas-brush.js";
 import type { Theme } from "../../../canvas/palette.js";
 import { sizeCanvas } from "../../../canvas/pixels.js";
 import { type Layout, ringBox } from "../layout.js";
@@ -54,7 +54,7 @@ export class TrafficDensity {
     sizeCanvas(ctx, width, height, scale);
     canvas.style.width = `${width * zoom}px`;
     canvas.style.height = `${height * zoom}px`;
-    const brush = new Brush(ctx, theme);
+    const brush = new CanvasBrush(ctx, theme);
     ctx.globalCompositeOperation = "destination-out";
     brush.faded(share, () => ctx.fillRect(0, 0, width, height));
     ctx.globalCompositeOperation = "source-over";
