@@ -11,6 +11,8 @@ import type { Theme } from "./palette.js";
 export const DOT = 0.01;
 /** The middle of a capital is this far above the baseline, as a share of the font's size. */
 export const MIDDLE = 0.36;
+/** The width of the outline around the letters of a label. */
+export const HALO = 3;
 
 export abstract class Brush {
   readonly theme: Theme;

@@ -1,5 +1,5 @@
 /** The brush that draws on a canvas. */
-import { Brush, DOT, MIDDLE } from "./brush.js";
+import { Brush, DOT, HALO, MIDDLE } from "./brush.js";
 import { fit, fitEnds, setFont, TEXT_MIN, textWidth, type Weight } from "./canvas-text.js";
 import type { Theme } from "./palette.js";
 
@@ -124,7 +124,7 @@ export class CanvasBrush extends Brush {
   }
 
   label(text: string, x: number, y: number): void {
-    this.ctx.lineWidth = 3;
+    this.ctx.lineWidth = HALO;
     this.ctx.strokeStyle = this.theme.ground;
     this.ctx.strokeText(text, x, y + this.#fontSize * MIDDLE);
     this.text(text, x, y, this.theme.ink);

@@ -10,6 +10,13 @@ const REMEMBERED_MAX = 4000;
 
 export type Weight = 400 | 600 | 700;
 
+/** The part of a canvas's context that measures text. Without a browser, a font's file can do it. */
+export interface Ruler {
+  /** The value of the CSS `font` property. */
+  font: string;
+  measureText(text: string): { readonly width: number };
+}
+
 /** Measures and shortens texts in one font, and caches the results. */
 class Face {
   /** The value of the CSS `font` property. */
@@ -21,17 +28,17 @@ class Face {
     this.css = css;
   }
 
-  width(ctx: CanvasRenderingContext2D, text: string): number {
+  width(ruler: Ruler, text: string): number {
     const known = this.#widths.get(text);
     if (known !== undefined) {
       return known;
     }
-    const { width } = ctx.measureText(text);
+    const { width } = ruler.measureText(text);
     remember(this.#widths, text, width);
     return width;
   }
 
-  shorten(ctx: CanvasRenderingContext2D, head: string, room: number): string {
+  shorten(ruler: Ruler, head: string, room: number): string {
     const place = Math.floor(room);
     const texts = this.#shortened.get(place) ?? new Map<string, string>();
     const known = texts.get(head);
@@ -40,7 +47,7 @@ class Face {
     }
     // Whole code points, so that no emoji in a value is cut in two.
     const points = Array.from(head);
-    while (points.length > 0 && ctx.measureText(`${points.join("")}…`).width > room) {
+    while (points.length > 0 && ruler.measureText(`${points.join("")}…`).width > room) {
       points.pop();
     }
     const short = points.length > 0 ? `${points.join("")}…` : "";
@@ -60,7 +67,7 @@ let face = new Face("");
 
 /** Sets the font that texts are measured, shortened and written in. */
 export function setFont(
-  ctx: CanvasRenderingContext2D,
+  ruler: Ruler,
   family: string,
   size: number,
   weight: Weight = 400,
@@ -78,26 +85,26 @@ export function setFont(
     ofFamily.set(key, found);
   }
   face = found;
-  ctx.font = found.css;
+  ruler.font = found.css;
 }
 
 /** Returns the width of `text` in the current font. */
-export function textWidth(ctx: CanvasRenderingContext2D, text: string): number {
-  return face.width(ctx, text);
+export function textWidth(ruler: Ruler, text: string): number {
+  return face.width(ruler, text);
 }
 
 /** Returns `text`, truncated with an ellipsis if it is wider than `room`. */
-export function fit(ctx: CanvasRenderingContext2D, text: string, room: number): string {
+export function fit(ruler: Ruler, text: string, room: number): string {
   const head = text.slice(0, SHOWN_MAX);
-  return head === text && face.width(ctx, text) <= room ? text : face.shorten(ctx, head, room);
+  return head === text && face.width(ruler, text) <= room ? text : face.shorten(ruler, head, room);
 }
 
 /**
  * Returns `text`, with an ellipsis in its middle if it is wider than `room`. The ends are kept
  * because values usually differ there.
  */
-export function fitEnds(ctx: CanvasRenderingContext2D, text: string, room: number): string {
-  if (face.width(ctx, text) <= room) {
+export function fitEnds(ruler: Ruler, text: string, room: number): string {
+  if (face.width(ruler, text) <= room) {
     return text;
   }
   const points = Array.from(text.slice(0, SHOWN_MAX));
@@ -105,11 +112,11 @@ export function fitEnds(ctx: CanvasRenderingContext2D, text: string, room: numbe
   for (let kept = Math.min(12, points.length - 1); kept > 1; kept -= 1) {
     const head = points.slice(0, Math.floor(kept / 3));
     const short = `${head.join("")}…${ends.slice(head.length - kept).join("")}`;
-    if (face.width(ctx, short) <= room) {
+    if (face.width(ruler, short) <= room) {
       return short;
     }
   }
-  return fit(ctx, text, room);
+  return fit(ruler, text, room);
 }
 
 /** Breaks a line at the space that is nearest to its middle. */

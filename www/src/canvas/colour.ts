@@ -23,9 +23,8 @@ export function parseColour(ctx: CanvasRenderingContext2D, css: string, fallback
   ctx.fillStyle = toCss(fallback);
   ctx.fillStyle = css;
   const read = String(ctx.fillStyle);
-  const hex = /^#(..)(..)(..)$/.exec(read);
-  if (hex) {
-    return rgbOf(hex.slice(1).map((digits) => Number.parseInt(digits, 16)));
+  if (read.startsWith("#")) {
+    return fromHex(read);
   }
   // A translucent colour reads back as rgba(…). A modern notation such as oklch(…) is mixed with
   // itself, which reads back as color(srgb …) with fractions instead of bytes.
@@ -34,6 +33,11 @@ export function parseColour(ctx: CanvasRenderingContext2D, css: string, fallback
   const numbers = (mixed.match(/[\d.]+/g) ?? []).map(Number);
   const scale = mixed.startsWith("color(") ? 255 : 1;
   return numbers.length < 3 ? fallback : rgbOf(numbers.map((number) => number * scale));
+}
+
+/** Parses a colour of the form `#rrggbb`. */
+export function fromHex(hex: string): Rgb {
+  return rgbOf((hex.match(/\w\w/g) ?? []).map((digits) => Number.parseInt(digits, 16)));
 }
 
 export function toCss({ red, green, blue }: Rgb, alpha = 1): string {

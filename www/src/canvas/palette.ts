@@ -10,6 +10,7 @@
 import {
   BLACK,
   contrast,
+  fromHex,
   inkOn,
   mix,
   parseColour,
@@ -116,9 +117,9 @@ const FORCED_TERMS = ["Highlight", "LinkText"];
 
 const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, sans-serif';
 
-/** Returns the theme that the canvas's computed style currently specifies. */
-export function readTheme(canvas: HTMLCanvasElement, ctx: CanvasRenderingContext2D): Theme {
-  const style = getComputedStyle(canvas);
+/** Returns the theme that an element's computed style specifies. `ctx` parses its colours. */
+export function readTheme(element: Element, ctx: CanvasRenderingContext2D): Theme {
+  const style = getComputedStyle(element);
   const forced = matchMedia("(forced-colors: active)").matches;
   const defaults = forced ? FORCED : isDark(style) ? DARK : LIGHT;
   const own = (name: string) =>
@@ -128,9 +129,25 @@ export function readTheme(canvas: HTMLCanvasElement, ctx: CanvasRenderingContext
     const solid = parseColour(ctx, fallback, BLACK);
     return css === "" ? solid : parseColour(ctx, css, solid);
   };
-
-  // The host may choose any colours, so adjust text and outlines until they are legible.
   ctx.save();
+  const theme = themeOf(defaults, forced ? FORCED_TERMS : TERMS, own("font") || FONT, read);
+  ctx.restore();
+  return theme;
+}
+
+/** Returns the theme of a page that sets no custom property. It needs no browser. */
+export function defaultTheme(scheme: "light" | "dark"): Theme {
+  return themeOf(scheme === "dark" ? DARK : LIGHT, TERMS, FONT, (_, hex) => fromHex(hex));
+}
+
+/** Derives a theme from its basic colours. `read` returns the host's colour, or else the default. */
+function themeOf(
+  defaults: typeof LIGHT,
+  terms: readonly string[],
+  font: string,
+  read: (name: string, fallback: string) => Rgb,
+): Theme {
+  // The host may choose any colours, so adjust text and outlines until they are legible.
   const ground = read("ground", defaults.ground);
   const surface = read("surface", defaults.surface);
   const ink = standOut(read("ink", defaults.ink), ground, inkOn(ground), TEXT_CONTRAST);
@@ -151,7 +168,7 @@ export function readTheme(canvas: HTMLCanvasElement, ctx: CanvasRenderingContext
   const faint = mix(ground, line, 0.55);
   const accent = read("accent", defaults.accent);
   const success = read("success", defaults.success);
-  const theme: Theme = {
+  return {
     ground: toCss(ground),
     surface: toCss(surface),
     ink: toCss(ink),
@@ -168,13 +185,9 @@ export function readTheme(canvas: HTMLCanvasElement, ctx: CanvasRenderingContext
     success: paint(success),
     client: paint(mix(ink, ground, 0.08)),
     plain: paint(mix(muted, ground, 0.1)),
-    terms: (forced ? FORCED_TERMS : TERMS).map((term, place) =>
-      paint(read(`term-${place + 1}`, term)),
-    ),
-    font: own("font") || FONT,
+    terms: terms.map((term, place) => paint(read(`term-${place + 1}`, term))),
+    font,
   };
-  ctx.restore();
-  return theme;
 }
 
 /** Returns the colours of a term. Term 0 gets the neutral colours. */
