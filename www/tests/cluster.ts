@@ -157,14 +157,27 @@ export async function send(
   fields: { key: string; value?: string; expects?: string },
 ): Promise<string> {
   const form = cluster.getByRole("form", { name: "Ask the cluster" });
-  await form.getByLabel("Operation").selectOption(operation);
-  for (const [label, text] of Object.entries(fields)) {
+  const { expects, ...inRow } = fields;
+  for (const [label, text] of Object.entries(inRow)) {
     await form.getByLabel(label, { exact: true }).fill(text);
   }
+  if (operation !== "put" && operation !== "get") {
+    await form.getByRole("button", { name: "More requests" }).click();
+    await form.getByLabel("Expected").fill(expects ?? "");
+  }
   const output = form.locator("output");
-  await form.getByRole("button", { name: "Send", exact: true }).click();
+  await form.getByRole("button", { name: new RegExp(`^${operation}`, "i") }).click();
   await expect(output).toHaveAttribute("data-state", "answered");
   return (await output.textContent()) ?? "";
+}
+
+/** Chooses an option in the menu of the request form. */
+export async function setRequestOption(cluster: Locator, name: "Send to" | "Read", label: string) {
+  const form = cluster.getByRole("form", { name: "Ask the cluster" });
+  await form.getByRole("button", { name: "More requests" }).click();
+  const field = form.getByRole("combobox", { name });
+  await field.selectOption({ label });
+  await field.press("Escape");
 }
 
 export function storesOf(cluster: Locator): Promise<Record<string, string>[]> {

@@ -138,7 +138,7 @@ test("elects a leader, answers a put that was typed, and survives the leader's c
     await type('input[name="value"]', "gecko");
     await click("raft-client-form >>> button");
     const output = await appears(page, 'output[data-state="answered"]');
-    assert.equal(await output.evaluate((node) => node.textContent), "put engine = gecko → saved");
+    assert.equal(await output.evaluate((node) => node.textContent), "Saved engine = gecko");
     await page.waitForFunction(() => {
       const { simulation, snapshot } = document.querySelector("raft-cluster") ?? {};
       const stores = snapshot?.view.replicas.map((replica) => simulation?.store(replica.id, 10));

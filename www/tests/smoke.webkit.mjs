@@ -80,7 +80,7 @@ test("elects a leader, answers a put that was typed, and survives the leader's c
   const told = await until(
     `${within("raft-client-form", "output[data-state=answered]")}?.textContent`,
   );
-  assert.equal(told, "put engine = webkit → saved");
+  assert.equal(told, "Saved engine = webkit");
 
   // A click on the canvas, where the leader stands; the first action is the crash.
   await click("raft-stage", "raft-stage-a11y", `[data-subject="replica ${leader}"]`);

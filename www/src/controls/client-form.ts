@@ -1,243 +1,193 @@
 /**
- * The form in which the user acts as a client. It sends a put, get, delete or compare-and-set, and
- * shows the answer.
+ * The row in which the user acts as a client. It sends a put or a get, and shows the request's
+ * state. A menu holds the other operations and the options.
  */
-import { css, html, nothing } from "lit";
-import words from "../../../src/text/en/controls.json" with { type: "json" };
+import { html, nothing } from "lit";
+import controls from "../../../src/text/en/controls.json" with { type: "json" };
+import words from "../../../src/text/en/form.json" with { type: "json" };
 import type { Operation, ReadMode } from "../../pkg/raftarium.js";
 import type { State } from "../core/state.js";
-import { answerText, operationText, replicaName } from "../text/names.js";
+import { menuStyle } from "../menus/menu.css.js";
+import { menu, menuLine } from "../menus/menu.js";
+import { datum, operationText, replicaName } from "../text/names.js";
 import { driftOf, READ_MODES, type ReadModeName, readModeOf } from "../text/read-modes.js";
 import { say } from "../text/say.js";
-import { choicesOf, select } from "../ui/fields.js";
+import { choiceField, select } from "../ui/fields.js";
+import { personIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
 import { PERSON } from "../wasm/person.js";
+import { formStyle } from "./client-form.css.js";
+import { answered, type RequestState, sent, waiting } from "./request-state.js";
 
-type Kind = "put" | "get" | "delete" | "compare_and_set";
 type Reads = ReadModeName | "as_set";
 
-/** The state of the latest request. */
-interface Latest {
-  text: string;
-  state: "waiting" | "answered" | "failed";
-}
+const FIRST_KEY = "x";
 
 export class RaftClientForm extends Part {
   static override properties = {
-    kind: { state: true },
+    key: { state: true },
     reads: { state: true },
+    target: { state: true },
     latest: { state: true },
   };
   static override readonly draws = ["playing", "run", "frame"] as const;
-  declare private kind: Kind;
+  static override styles = [shared, menuStyle, formStyle];
+  declare private key: string;
   /** The read mode for a get. */
   declare private reads: Reads;
-  declare private latest: Latest | undefined;
+  /** The replica that gets the requests. By default, the client looks for the leader. */
+  declare private target: number | undefined;
+  declare private latest: RequestState | undefined;
 
   /** The number of the latest request. Answers to earlier requests are ignored. */
   #asked = 0;
   /** The virtual time at which the latest request was sent. */
   #askedUs = 0;
 
-  static override styles = [
-    shared,
-    css`
-      form {
-        display: flex;
-        flex-wrap: wrap;
-        align-items: center;
-        gap: 0.375rem 0.625rem;
-      }
-      input {
-        width: 7rem;
-        flex: 0 1 auto;
-        font-family: var(--_mono);
-        font-size: 0.8125rem;
-      }
-      output {
-        flex: 1 1 8rem;
-        min-height: 1.45em;
-        max-height: 5lh;
-        overflow: auto;
-        unicode-bidi: isolate;
-      }
-      /* On a phone a write fits on one line, and the labels are only for screen readers. */
-      @container (max-width: 36rem) {
-        form {
-          gap: 0.375rem;
-        }
-        select {
-          width: 5rem;
-        }
-        input {
-          width: 3rem;
-        }
-        .word {
-          position: absolute;
-          width: 1px;
-          height: 1px;
-          overflow: hidden;
-          clip-path: inset(50%);
-        }
-        output:empty {
-          display: none;
-        }
-      }
-      [data-state="failed"] {
-        color: var(--_danger);
-      }
-      [data-state="waiting"] {
-        color: var(--_muted);
-      }
-    `,
-  ];
-
   constructor() {
     super();
-    this.kind = "put";
+    this.key = FIRST_KEY;
     this.reads = "as_set";
   }
 
   override render() {
-    const { kind } = this;
-    const writes = kind === "put" || kind === "compare_and_set";
-    return html`
-      <form aria-label=${words.ask_the_cluster} @submit=${this.#submit}>
-        <select aria-label=${words.operation} .value=${kind} @change=${this.#chooseKind}>
-          <option value="put">${words.put}</option>
-          <option value="get">${words.get}</option>
-          <option value="delete">${words.delete}</option>
-          <option value="compare_and_set">${words.compare_and_set}</option>
-        </select>
-        <label><span class="word">${words.key}</span> <input name="key" required autocomplete="off" spellcheck="false" value="x" /></label>
-        ${
-          kind === "compare_and_set"
-            ? html`<label>
-              ${words.expects}
-              <input
-                name="expected"
-                autocomplete="off"
-                spellcheck="false"
-                placeholder=${words.expected_absent}
-                title=${words.expected_absent_about}
-              />
-            </label>`
-            : nothing
-        }
-        ${
-          writes
-            ? html`<label>
-              <span class="word">${words.value}</span> <input name="value" autocomplete="off" spellcheck="false" value="1" />
-            </label>`
-            : nothing
-        }
-        ${kind === "get" ? this.#readModes() : nothing}
-        <label><span class="word">${words.at_replica}</span>
-          <select name="at" aria-label=${words.at_about}>
-            <option value="">${words.at_any}</option>
-            ${(this.controller.state.frame?.view.replicas ?? []).map(
-              ({ id }) => html`<option value=${id}>${replicaName(id)}</option>`,
-            )}
-          </select>
-        </label>
-        <button>${words.send}</button>
-        <output data-state=${this.latest?.state ?? "none"} ${scrollable()}>${this.#outcome()}</output>
-      </form>
-    `;
+    const { key } = this;
+    const request = this.#request();
+    const put = () => this.#submit({ put: { key: this.key, value: this.#field("value").value } });
+    const adjusted = this.target !== undefined || this.reads !== "as_set";
+    // A <form> would treat the menu's buttons as submit buttons.
+    return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted}>
+      <b class="you">${personIcon}${words.you}</b>
+      <input name="key" aria-label=${controls.key} title=${controls.key} value=${FIRST_KEY} required
+        autocomplete="off" autocapitalize="off" spellcheck="false"
+        @input=${this.#keyTyped} @keydown=${onEnter(put)} />
+      <b aria-hidden="true">=</b>
+      <input name="value" aria-label=${controls.value} title=${controls.value} value="1"
+        autocomplete="off" autocapitalize="off" spellcheck="false" @keydown=${onEnter(put)} />
+      <button class="verb" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
+      <button class="verb" title=${words.get_about} @click=${() => this.#submit({ get: { key } })}>
+        <span>${say(words.get_button, { key: datum(key) })}</span>
+      </button>
+      ${menu(words.more_requests, this.#more(request))}
+      ${request ? nothing : html`<span class="hint">${words.hint}</span>`}
+      ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
+      <output data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
+    </div>`;
   }
 
   override stateChanged(before: State, after: State): void {
     super.stateChanged(before, after);
     const nowUs = after.frame?.nowUs ?? 0;
-    if (before.run !== after.run || nowUs < this.#askedUs) {
+    const wentBack = before.frame !== after.frame && nowUs < this.#askedUs;
+    if (before.run !== after.run || wentBack) {
       // The request does not exist in another world or at an earlier moment, so forget it.
       this.#askedUs = 0;
       this.#asked += 1;
       this.latest = undefined;
     }
+    if (before.run !== after.run) {
+      this.target = undefined;
+    }
   }
 
-  #outcome() {
+  /**
+   * Returns the state to show. Waiting requests are read from the world, so they also appear after a
+   * step back and in an opened link.
+   */
+  #request(): RequestState | undefined {
     const { latest } = this;
-    if (latest === undefined) {
-      return nothing;
-    }
-    if (latest.state !== "waiting") {
-      return latest.text;
-    }
-    return this.controller.state.playing
-      ? `${latest.text} …`
-      : say(words.press_play, { request: latest.text });
+    const { frame, playing } = this.controller.state;
+    return (frame && latest?.state !== "failed" && waiting(frame.view, playing)) || latest;
   }
 
-  #readModes() {
-    const choices = { as_set: words.as_in_the_settings, ...READ_MODES };
-    return html`<label title=${words.read_about}>
-      ${words.read}
-      ${select(this.reads, choicesOf(choices), (reads) => {
-        this.reads = reads;
-      })}
-    </label>`;
+  #more(request: RequestState | undefined) {
+    const { key } = this;
+    const swap = () => {
+      // An empty field expects the key to be absent.
+      const expected = this.#field("expected").value || undefined;
+      void this.#submit({ compare_and_set: { key, value: this.#field("value").value, expected } });
+    };
+    const replicas = this.controller.state.frame?.view.replicas ?? [];
+    const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
+    const modes = { as_set: controls.as_in_the_settings, ...READ_MODES };
+    return html`
+      ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}
+      ${menuLine(say(words.delete_button, { key: datum(key) }), () => this.#submit({ delete: { key } }))}
+      <hr />
+      <label @keydown=${keepKeys}>
+        <span>${words.expected_value}</span>
+        <input name="expected" autocomplete="off" autocapitalize="off" spellcheck="false"
+          placeholder=${controls.expected_absent} title=${controls.expected_absent_about}
+          @keydown=${onEnter(swap)} />
+      </label>
+      ${menuLine(words.swap_button, swap, { about: words.swap_about })}
+      <hr />
+      <label title=${controls.at_about} @keydown=${keepKeys}>
+        <span>${words.send_to}</span>
+        ${select(this.target, [[undefined, controls.at_any], ...targets], (target) => {
+          this.target = target;
+        })}
+      </label>
+      <div title=${controls.read_about} @keydown=${keepKeys}>
+        ${choiceField(words.read_mode, this.reads, modes, (reads) => {
+          this.reads = reads;
+        })}
+      </div>`;
+  }
+
+  #field(name: "key" | "value" | "expected"): HTMLInputElement {
+    return this.renderRoot.querySelector(`input[name=${name}]`) as HTMLInputElement;
+  }
+
+  #keyTyped() {
+    this.key = this.#field("key").value;
   }
 
   /** Returns the read mode chosen for a get, or `undefined` if the cluster's settings decide. */
   #chosenReads(): ReadMode | undefined {
-    const { kind, reads } = this;
-    if (kind !== "get" || reads === "as_set") {
-      return undefined;
-    }
     const set = this.controller.frame?.view.protocol.reads ?? { log: {} };
-    return readModeOf(reads, driftOf(set));
+    return this.reads === "as_set" ? undefined : readModeOf(this.reads, driftOf(set));
   }
 
-  #chooseKind(event: Event) {
-    this.kind = (event.target as HTMLSelectElement).value as Kind;
-  }
-
-  async #submit(event: SubmitEvent) {
-    event.preventDefault();
-    const form = new FormData(event.target as HTMLFormElement);
-    const operation = readOperation(this.kind, form);
-    const replica = Number(form.get("at"));
-    if (replica > 0) {
-      this.controller.attempt({ mislead: { client: PERSON, replica } });
+  async #submit(operation: Operation) {
+    if (!this.#field("key").reportValidity()) {
+      return;
     }
-    const text = operationText(operation);
+    if (this.target !== undefined) {
+      this.controller.attempt({ mislead: { client: PERSON, replica: this.target } });
+    }
     this.#asked += 1;
     const asked = this.#asked;
     this.#askedUs = this.controller.frame?.nowUs ?? 0;
-    const showLatest = (latest: Latest) => {
+    const showLatest = (latest: RequestState) => {
       if (asked === this.#asked) {
         this.latest = latest;
       }
     };
-    showLatest({ text, state: "waiting" });
+    showLatest(sent(operation));
     try {
-      const answer = await this.controller.ask(operation, this.#chosenReads());
-      showLatest({ text: `${text} → ${answerText(answer)}`, state: "answered" });
+      const reads = "get" in operation ? this.#chosenReads() : undefined;
+      showLatest(answered(operation, await this.controller.ask(operation, reads)));
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      showLatest({ text: `${text}: ${reason}`, state: "failed" });
+      showLatest({ text: `${operationText(operation)}: ${reason}`, state: "failed" });
     }
   }
 }
 
-function readOperation(kind: Kind, form: FormData): Operation {
-  const field = (name: string) => String(form.get(name) ?? "");
-  const key = field("key");
-  switch (kind) {
-    case "put":
-      return { put: { key, value: field("value") } };
-    case "get":
-      return { get: { key } };
-    case "delete":
-      return { delete: { key } };
-    case "compare_and_set": {
-      // An empty field expects the key to be absent.
-      const expected = field("expected") || undefined;
-      return { compare_and_set: { key, value: field("value"), expected } };
+function onEnter(run: () => void) {
+  return ({ key, isComposing }: KeyboardEvent) => {
+    if (key === "Enter" && !isComposing) {
+      run();
     }
+  };
+}
+
+/** Keeps a field's arrow keys from the menu, which would move the focus with them. */
+function keepKeys(event: KeyboardEvent): void {
+  if (event.key !== "Escape") {
+    event.stopPropagation();
   }
 }

@@ -22,6 +22,9 @@ export const zoomInIcon = icon("M11 5h2v6h6v2h-6v6h-2v-6H5v-2h6z");
 export const rowsIcon = icon("M12 3l5 5H7zm-7 7h14v1.500H5zm0 3h14v1.500H5zM7 16h10l-5 5z");
 export const zoomOutIcon = icon("M5 11h14v2H5z");
 export const pinIcon = icon("M8 3h8v2h-1.5v6l3 3.5V16H13v6h-2v-6H6.500v-1.500l3-3.500V5H8z");
+export const personIcon = icon(
+  "M12 2.5a4.3 4.3 0 1 1 0 8.6 4.3 4.3 0 0 1 0-8.6zM3.5 21a8.5 8.5 0 0 1 17 0z",
+);
 export const linkIcon = icon(
   "M10.6 13.4a4 4 0 0 1 0-5.7l3-3a4 4 0 0 1 5.7 5.7l-1.6 1.6-1.4-1.4 1.6-1.6a2 2 0 0 0-2.9-2.9l-3 3a2 2 0 0 0 0 2.9zm2.8-2.8a4 4 0 0 1 0 5.7l-3 3a4 4 0 0 1-5.7-5.7l1.6-1.6 1.4 1.4-1.6 1.6a2 2 0 0 0 2.9 2.9l3-3a2 2 0 0 0 0-2.9z",
 );

@@ -30,7 +30,7 @@ async function faults(page: Page, ...part: string[]): Promise<string[]> {
 
 test("axe finds a fault that is planted in a shadow tree", async ({ page }) => {
   const cluster = await openElected(page);
-  await cluster.getByRole("button", { name: "Send", exact: true }).evaluate((button) => {
+  await cluster.getByRole("button", { name: "Put", exact: true }).evaluate((button) => {
     button.after(document.createElement("button"));
   });
   const planted = [expect.stringMatching(/^button-name: <button>/)];
@@ -44,7 +44,9 @@ for (const colorScheme of ["light", "dark"] as const) {
     const cluster = await openPage(page, "?scenario=leader-crash");
     await goTo(cluster, 500_000);
     const leader = await leaderOf(cluster);
-    await cluster.getByLabel("Operation", { exact: true }).selectOption("get");
+    await cluster.getByRole("button", { name: "More requests" }).click();
+    expect(await faults(page, "raft-client-form")).toEqual([]);
+    await page.keyboard.press("Escape");
     expect(await faults(page)).toEqual([]);
     for (const tab of ["Why?", "Table", "Settings", "Legend"]) {
       await showTab(cluster, tab);

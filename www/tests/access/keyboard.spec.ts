@@ -38,7 +38,7 @@ test("asks, breaks and mends by keyboard alone", async ({ page }) => {
   await page.keyboard.press("Control+A");
   await page.keyboard.type("cat");
   await page.keyboard.press("Enter");
-  await expect(cluster.locator("output", { hasText: "put pet = cat → saved" })).toBeVisible();
+  await expect(cluster.locator("output", { hasText: "Saved pet = cat" })).toBeVisible();
 
   // Tab back to the stage, move along the replicas to the leader, open its menu, and crash it.
   await tabTo(page, replica(cluster, 1), "Shift+Tab");

@@ -15,7 +15,7 @@ test("with a tree of branches the client's form stays in sight", async ({ page }
     }, id);
   }
   await expect(cluster.locator("raft-branches")).toBeVisible();
-  const send = await boxOf(cluster.getByRole("button", { name: "Send", exact: true }));
+  const send = await boxOf(cluster.getByRole("button", { name: "Put", exact: true }));
   expect(send.y + send.height).toBeLessThanOrEqual(800);
 });
 

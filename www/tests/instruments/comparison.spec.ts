@@ -54,7 +54,7 @@ test("longer timeouts cost time without a leader, and the worst seed can be watc
   await press("Watch the highest of B");
   await expect(cluster.locator("raft-stage")).toBeVisible();
   await expect(cluster).toBeFocused();
-  await expect(cluster.getByRole("button", { name: "Send", exact: true })).toBeInViewport();
+  await expect(cluster.getByRole("button", { name: "Put", exact: true })).toBeInViewport();
   expect(await call(cluster, (it) => it.seed)).toBe(Number(worst?.[1]));
   await goTo(cluster, 300_000 + Number(worst?.[2]) - 1);
   expect((await view(cluster)).leader).toBeUndefined();

@@ -39,7 +39,7 @@ test("at most 30 controls are in view, and no name occurs twice", async ({ page 
   const expectCalm = async (state: string) => {
     const names = await controls(page);
     test.info().annotations.push({ type: state, description: String(names.length) });
-    expect(names, state).toEqual(expect.arrayContaining(["Laboratory", "Send", "Tools", "Go to"]));
+    expect(names, state).toEqual(expect.arrayContaining(["Laboratory", "Put", "Tools", "Go to"]));
     expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(CONTROLS_MAX);
     expect(names, state).toEqual([...new Set(names)]);
   };

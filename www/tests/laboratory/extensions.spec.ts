@@ -12,6 +12,7 @@ import {
   replica,
   runFor,
   send,
+  setRequestOption,
   showAllActions,
   speedUp,
   storesOf,
@@ -45,7 +46,7 @@ test("a spare becomes a voter by hand: a learner first", async ({ page }) => {
   await run(cluster, { replicas: 3, spares: 1, protocol });
   await leaderOf(cluster);
   await expect(replica(cluster, 4)).toHaveAccessibleName(/^R4, not a member/);
-  expect(await send(cluster, "put", { key: "before", value: "it came" })).toContain("saved");
+  expect(await send(cluster, "put", { key: "before", value: "it came" })).toContain("Saved");
 
   await clickOnStage(cluster, 4);
   await choose(cluster, "Make it a voter");
@@ -153,7 +154,7 @@ test("a snapshot by hand is seen in the log", async ({ page }) => {
   expect(await tables()).not.toBe(before);
   await expect(told(cluster, `R${leader} takes a snapshot up to index ${last}`)).toBeAttached();
   await call(cluster, (element) => element.play());
-  expect(await send(cluster, "get", { key: "x" })).toBe("get x → 3");
+  expect(await send(cluster, "get", { key: "x" })).toBe("Answer: x = 3");
 });
 
 test("a follower far behind receives a snapshot in chunks", async ({ page }) => {
@@ -246,16 +247,13 @@ test("a get by read index is answered without an entry in the log", async ({ pag
   await send(cluster, "put", { key: "colour", value: "blue" });
   const lastIndex = async () => (await view(cluster)).replicas[leader - 1]?.log.last_index;
   const before = await lastIndex();
-  const form = cluster.getByRole("form", { name: "Ask the cluster" });
-  await form.getByLabel("Operation").selectOption("get");
-  const reads = form.getByRole("combobox", { name: "read" });
   for (const way of ["read index", "read index, at any replica"]) {
-    await reads.selectOption({ label: way });
-    expect(await send(cluster, "get", { key: "colour" })).toBe("get colour → blue");
+    await setRequestOption(cluster, "Read", way);
+    expect(await send(cluster, "get", { key: "colour" })).toBe("Answer: colour = blue");
     expect(await lastIndex(), way).toBe(before);
   }
-  await reads.selectOption({ label: "through the log" });
-  expect(await send(cluster, "get", { key: "colour" })).toBe("get colour → blue");
+  await setRequestOption(cluster, "Read", "through the log");
+  expect(await send(cluster, "get", { key: "colour" })).toBe("Answer: colour = blue");
   expect(await lastIndex()).toBe((before ?? 0) + 1);
 });
 

@@ -131,7 +131,7 @@ test("a client disconnects and reconnects, and asks whom one wants it to ask", a
   const cluster = await openPage(page);
   await speedUp(cluster);
   const leader = await leaderOf(cluster);
-  expect(await send(cluster, "put", { key: "x", value: "1" })).toContain("saved");
+  expect(await send(cluster, "put", { key: "x", value: "1" })).toContain("Saved");
   await expect.poll(async () => (await view(cluster)).clients[0]?.believed_leader).toBe(leader);
   await showTab(cluster, "Table");
   const me = cluster.locator("raft-table").getByRole("button", { name: "Client you: actions" });

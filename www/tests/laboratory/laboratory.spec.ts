@@ -5,7 +5,16 @@
 import type { Locator } from "@playwright/test";
 import type { Action } from "../../pkg/raftarium.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { call, clickOnStage, expect, goTo, openPage, test, view } from "../cluster.js";
+import {
+  call,
+  clickOnStage,
+  expect,
+  goTo,
+  openPage,
+  setRequestOption,
+  test,
+  view,
+} from "../cluster.js";
 import { openMenu, showTab, use } from "../menus.mjs";
 
 const special = (cluster: Locator) => cluster.locator("raft-situation");
@@ -116,8 +125,8 @@ test("the network is split by clicks alone, and a certain replica is asked", asy
   await clickOnStage(cluster, 3);
   await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
   await page.keyboard.press("Escape");
-  await cluster.getByLabel("Which replica gets the request").selectOption("R2");
-  await cluster.getByRole("button", { name: "Send", exact: true }).click();
+  await setRequestOption(cluster, "Send to", "R2");
+  await cluster.getByRole("button", { name: "Put", exact: true }).click();
   await expect
     .poll(async () => (await view(cluster)).clients.find(({ id }) => id === 1)?.believed_leader)
     .toBe(2);
@@ -128,9 +137,9 @@ test("what was asked is forgotten at a moment before it, and what happened last 
 }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 2_000_000);
-  await cluster.getByRole("button", { name: "Send", exact: true }).click();
+  await cluster.getByRole("button", { name: "Put", exact: true }).click();
   const said = cluster.locator("raft-client-form output");
-  await expect(said).toContainText("put x = 1");
+  await expect(said).toContainText("Saving x = 1");
   await goTo(cluster, 1_000_000);
   await expect(said).toHaveText("");
   await goTo(cluster, 5_000_000);

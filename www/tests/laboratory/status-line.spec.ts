@@ -71,7 +71,7 @@ test("the message about a stale read leaves the form free, and goes when its mom
   const banner = cluster.locator(".banner");
   await speedUp(cluster);
   await expect(banner).toContainText(/entry \d+\. Bug on purpose/);
-  await cluster.getByRole("button", { name: "Send", exact: true }).click({ trial: true });
+  await cluster.getByRole("button", { name: "Put", exact: true }).click({ trial: true });
   await goTo(cluster, 900_000);
   await expect(banner).toBeHidden();
   await call(cluster, (element) => element.play());

@@ -49,16 +49,16 @@ test("elects a leader on screen, on its own", async ({ page }) => {
 test("puts, gets, compares and deletes by typing; every store has it", async ({ page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster);
-  expect(await send(cluster, "put", { key: "colour", value: "blue" })).toContain("saved");
+  expect(await send(cluster, "put", { key: "colour", value: "blue" })).toContain("Saved");
   await expect
     .poll(() => storesOf(cluster))
     .toEqual(Array.from({ length: 5 }, () => ({ colour: "blue" })));
-  expect(await send(cluster, "get", { key: "colour" })).toBe("get colour → blue");
+  expect(await send(cluster, "get", { key: "colour" })).toBe("Answer: colour = blue");
   const swap = { key: "colour", expects: "red", value: "green" };
   expect(await send(cluster, "compare and set", swap)).toContain("not set: it holds blue");
   expect(await send(cluster, "compare and set", { ...swap, expects: "blue" })).toMatch(/→ set$/);
   expect(await send(cluster, "delete", { key: "colour" })).toContain("deleted");
-  expect(await send(cluster, "get", { key: "colour" })).toContain("(absent)");
+  expect(await send(cluster, "get", { key: "colour" })).toBe("colour has no value");
   await expect.poll(() => storesOf(cluster)).toEqual(Array.from({ length: 5 }, () => ({})));
 });
 
@@ -77,7 +77,7 @@ test("the leader crashes by a click, and another is elected", async ({ page }) =
   const second = await leaderOf(cluster);
   const now = (await view(cluster)).replicas[second - 1];
   expect(now?.term).toBeGreaterThan(term);
-  expect(await send(cluster, "put", { key: "after", value: "crash" })).toContain("saved");
+  expect(await send(cluster, "put", { key: "after", value: "crash" })).toContain("Saved");
 
   await clickOnStage(cluster, first);
   await choose(cluster, "Restart");
@@ -98,7 +98,7 @@ test("a partition leaves the old leader alone; healed, it steps down", async ({ 
 
   await expect.poll(async () => leadersIn(await view(cluster)).length).toBe(2);
   expect((await view(cluster)).leader).not.toBe(old);
-  expect(await send(cluster, "put", { key: "side", value: "majority" })).toContain("saved");
+  expect(await send(cluster, "put", { key: "side", value: "majority" })).toContain("Saved");
   expect((await storesOf(cluster))[old - 1]).toEqual({});
 
   await cluster.getByRole("button", { name: "Heal all links" }).click();

@@ -231,7 +231,7 @@ test("forms work where the sandbox does not allow forms", async ({ page }) => {
   await field.press("Enter");
   await expect.poll(() => call(cluster, ({ seed }) => seed)).toBe(4711);
   await page.getByRole("link", { name: "Laboratory" }).click();
-  await press(cluster, "Send");
+  await press(cluster, "Put");
   const requests = () =>
     call(cluster, ({ simulation }) => simulation?.recording().interventions?.length);
   await expect.poll(requests).toBe(1);

@@ -1,0 +1,170 @@
+import { css } from "lit";
+
+export const formStyle = css`
+  :host {
+    container-type: inline-size;
+  }
+  [role="form"] {
+    display: flex;
+    align-items: center;
+    gap: 0.5rem;
+    height: var(--_target);
+  }
+  .you {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 0.25rem;
+    padding-inline: 0.25rem;
+  }
+  .you svg {
+    width: 1.75rem;
+    height: 1.75rem;
+    fill: currentColor;
+  }
+  [role="form"] > input {
+    width: 3.5rem;
+    min-width: min(2.75rem, 13cqi);
+    max-width: min(9rem, 15cqi);
+    text-align: center;
+  }
+  @supports (field-sizing: content) {
+    [role="form"] > input {
+      width: auto;
+      field-sizing: content;
+    }
+  }
+  .verb {
+    flex: none;
+    max-width: min(9rem, 20cqi);
+    padding-inline: 0.875rem;
+    font-weight: 650;
+  }
+  .verb span,
+  .entry > span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .verb span {
+    white-space: nowrap;
+  }
+  [role="form"] > .opener {
+    position: relative;
+    flex: none;
+    margin-inline: -0.25rem;
+    padding: 0;
+    border-color: transparent;
+    background: none;
+    color: var(--_muted);
+  }
+  /* An option that is hidden in the closed menu still affects the requests. */
+  [data-adjusted] > .opener {
+    background: var(--_tint);
+    color: var(--_accent);
+  }
+  .opener > span {
+    position: absolute;
+    width: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
+  .menu label {
+    display: grid;
+    grid-template-columns: 5rem minmax(0, 1fr);
+    padding: 0.25rem 0.5rem;
+    color: var(--_muted);
+  }
+  .menu :is(input, select) {
+    color: var(--_ink);
+  }
+  output,
+  .hint,
+  .brief {
+    flex: 1 1 0;
+    min-width: 0;
+    /* Two lines may reach into the gaps around the row, so that the stage never moves. */
+    max-height: calc(var(--_target) + 0.5rem);
+    color: var(--_muted);
+    line-height: 1.2;
+  }
+  output {
+    padding-block: 1px;
+    overflow: auto;
+    scrollbar-width: thin;
+    unicode-bidi: isolate;
+  }
+  output b {
+    display: inline-block;
+  }
+  em,
+  [data-state="answered"] {
+    color: var(--_ink);
+    font-style: normal;
+  }
+  small {
+    display: block;
+    font-size: 0.75rem;
+  }
+  [data-state="failed"] {
+    color: var(--_danger);
+  }
+  [data-state="none"] {
+    flex: none;
+  }
+  .brief,
+  .in-full {
+    display: none;
+  }
+  /* A narrow row shows a few words. Screen readers and the menu get the complete sentences. */
+  @container (max-width: 41rem) {
+    .brief,
+    .in-full {
+      display: block;
+    }
+    .in-full p {
+      padding: 0.25rem 0.5rem;
+    }
+    .brief {
+      overflow: hidden;
+    }
+    .brief b {
+      display: inline-block;
+    }
+    .brief + output {
+      position: absolute;
+      width: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+  @container (max-width: 33rem) {
+    [role="form"] {
+      gap: 0.25rem;
+    }
+    .you,
+    .hint {
+      display: none;
+    }
+    .verb {
+      padding-inline: min(0.5rem, 2cqi);
+    }
+    output,
+    .brief {
+      font-size: 0.75rem;
+    }
+  }
+  /* With enlarged text on a phone, the controls fill the row, and the answer goes below them. */
+  @container (max-width: 19rem) {
+    [role="form"] {
+      flex-wrap: wrap;
+      height: auto;
+    }
+    .verb {
+      max-width: 40cqi;
+    }
+    output:not([data-state="none"]),
+    .brief {
+      flex-basis: 100%;
+    }
+  }
+`;

@@ -1,0 +1,67 @@
+/** The client's form: one row, which says why a request waits. */
+import type { ClientView, View } from "../../pkg/raftarium.js";
+import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { obstacleOf } from "../../src/text/waiting.js";
+import { call, expect, leaderOf, openElected, speedUp, test } from "../cluster.js";
+
+test("a waiting request is given the reason that holds it up", () => {
+  const voters = [1, 2, 3];
+  const client = { away: false, current: { asked: 1 } } as ClientView;
+  const cluster = (leader: number | undefined, down: number[], more: Partial<View> = {}) => {
+    const replicas = voters.map((id) => ({
+      id,
+      status: down.includes(id) ? "crashed" : "running",
+      role: id === leader ? "leader" : "follower",
+      membership: { voters, outgoing: [] as number[] },
+    }));
+    return { leader, replicas, cuts: [], clogs: [], ...more } as View;
+  };
+  const toR1 = [2, 3].map((from) => ({ from, to: 1 }));
+  expect(obstacleOf(cluster(1, [3]), client, true)).toBeUndefined();
+  expect(obstacleOf(cluster(1, [3]), client, false)).toBe("paused");
+  expect(obstacleOf(cluster(1, [2, 3]), client, false)).toBe("no_majority");
+  expect(obstacleOf(cluster(1, [3], { cuts: toR1 }), client, true)).toBe("no_majority");
+  expect(obstacleOf(cluster(undefined, [1]), client, true)).toBe("no_leader");
+  expect(obstacleOf(cluster(2, [1]), client, true)).toBe("asked_is_down");
+  expect(obstacleOf(cluster(1, [], { clogs: toR1 }), client, true)).toBe("asked_is_cut_off");
+  expect(obstacleOf(cluster(1, []), { ...client, away: true }, true)).toBe("away");
+});
+
+test("three requests without a majority are shown as waiting, in one row", async ({ page }) => {
+  const cluster = await openElected(page);
+  const leader = await leaderOf(cluster);
+  const followers = [1, 2, 3, 4, 5].filter((id) => id !== leader).slice(0, 3);
+  const applyToFollowers = (verb: "crash" | "restart") =>
+    cluster.evaluate(
+      (element: RaftCluster, actions) => actions.map((action) => element.apply(action)),
+      followers.map((replica) =>
+        verb === "crash" ? { crash: { replica } } : { restart: { replica } },
+      ),
+    );
+  await applyToFollowers("crash");
+  const form = cluster.getByRole("form", { name: "Ask the cluster" });
+  const put = form.getByRole("button", { name: "Put" });
+  for (const value of ["1", "2", "3"]) {
+    await form.getByLabel("value", { exact: true }).fill(value);
+    await put.click();
+  }
+  const output = form.locator("output");
+  await expect(output).toHaveText(
+    "Saving x = 1 … No majority can answer. 2 more wait: you send one request at a time.",
+  );
+
+  await page.setViewportSize({ width: 360, height: 700 });
+  const brief = form.getByText("3 waiting: no majority");
+  await brief.scrollIntoViewIfNeeded();
+  await expect(brief).toBeInViewport({ ratio: 0.99 });
+  expect((await form.boundingBox())?.height).toBe((await put.boundingBox())?.height);
+  expect(await form.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
+
+  await applyToFollowers("restart");
+  await expect(output).toContainText("Time is paused: press Play.");
+  await speedUp(cluster);
+  await call(cluster, (element) => element.play());
+  await expect(output).toHaveText("Saved x = 3");
+  await form.getByRole("button", { name: "Get x" }).click();
+  await expect(output).toHaveText("Answer: x = 3");
+});
