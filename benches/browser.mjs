@@ -64,11 +64,11 @@ function findChromium() {
   throw new Error("Chromium was not found: install it, or set RAFTARIUM_CHROMIUM to its path");
 }
 
-/** Starts the browser. */
-export function launch() {
+/** Starts the browser, with any further command-line flags. */
+export function launch(flags = []) {
   return chromium.launch({
     executablePath: findChromium(),
-    args: ["--disable-background-networking", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])],
+    args: ["--disable-background-networking", ...flags, ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])],
   });
 }
 
