@@ -35,6 +35,7 @@ import { isExercise } from "../exercise/exercise.js";
 import { GuidedController } from "../guide/controller.js";
 import { anyDocument } from "../ui/any-document.js";
 import { submitByScript } from "../ui/forms.js";
+import { keepArrowKeys } from "../ui/keys.js";
 import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
 import { PageScheme } from "../ui/page-scheme.js";
 import { ownSize, palette, reset, shared } from "../ui/shared.css.js";
@@ -46,6 +47,7 @@ import { define, FIRST_PARTS, LazyParts } from "./lazy-parts.js";
 import { controlsIn, layoutIn, partsIn } from "./options.js";
 import { layout } from "./raft-cluster.css.js";
 import { VERSION } from "./version.js";
+import { Visibility } from "./visibility.js";
 
 /**
  * The state fields that the element's layout depends on. A change to any of them renders the
@@ -101,16 +103,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** True if the element has children that replace it in print. */
   declare private replaced: boolean;
 
-  #inSight = false;
   readonly #given = new GivenSource(this.controller);
   readonly #lazy = new LazyParts(this.controller);
-  readonly #sight = new IntersectionObserver((entries) => {
-    this.#inSight = entries.at(-1)?.isIntersecting ?? false;
-    this.#look();
-  });
-  readonly #look = () => {
-    this.controller.session.see(this.#inSight && document.visibilityState === "visible");
-  };
   readonly #internals = this.attachInternals();
   readonly #scheme = new PageScheme(this, (scheme) => {
     const { states } = this.#internals;
@@ -140,14 +134,8 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.parts = null;
     this.replaced = false;
     submitByScript(this);
-    // Books and slide decks turn the page on an arrow key, and cannot see that a field in the
-    // shadow DOM has the focus.
-    this.addEventListener("keydown", (event) => {
-      const isInField = (event.composedPath()[0] as Element).matches("input, select, textarea");
-      if (/^Arrow/.test((event as KeyboardEvent).key) && (event.defaultPrevented || isInField)) {
-        event.stopPropagation();
-      }
-    });
+    this.addEventListener("keydown", keepArrowKeys);
+    this.addController(new Visibility(this, (isVisible) => this.controller.session.see(isVisible)));
     this.controller.observe({
       stateChanged: (before, after) => {
         if (DRAWS.some((name) => before[name] !== after[name])) {
@@ -406,16 +394,12 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    this.#sight.observe(this);
-    document.addEventListener("visibilitychange", this.#look);
     this.#scheme.follow();
     this.controller.session.attach();
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.#sight.disconnect();
-    document.removeEventListener("visibilitychange", this.#look);
     this.#scheme.leave();
     this.controller.session.detach();
   }

@@ -32,3 +32,14 @@ export function switchFocus(root: ShadowRoot): void {
   const panels = root.querySelector<HTMLElement>("raft-side-panel");
   (root.activeElement === panels ? root.querySelector<HTMLElement>("raft-stage") : panels)?.focus();
 }
+
+/**
+ * Keeps an arrow key from the host page if the element has used it. Books and slide decks turn the
+ * page on these keys, and cannot see that a field in the shadow DOM has the focus.
+ */
+export function keepArrowKeys(event: Event): void {
+  const isInField = (event.composedPath()[0] as Element).matches("input, select, textarea");
+  if (/^Arrow/.test((event as KeyboardEvent).key) && (event.defaultPrevented || isInField)) {
+    event.stopPropagation();
+  }
+}
