@@ -3,6 +3,7 @@
  * shipped lesson, or a lesson that the host has written.
  */
 import words from "../../../src/text/en/status.json" with { type: "json" };
+import type { Written } from "../core/time/sharing.js";
 import type { WorldSource } from "../core/world/running-world.js";
 import { isExercise } from "../exercise/exercise.js";
 import type { GuidedController } from "../guide/controller.js";
@@ -21,6 +22,11 @@ export class GivenSource {
   readonly #controller: GuidedController;
   /** The last source that the host gave, and the source that the controller got for it. */
   #last: { given: WorldSource | null | undefined; used?: WorldSource } = { given: undefined };
+  /**
+   * True until the element first enters a page. Frameworks turn a tag's attributes into properties,
+   * so everything that is set until then counts as written in the tag.
+   */
+  #isInTag = true;
 
   constructor(controller: GuidedController) {
     this.#controller = controller;
@@ -51,6 +57,26 @@ export class GivenSource {
     } else {
       controller.source = given === null || given === undefined ? given : this.convert(given);
     }
+  }
+
+  /** Opens a link, which may be a full URL or only its fragment. */
+  setLink(link: string | null | undefined): void {
+    if (link !== null && link !== undefined && link !== "") {
+      const fragment = link.slice(Math.max(0, link.indexOf("#"))).replace(/^#?/, "#");
+      this.set(fragment);
+      this.note({ link: fragment });
+    }
+  }
+
+  /** Records something that the host has set, if it is part of the tag. */
+  note(written: Written): void {
+    if (this.#isInTag) {
+      Object.assign(this.#controller.sharing.written, written);
+    }
+  }
+
+  endTag(): void {
+    this.#isInTag = false;
   }
 
   /**

@@ -167,10 +167,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set link(link: string | null | undefined) {
-    if (link !== null && link !== undefined && link !== "") {
-      // Accept a full URL as well as a fragment.
-      this.#given.set(link.slice(Math.max(0, link.indexOf("#"))).replace(/^#?/, "#"));
-    }
+    this.#given.setLink(link);
   }
 
   /** The seed in use. Setting it restarts the cluster. */
@@ -189,6 +186,7 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   set speed(speed: number) {
     this.controller.speed = speed;
+    this.#given.note({ speed: speed > 0 });
   }
 
   get playing(): boolean {
@@ -204,7 +202,9 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set paused(paused: boolean) {
-    this.playing = !paused;
+    // React passes the empty value of `paused=""` to the property.
+    this.playing = !paused && (paused as unknown) !== "";
+    this.#given.note({ paused: this.paused });
   }
 
   /**
@@ -394,6 +394,8 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    this.#given.note({ layout: layoutIn(this.layout) !== undefined });
+    this.#given.endTag();
     this.#scheme.follow();
     this.controller.session.attach();
   }

@@ -26,11 +26,21 @@ import { download, saveRecording } from "./save.js";
 
 const SORT_NAMES = Object.keys(SORTS) as Sort[];
 
+/** A link, and the settings that the host wrote beside it. The link does not change those. */
+export interface Written {
+  link?: WorldSource;
+  paused?: boolean;
+  speed?: boolean;
+  layout?: boolean;
+}
+
 export class Sharing {
   /**
    * The URL of the page that shared links point to, or `undefined` if this element offers no links.
    */
   base: string | undefined;
+  /** The contents of the element's tag, until the first world has opened. */
+  written: Written = {};
   readonly #controller: Controller;
 
   constructor(controller: Controller) {
@@ -49,6 +59,8 @@ export class Sharing {
   /** If the source is a link, applies its display settings and returns true. */
   showAsLinked(source: WorldSource): boolean {
     const shared = sharedIn(source);
+    const written = this.#writtenBeside(source);
+    this.written = {};
     if (!shared) {
       return false;
     }
@@ -56,21 +68,21 @@ export class Sharing {
     const view = shared.view ?? {};
     // Restarting should run the scenario without the link's actions.
     controller.set({ source: shared.shipped ?? shared.recording.scenario });
-    if (typeof view.speed_ppm === "number") {
+    if (typeof view.speed_ppm === "number" && !written.speed) {
       controller.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
     }
     // If the link has no display settings, the host decides whether the world plays.
     const { isHeavy } = controller.time;
-    controller.playing = (shared.view ? !view.paused : controller.playing) && !isHeavy;
+    controller.playing =
+      (shared.view && !written.paused ? !view.paused : controller.playing) && !isHeavy;
     if (isHeavy) {
       controller.say(words.long_run);
     }
     controller.set({
       tab: TABS.find((it) => it === tabIn(view) && controller.offers(it)) ?? controller.state.tab,
-      sight: SIGHTS.find((it) => it === view.sight && controller.offers(it)) ?? "ring",
+      ...this.#stageIn(view, written),
       span: view.span ?? undefined,
       inspected: subjectIn(view),
-      logs: logsIn(view),
       eventFilter: filterIn(view),
     });
     controller.time.compareWith(view.compared ?? undefined);
@@ -145,6 +157,16 @@ export class Sharing {
     if (recording) {
       this.#controller.say(saveRecording(recording));
     }
+  }
+
+  #writtenBeside(source: WorldSource): Written {
+    return this.written.link === source ? this.written : {};
+  }
+
+  #stageIn(view: SharedView, written: Written): Pick<State, "sight" | "logs"> {
+    const controller = this.#controller;
+    const linked = SIGHTS.find((it) => it === view.sight && controller.offers(it)) ?? "ring";
+    return { sight: written.layout ? controller.state.sight : linked, logs: logsIn(view) };
   }
 }
 
