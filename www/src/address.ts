@@ -25,6 +25,7 @@ const KEPT = [
   "branches",
   "speed",
   "playing",
+  "panel",
   "tab",
   "inspected",
   "span",

@@ -23,10 +23,17 @@ export function call<T>(
  * Opens the laboratory, and waits until the world runs. Any address except the bare one leads to
  * the laboratory.
  */
-export async function openPage(page: Page, query = "#laboratory"): Promise<Locator> {
+export async function openAsVisitor(page: Page, query = "#laboratory"): Promise<Locator> {
   await page.goto(`./${query}`);
   const cluster = page.locator("raft-cluster");
   await ready(cluster);
+  return cluster;
+}
+
+/** Opens the laboratory with its side panel, in which most tests read their results. */
+export async function openPage(page: Page, query?: string): Promise<Locator> {
+  const cluster = await openAsVisitor(page, query);
+  await call(cluster, ({ controller }) => controller.showPanel("docked"));
   return cluster;
 }
 

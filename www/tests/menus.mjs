@@ -20,6 +20,8 @@ export const MENUS = {
   ],
   Share: ["Copy link", "Save the run as a file", "Export", "Embed", "Make an exercise"],
   Tools: [
+    "Split the network",
+    "Heal all links",
     "Break it from here",
     "Can this happen?",
     "Since when?",
@@ -31,7 +33,7 @@ export const MENUS = {
     "Explain the latest event",
     "Help",
   ],
-  "Go to": [
+  "Time:": [
     ...["election", "commit", "fault", "broken property", "message"].flatMap((mark) => [
       `To the previous ${mark}`,
       `To the next ${mark}`,
@@ -41,8 +43,11 @@ export const MENUS = {
     "Zoom out",
     "The whole run",
   ],
-  "Stories:": ["Start again", "Open file", "New seed"],
+  "Scenario:": ["Start again", "Open file", "New seed"],
 };
+
+/** The menu “…”, which holds the lines of the menus for whose buttons there is no room. */
+export const MORE = "More controls";
 
 /**
  * Returns the button that opens a menu.
@@ -52,20 +57,19 @@ export const MENUS = {
  */
 export function opener(within, menu) {
   // Finding it by role would compute the name of every button in the page, at each use.
-  const named = menu === "Stories:" ? `[aria-label^="${menu}"]` : `:not([aria-label])`;
-  return within.locator(`button.opener${named}`, menu === "Stories:" ? {} : { hasText: menu });
+  return within.locator(`button.opener[aria-label^="${menu}"]`);
 }
 
 /**
- * Opens a menu unless it is open, and returns its list.
+ * Opens a menu unless it is open, and returns its list. That is the list of “…” if the menu has no button.
  *
  * @param {Scope} within
  * @param {string} menu a key of `MENUS`
  */
 export async function openMenu(within, menu) {
-  const button = opener(within, menu);
+  await opener(within, MORE).or(opener(within, "Share")).waitFor();
+  const button = opener(within, (await opener(within, menu).isVisible()) ? menu : MORE);
   const list = button.locator(":scope + [popover]");
-  await button.waitFor();
   if (!(await list.isVisible())) {
     await button.click();
   }
@@ -87,7 +91,7 @@ export async function use(within, name) {
   await list.getByRole("button", { name, exact: true }).click();
   // The dialogs of “Share” are inside its list.
   if (menu !== "Share" && (await list.isVisible())) {
-    await opener(within, menu).click();
+    await list.press("Escape");
   }
 }
 
@@ -101,9 +105,25 @@ const OPENED_BY = { Search: "Can this happen?", Rules: "Properties" };
  * @param {string} name the name of the tab
  */
 export async function showTab(within, name) {
-  await opener(within, "Tools").waitFor();
+  await openPanel(within);
   const tab = within.getByRole("tab", { name, exact: true });
   await ((await tab.count()) > 0 ? tab.click() : use(within, OPENED_BY[name] ?? name));
+}
+
+/**
+ * Opens the side panel unless it is open.
+ *
+ * @param {Scope} within
+ */
+export async function openPanel(within) {
+  await opener(within, MORE).or(opener(within, "Share")).waitFor();
+  if ((await within.locator("[data-panel=closed]").count()) > 0) {
+    const explain = within.locator("button.explain");
+    const button = (await explain.isVisible())
+      ? explain
+      : (await openMenu(within, MORE)).getByRole("button", { name: "Story", exact: true });
+    await button.click();
+  }
 }
 
 /**
@@ -127,6 +147,8 @@ export async function allowLongSearches(within) {
  * @param {string} name its name in links, such as `figure-8`
  */
 export async function openStory(within, name) {
-  const list = await openMenu(within, "Stories:");
+  const list = await openMenu(within, "Scenario:");
+  // On a phone, the list of stories opens from a line of “…”.
+  await openMenu(within, "Scenario:");
   await list.locator(`button[value="${name}"]`).click();
 }

@@ -5,6 +5,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
+import type { Controller } from "../core/controller.js";
 import { flawStory, flawsText } from "../text/flaws.js";
 import { replicaName, replicaNames } from "../text/names.js";
 import { say } from "../text/say.js";
@@ -12,16 +13,17 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
 export class RaftFlaw extends Part {
-  static override properties = { explains: { attribute: false } };
+  static override properties = { explains: { attribute: false }, flawsOnly: { attribute: false } };
   static override readonly draws = ["frame"] as const;
   /** True to include the flaw's explanation here, because no other part shows it. */
   declare explains: boolean;
+  /** True if the line below the stage reports stranded followers, which does not move the stage. */
+  declare flawsOnly: boolean;
 
   static override styles = [
     shared,
     css`
       p {
-        margin-block-end: 0.375rem;
         padding: 0.25rem 0.625rem;
         border: 2px dashed var(--_danger);
         border-radius: 6px;
@@ -39,8 +41,8 @@ export class RaftFlaw extends Part {
   override render() {
     const view = this.controller.state.frame?.view;
     // There is room for only one warning. Prefer the broken rule, since it explains more.
-    const note = view && (this.#flaws(view) ?? this.#stranded());
-    // On a phone the stage makes room for the strip.
+    const note =
+      view && (this.#flaws(view) ?? (this.flawsOnly ? undefined : strandedNote(this.controller)));
     this.toggleAttribute("shown", note !== undefined);
     return note ?? nothing;
   }
@@ -58,22 +60,22 @@ export class RaftFlaw extends Part {
       ${idle === undefined ? nothing : html`<br />${say(words.no_difference, { reason: idle })}`}
     </p>`;
   }
+}
 
-  /**
-   * Renders a warning that names the followers whose logs the leader will not repair. The panel
-   * “Why?” has the details.
-   */
-  #stranded() {
-    const all = this.controller.state.run?.look((world) => world.strandedFollowers()) ?? [];
-    const [first] = all;
-    if (!first) {
-      return undefined;
-    }
-    const count = all.length;
-    const replicas = replicaNames(all.map(({ replica }) => replica));
-    return html`<p role="note">
+/**
+ * Renders a warning that names the followers whose logs the leader will not repair. The panel
+ * “Why?” has the details.
+ */
+export function strandedNote(controller: Controller) {
+  const all = controller.state.run?.look((world) => world.strandedFollowers()) ?? [];
+  const [first] = all;
+  if (!first) {
+    return undefined;
+  }
+  const count = all.length;
+  const replicas = replicaNames(all.map(({ replica }) => replica));
+  return html`<p role="note">
       <strong>${say(words.stranded, { count, replicas })}</strong>
       ${say(words.stranded_why, { count, leader: replicaName(first.leader), term: first.term })}
     </p>`;
-  }
 }

@@ -1,20 +1,77 @@
-/** A line above the stage that summarises the cluster's current situation. */
-import { html, nothing } from "lit";
-import { situationOf } from "../text/situation.js";
+/** The sentence above the stage, which says who leads and what the cluster waits for. */
+import { css, html, nothing } from "lit";
+import words from "../../../src/text/en/situation.json" with { type: "json" };
+import type { View } from "../../pkg/raftarium.js";
+import { replicaName, replicaNames } from "../text/names.js";
+import { say, shown } from "../text/say.js";
+import { situationOf, waitOf } from "../text/situation.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { COLUMN, WINDOW } from "../ui/widths.css.js";
+
+/** Above this speed, entries commit before a sentence about them can be read. */
+const READABLE_SPEED_MAX = 1 / 5;
 
 export class RaftSituation extends Part {
   static override readonly draws = ["frame"] as const;
 
-  static override styles = shared;
+  static override styles = [
+    shared,
+    css`
+      :host {
+        font-size: 0.875rem;
+        line-height: 1.0625rem;
+        scrollbar-width: thin;
+      }
+      b + b {
+        white-space: nowrap;
+      }
+      @container ${COLUMN} {
+        :host {
+          font-size: clamp(0.8125rem, 1.9cqi, 0.9375rem);
+        }
+      }
+      @container ${WINDOW} {
+        :host {
+          font-size: clamp(0.875rem, 1.35cqi, 1.125rem);
+          line-height: 1.3;
+        }
+      }
+    `,
+  ];
 
   override render() {
-    const { frame } = this.controller.state;
-    if (!frame) {
+    const view = this.controller.state.frame?.view;
+    if (!view) {
       return nothing;
     }
-    const { first, more } = situationOf(frame.view);
-    return html`<p><b>${first}</b> ${more}</p>`;
+    const { first, more } = situationOf(view);
+    const waiting = more ? undefined : this.#waiting(view);
+    return html`<p>${waiting ?? html`<b>${first}</b> ${more || crashedText(view)}`}</p>`;
   }
+
+  #waiting({ replicas, flaws }: View) {
+    const { run, playing, speed } = this.controller.state;
+    const leader = replicas.find(({ role, status }) => role === "leader" && status === "running");
+    // With a broken rule, the leader may not count as Raft does.
+    if (!leader || flaws.length > 0 || (playing && speed > READABLE_SPEED_MAX)) {
+      return undefined;
+    }
+    const wait = run?.look((world) => waitOf(world, leader));
+    if (!wait) {
+      return undefined;
+    }
+    const leading = html`<b>${say(words.leading, { leader: replicaName(leader.id), term: leader.term })}</b>`;
+    const entry = html`<b>${wait.entry}</b>`;
+    return wait.missing === 1
+      ? shown(words.needs_one_yes, { leading, entry })
+      : shown(words.needs_yeses, { leading, entry, missing: wait.missing });
+  }
+}
+
+function crashedText({ replicas }: View): string {
+  const ids = replicas.filter(({ status }) => status === "crashed").map(({ id }) => id);
+  return ids.length > 0
+    ? say(words.have_crashed, { count: ids.length, replicas: replicaNames(ids) })
+    : "";
 }

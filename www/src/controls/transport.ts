@@ -1,125 +1,91 @@
-/** The playback controls: play, pause, step, speed, and the virtual time. */
+/** The playback controls: play, pause, step, and the virtual time. */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { COMMANDS, type Command } from "../core/commands.js";
-import { STOPS, stopOf } from "../core/speed.js";
-import { seconds, speedText } from "../text/names.js";
-import { say } from "../text/say.js";
+import { seconds } from "../text/names.js";
 import { commandButton } from "../ui/command-button.js";
-import { helpIcon, pauseIcon, playIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
+import { pauseIcon, playIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { PHONE, WINDOW } from "../ui/widths.css.js";
 
 export class RaftTransport extends Part {
-  static override properties = {
-    level: { attribute: false },
-    help: { attribute: false },
-    share: { attribute: false },
-  };
-  static override readonly draws = ["frame", "playing", "slipping", "speed"] as const;
-  /** The set of controls to show. */
-  declare level: "play" | "steps" | "all" | undefined;
-  /** True to show the help button here, because no other part has one. */
-  declare help: boolean | undefined;
-  /** True to show the menu “Share” here, because no other part has it. */
-  declare share: boolean | undefined;
+  static override properties = { steps: { attribute: false }, timed: { attribute: false } };
+  static override readonly draws = ["frame", "playing"] as const;
+  /** True to offer single steps. */
+  declare steps: boolean | undefined;
+  /** True if there is room for the time beside the timeline. */
+  declare timed: boolean | undefined;
 
   static override styles = [
     shared,
     css`
+      /* The middle column is left to the timeline. */
       :host {
-        display: flex;
-        flex-wrap: wrap;
+        display: grid;
+        grid-template-columns: subgrid;
         align-items: center;
-        gap: 0.375rem 0.625rem;
       }
       .buttons {
         display: flex;
-        gap: 0.25rem;
+        gap: 6px;
       }
-      /* This group gets its own box only in layouts that separate it from the buttons. */
-      .pace {
-        display: contents;
-        flex-wrap: wrap;
-        align-items: center;
-        gap: inherit;
+      button {
+        --_target: max(2.25rem, var(--_button));
+        padding: 0;
+        border-radius: 8px;
       }
       .play {
-        min-width: 5.75rem;
+        min-width: 6rem;
       }
-      .speed {
-        flex: 1 1 13rem;
-        max-width: 20rem;
-        white-space: nowrap;
-      }
-      .speed input {
-        flex: 1;
-        width: 4rem;
-      }
-      output {
+      .pace {
+        grid-column: 3;
         font-variant-numeric: tabular-nums;
       }
-      /* Reserve room for the longest text, so that the stage above does not move. */
-      .speed output {
-        min-width: 5.25rem;
-        white-space: nowrap;
+      @container ${PHONE} {
+        button {
+          --_target: 44px;
+        }
+        .play:not(:only-child) {
+          gap: 0;
+          min-width: 60px;
+        }
+        .play:not(:only-child) .word {
+          position: absolute;
+          clip-path: inset(50%);
+        }
       }
-      .readouts {
-        margin-inline-start: auto;
-        font-variant-numeric: tabular-nums;
+      @container ${WINDOW} {
+        button {
+          --_target: 2.875rem;
+        }
+        .play {
+          min-width: 7rem;
+        }
       }
     `,
   ];
 
   override render() {
     const { controller } = this;
-    const { frame, playing, slipping, speed } = controller.state;
+    const { frame, playing } = controller.state;
     const button = (command: Command, icon: unknown) =>
       commandButton(command, controller, { icon, named: false });
     const play = commandButton(COMMANDS.play, controller, {
       icon: playing ? pauseIcon : playIcon,
       kind: "play primary",
     });
-    // The time is updated only a few times a second, like the panels, because text layout costs
-    // more than drawing the stage.
-    const readouts = html`<div class="readouts">
-      <span><span class="muted">${words.time}</span> <b>${seconds(frame?.nowUs ?? 0)}</b></span>
-    </div>`;
-    if (this.level === "play") {
+    if (!this.steps) {
+      // The time is updated only a few times a second, like the panels, because text layout costs
+      // more than drawing the stage.
       return html`<div class="buttons">${play}</div>
-        ${readouts}`;
+        <p class="pace"><span class="muted">${words.time}</span> <b>${seconds(frame?.nowUs ?? 0)}</b></p>`;
     }
     return html`
-      <div class="buttons" part="buttons" role="group" aria-label=${words.run}>
+      <div class="buttons" role="group" aria-label=${words.run}>
         ${button(COMMANDS.stepBack, stepBackIcon)} ${play} ${button(COMMANDS.step, stepIcon)}
       </div>
-      <div class="pace" part="pace">
-        <label class="speed">
-          ${words.speed}
-          <input
-            type="range"
-            min="0"
-            max=${STOPS.length - 1}
-            .value=${String(stopOf(speed))}
-            aria-valuetext=${say(words.of_real_time, { speed: speedText(speed) })}
-            @input=${this.#slide}
-          />
-          <output title=${slipping ? words.no_faster : nothing}>
-            ${slipping ? say(words.up_to, { speed: speedText(speed) }) : speedText(speed)}
-          </output>
-        </label>
-        ${readouts}
-        <raft-time-menu .controller=${controller}></raft-time-menu>
-        ${this.share ? html`<raft-share .controller=${controller}></raft-share>` : nothing}
-        ${this.help ? button(COMMANDS.help, helpIcon) : nothing}
-      </div>
+      ${this.timed ? html`<raft-time-menu class="pace" .controller=${controller}></raft-time-menu>` : nothing}
     `;
-  }
-
-  #slide(event: Event) {
-    const stop = STOPS[Number((event.target as HTMLInputElement).value)];
-    if (stop !== undefined) {
-      this.controller.speed = stop;
-    }
   }
 }

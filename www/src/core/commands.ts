@@ -12,6 +12,7 @@ import { nextSpeed } from "./speed.js";
 import type { State } from "./state.js";
 import type { Subject } from "./subject.js";
 import { ZOOM_STEP } from "./time/scale.js";
+import { stepBack } from "./time/steps.js";
 
 export interface Command {
   /**
@@ -57,7 +58,7 @@ export const COMMANDS = {
   },
   stepBack: {
     ...named(words.step_back, words.step_back_help, ","),
-    run: (controller) => controller.goTo(Math.max((controller.frame?.view.events ?? 0) - 1, 0)),
+    run: stepBack,
   },
   previousMark: {
     keys: ["["],

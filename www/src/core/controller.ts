@@ -4,11 +4,8 @@
  * does not depend on elements or on Lit.
  */
 
-import failures from "../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode } from "../../pkg/raftarium.js";
-import { Due } from "../../pkg/raftarium.js";
-import { nextEventText } from "../text/events/next-event.js";
 import { entryThatMatters } from "../wasm/committed.js";
 import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
 import { plain } from "../wasm/load.js";
@@ -30,12 +27,11 @@ import {
 import { Store } from "./store.js";
 import { type Subject, sameSubject } from "./subject.js";
 import { Sharing } from "./time/sharing.js";
+import { stepForwards } from "./time/steps.js";
 import { TimeTravel } from "./time/travel.js";
 import type { FrameLoop } from "./world/frame-loop.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
-/** After this many consecutive ticks, `stepOverTicks` assumes that no other event will occur. */
-const TICKS_MAX = 100_000;
 /** The maximum number of setting changes that can be undone. */
 const UNDOABLE_MAX = 50;
 
@@ -145,27 +141,12 @@ export abstract class Controller extends Store {
 
   /** Pauses, and runs the next event of any kind. */
   step(): void {
-    this.pause();
-    this.withWorld((run) => {
-      const text = run.enter(nextEventText);
-      this.loop?.step();
-      this.say(text);
-    });
+    stepForwards(this, { overTicks: false });
   }
 
   /** Pauses, and runs up to and including the next event that is not a clock tick. */
   stepOverTicks(): void {
-    this.pause();
-    this.withWorld((run) => {
-      for (let ticks = 0; ticks < TICKS_MAX; ticks += 1) {
-        const text = run.enter(nextEventText);
-        if (this.loop?.step() !== Due.Tick) {
-          this.say(text);
-          return;
-        }
-      }
-      this.say(failures.only_ticks_left);
-    });
+    stepForwards(this, { overTicks: true });
   }
 
   /**
@@ -370,7 +351,7 @@ export abstract class Controller extends Store {
     this.set({ colours: this.state.colours + 1 });
   }
 
-  /** Shows the subject in the inspector. */
+  /** Selects the subject for the inspector. A closed side panel stays closed. */
   inspect(subject: Subject | undefined): void {
     if (subject && this.state.tab !== "table") {
       this.set({ tab: "inspect" });
@@ -387,6 +368,7 @@ export abstract class Controller extends Store {
   askWhy(replica: number, index: number): void {
     this.inspect({ kind: "replica", id: replica });
     this.set({ wonder: { replica, index } });
+    this.showPanel();
   }
 
   /**
@@ -422,6 +404,7 @@ export abstract class Controller extends Store {
   askWhyNow(): void {
     this.inspect(undefined);
     this.set({ tab: "inspect", wonder: "moment" });
+    this.showPanel();
   }
 
   /** Selects an event of the trace, or clears the selection. */
@@ -486,7 +469,26 @@ export abstract class Controller extends Store {
     return this.instruments !== undefined || !isInstrument(name);
   }
 
+  /** Opens the side panel, unless it is open. @internal */
+  showPanel(panel: "opened" | "docked" = "opened"): void {
+    if (this.state.panel === "closed") {
+      this.set({ panel });
+    }
+  }
+
+  /** @internal */
+  closePanel(): void {
+    this.set({ panel: "closed" });
+  }
+
+  /** Opens the side panel at a tab. */
   showTab(tab: Tab): void {
+    this.selectTab(tab);
+    this.showPanel();
+  }
+
+  /** Selects a tab. A closed side panel stays closed. @internal */
+  selectTab(tab: Tab): void {
     // Close the action menu, because the user's attention has moved to the tab.
     this.set({ tab, opened: undefined });
   }

@@ -121,6 +121,8 @@ const DEEDS: Record<DeedName, Deed> = {
     return say(words.back, { time: seconds(nowUs(controller)) });
   },
   branch(controller) {
+    // The branches are listed below the side panel.
+    controller.showPanel();
     goBack(controller);
     const replica = controller.run?.look((world) => leaderIn(world) ?? running(world)[0]);
     return replica && controller.attempt({ crash: { replica: replica.id } })

@@ -30,7 +30,7 @@ const JOURNAL_MAX = 300;
  * The status messages that apply only before the first event. They are cleared once an event has
  * run.
  */
-const AT_START = [status.paused_at_start, status.paused_for_stillness];
+export const AT_START = [status.paused_at_start, status.paused_for_stillness];
 
 export class Presenter implements FrameSink {
   readonly #controller: Controller;
@@ -81,8 +81,9 @@ export class Presenter implements FrameSink {
     this.#unreported.push(...notices);
 
     const nowMs = performance.now();
-    const { status: said, playing } = controller.state;
-    const isOld = playing && said !== "" && nowMs - controller.saidMs >= SAID_MS;
+    const { status: said, stepped, playing } = controller.state;
+    // A single step is no longer “just now” once the world plays.
+    const isOld = playing && said !== "" && (stepped || nowMs - controller.saidMs >= SAID_MS);
     if (isOld || (frame.view.events > 0 && AT_START.includes(said))) {
       controller.set({ status: "" });
     }

@@ -42,6 +42,12 @@ export const TABS = [
 ] as const;
 export type Tab = (typeof TABS)[number];
 
+/**
+ * The state of the side panel. If there is no room beside the stage, a panel that the user has
+ * `opened` may lie over the logs. A panel that a host or a link has `docked` never covers anything.
+ */
+export type PanelState = "closed" | "opened" | "docked";
+
 /** The subject of a “Why?” question: a log entry, or the latest event. */
 export type Wonder = { readonly replica: number; readonly index: number } | "moment";
 
@@ -114,6 +120,7 @@ export interface State extends TimeState {
   readonly opened: Subject | undefined;
   /** The laboratory's instruments, if the element has them. */
   readonly instruments?: Instruments | undefined;
+  readonly panel: PanelState;
   readonly tab: Tab;
   readonly sight: StageMode;
   readonly helpShown: boolean;
@@ -121,6 +128,8 @@ export interface State extends TimeState {
   readonly status: string;
   /** A status that the laboratory only announces to screen readers, because its timeline shows the same. */
   readonly quietStatus?: string;
+  /** The direction of the single step that the status describes, if it describes one. */
+  readonly stepped?: "forwards" | "back" | undefined;
   /** A link that is shown for the user to copy, because the clipboard is unavailable. */
   readonly link: string | undefined;
   /** The message about a failure, until it is closed. */
@@ -174,6 +183,7 @@ export function stateAtFirst(playing: boolean, speed: number): State {
     guide: undefined,
     coursePage: undefined,
     opened: undefined,
+    panel: "closed",
     tab: "story",
     sight: "ring",
     helpShown: false,

@@ -71,9 +71,9 @@ export class Store {
   }
 
   /** Puts a sentence into the status line. */
-  say(text: string): void {
+  say(text: string, stepped?: State["stepped"]): void {
     this.saidMs = performance.now();
-    this.set({ status: text });
+    this.set({ status: text, stepped });
   }
 
   /** Reports a failure to the host, and displays it until the user closes the message. */

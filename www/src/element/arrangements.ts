@@ -1,109 +1,66 @@
 /** Lays out the parts of the element, either as the laboratory or around the guide. */
 import { html, nothing } from "lit";
+import { classMap } from "lit/directives/class-map.js";
 import { guard } from "lit/directives/guard.js";
 import language from "../../../src/text/en/language.json" with { type: "json" };
 import menus from "../../../src/text/en/menus.json" with { type: "json" };
+import panelWords from "../../../src/text/en/panels.json" with { type: "json" };
 import type { StepLayout } from "../../pkg/raftarium.js";
 import { banner } from "../controls/banner.js";
+import { statusLine } from "../controls/status-line.js";
 import type { Controller } from "../core/controller.js";
-import { isInstrument } from "../core/state.js";
+import { isInstrument, type StageMode } from "../core/state.js";
 import type { GuidedController } from "../guide/controller.js";
 import type { StageParts } from "../stage/paint/layout.js";
+import { clusterRoot } from "../ui/cluster-root.js";
+import { panelIcon } from "../ui/icons.js";
 import { scrollable } from "../ui/scrollable.js";
-import { type Controls, hasStage, layoutIn, type PartName } from "./options.js";
+import type { WidthKind } from "../ui/widths.css.js";
+import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
 
 interface Options {
   controls: Controls;
   parts: ReadonlySet<PartName>;
   /** True if the element has children that replace it in print. */
   replaced: boolean;
+  width: WidthKind;
+}
+
+/** The host's options, and their consequences. */
+interface Plan extends Options {
+  /** True if the element has a stage and all controls. */
+  full: boolean;
+  /** True if the element has the side panel with tabs, in which the tools show their results. */
+  tabbed: boolean;
+  /** True if the element has single steps and the timeline. */
+  steps: boolean;
 }
 
 /** Renders the laboratory with the controls and parts that the host has chosen. */
-export function laboratory(controller: Controller, { controls, parts, replaced }: Options) {
-  const { status, quietStatus, failure, givenUp, sight } = controller.state;
-  const sided = parts.has("story") || parts.has("narration");
+export function laboratory(controller: Controller, options: Options) {
+  const { controls, parts, replaced } = options;
   const full = controls === "all" && hasStage(parts);
+  const tabbed = controls === "all" && parts.has("story");
   const steps = controls === "steps" || controls === "all";
-  // The search shows its results in the side panel, so only an element with that panel offers it.
-  const panelled = controls === "all" && parts.has("story");
-  const search = panelled ? controller.instruments?.search : undefined;
-  const layout = sight === "ring" ? undefined : layoutIn(sight);
-  const ringed = sight === "ring" || sight === "both" || layout !== undefined;
-  // The branches come last or have their own area, so that a new branch does not move the stage.
-  const branches = html`<raft-branches hidden .controller=${controller}></raft-branches>
-    <raft-compare .controller=${controller}></raft-compare>`;
-  const form = parts.has("form")
-    ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>`
+  const plan = { ...options, full, tabbed, steps };
+  // Only an element with the button “Explain” can close its panel.
+  const panel = full && tabbed ? controller.state.panel : "docked";
+  const sided = hasPanel(parts) && hasStage(parts) && panel !== "closed";
+  // The branches come last, so that a new branch does not move the stage.
+  const branches = steps
+    ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
     : nothing;
-  const said = html`<p class="status" role="status" tabindex="-1" ?data-quiet=${status === quietStatus} ${scrollable()}>${status}</p>`;
-  const kinds = ["cluster", full ? "full" : "", sided ? "sided" : "", replaced ? "replaced" : ""];
-  return html`<div class=${kinds.filter(Boolean).join(" ")} lang=${language.code} dir="ltr">
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps, replaced })}" data-level=${controls} lang=${language.code} dir="ltr">
+    ${controls === "all" ? topRow(controller, plan) : nothing}
+    ${stage(controller, plan)}
+    ${messageRows(controller, plan)}
+    ${controls === "none" ? nothing : timeRow(controller, plan)}
     ${
-      controls === "all"
-        ? html`<raft-scenario-bar part="scenario" .controller=${controller} .whole=${full && parts.has("story")}></raft-scenario-bar>`
-        : nothing
+      hasPanel(parts)
+        ? html`<div class="sides" data-panel=${panel}>${panels(controller, plan, panel === "closed")}${branches}</div>`
+        : branches
     }
-    ${full ? tools(controller) : nothing}
-    ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
-    ${
-      full
-        ? html`<div class="line">
-            <raft-situation .controller=${controller}></raft-situation>
-            ${said}
-            <raft-partition .controller=${controller} .offers=${ringed}></raft-partition>
-          </div>`
-        : nothing
-    }
-    <div class="stage" ?data-comparing=${full && sight === "comparison"}>
-      <raft-flaw .controller=${controller} .explains=${!parts.has("story")}></raft-flaw>
-      ${
-        hasStage(parts)
-          ? html`<raft-stage
-              part="stage"
-              .controller=${controller}
-              .shown=${stable(layout ? subjectParts(layout, false) : { ring: parts.has("ring"), logs: parts.has("logs"), stores: parts.has("stores"), round: false })}
-              .bare=${full}
-              ?hidden=${full && !ringed}
-            ></raft-stage>`
-          : nothing
-      }
-      ${full && isInstrument(sight) ? html`<raft-instrument role="group" tabindex="0" aria-label=${menus.sights[sight]} .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
-      ${full && (sight === "both" || sight === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
-    </div>
-    ${full ? form : nothing}
-    ${
-      steps
-        ? html`<raft-timeline
-            part="timeline"
-            .controller=${controller}
-            .reasons=${panelled}
-          ></raft-timeline>`
-        : nothing
-    }
-    ${full ? html`<raft-now .controller=${controller}></raft-now>` : nothing}
-    ${
-      controls === "none"
-        ? nothing
-        : html`<raft-transport
-            part="transport"
-            .controller=${controller}
-            .level=${controls}
-            .help=${!panelled}
-            .share=${!full}
-          ></raft-transport>`
-    }
-    ${full ? nothing : html`${form} ${said}`}
-    ${
-      sided
-        ? html`<div class="sides">
-            ${panels(controller, controls, parts)}
-            ${steps ? branches : nothing}
-          </div>`
-        : steps
-          ? branches
-          : nothing
-    }
+    ${steps ? html`<raft-compare .controller=${controller}></raft-compare>` : nothing}
     <raft-help .controller=${controller}></raft-help>
   </div>`;
 }
@@ -141,24 +98,119 @@ export function guided(
   </div>`;
 }
 
-/** Returns the menus above the stage. */
-function tools(controller: Controller) {
-  return html`<div class="tools">
-    <raft-view-menu .controller=${controller}></raft-view-menu>
-    <raft-share .controller=${controller}></raft-share>
+/** Returns the parts that the stage draws outside the guide. */
+export function stageParts(parts: ReadonlySet<PartName>, sight: StageMode): StageParts {
+  const layout = sight === "ring" ? undefined : layoutIn(sight);
+  return layout
+    ? subjectParts(layout, false)
+    : {
+        ring: parts.has("ring"),
+        logs: parts.has("logs"),
+        stores: parts.has("stores"),
+        round: false,
+      };
+}
+
+/** Returns the sentence about the cluster, and as many menus as fit beside it. */
+function topRow(controller: Controller, plan: Plan) {
+  const { full, tabbed, width } = plan;
+  const picker = html`<raft-story-picker part="scenario" .controller=${controller} .look=${width === "column" && full ? "quiet" : "titled"}></raft-story-picker>`;
+  const sentence = full
+    ? html`<raft-situation .controller=${controller} ${scrollable()}></raft-situation>`
+    : nothing;
+  const explain = full && tabbed ? explainButton(controller, width) : nothing;
+  const rows = {
+    window: html`${picker}${sentence}
+      ${full ? html`<raft-view-menu .controller=${controller}></raft-view-menu>` : nothing}
+      <raft-tools-menu .controller=${controller} .has=${stable({ full, tabbed })}></raft-tools-menu>
+      <raft-share .controller=${controller}></raft-share>
+      ${explain}`,
+    column: html`${sentence}${picker}${explain}${moreMenu(controller, plan)}`,
+    phone: html`${full ? sentence : picker}${moreMenu(controller, plan)}`,
+  };
+  return html`<div class="top">${rows[width]}</div>`;
+}
+
+function explainButton(controller: Controller, width: WidthKind) {
+  const isOpen = controller.state.panel !== "closed";
+  const toggle = ({ target }: Event) => {
+    if (isOpen) {
+      controller.closePanel();
+    } else {
+      controller.showPanel();
+      clusterRoot(target as Node)
+        ?.querySelector("raft-side-panel")
+        ?.focus();
+    }
+  };
+  return html`<button class=${width === "window" ? "explain" : "explain quiet"} aria-expanded=${isOpen} @click=${toggle}>
+    ${width === "window" ? panelIcon : nothing}${panelWords.explain}
+  </button>`;
+}
+
+function moreMenu(controller: Controller, { full, tabbed, width }: Plan) {
+  return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .alone=${width === "phone"}></raft-more-menu>`;
+}
+
+/** Returns the picture of the cluster, or the view that the user has chosen instead. */
+function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) {
+  const { sight } = controller.state;
+  const ringed = sight === "both" || layoutIn(sight) !== undefined;
+  return html`<div class="stage" ?data-comparing=${full && sight === "comparison"}>
+      <raft-flaw .controller=${controller} .explains=${!parts.has("story")} .flawsOnly=${full}></raft-flaw>
+      ${
+        hasStage(parts)
+          ? html`<raft-stage
+              part="stage"
+              .controller=${controller}
+              .shown=${stable(stageParts(parts, sight))}
+              .buttonless=${controls === "none"}
+              .explains=${tabbed}
+              ?hidden=${full && !ringed}
+            ></raft-stage>`
+          : nothing
+      }
+      ${full && isInstrument(sight) ? html`<raft-instrument role="group" tabindex="0" aria-label=${menus.sights[sight]} .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
+      ${full && (sight === "both" || sight === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
+    </div>`;
+}
+
+/** Returns the form's row, and the line that shows the story, the status or a failure. */
+function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
+  const { failure, givenUp } = controller.state;
+  const search = tabbed ? controller.instruments?.search : undefined;
+  return html`<div class="messages">
+    <div class="requests">
+      ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>` : nothing}
+      ${full && tabbed && width === "window" ? html`<raft-how-dialog .controller=${controller}></raft-how-dialog>` : nothing}
+    </div>
+    <div class="line">
+      ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
+      ${statusLine(controller.state, controls !== "none")}
+      ${full ? html`<raft-now .controller=${controller} .tabbed=${tabbed}></raft-now>` : nothing}
+    </div>
+  </div>`;
+}
+
+/** Returns the playback buttons, the timeline and the time. */
+function timeRow(controller: Controller, plan: Plan) {
+  const { controls, steps, tabbed, width } = plan;
+  return html`<div class="time">
+    <raft-transport part="transport" .controller=${controller} .steps=${steps} .timed=${width !== "phone"}></raft-transport>
+    ${steps ? html`<raft-timeline part="timeline" .controller=${controller} .reasons=${tabbed}></raft-timeline>` : nothing}
+    ${controls === "steps" ? moreMenu(controller, plan) : nothing}
   </div>`;
 }
 
 /** Returns the story and the list of events. With all controls they are two tabs of the side panel. */
-function panels(controller: Controller, controls: Controls, parts: ReadonlySet<PartName>) {
-  const tabbed = controls === "all" && parts.has("story");
+function panels(controller: Controller, { parts, full, tabbed }: Plan, closed: boolean) {
   const narrated = parts.has("narration");
-  const folded = tabbed && controller.state.tab !== "events";
+  const folded = tabbed && (closed || controller.state.tab !== "events");
   const events = narrated
     ? html`<raft-narration part="narration" .controller=${controller} ?folded=${folded}></raft-narration>`
     : nothing;
   if (tabbed) {
-    return html`<raft-side-panel part="story" .controller=${controller} .narrated=${narrated}>${events}</raft-side-panel>`;
+    return html`<raft-side-panel part="story" .controller=${controller} .narrated=${narrated} .closable=${full}>${events}</raft-side-panel>`;
   }
   const story = parts.has("story")
     ? html`<raft-story part="story" class="panel" .controller=${controller} ${scrollable()}></raft-story>`
@@ -167,11 +219,11 @@ function panels(controller: Controller, controls: Controls, parts: ReadonlySet<P
 }
 
 /**
- * Passes `shown` to the stage only when one of its values has changed, because each new object
- * makes the stage redo its layout.
+ * Passes an object to a part only when one of its values has changed, because each new object makes
+ * the part render again.
  */
-function stable(shown: StageParts) {
-  return guard([JSON.stringify(shown)], () => shown);
+function stable(values: object) {
+  return guard([JSON.stringify(values)], () => values);
 }
 
 /** Returns the parts of a stage in a lesson's look. Only the ring leaves the choice of `logs` open. */

@@ -8,8 +8,9 @@ import { RaftExportDialog } from "../controls/export-dialog.js";
 import { RaftFlaw } from "../controls/flaw.js";
 import { RaftHelp } from "../controls/help.js";
 import { RaftHow } from "../controls/how.js";
+import { RaftHowDialog } from "../controls/how-dialog.js";
+import { RaftLinkField } from "../controls/link-field.js";
 import { RaftNarration } from "../controls/narration.js";
-import { RaftScenarioBar } from "../controls/scenario-bar.js";
 import { RaftShare } from "../controls/share.js";
 import { RaftSituation } from "../controls/situation.js";
 import { RaftSnippet } from "../controls/snippet.js";
@@ -18,10 +19,12 @@ import { RaftExerciseDialog } from "../exercise/raft-exercise-dialog.js";
 import { RaftEndings } from "../guide/endings/raft-endings.js";
 import { RaftLessons } from "../guide/pages/raft-lessons.js";
 import { RaftLessonWhy } from "../guide/panel/raft-lesson-why.js";
+import { RaftMoreMenu } from "../menus/raft-more-menu.js";
 import { RaftStories } from "../menus/raft-stories.js";
 import { RaftStoryPicker } from "../menus/raft-story-picker.js";
 import { RaftTimeMenu } from "../menus/raft-time-menu.js";
 import { RaftViewMenu } from "../menus/raft-view-menu.js";
+import { RaftToolsMenu } from "../menus/tools-menu.js";
 import { RaftInspector } from "../panels/inspector/inspector.js";
 import { RaftWhy } from "../panels/inspector/raft-why.js";
 import { RaftLegend } from "../panels/legend.js";
@@ -54,17 +57,19 @@ export const LATER = {
   "raft-flaw": RaftFlaw,
   "raft-help": RaftHelp,
   "raft-how": RaftHow,
+  "raft-how-dialog": RaftHowDialog,
   "raft-inspector": RaftInspector,
   "raft-legend": RaftLegend,
   "raft-lesson-why": RaftLessonWhy,
   "raft-lessons": RaftLessons,
+  "raft-link-field": RaftLinkField,
   "raft-membership-panel": RaftMembershipPanel,
+  "raft-more-menu": RaftMoreMenu,
   "raft-narration": RaftNarration,
   "raft-network-panel": RaftNetworkPanel,
   "raft-now": RaftNow,
   "raft-partition": RaftPartition,
   "raft-protocol-panel": RaftProtocolPanel,
-  "raft-scenario-bar": RaftScenarioBar,
   "raft-scrubber": RaftScrubber,
   "raft-share": RaftShare,
   "raft-side-panel": RaftSidePanel,
@@ -78,6 +83,7 @@ export const LATER = {
   "raft-table": RaftTable,
   "raft-time-menu": RaftTimeMenu,
   "raft-timeline": RaftTimeline,
+  "raft-tools-menu": RaftToolsMenu,
   "raft-transport": RaftTransport,
   "raft-view-menu": RaftViewMenu,
   "raft-why": RaftWhy,

@@ -46,6 +46,17 @@ export function partsIn(text: string | null | undefined, controls: Controls): Se
   return new Set(controls === "all" ? LABORATORY : STAGE);
 }
 
+/** True if the host has written a part of the side panel into `parts`, and so wants to show it. */
+export function namesPanel(text: string | null | undefined): boolean {
+  // At this level, the parts that apply by default include no panel.
+  return hasPanel(partsIn(text, "none"));
+}
+
+/** True if any of the parts belongs to the side panel. */
+export function hasPanel(parts: ReadonlySet<PartName>): boolean {
+  return parts.has("story") || parts.has("narration");
+}
+
 /** True if any of the parts is drawn on the canvas. */
 export function hasStage(parts: ReadonlySet<PartName>): boolean {
   return STAGE.some((part) => parts.has(part));

@@ -1,6 +1,7 @@
 import { css } from "lit";
 import { NARROW, WIDE } from "../guide/panel/column.css.js";
-import { sideBySide } from "./side-by-side.css.js";
+import { laboratoryLayout } from "./laboratory.css.js";
+import { sidesLayout } from "./sides.css.js";
 
 export const layout = css`
   :host {
@@ -21,9 +22,7 @@ export const layout = css`
   .cluster {
     display: flex;
     flex-direction: column;
-    gap: 0.5rem;
     height: 100%;
-    padding: 0.5rem;
     overflow: auto;
     border-radius: 10px;
   }
@@ -31,203 +30,9 @@ export const layout = css`
     flex: none;
     min-width: 0;
   }
-  .stage:empty,
-  .status:empty {
-    display: none;
-  }
   .cluster.dropping {
     outline: 3px dashed var(--_accent);
     outline-offset: -3px;
-  }
-  .cluster > .stage {
-    display: contents;
-  }
-  .tools {
-    display: flex;
-    gap: 0.375rem;
-    justify-content: space-between;
-  }
-  /* Always reserve two lines, so that the stage below does not move when the text changes. */
-  .line {
-    display: flex;
-    gap: 0.5rem 1rem;
-    align-items: center;
-    min-height: 2.5rem;
-    font-size: 0.8125rem;
-  }
-  .line > * {
-    flex: 0 1 auto;
-  }
-  .line > .status {
-    flex: 1 1 0;
-    min-width: 20%;
-    max-height: 2.5rem;
-    overflow: auto;
-  }
-  .line > raft-partition {
-    flex: none;
-    margin-inline-start: auto;
-  }
-  /* On a phone, keep the stage, the form, the play button and the story's current text visible
-     together. */
-  @container (max-width: 36rem) {
-    .cluster.full {
-      row-gap: 0.25rem;
-    }
-    .cluster.full raft-stage {
-      flex-basis: clamp(19rem, calc(100dvh - 26.5rem), 36rem);
-    }
-    .cluster.full:has(raft-flaw[shown]) raft-stage {
-      flex-basis: clamp(19rem, calc(100dvh - 26.75rem), 36rem);
-    }
-    /* The banner of a broken rule leaves room for three lines only. */
-    .cluster.full:has(raft-flaw[shown]) raft-now {
-      --_story-height: 4.4em;
-    }
-    /* The failure banner takes the place of the story. */
-    .cluster.full .banner {
-      order: 1;
-    }
-    .banner:has(.since) {
-      display: grid;
-      grid-template-columns: 1fr 4.25rem;
-      gap: 0 0.25rem;
-      padding: 0 0 0 0.5rem;
-      font-size: 0.8125rem;
-    }
-    .banner p {
-      grid-row: span 2;
-    }
-    .banner .since {
-      grid-area: 2 / 2;
-      align-self: end;
-      margin: 0 0.25rem 0.25rem 0;
-      padding: 0 0.375rem;
-    }
-    /* The strip above names the broken rule, and the button is the next step. */
-    .banner:has(.since) p span {
-      display: none;
-    }
-    .cluster.full .banner ~ .stage raft-stage {
-      flex-basis: 19rem;
-    }
-    /* The situation has a row of its own. The status and the link buttons overlay the top of the stage. */
-    .line {
-      z-index: 2;
-      display: grid;
-      grid-template: auto 0 / minmax(0, 1fr) auto;
-      row-gap: 0;
-      min-height: 0;
-      margin-block: -0.25rem;
-      align-items: start;
-      overflow: visible;
-      pointer-events: none;
-    }
-    .line > *,
-    .line > .status {
-      max-height: none;
-      margin-block-start: 0.25rem;
-      /* A font may be taller than its line, which should not cause scrolling. */
-      overflow: visible;
-    }
-    .line > raft-situation {
-      grid-area: 1 / 1 / 2 / 3;
-      align-content: center;
-      min-height: 2lh;
-      margin: 0;
-      font-size: 0.75rem;
-      line-height: 1.2;
-    }
-    /* Only the ring has empty corners, so in other views the line needs its own space. */
-    .line:has(+ .stage > raft-stage[hidden]) {
-      grid-template-rows: auto minmax(var(--_target), auto);
-      margin-block-end: 0;
-    }
-    .line > raft-partition {
-      margin-inline: 0.25rem auto;
-    }
-    .line > .status:not(:empty) {
-      padding: 0.125rem 0.5rem;
-      background: var(--_surface);
-    }
-    /* Put the status in the corner, because the first replica is at the middle of the top edge. */
-    .line:not(:has(+ .stage > raft-stage[hidden])) > .status {
-      width: 36cqi;
-      min-width: 0;
-      margin-inline: auto 0.25rem;
-      padding: 0 0.125rem;
-      font-size: 0.75rem;
-      line-height: 1.2;
-      text-align: end;
-    }
-    /* If a page removes the transport's own box, as ours does, the timeline goes between its
-       parts. */
-    .cluster.full :is(raft-client-form, raft-transport),
-    .cluster.full raft-transport::part(buttons) {
-      order: 1;
-    }
-    .cluster.full :is(raft-timeline, .status) {
-      order: 2;
-    }
-    .cluster.full raft-transport::part(pace) {
-      display: flex;
-      order: 2;
-    }
-    .cluster.full .sides {
-      order: 3;
-    }
-    .cluster.full raft-now {
-      display: block;
-      order: 1;
-    }
-    /* Put the flaw's strip first, because the partition button occupies the corner of the stage. */
-    .cluster.full raft-flaw {
-      order: -1;
-    }
-    .cluster.full .banner ~ :is(raft-now, raft-client-form, .line) {
-      display: none;
-    }
-  }
-  raft-now {
-    display: none;
-  }
-  /* A comparison shows its own runs, so hide the form and the timeline to give it room. */
-  [data-comparing] ~ :is(raft-client-form, raft-timeline) {
-    display: none;
-  }
-  /* The parts that load later get their room at once, so that the stage does not jump. */
-  raft-timeline:not(:defined) {
-    height: 80px;
-  }
-  :is(raft-client-form, raft-scenario-bar, raft-view-menu):not(:defined) {
-    height: var(--_target);
-  }
-  raft-transport:not(:defined) {
-    height: calc(var(--_target) + 4px);
-  }
-  /* At these widths the form needs a second line. */
-  @container (56rem <= width < 78rem) {
-    .sided > raft-client-form {
-      min-height: calc(2 * var(--_target) + 0.375rem);
-    }
-  }
-  /* The comparison is a dialog, so it takes no room in the layout. */
-  raft-compare {
-    position: absolute;
-  }
-  raft-instrument {
-    overflow: auto;
-  }
-  raft-instrument,
-  raft-spacetime {
-    flex: 1 0 auto;
-    min-height: 22rem;
-  }
-  .cluster raft-stage {
-    flex: 1 1 clamp(18rem, 62cqi, 36rem);
-  }
-  raft-flaw {
-    flex: none;
   }
   .absent {
     padding: 0.5rem 0.75rem;
@@ -255,48 +60,6 @@ export const layout = css`
   .banner p {
     padding-block: 0.25rem;
     overflow-wrap: anywhere;
-  }
-  /* The wheel stops at the end of the list, but touch scrolling continues with the page. */
-  @media (hover: hover) {
-    raft-narration {
-      overscroll-behavior: contain;
-    }
-  }
-  .sided > .status {
-    display: block;
-    min-height: 1.45em;
-  }
-  .cluster.full > .line > .status[data-quiet] {
-    position: absolute;
-    width: 1px;
-    min-width: 0;
-    height: 1px;
-    overflow: hidden;
-    clip-path: inset(50%);
-  }
-  .status {
-    color: var(--_muted);
-    overflow-wrap: anywhere;
-  }
-  raft-side-panel,
-  raft-story.panel,
-  .sides > raft-narration {
-    border: 1px solid var(--_line);
-    border-radius: 8px;
-    background: var(--_surface);
-  }
-  .sides {
-    display: grid;
-    gap: 0.5rem;
-    min-width: 0;
-  }
-  raft-narration {
-    /* Contain the hidden announcements at the panel's end, so that they do not lengthen the
-       page. */
-    position: relative;
-    max-height: 24rem;
-    overflow: auto;
-    scrollbar-width: thin;
   }
 
   /* The guide's layout: its text beside the stage, and one bar below the ring. */
@@ -376,38 +139,24 @@ export const layout = css`
     }
   }
 
-  ${sideBySide}
+  ${laboratoryLayout}
+  ${sidesLayout}
 
   @media print {
     :host {
       height: auto;
       break-inside: avoid;
     }
-    .cluster,
-    .cluster.sided {
+    .cluster {
       display: block;
       height: auto;
       overflow: visible;
     }
-    .sides {
-      contain: none;
-      display: block;
-    }
-    raft-narration,
-    raft-side-panel > raft-narration:not([folded]),
-    raft-story.panel {
-      height: auto;
-      max-height: none;
-      overflow: visible;
-    }
-    raft-scenario-bar,
-    raft-timeline,
-    raft-transport,
-    raft-client-form,
+    .laboratory > :is(.top, .messages, .time),
+    .sides:not([data-panel="docked"]),
     raft-side-panel:not(:has(raft-narration)),
-    .tools,
+    raft-branches,
     .banner,
-    .status,
     .cluster.replaced {
       display: none;
     }
@@ -415,7 +164,7 @@ export const layout = css`
       display: block;
     }
     .cluster raft-stage {
-      height: 24rem;
+      height: auto;
     }
   }
 `;

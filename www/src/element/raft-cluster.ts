@@ -44,10 +44,11 @@ import { guided, laboratory } from "./arrangements.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { define, FIRST_PARTS, LazyParts } from "./lazy-parts.js";
-import { controlsIn, layoutIn, partsIn } from "./options.js";
+import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
 import { layout } from "./raft-cluster.css.js";
 import { VERSION } from "./version.js";
 import { Visibility } from "./visibility.js";
+import { Width } from "./width.js";
 
 /**
  * The state fields that the element's layout depends on. A change to any of them renders the
@@ -59,10 +60,12 @@ const DRAWS: readonly (keyof State)[] = [
   "coursePage",
   "run",
   "status",
+  "stepped",
   "failure",
   "givenUp",
   "unavailable",
   "sight",
+  "panel",
   "tab",
   "instruments",
 ];
@@ -105,6 +108,7 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   readonly #given = new GivenSource(this.controller);
   readonly #lazy = new LazyParts(this.controller);
+  readonly #width = new Width(this);
   readonly #internals = this.attachInternals();
   readonly #scheme = new PageScheme(this, (scheme) => {
     const { states } = this.#internals;
@@ -364,6 +368,9 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** Shows the subject in the inspector. */
   inspect(subject: Subject | undefined): void {
+    if (subject) {
+      this.controller.showPanel("docked");
+    }
     this.controller.inspect(subject);
   }
 
@@ -414,6 +421,9 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   override willUpdate(changed: PropertyValues): void {
+    if (changed.has("parts") && namesPanel(this.parts)) {
+      this.controller.showPanel("docked");
+    }
     if (changed.has("layout")) {
       this.controller.showAs(layoutIn(this.layout) ?? "ring");
     }
@@ -453,7 +463,12 @@ export class RaftCluster extends anyDocument(LitElement) {
       return guided(controller, layoutIn(this.layout), () => this.#explore());
     }
     this.#lazy.load();
-    return laboratory(controller, { controls, parts, replaced: this.replaced });
+    return laboratory(controller, {
+      controls,
+      parts,
+      replaced: this.replaced,
+      width: this.#width.kind,
+    });
   }
 
   /**

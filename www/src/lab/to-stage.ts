@@ -7,6 +7,6 @@ export function toStage(change: () => void): (event: Event) => void {
     const path = event.composedPath() as Partial<Element>[];
     const cluster = path.find(({ localName }) => localName === "raft-cluster");
     change();
-    cluster?.shadowRoot?.querySelector("[part=scenario]")?.scrollIntoView({ block: "nearest" });
+    cluster?.shadowRoot?.querySelector(".top")?.scrollIntoView({ block: "nearest" });
   };
 }

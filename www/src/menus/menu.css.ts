@@ -8,14 +8,20 @@ export const menuStyle = css`
     font-weight: 600;
     white-space: nowrap;
   }
-  .opener:has(+ :popover-open) {
+  .opener.quiet {
+    min-width: var(--_button);
+    min-height: var(--_button);
+    padding-inline: 0.625rem;
+  }
+  button.opener:has(+ :popover-open) {
     border-color: var(--_accent);
     background: var(--_tint);
   }
   .menu {
     --_width: min(19rem, 100vw - 24px);
+    --_target: var(--_usual-target);
     position: absolute;
-    inset: var(--_top) auto auto max(8px, var(--_right) - var(--_width));
+    inset: var(--_top) auto auto max(8px, min(var(--_left), var(--_right) - var(--_width)));
     width: var(--_width);
     max-height: var(--_room);
     margin: 0;

@@ -5,6 +5,7 @@
 import { html, nothing } from "lit";
 import { type Command, keyName } from "../core/commands.js";
 import type { Controller } from "../core/controller.js";
+import { clusterRoot } from "../ui/cluster-root.js";
 import { downIcon } from "../ui/icons.js";
 import { itemAfter } from "../ui/keys.js";
 
@@ -13,11 +14,12 @@ const GAP = 4;
 
 /**
  * Renders a menu's button and its list. There can be only one menu per shadow root, because the
- * list has a fixed ID. The root must include `menuStyle`.
+ * list has a fixed ID. The root must include `menuStyle`. With a `face`, the button is quiet and
+ * shows that instead of the label.
  */
-export function menu(label: string, lines: unknown) {
-  return html`<button class="opener" popovertarget="menu" @keydown=${keydown}>
-      <span>${label}</span>${downIcon}
+export function menu(label: string, lines: unknown, face?: unknown) {
+  return html`<button class=${face ? "opener quiet" : "opener"} popovertarget="menu" aria-label=${face ? label : nothing} @keydown=${keydown}>
+      ${face ?? html`<span>${label}</span>${downIcon}`}
     </button>
     <div id="menu" class="menu" popover role="group" aria-label=${label}
       @beforetoggle=${(event: ToggleEvent) => (event.newState === "open" ? place(event) : returnFocus(event))}
@@ -47,7 +49,7 @@ export function menuLine(name: string, run: () => void, options: LineOptions = {
   const { about, key, chosen, disabled = false, repeats = false } = options;
   const click = ({ currentTarget }: Event) => {
     if (!repeats) {
-      (currentTarget as Element).closest<HTMLElement>(".menu")?.hidePopover();
+      closeMenuAround(currentTarget as Element);
     }
     if (!disabled) {
       run();
@@ -66,6 +68,11 @@ export function menuLine(name: string, run: () => void, options: LineOptions = {
     <span>${name}${about === undefined ? nothing : html`<small>${about}</small>`}</span>
     ${key === undefined ? nothing : html`<kbd>${keyName(key)}</kbd>`}
   </button>`;
+}
+
+/** Closes the menu of which the element is a line, if there is one. */
+export function closeMenuAround(line: Element): void {
+  line.closest<HTMLElement>(".menu")?.togglePopover(false);
 }
 
 /** Returns the line for a command, with the command's name and shortcut. */
@@ -89,21 +96,26 @@ export function returnFocus({ currentTarget }: Event): void {
   }
 }
 
-/** Puts the list below its button, or above it if there is much more room. */
-function place({ currentTarget }: Event): void {
+/**
+ * Puts the list below its button, or above it if there is much more room. The list extends to the
+ * right as far as the cluster does, because the replicas are on the left.
+ */
+export function place({ currentTarget }: Event): void {
   const list = currentTarget as HTMLElement;
   const button = list.previousElementSibling?.getBoundingClientRect();
   const view = list.ownerDocument.defaultView;
   if (!button || !view) {
     return;
   }
+  const cluster = clusterRoot(list)?.host.getBoundingClientRect() ?? button;
   const below = view.innerHeight - button.bottom;
   const upwards = button.top > 1.5 * below;
   list.toggleAttribute("data-upwards", upwards);
   // A popover is positioned relative to the page, not to its parent.
   const pixels = {
     "--_top": view.scrollY + (upwards ? button.top - GAP : button.bottom + GAP),
-    "--_right": view.scrollX + button.right,
+    "--_left": view.scrollX + button.left,
+    "--_right": view.scrollX + Math.min(cluster.right, view.innerWidth) - 2 * GAP,
     "--_room": (upwards ? button.top : below) - 3 * GAP,
   };
   for (const [property, value] of Object.entries(pixels)) {
@@ -126,6 +138,10 @@ function keydown(event: KeyboardEvent): void {
   if (!list || isInDialog) {
     return;
   }
+  // A slider needs the horizontal keys for itself.
+  if ((path[0] as Element).localName === "input" && /Left|Right|Home|End/.test(event.key)) {
+    return;
+  }
   const lines = buttonsIn(list);
   const here = lines.indexOf(path[0] as HTMLElement);
   const way = /Left|Right/.test(event.key) ? "row" : "column";
@@ -140,10 +156,10 @@ function keydown(event: KeyboardEvent): void {
   }
 }
 
-/** Returns the buttons of a list, including those with which a part opens its dialog. */
+/** Returns the controls of a list, including the buttons with which a part opens its dialog. */
 function buttonsIn(list: HTMLElement): HTMLElement[] {
   return [...list.querySelectorAll<HTMLElement>("*")].flatMap((element) =>
-    element.localName === "button"
+    element.matches("button, input[type=range]")
       ? [element]
       : [...(element.shadowRoot?.querySelectorAll<HTMLElement>("[part=opener]") ?? [])],
   );

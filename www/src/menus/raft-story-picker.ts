@@ -12,11 +12,18 @@ import { dialogHeader } from "../ui/dialog.js";
 import { downIcon, fileIcon, newSeedIcon, restartIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
-import { returnFocus } from "./menu.js";
+import { COLUMN, WINDOW } from "../ui/widths.css.js";
+import { closeMenuAround, place, returnFocus } from "./menu.js";
 
 export class RaftStoryPicker extends Part {
-  static override properties = { opened: { state: true }, isSeedWrong: { state: true } };
+  static override properties = {
+    look: { attribute: false },
+    opened: { state: true },
+    isSeedWrong: { state: true },
+  };
   static override readonly draws = ["shipped", "source", "run", "seed"] as const;
+  /** The button shows the story's title, or is a quiet “Scenario”, or is a line of a menu. */
+  declare look: "titled" | "quiet" | "listed";
   declare private opened: boolean | undefined;
   /** True if the last text in the field “Seed” was not a valid seed. */
   declare private isSeedWrong: boolean | undefined;
@@ -30,7 +37,12 @@ export class RaftStoryPicker extends Part {
         justify-content: space-between;
         width: 100%;
         padding-inline-end: 0.375rem;
-        font-weight: 600;
+      }
+      .titled {
+        min-height: var(--_button);
+        padding-inline: 1rem 0.625rem;
+        border-radius: 8px;
+        font-weight: 650;
       }
       .opener span {
         overflow: hidden;
@@ -42,7 +54,7 @@ export class RaftStoryPicker extends Part {
         display: flex;
         flex-direction: column;
         gap: 0.5rem;
-        width: min(62rem, 100vw - 1rem);
+        width: min(36rem, 100vw - 1rem);
         height: min(46rem, 100dvh - 2rem);
         padding-block-start: 0.625rem;
       }
@@ -65,24 +77,36 @@ export class RaftStoryPicker extends Part {
         display: contents;
       }
       label {
-        margin-inline-start: auto;
+        flex: 1 1 8rem;
         white-space: nowrap;
       }
       label input {
-        width: 8.5rem;
+        flex: 1;
+        width: 4rem;
         font-family: var(--_mono);
         font-size: 0.8125rem;
       }
-      @container (max-width: 36rem) {
-        label {
-          flex: 1 1 10rem;
+      footer button {
+        flex: 1 1 35%;
+      }
+      /* If the logs are beside the ring, the list lies over them and leaves the replicas in view. */
+      @container ${COLUMN} or ${WINDOW} {
+        [popover]:popover-open {
+          --_width: clamp(18rem, 40cqi, 40rem);
+          position: absolute;
+          inset: var(--_top) auto auto max(8px, var(--_right) - var(--_width));
+          width: var(--_width);
+          max-height: var(--_room);
+          margin: 0;
+          padding-inline: 0.875rem;
+          border-color: var(--_line);
+          box-shadow: 0 8px 28px rgb(0 0 0 / 22%);
         }
-        label input {
-          flex: 1;
-          width: 4rem;
+        [data-upwards] {
+          translate: 0 -100%;
         }
-        footer button {
-          flex: 1 1 auto;
+        ::backdrop {
+          background: none;
         }
       }
     `,
@@ -93,10 +117,10 @@ export class RaftStoryPicker extends Part {
     const { shipped, source, run, seed } = controller.state;
     const title = caption(shipped.find(({ name }) => name === source) ?? run?.scenario);
     const close = () => this.#close();
-    return html`<button class="opener" popovertarget="stories" title=${title}
+    return html`<button class="opener ${this.look}" part="opener" popovertarget="stories" title=${title}
         aria-label=${say(menus.stories_now, { title })}
       >
-        <span>${title}</span>${downIcon}
+        <span>${this.look === "quiet" ? menus.scenario : title}</span>${downIcon}
       </button>
       <div id="stories" popover role="dialog" aria-labelledby="title"
         @beforetoggle=${this.#toggling}
@@ -108,7 +132,7 @@ export class RaftStoryPicker extends Part {
         <footer>
           <span class="group" @click=${close}>
             ${commandButton(COMMANDS.restart, controller, { icon: restartIcon })}
-            <button title=${words.open_file_about} @click=${this.#pick}>${fileIcon}${words.open_file}</button>
+            <button title=${words.open_file_about} @click=${this.pickFile}>${fileIcon}${words.open_file}</button>
           </span>
           <label>
             ${words.seed}
@@ -126,7 +150,9 @@ export class RaftStoryPicker extends Part {
   #toggling(event: ToggleEvent) {
     this.opened = event.newState === "open";
     this.isSeedWrong = false;
-    if (!this.opened) {
+    if (this.opened) {
+      place(event);
+    } else {
       returnFocus(event);
     }
   }
@@ -144,12 +170,13 @@ export class RaftStoryPicker extends Part {
 
   #close(): void {
     this.renderRoot.querySelector<HTMLElement>("#stories")?.togglePopover(false);
+    closeMenuAround(this);
   }
 
   #chosen({ detail: name }: CustomEvent<string>) {
     this.#close();
     if (this.controller.open(name)) {
-      this.controller.showTab("story");
+      this.controller.selectTab("story");
     }
   }
 
@@ -169,7 +196,8 @@ export class RaftStoryPicker extends Part {
     this.controller.open(this.controller.source, seed);
   }
 
-  #pick() {
+  /** Opens the browser's dialog for choosing a file. */
+  pickFile(): void {
     this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click();
   }
 

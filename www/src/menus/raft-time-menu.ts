@@ -1,78 +1,138 @@
-/** The menu that jumps to the next or previous event of a kind, and zooms the timeline. */
-import { css, html } from "lit";
+/** The time. Its menu sets the speed, jumps to the next or previous event of a kind, and zooms the timeline. */
+import { css, html, nothing } from "lit";
+import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/menus.json" with { type: "json" };
 import type { MarkKind } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
+import type { Controller } from "../core/controller.js";
+import { STOPS, stopOf } from "../core/speed.js";
 import { MARK_KINDS } from "../text/branches.js";
-import { count, sentenceCase } from "../text/names.js";
+import { count, seconds, sentenceCase, speedText } from "../text/names.js";
 import { say } from "../text/say.js";
-import { nextMarkIcon, previousMarkIcon } from "../ui/icons.js";
+import { downIcon, nextMarkIcon, previousMarkIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { menuStyle } from "./menu.css.js";
 import { commandLine, menu } from "./menu.js";
 
+/** The style of `speedLine` and `timeLines`. */
+export const timeLinesStyle = css`
+  .mark {
+    display: flex;
+    align-items: center;
+    padding-inline-start: calc(0.5rem + 1px);
+  }
+  .mark span {
+    flex: 1;
+  }
+  .mark button {
+    padding: 0;
+    outline-offset: -2px;
+  }
+  .chosen {
+    font-weight: 650;
+  }
+  p {
+    padding-inline: calc(0.5rem + 1px);
+    font-size: 0.75rem;
+  }
+  .speed {
+    display: flex;
+    padding-inline: calc(0.5rem + 1px);
+    white-space: nowrap;
+  }
+  .speed input {
+    flex: 1;
+    width: 4rem;
+  }
+  /* Reserve room for the longest text, so that the slider keeps its length. */
+  .speed output {
+    min-width: 5.25rem;
+  }
+`;
+
+/** The state fields that `speedLine` and `timeLines` show. */
+export const TIME_FIELDS = ["frame", "span", "markKind", "speed", "slipping"] as const;
+
 export class RaftTimeMenu extends Part {
-  static override readonly draws = ["frame", "span", "markKind"] as const;
+  static override readonly draws = TIME_FIELDS;
 
   static override styles = [
     shared,
     menuStyle,
+    timeLinesStyle,
     css`
-      .mark {
-        display: flex;
-        align-items: center;
-        padding-inline-start: calc(0.5rem + 1px);
+      /* Reserve room for more digits, so that the timeline keeps its length. */
+      .opener.quiet {
+        justify-content: end;
+        min-width: 5.75rem;
+        padding-inline: 0.25rem 0;
+        font-variant-numeric: tabular-nums;
       }
-      .mark span {
-        flex: 1;
-      }
-      .mark button {
-        padding: 0;
-        outline-offset: -2px;
-      }
-      .chosen {
-        font-weight: 650;
-      }
-      p {
-        padding-inline: calc(0.5rem + 1px);
-        font-size: 0.75rem;
+      b {
+        color: var(--_ink);
       }
     `,
   ];
 
   override render() {
     const { controller } = this;
-    const line = (command: Command) => commandLine(command, controller, { repeats: true });
-    const events = count(controller.state.frame?.view.events ?? 0);
+    const time = seconds(controller.state.frame?.nowUs ?? 0);
     return menu(
-      words.go_to,
-      html`${(Object.keys(MARK_KINDS) as MarkKind[]).map((kind) => this.#mark(kind))}
-        ${line(COMMANDS.stepOverTicks)}
-        <hr />
-        ${[COMMANDS.zoomIn, COMMANDS.zoomOut, COMMANDS.zoomOff].map(line)}
-        <hr />
-        <p class="muted">${say(words.events_so_far, { events })}</p>`,
+      say(words.time_now, { time }),
+      html`${speedLine(controller)}<hr />${timeLines(controller)}`,
+      html`<b>${time}</b>${downIcon}`,
     );
   }
+}
 
-  /**
-   * Renders the buttons that jump to the previous and the next event of a kind. The keys `[` and
-   * `]` repeat the jump that was chosen last.
-   */
-  #mark(kind: MarkKind) {
-    const { controller } = this;
-    const button = (command: Command, icon: unknown) => {
-      const name = command.label({ ...controller.state, markKind: kind });
-      const jump = () => {
-        controller.time.markKind = kind;
-        void command.run(controller);
-      };
-      return html`<button class="plain" aria-label=${name} title=${name} @click=${jump}>${icon}</button>`;
+export function speedLine(controller: Controller) {
+  const { slipping, speed } = controller.state;
+  const slide = ({ target }: Event) => {
+    controller.speed = STOPS[Number((target as HTMLInputElement).value)] ?? speed;
+  };
+  return html`<label class="speed">
+    ${controls.speed}
+    <input
+      type="range"
+      min="0"
+      max=${STOPS.length - 1}
+      .value=${String(stopOf(speed))}
+      aria-valuetext=${say(controls.of_real_time, { speed: speedText(speed) })}
+      @input=${slide}
+    />
+    <output title=${slipping ? controls.no_faster : nothing}>
+      ${slipping ? say(controls.up_to, { speed: speedText(speed) }) : speedText(speed)}
+    </output>
+  </label>`;
+}
+
+export function timeLines(controller: Controller) {
+  const line = (command: Command) => commandLine(command, controller, { repeats: true });
+  const events = count(controller.state.frame?.view.events ?? 0);
+  return html`${(Object.keys(MARK_KINDS) as MarkKind[]).map((kind) => markLine(controller, kind))}
+    ${line(COMMANDS.stepOverTicks)}
+    <hr />
+    ${[COMMANDS.zoomIn, COMMANDS.zoomOut, COMMANDS.zoomOff].map(line)}
+    <hr />
+    <p class="muted">${say(words.events_so_far, { events })}</p>`;
+}
+
+/**
+ * Renders the buttons that jump to the previous and the next event of a kind. The keys `[` and
+ * `]` repeat the jump that was chosen last.
+ */
+function markLine(controller: Controller, kind: MarkKind) {
+  const button = (command: Command, icon: unknown) => {
+    const name = command.label({ ...controller.state, markKind: kind });
+    const jump = () => {
+      controller.time.markKind = kind;
+      void command.run(controller);
     };
-    return html`<div class="mark">
-      <span class=${kind === controller.state.markKind ? "chosen" : ""}>${sentenceCase(MARK_KINDS[kind])}</span>
-      ${button(COMMANDS.previousMark, previousMarkIcon)} ${button(COMMANDS.nextMark, nextMarkIcon)}
-    </div>`;
-  }
+    return html`<button class="plain" aria-label=${name} title=${name} @click=${jump}>${icon}</button>`;
+  };
+  return html`<div class="mark">
+    <span class=${kind === controller.state.markKind ? "chosen" : ""}>${sentenceCase(MARK_KINDS[kind])}</span>
+    ${button(COMMANDS.previousMark, previousMarkIcon)} ${button(COMMANDS.nextMark, nextMarkIcon)}
+  </div>`;
 }

@@ -1,59 +1,152 @@
 /**
- * Shows the story's current step below the stage on a phone, where the panels are out of view. If
- * the selected object has a question for “Why?”, shows a button with that question instead.
+ * The line below the stage, which shows the story's current step. Its end invites a new reader to
+ * click a replica, and later offers the question that “Why?” answers about the selection.
  */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/panels.json" with { type: "json" };
+import { strandedNote } from "../controls/flaw.js";
+import { FIRST_SCENARIO, type State, type Tab } from "../core/state.js";
 import { storyNow, storySeed } from "../core/time/story.js";
 import { isChanged } from "../text/branches.js";
 import { say } from "../text/say.js";
+import { clusterRoot } from "../ui/cluster-root.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { COLUMN, PHONE } from "../ui/widths.css.js";
 import { questionsOf } from "./inspector/questions.js";
 
 export class RaftNow extends Part {
-  static override readonly draws = ["run", "frame", "branches", "inspected", "wonder"] as const;
+  static override properties = { tabbed: { attribute: false } };
+  static override readonly draws = [
+    "run",
+    "frame",
+    "branches",
+    "inspected",
+    "wonder",
+    "panel",
+  ] as const;
+  /** True if the element has the side panel, with the story and “Why?”. */
+  declare tabbed: boolean | undefined;
+
+  #hasOpenedMenu = false;
 
   static override styles = [
     shared,
     css`
-      /* Reserve four lines, enough for nearly all steps, so that the content below does not move. */
-      p {
-        min-height: var(--_story-height, 5.8em);
-        padding-inline-start: 0.5rem;
-        border-inline-start: 4px solid var(--_accent);
-        font-size: 0.8125rem;
+      :host {
+        display: flex;
+        column-gap: 1em;
+        align-items: center;
+      }
+      button.plain {
+        justify-content: start;
+        min-height: var(--_line-row);
+        padding: 0;
+        border: 0;
+        text-align: start;
+      }
+      .story,
+      [role="note"] {
+        flex: 1;
+      }
+      button span,
+      [role="note"] {
+        display: -webkit-box;
+        overflow: hidden;
+        -webkit-box-orient: vertical;
+        -webkit-line-clamp: var(--_lines, 2);
+        unicode-bidi: isolate;
+      }
+      strong {
+        color: var(--_danger);
+      }
+      p.offer {
+        color: var(--_muted);
+        font-weight: 600;
+      }
+      button.offer {
+        color: var(--_accent);
+        font-weight: 600;
+      }
+      @container ${COLUMN} {
+        .story,
+        .offer {
+          --_lines: 1;
+        }
+      }
+      /* Where room is short, a story that the host has not chosen gives way. */
+      @container ${PHONE} or ${COLUMN} {
+        .story.default:has(+ .offer) {
+          display: none;
+        }
+      }
+      @container ${PHONE} {
+        .story:has(+ button.offer),
+        [role="note"] + .offer {
+          display: none;
+        }
+        .story:not(.default) + p.offer {
+          width: 8.5em;
+        }
       }
     `,
   ];
 
-  override render() {
-    const { run, branches, frame, inspected } = this.controller.state;
-    const [asked] = inspected ? questionsOf(this.controller.state) : [];
-    if (asked) {
-      return html`<p><button @click=${this.#look}>${asked.label} ↓</button></p>`;
-    }
-    const story = run && storyNow(run, branches?.shown);
-    // Show the title before the first step, so that the buttons below do not move when that step
-    // appears.
-    const text = story
-      ? (story.steps[story.came - 1]?.say ?? run.scenario.title)
-      : run?.scenario.story;
-    if (!run || typeof text !== "string" || text === "") {
-      return nothing;
-    }
-    const seed = storySeed(run);
-    if (seed !== undefined) {
-      return html`<p>
-        ${say(words.other_seed_below, { written: seed, seed: run.seed })}
-      </p>`;
-    }
-    return html`<p>${isChanged(run, frame?.nowUs ?? 0) ? words.changed : text}</p>`;
+  override stateChanged(before: State, after: State): void {
+    this.#hasOpenedMenu ||= after.opened !== undefined;
+    super.stateChanged(before, after);
   }
 
-  /** Scrolls down to the panels, which show the answer. */
-  readonly #look = () => {
-    const root = this.getRootNode() as ShadowRoot;
-    root.querySelector("raft-side-panel")?.scrollIntoView({ behavior: "smooth" });
-  };
+  override render() {
+    return html`${strandedNote(this.controller) ?? this.#story()}${this.#offer()}`;
+  }
+
+  #story() {
+    const { state } = this.controller;
+    const text = this.tabbed && storyText(state);
+    if (!text) {
+      return nothing;
+    }
+    const kind = state.source === FIRST_SCENARIO ? "default" : "";
+    return html`<button class="plain story ${kind}" aria-label=${words.read_the_story} title=${text} @click=${() => this.#show("story")}>
+      <span>${text}</span>
+    </button>`;
+  }
+
+  #offer() {
+    const { state } = this.controller;
+    if (state.panel !== "closed") {
+      return nothing;
+    }
+    const [asked] = state.inspected && this.tabbed ? questionsOf(state) : [];
+    if (asked) {
+      return html`<button class="plain offer" @click=${() => this.#show("inspect")}><span>${asked.label}</span></button>`;
+    }
+    if (this.#hasOpenedMenu || state.sight !== "ring") {
+      return nothing;
+    }
+    const byTouch = matchMedia("(pointer: coarse)").matches;
+    return html`<p class="offer">${byTouch ? words.invitation_by_touch : words.invitation}</p>`;
+  }
+
+  #show(tab: Tab): void {
+    this.controller.showTab(tab);
+    clusterRoot(this)?.querySelector("raft-side-panel")?.focus();
+  }
+}
+
+/** Returns the story's current step, or the reason why the story may not describe this run. */
+function storyText({ run, branches, frame }: State): string | undefined {
+  const story = run && storyNow(run, branches?.shown);
+  const text = story
+    ? (story.steps[story.came - 1]?.say ?? run.scenario.title)
+    : run?.scenario.story;
+  if (!run || typeof text !== "string" || text === "") {
+    return undefined;
+  }
+  const seed = storySeed(run);
+  if (seed !== undefined) {
+    return say(words.other_seed_below, { written: seed, seed: run.seed });
+  }
+  return isChanged(run, frame?.nowUs ?? 0) ? words.changed : text;
 }

@@ -3,8 +3,7 @@ import { css, html, nothing } from "lit";
 import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../src/text/en/panels.json" with { type: "json" };
 import type { State, Tab } from "../core/state.js";
-import { menuStyle } from "../menus/menu.css.js";
-import { toolsMenu } from "../menus/tools-menu.js";
+import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -21,17 +20,18 @@ const TABS: Partial<Record<Tab, string>> = {
 };
 
 export class RaftSidePanel extends Part {
-  static override properties = { narrated: { attribute: false } };
-  static override readonly draws = ["tab"] as const;
+  static override properties = { narrated: { attribute: false }, closable: { attribute: false } };
+  static override readonly draws = ["tab", "panel"] as const;
   /** True if the list of events is this element's child. */
   declare narrated: boolean | undefined;
+  /** True if the element has a control that opens the panel again. */
+  declare closable: boolean | undefined;
 
   /** The panel that was last opened from the menu. It keeps its tab until another one is opened. */
   #tool: Tab | undefined;
 
   static override styles = [
     shared,
-    menuStyle,
     css`
       :host {
         display: flex;
@@ -40,7 +40,7 @@ export class RaftSidePanel extends Part {
       }
       header {
         display: flex;
-        flex-wrap: wrap;
+        align-items: center;
         justify-content: space-between;
         padding-inline: 0.25rem;
         border-bottom: 1px solid var(--_line);
@@ -49,8 +49,7 @@ export class RaftSidePanel extends Part {
         display: flex;
         flex-wrap: wrap;
       }
-      [role="tab"],
-      .opener {
+      [role="tab"] {
         min-height: max(2.5rem, var(--_target));
         padding-inline: min(0.5rem, 1.5cqi);
         font-size: min(1em, 3.9cqi);
@@ -58,10 +57,6 @@ export class RaftSidePanel extends Part {
         border-radius: 0;
         background: none;
         color: var(--_muted);
-      }
-      .opener {
-        padding-inline-end: 0;
-        color: var(--_accent);
       }
       [role="tab"][aria-selected="true"] {
         color: var(--_ink);
@@ -109,10 +104,28 @@ export class RaftSidePanel extends Part {
     if (before.tab !== after.tab || (asks && after.tab === "inspect")) {
       this.renderRoot.querySelector("[role=tabpanel]")?.scrollTo(0, 0);
     }
+    // On a phone the panel is below the controls. A click on the stage also changes the tab, but
+    // must not scroll the stage away.
+    const isTool = before.tab !== after.tab && after.tab !== "inspect" && after.tab !== "story";
+    const isQuestion = before.wonder !== after.wonder && after.wonder !== undefined;
+    if (after.panel === "opened" && (before.panel === "closed" || isTool || isQuestion)) {
+      requestAnimationFrame(() => this.scrollIntoView({ block: "nearest" }));
+    }
   }
 
+  /** Opens the panel, and focuses its selected tab. */
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
+    this.controller.showPanel();
+    void this.updateComplete.then(() => {
+      this.renderRoot.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
+    });
+  }
+
+  #close(): void {
+    this.controller.closePanel();
+    const root = this.getRootNode() as ShadowRoot;
+    const opener = root.querySelector<HTMLElement>(".explain");
+    (opener ?? root.querySelector("raft-stage"))?.focus();
   }
 
   get #order(): Tab[] {
@@ -142,6 +155,9 @@ export class RaftSidePanel extends Part {
   override render() {
     const shown = this.#selected;
     // The list of events is always in the page, because it also announces them to screen readers.
+    if (this.closable && this.controller.state.panel === "closed") {
+      return html`<slot></slot>`;
+    }
     return html`
       <header>
         <div role="tablist" aria-label=${words.a_closer_look} @keydown=${this.#keydown}>
@@ -158,7 +174,7 @@ export class RaftSidePanel extends Part {
             </button>`,
           )}
         </div>
-        ${toolsMenu(this.controller)}
+        ${this.closable ? closeButton(words.close_the_panel, () => this.#close()) : nothing}
       </header>
       <div role="tabpanel" id="panel" tabindex="0" aria-labelledby=${`tab-${shown}`}>
         ${this.#panel(this.#shown)}

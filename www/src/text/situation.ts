@@ -4,9 +4,15 @@
  */
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/situation.json" with { type: "json" };
-import type { MembershipView, ReplicaView, View } from "../../pkg/raftarium.js";
+import type {
+  EntryView,
+  MembershipView,
+  ReplicaView,
+  Simulation,
+  View,
+} from "../../pkg/raftarium.js";
 import { configurationOf, halvesOf } from "../wasm/membership.js";
-import { listed, replicaName, replicaNames } from "./names.js";
+import { datum, listed, replicaName, replicaNames } from "./names.js";
 import { counted, say } from "./say.js";
 
 export interface Situation {
@@ -52,6 +58,49 @@ export function situationOf(view: View): Situation {
   }
   const first = say(words.leads, { leader: replicaName(newest.id), term: newest.term });
   return { first, more: stuck.length > 0 ? words.reaches_no_majority : "" };
+}
+
+/** An entry that the leader cannot commit yet. */
+export interface Wait {
+  /** The entry's name, such as “x = 3” or “entry 8”. */
+  readonly entry: string;
+  /** The number of followers that must still accept the entry. */
+  readonly missing: number;
+}
+
+/** A longer assignment does not fit into the sentence, which then gives the entry's index. */
+const ASSIGNMENT_MAX = 20;
+
+/** Returns the entry for which a leader collects answers, if one number says how many it needs. */
+export function waitOf(
+  world: Pick<Simulation, "entry" | "replica">,
+  leader: ReplicaView,
+): Wait | undefined {
+  const { id, term, commit_index, log, membership } = leader;
+  const [half, otherHalf] = halvesOf(membership);
+  if (!half || otherHalf || log.last_index <= commit_index) {
+    return undefined;
+  }
+  // A leader counts copies only for entries of its own term (§5.4.2).
+  const entry = [commit_index + 1, log.last_index]
+    .map((index) => world.entry(id, index))
+    .find((candidate) => candidate?.term === term);
+  if (!entry) {
+    return undefined;
+  }
+  const accepted = world
+    .replica(id, 0)
+    .followers.filter(({ match_index }) => match_index >= entry.index);
+  const missing =
+    half.needed - [leader, ...accepted].filter((holder) => half.voters.includes(holder.id)).length;
+  return missing > 0 ? { entry: entryName(entry), missing } : undefined;
+}
+
+function entryName({ index, command }: EntryView): string {
+  const put = command && "put" in command.operation ? command.operation.put : undefined;
+  return put && put.key.length + put.value.length <= ASSIGNMENT_MAX
+    ? `${datum(put.key)} = ${datum(put.value)}`
+    : say(words.numbered_entry, { index });
 }
 
 function withoutLeader(view: View, members: MembershipView, running: ReplicaView[]): string {

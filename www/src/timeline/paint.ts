@@ -13,13 +13,14 @@ import { isAlarming } from "../text/events/notices.js";
 import { say } from "../text/say.js";
 
 /** Vertical positions and heights, in CSS pixels. */
-const PINS = 8;
-const BAND = 28;
-const BAND_HEIGHT = 18;
+const PINS = 7;
+export const BAND = 15;
+export const BAND_HEIGHT = 20;
+const BAND_CORNER = 4;
 /** The height of the band of a stale leader, whose term has already ended elsewhere. */
 const RIVAL_HEIGHT = 12;
-const COMMITS = BAND + BAND_HEIGHT + 2;
-const COMMITS_HEIGHT = 12;
+const COMMITS = BAND + BAND_HEIGHT + 1;
+const COMMITS_HEIGHT = 4;
 export const ABOVE_AXIS = COMMITS + COMMITS_HEIGHT;
 const AXIS = ABOVE_AXIS + 9;
 export const SCRUBBER_HEIGHT = AXIS + 9;
@@ -42,7 +43,7 @@ export function drawScrubber(brush: Brush, axis: Axis, picture: ScrubberPicture)
   const { theme } = brush;
   const { overview, marks } = picture;
   // The band's background extends past the end of the run, and leaves room for future events.
-  brush.bar(0, BAND, axis.right, BAND_HEIGHT, theme.faint);
+  brush.box(0, BAND, axis.right, BAND_HEIGHT, BAND_CORNER).fill(theme.faint);
   if (overview) {
     drawTerms(brush, overview, picture.endUs, axis);
     drawCommits(brush, overview, axis);
@@ -94,7 +95,7 @@ function drawTerms(brush: Brush, { buckets, to_us }: Overview, endUs: number, ax
     }
     // The lower bar grows with the number of crashed replicas, up to three. A dashed line at the
     // top marks cut or clogged links.
-    const high = Math.min(6, 2 * dead);
+    const high = Math.min(3, dead) * 1.5;
     brush.bar(left, BAND + BAND_HEIGHT - high, right - left, high, brush.theme.danger.edge);
     if (cut && at % 2 === 0) {
       brush.bar(left, BAND, right - left, 2.5, brush.theme.danger.edge);
@@ -111,10 +112,10 @@ function drawReign(
   const { theme } = brush;
   // Use the leader's term. Other replicas may be in a higher term that the leader has not seen.
   const paint = bandPaint(theme, leader > 0 ? leader_term : term, leader > 0);
-  brush.bar(left, BAND, right - left, BAND_HEIGHT, paint.fill);
+  brush.box(left, BAND, right - left, BAND_HEIGHT, BAND_CORNER).fill(paint.fill);
   if (leader === 0) {
     // There is no leader, so only the outline has the term's full colour.
-    brush.box(left + 0.5, BAND + 0.5, Math.max(0, right - left - 1), BAND_HEIGHT - 1);
+    brush.box(left + 0.5, BAND + 0.5, Math.max(0, right - left - 1), BAND_HEIGHT - 1, BAND_CORNER);
     brush.stroke(paint.edge);
   }
   if (rival > 0) {
@@ -127,8 +128,8 @@ function drawReign(
       `R${rival}`,
     ];
     brush.text(
-      brush.font("left", 600).firstFitting(names, right - left - 8) ?? "",
-      left + 4,
+      brush.font("left", 600).firstFitting(names, right - left - PIN_ROOM) ?? "",
+      left + PIN_ROOM - 4,
       BAND - RIVAL_HEIGHT / 2 - 1,
       ink,
     );
@@ -136,13 +137,18 @@ function drawReign(
   brush.font("left", 600);
   const texts = [
     ...(leader > 0
-      ? [say(words.term_of, { term: leader_term, leader }), `${leader_term}: R${leader}`]
+      ? [
+          say(words.term_led_by, { term: leader_term, leader }),
+          say(words.term_of, { term: leader_term, leader }),
+          say(words.bare_term, { term: leader_term }),
+          `${leader_term}: R${leader}`,
+        ]
       : []),
     `${leader > 0 ? leader_term : term}`,
   ];
-  const text = brush.firstFitting(texts, right - left - 8);
+  const text = brush.firstFitting(texts, right - left - 12);
   if (text !== undefined) {
-    brush.text(text, left + 4, BAND + BAND_HEIGHT / 2, paint.ink);
+    brush.text(text, left + 6, BAND + BAND_HEIGHT / 2, paint.ink);
   }
 }
 
@@ -211,8 +217,7 @@ function choosePins(marks: readonly Notice[], axis: Axis): Pin[] {
  * for a repair, a warning triangle for an alarm, and otherwise a dot.
  */
 function drawPin(brush: Brush, mark: Notice, x: number): void {
-  const { ink, line, danger, success } = brush.theme;
-  brush.line(x, PINS + 6, x, BAND).stroke(line);
+  const { ink, danger, success } = brush.theme;
   switch (lookOf(mark.what)) {
     case "election":
       brush.shape(STAR, x, PINS, 6.5).fill(ink);
@@ -231,7 +236,8 @@ function drawPin(brush: Brush, mark: Notice, x: number): void {
       brush.shape("M-3,-5 V5 M3,-5 V5", x, PINS).stroke(danger.edge, 2);
       break;
     case "fault":
-      brush.shape(CROSS, x, PINS, 4.5).stroke(danger.edge, 2);
+      brush.circle(x, PINS, 6.5).fill(danger.fill);
+      brush.shape(CROSS, x, PINS, 2.5).stroke(danger.ink, 1.5);
       break;
   }
 }

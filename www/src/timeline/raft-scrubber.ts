@@ -21,7 +21,8 @@ import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
-import { drawScrubber, pinAt, SCRUBBER_HEIGHT } from "./paint.js";
+import { WINDOW } from "../ui/widths.css.js";
+import { ABOVE_AXIS, BAND, BAND_HEIGHT, drawScrubber, pinAt, SCRUBBER_HEIGHT } from "./paint.js";
 
 /** The interval between refreshes of the overview while the world runs. */
 const RENEWED_MS = 400;
@@ -80,39 +81,51 @@ export class RaftScrubber extends Part {
         -webkit-user-select: none;
       }
       .slider {
+        /* One pixel of the drawing, which grows with the text. */
+        --_pixel: max(0.0625rem, 1px);
         position: relative;
-        border: 1px solid var(--_line);
-        border-radius: 6px;
-        overflow: hidden;
+        height: calc(${ABOVE_AXIS} * var(--_pixel));
+        border-radius: 4px;
+        overflow: clip;
         cursor: ew-resize;
+      }
+      /* Only a wide element has room for the time axis. */
+      @container ${WINDOW} {
+        .slider {
+          height: auto;
+        }
       }
       canvas {
         display: block;
         width: 100%;
-        height: calc(${SCRUBBER_HEIGHT / 16} * max(1rem, 16px));
+        height: calc(${SCRUBBER_HEIGHT} * var(--_pixel));
       }
-      /* The marker of the current time: a full-height line with a handle. */
-      .now {
+      .now,
+      .undone {
         position: absolute;
-        inset-block: 0 1.125rem;
-        inset-inline-start: -1px;
-        width: 2px;
-        background: var(--_accent);
+        top: calc(${BAND} * var(--_pixel));
+        height: calc(${BAND_HEIGHT} * var(--_pixel));
         pointer-events: none;
-        /* The marker moves in each frame, so give it its own layer to avoid repainting the
+      }
+      /* The part of the run after the shown moment. */
+      .undone {
+        border: 1px dashed var(--_muted);
+        border-radius: 0 4px 4px 0;
+        background: color-mix(in srgb, var(--_ground) 70%, transparent);
+      }
+      /* The handle at the current time. */
+      .now {
+        left: -5px;
+        box-sizing: content-box;
+        width: 10px;
+        margin-block-start: -5px;
+        padding-block: 5px;
+        border-radius: 5px;
+        outline: 2px solid var(--_ground);
+        background: var(--_accent);
+        /* The handle moves in each frame, so give it its own layer to avoid repainting the
            canvas. */
         will-change: transform;
-      }
-      .now::after {
-        content: "";
-        position: absolute;
-        inset-block-start: 1.5rem;
-        inset-inline-start: -6px;
-        width: 14px;
-        height: 1.375rem;
-        border: 1.5px solid var(--_ground);
-        border-radius: 5px;
-        background: inherit;
       }
       @media (forced-colors: active) {
         .now {
@@ -178,6 +191,7 @@ export class RaftScrubber extends Part {
         @keydown=${this.#keydown}
       >
         <canvas aria-hidden="true"></canvas>
+        <div class="undone" hidden></div>
         <div class="now"></div>
       </div>
       ${pointed ? this.#tooltip(pointed) : nothing}
@@ -228,6 +242,18 @@ export class RaftScrubber extends Part {
       if (handle.style.transform !== transform) {
         handle.style.transform = transform;
       }
+      this.#showUndone(Math.max(0, share));
+    }
+  }
+
+  /** Dashes the band from this share of its width to the end of the run. */
+  #showUndone(from: number): void {
+    const undone = this.renderRoot.querySelector<HTMLElement>(".undone");
+    const to = Math.min(1, shareOf(this.#span(), this.controller.time.endUs));
+    undone?.toggleAttribute("hidden", to <= from);
+    if (undone && to > from) {
+      undone.style.left = `${100 * from}%`;
+      undone.style.width = `${100 * (to - from)}%`;
     }
   }
 
@@ -325,7 +351,7 @@ export class RaftScrubber extends Part {
 
   #pinUnder(event: MouseEvent): Notice | undefined {
     const { x, y } = this.#surface.pointOf(event);
-    const amongPins = y <= SCRUBBER_HEIGHT / 3;
+    const amongPins = y <= BAND;
     return amongPins ? pinAt(this.#marks, this.#axis(), x) : undefined;
   }
 

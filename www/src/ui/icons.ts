@@ -36,6 +36,10 @@ export const newSeedIcon = icon(
   "M5 3h14a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2zm0 2v14h14V5zm3 1.7a1.4 1.4 0 1 0 0 2.8 1.4 1.4 0 0 0 0-2.8zm4 3.9a1.4 1.4 0 1 0 0 2.8 1.4 1.4 0 0 0 0-2.8zm4 3.9a1.4 1.4 0 1 0 0 2.8 1.4 1.4 0 0 0 0-2.8z",
 );
 export const downIcon = icon("m7.4 8.6 4.6 4.6 4.6-4.6L18 10l-6 6-6-6z");
+export const ellipsisIcon = icon(
+  "M5 10a2 2 0 1 0 0 4 2 2 0 0 0 0-4zm7 0a2 2 0 1 0 0 4 2 2 0 0 0 0-4zm7 0a2 2 0 1 0 0 4 2 2 0 0 0 0-4z",
+);
+export const panelIcon = icon("M3 4h18v16H3zm2 2v12h8V6zm10 0v12h4V6z");
 export const copyIcon = icon("M4 3h12v2H6v11H4zm4 4h12v14H8zm2 2v10h8V9z");
 export const fileIcon = icon("M3 5h7l2 2h9v12H3zm2 2v10h14V9h-7.8l-2-2z");
 export const closeIcon = icon(

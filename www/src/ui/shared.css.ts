@@ -47,6 +47,8 @@ export const palette = css`
     --_font: var(--raft-font, system-ui, sans-serif);
     --_mono: var(--raft-mono, ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace);
     --_target: 2rem;
+    /* A menu returns to this size if its button is in a row with larger targets. */
+    --_usual-target: var(--_target);
   }
   /* Follow the colour scheme of the host page; see page-scheme.ts. */
   :host(:state(light)) {
@@ -199,6 +201,14 @@ export const shared = css`
   button.plain {
     border-color: transparent;
     background: none;
+  }
+  /* A button beside the picture that should not compete with it. */
+  button.quiet {
+    border-color: transparent;
+    background: none;
+    color: var(--_muted);
+    font-weight: inherit;
+    white-space: nowrap;
   }
   button svg {
     width: 1.125rem;

@@ -163,7 +163,7 @@ test.describe("by touch", () => {
 
   test("fingers find targets of 40 pixels", async ({ page }) => {
     const cluster = await openPage(page);
-    await openMenu(cluster, "Stories:");
+    await openMenu(cluster, "Scenario:");
     const targets = await cluster
       .locator("raft-scenario-bar, raft-transport, raft-client-form, raft-side-panel")
       .locator("button, select, input:not(.unseen)")

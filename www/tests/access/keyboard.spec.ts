@@ -174,7 +174,7 @@ test("the side panel is one key away, and the first stop of the Tab key leads th
     await page.keyboard.press("t");
     await expect(next).toBeFocused();
   }
-  await opener(cluster, "Stories:").press("Shift+Tab");
+  await opener(cluster, "Scenario:").press("Shift+Tab");
   await expect(cluster.getByRole("button", { name: "Skip to the tabs" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(tab).toBeFocused();

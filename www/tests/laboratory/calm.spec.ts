@@ -39,7 +39,7 @@ test("at most 30 controls are in view, and no name occurs twice", async ({ page 
   const expectCalm = async (state: string) => {
     const names = await controls(page);
     test.info().annotations.push({ type: state, description: String(names.length) });
-    expect(names, state).toEqual(expect.arrayContaining(["Laboratory", "Put", "Tools", "Go to"]));
+    expect(names, state).toEqual(expect.arrayContaining(["Laboratory", "Put", "Tools", "Explain"]));
     expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(CONTROLS_MAX);
     expect(names, state).toEqual([...new Set(names)]);
   };
@@ -176,8 +176,8 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
     "View:": "raft-view-menu",
     Share: "raft-share",
     Tools: "raft-side-panel",
-    "Go to": "raft-transport",
-    "Stories:": "raft-scenario-bar",
+    "Time:": "raft-transport",
+    "Scenario:": "raft-scenario-bar",
   };
   for (const [name, part] of Object.entries(parts)) {
     const button = opener(cluster, name);
@@ -185,7 +185,7 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
     await button.scrollIntoViewIfNeeded();
     await button.press("Enter");
     await expect(list, name).toBeInViewport({ ratio: 1 });
-    if (name === "Stories:") {
+    if (name === "Scenario:") {
       await expect(list.getByRole("searchbox")).toBeFocused();
     }
     await page.keyboard.press("ArrowDown");
@@ -200,7 +200,7 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
 test("all stories are offered in chapters, and are found by their words", async ({ page }) => {
   const cluster = await openPage(page);
   await showTab(cluster, "Legend");
-  const list = await openMenu(cluster, "Stories:");
+  const list = await openMenu(cluster, "Scenario:");
   const stories = list.getByRole("group").getByRole("button");
   await expect(stories).toHaveCount(
     await call(cluster, (it) => it.controller.state.shipped.length),

@@ -28,7 +28,7 @@ test("a flawed scenario says so over the stage, in the menu, the story and the n
     (element as HTMLElementTagNameMap["raft-cluster"]).scenario = JSON.stringify(scenario);
   }, FLAWED);
   await expect(cluster.getByRole("note")).toHaveText(text);
-  const chosen = opener(cluster, "Stories:");
+  const chosen = opener(cluster, "Scenario:");
   await expect(chosen).toHaveText("Figure 8 ⚠ bug on purpose");
   const story = cluster.locator("raft-story section");
   await expect(story).toContainText(text);
@@ -98,7 +98,7 @@ function haltText(property: string): string {
 
 test("the menu has every demonstration of a flaw", async ({ page }) => {
   const cluster = await openPage(page);
-  const menu = await openMenu(cluster, "Stories:");
+  const menu = await openMenu(cluster, "Scenario:");
   const flawed = menu.getByRole("group", { name: /^Bugs on purpose/ }).getByRole("button");
   await expect(flawed.first()).toBeVisible();
   const names = await flawed.evaluateAll((all) => all.map((story) => story.getAttribute("value")));
@@ -149,6 +149,6 @@ test("every demonstration shows its flaw at its very event", { tag: "@all" }, as
 test("an address opens a demonstration of a flaw", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=half-is-majority");
   await expect(cluster.getByRole("note")).toHaveText(textOf("half-is-majority"));
-  const chosen = opener(cluster, "Stories:");
+  const chosen = opener(cluster, "Scenario:");
   await expect(chosen).toHaveText("Two halves, two leaders ⚠ bug on purpose");
 });

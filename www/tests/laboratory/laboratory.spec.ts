@@ -105,7 +105,7 @@ test("what is seldom needed to start opens over the page, and closes by itself",
   const before = await stage.boundingBox();
   const seed = cluster.getByLabel("Seed");
   await expect(seed).toBeHidden();
-  await openMenu(cluster, "Stories:");
+  await openMenu(cluster, "Scenario:");
   await expect(seed).toBeVisible();
   expect(await stage.boundingBox()).toEqual(before);
   await page.keyboard.press("Escape");

@@ -274,7 +274,7 @@ test("a test file and a recording are opened like a scenario", async ({ page }) 
   await expect(cluster.getByLabel("Seed")).toHaveValue("5");
   await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
   // A recording cannot be replayed with another seed.
-  await openMenu(cluster, "Stories:");
+  await openMenu(cluster, "Scenario:");
   await cluster.getByLabel("Seed").fill("6");
   await cluster.getByLabel("Seed").press("Enter");
   await expect(cluster.getByRole("alert")).toContainText("the recording is of seed 5, not 6");

@@ -33,7 +33,7 @@ async function drop(page: Page, cluster: Locator, text: string): Promise<void> {
 async function expectToRun(page: Page, choose: (names: string[]) => string[]): Promise<void> {
   const cluster = await openPage(page);
   await speedUp(cluster, 20);
-  const menu = await openMenu(cluster, "Stories:");
+  const menu = await openMenu(cluster, "Scenario:");
   const correct = menu.getByRole("group", { name: /^(?!Bugs on purpose)/ }).getByRole("button");
   await expect(correct.first()).toBeVisible();
   const names = await correct.evaluateAll((all) =>
@@ -112,14 +112,14 @@ test("a picked file that is no scenario says what is wrong and where", async ({ 
 
 test("the seed box and the dice begin the same scenario anew", async ({ page }) => {
   const cluster = await openPage(page);
-  await openMenu(cluster, "Stories:");
+  await openMenu(cluster, "Scenario:");
   const seed = cluster.getByLabel("Seed");
   await expect(seed).toHaveValue("1");
   await seed.fill("4242");
   await seed.press("Enter");
   await expect.poll(() => call(cluster, (element) => element.simulation?.seed)).toBe(4242);
   await expect(seed).toBeHidden();
-  await openMenu(cluster, "Stories:");
+  await openMenu(cluster, "Scenario:");
   await seed.fill("nonsense");
   await seed.press("Enter");
   await expect(cluster.getByText("A seed is a whole number")).toBeVisible();

@@ -85,6 +85,9 @@ export class Sharing {
       inspected: subjectIn(view),
       eventFilter: filterIn(view),
     });
+    if (tabIn(view)) {
+      controller.showPanel("docked");
+    }
     controller.time.compareWith(view.compared ?? undefined);
     return true;
   }
@@ -265,12 +268,12 @@ function viewOf(state: State): SharedView {
   return {
     paused: !playing,
     speed_ppm: Math.round(speed * 1e6),
-    tab,
+    ...(state.panel === "closed" ? {} : { tab }),
     ...(inspected ? { selection: selectionOf(inspected) } : {}),
     ...(span ? { span: { from_us: span.from_us, to_us: span.to_us } } : {}),
     ...(compared >= 0 ? { compared } : {}),
     ...(sight === "ring" ? {} : { sight }),
-    ...(eventFilter ? { happened: happenedOf(eventFilter) } : {}),
+    ...(eventFilter && state.panel !== "closed" ? { happened: happenedOf(eventFilter) } : {}),
     ...(logs === FOLLOWING
       ? {}
       : {

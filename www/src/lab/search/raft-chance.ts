@@ -21,7 +21,6 @@ export class RaftChance extends HuntPart {
       /* A click on the curve goes through to the slider, and so to that moment. */
       :host {
         position: relative;
-        margin: 1px;
         pointer-events: none;
       }
       svg {

@@ -1,24 +1,19 @@
-/** The bar above the panels. It has the story picker and the button “How do I…?”. */
+/** The button “How do I…?” and its dialog. */
 
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
+import { closeMenuAround } from "../menus/menu.js";
+import { clusterRoot } from "../ui/cluster-root.js";
 import { dialog } from "../ui/dialog.css.js";
 import { closeIcon } from "../ui/icons.js";
-import { switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import type { RaftHow } from "./how.js";
 
-export class RaftScenarioBar extends Part {
+export class RaftHowDialog extends Part {
   static override properties = {
     asking: { state: true },
-    whole: { attribute: false },
   };
-  /**
-   * True if the cluster's element has all the parts that “How do I…?” leads to. That button and the
-   * skip button are shown only then.
-   */
-  declare whole: boolean | undefined;
   /** True while the list “How do I…?” is open. */
   declare private asking: boolean | undefined;
   /** True if the cluster was playing before the list was opened. */
@@ -28,22 +23,7 @@ export class RaftScenarioBar extends Part {
     shared,
     dialog,
     css`
-      :host {
-        position: relative;
-        display: flex;
-        gap: 0.375rem;
-      }
-      /* The skip button is visible only while it has the keyboard focus. */
-      .skip {
-        position: absolute;
-        z-index: 4;
-      }
-      .skip:not(:focus) {
-        clip-path: inset(50%);
-      }
       .how {
-        border-color: var(--_accent);
-        background: var(--_tint);
         color: var(--_accent);
         font-weight: 700;
         white-space: nowrap;
@@ -51,26 +31,11 @@ export class RaftScenarioBar extends Part {
       [popover] {
         width: min(42rem, calc(100vw - 1rem));
       }
-      raft-story-picker {
-        flex: 1;
-        min-width: 0;
-      }
     `,
   ];
 
   override render() {
-    return html`${this.whole ? this.#skip() : nothing}
-      <raft-story-picker .controller=${this.controller}></raft-story-picker>
-      ${this.whole ? this.#how() : nothing}`;
-  }
-
-  #skip() {
-    const skip = () => switchFocus(this.getRootNode() as ShadowRoot);
-    return html`<button class="skip primary" @click=${skip}>${words.skip_to_the_panels}</button>`;
-  }
-
-  #how() {
-    return html`<button class="how" popovertarget="how">${words.how}</button>
+    return html`<button class="how plain" part="opener" popovertarget="how">${words.how}</button>
       <div id="how" popover role="dialog" aria-label=${words.how}
         @beforetoggle=${this.#toggling}
         @toggle=${() => this.renderRoot.querySelector<HTMLElement>("raft-how")?.focus()}
@@ -110,12 +75,15 @@ export class RaftScenarioBar extends Part {
   async #chosen({ detail: part }: CustomEvent<string | null>) {
     this.#played = false;
     this.renderRoot.querySelector<HTMLElement>("[popover]")?.hidePopover();
+    closeMenuAround(this);
+    const root = clusterRoot(this);
+    const opener = root?.activeElement;
     if (part) {
       await new Promise(requestAnimationFrame);
       await new Promise(requestAnimationFrame);
-      const shown = (this.getRootNode() as ShadowRoot).querySelector<HTMLElement>(part);
+      const shown = root?.querySelector<HTMLElement>(part) ?? null;
       // The part may have taken the focus itself, or the user may have moved it elsewhere.
-      if (this.matches(":focus-within")) {
+      if (root?.activeElement === opener) {
         tabStopIn(shown)?.focus();
       }
       shown?.scrollIntoView({ block: "nearest" });

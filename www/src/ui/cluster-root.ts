@@ -1,0 +1,8 @@
+/** Returns the shadow root of the `<raft-cluster>` that contains a node, however deeply it is nested. */
+export function clusterRoot(node: Node): ShadowRoot | undefined {
+  const root = node.getRootNode() as ShadowRoot | (Document & { host: undefined });
+  if (!root.host) {
+    return undefined;
+  }
+  return root.host.localName === "raft-cluster" ? root : clusterRoot(root.host);
+}
