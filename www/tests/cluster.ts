@@ -153,8 +153,17 @@ export async function clickOnStage(
 }
 
 export async function choose(cluster: Locator, label: string | RegExp): Promise<void> {
-  await showAllActions(cluster);
-  await cluster.getByRole("menuitem", { name: label }).click();
+  const item = cluster.getByRole("menuitem", { name: label });
+  await cluster.getByRole("menuitem").first().waitFor();
+  if (!(await item.isVisible())) {
+    await showAllActions(cluster);
+  }
+  await item.click();
+}
+
+/** Chooses the direction in a link's menu, by its receiving end. */
+export function chooseDirection(cluster: Locator, to: number): Promise<void> {
+  return cluster.getByRole("menuitemradio", { name: `to R${to}` }).click();
 }
 
 /** Fills in and sends the request form, and returns the answer. */

@@ -38,6 +38,7 @@ import { RaftWorkloadPanel } from "../panels/settings/workload-panel.js";
 import { RaftStory } from "../panels/story.js";
 import { RaftTable } from "../panels/table.js";
 import { RaftSpacetime } from "../spacetime/raft-spacetime.js";
+import { RaftStore } from "../stage/menu/raft-store.js";
 import { RaftActionMenu } from "../stage/raft-action-menu.js";
 import { RaftPartition } from "../stage/raft-partition.js";
 import { RaftBranches } from "../timeline/raft-branches.js";
@@ -77,6 +78,7 @@ export const LATER = {
   "raft-snippet": RaftSnippet,
   "raft-spacetime": RaftSpacetime,
   "raft-start-panel": RaftStartPanel,
+  "raft-store": RaftStore,
   "raft-stories": RaftStories,
   "raft-story": RaftStory,
   "raft-story-picker": RaftStoryPicker,

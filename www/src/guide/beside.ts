@@ -1,11 +1,7 @@
-/** Places a box beside a thing on the stage, where it covers the replicas least. */
+/** Places a box beside a thing on the stage, where it covers no replica. */
 import type { Subject } from "../core/subject.js";
-import type { Disc } from "../stage/paint/layout.js";
-import { gapBetween } from "../stage/paint/world/plates.js";
+import { EDGE, placeNextTo } from "../stage/menu/placing.js";
 import type { RaftStage } from "../stage/raft-stage.js";
-
-const GAP = 18;
-const EDGE = 4;
 
 /** Moves `box`, which must have the same offset parent as the stage. */
 export function placeBeside(
@@ -16,36 +12,13 @@ export function placeBeside(
 ): void {
   const { clientWidth: width, clientHeight: height } = stage;
   box.style.setProperty("--_room", `${width - 2 * EDGE}px`);
-  const own = stage.placeOf(subject) ?? { x: width / 2, y: height, r: 0 };
-  const [halfWidth, r] = [box.offsetWidth / 2, box.offsetHeight / 2];
-  const seats = [
-    own,
-    own,
-    ...replicas.flatMap((id) => stage.placeOf({ kind: "replica", id }) ?? []),
-  ];
-  const outwards = own.x < width / 2 - 1 ? -1 : 1;
-  const sides = [
-    [outwards, 0],
-    [-outwards, 0],
-    [0, 1],
-    [0, -1],
-    [outwards, -0.6],
-    [outwards, 0.6],
-    [-outwards, -0.6],
-    [-outwards, 0.6],
-  ] as const;
-  const places = sides.map(([across, down]) => ({
-    x: Math.max(
-      halfWidth + EDGE,
-      Math.min(width - halfWidth - EDGE, own.x + across * (own.r + GAP + halfWidth)),
-    ),
-    y: Math.max(r + EDGE, Math.min(height - r - EDGE, own.y + down * (own.r + GAP + r))),
-    r,
-    halfWidth,
-  }));
-  const covered = (place: Disc) =>
-    seats.reduce((sum, seat) => sum + Math.max(0, EDGE - gapBetween(place, seat)), 0);
-  const { x, y } = places.reduce((best, next) => (covered(next) < covered(best) ? next : best));
-  box.style.left = `${stage.offsetLeft + x - halfWidth}px`;
-  box.style.top = `${stage.offsetTop + y - r}px`;
+  const around = {
+    width,
+    height,
+    subject: stage.placeOf(subject) ?? { x: width / 2, y: height, r: 0 },
+    replicas: replicas.flatMap((id) => stage.placeOf({ kind: "replica", id }) ?? []),
+  };
+  const { x, y } = placeNextTo({ w: box.offsetWidth, h: box.offsetHeight }, around);
+  box.style.left = `${stage.offsetLeft + x}px`;
+  box.style.top = `${stage.offsetTop + y}px`;
 }

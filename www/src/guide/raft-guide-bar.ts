@@ -200,6 +200,8 @@ export class RaftGuideBar extends Part {
     const offered = items.filter(
       (item) =>
         "action" in item &&
+        // A line with two actions would cost the learner two moves.
+        !item.reverse &&
         (step?.task
           ? step.may.some((name) => isCalled(item.action, name))
           : OFFERED.includes(Object.keys(item.action)[0] ?? "")),

@@ -1,6 +1,7 @@
 /** Builds the menu of actions for a subject on the stage. */
 import actions from "../../../src/text/en/actions.json" with { type: "json" };
 import words from "../../../src/text/en/stage.json" with { type: "json" };
+import menuWords from "../../../src/text/en/stage-menus.json" with { type: "json" };
 import type { ReplicaView, View } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
@@ -14,9 +15,9 @@ import {
   replicaActions,
 } from "../text/action-menus.js";
 import { messageText } from "../text/messages.js";
-import { clientName, replicaName, stateName } from "../text/names.js";
-import { say } from "../text/say.js";
-import { findMessage } from "../wasm/in-flight.js";
+import { clientName, replicaName, sentence, stateName } from "../text/names.js";
+import { counted, say } from "../text/say.js";
+import { findMessage, readMessages } from "../wasm/in-flight.js";
 import { configurationOf, standingIn } from "../wasm/membership.js";
 
 /** One line of a menu: an action on the world, or a command. */
@@ -31,8 +32,12 @@ export type MenuItem = (
 export interface Menu {
   title: string;
   items: MenuItem[];
-  /** The names of the actions that are shown at first. The others are under “More”. By default all are shown. */
-  first?: readonly string[];
+  /** A line of small print under the title. */
+  note?: string;
+  /** The names of the main actions, in the order in which they are shown. The others are under “More”. */
+  first: readonly string[];
+  /** The ends of a link, by which the user chooses a direction. */
+  ends?: readonly number[];
 }
 
 /**
@@ -56,33 +61,66 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
       return (
         replica && {
           title: replicaTitle(replica, view),
-          first: ["crash", "restart", "pause", "resume", "isolate", "rejoin", "partition"],
-          items: withSelection(replicaActions(replica, view, selected), state, subject),
+          first: ["crash", "restart", "isolate", "rejoin", "pause", "resume", "partition"],
+          items: [
+            ...withSelection(replicaActions(replica, view, selected), state, subject),
+            ...healAll(view),
+          ],
         }
       );
     }
     case "message": {
       const message = findMessage(messages, subject.id);
-      return message && { title: messageText(message), items: messageActions(message) };
+      return (
+        message && {
+          title: messageText(message),
+          first: ["drop", "duplicate", "deliver", "hold", "release"],
+          items: messageActions(message),
+        }
+      );
     }
     case "entry":
       return undefined;
     case "link":
       return {
-        title: say(words.link_between, {
+        title: say(menuWords.link_title, {
           a: replicaName(subject.from),
           b: replicaName(subject.to),
         }),
+        note: counted(menuWords.on_the_link, countBetween(messages, [subject.from, subject.to])),
+        first: ["cut", "heal", "clog", "unclog", "hold_next"],
+        ends: [subject.from, subject.to],
         items: linkActions(subject, view),
       };
     case "client": {
       const client = view.clients.find(({ id }) => id === subject.id);
       return {
         title: say(words.client, { name: clientName(subject.id) }),
+        first: ["leave", "return"],
         items: client ? clientActions(client, view) : [],
       };
     }
   }
+}
+
+function countBetween(messages: Frame["messages"], ends: readonly number[]): number {
+  const all = readMessages(messages, Number.POSITIVE_INFINITY);
+  return all.filter(({ from, to }) => ends.includes(from) && ends.includes(to)).length;
+}
+
+/** Returns the item that heals all links, if any is faulty. A stage without buttons relies on it. */
+function healAll({ cuts, clogs }: View): MenuItem[] {
+  const command = COMMANDS.healAll;
+  return cuts.length + clogs.length === 0
+    ? []
+    : [
+        {
+          label: command.label(),
+          command,
+          group: actions.group_network,
+          what: sentence(command.help),
+        },
+      ];
 }
 
 function replicaTitle(replica: ReplicaView, view: View): string {

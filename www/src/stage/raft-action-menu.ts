@@ -1,242 +1,152 @@
-/** The menu of actions for a subject, shown beside the subject on the stage. */
-import { css, html, LitElement, nothing } from "lit";
+/** The menu of actions for a subject on the stage. It covers no replica, and a dotted line ties it to its subject. */
+import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
+import menuWords from "../../../src/text/en/stage-menus.json" with { type: "json" };
+import { replicaName } from "../text/names.js";
 import { say } from "../text/say.js";
 import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
 import { shared } from "../ui/shared.css.js";
 import { tagOf } from "../wasm/match.js";
+import { actionMenuStyle } from "./menu/action-menu.css.js";
+import { iconOf } from "./menu/icons.js";
+import { placeMenu, type Shape, type Surroundings, tetherOf } from "./menu/placing.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
-/** The centre and radius of the menu's subject, and the width and height of the stage. */
-export interface Anchor {
-  x: number;
-  y: number;
-  r: number;
-  width: number;
-  height: number;
-  /** The left edge of the logs, if the stage shows them. */
-  logsLeft?: number | undefined;
+/** A line that opens more about the subject, and does not change the world. */
+export interface Opener {
+  readonly name: string;
+  readonly label: string;
+  readonly open: () => void;
 }
 
-const GAP = 10;
-/**
- * The menu avoids covering the logs if at least this many pixels of width are available to their
- * left.
- */
-const WIDTH_MIN = 300;
-const WIDTH_MAX = 420;
+/** The heights down to which the long list under “More” shrinks and scrolls, in pixels. */
+const LEAST_HEIGHT: Record<Shape, number> = { column: 280, row: 230 };
 
 export class RaftActionMenu extends LitElement {
   static override properties = {
     menu: { attribute: false },
-    anchor: { attribute: false },
+    openers: { attribute: false },
+    around: { attribute: false },
     choose: { attribute: false },
     dismiss: { attribute: false },
-    explainedItem: { state: true },
+    explained: { state: true },
     expanded: { state: true },
+    towards: { state: true },
   };
+  static override styles = [shared, actionMenuStyle];
   declare menu: Menu;
-  declare anchor: Anchor | undefined;
+  declare openers: readonly Opener[];
+  declare around: Surroundings;
   declare choose: (item: MenuItem) => void;
   declare dismiss: () => void;
-  /**
-   * The item whose explanation is shown: the last one that the pointer or the keyboard focus was
-   * on. Initially there is none.
-   */
-  declare private explainedItem: MenuItem | undefined;
-  /** True once the user has chosen “More”. */
+  /** The label of the item whose explanation is shown. The items themselves are rebuilt in each frame. */
+  declare private explained: string | undefined;
+  /** True while the items under “More” replace the main verbs. */
   declare private expanded: boolean | undefined;
+  /** The receiving end of the chosen direction of a link, or `undefined` for both directions. */
+  declare private towards: number | undefined;
 
-  static override styles = [
-    shared,
-    css`
-      :host {
-        position: absolute;
-        z-index: 3;
-        width: max-content;
-        min-width: min(16rem, 100%);
-        max-width: min(21rem, 100%);
-        max-height: 100%;
-        overflow: auto;
-        padding: 0.375rem;
-        border: 1px solid var(--_edge);
-        border-radius: 8px;
-        background: var(--_surface);
-        box-shadow: 0 6px 24px rgb(0 0 0 / 25%);
-      }
-      header {
-        display: flex;
-        align-items: center;
-        justify-content: space-between;
-        gap: 0.5rem;
-        padding-inline-start: 0.5rem;
-        font-size: 0.8125rem;
-        font-weight: 650;
-      }
-      [role="group"] {
-        display: flex;
-        flex-wrap: wrap;
-        align-items: center;
-        gap: 0.125rem;
-        border-block-start: 1px solid var(--_line);
-      }
-      [role="group"] > span {
-        flex: none;
-        width: 4.25rem;
-        padding-inline-start: 0.5rem;
-        color: var(--_muted);
-        font-size: 0.75rem;
-      }
-      [role="group"] > div {
-        display: flex;
-        flex: 1;
-        flex-wrap: wrap;
-      }
-      /* On a phone, prefer a wide menu to a tall one, so that the ring above stays visible. */
-      @container (max-width: 36rem) {
-        :host {
-          max-width: calc(100% - 8px);
-        }
-      }
-      [role="menuitem"] {
-        justify-content: start;
-        padding-inline: 0.375rem;
-        border-color: transparent;
-        background: none;
-        font-size: 0.8125rem;
-        text-align: start;
-      }
-      @media (pointer: fine) {
-        :host {
-          --_target: 1.625rem;
-        }
-      }
-      .more {
-        width: 100%;
-        color: var(--_accent);
-      }
-      [aria-disabled] {
-        color: var(--_muted);
-        cursor: not-allowed;
-      }
-      /* Reserve a fixed area for the explanation, so that no item moves away from the pointer. */
-      .what {
-        box-sizing: border-box;
-        width: 0;
-        min-width: 100%;
-        min-height: calc(3lh + 0.25rem);
-        padding: 0.25rem 0.5rem 0;
-        border-block-start: 1px solid var(--_line);
-        color: var(--_muted);
-        font-size: 0.8125rem;
-      }
-      /* Hide the hint to point at an item on devices that cannot hover. */
-      @media (hover: none) {
-        .hint {
-          visibility: hidden;
-        }
-      }
-    `,
-  ];
+  /** The content and the surroundings for which the menu was last placed. */
+  #placedFor = "";
+  #hadFocus = true;
 
-  override firstUpdated(): void {
-    this.#items()[0]?.focus();
+  override willUpdate(): void {
+    this.#hadFocus = !this.hasUpdated || this.matches(":focus-within");
   }
 
-  override updated(): void {
+  override updated(changed: Map<string, unknown>): void {
     this.#place();
+    if (changed.has("expanded") || (this.#hadFocus && !this.matches(":focus-within"))) {
+      this.renderRoot.querySelector<HTMLElement>("[role=menuitem]")?.focus();
+    }
   }
 
   override render() {
-    const { menu } = this;
+    const { menu, expanded } = this;
+    const items = menu.items.filter((item) => !("action" in item) || item.towards === this.towards);
+    // A variant of a verb, such as a crash during a write, stays under “More”.
+    const verbs = menu.first.flatMap((name) => items.find((item) => nameOf(item) === name) ?? []);
+    const rest = items.filter((item) => !verbs.includes(item));
+    const toggle = () => {
+      this.expanded = !expanded;
+      this.explained = undefined;
+    };
+    const more = { name: "more", label: menuWords.more, open: toggle };
+    const back = { name: "back", label: menuWords.back, open: toggle };
+    const openers = expanded ? [back] : [...this.openers, ...(rest.length > 0 ? [more] : [])];
     return html`
+      <svg class="tether" aria-hidden="true"><path /><path class="end" /></svg>
       <header>
-        <span id="title">${menu.title}</span>
+        <b id="title">${menu.title}</b>
         ${closeButton(words.close_the_menu, this.dismiss)}
+        ${menu.note ? html`<small>${menu.note}</small>` : nothing}
       </header>
-      ${
-        menu.items.length === 0
-          ? nothing
-          : html`<div role="menu" aria-labelledby="title" @keydown=${this.#keydown}>
-                ${groupsOf(this.#shown).map(
-                  ([group, items]) => html`<div role="group" aria-label=${group}>
-                    <span aria-hidden="true">${group}</span>
-                    <div role="none">${items.map((item) => this.#item(item))}</div>
-                  </div>`,
-                )}
-                ${this.#shown.length < menu.items.length ? html`<button role="menuitem" class="more" tabindex="-1" @click=${this.#expand}>${words.more_actions}</button>` : nothing}
-            </div>
-              <p class="what" id="what">${this.#explained()}</p>`
-      }
+      <div role="menu" aria-labelledby="title" @keydown=${this.#keydown}>
+        ${expanded ? this.#groups(rest) : html`${this.#ways()}<div class="verbs" role="none">${verbs.map((item, at) => this.#item(item, at === 0))}</div>`}
+        <div class="quiet" role="none">
+          ${openers.map(({ name, label, open }) => html`<button role="menuitem" tabindex="-1" @click=${open}>${iconOf(name)}${label}</button>`)}
+        </div>
+      </div>
+      ${expanded || this.explained ? html`<p class="what">${this.#explanation()}</p>` : nothing}
     `;
   }
 
-  get #shown(): readonly MenuItem[] {
-    const { items, first } = this.menu;
-    return this.expanded || !first
-      ? items
-      : items.filter((item) => "action" in item && first.includes(tagOf(item.action)));
+  #ways() {
+    const { ends } = this.menu;
+    const way = (towards: number | undefined) => html`<button
+      role="menuitemradio"
+      tabindex="-1"
+      aria-checked=${towards === this.towards}
+      @click=${() => {
+        this.towards = towards;
+      }}
+    >${towards === undefined ? menuWords.both_directions : say(menuWords.towards, { replica: replicaName(towards) })}</button>`;
+    return ends
+      ? html`<div class="ways" role="group" aria-label=${menuWords.direction}>${[undefined, ...ends].map(way)}</div>`
+      : nothing;
   }
 
-  readonly #expand = () => {
-    // The focus must leave this button before it is removed.
-    this.#items()[0]?.focus();
-    this.expanded = true;
-  };
+  #groups(items: readonly MenuItem[]) {
+    return [...new Set(items.map(({ group }) => group))].map(
+      (group) => html`<div class="group" role="group" aria-label=${group}>
+        <span aria-hidden="true">${group}</span>
+        ${items.filter((item) => item.group === group).map((item) => this.#item(item, item === items[0]))}
+      </div>`,
+    );
+  }
 
-  #item(item: MenuItem) {
+  #item(item: MenuItem, isFirst: boolean) {
+    const { expanded } = this;
     const explain = () => {
-      this.explainedItem = item;
+      this.explained = item.label;
     };
-    const short = "action" in item ? item.short : undefined;
+    const short = "action" in item ? (item.verb ?? item.short) : undefined;
+    // After a click on “More” the first item has the focus, although the user has not chosen it.
+    const focused = ({ target }: Event) =>
+      expanded && (target as Element).matches(":focus-visible") && explain();
     return html`<button
       role="menuitem"
-      tabindex=${item === this.#shown[0] ? 0 : -1}
+      tabindex=${isFirst ? 0 : -1}
+      title=${expanded ? nothing : whatOf(item)}
       aria-label=${short === undefined ? nothing : item.label}
       aria-description=${whatOf(item)}
       aria-disabled=${item.refused === undefined ? nothing : "true"}
       @click=${() => (item.refused === undefined ? this.choose(item) : explain())}
-      @focus=${(event: Event) => {
-        // A menu opened by mouse also focuses its first item, which the user has not chosen, so do
-        // not explain it.
-        if ((event.target as Element).matches(":focus-visible")) {
-          explain();
-        }
-      }}
-      @pointerenter=${explain}
-    >
-      ${short ?? item.label}
-    </button>`;
+      @focus=${focused}
+      @pointerenter=${({ pointerType }: PointerEvent) => expanded && pointerType === "mouse" && explain()}
+    >${expanded ? nothing : iconOf(nameOf(item))}${short ?? item.label}</button>`;
   }
 
-  #explained() {
-    const item = this.#itemToExplain();
-    if (!item) {
-      return html`<span class="hint">${words.point_at_a_line}</span>`;
-    }
-    const what = whatOf(item);
-    return item.refused === undefined
-      ? `${item.label}: ${what.charAt(0).toLowerCase()}${what.slice(1)}`
-      : what;
-  }
-
-  /**
-   * Returns the item to explain. It is found by its label, because the menu's items are rebuilt in
-   * each frame.
-   */
-  #itemToExplain(): MenuItem | undefined {
-    const { items } = this.menu;
-    return items.find(({ label }) => label === this.explainedItem?.label);
-  }
-
-  #items(): HTMLElement[] {
-    return [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]")];
+  #explanation() {
+    const item = this.menu.items.find(({ label }) => label === this.explained);
+    return item ? whatOf(item) : html`<span class="hint">${words.point_at_a_line}</span>`;
   }
 
   #keydown(event: KeyboardEvent) {
-    const items = this.#items();
-    const next = itemAfter(event.key, items, items.indexOf(event.target as HTMLElement), "column");
+    const items = [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menu] button")];
+    const way = /Left|Right/.test(event.key) ? "row" : "column";
+    const next = itemAfter(event.key, items, items.indexOf(event.target as HTMLElement), way);
     if (next) {
       next.focus();
       event.preventDefault();
@@ -244,60 +154,41 @@ export class RaftActionMenu extends LitElement {
     }
   }
 
-  /**
-   * Positions the menu beside its subject if there is room, or else above or below. If the subject
-   * is left of the logs and at least `WIDTH_MIN` is available there, the menu stays off the logs.
-   */
+  /** Measures and moves the menu. That forces layouts, so frames that change nothing are skipped. */
   #place(): void {
-    const { anchor } = this;
-    if (!anchor) {
+    const { around, style, expanded } = this;
+    const lines = this.renderRoot.querySelector("[role=menu]")?.textContent;
+    const placedFor = JSON.stringify([around, this.menu.title, lines, expanded || this.explained]);
+    if (placedFor === this.#placedFor) {
       return;
     }
-    const { x, y, r, height, logsLeft = 0 } = anchor;
-    const width = x < logsLeft && logsLeft >= WIDTH_MIN ? logsLeft : anchor.width;
-    this.style.maxWidth = width < anchor.width ? `${Math.min(width - 8, WIDTH_MAX)}px` : "";
-    this.style.maxHeight = "";
-    const [w, h] = [this.offsetWidth, this.offsetHeight];
-    const within = (value: number, max: number) => Math.max(4, Math.min(value, max - 4));
-    const middle = within(y - h / 2, height - h);
-    const centre = within(x - w / 2, width - w);
-    const places = [
-      { left: x + r + GAP, top: middle },
-      { left: x - r - GAP - w, top: middle },
-      { left: centre, top: y + r + GAP },
-      { left: centre, top: y - r - GAP - h },
-    ];
-    const fits = places.find(
-      ({ left, top }) => left >= 0 && top >= 0 && left + w <= width && top + h <= height,
-    );
-    const { left, top } = fits ?? this.#squeezed(centre, h);
-    this.style.left = `${left}px`;
-    this.style.top = `${top}px`;
-  }
+    this.#placedFor = placedFor;
+    style.maxHeight = "";
+    style.setProperty("--_gutter", around.gutter ? `${Math.floor(around.gutter.w)}px` : null);
+    const measure = (shape: Shape) => {
+      this.setAttribute("shape", shape);
+      // `offsetHeight` is rounded, and a missing fraction would bring a scroll bar.
+      const h = this.offsetHeight + 1;
+      return { w: this.offsetWidth, h, leastH: expanded ? LEAST_HEIGHT[shape] : h };
+    };
+    const place = placeMenu({ column: measure("column"), row: measure("row") }, around);
+    this.setAttribute("shape", place.shape);
+    style.left = `${place.x}px`;
+    style.top = `${place.y}px`;
+    style.maxHeight = `${place.h}px`;
 
-  /**
-   * Returns the position of a menu that does not fit. It goes above or below the subject, whichever
-   * has more room, and scrolls.
-   */
-  #squeezed(left: number, h: number): { left: number; top: number } {
-    const { y = 0, r = 0, height = 0 } = this.anchor ?? {};
-    const [above, below] = [y - r - GAP - 4, height - y - r - GAP - 4];
-    const room = Math.max(above, below, 96);
-    this.style.maxHeight = `${room}px`;
-    return { left, top: below >= above ? height - 4 - Math.min(h, room) : 4 };
+    const dots = tetherOf(place, around).map(({ x, y }) => `M${x - place.x} ${y - place.y}h0`);
+    const [line, end] = this.renderRoot.querySelectorAll(".tether path");
+    line?.setAttribute("d", dots.join(""));
+    end?.setAttribute("d", dots.at(-1) ?? "");
   }
+}
+
+function nameOf(item: MenuItem): string {
+  return "action" in item ? tagOf(item.action) : "";
 }
 
 /** Returns the description of an item's effect, or the reason why it is unavailable. */
 function whatOf({ refused, what }: MenuItem): string {
   return refused === undefined ? what : say(words.not_now, { reason: refused });
-}
-
-/** Groups the menu items, and keeps their order. */
-function groupsOf(items: readonly MenuItem[]): [string, MenuItem[]][] {
-  const groups = new Map<string, MenuItem[]>();
-  for (const item of items) {
-    groups.set(item.group, [...(groups.get(item.group) ?? []), item]);
-  }
-  return [...groups];
 }

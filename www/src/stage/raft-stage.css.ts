@@ -4,9 +4,8 @@ export const stageStyles = css`
   :host {
     position: relative;
     min-height: 0;
-    overflow: hidden;
-    border: 1px solid var(--_line);
-    border-radius: 8px;
+    /* The canvases round their own corners, because a menu may hang over the lower edge. */
+    border-radius: 16px;
     background: var(--_ground);
   }
   canvas {
@@ -14,6 +13,7 @@ export const stageStyles = css`
     inset: 0;
     width: 100%;
     height: 100%;
+    border-radius: inherit;
     /* Reserve horizontal swipes for dragging the logs. */
     touch-action: pan-y pinch-zoom;
     -webkit-touch-callout: none;

@@ -23,12 +23,11 @@ import { hoverText } from "./hover-text.js";
 import { LogDrag } from "./log-drag.js";
 import { logTools, placeLogTools } from "./log-tools.js";
 import { LongPress } from "./long-press.js";
-import { type MenuItem, menuFor } from "./menu-items.js";
+import { StageMenu } from "./menu/stage-menu.js";
 import type { Disc, Layout, StageParts } from "./paint/layout.js";
 import type { Rect } from "./paint/layout-tables.js";
 import { Spotlight } from "./paint/lesson/spotlight.js";
 import { Stage } from "./paint/stage.js";
-import type { Anchor } from "./raft-action-menu.js";
 import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
 import { StepLink } from "./step-link.js";
@@ -40,6 +39,8 @@ export class RaftStage extends Part {
   static override properties = {
     shown: { attribute: false },
     bare: { attribute: false },
+    buttonless: { attribute: false },
+    explains: { attribute: false },
     plain: { attribute: false },
     hovered: { state: true },
     pointed: { state: true },
@@ -53,6 +54,10 @@ export class RaftStage extends Part {
    * logs is then shown only while they are pinned.
    */
   declare bare: boolean | undefined;
+  /** True to show no button at all. The menus can still partition and heal. */
+  declare buttonless: boolean | undefined;
+  /** True if the element has a side panel, in which a menu's “Why?” can be answered. */
+  declare explains: boolean | undefined;
   /**
    * The display options of a lesson's step. If set, a click inspects an item instead of opening its
    * menu.
@@ -67,6 +72,7 @@ export class RaftStage extends Part {
 
   #stage: Stage | undefined;
   readonly #press = new LongPress();
+  readonly #menu = new StageMenu(this);
   #swallowClick = false;
   readonly #step = new StepLink(() => this.controller);
   readonly #logDrag = new LogDrag({
@@ -81,6 +87,7 @@ export class RaftStage extends Part {
     this.#stage?.resize();
     this.#fit();
     this.controller.redraw();
+    this.requestUpdate();
   });
   #drawnMs = 0;
   readonly #forced = matchMedia("(forced-colors: active)");
@@ -247,7 +254,9 @@ export class RaftStage extends Part {
         @keydown=${this.#keydown}
       ></raft-stage-a11y>
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
-      ${this.#tooltip()} ${this.#menu()} ${this.bare ? nothing : html`<raft-partition .controller=${this.controller}></raft-partition>`} ${logTools(this.controller, this.#stage, this.bare)}
+      ${this.#tooltip()} ${this.#menu.render(this.#stage)}
+      ${this.bare || this.buttonless ? nothing : html`<raft-partition .controller=${this.controller}></raft-partition>`}
+      ${this.buttonless ? nothing : logTools(this.controller, this.#stage, this.bare)}
     `;
   }
 
@@ -309,10 +318,7 @@ export class RaftStage extends Part {
    */
   readonly #lookElsewhere = (event: Event) => {
     this.#step.release();
-    const menu = this.renderRoot.querySelector("raft-action-menu");
-    if (menu && !event.composedPath().includes(menu)) {
-      this.controller.closeMenu();
-    }
+    this.#menu.pressed(event);
   };
   readonly #freeze = () => {
     this.controller.pause();
@@ -327,33 +333,6 @@ export class RaftStage extends Part {
     return this.renderRoot.querySelector(`canvas.${which}`) as HTMLCanvasElement;
   }
 
-  #anchor(subject: Subject): Anchor | undefined {
-    const place = this.#stage?.place(subject);
-    const logs = this.#stage?.grid?.plan.area;
-    const logsLeft = this.shown?.round ? undefined : logs && logs.x * (this.#stage?.zoom ?? 1);
-    return place && { ...place, width: this.clientWidth, height: this.clientHeight, logsLeft };
-  }
-
-  #menu() {
-    const { opened, frame } = this.controller.state;
-    if (!opened || !frame) {
-      return nothing;
-    }
-    const anchor = this.#anchor(opened);
-    const menu = menuFor(opened, frame, this.controller.state);
-    if (!menu || !anchor) {
-      return nothing;
-    }
-    return html`<raft-action-menu
-      .menu=${menu}
-      .anchor=${anchor}
-      .choose=${(item: MenuItem) => this.#do(item, opened)}
-      .dismiss=${() => this.#close()}
-      @keydown=${this.#menuKeydown}
-      @focusout=${this.#menuLeft}
-    ></raft-action-menu>`;
-  }
-
   #tooltip() {
     const hovered = this.hovered ?? (this.pointed?.kind === "entry" ? this.pointed : undefined);
     const { opened, frame, run } = this.controller.state;
@@ -361,13 +340,13 @@ export class RaftStage extends Part {
       return nothing;
     }
     const text = hoverText(hovered, frame, run);
-    const place = this.#anchor(hovered);
+    const place = this.#stage?.place(hovered);
     if (!text || !place) {
       return nothing;
     }
     const at = { ...place, ...(hovered.kind === "entry" ? this.#rows() : undefined) };
-    const below = at.y < at.height / 2;
-    return tooltip(text, at.x / at.width, at.y + (below ? 1 : -1) * (at.r + 10), below);
+    const below = at.y < this.clientHeight / 2;
+    return tooltip(text, at.x / this.clientWidth, at.y + (below ? 1 : -1) * (at.r + 10), below);
   }
 
   /**
@@ -378,24 +357,6 @@ export class RaftStage extends Part {
     const { grid, zoom = 1 } = this.#stage ?? {};
     const { y, h } = grid?.plan.area ?? { y: 0, h: 0 };
     return { y: (y + h / 2) * zoom, r: (h * zoom) / 2 };
-  }
-
-  #do(item: MenuItem, subject: Subject) {
-    if ("command" in item) {
-      item.command.run(this.controller, subject);
-    } else if (this.controller.attempt(item.action) && "partition" in item.action) {
-      this.controller.select([]);
-    }
-    this.#close();
-  }
-
-  /** Closes the menu, and returns the focus to the menu's subject. */
-  #close() {
-    const { opened } = this.controller.state;
-    this.controller.closeMenu();
-    if (opened) {
-      this.renderRoot.querySelector("raft-stage-a11y")?.focusOn(opened);
-    }
   }
 
   /** Focuses the item on the stage that last had the focus. */
@@ -496,23 +457,6 @@ export class RaftStage extends Part {
     const subject = this.#at(event);
     if (subject && !this.#swallowClick && event.button === 2) {
       this.#turnTo(subject);
-    }
-  }
-
-  #menuLeft({ currentTarget, relatedTarget }: FocusEvent) {
-    const menu = currentTarget as HTMLElement;
-    // Without a related target, nothing has the focus or the window has lost it, so keep the menu
-    // open.
-    if (relatedTarget instanceof Node && !menu.contains(relatedTarget)) {
-      this.controller.closeMenu();
-    }
-  }
-
-  #menuKeydown(event: KeyboardEvent) {
-    if (event.key === "Escape") {
-      event.preventDefault();
-      event.stopPropagation();
-      this.#close();
     }
   }
 

@@ -17,7 +17,13 @@ export interface ActionItem {
   label: string;
   /** A short text that is displayed instead of the label. Screen readers still get the label. */
   short?: string;
+  /** The verb alone, for a link's menu, which shows the direction separately. */
+  verb?: string;
+  /** The receiving end, if the action affects only one direction of a link. */
+  towards?: number | undefined;
   action: Action;
+  /** The same action for a link's other direction, if no single action covers both. */
+  reverse?: Action | undefined;
   /** The heading under which the item is listed. */
   group: string;
   /** A sentence that describes the action's effect. */
@@ -91,37 +97,36 @@ export function replicaActions(
   ];
 }
 
-/** Returns the menu items for both directions of a link. */
-export function linkActions({ from, to }: LinkView, { cuts, clogs }: View): ActionItem[] {
+/** Returns the menu items for a link: for both directions at once, and for each of them. */
+export function linkActions({ from, to }: LinkView, view: View): ActionItem[] {
   const there = { from, to };
-  const ways = [there, { from: to, to: from }];
-  const among = (links: readonly LinkView[]) =>
-    ways.filter((way) => links.some((link) => link.from === way.from && link.to === way.to));
-  const except = (these: LinkView[]) => ways.filter((way) => !these.includes(way));
-  const [cut, clogged] = [among(cuts), among(clogs)];
-  const one = (way: LinkView) => ({ ...way, both: false });
-  const both = { ...there, both: true };
-  const holdNext = (way: LinkView) =>
-    line(named(words.hold_next_line, way), words.hold_next_what, {
-      hold_next: { ...way, for_us: HOLD_US },
-    });
-  return [
-    ...under(words.group_network, [
-      ...except(cut).map((way) =>
-        line(named(words.cut_line, way), words.cut_what, { cut: one(way) }),
-      ),
-      cut.length < ways.length && line(words.cut_both_line, words.cut_what, { cut: both }),
-      ...cut.map((way) => line(named(words.heal_line, way), words.heal_what, { heal: one(way) })),
-      cut.length > 0 && line(words.heal_both_line, words.heal_what, { heal: both }),
-      ...except(clogged).map((way) =>
-        line(named(words.clog_line, way), words.clog_what, { clog: one(way) }),
-      ),
-      ...clogged.map((way) =>
-        line(named(words.unclog_line, way), words.unclog_what, { unclog: one(way) }),
-      ),
-    ]),
-    ...under(words.group_message, ways.map(holdNext)),
-  ];
+  const back = { from: to, to: from };
+  return [...wayActions(view, there, back), ...wayActions(view, there), ...wayActions(view, back)];
+}
+
+/** Returns the menu items for one direction of a link, or with `back` for both. */
+function wayActions({ cuts, clogs }: View, there: LinkView, back?: LinkView): ActionItem[] {
+  const ways = back ? [there, back] : [there];
+  const countIn = (links: readonly LinkView[]) =>
+    ways.filter((way) => links.some((link) => link.from === way.from && link.to === way.to)).length;
+  const [cut, clogged] = [countIn(cuts), countIn(clogs)];
+  const link = { ...there, both: back !== undefined };
+  const way = back
+    ? words.both_directions
+    : `${replicaName(there.from)} → ${replicaName(there.to)}`;
+  const item = (name: "cut" | "heal" | "clog" | "unclog" | "hold_next", action: Action) => ({
+    ...line(say(words[`${name}_line`], { way }), words[`${name}_what`], action),
+    verb: words[`${name}_verb`],
+    towards: back ? undefined : there.to,
+  });
+  const hold = (held: LinkView) => ({ hold_next: { ...held, for_us: HOLD_US } });
+  return under(words.group_network, [
+    cut < ways.length && item("cut", { cut: link }),
+    cut > 0 && item("heal", { heal: link }),
+    clogged < ways.length && item("clog", { clog: link }),
+    clogged > 0 && item("unclog", { unclog: link }),
+    { ...item("hold_next", hold(there)), reverse: back && hold(back) },
+  ]);
 }
 
 export function messageActions({ id: message, held }: InFlight): ActionItem[] {
@@ -189,8 +194,4 @@ function line(label: string, what: string, action: Action): Line {
 /** Returns the applicable items under one heading, and drops the `false` values. */
 function under(group: string, lines: readonly (Line | false)[]): ActionItem[] {
   return lines.flatMap((it) => (it ? { ...it, group } : []));
-}
-
-function named(label: string, { from, to }: LinkView): string {
-  return say(label, { way: `${replicaName(from)} → ${replicaName(to)}` });
 }

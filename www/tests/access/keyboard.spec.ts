@@ -49,7 +49,7 @@ test("asks, breaks and mends by keyboard alone", async ({ page }) => {
   await page.keyboard.press("Enter");
   await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeFocused();
   await page.keyboard.press("ArrowDown");
-  await expect(cluster.getByRole("menuitem", { name: "Pause" })).toBeFocused();
+  await expect(cluster.getByRole("menuitem", { name: "Cut off" })).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(cluster.getByRole("menuitem")).toHaveCount(0);
   await expect(replica(cluster, leader)).toBeFocused();

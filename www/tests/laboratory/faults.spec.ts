@@ -3,6 +3,7 @@ import type { Locator } from "@playwright/test";
 import {
   call,
   choose,
+  chooseDirection,
   clickOnStage,
   expect,
   leaderOf,
@@ -114,6 +115,7 @@ test("what is sent into a clogged link waits there until it is free", async ({ p
   const mirror = cluster.locator("raft-stage-a11y").getByRole("button", { name: link });
 
   await mirror.press("Enter");
+  await chooseDirection(cluster, far);
   await choose(cluster, new RegExp(`^Clog R${leader} → R${far}$`));
   await expect(mirror).toHaveAccessibleName(new RegExp(`clogged to R${far}$`));
   expect((await view(cluster)).clogs).toEqual([{ from: leader, to: far }]);
@@ -136,6 +138,7 @@ test("a client disconnects and reconnects, and asks whom one wants it to ask", a
   await showTab(cluster, "Table");
   const me = cluster.locator("raft-table").getByRole("button", { name: "Client you: actions" });
   await me.click();
+  await showAllActions(cluster);
   const other = (leader % 5) + 1;
   await expect(cluster.getByRole("menuitem", { name: "Send the next request to" })).toHaveCount(5);
   await choose(cluster, `Send the next request to R${other}`);

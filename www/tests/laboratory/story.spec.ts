@@ -4,6 +4,7 @@ import { type JournalLine, withNotices } from "../../src/text/events/journal.js"
 import {
   call,
   choose,
+  chooseDirection,
   clickOnStage,
   expect,
   goTo,
@@ -121,9 +122,11 @@ test("a link is cut one way, then the other, and healed", async ({ page }) => {
   const cuts = async () => (await view(cluster)).cuts;
 
   await openLink();
+  await chooseDirection(cluster, 2);
   await choose(cluster, "Cut R1 → R2");
   await expect.poll(cuts).toEqual([{ from: 1, to: 2 }]);
   await openLink();
+  await chooseDirection(cluster, 1);
   await choose(cluster, "Cut R2 → R1");
   await expect.poll(async () => (await cuts()).length).toBe(2);
   await openLink();

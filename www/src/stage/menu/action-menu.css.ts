@@ -1,0 +1,199 @@
+import { css } from "lit";
+
+export const actionMenuStyle = css`
+  :host {
+    --_target: 1.75rem;
+    --_verb: 2.5rem;
+    position: absolute;
+    z-index: 4;
+    display: flex;
+    flex-direction: column;
+    box-sizing: border-box;
+    width: min(var(--_gutter, 12rem), 14rem, 100% - 8px);
+    padding: 0.25rem;
+    border: 1px solid var(--_line);
+    border-radius: 14px;
+    background: var(--_surface);
+    box-shadow: 0 4px 16px rgb(0 0 0 / 16%);
+    line-height: 1.25;
+  }
+  :host([shape="row"]) {
+    width: min(25rem, 100% - 8px);
+  }
+  @media (pointer: coarse) {
+    :host {
+      --_target: 2.75rem;
+      --_verb: 2.75rem;
+    }
+  }
+  @media print {
+    :host {
+      display: none;
+    }
+  }
+  .tether {
+    position: absolute;
+    inset: -1px auto auto -1px;
+    width: 1px;
+    height: 1px;
+    overflow: visible;
+    stroke: var(--_accent);
+    stroke-linecap: round;
+    stroke-width: 2.25;
+    pointer-events: none;
+  }
+  .tether .end {
+    stroke-width: 8;
+  }
+  header {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    padding-inline-start: 0.5rem;
+  }
+  header button {
+    align-self: start;
+    padding: 0;
+    color: var(--_muted);
+  }
+  header small {
+    grid-column: 1 / -1;
+    padding-block-end: 0.25rem;
+    color: var(--_muted);
+    font-size: 0.75rem;
+  }
+  [role="menu"] {
+    display: grid;
+    gap: 0.375rem;
+    min-height: 0;
+    padding: 0.25rem;
+    overflow: auto;
+    scrollbar-width: thin;
+  }
+  [role="menu"] button {
+    justify-content: start;
+    gap: 0.625rem;
+    border-color: transparent;
+    border-radius: 8px;
+    outline-offset: 0;
+    background: none;
+    text-align: start;
+  }
+  [role="menu"] svg {
+    fill: none;
+    stroke: currentColor;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    stroke-width: 2;
+  }
+  .verbs,
+  .quiet {
+    display: flex;
+    flex-direction: column;
+    font-weight: 650;
+  }
+  .verbs {
+    gap: 0.375rem;
+  }
+  .verbs button {
+    min-height: var(--_verb);
+    border-color: var(--_accent);
+    color: var(--_accent);
+    font-size: 0.9375rem;
+  }
+  .quiet {
+    color: var(--_muted);
+  }
+  :is(.verbs, .quiet):not(:has(button)) {
+    display: none;
+  }
+  .ways {
+    display: flex;
+    padding: 2px;
+    border-radius: 9px;
+    background: color-mix(in srgb, var(--_line) 50%, var(--_surface));
+  }
+  .ways button {
+    flex: auto;
+    justify-content: center;
+    min-height: max(2rem, var(--_target));
+    padding-inline: 0;
+    color: var(--_muted);
+    font-size: 0.75rem;
+  }
+  .ways [aria-checked="true"] {
+    border-color: var(--_edge);
+    background: var(--_surface);
+    color: var(--_ink);
+    font-weight: 650;
+  }
+  .group {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    border-block-start: 1px solid var(--_line);
+  }
+  .group > span {
+    width: 100%;
+    padding: 0.25rem 0.3125rem 0;
+    color: var(--_muted);
+    font-size: 0.75rem;
+  }
+  .group button {
+    padding-inline: 0.25rem;
+    color: var(--_accent);
+    font-size: 0.8125rem;
+  }
+  :host([shape="column"]) .group button:not([aria-label]) {
+    width: 100%;
+  }
+  [role="menu"] button[aria-disabled] {
+    color: var(--_muted);
+    cursor: not-allowed;
+  }
+  /* The explanation has its own room, so that no item moves away from the pointer. */
+  .what {
+    flex: none;
+    min-height: calc(4lh + 0.5rem);
+    padding: 0.25rem 0.5rem;
+    border-block-start: 1px solid var(--_line);
+    color: var(--_muted);
+    font-size: 0.75rem;
+  }
+  @media (hover: none) {
+    .what:has(.hint) {
+      display: none;
+    }
+  }
+  :host([shape="row"]) header {
+    grid-template-columns: auto 1fr auto;
+    gap: 0.5rem;
+  }
+  :host([shape="row"]) header small {
+    grid-area: 1 / 2;
+    padding: 0;
+  }
+  :host([shape="row"]) header button {
+    grid-area: 1 / 3;
+  }
+  :host([shape="row"]) :is(.verbs, .quiet) {
+    flex-flow: row wrap;
+  }
+  :host([shape="row"]) :is(.verbs, .quiet) button {
+    flex: auto;
+    justify-content: center;
+    gap: 0.375rem;
+    padding-inline: 0.375rem;
+    font-size: 0.875rem;
+  }
+  :host([shape="row"]) .group {
+    column-gap: 0.5rem;
+  }
+  :host([shape="row"]) .group > span {
+    width: auto;
+    padding-block: 0;
+  }
+  :host([shape="row"]) .what {
+    min-height: calc(2lh + 0.5rem);
+  }
+`;
