@@ -54,6 +54,8 @@ export interface Theme {
   readonly islands: readonly string[];
   /** The background colour of every group of a partition in a lesson. */
   readonly soil: string;
+  /** The background of the stage outside lessons. It is a soft grey, unless the host or the user chose the ground. */
+  readonly panel: string;
   readonly accent: Paint;
   readonly danger: Paint;
   readonly success: Paint;
@@ -132,7 +134,7 @@ export function readTheme(element: Element, ctx: CanvasRenderingContext2D): Them
   ctx.save();
   const theme = themeOf(defaults, forced ? FORCED_TERMS : TERMS, own("font") || FONT, read);
   ctx.restore();
-  return theme;
+  return forced || own("ground") !== "" ? { ...theme, panel: theme.ground } : theme;
 }
 
 /** Returns the theme of a page that sets no custom property. It needs no browser. */
@@ -166,6 +168,7 @@ function themeOf(
     };
   };
   const faint = mix(ground, line, 0.55);
+  const soil = toCss(mix(ground, line, 0.32));
   const accent = read("accent", defaults.accent);
   const success = read("success", defaults.success);
   return {
@@ -179,7 +182,8 @@ function themeOf(
     islands: [faint, mix(ground, accent, 0.15), mix(ground, success, 0.15)].map((soil) =>
       toCss(soil),
     ),
-    soil: toCss(mix(ground, line, 0.32)),
+    soil,
+    panel: soil,
     accent: paint(accent),
     danger: paint(read("danger", defaults.danger)),
     success: paint(success),
