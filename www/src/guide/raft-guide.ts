@@ -14,6 +14,7 @@ import { feedback } from "./panel/feedback.js";
 import { flawNote } from "./panel/flaw-note.js";
 import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "./panel/focus.js";
 import { guideStyles } from "./panel/raft-guide.css.js";
+import { relax, reveal } from "./panel/reveal.js";
 import { whereabouts } from "./panel/whereabouts.js";
 import { stepWords } from "./panel/words.js";
 import { asksQuestion, questionOf } from "./state.js";
@@ -143,14 +144,14 @@ export class RaftGuide extends Part {
     this.#hasReturned = false;
   }
 
-  /** Scrolls a new verdict or hint into view. `scrollIntoView` would scroll the host's page too. */
+  /** Brings a new verdict or hint into view. */
   #revealFeedback(): void {
     const answer = this.renderRoot.querySelector<HTMLElement>(".answer");
     const text = answer?.textContent?.trim() ?? "";
     if (answer && text !== "" && text !== this.#feedback) {
-      const height = (name: string) => this.renderRoot.querySelector(name)?.clientHeight ?? 0;
-      const toItsEnd = answer.offsetTop + answer.offsetHeight + height(".act") - this.clientHeight;
-      this.scrollTop = Math.min(toItsEnd, answer.offsetTop - height(".where"));
+      reveal(this, answer);
+    } else if (answer && text === "") {
+      relax(this, answer);
     }
     this.#feedback = text;
   }

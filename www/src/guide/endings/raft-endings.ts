@@ -78,7 +78,20 @@ export class RaftEndings extends Part {
         .panels {
           grid-template: repeat(2, minmax(264px, 1fr)) / minmax(0, 1fr);
           gap: 0.5rem;
-          margin-block: 0.5rem;
+          /* The slider comes first, so that it is in view however far the panels reach. */
+          order: 1;
+          margin-block: 0.25rem 0;
+        }
+        .controls {
+          padding-block: 0.25rem 0;
+          font-size: 0.75rem;
+        }
+        /* The slider keeps its height for a finger, and shares it with the caption. */
+        label {
+          gap: 0;
+        }
+        input {
+          margin-block: -0.625rem -0.375rem;
         }
       }
     `,

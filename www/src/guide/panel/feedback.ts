@@ -48,8 +48,8 @@ function guessVerdict({ solved, notYet, outcome }: GuideState, { happened, learn
   if (solved) {
     return html`<p class="yes"><b>${lessons.right}</b> ${story}</p>`;
   }
-  return html`<p class="not"><b>${lessons.not_quite}</b> ${notYet ?? story} ${outcome}</p>
-    ${notYet && story ? html`<p class="hint">${story}</p>` : nothing}`;
+  return html`<p class="not"><b>${lessons.not_quite}</b> ${notYet ?? story} ${outcome}
+    ${notYet && story ? html`<span class="story">${story}</span>` : nothing}</p>`;
 }
 
 /**

@@ -18,6 +18,12 @@ export const guideStyles = css`
     :host {
       scroll-padding-block-start: 3.5rem;
     }
+    :host([tight]) h2 {
+      position: sticky;
+      z-index: 1;
+      inset-block-start: var(--_where);
+      background: var(--_column);
+    }
     .where {
       position: sticky;
       z-index: 1;
@@ -144,6 +150,29 @@ export const guideStyles = css`
     background: var(--_tint);
     font-size: 1rem;
     line-height: 1.45;
+  }
+  .answer .story {
+    display: block;
+    margin-block-start: 0.375rem;
+  }
+  /* A long verdict takes its room from the text that has been read; see reveal.ts. */
+  :host([tight]) .where {
+    min-height: 0;
+  }
+  :host([tight]) h2 {
+    margin: 0;
+    padding-block-end: 0.25rem;
+    font-size: 1.25rem;
+  }
+  :host([tight]) .words > p:not(.muted) {
+    font-size: 1rem;
+    line-height: 1.4;
+  }
+  :host([tight]) .answers:has([data-mark="✓"]) [data-mark=""] {
+    display: none;
+  }
+  :host([tight]) .answer {
+    padding: 0;
   }
   .answer .way {
     padding-block: 0;

@@ -1,0 +1,48 @@
+/** Makes room in the text column for a verdict or a hint. */
+
+/**
+ * Brings `answer` into view. A column that is too short first gets the attribute `tight`, which
+ * makes its text smaller and pins its heading, and then scrolls by whole lines. `scrollIntoView`
+ * would scroll the host's page too.
+ */
+export function reveal(column: HTMLElement, answer: HTMLElement): void {
+  const all = (selector: string) => [
+    ...(column.shadowRoot?.querySelectorAll<HTMLElement>(selector) ?? []),
+  ];
+  const pinnedHeight = (selector: string) =>
+    all(selector)
+      .filter((part) => getComputedStyle(part).position === "sticky")
+      .reduce((sum, part) => sum + part.offsetHeight, 0);
+  const hiddenPx = () =>
+    answer.offsetTop + answer.offsetHeight + pinnedHeight(".act") - column.clientHeight;
+
+  relax(column, answer);
+  column.scrollTop = 0;
+  column.toggleAttribute("tight", hiddenPx() > 0);
+  column.style.setProperty("--_where", `${pinnedHeight(".where")}px`);
+  const needed = hiddenPx();
+  if (needed <= 0) {
+    return;
+  }
+  const covered = pinnedHeight(".where, h2");
+  const stops = all(".words > :not(h2, .unseen), .answers button").flatMap(lineTops);
+  const top =
+    Math.min(answer.offsetTop, ...stops.filter((stop) => stop - covered >= needed)) - covered;
+  // The next whole line may lie beyond the end of the scrolling range.
+  answer.style.marginBlockEnd = `${Math.max(0, top + column.clientHeight - column.scrollHeight)}px`;
+  column.scrollTop = top;
+}
+
+/** Gives the column its usual look again. */
+export function relax(column: HTMLElement, answer: HTMLElement): void {
+  column.removeAttribute("tight");
+  answer.style.marginBlockEnd = "";
+}
+
+/** Returns the upper edge of each line of a paragraph. Any other block counts as one line. */
+function lineTops(block: HTMLElement): number[] {
+  const { offsetTop, offsetHeight, localName } = block;
+  const lineHeight = Number.parseFloat(getComputedStyle(block).lineHeight);
+  const length = localName === "p" ? Math.round(offsetHeight / lineHeight) : 1;
+  return Array.from({ length }, (_, line) => offsetTop + (line * offsetHeight) / length);
+}
