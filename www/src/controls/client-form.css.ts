@@ -68,6 +68,10 @@ export const formStyle = css`
     overflow: hidden;
     clip-path: inset(50%);
   }
+  .menu .entry {
+    color: var(--_accent);
+    font-weight: 650;
+  }
   .menu label {
     display: grid;
     grid-template-columns: 5rem minmax(0, 1fr);
@@ -126,6 +130,7 @@ export const formStyle = css`
     }
     .brief {
       overflow: hidden;
+      white-space: pre-line;
     }
     .brief b {
       display: inline-block;

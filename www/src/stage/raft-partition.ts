@@ -15,38 +15,24 @@ export class RaftPartition extends Part {
       div {
         display: flex;
         flex-wrap: wrap;
+        align-items: center;
         gap: 0.25rem;
-      }
-      /* In the corner beside the ring there is room for one button. */
-      @container (max-width: 36rem) {
-        .offer:not(:only-child) {
-          display: none;
-        }
+        padding: 0.25rem;
+        font-size: 0.8125rem;
+        line-height: 1.2;
+        overflow-wrap: normal;
       }
       button {
-        min-height: max(1.75rem, var(--_target) - 0.5rem);
-        font-size: 0.8125rem;
+        min-height: max(2rem, var(--_target) - 0.5rem);
+        padding-inline: 0.5rem;
         pointer-events: auto;
-      }
-      @container (min-width: 56rem) {
-        div {
-          align-items: center;
-          gap: 0.375rem;
-        }
-        button {
-          min-height: var(--_target);
-          font-size: inherit;
-        }
-        :host([choosing]) button {
-          font-size: 0.8125rem;
-        }
       }
     `,
   ];
 
-  static override properties = { offers: { attribute: false } };
-  /** True to show the button that starts a partition even while no replica is selected. */
-  declare offers: boolean | undefined;
+  static override properties = { changed: { attribute: false } };
+  /** Called after each render, so that the stage can find room for the buttons. */
+  declare changed: () => void;
   #pressed = false;
 
   /**
@@ -62,17 +48,17 @@ export class RaftPartition extends Part {
 
   override willUpdate(): void {
     this.#pressed = this.renderRoot.querySelector(":focus") !== null;
-    const { selected, splitting } = this.controller.state;
-    this.toggleAttribute("choosing", splitting || selected.length > 0);
   }
 
   /**
    * If the focused button has disappeared, moves the keyboard focus to the first button that is now
-   * shown.
+   * shown, or else to the stage.
    */
   override updated(): void {
+    this.changed();
     if (this.#pressed && !this.renderRoot.querySelector(":focus")) {
-      this.renderRoot.querySelector("button")?.focus();
+      const stage = (this.getRootNode() as ShadowRoot).host as HTMLElement;
+      (this.renderRoot.querySelector("button") ?? stage).focus({ preventScroll: true });
     }
   }
 
@@ -80,7 +66,7 @@ export class RaftPartition extends Part {
     const { controller } = this;
     const { selected, splitting, frame } = controller.state;
     const bad = badLinks(controller.state);
-    if (selected.length === 0 && bad === 0 && !this.offers) {
+    if (selected.length === 0 && bad === 0 && !splitting) {
       return nothing;
     }
     const item = partitionItem(selected);
@@ -93,7 +79,9 @@ export class RaftPartition extends Part {
     return html`<div role="group" aria-label=${words.partition}>
       ${
         selected.length === 0
-          ? this.#split(splitting)
+          ? splitting
+            ? this.#howToSplit()
+            : nothing
           : html`<button class="primary" ?disabled=${all} @click=${partition}>${item.label}</button>
               ${commandButton(COMMANDS.clearSelection, controller)}`
       }
@@ -101,20 +89,10 @@ export class RaftPartition extends Part {
     </div>`;
   }
 
-  /**
-   * Renders the button that starts partition mode, in which plain clicks select several replicas.
-   */
-  #split(splitting: boolean) {
-    const { controller } = this;
-    if (!this.offers) {
-      return nothing;
-    }
-    return splitting
-      ? html`<span role="status">${words.split_how}</span>
-          <button @click=${() => controller.split(false)}>${words.cancel}</button>`
-      : html`<button class="offer" aria-label=${words.split} title=${words.split} @click=${() => controller.split(true)}>
-          ${words.split_short}
-        </button>`;
+  /** Renders the instruction for partition mode, in which plain clicks select several replicas. */
+  #howToSplit() {
+    return html`<span role="status">${words.split_how}</span>
+      <button @click=${() => this.controller.split(false)}>${words.cancel}</button>`;
   }
 }
 

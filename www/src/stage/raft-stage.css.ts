@@ -53,13 +53,18 @@ export const stageStyles = css`
     border-color: var(--_accent);
     background: var(--_tint);
   }
-  /* Put the partition buttons in an empty corner beside the ring. */
+  /* See partition-place.ts. */
   raft-partition {
     position: absolute;
     z-index: 2;
-    inset-block-start: 0.375rem;
-    inset-inline-start: 0.375rem;
-    max-width: 8rem;
+    width: max-content;
+    min-width: min-content;
     pointer-events: none;
+  }
+  @media print {
+    .logtools,
+    raft-partition {
+      display: none;
+    }
   }
 `;

@@ -28,6 +28,7 @@ import type { Disc, Layout, StageParts } from "./paint/layout.js";
 import type { Rect } from "./paint/layout-tables.js";
 import { Spotlight } from "./paint/lesson/spotlight.js";
 import { Stage } from "./paint/stage.js";
+import { PartitionPlace } from "./partition-place.js";
 import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
 import { StepLink } from "./step-link.js";
@@ -72,6 +73,9 @@ export class RaftStage extends Part {
 
   #stage: Stage | undefined;
   readonly #press = new LongPress();
+  readonly #partition = new PartitionPlace();
+  readonly #placePartition = () =>
+    this.#stage && this.#partition.update(this, this.#stage.layout, this.#stage.zoom);
   readonly #menu = new StageMenu(this);
   #swallowClick = false;
   readonly #step = new StepLink(() => this.controller);
@@ -140,6 +144,7 @@ export class RaftStage extends Part {
       this.controller.redraw();
     }
     placeLogTools(this.renderRoot, this.#stage);
+    this.#placePartition();
     // Redraw when the hovered or focused item changes, because the stage draws a ring around it.
     if (changed.has("hovered") || changed.has("pointed")) {
       const subject = this.plain && (this.hovered ?? this.pointed);
@@ -255,7 +260,7 @@ export class RaftStage extends Part {
       ></raft-stage-a11y>
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
       ${this.#tooltip()} ${this.#menu.render(this.#stage)}
-      ${this.bare || this.buttonless ? nothing : html`<raft-partition .controller=${this.controller}></raft-partition>`}
+      ${this.bare || this.buttonless ? nothing : html`<raft-partition .controller=${this.controller} .changed=${this.#placePartition}></raft-partition>`}
       ${this.buttonless ? nothing : logTools(this.controller, this.#stage, this.bare)}
     `;
   }

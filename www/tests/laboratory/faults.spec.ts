@@ -79,7 +79,7 @@ test("a stalled clock shows it, and starts no election", async ({ page }) => {
   await expect(replica(cluster, sleeper)).toHaveAccessibleName(/its clock is stalled/);
   await expect(told(cluster, `R${sleeper}'s clock stalls for 1.00 s.`)).toBeAttached();
   await clickOnStage(cluster, sleeper);
-  await page.keyboard.press("Escape");
+  await choose(cluster, "Why?");
   await cluster.getByText("Fields", { exact: true }).click();
   await expect(cluster.locator("raft-inspector").getByText(/^stalled until/)).toBeVisible();
   await runFor(cluster, 1_100_000);

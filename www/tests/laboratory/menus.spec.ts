@@ -1,11 +1,14 @@
+import type { Locator } from "@playwright/test";
 import {
   call,
+  choose,
   clickOnStage,
   expect,
   nextFrames,
   openElected,
   openPage,
   replica,
+  showAllActions,
   test,
   view,
 } from "../cluster.js";
@@ -43,35 +46,122 @@ test("the keys work wherever no field has the focus, and the page stays where it
   await expect(cluster.getByRole("dialog", { name: "What you can do" })).toBeVisible();
 });
 
-test("the menu is grouped, says what a line does, and is not over what it is about", async ({
-  page,
-}) => {
+/** Expects a box to keep clear of the disc of every replica. */
+async function expectNoReplicaUnder(cluster: Locator, cover: Locator) {
+  const { x, y, width, height } = await boxOf(cover);
+  for (const button of await replica(cluster, /^R\d+,/).all()) {
+    const disc = await boxOf(button);
+    const r = disc.width / 2;
+    const across = Math.max(0, x - disc.x - r, disc.x + r - x - width);
+    const down = Math.max(0, y - disc.y - r, disc.y + r - y - height);
+    expect(Math.hypot(across, down)).toBeGreaterThan(r);
+  }
+}
+
+test("neither a menu nor the button that heals covers a replica", async ({ page }) => {
   const cluster = await openElected(page);
   const menu = cluster.locator("raft-action-menu");
+  await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
   for (const [width, height] of [
     [360, 740],
+    [800, 580],
     [1280, 800],
   ] as const) {
     await page.setViewportSize({ width, height });
     // One frame lays out the page, and the next draws the replicas in their new places.
     await nextFrames(page, 3);
-    for (let id = 1; id <= 5; id += 1) {
-      await clickOnStage(cluster, id);
-      await expect(menu).toBeVisible();
-      expect(overlap(await boxOf(menu), await boxOf(replica(cluster, id))), `R${id}`).toBe(false);
-      await page.keyboard.press("Escape");
-    }
+    await clickOnStage(cluster, 2);
+    await expect(menu).toBeInViewport({ ratio: 0.99 });
+    await expectNoReplicaUnder(cluster, menu);
+    await showAllActions(cluster);
+    await expectNoReplicaUnder(cluster, menu);
+    await page.keyboard.press("Escape");
+    const heal = cluster.getByRole("button", { name: "Heal all links" });
+    await expectNoReplicaUnder(cluster, heal);
+    const entry = cluster.locator("raft-stage-a11y [data-subject^=entry]").last();
+    expect(overlap(await boxOf(heal), await boxOf(entry))).toBe(false);
   }
+});
+
+test("the keyboard chooses a link's direction, and then a verb", async ({ page }) => {
+  const cluster = await openElected(page);
+  await replica(cluster, /^Link R2 – R4/).press("Enter");
+  await expect(cluster.getByRole("menuitem")).toContainText(["Cut", "Clog", "Hold next"]);
+  for (const key of ["ArrowUp", "ArrowLeft", "Enter", "Tab", "Enter"]) {
+    await page.keyboard.press(key);
+  }
+  expect((await view(cluster)).cuts).toEqual([{ from: 4, to: 2 }]);
+  await page.keyboard.press("Enter");
+  await choose(cluster, "Clog both ways");
+  const { clogs, events } = await view(cluster);
+  expect(clogs).toHaveLength(2);
+  await page.keyboard.press("Enter");
+  await choose(cluster, "Hold next message both ways");
+  expect((await view(cluster)).events).toBe(events + 2);
+});
+
+test("a bare figure has no buttons, but its menus heal and list thousands of keys", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openElected(page);
+  await call(cluster, (element) => {
+    element.setAttribute("level", "none");
+    const { simulation } = element;
+    for (let key = 1000; key < 3000; key += 1) {
+      simulation?.request(
+        { put: { key: `k${key}`, value: key === 2999 ? "<b>".repeat(80) : "v" } },
+        1,
+        undefined,
+      );
+      simulation?.proceedUntil(simulation.nowUs + 100_000, 5000);
+    }
+    element.apply({ isolate: { replica: 1 } });
+  });
   await clickOnStage(cluster, 2);
-  await expect(menu.getByRole("menuitem")).toHaveText(["Crash", "Pause", "Cut off", "More …"]);
-  // An item is explained only when the user points at it.
-  await expect(menu.getByText("Point at a line to see what it does.")).toBeVisible();
-  await menu.getByRole("menuitem", { name: "More" }).click();
+  await expect(cluster.locator("raft-partition, .logtools")).toHaveCount(0);
+  await expect(cluster.getByRole("menuitem", { name: "Why?" })).toHaveCount(0);
+  await choose(cluster, "Heal all links");
+  expect((await view(cluster)).cuts).toEqual([]);
+
+  await clickOnStage(cluster, 2);
+  await choose(cluster, "Stored keys");
+  const store = cluster.getByRole("dialog", { name: "The store of R2" });
+  await store.getByRole("button", { name: "Next" }).click();
+  await expect(store).toContainText("101 to 200 of 2,000");
+  await expect(store.locator("td").first()).toHaveText("k1100");
+  await store.getByRole("searchbox").fill("2999");
+  await expect(store.locator("td")).toHaveText(["k2999", "<b>".repeat(80)]);
+  await expect(store.locator("td").last()).toBeInViewport({ ratio: 0.99 });
+  await store.getByRole("button", { name: "Close" }).press("Escape");
+  await expect(replica(cluster, 2)).toBeFocused();
+});
+
+test("the menu has the main verbs first, explains the others, and leads to the side panel", async ({
+  page,
+}) => {
+  const cluster = await openElected(page);
+  const menu = cluster.locator("raft-action-menu");
+  await clickOnStage(cluster, 2);
+  await expect(menu.getByRole("menuitem")).toHaveText([
+    "Crash",
+    "Cut off",
+    "Pause",
+    "Stored keys",
+    "Why?",
+    "More",
+  ]);
+  await expect(menu.getByRole("menuitem", { name: "Crash" })).toHaveAccessibleDescription(
+    "It loses its memory but keeps its disk.",
+  );
+  await showAllActions(cluster);
   await expect(menu.getByRole("group")).toHaveCount(5);
-  await menu.getByRole("menuitem", { name: "Crash" }).hover();
-  await expect(menu.getByText("Crash: it loses its memory but keeps its disk.")).toBeVisible();
-  await menu.getByRole("menuitem", { name: "Cut off" }).hover();
-  await expect(menu.getByText(/^Cut off: all messages between it and the other/)).toBeVisible();
+  await menu.getByRole("menuitem", { name: "Select for a partition" }).hover();
+  await expect(menu.getByText(/^Select one or more replicas/)).toBeVisible();
+  await choose(cluster, "Back");
+  await expect(cluster.locator("raft-inspector")).toBeHidden();
+  await choose(cluster, "Why?");
+  await expect(cluster.locator("raft-inspector h2")).toContainText("R2");
 
   // The menu closes when the user clicks elsewhere.
   await showTab(cluster, "Table");

@@ -69,6 +69,10 @@ export const actionMenuStyle = css`
     padding: 0.25rem;
     overflow: auto;
     scrollbar-width: thin;
+    /* A shadow shows that the list goes on. The first layer scrolls, and hides it at the list's end. */
+    background:
+      linear-gradient(var(--_surface), var(--_surface)) bottom / 100% 1rem no-repeat local,
+      radial-gradient(farthest-side at bottom, var(--_edge), transparent) bottom / 100% 0.5rem no-repeat;
   }
   [role="menu"] button {
     justify-content: start;

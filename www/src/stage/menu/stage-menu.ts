@@ -74,7 +74,7 @@ export class StageMenu {
       };
       openers.push({ name: "store", label: words.all_keys, open });
     }
-    if (explains && subject.kind !== "link") {
+    if (explains) {
       const isReplica = subject.kind === "replica";
       const open = () => {
         this.#close(subject);
