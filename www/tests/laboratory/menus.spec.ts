@@ -4,7 +4,9 @@ import {
   choose,
   clickOnStage,
   expect,
+  goTo,
   nextFrames,
+  openAsVisitor,
   openElected,
   openPage,
   replica,
@@ -59,7 +61,8 @@ async function expectNoReplicaUnder(cluster: Locator, cover: Locator) {
 }
 
 test("neither a menu nor the button that heals covers a replica", async ({ page }) => {
-  const cluster = await openElected(page);
+  const cluster = await openAsVisitor(page);
+  await goTo(cluster, 500_000);
   const menu = cluster.locator("raft-action-menu");
   await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
   for (const [width, height] of [
@@ -140,7 +143,8 @@ test("a bare figure has no buttons, but its menus heal and list thousands of key
 test("the menu has the main verbs first, explains the others, and leads to the side panel", async ({
   page,
 }) => {
-  const cluster = await openElected(page);
+  const cluster = await openAsVisitor(page);
+  await goTo(cluster, 500_000);
   const menu = cluster.locator("raft-action-menu");
   await clickOnStage(cluster, 2);
   await expect(menu.getByRole("menuitem")).toHaveText([
