@@ -70,7 +70,7 @@ export class RaftEmbedDialog extends Part {
     }
     this.moment = {
       link: `#${fragment}`,
-      picture: pictureOf(frame.view, run.scenario.title ?? ""),
+      picture: pictureOf(frame, run.details, run.scenario.title ?? ""),
     };
     this.#popover()?.showPopover();
   }

@@ -11,7 +11,7 @@ import { statusLine } from "../controls/status-line.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { GuidedController } from "../guide/controller.js";
-import type { StageParts } from "../stage/paint/layout.js";
+import type { StageParts } from "../stage/scene/look.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { panelIcon } from "../ui/icons.js";
 import { scrollable } from "../ui/scrollable.js";
@@ -88,7 +88,7 @@ export function guided(
     <raft-stage
       part="stage"
       .controller=${controller}
-      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client })}
+      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client, isLesson: true })}
       .bare=${true}
       .plain=${{ timers: show.includes("timers"), terms: show.includes("terms") }}
     ></raft-stage>
@@ -107,7 +107,6 @@ export function stageParts(parts: ReadonlySet<PartName>, sight: StageMode): Stag
         ring: parts.has("ring"),
         logs: parts.has("logs"),
         stores: parts.has("stores"),
-        round: false,
       };
 }
 
@@ -226,8 +225,8 @@ function stable(values: object) {
   return guard([JSON.stringify(values)], () => values);
 }
 
-/** Returns the parts of a stage in a lesson's look. Only the ring leaves the choice of `logs` open. */
+/** Returns the parts of a stage with a given layout. Only the ring leaves the choice of `logs` open. */
 function subjectParts(layout: StepLayout | undefined, logs: boolean): StageParts {
   const hasLogs = layout === "rows" || layout === "disk" || (logs && layout !== "regions");
-  return { ring: true, logs: hasLogs, stores: false, round: true, layout };
+  return { ring: true, logs: hasLogs, stores: true, layout };
 }

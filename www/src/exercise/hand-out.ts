@@ -22,7 +22,7 @@ interface Finished {
 
 export function handOut(controller: Controller, exercise: Finished) {
   const { text, title, onTry } = exercise;
-  const { frame, sharing } = controller;
+  const { frame, run, sharing } = controller;
   const fragment = fragmentOf(text);
   // Students can open a link only if the page is served over HTTP. Only then are the script and the
   // npm archive available next to the page.
@@ -56,7 +56,7 @@ export function handOut(controller: Controller, exercise: Finished) {
           : html`<raft-snippet
               .controller=${controller}
               .link=${`#${fragment}`}
-              .picture=${frame ? pictureOf(frame.view, title) : ""}
+              .picture=${frame && run ? pictureOf(frame, run.details, title) : ""}
             ></raft-snippet>`
       }
     </details>`;

@@ -50,7 +50,6 @@ export function kindsOnStage(frame: Frame, watched: number | undefined): Set<Leg
     entry_not_durable: some((it) => it.log.last_index > it.durable_index),
     entry_noop: some((it) => it.log.terms.length > 0),
     entry_configuration: some((it) => it.membership.index >= it.log.first_index),
-    commit_index: some((it) => it.commit_index > 0),
     compacted: some((it) => it.snapshot_index > 0),
     covered: some((it) => isWatched(it) && it.snapshot_index > 0),
     applied: some(isWatched),

@@ -184,6 +184,9 @@ export const style = css`
     flex: 0.3 0 15rem;
     min-height: 0;
   }
+  raft-report-stage.drawer {
+    min-height: min-content;
+  }
   .inspector {
     min-height: 0;
     border-top: 2px solid var(--_accent);

@@ -1,31 +1,24 @@
-/**
- * Draws terms, roles, logs and commit indexes at the cursor, using the painters of the simulator's
- * stage. It can also play the run.
- */
+/** Shows the cluster at the cursor, and plays the run. */
 import { css, html, type PropertyValues } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };
-import { FOLLOWING } from "../core/log-window.js";
-import { BackPainter } from "../stage/paint/back.js";
-import { type Layout, planStage } from "../stage/paint/layout.js";
-import { drawReplicas } from "../stage/paint/world/replicas.js";
+import { pointOn } from "../canvas/pixels.js";
+import type { Subject } from "../core/subject.js";
+import type { Scene } from "../stage/scene/scene.js";
 import { say } from "../text/say.js";
 import { pauseIcon, playIcon } from "../ui/icons.js";
 import { shared } from "../ui/shared.css.js";
-import { canvasStyle, Drawn, type Look, type Sheet } from "./drawn.js";
+import { type Look, ReportPart } from "./drawn.js";
 import { thingText } from "./model/descriptions.js";
 import { pick } from "./model/things.js";
-import { momentOf } from "./model/view.js";
-import { Playback } from "./playback.js";
+import { Playback } from "./player/playback.js";
+import { sceneAt, spotlightAt } from "./player/scene.js";
+import { canvases, Screen, screenStyle } from "./player/screen.js";
+import { Ticker } from "./player/ticker.js";
 import type { Run } from "./run.js";
 
 /** The maximum number of replicas that the stage can draw. */
 export const STAGED_MAX = 51;
 const SPEEDS = [1, 5, 25];
-/**
- * The maximum wall time by which one frame advances playback, so that a tab that was hidden does
- * not jump ahead.
- */
-const FRAME_MS_MAX = 100;
 
 /**
  * True if the stage can draw a run: the run has states, reported or inferred, and at most
@@ -35,20 +28,18 @@ export function hasStage({ states, nodes }: Run): boolean {
   return states.length > 0 && nodes.length <= STAGED_MAX;
 }
 
-export class ReportStage extends Drawn {
+export class ReportStage extends ReportPart {
   static override properties = { isPlaying: { state: true } };
   static override styles = [
     shared,
-    canvasStyle,
+    screenStyle,
     css`
       :host {
         display: flex;
         flex-direction: column;
       }
-      canvas {
-        flex: 1;
-        height: 0;
-        min-height: 0;
+      .screen {
+        margin: 0 0.25rem 0.25rem;
         cursor: pointer;
       }
       p {
@@ -80,16 +71,10 @@ export class ReportStage extends Drawn {
 
   declare private isPlaying: boolean | undefined;
 
-  readonly #back = new BackPainter();
-  #layout: Layout | undefined;
+  readonly #screen = new Screen(this);
+  readonly #ticker = new Ticker();
   #playback: Playback | undefined;
-  #speed = 1;
-  #frame = 0;
-
-  override connectedCallback(): void {
-    super.connectedCallback();
-    this.#playback = new Playback(this.lanes);
-  }
+  #scene: Scene | undefined;
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -118,16 +103,17 @@ export class ReportStage extends Drawn {
     ) {
       this.#pause();
     }
+    this.#show();
   }
 
   protected override render() {
     const { lanes } = this;
     const us = this.look.cursorUs;
     const silent = lanes.nodes.filter((node) => !lanes.roleAt(node, us));
-    const guessed = this.#guessed();
+    const guessed = lanes.nodes.filter((node) => this.#scene?.replicas[node]?.isGuessed);
     const descriptions = lanes.nodes.map((at) => thingText(lanes, { kind: "replica", at }, us));
     const chooseSpeed = ({ target }: Event) => {
-      this.#speed = Number((target as HTMLSelectElement).value);
+      this.#ticker.speed = Number((target as HTMLSelectElement).value);
     };
     return html`<p>
         <button class="play" @click=${this.isPlaying ? this.#pause : this.#play}>
@@ -145,56 +131,36 @@ export class ReportStage extends Drawn {
         <b id="why">${words.why}</b>
         ${lanes.nodes.map((node) => html`<button aria-describedby="why" @click=${() => this.#pick(node)}>${lanes.name(node)}</button>`)}
       </p>
-      <canvas role="img" aria-label=${descriptions.join("; ")} @click=${this.#click}></canvas>
+      <div class="screen" role="img" aria-label=${descriptions.join("; ")} @click=${this.#click}>${canvases}</div>
       <small class="muted" ?hidden=${!lanes.run.implied_logs}>${words.logs_implied}</small>`;
   }
 
-  protected draw({ brush, width, height }: Sheet): void {
-    const { lanes } = this;
+  #show(): void {
+    const { lanes, isPlaying } = this;
+    const { cursorUs, picked } = this.look;
+    if (this.#playback?.lanes !== lanes) {
+      this.#playback = new Playback(lanes);
+    }
+    this.#scene = sceneAt(this.#playback, cursorUs, isPlaying);
+    this.#screen.show(lanes, this.#scene, {
+      playing: isPlaying,
+      selected: picked?.kind === "replica" ? [picked.at + 1] : [],
+      inspected: this.#inspected(),
+      spotlight: isPlaying ? undefined : spotlightAt(this.#playback, cursorUs),
+    });
+  }
+
+  /** Returns the selected entry, or else the entry of the failure's step, or else the selected replica. */
+  #inspected(): Subject | undefined {
     const { cursorUs, picked, step = -1 } = this.look;
-    const { view, logs } = momentOf(lanes, cursorUs);
-    const shown = {
-      ring: true,
-      logs: lanes.reports.logs || Boolean(lanes.run.implied_logs),
-      stores: false,
-    };
-    const both = planStage(width, height, lanes.nodes.length, 0, shown);
-    // If ring and logs do not both fit, drop the ring: the diagram also shows the roles, but not
-    // the logs.
-    const layout =
-      shown.logs && !both.logs
-        ? planStage(width, height, lanes.nodes.length, 0, { ...shown, ring: false })
-        : both;
-    const watched = picked?.kind === "replica" ? picked.at + 1 : undefined;
-    const { lane, index, at_us } = lanes.run.failure?.steps[step] ?? {};
-    const ofStep =
-      lane !== undefined && index && at_us === cursorUs ? { replica: lane + 1, index } : undefined;
-    const selected = watched && picked?.index ? { replica: watched, index: picked.index } : ofStep;
-    const picture = {
-      view,
-      selected: watched ? [watched] : [],
-      focus: undefined,
-      store: () => [],
-      followers: [],
-      logs: { ...logs, view: FOLLOWING, selected, watched, secondUs: 0 },
-      playing: false,
-      jumps: 0,
-    };
-    this.#layout = layout;
-    this.#back.draw(brush, layout, picture);
-    if (this.isPlaying) {
-      this.#playback?.draw(brush, layout, cursorUs);
+    const { lane, index, at_us } = this.lanes.run.failure?.steps[step] ?? {};
+    if (picked?.kind === "replica" && picked.index) {
+      return { kind: "entry", replica: picked.at + 1, index: picked.index };
     }
-    drawReplicas(brush, layout, view.replicas, cursorUs);
-    for (const { x, y, r } of this.#guessed().flatMap((node) => layout.replicas[node] ?? [])) {
-      // Put the badge at the lower right, since a replica's other badges are higher up.
-      const [at, size] = [(r + 3) * Math.SQRT1_2, Math.max(7, Math.min(11, r * 0.3))];
-      brush
-        .circle(x + at, y + at, size)
-        .fill(brush.theme.surface)
-        .stroke(brush.theme.ink, 1.5);
-      brush.font("center", 700, 1.5 * size).text("≈", x + at, y + at, brush.theme.ink);
+    if (lane !== undefined && index && at_us === cursorUs) {
+      return { kind: "entry", replica: lane + 1, index };
     }
+    return picked?.kind === "replica" ? { kind: "replica", id: picked.at + 1 } : undefined;
   }
 
   /**
@@ -202,52 +168,48 @@ export class ReportStage extends Drawn {
    * already there or beyond, plays from the start.
    */
   #play(): void {
-    const playback = this.#playback;
-    let lastMs: number | undefined;
-    const step = (nowMs: number) => {
-      // Pause if the element is hidden, in which case its width is zero.
-      if (!playback || this.clientWidth === 0) {
-        return this.#pause();
-      }
-      const { cursorUs: beforeUs, picked } = this.look;
-      const isOver = beforeUs >= playback.endUs;
-      if (isOver && lastMs !== undefined) {
-        return this.#pause();
-      }
-      const ms = Math.min(nowMs - (lastMs ?? nowMs), FRAME_MS_MAX);
-      const cursorUs = isOver ? 0 : playback.after(beforeUs, ms * this.#speed);
-      lastMs = nowMs;
-      // Clear the selection, because it refers to the moment at which it was made.
-      this.lookAt({ cursorUs, ...(picked && { picked: undefined }) });
-      this.#frame = requestAnimationFrame(step);
-    };
+    const { failure, end_us } = this.lanes.run;
+    const endUs = failure?.at_us || end_us;
+    // Clear the selection, because it refers to the moment at which it was made.
+    const moveTo = (cursorUs: number) =>
+      this.lookAt({ cursorUs, ...(this.look.picked && { picked: undefined }) });
+    if (this.look.cursorUs >= endUs) {
+      moveTo(0);
+    }
     this.isPlaying = true;
-    this.#frame = requestAnimationFrame(step);
+    this.#ticker.start((ms) => {
+      const { cursorUs } = this.look;
+      const isHidden = this.clientWidth === 0;
+      if (!this.#playback || isHidden || cursorUs >= endUs) {
+        this.#pause();
+      } else {
+        moveTo(Math.min(endUs, this.#playback.after(cursorUs, ms)));
+      }
+    });
   }
 
   #pause(): void {
-    cancelAnimationFrame(this.#frame);
+    this.#ticker.stop();
     this.isPlaying = false;
   }
 
-  /** Returns the replicas whose role at the cursor is a guess, or that have a guessed fault then. */
-  #guessed(): number[] {
-    const { lanes } = this;
-    const us = this.look.cursorUs;
-    const faults = lanes.faultsAt(us).filter(({ guessed }) => guessed);
-    return lanes.nodes.filter(
-      (node) => lanes.bandAt(node, us)?.guessed || faults.some(({ nodes }) => nodes.includes(node)),
-    );
-  }
-
-  #click({ offsetX: x, offsetY: y }: MouseEvent): void {
-    const { grid } = this.#back;
-    const seat =
-      this.#layout?.replicas.findIndex((it) => Math.hypot(it.x - x, it.y - y) <= it.r + 8) ?? -1;
-    const entry = grid?.at(x, y);
-    const id = (grid?.rowAt(x, y) ?? (entry && grid?.rows[0]))?.head ?? seat + 1;
-    if (id > 0) {
-      this.#pick(id - 1, entry?.index);
+  #click(event: MouseEvent): void {
+    const { stage } = this.#screen;
+    const { x, y } = pointOn(event.target as HTMLElement, event);
+    const [subject, entry] = [stage?.at(x, y), stage?.atLogs(x, y)];
+    // An empty cell can be asked about too, and the logs' heading stands for the first row.
+    const row =
+      stage?.grid?.rowAt(x / stage.zoom, y / stage.zoom) ?? (entry && stage?.grid?.rows[0]);
+    if (row) {
+      this.#pick(row.head - 1, entry?.index);
+    } else if (subject?.kind === "replica") {
+      this.#pick(subject.id - 1);
+    } else if (subject?.kind === "message") {
+      const { cursorUs } = this.look;
+      this.lookAt({
+        cursorUs,
+        picked: pick(this.lanes, { kind: "message", at: subject.id }, cursorUs),
+      });
     }
   }
 

@@ -1,18 +1,23 @@
 /** Lists the visible log entries row by row, for keyboard navigation and screen readers. */
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
-import type { Details } from "../core/world/details.js";
+import type { DetailCache } from "../core/world/detail-cache.js";
 import { replicaNames } from "../text/names.js";
 import { say } from "../text/say.js";
 import type { LogGrid } from "./paint/logs/grid.js";
 import type { SharedRow } from "./paint/logs/rows.js";
 import type { Item } from "./raft-stage-a11y.js";
+import type { Scene } from "./scene/scene.js";
 
 /** The maximum number of entries that the keyboard steps through. */
 const ENTRIES_MAX = 150;
 
-export function entryItems({ rows, panes }: LogGrid, view: View, details: Details): Item[] {
-  const { replicas } = view;
+export function entryItems(
+  { rows, panes }: LogGrid,
+  { replicas }: Scene,
+  view: View,
+  details: DetailCache,
+): Item[] {
   const itemsOf = (row: SharedRow) =>
     panes.flatMap(({ first, count }) => {
       const all = details.logWindow(view, first, count);
@@ -21,7 +26,7 @@ export function entryItems({ rows, panes }: LogGrid, view: View, details: Detail
       return [...cells(row.head)].flatMap((cell, at) => {
         const index = first + at;
         const having = row.ids.filter((id) => cells(id)[at] === cell).length;
-        const knowing = row.ids.filter((id) => (replicas[id - 1]?.commit_index ?? 0) >= index);
+        const knowing = row.ids.filter((id) => (replicas[id - 1]?.log?.commit ?? 0) >= index);
         const entry = entryLabel(row, index, Math.floor(cell / 2), having, knowing.length);
         const label = `${entry}: ${commands[at]}`;
         return cell > 0 ? [{ subject: { kind: "entry", replica: row.head, index }, label }] : [];

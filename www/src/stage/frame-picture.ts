@@ -1,71 +1,67 @@
-/** Gathers the parts of a picture that come from the world and the controller. */
-
+/** Makes the scene and the look of a frame, from the running cluster and the state of the page. */
 import type { View } from "../../pkg/raftarium.js";
 import type { Controller } from "../core/controller.js";
 import type { GuideState } from "../core/guide-state.js";
 import type { Frame } from "../core/session.js";
+import { isFollowable } from "../core/speed.js";
 import { watchedIn } from "../core/subject.js";
-import type { Details } from "../core/world/details.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { harmIn, stallIn } from "./harm/find.js";
 import type { Harm } from "./harm/harm.js";
-import { factsOf, regionsOf } from "./lesson-facts.js";
-import type { StageParts } from "./paint/layout.js";
-import type { Plain } from "./paint/lesson/disc-texts.js";
-import type { Picture } from "./paint/stage.js";
+import { factsOf, regionsOf } from "./scene/lesson-facts.js";
+import type { Look, StageParts } from "./scene/look.js";
+import type { LessonOptions } from "./scene/options.js";
+import type { Scene } from "./scene/scene.js";
+import { entryReader, sceneOf } from "./scene/simulated.js";
 
-/**
- * Returns the data for drawing a frame. `lesson` holds the display options of a lesson's step, and
- * is `undefined` in the laboratory.
- */
+interface Setting {
+  readonly parts: StageParts | undefined;
+  /** The concepts and the subjects of a lesson's step. It is `undefined` in the laboratory. */
+  readonly step: Pick<LessonOptions, "timers" | "terms" | "spotlight"> | undefined;
+  readonly reducedMotion: boolean;
+}
+
 export function framePicture(
   { state, tempo }: Controller,
+  run: RunningWorld,
   frame: Frame,
-  details: Details,
-  lesson: Pick<Plain, "timers" | "terms"> | undefined,
-  shown: StageParts | undefined,
-): Omit<Picture, "focus" | "spotlight" | "named" | "reducedMotion"> {
+  { parts, step, reducedMotion }: Setting,
+): { scene: Scene; look: Look } {
   const { view } = frame;
-  const { inspected, run } = state;
-  const guide = lesson && state.guide;
-  const step = guide?.lesson.steps[guide.at];
-  const watched = watchedIn(inspected);
+  const { inspected, playing, selected } = state;
+  const guide = step && state.guide;
+  const { facts, notes } = guide ? factsOf(guide, run, view) : {};
+  const lesson = step && { ...step, ...optionsOf(guide, playing), notes };
+  const isFast = playing && !reducedMotion && !isFollowable(tempo);
   return {
-    ...frame,
-    speed: tempo,
-    playing: state.playing,
-    selected: state.selected,
-    jumps: details.jumps,
-    store: (replica) => details.store(replica),
-    // Show the followers' progress only while the user inspects the leader.
-    followers: watched === view.leader ? details.followers(view) : [],
-    logs: {
-      overview: details.overview(view),
-      window: (first, count) => details.logWindow(view, first, count),
-      commands: (replica, first, cells) => details.commands(replica, first, cells),
-      view: state.logs,
-      selected: inspected?.kind === "entry" ? inspected : undefined,
-      watched,
-      secondUs: 1e6 * state.speed,
+    scene: {
+      ...sceneOf(frame, run.details, {
+        parts,
+        speed: tempo,
+        isFast,
+        watched: watchedIn(inspected),
+        lesson,
+      }),
+      facts,
+      regions:
+        parts?.layout === "regions"
+          ? regionsOf(run, view, guide?.lesson.steps[guide.at]?.regions)
+          : undefined,
+      harm: harmShown(run, view, guide),
     },
-    chunk: (message) => details.chunk(message),
-    message: (id) => details.message(id),
-    plain:
-      shown?.round && run
-        ? {
-            timers: true,
-            terms: true,
-            ...lesson,
-            ...optionsOf(guide, state.playing),
-            logs: shown.logs,
-            held: (replica) => details.held(replica),
-            disk: (replica) => run.details.disk(view, replica),
-          }
-        : undefined,
-    facts: guide && run && factsOf(guide, run, view),
-    regions: shown?.layout === "regions" && run ? regionsOf(run, view, step?.regions) : undefined,
-    harm: harmShown(run, view, guide),
-    ending: shown?.round ? details.ending(view) : undefined,
+    look: {
+      playing,
+      isFast,
+      reducedMotion,
+      selected,
+      inspected,
+      window: state.logs,
+      spotlight: step?.spotlight,
+      hidesTerms: step?.terms === false,
+      hidesIdleLinks: lesson ? !lesson.links : (parts?.layout ?? "ring") !== "ring",
+      explains: lesson && !isAsking(guide),
+      readEntries: entryReader(view, run.details),
+    },
   };
 }
 
@@ -97,7 +93,7 @@ function optionsOf(guide: GuideState | undefined, playing: boolean) {
     about.length === 0 ||
     may("drop", "duplicate", "deliver", "hold", "release");
   const isOver = guide !== undefined && !playing && guide.phase === "waiting" && !guide.rests;
-  const messages: Plain["messages"] = isFree
+  const messages: LessonOptions["messages"] = isFree
     ? "all"
     : isOver
       ? "named"
@@ -108,7 +104,6 @@ function optionsOf(guide: GuideState | undefined, playing: boolean) {
     playsReplica: step?.ruling !== undefined,
     links: may("links", "cut", "heal", "hold_next"),
     client: about.includes("client") || may("leave", "return", "mislead"),
-    explains: !isAsking(guide),
     messages,
   };
 }

@@ -61,7 +61,7 @@ export class LogDrag {
     }
     const { x, y } = this.#host.onCanvas(event);
     if (held.kind === "map") {
-      const map = grid.plan.map;
+      const map = grid.map;
       const middle = map ? map.y + map.h / 2 : y / stage.zoom;
       const at = stage.atLogs(x, middle * stage.zoom);
       if (at?.kind === "map") {

@@ -14,7 +14,7 @@ import type { Stage } from "./paint/stage.js";
  */
 export function logTools(controller: Controller, stage: Stage | undefined, quiet = false) {
   const { logs, frame } = controller.state;
-  if (!frame || !stage?.grid?.plan.map) {
+  if (!frame || !stage?.grid?.map) {
     return nothing;
   }
   const button = (command: Command, icon: unknown) =>
@@ -32,7 +32,7 @@ export function logTools(controller: Controller, stage: Stage | undefined, quiet
  */
 export function placeLogTools(root: ParentNode, stage: Stage | undefined): void {
   const tools = root.querySelector<HTMLElement>(".logtools");
-  const map = stage?.grid?.plan.map;
+  const map = stage?.grid?.map;
   if (tools && map && stage) {
     const { zoom } = stage;
     tools.style.left = `${(map.x + map.w + 6) * zoom}px`;

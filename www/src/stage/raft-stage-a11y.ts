@@ -17,8 +17,8 @@ import { say } from "../text/say.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import { styled } from "../ui/styled.js";
 import { readMessages } from "../wasm/in-flight.js";
+import { LINKED_MAX } from "./paint/layout.js";
 import { pairsOf } from "./paint/world/links.js";
-import { LINKED_MAX } from "./paint/world/tracks.js";
 
 /** The maximum number of messages that the keyboard steps through. */
 const MESSAGES_MAX = 100;

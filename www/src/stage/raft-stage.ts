@@ -5,13 +5,12 @@
 import { html, nothing, type PropertyValues } from "lit";
 import stageWords from "../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
-import type { Notice, ReplicaView, StepSubject } from "../../pkg/raftarium.js";
+import type { ReplicaView, StepSubject } from "../../pkg/raftarium.js";
 import { pointOn } from "../canvas/pixels.js";
 import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { type Subject, sameSubject } from "../core/subject.js";
-import type { Details } from "../core/world/details.js";
 import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -24,13 +23,13 @@ import { LogDrag } from "./log-drag.js";
 import { logTools, placeLogTools } from "./log-tools.js";
 import { LongPress } from "./long-press.js";
 import { StageMenu } from "./menu/stage-menu.js";
-import type { Disc, Layout, StageParts } from "./paint/layout.js";
-import type { Rect } from "./paint/layout-tables.js";
-import { Spotlight } from "./paint/lesson/spotlight.js";
+import type { Disc, Layout, Rect } from "./paint/layout.js";
 import { Stage } from "./paint/stage.js";
+import { storeLines } from "./paint/world/store-box.js";
 import { PartitionPlace } from "./partition-place.js";
 import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
+import type { StageParts } from "./scene/look.js";
 import { StepLink } from "./step-link.js";
 
 /** With reduced motion, the stage shows a series of still pictures, each for this long. */
@@ -134,6 +133,7 @@ export class RaftStage extends Part {
       this.#fitted = replicas;
       const frame = this.offsetHeight - this.clientHeight;
       this.style.setProperty("min-height", `${this.#stage.heightFor(replicas) + frame}px`);
+      this.style.setProperty("--_good-height", `${this.#stage.goodHeightFor(replicas)}px`);
     }
   }
 
@@ -174,17 +174,10 @@ export class RaftStage extends Part {
     }
   }
 
-  /**
-   * Draws a frame. `details` supplies the logs, stores and message contents, by default from the
-   * running world. With reduced motion, a playing world is drawn at most once per `STILL_MS`.
-   */
-  drawFrame(
-    frame: Frame,
-    _: readonly Notice[] = [],
-    details: Details | undefined = this.controller.run?.details,
-  ): void {
-    const { state } = this.controller;
-    if (!details) {
+  /** Draws a frame. With reduced motion, a playing cluster is drawn at most once per `STILL_MS`. */
+  drawFrame(frame: Frame): void {
+    const { state, run } = this.controller;
+    if (!run) {
       return;
     }
     const nowMs = performance.now();
@@ -196,13 +189,17 @@ export class RaftStage extends Part {
     if (frame.view.replicas.length !== this.#fitted) {
       this.#fit();
     }
-    const lesson = this.plain;
-    this.#stage?.draw({
-      ...framePicture(this.controller, frame, details, lesson, this.shown),
+    const reducedMotion = this.#motion.matches;
+    const step = this.plain && { ...this.plain, spotlight: this.#step.spotlight(reducedMotion) };
+    const { scene, look } = framePicture(this.controller, run, frame, {
+      parts: this.shown,
+      step,
+      reducedMotion,
+    });
+    this.#stage?.draw(scene, {
+      ...look,
       focus: this.pointed ?? this.hovered ?? state.opened ?? state.inspected,
-      spotlight: lesson ? this.#step.spotlight(this.#motion.matches) : new Spotlight(),
       named: this.#step.named,
-      reducedMotion: this.#motion.matches,
     });
 
     // A message's menu needs the message's position, which is known only after drawing.
@@ -283,10 +280,13 @@ export class RaftStage extends Part {
     return this.#stage?.place(subject);
   }
 
-  /** Returns the values that are drawn at a replica. The laboratory's ring has a table for them. */
-  readonly #values = (replica: ReplicaView) => {
-    const { run } = this.controller;
-    return (this.shown?.round && run?.look(() => run.details.held(replica).applied)) || [];
+  /** Returns a replica's store for screen readers, with as many keys as a large disc shows. */
+  readonly #values = ({ id }: ReplicaView) => {
+    const replica = this.shown?.stores ? this.#stage?.drawing?.scene.replicas[id - 1] : undefined;
+    const { pairs = [], note = [] } = replica?.store?.keys
+      ? storeLines(replica, Number.POSITIVE_INFINITY)
+      : {};
+    return pairs.map(({ key, value }) => `${key}=${value}`).concat(note);
   };
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
   #turnTo(subject: Subject): void {
@@ -301,8 +301,8 @@ export class RaftStage extends Part {
   /** Returns the visible log entries, in the order in which the keyboard steps through them. */
   readonly #entries = (): Item[] => {
     const { frame, run } = this.controller.state;
-    const grid = this.#stage?.grid;
-    return frame && run && grid ? entryItems(grid, frame.view, run.details) : [];
+    const { grid, scene } = this.#stage?.drawing ?? {};
+    return frame && run && grid && scene ? entryItems(grid, scene, frame.view, run.details) : [];
   };
   /** True once the hint about the stage's keys has been shown. */
   #keysHintShown = false;
@@ -359,8 +359,8 @@ export class RaftStage extends Part {
    * it is compared with.
    */
   #rows() {
-    const { grid, zoom = 1 } = this.#stage ?? {};
-    const { y, h } = grid?.plan.area ?? { y: 0, h: 0 };
+    const { layout, zoom = 1 } = this.#stage ?? {};
+    const { y, h } = layout?.logs?.area ?? { y: 0, h: 0 };
     return { y: (y + h / 2) * zoom, r: (h * zoom) / 2 };
   }
 

@@ -88,12 +88,40 @@ export function briefWords(
   return { lines: text === "" ? [] : [text] };
 }
 
+/** Returns a message's text outside lessons, where no sentence beside the picture explains a bare tick. */
+export function figureWords(
+  detail: MessageDetail,
+  view: Pick<View, "replicas" | "clients">,
+): Words {
+  const { body, entries, short } = detail;
+  const { kind } = detail.view;
+  const taught = { logs: true, terms: true, cells: [] };
+  if (typeof body === "object" && "install_snapshot" in body) {
+    const { offset, total } = body.install_snapshot;
+    const percent = Math.floor((100 * (offset + detail.chunk_bytes)) / Math.max(1, total));
+    return {
+      lines: percent < 100 ? [words.brief_snapshot, `${percent} %`] : [words.brief_snapshot],
+    };
+  }
+  switch (kind) {
+    case "client_request":
+    case "client_answer":
+      return { lines: fullWords(detail, view, taught).lines.map(spaced) };
+    case "append_accepted":
+      return sampleWords(kind);
+    default:
+      return entries.length === 1 && short
+        ? { lines: [spaced(short)] }
+        : briefWords(kind, detail, taught);
+  }
+}
+
 /**
  * Returns the brief text of a kind of message for the legend. A kind that shows its payload gets
  * the example “x=1”.
  */
 export function sampleWords(kind: MessageKind): Words {
-  const text = BRIEF[kind] ?? "x=1";
+  const text = kind === "append_accepted" ? words.brief_accepted : (BRIEF[kind] ?? "x=1");
   return { lines: text === "" ? [] : [text] };
 }
 

@@ -1,7 +1,9 @@
 /** Tests how the host page affects an element, and the embed code generated for other pages. */
 import type { Page } from "@playwright/test";
 import { marked } from "marked";
-import { pictureOf } from "../../src/stage/picture.js";
+import { defaultTheme } from "../../src/canvas/palette.js";
+import { SketchBrush } from "../../src/canvas/sketch-brush.js";
+import { svgText } from "../../src/canvas/svg.js";
 import { SYSTEMS, type System, snippet } from "../../src/text/snippets.js";
 import { call, expect, goTo, nextFrames, openPage, ready, test, view } from "../cluster.js";
 
@@ -93,8 +95,10 @@ test("a link opens whole: the timeline is complete, and the store shows the same
 test("a title stays text in whatever page a moment is written into", async ({ page }) => {
   const title =
     "One\n\n**bold** [here](https://example.org)\n```\n# heading\n{{ 7*7 }} <img src=x>";
-  const cluster = await openPage(page);
-  const picture = pictureOf(await view(cluster), title);
+  const ruler = { font: "", measureText: () => ({ width: 500 }) };
+  const brush = new SketchBrush(ruler, { ...defaultTheme("light"), font: "serif" });
+  brush.label(title, 0, 10);
+  const picture = svgText(brush.sketch(500, 20), title);
   for (const system of Object.keys(SYSTEMS) as System[]) {
     const written = snippet(system, { link: "#run.1.AA", picture });
     expect(written, system).not.toContain("{{");
@@ -110,7 +114,7 @@ test("a title stays text in whatever page a moment is written into", async ({ pa
       selector,
     );
   expect(await texts("strong, a, h1, img")).toEqual([]);
-  expect((await texts("svg text")).join("\n")).toContain(
+  expect((await texts("svg text")).join().replaceAll(/\s+/g, " ")).toContain(
     "One **bold** [here](https://example.org) ``` # heading {{ 7*7 }} <img src=x>",
   );
   expect(await texts("p")).toEqual(["Before.", "After."]);

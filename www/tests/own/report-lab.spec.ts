@@ -4,7 +4,8 @@ import { pathToFileURL } from "node:url";
 import { expect, test } from "@playwright/test";
 import { Lanes } from "../../src/report/model/lanes.js";
 import { viewOfCulprit } from "../../src/report/model/spans.js";
-import { momentOf } from "../../src/report/model/view.js";
+import { Playback } from "../../src/report/player/playback.js";
+import { sceneAt } from "../../src/report/player/scene.js";
 import { type Run, runIn, withRun } from "../../src/report/run.js";
 import { whyEntry } from "../../src/report/why/entry.js";
 import { longRun } from "../long-run.mjs";
@@ -47,9 +48,9 @@ test("the guilty RPC is in sight from end to end, with the log that it meets", (
   const span = viewOfCulprit(RUN)?.span;
   expect(span?.from_us).toBeLessThan(100_000);
   expect(span?.to_us).toBeGreaterThan(300_000);
-  const peer = (us: number) => momentOf(new Lanes(RUN), us).view.replicas[1];
-  expect(peer(300_000)).toMatchObject({ commit_index: 1, log: { terms: [1, 2] } });
-  expect(peer(805_000)?.log.terms).toEqual([1]);
+  const peer = (us: number) => sceneAt(new Playback(new Lanes(RUN)), us).replicas[1];
+  expect(peer(300_000)).toMatchObject({ log: { commit: 1, entries: [{ term: 1 }, { term: 2 }] } });
+  expect(peer(805_000)?.log?.entries).toMatchObject([{ term: 1 }]);
 });
 
 test("an entry of an implied log is explained", () => {

@@ -9,7 +9,8 @@ import { Lanes } from "../../src/report/model/lanes.js";
 import { logAt } from "../../src/report/model/log.js";
 import { Order } from "../../src/report/model/order.js";
 import { pick } from "../../src/report/model/things.js";
-import { momentOf } from "../../src/report/model/view.js";
+import { Playback } from "../../src/report/player/playback.js";
+import { sceneAt } from "../../src/report/player/scene.js";
 import { type Message, type Run, runIn, type State } from "../../src/report/run.js";
 import type { Answer } from "../../src/report/why/answer.js";
 import { whyEntry } from "../../src/report/why/entry.js";
@@ -132,12 +133,13 @@ test("a guess is called a guess, and no rule of Raft is applied to it", () => {
     /since 0.004 s\. The replicas don’t report their votes\.$/,
   );
   expect(whyThisVote(lanes, request)).toBeUndefined();
-  expect(momentOf(lanes, 2000).view.replicas[0]).toMatchObject({
+  expect(sceneAt(new Playback(lanes), 2000).replicas[0]).toEqual({
+    id: 1,
+    name: "n0",
+    status: "running",
     role: "candidate",
     term: 1,
-    votes: [],
-    commit_index: 0,
-    log: { last_index: 0 },
+    isGuessed: true,
   });
 });
 

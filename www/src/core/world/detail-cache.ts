@@ -2,18 +2,11 @@
  * Caches the details that the stage shows and that the `View` lacks. Each detail costs a call into
  * the core, so it is fetched again only when it may have changed.
  */
-import type {
-  MessageDetail,
-  PairView,
-  ReplicaView,
-  Simulation,
-  View,
-} from "../../../pkg/raftarium.js";
+import type { ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { inCopy, playedTo } from "./copies.js";
-import type { DiskState } from "./details.js";
-import { type Details, endingIn } from "./details.js";
+import { endingIn } from "./details.js";
 
 /**
  * The number of key-value pairs that the stage gets from a store. The inspector fetches more by
@@ -28,8 +21,7 @@ const TRACKED_MAX = 9;
 /** The maximum size of the detail cache and of the command cache. A full cache is cleared. */
 const KNOWN_MAX = 5000;
 /** The number of entries at the end of a log that are searched for the newest value. */
-const HELD_BACK = 8;
-const HELD_KEYS = 2;
+const WRITES_BACK = 8;
 /** The most events that are replayed for a detail, because a frame waits for it. */
 const REPLAYED_MAX = 10_000;
 /** The number of entries at the end of a log for which the stage fetches full details. */
@@ -40,7 +32,7 @@ const ENDING_BACK = 200;
 /** Calls `look` with the world and returns its result. */
 type See = <T>(look: (world: Simulation) => T) => T;
 
-export class DetailCache implements Details {
+export class DetailCache {
   readonly #see: See;
   /**
    * The cached details by name. Each has a stamp that changes whenever the detail may have changed.
@@ -50,7 +42,6 @@ export class DetailCache implements Details {
    * The commands by replica, index and term. Entries that agree in all three hold the same command.
    */
   readonly #commands = new Map<string, string>();
-  jumps = 0;
 
   constructor(see: See) {
     this.#see = see;
@@ -91,45 +82,45 @@ export class DetailCache implements Details {
     return keys.map((key) => this.#commands.get(key) ?? "");
   }
 
-  followers({ leader, replicas, events }: View) {
-    return leader === undefined || replicas.length > TRACKED_MAX
+  /** Returns a leader's record of each follower's progress. */
+  followers({ replicas, events }: View, leader: number) {
+    return replicas.length > TRACKED_MAX
       ? []
       : this.#detail(`followers ${leader}`, events, (world) => world.replica(leader, 0).followers);
+  }
+
+  commitAtCrash({ events }: View, id: number) {
+    return this.#detail(`commit ${id}`, events, (world) => world.commitAtCrash(id));
   }
 
   message(id: number) {
     return this.#detail(`message ${id}`, id, (world) => world.message(id));
   }
 
+  /** Returns the notice with which the user's latest request ended, unless another one is under way. */
   ending({ clients, counters }: View) {
-    const stamp = `${clients[PERSON - 1]?.current?.sequence} ${counters.answered_operations}`;
-    return this.#detail("ending", stamp, (world) => endingIn(world.journal(ENDING_BACK), PERSON));
+    const { current, believed_leader: leader } = clients[PERSON - 1] ?? {};
+    const stamp = `${current?.sequence} ${leader === undefined ? 0 : counters.answered_operations}`;
+    return this.#detail("ending", stamp, (world) =>
+      current ? undefined : endingIn(world.journal(ENDING_BACK), PERSON),
+    );
   }
 
-  held(replica: ReplicaView) {
-    const { id, status, log, commit_index, last_applied } = replica;
-    const stamp = `${status} ${log.terms.at(-1)} ${log.last_index} ${commit_index} ${last_applied}`;
-    return this.#detail(`held ${id}`, stamp, (world) => {
-      const entries = status === "crashed" ? [] : world.replica(id, HELD_BACK).entries;
-      const writes = entries.flatMap(({ index, command }) =>
-        command && !("get" in command.operation)
-          ? [{ index, key: payloadOf(command.operation).key }]
-          : [],
-      );
-      const recency = ({ key }: PairView) => writes.findLastIndex((write) => write.key === key);
-      const pairs = world.store(id, STAGE_PAIRS);
-      const newest = pairs.toSorted((a, b) => recency(b) - recency(a)).slice(0, HELD_KEYS);
-      const last = writes.at(-1)?.index ?? 0;
-      return {
-        applied: pairs
-          .filter((pair) => newest.includes(pair))
-          .map(({ key, value }) => `${key}=${value}`),
-        pending: last > last_applied ? world.logCommands(id, last, 1)[0] : undefined,
-      };
-    });
+  /** Returns the index and the key of the last writes in a replica's log. */
+  writes({ id, log }: ReplicaView) {
+    return this.#detail(`writes ${id}`, `${log.terms.at(-1)} ${log.last_index}`, (world) =>
+      world
+        .replica(id, WRITES_BACK)
+        .entries.flatMap(({ index, command }) =>
+          command && !("get" in command.operation)
+            ? [{ index, key: payloadOf(command.operation).key }]
+            : [],
+        ),
+    );
   }
 
-  disk(view: View, { id, status, log }: ReplicaView): DiskState {
+  /** Returns a replica's disk, and whether its crash is known to have lost an unwritten entry. */
+  disk(view: View, { id, status, log }: ReplicaView) {
     const crash =
       status !== "crashed"
         ? undefined
@@ -170,9 +161,9 @@ export class DetailCache implements Details {
     return this.#detail(`replica ${id}`, events, (world) => world.replica(id, STAGE_ENTRIES));
   }
 
-  chunk(id: number) {
-    const detail = this.message(id);
-    return detail && thereAfter(detail);
+  /** Returns the result of `make`, which is called again only when the stamp has changed. */
+  kept<T>(name: string, stamp: string, make: () => T): T {
+    return this.#detail(name, stamp, make);
   }
 
   /**
@@ -180,7 +171,6 @@ export class DetailCache implements Details {
    * different data.
    */
   forget(): void {
-    this.jumps += 1;
     this.#known.clear();
     this.#commands.clear();
   }
@@ -197,12 +187,4 @@ export class DetailCache implements Details {
     this.#known.set(name, { stamp, seen });
     return seen;
   }
-}
-
-function thereAfter({ body, chunk_bytes }: MessageDetail): number | undefined {
-  if (typeof body === "string" || !("install_snapshot" in body)) {
-    return undefined;
-  }
-  const { offset, total } = body.install_snapshot;
-  return (offset + chunk_bytes) / Math.max(1, total);
 }

@@ -4,6 +4,9 @@
  */
 import type { Action, Latency, Scenario } from "../../../pkg/raftarium.js";
 
+/** The latency from which a link or a disk counts as slow. It is several times the usual latency. */
+export const SLOW_US = 50_000;
+
 /**
  * Returns the latency of the link from `from` to `to`. Replicas have positive IDs, and clients have
  * negative ones.

@@ -5,6 +5,7 @@ import { harmIn, isBroken } from "../../stage/harm/find.js";
 import type { Harm } from "../../stage/harm/harm.js";
 import type { Cell } from "../../stage/paint/logs/cells.js";
 import { cellOf } from "../../stage/paint/logs/cells.js";
+import { slotOf } from "../../stage/scene/simulated-replicas.js";
 import { commandText, spaced } from "../../text/message-words.js";
 
 export interface Ending {
@@ -36,13 +37,15 @@ export function endingAt(part: Lesson, us: number, index?: number): Ending {
     const codes = index ? world.logWindow(index, 1) : [];
     return {
       replicas: view.replicas.map((replica, at) => {
-        const code = codes[at] ?? 0;
+        const { id, status, log } = replica;
+        const entry = index && slotOf(codes[at] ?? 0, world.logCommands(id, index, 1)[0]);
+        const commit = status === "crashed" ? world.commitAtCrash(id) : replica.commit_index;
         return {
           view: replica,
           values: world.store(replica.id, KEYS).map(({ key, value }) => `${key} = ${value}`),
           cell:
-            index && code > 0
-              ? cellOf(replica, index, code, world.logCommands(replica.id, index, 1)[0])
+            index && typeof entry === "object"
+              ? cellOf(entry, index, { last: log.last_index, commit })
               : undefined,
         };
       }),

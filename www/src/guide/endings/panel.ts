@@ -13,13 +13,11 @@ import {
   drawTorn,
   stampSize,
 } from "../../stage/paint/harm/signs.js";
-import type { Disc } from "../../stage/paint/layout.js";
+import type { Disc, Rect } from "../../stage/paint/layout.js";
 import { discIn } from "../../stage/paint/layout.js";
-import type { Rect } from "../../stage/paint/layout-tables.js";
-import { drawBigCell } from "../../stage/paint/lesson/big-cell.js";
-import { PERSON_SHAPE } from "../../stage/paint/lesson/client-card.js";
+import { drawCell } from "../../stage/paint/logs/cells.js";
 import { drawCrossBadge, drawStarBadge } from "../../stage/paint/marks/badges.js";
-import { CROSS } from "../../stage/paint/marks/shapes.js";
+import { CROSS, PERSON_SHAPE } from "../../stage/paint/marks/shapes.js";
 import { elbowTrack, spotAt } from "../../stage/paint/world/tracks.js";
 import { replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
@@ -134,7 +132,7 @@ function drawCircles(brush: Brush, { x, y, w }: Rect, panel: Panel, unit: number
           .fill(ground)
           .stroke(danger.edge, 2);
       }
-      drawBigCell(brush, cell, replica.cell, { terms: panel.hasTerms });
+      drawCell(brush, cell, replica.cell, !panel.hasTerms);
       brush
         .font("center", 400, sized(14, unit))
         .text(say(words.entry, { index }), seat.x, cell.y + cell.h + 19 * unit, muted);

@@ -15,26 +15,10 @@ export const clusterStyle = css`
   }
   .stage {
     position: relative;
-    flex: 1;
-    /* The logs never fold away. If they have no room, the cluster scrolls. */
-    min-height: calc(13.5rem + var(--_log-rows) * 1.5rem);
+    display: flex;
+    flex: 1 0 auto;
     margin-inline: calc(var(--_margin) - 0.75rem);
     overflow: hidden;
-  }
-  canvas {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    user-select: none;
-  }
-  .between {
-    inset: 0 auto auto 0;
-  }
-  /* The end of this transition signals a change of the colours. */
-  .front {
-    color: var(--_ink);
-    transition: color 1ms;
   }
   .pointing {
     cursor: pointer;

@@ -1,15 +1,16 @@
 /** The things on the stage that the user can act on, with their names and their actions. */
 import type { TemplateResult } from "lit";
 import words from "../../../../src/text/en/bench.json" with { type: "json" };
-import type { Picture } from "../../stage/paint/stage.js";
+import { labelOf } from "../../report/player/scene.js";
 import { pairsOf } from "../../stage/paint/world/links.js";
 import type { Item } from "../../stage/raft-stage-a11y.js";
+import type { Scene } from "../../stage/scene/scene.js";
 import { say } from "../../text/say.js";
 import { restartIcon } from "../../ui/icons.js";
 import type { Action } from "../judge/plan.js";
 import { numberOf } from "../stage-names.js";
 import { boltIcon, crossIcon, cutIcon, joinIcon } from "./icons.js";
-import { drawnAt, labelOf } from "./picture.js";
+import type { Player } from "./player.js";
 import type { Recording } from "./recording.js";
 
 const MESSAGES_MAX = 50;
@@ -22,20 +23,19 @@ export interface Offer extends Item {
 /** Lists the replicas, the links and, while paused, the messages that can be dropped at `actionUs`. */
 export function offersIn(
   recording: Recording,
-  { view, nowUs, playing }: Picture,
-  actionUs: number,
+  scene: Scene,
+  { cursorUs, actionUs, isPlaying }: Player,
 ): Offer[] {
   const { lanes, plan } = recording;
   const isCut = (one: number, other: number) =>
-    view.cuts.some(
+    scene.cuts.some(
       ({ from, to }) => [from, to].includes(one + 1) && [from, to].includes(other + 1),
     );
-  const replicas = view.replicas.map(({ id, status, role, term }, node): Offer => {
+  const replicas = scene.replicas.map(({ id, status, role, term }, node): Offer => {
     const [name, peers] = [lanes.name(node), lanes.nodes.filter((peer) => peer !== node)];
     const cuts = peers.filter((peer) => isCut(node, peer)).length;
-    const state = lanes.stateAt(node, nowUs)
-      ? say(words.replica_label, { node: name, role, term })
-      : name;
+    const state =
+      role && term !== undefined ? say(words.replica_label, { node: name, role, term }) : name;
     const keepsMemory =
       status === "crashed" && plan.stage && numberOf(plan.stage) < numberOf("disk");
     return {
@@ -76,7 +76,7 @@ export function offersIn(
           actions: [[cutIcon, words.cut, { kind: "cut", node, peers: [peer] }]],
         };
   });
-  const messages = (playing ? [] : drawnAt(recording, nowUs))
+  const messages = (isPlaying ? [] : recording.playback.drawnAt(cursorUs))
     .filter((message) => message.sent_us <= actionUs && recording.canDrop(message, actionUs))
     .slice(0, MESSAGES_MAX)
     .map(

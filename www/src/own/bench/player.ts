@@ -4,7 +4,7 @@
  *
  * The event `moved` follows every change. The event `settled` leaves out the frames of playing.
  */
-import { countUntil } from "../../report/model/sorted.js";
+import { Ticker } from "../../report/player/ticker.js";
 import { errorText } from "../../wasm/errors.js";
 import type { Action, Plan, Play } from "../judge/plan.js";
 import type { Settings } from "../judge/protocol.js";
@@ -19,11 +19,6 @@ const AHEAD_US = 2_000_000;
 const STARTED_US = 1000;
 /** The time that a request or an `init` takes to its replica. */
 const NEAR_US = 500;
-/** At speed 1, a message flies for this long if a state has just changed, and otherwise for this long. */
-const FLIGHT_MS = { news: 800, routine: 220 };
-const QUIET_US_PER_MS = 300;
-/** A tab that was hidden does not jump ahead by more than this. */
-const FRAME_MS_MAX = 100;
 
 /** A run to show: a row of the checklist, or else the live cluster. */
 export interface Choice {
@@ -49,15 +44,17 @@ export class Player extends EventTarget {
   recording: Recording | undefined;
   traces: Traces | undefined;
   cursorUs = 0;
-  isPlaying = false;
-  speed = 1;
+  readonly ticker = new Ticker();
   problem: string | undefined;
 
   /** The replay that is under way. While it only extends the recording, time goes on. */
   #loading: { stop: AbortController; purpose: Purpose } | undefined;
   /** The latest moment of the live cluster that the user has seen. */
   #reachedUs = 0;
-  #frame = 0;
+
+  get isPlaying(): boolean {
+    return this.ticker.isRunning;
+  }
 
   get choice(): Choice | undefined {
     return this.choices[this.mode];
@@ -202,8 +199,7 @@ export class Player extends EventTarget {
   }
 
   pause(): void {
-    cancelAnimationFrame(this.#frame);
-    this.isPlaying = false;
+    this.ticker.stop();
     this.#settle();
   }
 
@@ -224,20 +220,14 @@ export class Player extends EventTarget {
     if (this.mode === "play" && this.isStale && this.choice) {
       void this.#load({ ...this.choice, cursorUs: this.cursorUs }, this.code);
     }
-    let lastMs = performance.now();
-    const frame = (nowMs: number) => {
-      const ms = Math.max(0, Math.min(nowMs - lastMs, FRAME_MS_MAX));
-      lastMs = nowMs;
-      this.#frame = requestAnimationFrame(frame);
+    this.ticker.start((ms) => {
       if (this.recording && !this.isLoading) {
-        this.#move(after(this.recording, this.cursorUs, ms * this.speed));
+        this.#move(this.recording.playback.after(this.cursorUs, ms));
         if (this.#isOver) {
           this.pause();
         }
       }
-    };
-    this.isPlaying = true;
-    this.#frame = requestAnimationFrame(frame);
+    });
     this.#settle();
   }
 
@@ -324,18 +314,4 @@ export class Player extends EventTarget {
 function ahead(play: Omit<Play, "until_us">, us: number): Play {
   const until_us = Math.round(us + Math.max(AHEAD_US, us / 4));
   return { ...play, until_us: Math.min(until_us, play.from_us + PLAY_US_MAX) };
-}
-
-/** Returns the moment that follows `us` after `ms` of playing. Time slows down while messages fly. */
-function after(recording: Recording, us: number, ms: number): number {
-  const { states, nodes } = recording.run;
-  const flightUs = recording.flightUs(us);
-  const flying = recording.flyingAt(us).filter(({ sent_us }) => us - sent_us < 1.5 * flightUs);
-  const changedUs = states[countUntil(states, us, ({ at_us }) => at_us) - 1]?.at_us ?? 0;
-  const isNews = flying.some(
-    ({ sent_us, from, to }) => sent_us <= changedUs || Math.max(from, to) >= nodes.length,
-  );
-  const slowUs = us + (ms * flightUs) / FLIGHT_MS[isNews ? "news" : "routine"];
-  const nextUs = recording.stepAfter(us)?.us ?? recording.endUs;
-  return flying.length > 0 ? slowUs : Math.max(slowUs, Math.min(us + ms * QUIET_US_PER_MS, nextUs));
 }

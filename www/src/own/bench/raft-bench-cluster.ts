@@ -1,112 +1,73 @@
-/** `<raft-bench-cluster>`: the user's replicas on the lessons' stage, with their actions and the client's form. */
+/** `<raft-bench-cluster>`: the user's replicas on the stage, with their actions and the client's form. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/bench.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stage.json" with { type: "json" };
 import { pointOn } from "../../canvas/pixels.js";
 import { type Subject, sameSubject } from "../../core/subject.js";
 import { placeBeside } from "../../guide/beside.js";
+import { spotlightAt } from "../../report/player/scene.js";
+import { canvases, Screen, screenStyle } from "../../report/player/screen.js";
 import { harmText } from "../../stage/harm/harm.js";
-import { PERSON_SHAPE } from "../../stage/paint/lesson/client-card.js";
-import { type Picture, Stage } from "../../stage/paint/stage.js";
+import { PERSON_SHAPE } from "../../stage/paint/marks/shapes.js";
 import type { RaftStageA11y } from "../../stage/raft-stage-a11y.js";
+import type { Scene } from "../../stage/scene/scene.js";
 import { say } from "../../text/say.js";
 import { restartIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
-import { styled } from "../../ui/styled.js";
-import { errorText } from "../../wasm/errors.js";
-import { loadCore } from "../../wasm/load.js";
 import type { Action } from "../judge/plan.js";
 import { NODES } from "../write/link.js";
 import { clusterStyle } from "./bench.css.js";
 import { type Offer, offersIn } from "./offers.js";
 import { BenchPart, benchStyle } from "./part.js";
-import { emptyRecording, pictureAt } from "./picture.js";
+import { benchSceneAt } from "./picture.js";
 import type { Mode } from "./player.js";
-
-/** With reduced motion, a playing cluster is a series of still pictures, each for this long. */
-const STILL_MS = 500;
+import { emptyRecording } from "./recording.js";
 
 export class BenchCluster extends BenchPart {
   static override properties = { opened: { state: true }, pointed: { state: true } };
-  static override styles = [shared, benchStyle, clusterStyle];
+  static override styles = [shared, benchStyle, screenStyle, clusterStyle];
 
   /** The subject whose actions are shown. */
   declare private opened: Subject | undefined;
   /** The subject under the pointer or the keyboard's focus. */
   declare private pointed: Subject | undefined;
 
-  #stage: Stage | undefined;
-  #problem: string | undefined;
-  #showsLogs: boolean | undefined;
-  #picture: Picture | undefined;
+  readonly #screen = new Screen(this);
+  #scene: Scene | undefined;
   #offers: Offer[] = [];
-  #drawnMs = 0;
   /** The replica that the user chose last. Without one, requests go to the newest leader. */
   #target: number | undefined;
-  readonly #motion = matchMedia("(prefers-reduced-motion: reduce)");
-
-  override async firstUpdated(): Promise<void> {
-    try {
-      // The stage's painters take the kinds of messages from the core.
-      await loadCore();
-      const canvas = (name: string) => this.#find(name) as HTMLCanvasElement;
-      const stage = new Stage(canvas(".back"), canvas(".between"), canvas(".front"));
-      const refresh = () => {
-        stage.refreshTheme();
-        stage.resize();
-        this.requestUpdate();
-      };
-      new ResizeObserver(refresh).observe(canvas(".front"));
-      canvas(".front").addEventListener("transitionend", refresh);
-      this.#stage = stage;
-    } catch (error) {
-      this.#problem = errorText(error);
-    }
-    this.requestUpdate();
-  }
 
   override willUpdate(): void {
-    const { recording, cursorUs, isPlaying, actionUs, clusterSize } = this.player;
-    const [stage, reducedMotion] = [this.#stage, this.#motion.matches];
-    if (!stage || (reducedMotion && isPlaying && performance.now() - this.#drawnMs < STILL_MS)) {
-      return;
-    }
-    this.#target = this.player.isOpening ? undefined : this.#target;
+    const { recording, cursorUs, isPlaying, isOpening, step, clusterSize } = this.player;
     const shown = recording ?? emptyRecording(clusterSize);
-    const { logs } = shown.lanes.reports;
-    if (logs !== this.#showsLogs) {
-      this.#showsLogs = logs;
-      stage.shown = { ring: true, round: true, external: true, stores: false, logs };
-    }
-    this.#picture = {
-      ...pictureAt(shown, cursorUs, isPlaying),
-      focus: this.opened ?? this.pointed,
-      reducedMotion,
-    };
-    this.#offers =
-      recording && !this.player.isOpening ? offersIn(recording, this.#picture, actionUs) : [];
+    this.#target = isOpening ? undefined : this.#target;
+    this.#scene = benchSceneAt(shown, cursorUs, isPlaying);
+    this.#offers = recording && !isOpening ? offersIn(recording, this.#scene, this.player) : [];
     this.opened = this.#offerOf(this.opened) && this.opened;
-    this.#drawnMs = performance.now();
-    stage.draw(this.#picture);
+    this.#screen.show(shown.lanes, this.#scene, {
+      playing: isPlaying,
+      selected: step && !isPlaying ? [step.node + 1] : [],
+      focus: this.opened ?? this.pointed,
+      spotlight: isPlaying ? undefined : spotlightAt(shown.playback, cursorUs),
+    });
   }
 
   override render() {
     const { recording, isLoading, isPlaying } = this.player;
-    const { harm, external } = this.#picture ?? {};
-    const card = external?.card;
-    const isSpoken = card && (!isPlaying || card.name === stageWords.card_you);
+    const harm = this.#scene?.harm;
+    const card = this.#scene?.clients[0];
+    const isSpoken = card?.state && (!isPlaying || card.name === stageWords.card_you);
     const point = (subject: Subject | undefined) => {
       this.pointed = sameSubject(subject, this.pointed) ? this.pointed : subject;
     };
     return html`${this.#bar()}
-      <div class="stage" part="stage" ${styled({ "--_log-rows": `${this.#showsLogs ? recording?.run.nodes.length : 0}` })}>
-        <canvas class="back" aria-hidden="true"></canvas>
-        <canvas class="between" aria-hidden="true"></canvas>
-        <canvas class="front ${this.pointed ? "pointing" : ""}" aria-hidden="true"
+      <div class="stage" part="stage">
+        <div class="screen ${this.pointed ? "pointing" : ""}"
           @pointermove=${(event: PointerEvent) => point(this.#at(event))}
           @pointerleave=${() => point(undefined)}
           @pointerdown=${this.#press}
-          @click=${(event: MouseEvent) => this.#open(this.#at(event))}></canvas>
+          @click=${(event: MouseEvent) => this.#open(this.#at(event))}>${canvases}</div>
         <raft-stage-a11y ?hidden=${!recording}
           .listed=${{ items: this.#offers, keys: words.stage_keys }}
           .place=${this.#place}
@@ -117,7 +78,7 @@ export class BenchCluster extends BenchPart {
       </div>
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm, (id) => `n${id}`)}</p>
       <p class="unseen card" aria-live="polite">${isSpoken ? `${card.name}: ${card.state?.text}` : nothing}</p>
-      ${recording && !this.#problem ? this.#form() : html`<p class="client muted">${this.#problem ?? words.no_run}</p>`}`;
+      ${recording ? this.#form() : html`<p class="client muted">${words.no_run}</p>`}`;
   }
 
   override updated(): void {
@@ -131,7 +92,7 @@ export class BenchCluster extends BenchPart {
         offsetTop: 0,
         placeOf: this.#place,
       };
-      placeBeside(box, stage, this.opened, this.#picture?.view.replicas.map(({ id }) => id) ?? []);
+      placeBeside(box, stage, this.opened, this.#scene?.replicas.map(({ id }) => id) ?? []);
     }
   }
 
@@ -189,11 +150,11 @@ export class BenchCluster extends BenchPart {
 
   #form() {
     const { player } = this;
-    const replicas = this.#picture?.view.replicas ?? [];
+    const replicas = this.#scene?.replicas ?? [];
     const running = replicas.filter(({ status }) => status === "running");
     const [leader] = running
       .filter(({ role }) => role === "leader")
-      .sort((one, other) => other.term - one.term);
+      .sort((one, other) => (other.term ?? 0) - (one.term ?? 0));
     const id = (replicas[this.#target ?? -1] ?? leader ?? running[0])?.id ?? 1;
     const [node, name] = [id - 1, `n${id}`];
     // Go on with the key that the test's clients have used last.
@@ -235,7 +196,7 @@ export class BenchCluster extends BenchPart {
 
   #at(event: MouseEvent): Subject | undefined {
     const { x, y } = pointOn(event.target as HTMLElement, event);
-    const subject = this.#stage?.at(x, y);
+    const subject = this.#screen.stage?.at(x, y);
     return this.#offerOf(subject) || (subject?.kind === "message" && this.player.isPlaying)
       ? subject
       : undefined;
@@ -245,7 +206,7 @@ export class BenchCluster extends BenchPart {
     return this.#offers.find((offer) => sameSubject(offer.subject, subject));
   }
 
-  readonly #place = (subject: Subject) => this.#stage?.place(subject);
+  readonly #place = (subject: Subject) => this.#screen.stage?.place(subject);
 
   #find(selector: string): HTMLElement | null {
     return this.renderRoot.querySelector(selector);

@@ -14,8 +14,8 @@ import { pauseIcon, playIcon, stepBackIcon, stepIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
 import { timelineStyle } from "./bench.css.js";
 import { BenchPart, benchStyle } from "./part.js";
-import { emptyRecording } from "./picture.js";
 import type { Recording } from "./recording.js";
+import { emptyRecording } from "./recording.js";
 import { StepScale } from "./step-scale.js";
 import { timeText, titleOf } from "./step-text.js";
 
@@ -52,7 +52,7 @@ export class BenchTimeline extends BenchPart {
     const button = (label: string, icon: unknown, press: () => void) =>
       html`<button class="square" aria-label=${label} title=${label} ?disabled=${!recording} @click=${press}>${icon}</button>`;
     const chooseSpeed = ({ target }: Event) => {
-      player.speed = Number((target as HTMLSelectElement).value);
+      player.ticker.speed = Number((target as HTMLSelectElement).value);
     };
     const moment =
       recording && step && !isPlaying

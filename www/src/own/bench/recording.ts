@@ -2,26 +2,20 @@
 import { Lanes } from "../../report/model/lanes.js";
 import { logAt } from "../../report/model/log.js";
 import { countUntil } from "../../report/model/sorted.js";
+import { FLIGHT_US, type Flying, Playback } from "../../report/player/playback.js";
 import type { Message, Run } from "../../report/run.js";
 import type { Blame, Plan, Replay } from "../judge/plan.js";
 import { type Exchange, FIELDS, type Field } from "../trace/protocol.js";
 
-/** The usual times of a message between replicas, in a test and in the manual mode. */
-const FLIGHT_US = { test: 2500, play: 7000 };
-/** Only this many of the latest messages are searched for those in flight. */
-const SEARCHED_MAX = 500;
+/** The usual time of a message between replicas in the manual mode. */
+const PLAY_FLIGHT_US = 7000;
+/** The client from which the judge sends `init`. */
+const JUDGE_CLIENT = "c0";
 
 export interface Step extends Exchange {
   /** The place of the step in the run. */
   readonly index: number;
   readonly us: number;
-}
-
-/** A message that is drawn at some moment. Its ID is its index in the run. */
-export interface Flying extends Message {
-  readonly id: number;
-  /** The time at which it arrives, or would have arrived. */
-  readonly dueUs: number;
 }
 
 export class Recording {
@@ -30,6 +24,7 @@ export class Recording {
   readonly replay: Replay;
   readonly run: Run;
   readonly lanes: Lanes;
+  readonly playback: Playback;
   /** The time of the failure, or else of the run's end. */
   readonly endUs: number;
   readonly steps: readonly Step[];
@@ -50,6 +45,13 @@ export class Recording {
       .filter(({ us }) => us <= this.endUs);
     this.blamed = blame ? this.#stepOf(blame) : undefined;
     this.#removedUs = new Map(removed);
+    this.playback = new Playback(this.lanes, {
+      clients: run.clients.flatMap((name, at) =>
+        name === JUDGE_CLIENT ? [] : run.nodes.length + at,
+      ),
+      removedUs: this.#removedUs,
+      flightUs: (us) => (plan.play && us >= plan.play.from_us ? PLAY_FLIGHT_US : FLIGHT_US),
+    });
   }
 
   /** True if the run was too large to keep all its steps. */
@@ -66,10 +68,6 @@ export class Recording {
   /** Returns the last step up to a time, unless the run was too large to keep that step. */
   stepAt(us: number): Step | undefined {
     return this.steps[countUntil(this.replay.inputs_us, us, (at) => at) - 1];
-  }
-
-  stepAfter(us: number): Step | undefined {
-    return this.steps[countUntil(this.steps, us, (step) => step.us)];
   }
 
   /** Returns the fields of the reported state that a step has changed. */
@@ -101,28 +99,6 @@ export class Recording {
         this.changesOf(step).includes(field) &&
         (this.lanes.stateAt(node, step.us)?.log?.from ?? 0) <= index,
     );
-  }
-
-  flightUs(us: number): number {
-    return this.plan.play && us >= this.plan.play.from_us ? FLIGHT_US.play : FLIGHT_US.test;
-  }
-
-  /** Returns the messages in flight at a time, including one that arrives just then. */
-  flyingAt(us: number): Flying[] {
-    const { messages, nodes } = this.run;
-    const end = countUntil(messages, us, ({ sent_us }) => sent_us);
-    const start = Math.max(0, end - SEARCHED_MAX);
-    return messages.slice(start, end).flatMap((message, place) => {
-      const { from, to, sent_us, arrived_us, lost } = message;
-      const [id, flightUs] = [start + place, this.flightUs(sent_us)];
-      // An answer reaches its client at once, but keeps time slow for a while.
-      const dueUs =
-        lost || to >= nodes.length ? sent_us + flightUs : (arrived_us ?? Number.POSITIVE_INFINITY);
-      const goneUs =
-        this.#removedUs.get(id) ?? (lost && lost !== "down" ? dueUs - flightUs / 2 : dueUs + 1);
-      const isShown = us < goneUs && from !== to && this.lanes.name(Math.max(from, to)) !== "c0";
-      return isShown ? [{ ...message, id, dueUs }] : [];
-    });
   }
 
   /** True if a message is still in the network, where the user can drop it. */
@@ -162,6 +138,40 @@ export class Recording {
       index && node === asked.node && (this.lanes.stateAt(node, us)?.commit ?? 0) >= index;
     return steps.find(commits) ?? asked;
   }
+}
+
+/** Returns a recording in which no replica has started. */
+export function emptyRecording(length: number): Recording {
+  const nodes = Array.from({ length }, (_, node) => `n${node + 1}`);
+  const lists = {
+    clients: [],
+    messages: [],
+    operations: [],
+    faults: [],
+    lines: [],
+    states: [],
+    notes: [],
+    campaign: [],
+  };
+  const run: Run = {
+    judged_run: 1,
+    source: "",
+    clock: "virtual",
+    end_us: 0,
+    undecided: false,
+    nodes,
+    ...lists,
+  };
+  const replay = {
+    run,
+    exchanges: [],
+    inputs_us: [],
+    removed: [],
+    missed: 0,
+    blame: null,
+    crash: undefined,
+  };
+  return new Recording("", { seed: 1 }, replay);
 }
 
 /** Returns the body of a message, or an empty object if the judge has cut its text short. */

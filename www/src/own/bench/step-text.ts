@@ -2,10 +2,10 @@
 import words from "../../../../src/text/en/bench.json" with { type: "json" };
 import type { Lanes } from "../../report/model/lanes.js";
 import { logAt } from "../../report/model/log.js";
+import { labelOf } from "../../report/player/scene.js";
 import { seconds } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import type { Field } from "../trace/protocol.js";
-import { labelOf } from "./picture.js";
 import type { Recording, Step } from "./recording.js";
 
 const TEXT_LENGTH_MAX = 1500;

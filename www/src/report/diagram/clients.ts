@@ -4,7 +4,7 @@
  */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { fit } from "../../canvas/canvas-text.js";
-import type { Rect } from "../../stage/paint/layout-tables.js";
+import type { Rect } from "../../stage/paint/layout.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { keyName } from "../model/descriptions.js";

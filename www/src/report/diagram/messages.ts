@@ -5,7 +5,7 @@
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { termPaint } from "../../canvas/palette.js";
 import { sampleStep } from "../../core/time/sorted.js";
-import type { Rect } from "../../stage/paint/layout-tables.js";
+import type { Rect } from "../../stage/paint/layout.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { signed } from "../model/descriptions.js";

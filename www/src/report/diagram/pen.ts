@@ -8,7 +8,7 @@ import type { CanvasBrush } from "../../canvas/canvas-brush.js";
 import { setFont } from "../../canvas/canvas-text.js";
 import { gapToLine, nearest } from "../../canvas/hit.js";
 import type { Theme } from "../../canvas/palette.js";
-import type { Rect } from "../../stage/paint/layout-tables.js";
+import type { Rect } from "../../stage/paint/layout.js";
 import type { Look, Sheet } from "../drawn.js";
 import type { Lanes } from "../model/lanes.js";
 import type { Thing } from "../model/things.js";

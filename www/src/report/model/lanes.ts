@@ -58,6 +58,8 @@ export class Lane {
 
 export class Lanes {
   readonly run: Run;
+  /** True if we ran the network, and so know all its faults and messages. A log file has no seed. */
+  readonly isJudged: boolean;
   readonly all: readonly Lane[];
   /** The index of an extra lane, for the log lines that belong to no replica or client. */
   readonly unownedLane: number;
@@ -81,6 +83,7 @@ export class Lanes {
 
   constructor(run: Run) {
     this.run = run;
+    this.isJudged = run.seed !== undefined;
     this.order = new Order(run);
     this.unownedLane = run.nodes.length + run.clients.length;
     this.all = Array.from({ length: this.unownedLane + 1 }, () => new Lane());

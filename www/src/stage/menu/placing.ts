@@ -1,6 +1,7 @@
 /** Finds room on the stage for a menu or a button, where it covers no replica. All lengths are CSS pixels. */
+
+import type { Rect } from "../paint/layout.js";
 import { boxAround, type Disc } from "../paint/layout.js";
-import type { Rect } from "../paint/layout-tables.js";
 
 export interface Point {
   readonly x: number;

@@ -2,18 +2,19 @@
  * Finds the subject at a point on the canvas. A near miss counts as a hit, because fingers are
  * imprecise.
  */
-import type { LinkView } from "../../../pkg/raftarium.js";
 import { gapToLine, nearest } from "../../canvas/hit.js";
 import type { Subject } from "../../core/subject.js";
-import type { Disc, Layout } from "./layout.js";
+import type { Link } from "../scene/scene.js";
+import type { Drawing } from "./drawing.js";
+import { contains, type Disc, type Layout, LINKED_MAX } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
-import type { MessagePlace } from "./world/flight.js";
+import { storeRow } from "./logs/stores.js";
 import { pairsOf } from "./world/links.js";
-import { LINKED_MAX, linkTrack, piecesIn } from "./world/tracks.js";
+import { linkTrack, piecesIn } from "./world/tracks.js";
 
 /** A finger's reach in pixels. */
 const REACH = 20;
-const MESSAGE_REACH = 7;
+const MESSAGE_REACH = 9;
 const LINK_REACH = 9;
 
 /**
@@ -21,10 +22,7 @@ const LINK_REACH = 9;
  * clients, links.
  */
 export function hit(
-  layout: Layout,
-  messages: readonly MessagePlace[],
-  cuts: readonly LinkView[],
-  grid: LogGrid | undefined,
+  { scene: { cuts }, layout, grid, plates }: Drawing,
   x: number,
   y: number,
 ): Subject | undefined {
@@ -40,7 +38,11 @@ export function hit(
     const seat = nearest(seats, slack, gapTo);
     return seat && { kind, id: seats.indexOf(seat) + 1 };
   };
-  const message = nearest(messages, MESSAGE_REACH, gapTo);
+  const message = nearest(
+    plates.filter(({ message }) => !message.isLost),
+    MESSAGE_REACH,
+    gapTo,
+  )?.message;
   const entry = grid?.at(x, y);
   const row = rowAt(layout, grid, x, y);
   return (
@@ -61,7 +63,7 @@ export function hit(
  * row.
  */
 function rowAt(
-  { stores }: Layout,
+  { stores, count }: Layout,
   grid: LogGrid | undefined,
   x: number,
   y: number,
@@ -70,25 +72,17 @@ function rowAt(
   if (row) {
     return row.ids.length === 1 ? row.head : undefined;
   }
-  if (stores && x >= stores.x && x < stores.x + stores.w) {
-    const header = stores.h - stores.rows * stores.rowHeight;
-    const place = Math.floor((y - stores.y - header) / stores.rowHeight);
-    const ofAll = !grid?.plan.shared;
-    return ofAll && place >= 0 && place < stores.rows ? place + 1 : undefined;
-  }
-  return undefined;
+  const ids = Array.from({ length: count }, (_, place) => place + 1);
+  return stores?.rows === count
+    ? ids.find((id) => contains(storeRow(stores, id - 1), x, y))
+    : undefined;
 }
 
 /**
  * Returns the link at (x, y). Only drawn links can be hit, and a large cluster draws only its cut
  * links.
  */
-function linkAt(
-  layout: Layout,
-  cuts: readonly LinkView[],
-  x: number,
-  y: number,
-): Subject | undefined {
+function linkAt(layout: Layout, cuts: readonly Link[], x: number, y: number): Subject | undefined {
   const { replicas } = layout;
   const links = replicas.length > LINKED_MAX ? cuts : pairsOf(replicas.length);
   const link = nearest(links, LINK_REACH, ({ from, to }) => {

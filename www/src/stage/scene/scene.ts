@@ -169,10 +169,10 @@ export interface Message extends Link {
   readonly id: number;
   /** The part of its route that the message has travelled, from 0 to 1. */
   readonly share: number;
-  /** The kind, if the protocol is ours. It gives the message a shape where labels have no room. */
+  /** The kind, if the protocol is ours. */
   readonly kind?: MessageKind | undefined;
   readonly term?: number | undefined;
-  /** The lines of its label, such as “x=7” or “No”. Without any, the message is a dot. */
+  /** The lines of its label, such as “x=7” or “No”. A heartbeat has no lines, and is a quiet dot. */
   readonly label?: readonly string[] | undefined;
   /** The label as full sentences, which are shown if a lesson's step is about the message. */
   readonly speech?: Speech | undefined;
@@ -180,10 +180,6 @@ export interface Message extends Link {
   readonly carries?: string | undefined;
   /** True if the label is outlined instead of filled. */
   readonly isReply?: boolean | undefined;
-  /** The number of entries that it carries. */
-  readonly entries?: number | undefined;
-  /** The part of a snapshot that will have arrived with this chunk, from 0 to 1. */
-  readonly chunk?: number | undefined;
   /** The opacity of a message that is about to be lost. */
   readonly opacity?: number | undefined;
   readonly isHeld?: boolean | undefined;

@@ -2,17 +2,23 @@
 
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
-import { replicaName } from "../../../text/names.js";
 import { type Evidence, evidenceOf, type Harm } from "../../harm/harm.js";
-import type { Disc, Layout } from "../layout.js";
-import { boxAround, discIn, MARGIN, NAMED_INSIDE, PHONE_WIDTH, ringBox } from "../layout.js";
+import type { Replica } from "../../scene/scene.js";
+import {
+  type Disc,
+  discIn,
+  gapBetween,
+  type Layout,
+  MARGIN,
+  NAMED_INSIDE,
+  PHONE_WIDTH,
+} from "../layout.js";
 import type { LogGrid } from "../logs/grid.js";
-import type { Named } from "../name.js";
-import { gapBetween } from "../world/plates.js";
-import { drawBadges } from "../world/replicas.js";
-import type { Track } from "../world/tracks.js";
-import { elbowTrack, spotAt } from "../world/tracks.js";
-import { drawChip, drawJoin, drawSign, drawStamp, drawTorn, stampSize } from "./signs.js";
+import { drawBadges } from "../marks/badges.js";
+import { elbowTrack, spotAt, type Track } from "../world/tracks.js";
+import { drawChip, drawJoin, drawSign, drawStamp, stampSize } from "./signs.js";
+
+const SIGN_RADIUS = { phone: 11, wide: 18 };
 
 /** The positions of a harm's signs. */
 export interface PlacedHarm {
@@ -20,8 +26,8 @@ export interface PlacedHarm {
   readonly stamp: Disc;
   readonly chips: ReadonlyMap<Evidence, Disc>;
   readonly join: Track | undefined;
-  /** True if the chips are on the replicas, and not on entries or in room of their own. */
-  readonly coversDiscs: boolean;
+  /** The replicas on whose discs a chip takes the place of their own texts. */
+  readonly covered: readonly number[];
 }
 
 /** Places a harm's signs. The stamp keeps clear of `avoided`, as far as there is room. */
@@ -58,7 +64,23 @@ export function placeHarm(
       ? [...taken, ...[0.3, 0.4, 0.5, 0.6, 0.7].map((part) => ({ ...spotAt(join, part), r: 16 }))]
       : taken,
   );
-  return { harm, stamp, chips, join, coversDiscs: !layout.evidence && !(isInOneLog && join) };
+  const coversDiscs = !layout.evidence && !(isInOneLog && join);
+  return {
+    harm,
+    stamp,
+    chips,
+    join,
+    covered: coversDiscs ? evidenceOf(harm).map(({ replica }) => replica) : [],
+  };
+}
+
+/** Returns the places that a harm's signs take. */
+export function signsOf({ stamp, chips, join }: PlacedHarm): Disc[] {
+  return [
+    stamp,
+    ...chips.values(),
+    ...(join ? [{ ...spotAt(join, 0.5), r: SIGN_RADIUS.wide }] : []),
+  ];
 }
 
 export function drawHarm(
@@ -66,7 +88,7 @@ export function drawHarm(
   layout: Layout,
   grid: LogGrid | undefined,
   placed: PlacedHarm,
-  replicas: readonly Named[] = [],
+  replicas: readonly Replica[],
 ): void {
   const { harm, stamp, chips, join } = placed;
   const { danger, ground, ink } = brush.theme;
@@ -76,24 +98,18 @@ export function drawHarm(
   for (const { replica, index } of evidenceOf(harm)) {
     const seat = layout.replicas[replica - 1];
     const cell = index === undefined ? undefined : grid?.cell(replica, index);
-    if (seat && seat.r >= NAMED_INSIDE && placed.coversDiscs) {
-      // The chip takes the place of the disc's own texts.
+    if (seat && seat.r >= NAMED_INSIDE && placed.covered.includes(replica)) {
       brush.circle(seat.x, seat.y, seat.r - 2).fill(danger.tint);
       brush
         .font("center", 700, Math.max(TEXT_MIN, Math.round(0.34 * seat.r)))
-        .text(
-          replicas[replica - 1]?.name ?? replicaName(replica),
-          seat.x,
-          seat.y - 0.5 * seat.r,
-          ink,
-        );
+        .text(replicas[replica - 1]?.name ?? "", seat.x, seat.y - 0.5 * seat.r, ink);
     }
     if (seat) {
       brush.circle(seat.x, seat.y, seat.r).stroke(danger.edge, 4);
     }
     const view = replicas[replica - 1];
     if (seat && view) {
-      drawBadges(brush, seat, { ...view, writing: false }, danger, false);
+      drawBadges(brush, seat, { ...view, isWriting: false }, danger);
     }
     if (cell) {
       brush
@@ -107,17 +123,11 @@ export function drawHarm(
     drawChip(brush, place, fact, fact === harm.wrong);
   }
   if (join) {
-    const [{ x, y }, r] = [spotAt(join, 0.5), layout.width < PHONE_WIDTH ? 11 : 18];
+    const [{ x, y }, r] = [
+      spotAt(join, 0.5),
+      SIGN_RADIUS[layout.width < PHONE_WIDTH ? "phone" : "wide"],
+    ];
     drawSign(brush, harm.kind, { x: Math.max(x, r), y }, r);
-  }
-  const client = harm.lost && layout.clients[harm.lost.client - 1];
-  // A client with a card draws its own torn ticket.
-  if (harm.lost && client && !client.halfWidth && client.textWidth > 0) {
-    const halfWidth = client.textWidth / 2;
-    const ticket = { x: client.x + client.r + 4 + halfWidth, y: client.y, r: client.r, halfWidth };
-    const { x, y, w, h } = boxAround(ticket);
-    brush.bar(x, y, w, h, ground);
-    drawTorn(brush, ticket, harm.lost.command);
   }
   drawStamp(brush, harm.kind, stamp);
 }
@@ -158,12 +168,12 @@ function placeStamp(brush: Brush, layout: Layout, { kind }: Harm, taken: readonl
       ...stampSize(brush, kind, Math.min(28, Math.round(0.42 * h)), w),
     };
   }
-  const { width, height } = layout.replicas.length > 0 ? ringBox(layout) : layout;
+  const { width, height } = layout.field;
   const trials = [28, 24, 20, 17, 14, 12].flatMap((size) => {
     const stamp = stampSize(brush, kind, size, width - 2 * MARGIN);
     const [x, y] = [stamp.halfWidth + MARGIN, stamp.r + MARGIN + 4];
     const middles = [0.5, 0.56, 0.44, 0.62, 0.68, 0.38, 0.78, 0.92].map((share) => ({
-      x: width / 2,
+      x: layout.gutter ? (layout.replicas[0]?.x ?? width / 2) : width / 2,
       y: share * height,
     }));
     return [...middles, { x: width - x, y }, { x, y }, { x: width / 2, y: height - y }].map(

@@ -6,22 +6,14 @@ import type { StepSubject } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { hasName, type Name, type Subject } from "../../../core/subject.js";
 import { PERSON } from "../../../wasm/person.js";
-import { boxAround, type Disc, type Layout, PHONE_WIDTH } from "../layout.js";
-import type { Rect } from "../layout-tables.js";
-import type { LogGrid } from "../logs/grid.js";
-import type { Picture } from "../stage.js";
+import { slotsOf } from "../../scene/logs.js";
+import type { Drawing } from "../drawing.js";
+import type { Rect } from "../layout.js";
+import { boxAround, type Disc, PHONE_WIDTH } from "../layout.js";
 import { groupsOf } from "../world/partitions.js";
 import type { Plate } from "../world/plates.js";
 import { placeOf } from "../world/selection.js";
 import { isOn } from "./spotlight.js";
-
-/** The data and layout of a drawn frame. */
-export interface Scene {
-  readonly picture: Picture;
-  readonly layout: Layout;
-  readonly grid: LogGrid | undefined;
-  readonly plates: readonly Plate[];
-}
 
 /** The rounded rectangle around an item on the stage. */
 export interface Outline extends Rect {
@@ -32,50 +24,46 @@ export interface Outline extends Rect {
  * Returns the outlines at which a step's subject is drawn. The list is empty if the subject is
  * missing or out of view.
  */
-export function outlinesOf(scene: Scene, subject: StepSubject): Outline[] {
+export function outlinesOf(drawing: Drawing, subject: StepSubject): Outline[] {
   if (subject === "client") {
-    return outlineOf(scene, { kind: "client", id: PERSON });
+    return outlineOf(drawing, { kind: "client", id: PERSON });
   }
   if ("replica" in subject) {
-    return outlineOf(scene, { kind: "replica", id: subject.replica });
+    return outlineOf(drawing, { kind: "replica", id: subject.replica });
   }
   if ("cell" in subject) {
     const { replica, index } = subject.cell;
-    const last = scene.picture.view.replicas[replica - 1]?.log.last_index ?? 0;
-    return index <= last ? outlineOf(scene, { kind: "entry", replica, index }) : [];
+    const last = drawing.scene.replicas[replica - 1]?.log?.last ?? 0;
+    return index <= last ? outlineOf(drawing, { kind: "entry", replica, index }) : [];
   }
-  return scene.plates.filter(({ message }) => isOn(subject, message)).map(plateOutline);
+  return drawing.plates.filter(({ message }) => isOn(subject, message)).map(plateOutline);
 }
 
 /** Returns the names by which a step's text may refer to a thing on the stage. */
-export function namesOf({ picture }: Scene, subject: Subject): Name[] {
-  const { view, plain, logs } = picture;
+export function namesOf({ scene, look }: Drawing, subject: Subject): Name[] {
   const value = (text: string | undefined): Name[] => (text ? [{ kind: "value", text }] : []);
+  const term = (number: number | undefined): Name[] =>
+    number === undefined ? [] : [{ kind: "term", number }];
   switch (subject.kind) {
-    case "client":
-      return [];
     case "replica": {
-      const replica = view.replicas[subject.id - 1];
-      const runs = replica !== undefined && replica.status !== "crashed";
-      const held = runs ? plain?.held(replica) : undefined;
+      const replica = scene.replicas[subject.id - 1];
+      const { pairs = [], pending } = replica?.store ?? {};
       return [
         { kind: "replica", number: subject.id },
-        ...(runs && plain?.terms ? [{ kind: "term", number: replica.term } as const] : []),
-        ...[...(held?.applied ?? []), held?.pending].flatMap(value),
+        ...(replica?.status === "crashed" || look.hidesTerms ? [] : term(replica?.term)),
+        ...[...pairs.map((pair) => `${pair.key}=${pair.value}`), pending].flatMap(value),
       ];
     }
     case "entry": {
-      const { replica, index } = subject;
-      const codes = logs.window(index, 1).subarray(replica - 1, replica);
-      const term = Math.floor((codes[0] ?? 0) / 2);
-      const text = term > 0 ? logs.commands(replica, index, codes)[0] : undefined;
-      return term > 0
-        ? [{ kind: "entry", number: index }, { kind: "term", number: term }, ...value(text)]
+      const replica = scene.replicas[subject.replica - 1];
+      const [entry] = replica ? slotsOf(replica, look, subject.index, 1) : [];
+      return typeof entry === "object"
+        ? [{ kind: "entry", number: subject.index }, ...term(entry.term), ...value(entry.command)]
         : [];
     }
     case "message":
-      return value(picture.message(subject.id)?.short);
-    case "link":
+      return value(scene.messages.find(({ id }) => id === subject.id)?.carries);
+    default:
       return [];
   }
 }
@@ -84,12 +72,12 @@ export function namesOf({ picture }: Scene, subject: Subject): Name[] {
  * Returns the outlines of all items on the stage that match one of the names, such as every entry
  * of a given term.
  */
-export function outlinesNamed(scene: Scene, names: readonly Name[]): Outline[] {
+export function outlinesNamed(drawing: Drawing, names: readonly Name[]): Outline[] {
   if (names.length === 0) {
     return [];
   }
-  const { picture, grid, plates } = scene;
-  const ids = picture.view.replicas.map(({ id }) => id);
+  const { scene, grid, plates } = drawing;
+  const ids = scene.replicas.map(({ id }) => id);
   const indices = (grid?.panes ?? []).flatMap(({ first, count }) =>
     Array.from({ length: count }, (_, column) => first + column),
   );
@@ -101,17 +89,22 @@ export function outlinesNamed(scene: Scene, names: readonly Name[]): Outline[] {
     ...plates.map(({ message }) => ({ kind: "message", id: message.id }) as const),
   ];
   return subjects
-    .filter((subject) => namesOf(scene, subject).some((name) => hasName(names, name)))
-    .flatMap((subject) => outlineOf(scene, subject));
+    .filter((subject) => namesOf(drawing, subject).some((name) => hasName(names, name)))
+    .flatMap((subject) => outlineOf(drawing, subject));
 }
 
 /**
  * Outlines the entries that the step names, or else its replicas. An outline around every replica
  * would say nothing, so it is left out.
  */
-export function drawOutlines(brush: Brush, { layout, grid, picture }: Scene): void {
-  const { spotlight, view } = picture;
-  const cells = view.replicas.flatMap(({ id }) => {
+export function drawOutlines(
+  brush: Brush,
+  { scene, look: { spotlight }, layout, grid }: Drawing,
+): void {
+  if (!spotlight || scene.harm) {
+    return;
+  }
+  const cells = scene.replicas.flatMap(({ id }) => {
     const named = spotlight.cells(id);
     // Neighbouring entries share an outline.
     return groupsOf(named, (a, b) => Math.abs(a - b) === 1).flatMap(
@@ -134,8 +127,8 @@ export function drawOutlines(brush: Brush, { layout, grid, picture }: Scene): vo
 }
 
 /** Draws a line around the things that the name under the pointer refers to. */
-export function drawNamed(brush: Brush, scene: Scene): void {
-  for (const outline of outlinesNamed(scene, scene.picture.named)) {
+export function drawNamed(brush: Brush, drawing: Drawing): void {
+  for (const outline of outlinesNamed(drawing, drawing.look.named ?? [])) {
     const isDisc = outline.w === 2 * outline.corner;
     trace(brush, outline, isDisc ? 11 : 2.5).stroke(brush.theme.accent.edge, 3);
   }
@@ -146,12 +139,12 @@ export function drawNamed(brush: Brush, scene: Scene): void {
  * has rejected. The mark moves left while the leader searches for the last entry on which both logs
  * agree.
  */
-export function drawAskedCells(brush: Brush, { picture, grid, plates }: Scene): void {
+export function drawAskedCells(brush: Brush, { look, grid, plates }: Drawing): void {
   const { theme } = brush;
-  for (const { message, asks } of plates) {
+  for (const { message, track, asks } of plates) {
     const isRefusal = message.kind === "append_rejected";
     const cell = asks && grid?.cell(isRefusal ? message.from : message.to, asks);
-    if (cell && !message.track.isCut && picture.spotlight.lights(message)) {
+    if (cell && !track.isCut && look.spotlight?.lights(message)) {
       const paint = isRefusal ? theme.danger : theme.accent;
       trace(brush, { ...cell, corner: cell.h / 7 }, 3).stroke(paint.edge, 2);
       brush
@@ -163,7 +156,8 @@ export function drawAskedCells(brush: Brush, { picture, grid, plates }: Scene): 
   }
 }
 
-function outlineOf({ layout, grid, plates }: Scene, subject: Subject): Outline[] {
+function outlineOf(drawing: Drawing, subject: Subject): Outline[] {
+  const { grid, plates } = drawing;
   if (subject.kind === "entry") {
     const cell = grid?.cell(subject.replica, subject.index);
     return cell ? [{ ...cell, corner: 5 }] : [];
@@ -171,7 +165,7 @@ function outlineOf({ layout, grid, plates }: Scene, subject: Subject): Outline[]
   if (subject.kind === "message") {
     return plates.filter(({ message }) => message.id === subject.id).map(plateOutline);
   }
-  const seat = placeOf(layout, [], subject, grid);
+  const seat = placeOf(drawing, subject);
   return seat ? [seatOutline(seat)] : [];
 }
 

@@ -1,24 +1,20 @@
 /** Draws each replica's memory above its disk, and the write that is on its way from one to the other. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import type { ReplicaView } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
-import type { DiskState, Held } from "../../../core/world/details.js";
 import { spaced } from "../../../text/message-words.js";
-import { duration, replicaName } from "../../../text/names.js";
+import { duration } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
-import { isBroken } from "../../harm/find.js";
-import { SLOW_US } from "../../lesson-facts.js";
-import type { Layout } from "../layout.js";
-import type { LogsPlan, Rect } from "../layout-tables.js";
-import { drawFolded } from "../logs/cells.js";
-import type { LogSource } from "../logs/logs.js";
-import type { Picture } from "../stage.js";
-import { drawBigCell } from "./big-cell.js";
-import type { Plain } from "./disc-texts.js";
-import type { PlacedCell } from "./placed-grid.js";
-import { entryAt, PlacedGrid } from "./placed-grid.js";
+import { lastIndexOf, slotsOf } from "../../scene/logs.js";
+import type { Look } from "../../scene/look.js";
+import type { Disk, Log, Replica, Store } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
+import type { Rect } from "../layout.js";
+import { cellOf, drawCell, drawSnapshot } from "../logs/cells.js";
+import type { Column } from "../logs/columns.js";
+import { type GridRow, LogGrid } from "../logs/grid.js";
+import { KEY_ORDER } from "../world/store-box.js";
 import { wrapped } from "./tags.js";
 
 /** The number of entries shown at the end of a log. The earlier ones are counted. */
@@ -26,110 +22,143 @@ const SHOWN = 2;
 const ARROW = "M0,0 L-.6,-1.1 H.6 z";
 const BOLT = "M.2,-1 L-.7,.2 H0 L-.2,1 L.7,-.2 H0 z";
 
-/** Returns the positions of the entries in memory, or on the disk of a crashed replica. */
-export function placeMachines(
-  { machines = [] }: Layout,
-  plan: LogsPlan,
-  { view, logs }: Picture,
-): PlacedGrid {
-  const boxes = view.replicas.flatMap((replica) => {
-    const machine = machines[replica.id - 1];
-    return machine
-      ? slotsOf(
-          replica.status === "crashed" ? diskShelf(machine.disk) : memoryShelf(machine.memory),
-          replica,
-        )
-      : [];
-  });
-  const last = logs.overview.last_index;
-  const indices = [...new Set(boxes.map(({ index }) => index))].sort((a, b) => a - b);
-  return new PlacedGrid(
-    plan,
-    indices.map((first, at) => ({ first, count: 1, at })),
-    last,
-    boxes,
-  );
-}
-
-export function drawMachines(brush: Brush, layout: Layout, picture: Picture, plain: Plain): void {
-  for (const replica of picture.view.replicas) {
-    const [seat, machine] = [layout.replicas[replica.id - 1], layout.machines?.[replica.id - 1]];
-    if (seat && machine) {
-      const size = machine.memory.w >= 180 && machine.memory.h >= 110 ? 14 : TEXT_MIN;
-      const drawn = { ...machine, replica, size, logs: picture.logs, ...plain.disk(replica) };
-      brush.line(seat.x, seat.y, seat.x, machine.memory.y).stroke(brush.theme.line, 2);
-      drawMemory(brush, drawn, plain.held(replica));
-      drawDisk(brush, drawn);
-      const isBehind =
-        replica.role === "follower" && replica.durable_index < replica.log.last_index;
-      if (isBehind && drawn.stored.waiting > 0 && picture.view.flaws.length === 0) {
-        const lines = wrapped(brush.font("center", 600, size), words.reply_waits, machine.memory.w);
-        for (const [at, text] of lines.toReversed().entries()) {
-          brush.text(text, seat.x, seat.y - seat.r - (at + 1) * (size + 2), brush.theme.muted);
-        }
-      }
-      if (!picture.harm) {
-        drawWrite(brush, drawn, isBroken(picture.view));
-      }
-    }
-  }
-}
+/** The place of the entries in the memory and on the disk, as shares of its box. */
+const SHELVES = {
+  margin: 0.07,
+  gap: 0.045,
+  memory: { top: 0.57, height: 0.35 },
+  disk: { top: 0.3, height: 0.33 },
+};
+/** The room for the number of earlier entries, and the least width of an entry that shows its command. */
+const EARLIER_WIDTH = { narrow: 16, wide: 26, from: 80 };
+const WORDED_WIDTH = 32;
+/** A machine of at least this size has larger letters. */
+const LARGE = { w: 180, h: 110, size: 14 };
 
 /** A replica with its boxes, and the size of their small text. */
-interface Machine extends DiskState {
-  readonly replica: ReplicaView;
+interface Machine {
+  readonly replica: Replica;
+  readonly log: Log;
+  readonly stored: Disk;
   readonly memory: Rect;
   readonly disk: Rect;
   readonly size: number;
-  readonly logs: LogSource;
+  readonly look: Look;
 }
 
-function memoryShelf({ x, y, w, h }: Rect): Rect {
-  return { x: x + 0.07 * w, y: y + 0.57 * h, w: 0.86 * w, h: 0.35 * h };
+/** Returns the positions of the entries in memory, or on the disk of a crashed replica. */
+export function placeMachines(picture: Picture): LogGrid | undefined {
+  const rows = machinesOf(picture).map((machine): GridRow => {
+    const { id, status } = machine.replica;
+    const strip = shelfOf(machine, status === "crashed" ? "disk" : "memory");
+    return {
+      sharing: "alone",
+      ids: [id],
+      head: id,
+      box: machine.memory,
+      strip,
+      columns: columnsOf(strip, machine.log),
+    };
+  });
+  const indices = [
+    ...new Set(rows.flatMap(({ columns }) => columns.map(({ index }) => index))),
+  ].sort((a, b) => a - b);
+  const panes = indices.map((first, at) => ({ first, count: 1, at }));
+  return rows.length > 0 ? new LogGrid(rows, panes, lastIndexOf(picture.scene)) : undefined;
 }
 
-function diskShelf({ x, y, w, h }: Rect): Rect {
-  return { x: x + 0.07 * w, y: y + 0.3 * h, w: 0.86 * w, h: 0.33 * h };
-}
-
-function slotsOf(shelf: Rect, { id, log }: ReplicaView): PlacedCell[] {
-  const first = Math.max(1, log.last_index - SHOWN + 1);
-  const indent = first > 1 && shelf.w > 80 ? 22 : 0;
-  const [x, w, gap] = [shelf.x + indent, shelf.w - indent, 0.045 * shelf.w];
-  const split = (first === 1 && w > 80 ? 0.36 : 0.5) * w;
-  return [
-    { ...shelf, replica: id, index: first, x, w: split - gap / 2 },
-    { ...shelf, replica: id, index: first + 1, x: x + split + gap / 2, w: w - split - gap / 2 },
-  ];
-}
-
-function drawEntries(brush: Brush, shelf: Rect, { replica, logs }: Machine, onDisk: boolean): void {
-  const { surface, rim, muted } = brush.theme;
-  for (const [at, slot] of slotsOf(shelf, replica).entries()) {
-    const cell = entryAt(logs, replica, slot.index);
-    if (at === 0 && slot.x > shelf.x) {
-      const count = Math.min(slot.index - 1, onDisk ? replica.durable_index : slot.index);
-      brush
-        .font("left")
-        .squeezed(
-          say(words.earlier_entries, { count }),
-          shelf.x - 3,
-          slot.y + slot.h / 2,
-          muted,
-          22,
-        );
+export function drawMachines(brush: Brush, picture: Picture): void {
+  const { scene, layout } = picture;
+  for (const machine of machinesOf(picture)) {
+    const { replica, memory, stored, size } = machine;
+    const { x = 0, y = 0, r = 0 } = layout.replicas[replica.id - 1] ?? {};
+    brush.line(x, y, x, memory.y).stroke(brush.theme.line, 2);
+    drawMemory(brush, machine);
+    drawDisk(brush, machine);
+    if (stored.holdsReply && layout.isLesson) {
+      const lines = wrapped(brush.font("center", 600, size), words.reply_waits, memory.w);
+      for (const [at, text] of lines.toReversed().entries()) {
+        brush.text(text, x, y - r - (at + 1) * (size + 2), brush.theme.muted);
+      }
     }
-    if (cell === "snapshot") {
-      drawFolded(brush, slot, replica.snapshot_index);
-    } else if (cell && onDisk && !cell.durable) {
-      brush.box(slot.x, slot.y, slot.w, slot.h, 8).fill(surface).stroke(rim, 1.5, [2, 4]);
-    } else if (cell) {
-      drawBigCell(brush, slot, cell, { onDisk });
+    if (!scene.harm) {
+      drawWrite(brush, machine, scene.isBroken ?? false);
     }
   }
 }
 
-function drawMemory(brush: Brush, machine: Machine, { applied }: Held): void {
+function machinesOf({ scene, look, layout }: Picture): Machine[] {
+  return (layout.machines ?? []).flatMap((boxes, place) => {
+    const replica = scene.replicas[place];
+    const size = boxes.memory.w >= LARGE.w && boxes.memory.h >= LARGE.h ? LARGE.size : TEXT_MIN;
+    return replica?.log && replica.disk
+      ? [{ ...boxes, replica, log: replica.log, stored: replica.disk, size, look }]
+      : [];
+  });
+}
+
+function shelfOf(machine: Machine, place: "memory" | "disk"): Rect {
+  const [{ x, y, w, h }, { top, height }] = [machine[place], SHELVES[place]];
+  return {
+    x: x + SHELVES.margin * w,
+    y: y + top * h,
+    w: (1 - 2 * SHELVES.margin) * w,
+    h: height * h,
+  };
+}
+
+function columnsOf(shelf: Rect, { last }: Log): Column[] {
+  const first = Math.max(1, last - SHOWN + 1);
+  const indent = first > 1 ? EARLIER_WIDTH[shelf.w > EARLIER_WIDTH.from ? "wide" : "narrow"] : 0;
+  const gap = SHELVES.gap * shelf.w;
+  const w = (shelf.w - indent + gap) / SHOWN - gap;
+  return Array.from({ length: SHOWN }, (_, at) => ({
+    index: first + at,
+    x: shelf.x + indent + at * (w + gap),
+    w,
+    isWorded: w >= WORDED_WIDTH,
+  }));
+}
+
+function drawEntries(brush: Brush, machine: Machine, place: "memory" | "disk"): void {
+  const { surface, rim, muted } = brush.theme;
+  const { replica, log, look } = machine;
+  const shelf = shelfOf(machine, place);
+  const last = place === "disk" ? (log.durable ?? log.last) : log.last;
+  for (const [at, { index, x, w, isWorded }] of columnsOf(shelf, log).entries()) {
+    const [box, [slot]] = [{ ...shelf, x, w }, slotsOf(replica, look, index, 1)];
+    if (at === 0 && index > 1) {
+      const earlier = say(words.earlier_entries, { count: Math.min(index - 1, last) });
+      brush.text(
+        brush.font("left").firstFitting([earlier], x - shelf.x + 2) ?? "…",
+        shelf.x - 3,
+        box.y + box.h / 2,
+        muted,
+      );
+    }
+    if (slot === "snapshot") {
+      drawSnapshot(brush, box, log.snapshot ?? index);
+    } else if (slot && index > last) {
+      brush.box(x, box.y, w, box.h, 8).fill(surface).stroke(rim, 1.5, [2, 4]);
+    } else if (slot) {
+      // A disk does not know what is committed.
+      const known = { last, commit: place === "disk" ? undefined : log.commit };
+      drawCell(brush, box, cellOf(isWorded ? slot : { ...slot, command: undefined }, index, known));
+    }
+  }
+}
+
+/** Returns a store as one line, in ever shorter forms that count the omitted keys. */
+function storeTexts({ pairs, keys }: Store): string[] {
+  const textOf = (count: number) => {
+    const shown = pairs.slice(0, count).sort((a, b) => KEY_ORDER(a.key, b.key));
+    const more = keys > shown.length ? ` +${keys - shown.length}` : "";
+    return shown.map(({ key, value }) => `${key} = ${value}`).join(", ") + more;
+  };
+  return keys === 0 ? [words.empty] : [textOf(2), textOf(1), say(words.key_count, { count: keys })];
+}
+
+function drawMemory(brush: Brush, machine: Machine): void {
   const {
     memory: { x, y, w, h },
     replica,
@@ -153,26 +182,27 @@ function drawMemory(brush: Brush, machine: Machine, { applied }: Held): void {
     brush.font("center", 700, 2 * size - 7).text(words.wiped, x + w / 2, y + 0.73 * h, danger.edge);
     return;
   }
-  const label = w > 90 ? `${words.store_word} ` : "";
+  const label = w > 130 ? `${words.store_word} ` : "";
   const indent = brush.font("left", 400, size).width(label);
   brush.text(label, left, y + 0.32 * h, muted);
-  const commit = { index: replica.commit_index };
+  const commit = { index: machine.log.commit ?? 0 };
   brush.squeezed(
-    say(w > 90 ? words.commit_index : words.commit_short, commit),
+    say(w > 110 ? words.commit_index : words.commit_short, commit),
     left,
     y + 0.46 * h,
     muted,
     room,
   );
   brush.font("left", 700, size + 1);
+  const texts = replica.store ? storeTexts(replica.store) : [];
   brush.squeezed(
-    brush.fitted(applied.map(spaced).join(", ") || words.empty, 1.3 * room),
+    brush.firstFitting(texts, 1.25 * (room - indent)) ?? texts.at(-1) ?? "",
     left + indent,
     y + 0.32 * h,
     ink,
     room - indent,
   );
-  drawEntries(brush, memoryShelf(machine.memory), machine, false);
+  drawEntries(brush, machine, "memory");
 }
 
 function drawDisk(brush: Brush, machine: Machine): void {
@@ -193,10 +223,9 @@ function drawDisk(brush: Brush, machine: Machine): void {
     .path(`M${x},${y + lid} ${arc(w)} ${arc(-w)}`)
     .fill(faint)
     .stroke(rim, 1.5);
-  const names =
-    stored.write_us_max >= SLOW_US
-      ? [say(words.slow_disk_of, { time: duration(stored.write_us_max) }), words.slow_disk]
-      : [words.disk];
+  const names = stored.slowUs
+    ? [say(words.slow_disk_of, { time: duration(stored.slowUs) }), words.slow_disk]
+    : [words.disk];
   brush
     .font("center", 700, size + 1)
     .squeezed(
@@ -206,14 +235,12 @@ function drawDisk(brush: Brush, machine: Machine): void {
       ink,
       0.85 * w,
     );
-  if (replica.corrupt) {
+  if (replica.isCorrupt) {
     brush.squeezed(words.unreadable, x + w / 2, y + 0.55 * h, danger.edge, w - 8);
     return;
   }
-  drawEntries(brush, diskShelf(machine.disk), machine, true);
-  const vote = stored.voted_for
-    ? say(words.voted_for, { replica: replicaName(stored.voted_for) })
-    : words.no_vote;
+  drawEntries(brush, machine, "disk");
+  const vote = stored.votedFor ? say(words.voted_for, { replica: stored.votedFor }) : words.no_vote;
   brush
     .font("center", 600, size)
     .squeezed(say(words.term, { term: stored.term }), x + w / 2, y + 0.74 * h, ink, w - 8);
@@ -222,7 +249,7 @@ function drawDisk(brush: Brush, machine: Machine): void {
 
 function drawWrite(
   brush: Brush,
-  { memory, disk, replica, size, logs, stored, lostWrite }: Machine,
+  { memory, disk, replica, size, log, look, stored }: Machine,
   broken: boolean,
 ): void {
   const { ground, rim, ink, muted, danger, success } = brush.theme;
@@ -233,26 +260,26 @@ function drawWrite(
     brush.font("center", 700, size).squeezed(text, x, y, colour, memory.w);
   };
   if (replica.status === "crashed") {
-    if (lostWrite) {
+    if (stored.write === "lost") {
       brush.line(x, top, x, y).stroke(danger.edge, 2, [2, 4]);
       note(words.never_written, danger.edge);
     }
     return;
   }
-  const paint = termPaint(brush.theme, replica.term);
-  const colour = replica.writing ? paint.edge : rim;
-  brush.line(x, top, x, disk.y - 4).stroke(colour, 2, replica.writing ? [3, 4] : []);
+  const paint = termPaint(brush.theme, replica.term ?? 0);
+  const isWriting = stored.write === "running";
+  const colour = isWriting ? paint.edge : rim;
+  brush.line(x, top, x, disk.y - 4).stroke(colour, 2, isWriting ? [3, 4] : []);
   brush.shape(ARROW, x, disk.y, 0.65 * size).fill(colour);
-  if (!replica.writing) {
-    // A flawed replica may have a term or a vote that it never writes.
-    if (stored.term === replica.term && stored.voted_for === replica.voted_for) {
+  if (!isWriting) {
+    if (stored.write === "done") {
       note(words.written, broken ? muted : success.edge);
     }
     return;
   }
-  const cell = entryAt(logs, replica, replica.durable_index + 1);
+  const [cell] = slotsOf(replica, look, (log.durable ?? log.last) + 1, 1);
   const isRoomy = size > TEXT_MIN && typeof cell === "object";
-  const text = isRoomy ? spaced(cell.text ?? "") : words.pill_writing;
+  const text = isRoomy ? spaced(cell.command ?? "") : words.pill_writing;
   brush.box(x - 2.7 * size, y - size, 5.4 * size, 2 * size, size).fill(paint.fill);
   brush.font("center", 700, isRoomy ? 17 : size).text(text, x, y, paint.ink, 5 * size);
   if (isRoomy) {

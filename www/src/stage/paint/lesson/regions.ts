@@ -3,26 +3,16 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { say } from "../../../text/say.js";
-import type { Layout } from "../layout.js";
+import type { Picture } from "../drawing.js";
 import { PHONE_WIDTH } from "../layout.js";
-
-export interface Regions {
-  /** The replicas of each region. */
-  readonly groups: readonly (readonly number[])[];
-  /** The index of the region that is nearest to the user's client. */
-  readonly client: number;
-  readonly names: readonly string[];
-  /** The latency from each region to the next, in words. */
-  readonly distances: readonly string[];
-}
 
 const ARROW = "M0,0 L-1.2,.7 V-.7 z";
 
 export function drawRegions(
   brush: Brush,
-  { regions = [], width, height }: Layout,
-  { names, distances }: Regions,
+  { scene, layout: { regions = [], width, height } }: Picture,
 ): void {
+  const { names = [], distances = [] } = scene.regions ?? {};
   const { ink, muted } = brush.theme;
   const isPhone = width < PHONE_WIDTH;
   for (const [at, { x, y, w }] of regions.entries()) {

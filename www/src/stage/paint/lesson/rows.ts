@@ -1,24 +1,20 @@
-/** Draws what surrounds the rows of logs: the sides of a split network, the legend, and a voter's comparison of two logs. */
+/** Draws what surrounds the rows of logs: the sides of a split network, and a voter's comparison of two logs. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
 import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
-import type { Layout } from "../layout.js";
+import { lastTermOf } from "../../scene/logs.js";
+import { type Drawing, groundsOf } from "../drawing.js";
+import type { Layout, Rect } from "../layout.js";
 import { PHONE_WIDTH } from "../layout.js";
-import type { Rect } from "../layout-tables.js";
-import type { Plain } from "./disc-texts.js";
-import type { Scene } from "./highlights.js";
-import { LEGEND_HEIGHT } from "./layouts.js";
 
 /** Shades each run of rows that can reach one another, and says between the runs that the network is split. */
-export function drawRowGroups(
-  brush: Brush,
-  { replicas, spacing, width }: Layout,
-  islands: readonly number[][],
-): void {
-  const { soil, ground, danger } = brush.theme;
+export function drawRowGroups(brush: Brush, layout: Layout, islands: readonly number[][]): void {
+  const { replicas, spacing, width } = layout;
+  const { danger } = brush.theme;
+  const { ground, group } = groundsOf(brush.theme, layout);
   const isPhone = width < PHONE_WIDTH;
   const margin = isPhone ? 4 : 24;
   const islandOf = (id: number) => islands.find((ids) => ids.includes(id));
@@ -36,7 +32,7 @@ export function drawRowGroups(
         rows * spacing - above - below,
         isPhone ? 12 : 20,
       )
-      .fill(soil);
+      .fill(layout.isLesson ? group : ground);
     if (at > 0) {
       const [alone] = [islandOf(id), islandOf(id - 1)].find((ids) => ids?.length === 1) ?? [];
       const sides = islands.map((ids) => ids.map(replicaName).join(" ")).join(" | ");
@@ -55,27 +51,13 @@ export function drawRowGroups(
   }
 }
 
-/** Draws the comparison of two logs if the step is about a vote, and the legend. */
-export function drawRowNotes(brush: Brush, scene: Scene, plain: Plain): void {
-  const { layout, picture } = scene;
-  const compared = plain.explains && !picture.harm ? comparisonIn(scene) : undefined;
+/** Draws the comparison of two logs, if the step is about a vote. */
+export function drawVoteComparison(brush: Brush, drawing: Drawing): void {
+  const { scene, look, layout } = drawing;
+  const compared = layout.kind === "rows" && look.explains && !scene.harm && comparisonIn(drawing);
   if (compared && layout.banner) {
     drawComparison(brush, layout.banner, compared);
   }
-  const { muted, plain: grey } = brush.theme;
-  const isPhone = layout.width < PHONE_WIDTH;
-  const { y: top = 0, h = 0 } = layout.logs?.area ?? {};
-  const y = top + h + LEGEND_HEIGHT / 2 + (isPhone ? 0 : 4);
-  const pending = isPhone ? words.not_committed_short : words.not_committed;
-  const first = brush.font("left", 400, isPhone ? TEXT_MIN : 14).width(words.committed) + 52;
-  const x = (layout.width - first - brush.width(pending) - 32) / 2;
-  brush.box(x, y - 7, 24, 14, 4).fill(grey.fill);
-  brush.text(words.committed, x + 32, y, muted);
-  brush
-    .box(x + first, y - 7, 24, 14, 4)
-    .fill(grey.tint)
-    .stroke(grey.edge, 1.5, [4, 3]);
-  brush.text(pending, x + first + 32, y, muted);
 }
 
 interface LogEnd {
@@ -85,14 +67,20 @@ interface LogEnd {
 }
 
 /** Returns the ends of a candidate's and a voter's logs, the more up-to-date one first. */
-function comparisonIn({ plates, picture: { spotlight, view } }: Scene): LogEnd[] | undefined {
+function comparisonIn({ plates, scene, look }: Drawing): LogEnd[] | undefined {
   const vote = plates.find(
     ({ message }) =>
-      spotlight.lights(message) && ["vote_granted", "vote_denied"].includes(message.kind),
+      look.spotlight?.lights(message) &&
+      (message.kind === "vote_granted" || message.kind === "vote_denied"),
   )?.message;
-  const ends = view.replicas
-    .filter(({ id, log }) => (id === vote?.from || id === vote?.to) && log.terms.length > 0)
-    .map(({ id, log }) => ({ id, term: log.terms.at(-1) ?? 0, index: log.last_index }));
+  const ends = scene.replicas
+    .filter(({ id }) => id === vote?.from || id === vote?.to)
+    .map((replica) => ({
+      id: replica.id,
+      term: lastTermOf(replica) ?? 0,
+      index: replica.log?.last ?? 0,
+    }))
+    .filter(({ term }) => term > 0);
   return ends.length === 2 ? ends.sort((a, b) => b.term - a.term || b.index - a.index) : undefined;
 }
 

@@ -1,7 +1,7 @@
 /** Decides which things on the stage a step is about. */
 import type { MessageKind, Notice, StepSubject } from "../../../../pkg/raftarium.js";
-import type { InFlight } from "../../../wasm/in-flight.js";
 import { PERSON } from "../../../wasm/person.js";
+import type { Link } from "../../scene/scene.js";
 import { endOf } from "../world/tracks.js";
 
 /**
@@ -10,8 +10,6 @@ import { endOf } from "../world/tracks.js";
  * matching loss instead of from the current time.
  */
 const JUST_US = 60_000;
-
-type Link = Pick<InFlight, "from" | "to">;
 
 /** A message that was lost on its way. */
 export interface Loss extends Link {

@@ -7,12 +7,10 @@ import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
 import { say } from "../../../text/say.js";
-import type { Facts } from "../../lesson-facts.js";
-import { boxAround, type Disc, type Layout, ringBox } from "../layout.js";
+import type { Drawing, Picture } from "../drawing.js";
+import { boxAround, type Disc, gapBetween, type Layout, LINKED_MAX } from "../layout.js";
 import { pairsOf } from "../world/links.js";
-import { gapBetween } from "../world/plates.js";
 import { linkTrack, pathOf, spotAt } from "../world/tracks.js";
-import type { Scene } from "./highlights.js";
 
 /** A small box with a few lines of text. `r` is half its height. */
 export interface Tag extends Disc {
@@ -29,6 +27,8 @@ const CLEARANCE = 9;
 const DIRECTIONS = 24;
 /** The positions that are tried for a link's tag, as fractions of the link's length, best first. */
 const ON_LINK = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72];
+/** The distances from the link that are tried, in half widths of the tag. */
+const BESIDE_LINK = [0, 0.5, -0.5, 1, -1, 1.5, -1.5];
 /** The disc radius from which tags use the larger font. */
 const RADIUS_LARGE = 46;
 /**
@@ -36,12 +36,19 @@ const RADIUS_LARGE = 46;
  */
 const WIDTH_ROOMY = 500;
 
-export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
+export function placeTags(
+  brush: Brush,
+  { scene: { facts }, layout }: Picture,
+  pills: readonly Disc[],
+): Tag[] {
+  if (!facts || layout.count > LINKED_MAX) {
+    return [];
+  }
   const size = (layout.replicas[0]?.r ?? 0) >= RADIUS_LARGE ? 13 : TEXT_MIN;
-  const isSmall = (layout.kind ? layout : ringBox(layout)).width < WIDTH_ROOMY;
-  const seats = [...layout.replicas, ...layout.clients];
+  const isSmall = (layout.kind ? layout : layout.field).width < WIDTH_ROOMY;
+  const seats = [...layout.replicas, ...layout.clients, ...pills];
   const tags: Tag[] = [];
-  const { width, height } = ringBox(layout);
+  const { width, height } = layout.field;
   /**
    * Adds the tag at the position in `places` where it overlaps other items least. The earlier
    * position wins a tie.
@@ -85,16 +92,20 @@ export function placeTags(brush: Brush, layout: Layout, facts: Facts): Tag[] {
     const track = linkTrack(layout, link);
     if (track && link === alike[0]) {
       const text = alike.length > 1 ? say(words.time_each, { time: link.text }) : link.text;
-      const places = ON_LINK.map((part) => spotAt(track, part));
-      add(measure(brush, [text], 1, size, "link"), places, []);
+      const tag = measure(brush, [text], 1, size, "link");
+      // A short link has no room between its replicas, so its tag goes beside it.
+      const places = BESIDE_LINK.flatMap((aside) =>
+        ON_LINK.map((part) => spotAt(track, part, aside * tag.halfWidth)),
+      );
+      add(tag, places, []);
     }
   }
   return tags;
 }
 
 /** Draws slow links as broad dotted lines. They go behind the replicas. */
-export function drawSlowLinks(brush: Brush, layout: Layout, { slowLinks }: Facts): void {
-  for (const link of layout.kind === "regions" ? [] : slowLinks) {
+export function drawSlowLinks(brush: Brush, { scene, layout }: Picture): void {
+  for (const link of layout.kind === "regions" ? [] : (scene.facts?.slowLinks ?? [])) {
     const track = linkTrack(layout, link);
     if (track) {
       brush.path(pathOf(track)).stroke(brush.theme.line, 5, [2, 5]);
@@ -119,22 +130,17 @@ export function drawTags(brush: Brush, tags: readonly Tag[]): void {
 }
 
 /** Writes each request's number on its log entry, and strikes out the entries that were skipped. */
-export function drawRequestNumbers(
-  brush: Brush,
-  { picture, grid, layout }: Scene,
-  facts: Facts,
-): void {
+export function drawRequestNumbers(brush: Brush, { scene, grid }: Drawing): void {
   const { surface, ink, muted } = brush.theme;
-  for (const { replica, index, sequence, isSkipped } of facts.cells) {
+  for (const { replica, index, sequence, isSkipped } of scene.facts?.cells ?? []) {
     const cell = grid?.cell(replica, index);
-    if (!grid || !cell) {
+    const strip = grid?.rowOf(replica)?.strip;
+    if (!strip || !cell) {
       continue;
     }
     const { x, y, w, h } = cell;
-    const isLast = index === picture.view.replicas[replica - 1]?.log.last_index;
-    const room = isLast
-      ? (layout.storeBoxes?.[0]?.x ?? grid.plan.area.x + grid.plan.area.w) - x - w - 8
-      : 0;
+    const isLast = index === scene.replicas[replica - 1]?.log?.last;
+    const room = isLast ? strip.x + strip.w - x - w - 8 : 0;
     const note = brush
       .font("left", 700, 12)
       .firstFitting([words.skipped_repeat, words.skipped], room);

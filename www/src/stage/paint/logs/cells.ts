@@ -1,144 +1,138 @@
-/** Draws the contents of the log table's rows: the entries and the marks on them. */
-
+/**
+ * Draws log entries and the marks on them. An entry has the colour and the number of its term. Its
+ * outline is dotted until it is on disk, and dashed until its replica knows that it is committed;
+ * then it is filled. The entries that a snapshot has replaced form one block.
+ */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import type { ReplicaView } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
+import { spaced } from "../../../text/message-words.js";
 import { say } from "../../../text/say.js";
-import type { Rect } from "../layout-tables.js";
+import type { Entry, Log } from "../../scene/scene.js";
+import { clamp, type Rect } from "../layout.js";
 import { SHEET } from "../marks/shapes.js";
 
-/**
- * The minimum width of a cell that shows its term. In narrower cells, one number spans each run of
- * entries with the same term.
- */
-export const NUMBERED = 16;
-/**
- * The minimum width of a cell that shows its command. The term then becomes a small number in a
- * corner.
- */
-export const WORDED = 38;
-/**
- * The minimum width of a cell that shows its command in a lesson, where the commands matter most.
- */
-export const WORDED_LESSON = 28;
-/**
- * The minimum cell height at which the term is above the command instead of beside it. For a cell
- * narrower than `NARROW`, the minimum is `HIGH_ENOUGH`.
- */
-const HIGH = 26;
-const HIGH_ENOUGH = 20;
-const NARROW = 48;
-/** The minimum width at which a cell uses large text, and has room for a note beside its term. */
-const WIDE = 60;
+/** From this height on, a narrow cell has its term above its command. */
+export const STACKED_HEIGHT = 27;
+/** From this size on, the term is on a tab in its full colour, which says “term”. */
+const TAB = { height: 48, width: 36 };
+/** The term is beside the command in a cell of this aspect. It then takes these shares of the cell. */
+const BESIDE = { aspect: 1.6, ofHeight: 0.9, ofWidth: 0.34 };
+/** The share of a stacked cell's height for its term. */
+const TERM_ROW = 0.56;
+const TERM_SIZE = { ofHeight: 0.46, stacked: 0.41, ofWidth: 0.75, least: 13 };
+const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 16 };
+/** A command is narrowed by up to this factor before it is cut short. */
+const SQUEEZE = 1.2;
+const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
 
-export function drawCommitBar(brush: Brush, x: number, y: number, height: number): void {
-  brush.bar(x, y, 3, height, brush.theme.ink);
+export interface Cell extends Entry {
+  readonly state: "committed" | keyof typeof DASHES;
 }
 
-export interface Cell {
-  readonly term: number;
-  /** The entry's command, or `undefined` if there is no room for it. */
-  readonly text: string | undefined;
-  readonly committed: boolean;
-  readonly durable: boolean;
-  /** True if the entry holds a cluster configuration. */
-  readonly configuration: boolean;
+export function cellOf(
+  { term, command, isConfiguration }: Entry,
+  index: number,
+  { commit, last, durable = last }: Log,
+): Cell {
+  const pending = index > durable ? "unwritten" : "uncommitted";
+  return {
+    term,
+    command,
+    isConfiguration,
+    state: commit === undefined ? "unknown" : index <= commit ? "committed" : pending,
+  };
 }
 
-/** Draws one log entry. */
-export function drawCell(brush: Brush, box: Rect, cell: Cell): void {
-  const { theme } = brush;
+/** Draws an entry. `hidesTerm` is true before a lesson has explained terms. */
+export function drawCell(brush: Brush, box: Rect, cell: Cell, hidesTerm = false): void {
   const { x, y, w, h } = box;
-  const { term, committed, durable, configuration } = cell;
-  const paint = termPaint(theme, term);
-  brush.box(x + 0.75, y + 0.75, w - 1.5, h - 1.5, w < WORDED ? 3 : 5);
-
-  brush.fill(committed ? paint.fill : paint.tint);
-  brush.stroke(
-    paint.edge,
-    committed ? 1 : w >= WIDE ? 2 : 1.5,
-    durable ? (committed ? [] : [4, 2.5]) : [1.5, 2.5],
-  );
-  // In a cell of little height, a joint configuration's two lines of text leave no room for the bar
-  // on top.
-  if (configuration && !(h < 30 && cell.text?.includes("→"))) {
-    // A bar on top (the “lid”) shows that the entry changes the cluster, not the store.
-    brush.bar(x + 3, y - 0.5, w - 6, 2.5, theme.ink);
-  }
-  const ink = committed ? paint.ink : theme.ink;
-  // An external replica may not report the term of an entry.
-  const number = term > 0 ? String(term) : "…";
-  if (cell.text !== undefined) {
+  const { state, command } = cell;
+  const paint = termPaint(brush.theme, cell.term ?? 0);
+  const corner = Math.min(10, h / 6, w / 5);
+  const ink = state === "committed" ? paint.ink : brush.theme.ink;
+  if (state === "committed") {
+    brush.box(x, y, w, h, corner).fill(paint.fill);
+  } else {
     brush
-      .font("right")
-      .squeezed(
-        number,
-        x + w - (w >= WIDE ? 6 : 4),
-        y + (h >= 30 && w >= WIDE ? 8.5 : 7),
-        ink,
-        w / 3,
-      );
-    if (!durable && !configuration && w >= WIDE && h >= HIGH) {
-      brush.font("left").squeezed(words.in_memory, x + 5, y + 7.5, ink, w - 26);
+      .box(x + 0.75, y + 0.75, w - 1.5, h - 1.5, corner)
+      .fill(paint.tint)
+      .stroke(paint.edge, 1.5, DASHES[state]);
+  }
+  const term = String(cell.term ?? "?");
+  if (hidesTerm) {
+    writeCommand(brush, box, cell, ink);
+  } else if (!command) {
+    writeTerm(brush, box, term, ink);
+    if (cell.isConfiguration) {
+      // A bar on top shows that the entry changes the cluster, not the store.
+      brush.bar(x + 2, y, w - 4, 2.5, brush.theme.ink);
     }
-    const write = configuration ? writeConfiguration : writeCommand;
-    write(brush, box, cell, committed || durable ? ink : theme.muted);
-  } else if (w >= NUMBERED) {
-    writeTerm(brush, box, configuration ? `M${number}` : number, ink);
+  } else if (isBeside(brush, box, command)) {
+    const tab = { ...box, w: Math.min(BESIDE.ofHeight * h, BESIDE.ofWidth * w) };
+    if (h >= TAB.height && tab.w >= TAB.width) {
+      brush.box(x, y, tab.w, h, [corner, 0, 0, corner]).fill(paint.fill);
+      brush.font("center", 400, 12).text(words.term_word, x + tab.w / 2, y + 0.23 * h, paint.ink);
+      writeTerm(brush, { ...tab, y: y + 0.14 * h }, term, paint.ink);
+    } else {
+      writeTerm(brush, { ...tab, x: x + 1 }, term, ink);
+    }
+    brush.faded(0.35, () => brush.bar(Math.round(x + tab.w), y + 0.2 * h, 1, 0.6 * h, ink));
+    writeCommand(brush, { ...box, x: x + tab.w, w: w - tab.w }, cell, ink);
+  } else {
+    brush
+      .font("center", 700, Math.round(TERM_SIZE.stacked * h))
+      .squeezed(term, x + w / 2, y + (TERM_ROW * h) / 2 + 1, ink, w - 2);
+    writeCommand(brush, { x, y: y + TERM_ROW * h - 1.5, w, h: (1 - TERM_ROW) * h }, cell, ink);
   }
 }
 
-/** Writes the term in the middle of a cell that has no room for more. */
+/** Writes a term in the middle of a box. */
 export function writeTerm(brush: Brush, { x, y, w, h }: Rect, term: string, ink: string): void {
-  brush.font("center", 600, h >= 24 ? 13 : TEXT_MIN);
-  brush.squeezed(term, x + w / 2, y + h / 2, ink, w - 2);
+  const size = clamp(
+    TEXT_MIN,
+    (TERM_SIZE.ofWidth * w) / Math.sqrt(term.length),
+    Math.max(TERM_SIZE.least, TERM_SIZE.ofHeight * h),
+  );
+  brush.font("center", 700, Math.round(size)).squeezed(term, x + w / 2, y + h / 2, ink, w - 1);
 }
 
-function writeCommand(brush: Brush, { x, y, w, h }: Rect, { term, text = "" }: Cell, ink: string) {
-  const empty = text === "no-op";
-  // A narrow cell cannot fit the term and the command on one line, so stack them even at a lower
-  // height.
-  const isStacked = h >= HIGH || (w < NARROW && h >= HIGH_ENOUGH);
-  const room = w - 6 - (isStacked ? 0 : brush.width(String(term)) + 1);
-  // A text that is too long gets a smaller font, is then squeezed, and only then cut short.
-  if (
-    brush.font("center", empty ? 400 : 600, w >= WIDE && h >= 30 ? 15 : 12, empty).width(text) >
-    room
-  ) {
-    brush.font("center");
-  }
-  const shown = brush.fitted(text, room * 1.25);
-  brush.squeezed(shown, x + 3 + room / 2, y + h / 2 + (isStacked ? 3.8 : 0.3), ink, room);
+function isBeside(brush: Brush, { w, h }: Rect, command: string): boolean {
+  const fits = brush.font("center").width(command) + 4 <= (1 - BESIDE.ofWidth) * w;
+  return h < STACKED_HEIGHT || (w >= BESIDE.aspect * h && (fits || command.includes("→")));
 }
 
-/**
- * Writes the voters of a configuration entry into its cell. A joint configuration takes two lines
- * if there is room. A text that is too long loses the “R” of its names and is squeezed, but is
- * never truncated.
- */
-function writeConfiguration(
+function writeCommand(
   brush: Brush,
   { x, y, w, h }: Rect,
-  { term, text = "" }: Cell,
+  { command = "", isConfiguration }: Cell,
   ink: string,
-) {
-  brush.font("center", 600, w >= 70 && h >= 30 ? 12 : TEXT_MIN);
-  const halves = h >= 2 * TEXT_MIN - 2 ? text.split(/(?=→)/) : [text];
-  const isStacked = halves.length > 1;
-  const besideTerm = w - 6 - brush.width(String(term));
-  const roomOf = (line: number) => (line === 0 && (isStacked || h < HIGH) ? besideTerm : w - 4);
-  const fits = halves.every((half, line) => brush.width(half) <= roomOf(line));
-  const pitch = Math.min(14, h / 2 - 1);
-  for (const [line, half] of halves.entries()) {
-    const middle = y + h / 2 + (isStacked ? (line - 0.45) * pitch : h >= HIGH ? 3.8 : 0.3);
+): void {
+  const isNoOp = command === "no-op";
+  const isPlain = isNoOp || isConfiguration;
+  const room = w - 4;
+  const weight = !isPlain && h >= TAB.height ? 700 : 400;
+  brush.font("center", weight);
+  const roomy = brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command;
+  const whole = isConfiguration && h >= 2 * TEXT_MIN ? command.split(/(?=→)/) : [roomy];
+  const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
+  // A configuration loses the “R” of its names before it is cut short.
+  const lines =
+    isConfiguration && widest > room ? whole.map((line) => line.replaceAll("R", "")) : whole;
+  const most = Math.min(
+    isPlain ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
+    (COMMAND_SIZE.ofHeight * h) / Math.sqrt(lines.length),
+  );
+  const size = Math.floor(clamp(TEXT_MIN, (TEXT_MIN * COMMAND_SIZE.ofWidth * room) / widest, most));
+  brush.font("center", weight, size, isNoOp);
+  for (const [at, line] of lines.entries()) {
     brush.squeezed(
-      fits ? half : half.replaceAll("R", ""),
-      x + 2 + roomOf(line) / 2,
-      middle,
+      brush.fitted(line, SQUEEZE * room),
+      x + w / 2,
+      y + h / 2 + (at - (lines.length - 1) / 2) * size,
       ink,
-      roomOf(line),
+      room,
     );
   }
 }
@@ -147,7 +141,7 @@ function writeConfiguration(
  * Draws the entries that a snapshot has replaced as one block, labelled with the snapshot's last
  * index.
  */
-export function drawFolded(brush: Brush, { x, y, w, h }: Rect, index: number, values = ""): void {
+export function drawSnapshot(brush: Brush, { x, y, w, h }: Rect, index: number, values = ""): void {
   const { theme } = brush;
   brush.box(x + 0.5, y + 0.5, w - 1, h - 1, 3);
   brush.fill(theme.faint).stroke(theme.muted, 1.5);
@@ -173,12 +167,9 @@ export function drawCovered(brush: Brush, x: number, y: number, w: number): void
   brush.bar(x + w - 1, y - 1, 2, 6, brush.theme.muted);
 }
 
-/** Draws an ellipsis for the entries that are omitted between two runs of columns. */
+/** Draws an ellipsis for omitted entries. */
 export function drawFold(brush: Brush, { x, y, w, h }: Rect): void {
-  const { theme } = brush;
-  for (const part of [0.3, 0.5, 0.7]) {
-    brush.circle(x + (w + 2) * part, y + h / 2, 1.5).fill(theme.muted);
-  }
+  brush.font("center", 700).text("…", x + w / 2, y + h / 2 - 3, brush.theme.muted);
 }
 
 /**
@@ -193,27 +184,6 @@ export function drawNextMark(brush: Brush, x: number, y: number): void {
 }
 
 /** Draws a triangle at the last entry that the store has applied. */
-export function drawAppliedMark(brush: Brush, x: number, y: number, below = true): void {
-  const { theme } = brush;
-  brush.shape("M0,0 L4,5 H-4 z", x, y).fill(below ? theme.muted : theme.ink);
-  if (!below) {
-    // Within the cell the mark has to stand out from any colour.
-    brush.stroke(theme.surface);
-  }
-}
-
-/** Decodes an entry of a log window. A code is twice the term, plus one for a configuration. */
-export function cellOf(
-  { commit_index, durable_index }: Pick<ReplicaView, "commit_index" | "durable_index">,
-  index: number,
-  code: number,
-  text: string | undefined,
-): Cell {
-  return {
-    term: Math.floor(code / 2),
-    text,
-    committed: index <= commit_index,
-    durable: index <= durable_index,
-    configuration: code % 2 === 1,
-  };
+export function drawAppliedMark(brush: Brush, x: number, y: number): void {
+  brush.shape("M0,0 L4,5 H-4 z", x, y).stroke(brush.theme.surface, 2).fill(brush.theme.muted);
 }

@@ -3,35 +3,49 @@
  * log as colours, and marks the visible ranges, the range where logs differ, and the highest commit
  * index of any replica.
  */
-import type { LogsView } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
 import { termPaint } from "../../../canvas/palette.js";
-import type { Rect } from "../layout-tables.js";
-import type { Pane } from "./window.js";
+import type { LogsSummary } from "../../scene/scene.js";
+import type { LogsPlan, Rect } from "../layout.js";
+import type { LogGrid } from "./grid.js";
+
+const HEIGHT = 10;
+/** The room after the map, for its buttons. */
+const TOOLS = 112;
+
+export function placeMap({ footer }: LogsPlan): Rect | undefined {
+  return (
+    footer && {
+      x: footer.x + 1,
+      y: footer.y + (footer.h - HEIGHT) / 2,
+      w: footer.w - TOOLS,
+      h: HEIGHT,
+    }
+  );
+}
 
 export function drawLogMap(
   brush: Brush,
   map: Rect,
-  { runs, differ, last_index: last }: LogsView,
-  panes: readonly Pane[],
+  { runs, differ }: LogsSummary,
+  { panes, last }: LogGrid,
   commit: number,
 ): void {
   const { theme } = brush;
   const { x, y, w, h } = map;
-  brush.bar(x - 3, y - 6, w + 6, h + 12, theme.ground);
   if (last === 0) {
     return;
   }
   const placeOf = (index: number) => x + (w * Math.min(Math.max(index, 0), last)) / last;
   brush.bar(x, y + 1, w, h - 2, theme.faint);
-  for (const [at, { first_index, term }] of runs.entries()) {
-    const from = placeOf(first_index - 1);
-    const to = placeOf((runs[at + 1]?.first_index ?? last + 1) - 1);
+  for (const [at, { first, term }] of runs.entries()) {
+    const from = placeOf(first - 1);
+    const to = placeOf((runs[at + 1]?.first ?? last + 1) - 1);
     brush.bar(from, y + 1, Math.max(1, to - from), h - 2, termPaint(theme, term).fill);
   }
   if (differ) {
-    const from = Math.min(placeOf(differ.first_index - 1), x + w - 4);
-    brush.bar(from, y + h, Math.max(4, placeOf(differ.last_index) - from), 3, theme.danger.edge);
+    const from = Math.min(placeOf(differ.first - 1), x + w - 4);
+    brush.bar(from, y + h, Math.max(4, placeOf(differ.last) - from), 3, theme.danger.edge);
   }
   brush.bar(placeOf(commit) - 1, y - 3, 2, h + 6, theme.ink);
   for (const { first, count } of panes) {

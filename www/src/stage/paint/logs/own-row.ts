@@ -1,149 +1,165 @@
-/** The row of one replica in the table of logs: its name, its entries, and the marks on them. */
+/**
+ * The row of one replica in the table of logs: its label, its entries, and the marks on them.
+ *
+ * Marks appear only for the inspected replica. A triangle is below its last applied entry, and a
+ * bracket is over the entries that its snapshot covers. If it is the leader, each follower's row
+ * has a dot at the match index and an arrow at the next index.
+ */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import { termPaint } from "../../../canvas/palette.js";
+import { watchedIn } from "../../../core/subject.js";
 import { say } from "../../../text/say.js";
-import type { Rect } from "../layout-tables.js";
+import { slotsOf } from "../../scene/logs.js";
+import type { Replica } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
+import type { LogsPlan, Rect } from "../layout.js";
+import { drawStoreBox, storeLines } from "../world/store-box.js";
 import {
-  type Cell,
   cellOf,
   drawAppliedMark,
   drawCell,
-  drawCommitBar,
   drawCovered,
   drawFold,
-  drawFolded,
   drawMatchMark,
   drawNextMark,
-  NUMBERED,
-  WORDED,
-  WORDED_LESSON,
+  drawSnapshot,
 } from "./cells.js";
-import { type LogGrid, MARK_ROOM } from "./grid.js";
-import type { LogRow, LogSource } from "./logs.js";
-import { drawLogLabel } from "./row-label.js";
-import { columnOf, type PaneCells } from "./window.js";
+import { boxOf, type GridRow, type LogGrid } from "./grid.js";
+import { drawRowLabel, rowLabel } from "./row-label.js";
+
+/** The opacity of a crashed replica's entries. */
+const FROZEN = 0.8;
+/** The height of a mark below a cell. */
+const MARK_HEIGHT = 7;
 
 type OwnRow = ReturnType<typeof ownRow>;
 
 /** Returns everything that the row shows, as plain data. */
 export function ownRow(
-  { replica, standing, progress }: LogRow,
-  windows: readonly PaneCells[],
-  source: LogSource,
-  grid: LogGrid,
+  replica: Replica,
+  { columns }: GridRow,
+  { panes, folds }: LogGrid,
+  { look, layout }: Picture,
 ) {
-  const { id, name, status, role, term, snapshot_index, commit_index } = replica;
-  const parts = windows.map(({ pane, all }) => {
-    const codes = all.subarray((id - 1) * pane.count, id * pane.count);
-    const texts =
-      grid.cellWidth - 2 >= (grid.plan.cellWidthMax ? WORDED_LESSON : WORDED)
-        ? source.commands(id, pane.first, codes)
-        : [];
-    // A code is negative for an entry that a snapshot has replaced, and zero beyond the end of the log.
-    const cells = [...codes].map((code, column) =>
-      code > 0 ? cellOf(replica, pane.first + column, code, texts[column]) : undefined,
-    );
-    return { pane, cells, replaced: codes.filter((code) => code < 0).length };
-  });
-  const watched = source.watched === id;
-  return {
-    replica: { id, name, status, role, term, snapshot_index },
-    standing,
-    parts,
-    last: replica.log.last_index,
-    commit: commit_index,
-    // The indices of the marks. No entry has index 0, so 0 hides a mark.
-    covered: watched ? snapshot_index : 0,
-    applied: watched ? replica.last_applied : 0,
-    match: progress?.match_index ?? 0,
-    next: progress?.next_index ?? 0,
-    selected: source.selected?.replica === id ? source.selected.index : 0,
-  };
-}
-
-export function drawOwnRow(brush: Brush, box: Rect, row: OwnRow, grid: LogGrid): void {
-  const { replica, last } = row;
-  const { labelWidth } = grid.plan;
-
-  drawLogLabel(brush, replica, row.standing, {
-    ...box,
-    w: labelWidth,
-  });
-
-  let shownUpTo = 0;
-  for (const { pane, cells, replaced } of row.parts) {
-    const boxAt = (column: number, count = 1) => grid.boxAt(box, pane.at + column, count);
-
-    if (pane.at > 0 && last > shownUpTo) {
-      drawFold(brush, boxAt(-1));
-    }
-    shownUpTo = pane.first + pane.count - 1;
-    if (replaced > 0) {
-      drawFolded(brush, boxAt(0, replaced), replica.snapshot_index);
-    }
-    const covered = boxAt(replaced, Math.min(row.covered - pane.first + 1, pane.count) - replaced);
-    if (covered.w > 0) {
-      drawCovered(brush, covered.x, covered.y - 2, covered.w - 1);
-    }
-    for (const [column, cell] of cells.entries()) {
-      if (cell) {
-        drawCell(brush, boxAt(column), cell);
-      }
-    }
-    if (grid.cellWidth - 2 < NUMBERED) {
-      drawRunNumbers(brush, boxAt(0), cells);
-    }
-  }
-  if (last < (grid.panes[0]?.first ?? 0)) {
-    // The log ends before this window, so write where it ends.
-    const end = last === 0 ? words.empty : say(words.ends_at, { last });
-    const [x, y] = [box.x + labelWidth + 4, box.y + box.h / 2];
-    brush.font("left").text(end, x, y, brush.theme.muted, box.w - labelWidth - 10);
-  }
-  drawMarks(brush, box, row, grid);
-}
-
-/**
- * Writes one term number for each run of entries with the same term. Used when cells are too narrow
- * for their own numbers.
- */
-function drawRunNumbers(brush: Brush, first: Rect, cells: readonly (Cell | undefined)[]): void {
-  const pitch = first.w + 2;
-  brush.font("left", 600);
-  for (const [column, cell] of cells.entries()) {
-    if (cell && cell.term !== cells[column - 1]?.term) {
-      const needed = Math.ceil((brush.width(String(cell.term)) + 4) / pitch);
-      if (cells[column + needed - 1]?.term === cell.term) {
-        const ink = cell.committed ? termPaint(brush.theme, cell.term).ink : brush.theme.ink;
-        brush.text(String(cell.term), first.x + column * pitch + 3, first.y + first.h / 2, ink);
-      }
-    }
-  }
-}
-
-/**
- * Draws the commit, applied, match, next and selection marks. They must stay inside the row's box,
- * because only that box is cleared.
- */
-function drawMarks(brush: Brush, box: Rect, row: OwnRow, grid: LogGrid): void {
-  const { theme } = brush;
-  const mark = (index: number, draw: (cell: Rect) => void) => {
-    const column = columnOf(grid.panes, index);
-    if (column !== undefined) {
-      draw(grid.boxAt(box, column));
-    }
-  };
-  const { y, w, h } = grid.boxAt(box, 0);
-  const roomy = box.h - h >= MARK_ROOM;
-  const [top, below] = [Math.max(box.y, y - 3), y + h + 1];
-  mark(row.commit, ({ x }) => drawCommitBar(brush, x + w - 0.5, top, Math.min(box.h, h + 6)));
-  mark(row.applied, ({ x }) => drawAppliedMark(brush, x + w / 2, roomy ? below : below - 6, roomy));
-  if (roomy) {
-    mark(row.match, ({ x }) => drawMatchMark(brush, x + w - 5, below));
-    mark(row.next, ({ x }) => drawNextMark(brush, x + 1, below));
-  }
-  mark(row.selected, ({ x }) =>
-    brush.box(x - 1.5, y - 1.5, w + 3, h + 3, 4).stroke(theme.accent.edge, 2.5, [4, 2]),
+  const { id, log = { last: 0 } } = replica;
+  const withCommands = columns.some(({ isWorded }) => isWorded);
+  const slots = panes.flatMap(({ first, count }) =>
+    slotsOf(replica, look, first, count, withCommands),
   );
+  const isWatched = watchedIn(look.inspected) === id && !layout.isLesson;
+  const storeBox = layout.storeBoxes?.[id - 1];
+  const endsUnseen = folds.some(({ first, last }) => log.last >= first && log.last <= last);
+  return {
+    label: rowLabel(replica),
+    cells: columns.map(({ index, isWorded }, at) => {
+      const slot = slots[at];
+      return typeof slot === "object"
+        ? cellOf(isWorded ? slot : { ...slot, command: undefined }, index, log)
+        : undefined;
+    }),
+    folds: folds.filter(({ first }) => first <= log.last).map(({ x, w }) => ({ x, w })),
+    /** The last visible index that a snapshot has replaced. */
+    replaced: columns[slots.lastIndexOf("snapshot")]?.index ?? 0,
+    snapshot: log.snapshot ?? log.last - (log.entries?.length ?? log.last),
+    snapshotValues: snapshotValues(replica),
+    /** The text after the entries, in ever shorter forms. It is needed only if a column is free. */
+    ending: !replica.log
+      ? [words.log_unknown, "?"]
+      : endsUnseen && slots.at(-1) === undefined
+        ? [say(words.ends_at, { last: log.last }), String(log.last)]
+        : [],
+    isCorrupt: replica.isCorrupt,
+    hidesTerms: look.hidesTerms,
+    store: storeBox && { box: storeBox, lines: storeLines(replica, storeBox.h) },
+    // The indices of the marks. No entry has index 0, so 0 hides a mark.
+    covered: isWatched ? (log.snapshot ?? 0) : 0,
+    applied: isWatched ? (replica.store?.applied ?? 0) : 0,
+    awaited: log.copies?.index ?? 0,
+    progress: log.progress,
+  };
+}
+
+export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow): void {
+  const { danger, muted } = brush.theme;
+  const { strip } = row;
+  const middle = strip.y + strip.h / 2;
+  drawRowLabel(brush, plan, row, content.label);
+  if (content.store) {
+    drawStoreBox(brush, content.store.box, content.store.lines, true);
+  }
+  if (content.isCorrupt) {
+    brush
+      .box(strip.x + 1, strip.y + 1, strip.w - 2, strip.h - 2, 8)
+      .fill(danger.tint)
+      .stroke(danger.edge, 1.5, [2, 4]);
+    brush
+      .font("center", 700, 13)
+      .text(words.unreadable, strip.x + strip.w / 2, middle, danger.edge);
+    return;
+  }
+  const snapshot = boxOf(row, 1, content.replaced);
+  let end = strip.x;
+  if (snapshot) {
+    drawSnapshot(brush, snapshot, content.snapshot, content.snapshotValues);
+    end = snapshot.x + snapshot.w;
+  }
+  // The snapshot's block also stands for the omitted entries that it spans.
+  for (const fold of content.folds.filter(({ x }) => !snapshot || x < snapshot.x || x >= end)) {
+    drawFold(brush, { ...strip, ...fold });
+    end = fold.x + fold.w;
+  }
+  brush.faded(content.label.status === "crashed" ? FROZEN : 1, () => {
+    for (const [at, { x, w }] of row.columns.entries()) {
+      const cell = content.cells[at];
+      if (cell) {
+        drawCell(brush, { x, y: strip.y, w, h: strip.h }, cell, content.hidesTerms);
+      }
+    }
+  });
+  const ending = brush
+    .font("left", 400, 12)
+    .firstFitting(content.ending, strip.x + strip.w - end - 4);
+  if (ending) {
+    brush.text(ending, end + 4, middle, muted);
+  }
+  drawMarks(brush, plan, row, content);
+}
+
+/** Draws the marks. They must stay inside the row's box, because only that box is cleared. */
+function drawMarks(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow): void {
+  const { box, strip } = row;
+  const mark = (cell: Rect | undefined, draw: (cell: Rect) => void) => cell && draw(cell);
+  const below = Math.min(strip.y + strip.h + 1, box.y + box.h - MARK_HEIGHT);
+  const above = Math.max(box.y + 1, strip.y - 2);
+  mark(boxOf(row, content.replaced + 1, content.covered), ({ x, w }) =>
+    drawCovered(brush, x, above, w - 1),
+  );
+  mark(boxOf(row, content.applied), ({ x, w }) => drawAppliedMark(brush, x + w / 2, below));
+  mark(boxOf(row, content.progress?.match ?? 0), ({ x, w }) =>
+    drawMatchMark(brush, x + w - 5, below),
+  );
+  // The next index has no column yet if the follower has every entry.
+  const next = content.progress?.next ?? 0;
+  const before = boxOf(row, next - 1);
+  mark(
+    boxOf(row, next) ??
+      (before && { ...before, x: Math.min(before.x + before.w, strip.x + strip.w - 4) }),
+    ({ x }) => drawNextMark(brush, x + 1, below),
+  );
+  if (plan.label === "above") {
+    mark(boxOf(row, content.awaited), ({ x, y, w, h }) =>
+      brush.box(x - 1.5, y - 1.5, w + 3, h + 3, h / 6 + 2).stroke(brush.theme.ink, 1.5),
+    );
+  }
+}
+
+/** Returns the pairs in a replica's snapshot. They are known only while its store has not moved on. */
+function snapshotValues({ log, store }: Replica): string {
+  const isKnown = store && store.applied === log?.snapshot && store.pairs.length === store.keys;
+  return isKnown
+    ? store.pairs
+        .map(({ key, value }) => `${key}=${value}`)
+        .sort()
+        .join(", ")
+    : "";
 }

@@ -1,45 +1,119 @@
-/** Draws the label at the start of a replica's table row: its name and a symbol for its role. */
-import type { MemberKind, ReplicaView } from "../../../../pkg/raftarium.js";
+/** Draws the label of a replica's row: its name, and its role as a word or a symbol. */
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { type Brush, DOT } from "../../../canvas/brush.js";
 import { termPaint } from "../../../canvas/palette.js";
-import type { Disc } from "../layout.js";
-import type { Rect } from "../layout-tables.js";
-import { CROSS, PAUSE, SHEET, STAR } from "../marks/shapes.js";
-import { type Named, nameOf } from "../name.js";
+import { say } from "../../../text/say.js";
+import type { Replica } from "../../scene/scene.js";
+import type { Disc, LogsPlan, Rect } from "../layout.js";
+import { CROSS, PAUSE, STAR } from "../marks/shapes.js";
+import type { GridRow } from "./grid.js";
+import { captionSize } from "./headings.js";
 
-/** The minimum label width for the large font. */
-const WIDE = 60;
-/** The minimum row height at which the label can show the snapshot's last index below the name. */
-const NOTED = 30;
+const SIGN_RADIUS = 5;
+const GAP = 7;
 
-type Labelled = Pick<Named, "id" | "name" | "status" | "role" | "term" | "snapshot_index">;
+type Role = Pick<Replica, "status" | "role" | "term" | "standing">;
+type RowLabel = ReturnType<typeof rowLabel>;
 
-export function drawRowLabel(brush: Brush, replica: Labelled, standing: MemberKind, box: Rect) {
-  const { theme } = brush;
-  const wide = box.w >= WIDE;
-  const y = box.y + box.h / 2;
-  const faint = replica.status === "crashed" || standing === "outsider";
-  drawRoleSign(brush, replica, standing, { x: box.x + 8, y, r: wide ? 5.5 : 5 });
-  brush.font("left", replica.role === "leader" ? 700 : 400, wide ? 13 : 11);
-  brush.text(nameOf(brush, replica, box.w - 20), box.x + 18, y, faint ? theme.muted : theme.ink);
+/** Returns the part of a replica that its label shows. */
+export function rowLabel(replica: Replica) {
+  const { name, status, role, term, standing } = replica;
+  return { name, status, role, term, standing, notes: notesOf(replica) };
 }
 
-/**
- * Draws a row's label in the log table. If the replica has a snapshot, adds its last index below
- * the name, or only a snapshot symbol if there is no room.
- */
-export function drawLogLabel(brush: Brush, replica: Labelled, standing: MemberKind, box: Rect) {
-  const { theme } = brush;
-  const { x, y, w, h } = box;
-  const covered = replica.snapshot_index;
-  const noted = covered > 0 && h >= NOTED && w >= WIDE;
-  drawRowLabel(brush, replica, standing, noted ? { ...box, y: y - 7 } : box);
-  if (noted) {
-    brush.shape(SHEET, x + 8, y + h / 2 + 9).stroke(theme.muted);
-    brush.font("left").text(String(covered), x + 18, y + h / 2 + 9, theme.muted, w - 20);
-  } else if (covered > 0 && brush.width(nameOf(brush, replica, w - 20)) + 31 <= w) {
-    brush.shape(SHEET, x + w - 8, y + h / 2).stroke(theme.muted);
+/** Returns the word for a replica's status or role. It is empty if the role is unknown. */
+export function roleName({ status, role, standing }: Role): string {
+  if (status !== "running") {
+    return status === "crashed" ? words.crashed : words.paused;
   }
+  if (role === "follower" && (standing === "learner" || standing === "outsider")) {
+    return standing === "learner" ? words.learner : words.outside;
+  }
+  const names = {
+    leader: words.leader,
+    candidate: words.candidate,
+    pre_candidate: words.pre_candidate,
+    follower: words.follower,
+  };
+  return role ? names[role] : "";
+}
+
+export function drawRowLabel(
+  brush: Brush,
+  plan: LogsPlan,
+  { box, strip }: GridRow,
+  label: RowLabel,
+): void {
+  const { ink, muted, danger } = brush.theme;
+  const isCrashed = label.status === "crashed";
+  const isPlain = label.status === "running" && label.role === "follower";
+  const [role, size, colour] = [
+    roleName(label),
+    captionSize(box),
+    isCrashed ? danger.edge : isPlain ? muted : ink,
+  ];
+  if (plan.label === "name") {
+    drawName(brush, { ...strip, x: box.x, w: plan.labelWidth }, label);
+  } else if (plan.label === "role") {
+    const y = strip.y + strip.h / 2;
+    const term = label.term === undefined ? "" : say(words.term, { term: label.term });
+    brush
+      .font("left", isPlain ? 400 : 700, size + 1)
+      .squeezed(role, box.x, y - 0.7 * size, isCrashed ? colour : ink, plan.labelWidth - 2);
+    brush
+      .font("left", 400, size)
+      .text(isCrashed ? (label.notes[0] ?? "") : term, box.x, y + 0.7 * size, muted);
+  } else if (plan.label === "above") {
+    const y = (box.y + strip.y) / 2;
+    const name = brush.font("left", 700, size + 1).fittedEnds(label.name, box.w / 2);
+    brush.text(name, box.x, y, isCrashed ? muted : ink);
+    let x = box.x + brush.width(name) + GAP;
+    brush.font("left", isPlain ? 400 : 700, size).text(role, x, y, colour);
+    x += brush.width(role) + GAP;
+    if (label.role === "leader" && label.status === "running") {
+      drawRoleSign(brush, label, { x: x + SIGN_RADIUS, y, r: SIGN_RADIUS });
+      x += 2 * SIGN_RADIUS + GAP;
+    }
+    const note = brush
+      .font(isCrashed ? "left" : "right", 400, size)
+      .firstFitting(label.notes, box.x + box.w - x);
+    if (note) {
+      brush.text(note, isCrashed ? x : box.x + box.w, y, label.role === "leader" ? ink : muted);
+    }
+  }
+}
+
+/** Draws a name, followed by the symbol of any role but an ordinary follower's. */
+export function drawName(brush: Brush, { x, y, w, h }: Rect, label: RowLabel): void {
+  const { status, role = "follower", standing } = label;
+  const isFaint = status === "crashed" || standing === "outsider";
+  const hasSign = status !== "running" || role !== "follower" || isFaint || standing === "learner";
+  const name = brush
+    .font("left", 700, 13)
+    .fittedEnds(label.name, w - GAP - (hasSign ? 2 * SIGN_RADIUS : 0));
+  brush.text(name, x + 2, y + h / 2, isFaint ? brush.theme.muted : brush.theme.ink);
+  if (hasSign) {
+    drawRoleSign(brush, label, {
+      x: x + brush.width(name) + 2 * SIGN_RADIUS,
+      y: y + h / 2,
+      r: SIGN_RADIUS,
+    });
+  }
+}
+
+/** Returns the remark on a row, in ever shorter forms. */
+function notesOf({ status, log, isCorrupt }: Replica): string[] {
+  if (status === "crashed") {
+    return log?.last && !isCorrupt ? [words.log_is_kept] : [];
+  }
+  const tallies = log?.copies?.tallies ?? [];
+  if (tallies[0]) {
+    const short = say(words.copies_short, {
+      copies: tallies.map(({ count, needed }) => `${count}/${needed}`).join(" "),
+    });
+    return tallies.length === 1 ? [say(words.copies_known, { ...tallies[0] }), short] : [short];
+  }
+  return log?.snapshot ? [say(words.snapshot_up_to, { index: log.snapshot })] : [];
 }
 
 /**
@@ -49,8 +123,7 @@ export function drawLogLabel(brush: Brush, replica: Labelled, standing: MemberKi
  */
 export function drawRoleSign(
   brush: Brush,
-  { status, role, term }: Pick<ReplicaView, "status" | "role" | "term">,
-  standing: MemberKind,
+  { status, role = "follower", term = 0, standing }: Role,
   { x, y, r }: Disc,
 ): void {
   const { theme } = brush;

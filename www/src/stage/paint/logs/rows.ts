@@ -8,8 +8,10 @@
  * the other, and the row shows how many replicas have each entry. A replica that has left its group
  * rejoins only after a delay, so that rows do not flicker between frames.
  */
-import type { LogsView, ReplicaView } from "../../../../pkg/raftarium.js";
+
 import type { Sharing } from "../../../text/entries.js";
+import { lastTermOf } from "../../scene/logs.js";
+import type { LogsSummary, Replica } from "../../scene/scene.js";
 
 export interface SharedRow {
   readonly sharing: Sharing;
@@ -21,13 +23,12 @@ export interface SharedRow {
 
 /** The inputs from which the shared rows are computed. */
 export interface Crowd {
-  readonly replicas: readonly ReplicaView[];
-  readonly newest: Pick<LogsView, "newest" | "runs">;
+  readonly replicas: readonly Replica[];
+  readonly newest: Pick<LogsSummary, "newest" | "runs">;
   /** The replica that the user is inspecting. */
   readonly watched: number | undefined;
-  readonly nowUs: number;
-  /** The microseconds of virtual time that pass per second of wall time. */
-  readonly secondUs: number;
+  /** The wall time while the cluster plays. A still picture has none, and forgets earlier groups. */
+  readonly nowMs: number | undefined;
   /** The number of rows that fit. */
   readonly room: number;
   /** The number of rows after the first that are scrolled out of view, if not all rows fit. */
@@ -40,6 +41,7 @@ export interface Crowd {
  */
 const BEHIND_MIN = 8;
 const BEHIND_TIMES = 4;
+const REJOIN_MS = 1000;
 
 /** The order of the rows. */
 const ORDER: readonly Sharing[] = [
@@ -64,29 +66,26 @@ interface Place {
    * (§5.3).
    */
   readonly term: number;
-  readonly atUs: number;
+  readonly atMs: number;
 }
 
 export class RowSharing {
   #places = new Map<number, Place>();
-  #nowUs = 0;
   /** The number of rows that did not fit. */
   away = 0;
 
   rows(crowd: Crowd): SharedRow[] {
-    const { replicas, newest, watched, nowUs, secondUs, room, row: scrolled } = crowd;
-    // After a jump in time, the previous groups no longer apply.
-    if (nowUs < this.#nowUs || nowUs > this.#nowUs + secondUs) {
+    const { replicas, newest, watched, nowMs, room, row: scrolled } = crowd;
+    if (nowMs === undefined) {
       this.#places.clear();
     }
-    this.#nowUs = nowUs;
-    const last = replicas.find(({ id }) => id === newest.newest)?.log.last_index ?? 0;
+    const last = replicas.find(({ id }) => id === newest.newest)?.log?.last ?? 0;
     const most = BEHIND_MIN + BEHIND_TIMES * usualGap(replicas, last);
-    const rows = new Map<string, { sharing: Sharing; term: number; all: ReplicaView[] }>();
+    const rows = new Map<string, { sharing: Sharing; term: number; all: Replica[] }>();
     for (const replica of replicas) {
       const { id } = replica;
-      const now = { ...placeOf(replica, newest.runs, last, most), atUs: nowUs };
-      const place = this.#settle(id, now, secondUs);
+      const now = { ...placeOf(replica, newest.runs, last, most), atMs: nowMs ?? 0 };
+      const place = this.#settle(id, now);
       const own = place.sharing === "alone" || id === watched;
       const key = own ? `alone ${id}` : `${place.sharing} ${place.term}`;
       const row = rows.get(key);
@@ -121,13 +120,13 @@ export class RowSharing {
    * leading, joins the up-to-date group only after one second of wall time. Other changes of group
    * apply at once.
    */
-  #settle(id: number, now: Place, secondUs: number): Place {
+  #settle(id: number, now: Place): Place {
     const before = this.#places.get(id);
     const lingers =
       now.sharing === "level" &&
       before !== undefined &&
       ["alone", "behind", "apart"].includes(before.sharing) &&
-      now.atUs - before.atUs < secondUs;
+      now.atMs - before.atMs < REJOIN_MS;
     if (!lingers) {
       this.#places.set(id, now);
     }
@@ -135,8 +134,8 @@ export class RowSharing {
   }
 }
 
-function rowOf(sharing: Sharing, all: readonly ReplicaView[]): SharedRow {
-  const head = all.reduce((a, b) => (b.log.last_index > a.log.last_index ? b : a));
+function rowOf(sharing: Sharing, all: readonly Replica[]): SharedRow {
+  const head = all.reduce((a, b) => ((b.log?.last ?? 0) > (a.log?.last ?? 0) ? b : a));
   return { sharing, ids: all.map(({ id }) => id), head: head.id };
 }
 
@@ -146,33 +145,34 @@ function rowOf(sharing: Sharing, all: readonly ReplicaView[]): SharedRow {
  * `most` of its entries is lagging.
  */
 function placeOf(
-  { status, role, log, term }: ReplicaView,
-  runs: LogsView["runs"],
+  replica: Replica,
+  runs: LogsSummary["runs"],
   last: number,
   most: number,
-): Omit<Place, "atUs"> {
+): Omit<Place, "atMs"> {
+  const { status, role, log = { last: 0 }, term = 0 } = replica;
   if (status !== "running") {
     return { sharing: status, term: 0 };
   }
   if (role === "leader") {
     return { sharing: "alone", term };
   }
-  const own = log.terms.at(-1);
-  const there = runs.findLast(({ first_index }) => first_index <= log.last_index)?.term;
-  if (own !== undefined && (log.last_index > last || own !== there)) {
+  const own = lastTermOf(replica);
+  const there = runs.findLast(({ first }) => first <= log.last)?.term;
+  if (own !== undefined && (log.last > last || own !== there)) {
     return { sharing: "apart", term: own };
   }
-  return { sharing: last - log.last_index > most ? "behind" : "level", term: 0 };
+  return { sharing: last - log.last > most ? "behind" : "level", term: 0 };
 }
 
 /**
  * Returns the median number of entries that the running replicas lack. Under load, every log lacks
  * some.
  */
-function usualGap(replicas: readonly ReplicaView[], last: number): number {
+function usualGap(replicas: readonly Replica[], last: number): number {
   const gaps = replicas
     .filter(({ status }) => status === "running")
-    .map(({ log }) => last - log.last_index)
+    .map(({ log }) => last - (log?.last ?? 0))
     .sort((a, b) => a - b);
   return Math.max(0, gaps[Math.floor(gaps.length / 2)] ?? 0);
 }

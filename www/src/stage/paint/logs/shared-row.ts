@@ -6,13 +6,14 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { termPaint } from "../../../canvas/palette.js";
 import { sharingText } from "../../../text/entries.js";
-import { replicaSpans } from "../../../text/names.js";
-import type { Rect } from "../layout-tables.js";
-import { drawFolded, NUMBERED, writeTerm } from "./cells.js";
-import type { LogGrid } from "./grid.js";
-import type { LogRow } from "./logs.js";
-import type { SharedRow } from "./rows.js";
-import type { Pane, PaneCells } from "./window.js";
+import { replicaName, replicaSpans } from "../../../text/names.js";
+import { slotsOf } from "../../scene/logs.js";
+import type { Look } from "../../scene/look.js";
+import type { Replica } from "../../scene/scene.js";
+import type { Rect } from "../layout.js";
+import { drawFold, drawSnapshot, writeTerm } from "./cells.js";
+import { boxOf, type GridRow, type LogGrid } from "./grid.js";
+import type { Pane } from "./window.js";
 
 /** The number of replicas in a row that have an entry, and the number that know it is committed. */
 interface Held {
@@ -27,36 +28,42 @@ type SharedContent = ReturnType<typeof sharedRow>;
 
 /** Returns everything that the row shows, as plain data. */
 export function sharedRow(
-  { sharing, ids }: SharedRow,
-  members: readonly LogRow[],
-  windows: readonly PaneCells[],
+  members: readonly Replica[],
+  { sharing, ids }: GridRow,
+  { panes, folds }: LogGrid,
+  look: Look,
 ) {
-  const ownNames = members.flatMap(({ replica }) => replica.name ?? []).join(", ");
+  const hasOwnNames = members.some(({ id, name }) => name !== replicaName(id));
+  const last = Math.max(...members.map(({ log }) => log?.last ?? 0));
   return {
-    sharing,
-    ids,
-    ownNames,
-    snapshot: Math.min(...members.map(({ replica }) => replica.snapshot_index)),
-    parts: windows.map(({ pane, all }) => ({ pane, held: heldBy(members, pane, all) })),
+    title: sharingText(sharing, ids.length),
+    names: hasOwnNames
+      ? members.map(({ name }) => name).join(", ")
+      : replicaSpans(ids).join(", ").replaceAll("–R", "–"),
+    snapshot: Math.min(...members.map(({ log }) => log?.snapshot ?? 0)),
+    folds: folds.filter(({ first }) => first <= last).map(({ x, w }) => ({ x, w })),
+    held: panes.flatMap((pane) => heldBy(members, pane, look)),
   };
 }
 
-function heldBy(members: readonly LogRow[], { first, count }: Pane, all: Float64Array): Held[] {
+function heldBy(members: readonly Replica[], { first, count }: Pane, look: Look): Held[] {
+  const logs = members.map((replica) => ({
+    commit: replica.log?.commit ?? 0,
+    slots: slotsOf(replica, look, first, count, false),
+  }));
   return Array.from({ length: count }, (_, column) => {
     let [term, have, know, covered] = [0, 0, 0, 0];
-    for (const { replica } of members) {
-      const { id, commit_index } = replica;
-      const cell = all[(id - 1) * count + column] ?? 0;
-      const its = Math.floor(cell / 2);
-      if (cell < 0) {
+    for (const { commit, slots } of logs) {
+      const slot = slots[column];
+      if (slot === "snapshot") {
         covered += 1;
-      } else if (cell > 0 && (term === 0 || term === its)) {
-        term = its;
+      } else if (slot && (term === 0 || term === slot.term)) {
+        term = slot.term ?? 0;
         have += 1;
       } else {
         continue;
       }
-      know += commit_index >= first + column ? 1 : 0;
+      know += commit >= first + column ? 1 : 0;
     }
     return { term, have: have + covered, know, covered };
   });
@@ -78,29 +85,38 @@ export function drawSharingHint(brush: Brush, { x, y, w, h }: Rect, free: number
 /** The minimum fraction of its full height at which a cell can show its term. */
 const NUMBERED_SHARE = 0.8;
 
-export function drawSharedRow(brush: Brush, box: Rect, row: SharedContent, grid: LogGrid): void {
-  const { theme } = brush;
-  const { sharing, ids, ownNames } = row;
-  const middle = box.y + box.h / 2;
-  const noted = box.h >= 28;
-  const room = grid.plan.labelWidth - 8;
-  const title = sharingText(sharing, ids.length);
-  brush.font("left", 600, 12).text(title, box.x + 2, noted ? middle - 7 : middle, theme.ink, room);
-  if (noted) {
-    const names = ownNames || replicaSpans(ids).join(", ").replaceAll("–R", "–");
-    brush.font("left").text(names, box.x + 2, middle + 8, theme.muted, room);
+/** From this height on, a row names its replicas below their number. */
+const NAMED_HEIGHT = 27;
+
+export function drawSharedRow(
+  brush: Brush,
+  row: GridRow,
+  { title, names, snapshot, folds, held }: SharedContent,
+): void {
+  const { ink, muted } = brush.theme;
+  const { box, strip, columns, ids } = row;
+  const [middle, room, isNamed] = [
+    box.y + box.h / 2 - 1,
+    strip.x - box.x - 6,
+    box.h >= NAMED_HEIGHT,
+  ];
+  brush.font("left", 600, 12).squeezed(title, box.x + 2, isNamed ? middle - 6 : middle, ink, room);
+  if (isNamed) {
+    brush.font("left").text(names, box.x + 2, middle + 7, muted, room);
   }
-  for (const { pane, held } of row.parts) {
-    // Entries that all the row's replicas have in their snapshots form one block, as in other rows.
-    const open = held.findIndex(({ covered }) => covered < ids.length);
-    const closed = open < 0 ? held.length : open;
-    if (closed > 0) {
-      drawFolded(brush, grid.boxAt(box, pane.at, closed), row.snapshot);
-    }
-    for (const [column, cell] of held.entries()) {
-      if (column >= closed && cell.have > 0) {
-        drawShare(brush, grid.boxAt(box, pane.at + column), cell, ids.length);
-      }
+  // Entries that all the row's replicas have in their snapshots form one block, as in other rows.
+  const replaced = columns[held.findLastIndex(({ covered }) => covered === ids.length)]?.index ?? 0;
+  const block = boxOf(row, 1, replaced);
+  if (block) {
+    drawSnapshot(brush, block, Math.max(snapshot, replaced));
+  }
+  for (const fold of folds.filter(({ x }) => !block || x < block.x || x >= block.x + block.w)) {
+    drawFold(brush, { ...strip, ...fold });
+  }
+  for (const [at, { index, x, w }] of columns.entries()) {
+    const cell = held[at];
+    if (cell && cell.have > 0 && index > replaced) {
+      drawShare(brush, { ...strip, x, w }, cell, ids.length);
     }
   }
 }
@@ -118,7 +134,7 @@ function drawShare(brush: Brush, box: Rect, { term, have, know }: Held, of: numb
   // filled or almost unfilled. The term would be unreadable on the border between the filled and
   // the unfilled part.
   const even = know >= NUMBERED_SHARE * of || know <= (1 - NUMBERED_SHARE) * of;
-  if (term > 0 && w >= NUMBERED && have >= NUMBERED_SHARE * of && even) {
+  if (term > 0 && have >= NUMBERED_SHARE * of && even) {
     writeTerm(brush, box, String(term), know >= NUMBERED_SHARE * of ? paint.ink : theme.ink);
   }
 }

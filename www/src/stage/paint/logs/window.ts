@@ -19,7 +19,7 @@ export interface Heads {
   /** The index of the entry that the user is inspecting. */
   readonly selected: number | undefined;
   /** The indices that a lesson's step is about. They take priority over all others. */
-  readonly named?: readonly number[];
+  readonly named: readonly number[];
   /** The last log index of each running replica that is a member of the cluster. */
   readonly ends: readonly number[];
 }
@@ -31,12 +31,6 @@ export interface Pane {
   readonly first: number;
   readonly count: number;
   readonly at: number;
-}
-
-/** The entries of all replicas in the columns of a pane. See `Simulation.logWindow`. */
-export interface PaneCells {
-  readonly pane: Pane;
-  readonly all: Float64Array;
 }
 
 /**
@@ -126,18 +120,6 @@ export class CalmPanes {
     this.#held = { panes, heads, columns, window };
     return panes;
   }
-}
-
-/** Returns the column that shows a log index, if there is one. */
-export function columnOf(panes: readonly Pane[], index: number): number | undefined {
-  const pane = panes.find(({ first, count }) => index >= first && index < first + count);
-  return pane && pane.at + index - pane.first;
-}
-
-/** Returns the log index in a column, or `undefined` if the column stands for omitted entries. */
-export function indexIn(panes: readonly Pane[], column: number): number | undefined {
-  const pane = panes.find(({ at, count }) => column >= at && column < at + count);
-  return pane && pane.first + column - pane.at;
 }
 
 /** Returns the ranges of indices that should be visible, most important first. */

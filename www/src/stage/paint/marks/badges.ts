@@ -1,12 +1,46 @@
-import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+/** Draws badges: small round symbols at a replica's rim. */
 import type { Brush } from "../../../canvas/brush.js";
 import type { Paint } from "../../../canvas/palette.js";
-import { say } from "../../../text/say.js";
+import type { Replica } from "../../scene/scene.js";
+import { clamp, type Disc, NAMED_INSIDE } from "../layout.js";
 import { CROSS, PAUSE, STAR } from "./shapes.js";
 
 const HANDS = "M0,-.62 V0 H-.5";
 const SLASH = "M-.72,.72 L.72,-.72";
 const DRUM = "M-.5,-.42 a.5,.21 0 0 0 1,0 a.5,.21 0 0 0 -1,0 v.84 a.5,.21 0 0 0 1,0 v-.84";
+
+const SIZE = { small: 5.5, least: 7, share: 0.23, most: 12 };
+
+export function drawBadges(brush: Brush, { x, y, r }: Disc, replica: Replica, paint: Paint): void {
+  const { status, role } = replica;
+  const isSmall = r < NAMED_INSIDE;
+  const size = isSmall ? SIZE.small : clamp(SIZE.least, SIZE.share * r, SIZE.most);
+  const reach = (r + size / 2) * Math.SQRT1_2;
+  const [left, right, top, bottom] = [x - reach, x + reach, y - reach, y + reach];
+  // The end of the timer's arc stays visible longest on the right, so the main badge is on the left.
+  if (status === "crashed" && !isSmall) {
+    drawCrossBadge(brush, left, top, size);
+  } else if (status !== "crashed" && role === "leader") {
+    drawStarBadge(brush, paint, left, top, size);
+  }
+  if (status === "paused") {
+    drawPauseBadge(brush, right, top, size);
+  } else if (replica.clockRate === 0) {
+    drawStalledBadge(brush, right, top, size);
+  }
+  if (replica.isCorrupt) {
+    drawCorruptBadge(brush, right, bottom, size);
+  } else if (replica.isWriting && !isSmall) {
+    drawDiskBadge(brush, right, bottom, size);
+  } else if (replica.isGuessed) {
+    const { surface, ink } = brush.theme;
+    brush
+      .circle(right, bottom, size + 1)
+      .fill(surface)
+      .stroke(ink, 1.5);
+    brush.font("center", 700, Math.round(size + 6)).text("≈", right, bottom, ink);
+  }
+}
 
 export function drawStarBadge(
   brush: Brush,
@@ -29,27 +63,6 @@ export function drawCrossBadge(brush: Brush, x: number, y: number, size: number)
   const { theme } = brush;
   brush.circle(x, y, size).fill(theme.danger.fill).stroke(theme.danger.edge, 1.5);
   brush.shape(CROSS, x, y, size * 0.4).stroke(theme.danger.ink, 2);
-}
-
-/**
- * Draws a badge with a clock's speed relative to a correct clock, such as “×2” or “×0.5”. `ppm` is
- * 1,000,000 for a correct clock.
- */
-export function drawRateBadge(
-  brush: Brush,
-  x: number,
-  y: number,
-  size: number,
-  ppm: number,
-  isWorded = false,
-): void {
-  const { theme } = brush;
-  const factor = `×${Number((ppm / 1e6).toPrecision(3))}`;
-  const text = isWorded ? say(words.pill_clock, { factor }) : factor;
-  const width = brush.font("center", 600).width(text) + 8;
-  brush.box(x - width / 2, y - size, width, 2 * size, size);
-  brush.fill(theme.surface).stroke(theme.danger.edge, 1.5);
-  brush.text(text, x, y, theme.ink);
 }
 
 /** Draws the badge of a stalled clock: a clock face, struck out. */

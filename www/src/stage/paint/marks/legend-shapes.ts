@@ -3,49 +3,45 @@
  * so the legend always matches the stage.
  */
 import type { MemberKind, MessageKind, RoleKind } from "../../../../pkg/raftarium.js";
+import type { Brush } from "../../../canvas/brush.js";
 import { CanvasBrush } from "../../../canvas/canvas-brush.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { readTheme, termPaint } from "../../../canvas/palette.js";
 import { pixelRatio, sizeCanvas } from "../../../canvas/pixels.js";
-import { MESSAGES } from "../../../text/messages.js";
+import { sampleWords } from "../../../text/message-words.js";
+import { IS_REPLY } from "../../../text/messages.js";
+import { replicaName } from "../../../text/names.js";
+import type { Message, Replica } from "../../scene/scene.js";
 import type { Disc } from "../layout.js";
 import {
   type Cell,
   drawAppliedMark,
   drawCell,
-  drawCommitBar,
   drawCovered,
-  drawFolded,
   drawMatchMark,
   drawNextMark,
+  drawSnapshot,
 } from "../logs/cells.js";
 import { drawRoleSign } from "../logs/row-label.js";
+import { drawTimerSample } from "../world/discs.js";
 import { drawLost } from "../world/flashes.js";
+import { measured, QUIET_DOT } from "../world/labels.js";
 import { drawClog, drawCutBothWays, drawCutOneWay } from "../world/links.js";
-import { drawEntryCount, drawMessageShape } from "../world/messages.js";
-import { drawSamplePlate } from "../world/said.js";
+import { drawDot, drawPlate } from "../world/messages.js";
 import {
   drawCorruptBadge,
   drawCrossBadge,
   drawDiskBadge,
   drawPauseBadge,
-  drawRateBadge,
   drawStalledBadge,
 } from "./badges.js";
-import {
-  drawHalvesPill,
-  drawHandoverPill,
-  drawLeasePill,
-  drawReceivingPill,
-  drawVotesPill,
-  drawWaitingPill,
-} from "./pills.js";
+import { contentsOf, drawPill, measurePill } from "./pills.js";
 
 export type OtherKind = keyof typeof DRAWS;
 export type LegendKind = MessageKind | OtherKind;
 
 /** The term in whose colour the shapes of a legend are drawn. */
 const TERM = 3;
-const MESSAGE_RADIUS = 9;
 
 /**
  * Draws one shape in the middle of a small canvas (120 × 24 CSS pixels or more), in the colours
@@ -61,32 +57,35 @@ export function drawLegendShape(canvas: HTMLCanvasElement, kind: LegendKind): vo
   ctx.clearRect(0, 0, width, height);
   const brush = new CanvasBrush(ctx, readTheme(canvas, ctx));
   if (isMessage(kind)) {
-    drawMessage(brush, kind, 14, height / 2);
+    drawMessage(brush, kind, width / 2, height / 2);
   } else {
     DRAWS[kind](brush, width / 2, height / 2);
   }
 }
 
 export function isMessage(kind: LegendKind): kind is MessageKind {
-  return Object.hasOwn(MESSAGES, kind);
+  return Object.hasOwn(IS_REPLY, kind);
 }
 
-/**
- * Draws both forms of a message: the shape used on a crowded stage, and beside it the text label
- * used otherwise.
- */
-function drawMessage(brush: CanvasBrush, kind: MessageKind, x: number, y: number): void {
-  const client = kind.startsWith("client_");
-  const paint = client ? brush.theme.plain : termPaint(brush.theme, TERM);
-  drawMessageShape(brush, paint, { kind, x, y, angle: 0, duplicate: false }, MESSAGE_RADIUS);
-  if (kind === "append_entries") {
-    drawEntryCount(brush, paint, 2, x, y);
+function drawMessage(
+  brush: Brush,
+  kind: MessageKind,
+  x: number,
+  y: number,
+  state: Partial<Message> = {},
+): void {
+  const paint = kind.startsWith("client_") ? brush.theme.client : termPaint(brush.theme, TERM);
+  const { lines } = sampleWords(kind);
+  const style = { ...state, isReply: IS_REPLY[kind] };
+  if (lines.length === 0) {
+    drawDot(brush, { x, y, r: QUIET_DOT }, paint, style);
+  } else {
+    drawPlate(brush, { ...measured(brush, lines, TEXT_MIN), x, y }, paint, style, TEXT_MIN);
   }
-  drawSamplePlate(brush, kind, client ? brush.theme.client : paint, x + 18, y);
 }
 
 /** Draws one shape of the legend, centred on (x, y). */
-type Draw = (brush: CanvasBrush, x: number, y: number) => void;
+type Draw = (brush: Brush, x: number, y: number) => void;
 
 /** The drawing function for each shape other than a message, in the order of the legend. */
 const DRAWS = {
@@ -96,60 +95,64 @@ const DRAWS = {
   follower: role("follower"),
   learner: role("follower", "learner"),
   outsider: role("follower", "outsider"),
-  joint: (brush, x, y) => drawHalvesPill(brush, { old: true, new: true }, x, y),
+  joint: pill({ votesIn: { old: true, new: true } }),
   paused: (brush, x, y) => drawPauseBadge(brush, x, y, 9),
   clock_stalled: (brush, x, y) => drawStalledBadge(brush, x, y, 9),
-  clock_rate: (brush, x, y) => drawRateBadge(brush, x, y, 9, 2_000_000),
+  clock_rate: pill({ clockRate: 2 }),
   crashed: (brush, x, y) => drawCrossBadge(brush, x, y, 9),
-  votes: (brush, x, y) =>
-    drawVotesPill(brush, [{ voters: [1, 2, 3, 4, 5], needed: 3 }], [1, 2], x, y),
-  lease: (brush, x, y) => drawLeasePill(brush, 83_000, x, y),
-  handover: (brush, x, y) => drawHandoverPill(brush, 3, x, y),
-  waiting: (brush, x, y) => drawWaitingPill(brush, 2, x, y),
-  receiving: (brush, x, y) => drawReceivingPill(brush, 0.37, x, y),
+  votes: pill({ votes: [{ count: 2, needed: 3 }] }),
+  lease: pill({ leaseLeftUs: 83_000 }),
+  handover: pill({ successor: replicaName(3) }),
+  waiting: pill({ waiting: 2 }),
+  receiving: pill({ receiving: 0.37 }),
   disk_write: (brush, x, y) => drawDiskBadge(brush, x, y, 9),
   disk_corrupt: (brush, x, y) => drawCorruptBadge(brush, x, y, 9),
-  election_timer: (brush, x, y) => brush.circle(x, y, 8, 0.75).stroke(brush.theme.muted, 4),
+  election_timer: drawTimerSample,
   entry_committed: entry("x=1"),
-  entry_uncommitted: entry("x=1", { committed: false }),
-  entry_not_durable: entry("x=1", { committed: false, durable: false }),
+  entry_uncommitted: entry("x=1", { state: "uncommitted" }),
+  entry_not_durable: entry("x=1", { state: "unwritten" }),
   entry_noop: entry("no-op"),
-  entry_configuration: entry("R1–R3", { configuration: true }),
-  commit_index: (brush, x, y) => drawCommitBar(brush, x - 1.5, y - 10, 20),
-  compacted: (brush, x, y) => drawFolded(brush, { x: x - 28, y: y - 9, w: 56, h: 18 }, 120),
+  entry_configuration: entry("R1–R3", { isConfiguration: true }),
+  compacted: (brush, x, y) => drawSnapshot(brush, { x: x - 28, y: y - 9, w: 56, h: 18 }, 120),
   covered: (brush, x, y) => drawCovered(brush, x - 24, y - 2, 48),
   applied: (brush, x, y) => drawAppliedMark(brush, x, y - 3),
   match_index: (brush, x, y) => drawMatchMark(brush, x, y - 3),
   next_index: (brush, x, y) => drawNextMark(brush, x - 2, y - 3),
-  message_held: (brush, x, y) => {
-    drawMessage(brush, "append_accepted", x, y);
-    drawPauseBadge(brush, x + 8, y - 6, 5.5);
-  },
-  message_duplicate: (brush, x, y) => {
-    const copy = { kind: "append_accepted", x, y, angle: 0, duplicate: true } as const;
-    drawMessageShape(brush, termPaint(brush.theme, TERM), copy, MESSAGE_RADIUS - 2);
-  },
-  message_lost: (brush, x, y) => drawLost(brush, x, y, 7),
+  message_held: (brush, x, y) => drawMessage(brush, "heartbeat", x, y, { isHeld: true }),
+  message_duplicate: (brush, x, y) => drawMessage(brush, "heartbeat", x, y, { isDuplicate: true }),
+  message_lost: drawLost,
   link_cut: link(drawCutBothWays),
   link_cut_one_way: link(drawCutOneWay),
   link_clogged: link(drawClog),
 } satisfies Record<string, Draw>;
 
 /** All kinds of shape in the legend, messages first. */
-export const LEGEND_KINDS = [...Object.keys(MESSAGES), ...Object.keys(DRAWS)] as LegendKind[];
+export const LEGEND_KINDS = [...Object.keys(IS_REPLY), ...Object.keys(DRAWS)] as LegendKind[];
 
 function role(kind: RoleKind, standing: MemberKind = "voter"): Draw {
   return (brush, x, y) =>
-    drawRoleSign(brush, { status: "running", role: kind, term: TERM }, standing, { x, y, r: 7 });
+    drawRoleSign(brush, { status: "running", role: kind, term: TERM, standing }, { x, y, r: 7 });
 }
 
-function entry(text: string, change: Partial<Cell> = {}): Draw {
-  const cell = { term: TERM, text, committed: true, durable: true, configuration: false };
+function entry(command: string, change: Partial<Cell> = {}): Draw {
   return (brush, x, y) =>
-    drawCell(brush, { x: x - 25, y: y - 11, w: 50, h: 22 }, { ...cell, ...change });
+    drawCell(
+      brush,
+      { x: x - 32, y: y - 11, w: 64, h: 22 },
+      { term: TERM, command, state: "committed", ...change },
+    );
+}
+
+function pill(replica: Partial<Replica>): Draw {
+  return (brush, x, y) => {
+    for (const content of contentsOf(replica)) {
+      const text = brush.font("center", 700).firstFitting(content.texts, 1.5 * x) ?? "";
+      drawPill(brush, { ...measurePill(brush, content, text), x, y });
+    }
+  };
 }
 
 /** Returns a function that draws a link across the width of the canvas. */
-function link(draw: (brush: CanvasBrush, from: Disc, to: Disc) => void): Draw {
+function link(draw: (brush: Brush, from: Disc, to: Disc) => void): Draw {
   return (brush, x, y) => draw(brush, { x: 2, y, r: 0 }, { x: 2 * x - 2, y, r: 0 });
 }

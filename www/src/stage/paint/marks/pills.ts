@@ -1,132 +1,174 @@
-/**
- * Draws pills: small rounded labels at a replica's rim, for information that a badge's symbol
- * cannot show.
- */
+/** Places and draws pills: small rounded labels at a replica's rim, for what a badge's symbol cannot show. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { say } from "../../../text/say.js";
-import type { Half } from "../../../wasm/membership.js";
+import type { Replica } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
+import { boxAround, clamp, type Disc, gapBetween, NAMED_INSIDE } from "../layout.js";
+import { shownClients } from "../world/clients.js";
+import { outsideLabels } from "../world/replicas.js";
 import { SHEET } from "./shapes.js";
 
-const HEIGHT = 17;
-const PAD = 6;
-const GLYPH = 9;
-/**
- * Votes are drawn as dots only if a candidate needs at most this many. More dots would make the
- * pill wider than its replica.
- */
-const PIPS_MAX = 3;
-const PIP = 3;
+const HALF_HEIGHT = 8.5;
+const PADDING = 6;
+const GLYPH = 13;
+/** The middle of a pill is this far outside its disc. */
+const REACH = 6;
 
 const CLOCK = "M-4.5,0 a4.5,4.5 0 0 0 9,0 a4.5,4.5 0 0 0 -9,0 M0,-2.8 V0 L2,1.2";
 const ARROW = "M-4.5,0 h9 M1,-3.5 L4.5,0 1,3.5";
 const HOURGLASS = "M-3.5,-4.5 h7 l-7,9 h7 z";
 
-/** Draws a pill with a symbol and a text, centred on (x, y). */
-function drawPill(brush: Brush, glyph: string, text: string, x: number, y: number): void {
-  const left = drawPlate(brush, text, x, y, GLYPH + 4);
-  brush.shape(glyph, left + GLYPH / 2, y).stroke(brush.theme.ink, 1.25);
+interface Content {
+  /** The text, in ever shorter forms. */
+  readonly texts: readonly string[];
+  readonly glyph?: string;
+  readonly isAlarm?: boolean;
+  /** The halves of a joint configuration, which are drawn instead of the text. */
+  readonly votesIn?: Replica["votesIn"];
+  /** True if the pill prefers the place below its disc. */
+  readonly isBelow?: boolean;
 }
 
-/**
- * Draws a pill with `room` pixels free before its text. Returns the x coordinate at which that
- * space starts.
- */
-function drawPlate(brush: Brush, text: string, x: number, y: number, room: number): number {
-  const { theme } = brush;
-  const width = brush.font("right", 700).width(text) + room + 2 * PAD;
-  brush.box(x - width / 2, y - HEIGHT / 2, width, HEIGHT, HEIGHT / 2);
-  brush.fill(theme.surface).stroke(theme.ink, 1.5);
-  brush.text(text, x + width / 2 - PAD, y, theme.ink);
-  return x - width / 2 + PAD;
+export interface Pill extends Content, Required<Disc> {
+  readonly text: string;
 }
 
-/**
- * Draws the numbers of votes that a candidate has received and needs, such as “2/3”. A joint
- * configuration gets one count for each half. If a single majority of at most `PIPS_MAX` votes is
- * needed and `isWorded` is false, also draws a dot for each needed vote, filled once that vote is
- * received.
- */
-export function drawVotesPill(
-  brush: Brush,
-  halves: readonly Pick<Half, "voters" | "needed">[],
-  votes: readonly number[],
-  x: number,
-  y: number,
-  isWorded = false,
-): void {
-  const { theme } = brush;
-  const got = ({ voters }: Pick<Half, "voters">) =>
-    voters.filter((id) => votes.includes(id)).length;
-  const tally = halves.map((half) => `${got(half)}/${half.needed}`).join(" ");
-
-  const [only, second] = halves;
-  const needed = only?.needed ?? 0;
-  const worded =
-    only && !second
-      ? say(words.pill_votes, { count: got(only), needed })
-      : say(words.pill_joint_votes, { votes: tally });
-  const text = isWorded ? worded : tally;
-  const pips = isWorded || second || needed > PIPS_MAX ? 0 : needed;
-  const pitch = 2 * PIP + 2;
-  const left = drawPlate(brush, text, x, y, pips > 0 ? pips * pitch + 3 : 0);
-  for (let pip = 0; only && pip < pips; pip += 1) {
-    brush.circle(left + PIP + pip * pitch, y, PIP);
-    brush.fill(pip < got(only) ? theme.ink : theme.surface).stroke(theme.ink, 1.25);
-  }
-}
-
-/**
- * Draws a pill that shows whether a replica votes in the old half, the new half or both halves of a
- * joint configuration. A half in which it has no vote shows a dash.
- */
-export function drawHalvesPill(
-  brush: Brush,
-  votesIn: { readonly old: boolean; readonly new: boolean },
-  x: number,
-  y: number,
-): void {
-  const { theme } = brush;
-  brush.font("center", 700);
-  const half = Math.max(brush.width(words.old), brush.width(words.new)) + 2 * PAD;
-  const r = HEIGHT / 2;
-  brush.box(x - half, y - r, 2 * half, HEIGHT, r);
-  brush.fill(theme.surface).stroke(theme.ink, 1.5);
-  const drawHalf = (name: "old" | "new", left: number, fill: string, ink: string) => {
-    const votes = votesIn[name];
-    if (votes) {
-      brush.box(left, y - r, half, HEIGHT, name === "old" ? [r, 0, 0, r] : [0, r, r, 0]).fill(fill);
+/** Gives each pill its longest text and its best place that cover nothing. */
+export function placePills(brush: Brush, picture: Picture): Pill[] {
+  const { scene, layout } = picture;
+  const pills: Pill[] = [];
+  for (const replica of scene.replicas) {
+    const seat = layout.replicas[replica.id - 1];
+    // Among small discs, only a faulty clock is rare enough for a pill.
+    const isSmall = seat && seat.r < NAMED_INSIDE && !layout.kind;
+    for (const content of contentsOf(isSmall ? { clockRate: replica.clockRate } : replica)) {
+      const cards = shownClients(picture).map(({ seat }) => seat);
+      const taken = [
+        ...layout.replicas.filter((other) => other !== seat),
+        ...cards,
+        ...outsideLabels(layout),
+        ...pills,
+      ];
+      const trials = seat
+        ? content.texts.flatMap((text) =>
+            placesAround(seat, measurePill(brush, content, text), picture),
+          )
+        : [];
+      const free = trials.find((pill) => taken.every((other) => gapBetween(pill, other) >= 1));
+      pills.push(...(free ? [free] : []));
     }
-    const text = name === "old" ? words.old : words.new;
-    brush.text(votes ? text : "–", left + half / 2, y, votes ? ink : theme.muted);
+  }
+  return pills;
+}
+
+function placesAround({ x, y, r }: Disc, pill: Pill, { layout: { field } }: Picture): Pill[] {
+  const { halfWidth, isBelow } = pill;
+  const middle = clamp(halfWidth + 1, x, field.width - halfWidth - 1);
+  const [above, below] = [-1, 1].map((side) => ({ x: middle, y: y + side * (r + REACH) }));
+  const beside = [0, -1, 1].flatMap((line) =>
+    [-1, 1].map((side) => ({ x: x + side * (r + halfWidth), y: y + line * (2 * HALF_HEIGHT + 1) })),
+  );
+  return [...(isBelow ? [below, above] : [above, below]), ...beside]
+    .map((place) => ({ ...pill, ...place }))
+    .filter(
+      ({ x, y, r }) =>
+        x >= halfWidth && x + halfWidth <= field.width && y >= r && y + r <= field.height + 1,
+    );
+}
+
+export function measurePill(brush: Brush, content: Content, text: string): Pill {
+  const width = brush.font("center", 700).width(text) + (content.glyph ? GLYPH : 0) + 2 * PADDING;
+  return {
+    ...content,
+    text,
+    x: 0,
+    y: 0,
+    r: HALF_HEIGHT,
+    halfWidth: content.votesIn ? width : width / 2,
   };
-  drawHalf("old", x - half, theme.ink, theme.ground);
-  drawHalf("new", x, theme.accent.fill, theme.accent.ink);
 }
 
-/** Draws the remaining time of a leader's lease. */
-export function drawLeasePill(
-  brush: Brush,
-  leftUs: number,
-  x: number,
-  y: number,
-  isWorded = false,
-): void {
-  const text = leftUs < 1e6 ? `${Math.ceil(leftUs / 1e3)} ms` : `${(leftUs / 1e6).toFixed(1)} s`;
-  drawPill(brush, CLOCK, isWorded ? say(words.pill_lease, { time: text }) : text, x, y);
+/** Returns a replica's pills, the most important first. */
+export function contentsOf({
+  votes,
+  receiving,
+  successor,
+  leaseLeftUs,
+  clockRate,
+  waiting,
+  votesIn,
+}: Partial<Replica>): Content[] {
+  const contents: Content[] = [];
+  if (votes?.[0]) {
+    const short = votes.map(({ count, needed }) => `${count}/${needed}`).join(" ");
+    const long = votes.length === 1 ? [say(words.pill_votes, { ...votes[0] })] : [];
+    contents.push({ texts: [...long, say(words.pill_joint_votes, { votes: short }), short] });
+  } else if (receiving !== undefined) {
+    contents.push({ glyph: SHEET, texts: [`${Math.floor(receiving * 100)} %`] });
+  } else if (successor !== undefined) {
+    contents.push({ glyph: ARROW, texts: [successor] });
+  } else if (leaseLeftUs !== undefined) {
+    const time =
+      leaseLeftUs < 1e6
+        ? `${Math.ceil(leaseLeftUs / 1e3)} ms`
+        : `${(leaseLeftUs / 1e6).toFixed(1)} s`;
+    contents.push({ glyph: CLOCK, texts: [say(words.pill_lease, { time }), time] });
+  }
+  if (votesIn) {
+    contents.push({
+      votesIn,
+      texts: [words.old.length > words.new.length ? words.old : words.new],
+      isBelow: true,
+    });
+  }
+  if (clockRate) {
+    const factor = `×${Number(clockRate.toPrecision(3))}`;
+    contents.push({
+      texts: [say(words.pill_clock, { factor }), factor],
+      isAlarm: true,
+      isBelow: true,
+    });
+  }
+  if (waiting) {
+    contents.push({
+      glyph: HOURGLASS,
+      texts: [waiting > 99 ? "99+" : String(waiting)],
+      isBelow: true,
+    });
+  }
+  return contents;
 }
 
-/** Draws the name of the replica to which a leader is transferring leadership. */
-export function drawHandoverPill(brush: Brush, to: number, x: number, y: number): void {
-  drawPill(brush, ARROW, `R${to}`, x, y);
-}
-
-/** Draws the percentage of a snapshot that has been received. */
-export function drawReceivingPill(brush: Brush, share: number, x: number, y: number): void {
-  drawPill(brush, SHEET, `${Math.floor(share * 100)} %`, x, y);
-}
-
-/** Draws the number of reads and requests that are waiting at a replica. */
-export function drawWaitingPill(brush: Brush, waiting: number, x: number, y: number): void {
-  drawPill(brush, HOURGLASS, waiting > 99 ? "99+" : String(waiting), x, y);
+export function drawPill(brush: Brush, pill: Pill): void {
+  const { surface, ink, muted, danger, accent, client } = brush.theme;
+  const { glyph, text, votesIn, r } = pill;
+  const { x, y, w, h } = boxAround(pill);
+  brush
+    .box(x, y, w, h, r)
+    .fill(surface)
+    .stroke(pill.isAlarm ? danger.edge : ink, 1.5);
+  brush.font("center", 700);
+  if (!votesIn) {
+    brush.text(text, pill.x + (glyph ? GLYPH / 2 : 0), pill.y, ink);
+    if (glyph) {
+      brush.shape(glyph, x + PADDING + GLYPH / 3, pill.y).stroke(ink, 1.25);
+    }
+    return;
+  }
+  // A half in which the replica has no vote shows a dash.
+  for (const half of [
+    { votes: votesIn.old, name: words.old, left: x, corners: [r, 0, 0, r], paint: client },
+    { votes: votesIn.new, name: words.new, left: pill.x, corners: [0, r, r, 0], paint: accent },
+  ]) {
+    if (half.votes) {
+      brush.box(half.left, y, w / 2, h, half.corners).fill(half.paint.fill);
+    }
+    brush.text(
+      half.votes ? half.name : "–",
+      half.left + w / 4,
+      pill.y,
+      half.votes ? half.paint.ink : muted,
+    );
+  }
 }

@@ -1,145 +1,147 @@
-/**
- * Draws the clients below the ring, each with its name, its pending request, and the replica that
- * it believes is the leader.
- */
-import labels from "../../../../../src/text/en/labels.json" with { type: "json" };
-import requests from "../../../../../src/text/en/requests.json" with { type: "json" };
+/** Draws each client as a card with its name and its latest request, or as a square if it has no card. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
-import type { Answer, ClientView, Operation } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
-import { clientName, replicaName } from "../../../text/names.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { spaced } from "../../../text/message-words.js";
 import { say } from "../../../text/say.js";
-import { type Cases, match } from "../../../wasm/match.js";
-import type { ClientSeat, Layout } from "../layout.js";
+import type { Client } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
+import { drawTorn } from "../harm/signs.js";
+import { boxAround, type Disc, discIn } from "../layout.js";
+import { PERSON_SHAPE } from "../marks/shapes.js";
 import { detour, pathOf, trackBetween } from "./tracks.js";
 
-/** A client's square shows its name only if half of its side is at least this long. */
-const NAMED = 11;
+/** The measures of a card, as shares of half its height. */
+const SHARES = {
+  figure: 0.45,
+  figureAt: 0.8,
+  textAt: 1.5,
+  padding: 0.3,
+  name: 0.48,
+  state: 0.55,
+  line: 0.4,
+};
+/** A card's text is narrowed by up to this factor before it is cut short. */
+const SQUEEZE = 1.25;
 
-/**
- * Draws a faint line from each waiting client to the replica that it asked, if the line can avoid
- * the other replicas.
- */
-export function drawClientTies(brush: Brush, layout: Layout, clients: readonly ClientView[]): void {
-  for (const { id, current } of clients) {
-    const from = layout.clients[id - 1];
-    const to = current?.asked === undefined ? undefined : layout.replicas[current.asked - 1];
-    if (from && to) {
-      const track = trackBetween(
-        layout,
-        { cuts: [], clogs: [] },
-        { from: -id, to: current?.asked ?? 0 },
-      );
-      if (track && (layout.kind || detour(layout, from, to) !== undefined)) {
-        brush
-          .path(pathOf(track), "round")
-          .stroke(brush.theme.rim, from.halfWidth ? 2 : 1, [1, from.halfWidth ? 6 : 4]);
-      }
+/** Returns the clients that are drawn, each with its place. */
+export function shownClients({ scene, look: { focus }, layout }: Picture) {
+  return scene.clients.flatMap((client) => {
+    const seat = layout.clients[client.id - 1];
+    const isFocused = focus?.kind === "client" && focus.id === client.id;
+    return seat && (!client.isHidden || isFocused) ? [{ client, seat }] : [];
+  });
+}
+
+/** Draws a dotted line from each waiting client to the replica that it asked, if it can avoid the others. */
+export function drawClientTies(brush: Brush, { scene, layout }: Picture): void {
+  for (const { id, asked } of scene.clients) {
+    const track =
+      asked === undefined
+        ? undefined
+        : trackBetween(layout, { cuts: [] }, { from: -id, to: asked });
+    if (track && (layout.kind || detour(layout, track.from, track.to) !== undefined)) {
+      brush.path(pathOf(track), "round").stroke(brush.theme.rim, layout.isLesson ? 2 : 1, [1, 5]);
     }
   }
 }
 
-/** After waiting this long, a client shows its pending request instead of its previous answer. */
-const WAITING_US = 100_000;
+export function drawClients(brush: Brush, picture: Picture): void {
+  const { harm, isBroken = false } = picture.scene;
+  for (const { client, seat } of shownClients(picture)) {
+    if (!seat.halfWidth) {
+      drawSquare(brush, seat, client);
+    } else if (harm?.lost?.client === client.id) {
+      drawTornCard(brush, seat, client.name, harm.lost.command);
+    } else {
+      drawCard(brush, seat, client, isBroken || harm !== undefined, picture.layout.isLesson);
+    }
+  }
+}
 
-/** Draws one client. `answer` is the answer that it has just received, if any. */
-export function drawClient(
+function drawSquare(brush: Brush, { x, y, r }: Disc, { name, state, isAway }: Client): void {
+  const { ink, surface, muted } = brush.theme;
+  const waits = state?.kind === "waiting";
+  brush
+    .box(x - r, y - r, 2 * r, 2 * r, r / 2)
+    .fill(waits ? muted : surface)
+    .stroke(muted, 1, isAway ? [2, 2] : []);
+  if (brush.font("center", 600).width(name) <= 2 * r - 2) {
+    brush.text(name, x, y, waits ? surface : ink);
+  }
+}
+
+/** Draws a card. Beside a harm, an answer is not coloured as a success. */
+function drawCard(
   brush: Brush,
-  seat: ClientSeat,
-  client: ClientView,
-  answer: string | undefined,
-  nowUs: number,
+  seat: Disc,
+  client: Client,
+  isHarmed: boolean,
+  isStressed: boolean,
 ): void {
   const { theme } = brush;
-  const { x, y, r } = seat;
-  const busy = client.current !== undefined;
-  const waits = client.current && nowUs - client.current.since_us > WAITING_US;
-  brush.box(x - r, y - r, 2 * r, 2 * r, Math.min(6, r / 2)).fill(busy ? theme.ink : theme.surface);
-  brush.stroke(client.id === 1 ? theme.ink : theme.muted, client.id === 1 ? 2 : 1.25);
-  if (r >= NAMED) {
-    brush.font("center", 600).text(clientName(client.id), x, y, busy ? theme.ground : theme.ink);
+  const { state, isAway } = client;
+  const { r } = seat;
+  const { x, y, w, h } = boxAround(seat);
+  brush.box(x, y, w, h, r / 2).fill(theme.surface);
+  brush.stroke(
+    isStressed || isAway ? theme.ink : theme.line,
+    isStressed ? 2 : 1,
+    isAway ? [4, 4] : [],
+  );
+  const stateSize = Math.max(TEXT_MIN, Math.round(SHARES.state * r));
+  const text = spaced(state?.text ?? "");
+  // On a small card, the figure moves up beside the name, and leaves the whole width to the request.
+  const isTight = state !== undefined && stateSize === TEXT_MIN;
+  const [upper, end] = [state ? seat.y - SHARES.line * r : seat.y, x + w - SHARES.padding * r];
+  brush
+    .shape(
+      PERSON_SHAPE,
+      x + SHARES.figureAt * r,
+      isTight ? upper : seat.y,
+      (isTight ? SHARES.padding : SHARES.figure) * r,
+    )
+    .fill(theme.ink);
+  const left = x + SHARES.textAt * r;
+  const size = Math.max(TEXT_MIN, Math.round(SHARES.name * r));
+  brush.font("left", 700, size).text(client.name, left, upper, theme.ink, end - left);
+  const free = end - left - brush.width(client.name) - SHARES.padding * r;
+  const note = brush.font("right", 400, size).firstFitting(notesOf(client), free);
+  if (note) {
+    brush.text(note, end, upper, theme.muted);
   }
-  if (seat.textWidth > 0) {
-    drawClientTexts(brush, seat, client, waits ? undefined : answer);
-  }
-}
-
-function drawClientTexts(
-  brush: Brush,
-  { x, y, r, textWidth: room }: ClientSeat,
-  client: ClientView,
-  answer: string | undefined,
-): void {
-  const { theme } = brush;
-  const left = x + r + (room < 72 ? 4 : 6);
-  const { current, queued } = client;
-  brush.font("left", 600);
-  if (answer !== undefined) {
-    const signWidth = brush.width("✓ ");
-    brush.text("✓ ", left, y - 7, theme.success.edge);
-    brush.text(answer, left + signWidth, y - 7, theme.ink, room - signWidth);
-  } else if (current) {
-    const waiting = queued > 0 ? ` +${queued}` : "";
-    const text = brush.fitted(match(current.operation, OPERATIONS), room - brush.width(waiting));
-    brush.text(text + waiting, left, y - 7, theme.ink);
-  }
-  brush.font("left");
-  const idle = !current && answer === undefined;
-  const asks = leaderText(client);
-  const whole = asks + triesText(client);
-  // If space is short, drop the number of attempts and keep the replica's name.
-  const text = brush.width(whole) > room ? asks : whole;
-  // Prefer two lines to a truncated line.
-  const space = idle && brush.width(text) > room ? text.lastIndexOf(" ") : -1;
-  if (space > 0) {
-    brush.text(text.slice(0, space), left, y - 7, theme.muted, room);
-    brush.text(text.slice(space + 1), left, y + 8, theme.muted, room);
-  } else {
-    brush.text(text, left, idle ? y : y + 8, theme.muted, room);
+  if (state) {
+    const colour = {
+      waiting: theme.muted,
+      done: isHarmed ? theme.ink : theme.success.edge,
+      failed: theme.danger.edge,
+    }[state.kind];
+    const start = isTight ? x + SHARES.padding * r : left;
+    const room = SQUEEZE * (end - start);
+    const shown =
+      brush.font("left", 700, stateSize).firstFitting([text], room) ??
+      brush.fitted(state.text, room);
+    brush.squeezed(shown, start, seat.y + SHARES.line * r, colour, end - start);
   }
 }
 
-function leaderText({ believed_leader: leader, current, away }: ClientView): string {
-  if (away) {
-    return labels.disconnected;
+/** Returns the note beside a client's name, in ever shorter forms. */
+function notesOf({ queued: count = 0, attempts = 0 }: Client): string[] {
+  if (count > 0) {
+    return [say(words.card_queued, { count }), `+${count}`];
   }
-  if (current?.asked !== undefined && current.asked !== leader) {
-    return say(words.asks, { replica: replicaName(current.asked) });
-  }
-  if (leader === undefined) {
-    // The client does not know the leader, which does not mean that there is none.
-    return current ? words.asks_around : labels.idle;
-  }
-  return say(words.follows, { leader: replicaName(leader) });
+  return attempts > 1 ? [say(words.card_attempt, { attempts })] : [];
 }
 
-function triesText({ current, away }: ClientView): string {
-  return current && current.attempts > 1 && !away
-    ? say(words.tries, { tries: current.attempts })
-    : "";
+function drawTornCard(brush: Brush, seat: Disc, name: string, command: string): void {
+  const { ink } = brush.theme;
+  const { x, y, w, h } = boxAround(seat);
+  const indent = SHARES.textAt * seat.r;
+  brush
+    .shape(PERSON_SHAPE, x + indent / 2, seat.y - SHARES.line * seat.r, SHARES.figure * seat.r)
+    .fill(ink);
+  brush
+    .font("center", 700, Math.max(TEXT_MIN, Math.round(SHARES.name * seat.r)))
+    .squeezed(name, x + indent / 2, seat.y + SHARES.state * seat.r, ink, indent - 2);
+  drawTorn(brush, discIn({ x: x + indent, y: y + 3, w: w - indent, h: h - 6 }), command);
 }
-
-const OPERATIONS: Cases<Operation, string> = {
-  put: ({ key, value }) => say(requests.put_in_full, { key, value }),
-  get: ({ key }) => say(requests.get, { key }),
-  delete: ({ key }) => say(words.delete, { key }),
-  compare_and_set: ({ key, expected, value }) => `${key}: ${expected ?? "–"}→${value}`,
-};
-
-/** Returns an answer in one or two words. */
-export function answerText(answer: Answer): string {
-  return match(answer, ANSWERS);
-}
-
-const ANSWERS: Cases<Answer, string> = {
-  written: () => requests.written_in_full,
-  value: ({ value }) => value ?? words.no_value,
-  deleted: ({ existed }) => (existed ? requests.deleted : words.nothing_there),
-  swapped: () => requests.swapped,
-  not_swapped: () => words.not_swapped,
-  forgotten: () => requests.forgotten,
-  expired: () => words.expired,
-  too_many_sessions: () => requests.too_many_sessions,
-  store_full: () => words.store_full,
-  too_large: () => words.too_large,
-};

@@ -1,34 +1,31 @@
 /** A replica's disc, and the election timer around it. */
-import type { MemberKind, ReplicaView } from "../../../../pkg/raftarium.js";
+
 import { type Brush, DOT } from "../../../canvas/brush.js";
 import type { Paint } from "../../../canvas/palette.js";
+import type { Replica } from "../../scene/scene.js";
 import { type Disc, NAMED_INSIDE } from "../layout.js";
 
 /** The remaining fraction of a timer below which it is drawn as about to expire. */
 const SOON = 0.25;
 
-/**
- * Draws the remaining time of the election timer as an arc that shrinks towards twelve o'clock.
- * Draws nothing for a leader or a crashed replica.
- */
-export function drawTimer(brush: Brush, { x, y, r }: Disc, replica: ReplicaView, nowUs: number) {
+/** Draws the part of the election timer that is `left`, as an arc that shrinks towards twelve o'clock. */
+export function drawTimer(brush: Brush, { x, y, r }: Disc, left: number | undefined) {
   const { theme } = brush;
-  const { timer, status, role } = replica;
-  if (!timer || status === "crashed" || role === "leader") {
+  if (left === undefined) {
     return;
   }
-  // No time passes on a stalled clock.
-  const fromUs = Math.max(nowUs, replica.stalled_until_us ?? 0);
-  const share = (timer.due_us - fromUs) / Math.max(1, timer.due_us - timer.set_us);
-  const left = Math.max(0, Math.min(1, share));
-  const colour = left < SOON && status === "running" ? theme.danger.edge : theme.muted;
+  const colour = left < SOON ? theme.danger.edge : theme.muted;
   if (r >= NAMED_INSIDE) {
-    brush.circle(x, y, r + 5).stroke(theme.line, 4);
-    brush.circle(x, y, r + 5, left).stroke(colour, 4);
+    brush.circle(x, y, r + 4).stroke(theme.line);
+    brush.circle(x, y, r + 4, left).stroke(colour, 3);
   } else {
     // Small replicas are many, and a thin line is far cheaper to draw than a broad one.
     brush.circle(x, y, r + 3, left).stroke(colour, left < SOON ? 2.5 : 1);
   }
+}
+
+export function drawTimerSample(brush: Brush, x: number, y: number): void {
+  brush.circle(x, y, 6, 0.75).stroke(brush.theme.muted, 2.5);
 }
 
 /**
@@ -38,8 +35,7 @@ export function drawTimer(brush: Brush, { x, y, r }: Disc, replica: ReplicaView,
 export function drawDisc(
   brush: Brush,
   { x, y, r }: Disc,
-  { role, status }: ReplicaView,
-  standing: MemberKind,
+  { role, status, standing = "voter", receiving }: Replica,
   { fill, tint, edge }: Paint,
 ): void {
   const small = r < NAMED_INSIDE;
@@ -54,10 +50,14 @@ export function drawDisc(
     brush.stroke(edge, small ? 2.5 : 4, [DOT, around / (small ? 12 : 24) - DOT]);
   } else {
     const votes = standing === "voter" || standing === "outgoing";
-    brush.stroke(edge, votes ? (small ? 1.5 : 2) : 1);
+    brush.stroke(votes ? edge : brush.theme.line);
     if (role === "leader") {
       // A leader has a second rim, where other replicas have their timer.
-      brush.circle(x, y, r + (small ? 3 : 5)).stroke(edge, small ? 1.5 : 2.5);
+      brush.circle(x, y, r + (small ? 3 : 4)).stroke(edge, small ? 1.5 : 2);
     }
+  }
+  if (receiving !== undefined) {
+    // An arc along the rim shows how much of a snapshot the follower has received.
+    brush.circle(x, y, r - 2, receiving).stroke(brush.theme.accent.edge, 3);
   }
 }

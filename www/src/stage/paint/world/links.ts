@@ -1,10 +1,12 @@
 /** Draws the links between the replicas, cut and clogged ones too, and the islands of a partition. */
-import type { LinkView, View } from "../../../../pkg/raftarium.js";
+
 import { type Brush, DOT } from "../../../canvas/brush.js";
-import type { Disc, Layout } from "../layout.js";
+import type { Link } from "../../scene/scene.js";
+import { groundsOf, type Picture } from "../drawing.js";
+import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
 import { drawRowGroups } from "../lesson/rows.js";
 import { convexHull, cutsIn, groupsOf } from "./partitions.js";
-import { LINKED_MAX, linkTrack, pathOf, sideTrack, spotOnTrack } from "./tracks.js";
+import { linkTrack, pathOf, sideTrack, spotOnTrack } from "./tracks.js";
 
 /**
  * The maximum number of cut links that are drawn, and likewise of clogged links. Further links are
@@ -12,20 +14,18 @@ import { LINKED_MAX, linkTrack, pathOf, sideTrack, spotOnTrack } from "./tracks.
  */
 const CUTS_MAX = 120;
 
+/** The opacity of working links in a figure, where they must not compete with the messages. */
+const IDLE_OPACITY = 0.4;
+
 /** A bar across the direction of travel. */
 const BAR = "M0,-1 V1";
 
-/**
- * Draws the links and islands. `lit` is the link under the pointer or the keyboard focus. Working
- * links are drawn only if `showsIdle` is true.
- */
 export function drawNetwork(
   brush: Brush,
-  layout: Layout,
-  { cuts, clogs }: Pick<View, "cuts" | "clogs">,
-  lit: LinkView | undefined,
-  showsIdle: boolean,
+  { scene: { cuts, clogs = [] }, look, layout }: Picture,
 ): void {
+  const lit = look.focus?.kind === "link" ? look.focus : undefined;
+  const showsIdle = !look.hidesIdleLinks;
   const { theme } = brush;
   const seats = layout.replicas;
   const ids = seats.map((_, at) => at + 1);
@@ -34,9 +34,9 @@ export function drawNetwork(
   // Two replicas are on the same island (side of the partition) if a chain of links connects them,
   // and each of those links works in at least one direction.
   const islands = groupsOf(ids, (a, b) => !isCut(a, b) || !isCut(b, a));
-  const isApart = ({ from, to }: LinkView) =>
+  const isApart = ({ from, to }: Link) =>
     !islands.some((island) => island.includes(from) && island.includes(to));
-  const each = (links: readonly LinkView[], draw: (a: Disc, b: Disc, link: LinkView) => void) => {
+  const each = (links: readonly Link[], draw: (a: Disc, b: Disc, link: Link) => void) => {
     for (const link of links.slice(0, CUTS_MAX)) {
       const [a, b] = [seats[link.from - 1], seats[link.to - 1]];
       if (a && b) {
@@ -45,17 +45,21 @@ export function drawNetwork(
     }
   };
 
-  const line = (link: LinkView) => {
+  const line = (link: Link) => {
     const track = linkTrack(layout, link);
     return brush.path(track ? pathOf(track) : "");
   };
   if (layout.kind === "rows") {
     drawRowGroups(brush, layout, islands);
   } else if (!layout.kind) {
-    drawIslands(brush, layout, islands.length > 1 || !showsIdle ? islands : []);
+    drawIslands(
+      brush,
+      layout,
+      islands.length > 1 || (!showsIdle && layout.isLesson) ? islands : [],
+    );
   }
   for (const { x, y, w, h } of layout.regions ?? []) {
-    brush.box(x, y, w, h, 24).fill(theme.soil);
+    brush.box(x, y, w, h, 24).fill(groundsOf(theme, layout).group);
   }
   if (lit) {
     line(lit).stroke(theme.accent.edge, 16).stroke(theme.accent.tint, 12);
@@ -63,7 +67,7 @@ export function drawNetwork(
   // A link that works in at least one direction is a line. A single cut direction is a curve beside it.
   each(crowded || !showsIdle ? [] : pairsOf(ids.length), (_a, _b, { from, to }) => {
     if (!isCut(from, to) || !isCut(to, from)) {
-      line({ from, to }).stroke(theme.rim);
+      brush.faded(layout.isLesson ? 1 : IDLE_OPACITY, () => line({ from, to }).stroke(theme.rim));
     }
   });
   const once = cuts.filter(({ from, to }) => from < to || !isCut(to, from));
@@ -74,7 +78,7 @@ export function drawNetwork(
     if (track?.corners) {
       drawCutOneWay(brush, a, b, track, !isCut(link.to, link.from));
     } else if (isCut(link.to, link.from)) {
-      drawCutBothWays(brush, a, b, isApart(link) ? 0.45 : 1, layout.isLesson && isApart(link));
+      drawCutBothWays(brush, a, b, isApart(link));
     } else {
       drawCutOneWay(brush, a, b);
     }
@@ -83,54 +87,42 @@ export function drawNetwork(
 }
 
 /** Returns each link among `count` replicas once, from the lower ID to the higher. */
-export function pairsOf(count: number): LinkView[] {
+export function pairsOf(count: number): Link[] {
   const ids = Array.from({ length: count }, (_, at) => at + 1);
   return ids.flatMap((from) => ids.slice(from).map((to) => ({ from, to })));
 }
 
 /** Draws each group of a partition as an island: a very broad line around its replicas. */
-function drawIslands(
-  brush: Brush,
-  { replicas, spacing, isLesson }: Layout,
-  islands: number[][],
-): void {
+function drawIslands(brush: Brush, layout: Layout, islands: number[][]): void {
   const { theme } = brush;
+  const { replicas, spacing } = layout;
+  const soil = groundsOf(theme, layout).group;
   const r = replicas[0]?.r ?? 0;
   // Make the margin as wide as the space between neighbours allows.
   const shore = Math.max(r + 5, Math.min(r + 16, spacing / 2 - 4));
   // Draw the largest island first, so that it does not cover a smaller one.
-  for (const [at, ids] of islands.toSorted((a, b) => b.length - a.length).entries()) {
+  for (const ids of islands.toSorted((a, b) => b.length - a.length)) {
     const hull = convexHull(ids.flatMap((id) => replicas[id - 1] ?? []));
-    // In a lesson all islands have the same neutral colour, because other colours are reserved for
-    // the items that a step is about.
-    const soil = isLesson ? theme.soil : (theme.islands[at % theme.islands.length] ?? theme.faint);
     // The path ends with a tiny segment, because the path around a single replica would otherwise
     // have no length and draw nothing.
     brush.path(`M${hull.map(({ x, y }) => `${x},${y}`).join(" ")} h.1 z`, "round");
-    brush.stroke(isLesson ? (islands.length > 1 ? theme.line : soil) : theme.rim, 2 * shore);
+    brush.stroke(islands.length > 1 ? theme.line : soil, 2 * shore);
     brush.stroke(soil, 2 * shore - 2.5).fill(soil);
   }
 }
 
 /**
  * Draws a link that is cut both ways: a dashed line with a gap in the middle, and a bar on each
- * side of the gap. `strength` is the line's opacity, which is lower between islands, where cuts are
- * many and already obvious. `isQuiet` fades the line further, and makes the bars smaller.
+ * side of the gap. It `isQuiet` between islands, where cuts are many and already obvious.
  */
-export function drawCutBothWays(
-  brush: Brush,
-  a: Disc,
-  b: Disc,
-  strength = 1,
-  isQuiet = false,
-): void {
+export function drawCutBothWays(brush: Brush, a: Disc, b: Disc, isQuiet = false): void {
   const { edge } = brush.theme.danger;
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const gap = Math.min(7 / Math.hypot(dx, dy), 0.06);
   for (const end of [a, b]) {
     const share = end === a ? 0.5 - gap : 0.5 + gap;
     const [x, y] = [a.x + dx * share, a.y + dy * share];
-    brush.faded(isQuiet ? 0.65 * strength : strength, () =>
+    brush.faded(isQuiet ? 0.3 : 1, () =>
       brush.line(end.x, end.y, x, y, "round").stroke(edge, 1.5, [5, 5]),
     );
     brush.shape(BAR, x, y, isQuiet ? 4 : 6, Math.atan2(dy, dx)).stroke(edge, isQuiet ? 1.5 : 2.5);

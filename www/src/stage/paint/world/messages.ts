@@ -1,137 +1,184 @@
 /**
- * Draws the messages in flight, each pointing in its direction of travel. The outline shows the
- * kind of request or reply, and the symbol inside shows the result: filled with ✓ means yes, and
- * hollow with ✕ means no. A trial, such as a pre-vote, has a dotted outline.
+ * Draws the messages in flight, in the colours of their terms. A message is a plate with its text,
+ * or a dot if it is a heartbeat or has no room. Requests are filled, and replies are outlined.
  */
-
-import { type Brush, DOT } from "../../../canvas/brush.js";
+import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { type Paint, termPaint } from "../../../canvas/palette.js";
-import { MESSAGES, type Outline, type Sign } from "../../../text/messages.js";
+import type { Message } from "../../scene/scene.js";
+import type { Drawing } from "../drawing.js";
+import { boxAround, type Disc, gapBetween, LINKED_MAX } from "../layout.js";
 import { drawPauseBadge } from "../marks/badges.js";
-import type { Flight, PlacedMessage } from "./flight.js";
+import type { Label, Plate } from "./plates.js";
+import { pathOf, spotOnTrack } from "./tracks.js";
 
-/** The minimum radius at which a message has room to show its number of entries. */
-const COUNT_RADIUS = 7;
+const ARROWHEAD = "M.3,0 L-1.3,.8 V-.8 z";
+const NOSE = "M1,0 L-.7,1.1 V-1.1 z";
+const CORNER_MAX = 12;
+const TAIL = { length: 15, width: 3, opacity: 0.3 };
+/** With more messages than this, their tails would blur together. */
+const TAILED_MAX = 32;
+/** The greatest number of groups of dots that show their count. */
+const COUNTS_MAX = 12;
+
+type Style = Pick<Message, "isReply" | "isLost" | "isDuplicate" | "isHeld">;
+
 /**
- * A heap is one shape that stands for several messages. With more heaps than this, only the large
- * ones show their count, to avoid clutter.
+ * Draws each message's route behind the replicas: a line from the sender to a plate, a tail behind
+ * a dot, and an arrow to the receiver for a message that a text is about.
  */
-const NUMBERED_MAX = 12;
-const LARGE_HEAP = 5;
-/** The width of a heap's count, including padding. */
-const NUMBER_WIDTH = 26;
-
-/**
- * The outlines of messages as SVG paths that point to the right, in units of a message's radius.
- */
-const OUTLINES: Record<Outline, string> = {
-  triangle: "M1.45,0 L-.95,1.15 V-1.15 z",
-  drop: "M.711,.703 A1,1 0 1 1 .711,-.703 L1.5,0 z",
-  card: "M-1.2,-.9 H.7 L1.4,0 .7,.9 H-1.2 z",
-  arrow: "M1.4,0 L.25,1.15 V.7 H-1.15 V-.7 H.25 V-1.15 z",
-  diamond: "M1.45,0 L0,1.05 -1.15,0 0,-1.05 z",
-  pages: "M-.7,-1.1 H.75 L1.45,0 .75,1.1 H-1.25 V-.55 z",
-  hexagon: "M1.4,0 L.65,1.05 H-.7 L-1.3,0 -.7,-1.05 H.65 z",
-  chevron: "M1.5,0 L.3,1.2 H-1.1 L-.45,0 -1.1,-1.2 H.3 z",
-};
-
-const SIGNS: Record<Sign, string> = {
-  check: "M-.46,.04 L-.12,.4 .5,-.38",
-  cross: "M-.42,-.42 L.42,.42 M.42,-.42 L-.42,.42",
-  dot: "M-.16,0 a.16,.16 0 0 0 .32,0 a.16,.16 0 0 0 -.32,0",
-  question: "M-.3,-.28 C-.3,-.8 .42,-.74 .3,-.22 Q.22,-.05 0,.16 M0,.52 V.58",
-  turn: "M-.5,.5 Q-.5,-.1 .45,-.1 M.1,-.48 L.5,-.1 .1,.28",
-  lines: "M-.6,-.5 H.6 M-.6,0 H.6 M-.6,.5 H.2",
-  bang: "M0,-.7 V.15 M0,.6 V.65",
-};
-
-export interface MessageStyle {
-  readonly radius: number;
-  /** True if each message has a short tail. */
-  readonly tails: boolean;
-  /** True if messages are drawn as plain dots. */
-  readonly dots: boolean;
-  /**
-   * Returns the fraction of the snapshot that will have been transferred when this chunk arrives.
-   */
-  chunk(message: number): number | undefined;
+export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void {
+  const hasTails = plates.length <= TAILED_MAX && layout.count <= LINKED_MAX;
+  for (const { message, track, spot, lines } of plates) {
+    const { edge } = paintOf(brush, message);
+    const isLit = look.spotlight?.lights(message);
+    if (isLit && !track.isCut && !message.isLost) {
+      const tip = spotOnTrack(track, 1);
+      brush.path(pathOf(track, tip)).stroke(edge, 2.5);
+      brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
+    } else if (isLit || lines.length > 0) {
+      brush.path(pathOf(track, spot)).stroke(edge, isLit ? 2.5 : 1.75);
+    } else if (hasTails && !message.isHeld) {
+      const { x, y, angle } = spot;
+      const [endX, endY] = [x - Math.cos(angle) * TAIL.length, y - Math.sin(angle) * TAIL.length];
+      brush.faded(TAIL.opacity, () => brush.line(endX, endY, x, y).stroke(edge, TAIL.width));
+    }
+  }
 }
 
-export function drawMessages(brush: Brush, flight: Flight, style: MessageStyle): void {
-  const { radius, tails, dots, chunk } = style;
-  for (const message of flight) {
-    const { id, kind, x, y, angle, held } = message;
-    const paint = termPaint(brush.theme, message.term);
-    if (tails && !held) {
-      brush.shape("M0,0 H-2.6", x, y, radius, angle).stroke(paint.edge, 1.5);
-    }
-    brush.faded(message.opacity, () =>
-      dots ? drawDot(brush, message, radius) : drawMessageShape(brush, paint, message, radius),
+/** Draws the messages without labels. The largest groups get their count, where it covers nothing. */
+export function drawDots(
+  brush: Brush,
+  { plates, layout: { field } }: Drawing,
+  taken: readonly Disc[],
+): void {
+  // A client's track may curve out of the ring, but no dot may enter the tables.
+  const dots = plates.filter(
+    ({ lines, x, y, r }) => lines.length === 0 && x + r < field.width && y + r < field.height,
+  );
+  for (const dot of dots) {
+    brush.faded(dot.message.opacity ?? 1, () =>
+      drawDot(brush, dot, paintOf(brush, dot.message), dot.message),
     );
-    if (kind === "append_entries" && radius >= COUNT_RADIUS) {
-      drawEntryCount(brush, paint, message.entries, x, y);
-    }
-    const share = kind === "install_snapshot" ? chunk(id) : undefined;
-    if (share !== undefined) {
-      drawShare(brush, share, x, y, radius);
-    }
-    if (held) {
-      drawPauseBadge(brush, x + radius, y - radius, Math.max(5.5, radius * 0.65));
+  }
+  const obstacles = [...taken, ...plates.filter(({ lines }) => lines.length > 0)];
+  const groups = dots
+    .filter(({ ids }) => ids.length > 1)
+    .sort((a, b) => b.ids.length - a.ids.length);
+  for (const { x, y, r, ids } of groups.slice(0, COUNTS_MAX)) {
+    const text = `×${ids.length}`;
+    const halfWidth = brush.font("center", 700).width(text) / 2;
+    const places = [1, -1].flatMap((across) =>
+      [-1, 1].map((down) => ({
+        x: x + across * (r + halfWidth),
+        y: y + down * (r + TEXT_MIN / 2),
+        r: TEXT_MIN / 2,
+        halfWidth,
+      })),
+    );
+    const place = places.find(
+      (place) => place.x > halfWidth && obstacles.every((other) => gapBetween(place, other) > 2),
+    );
+    if (place) {
+      obstacles.push(place);
+      brush.label(text, place.x, place.y);
     }
   }
 }
 
-export function drawDot(brush: Brush, { x, y, term }: PlacedMessage, radius: number): void {
-  brush.circle(x, y, 0.8 * radius).fill(termPaint(brush.theme, term).fill);
+export function drawDot(brush: Brush, { x, y, r }: Disc, { edge }: Paint, style: Style): void {
+  if (style.isHeld) {
+    drawPauseBadge(brush, x, y, r + 2);
+  } else if (style.isReply) {
+    brush
+      .circle(x, y, r - 0.5)
+      .fill(brush.theme.surface)
+      .stroke(edge);
+  } else {
+    brush.circle(x, y, r).fill(edge);
+  }
+  if (style.isDuplicate) {
+    brush.circle(x, y, r + 3).stroke(edge);
+  }
 }
 
-type Shaped = Pick<PlacedMessage, "kind" | "x" | "y" | "angle" | "duplicate">;
+/** Draws the plates in reverse order, so that the first ones end up on top. */
+export function drawPlates(brush: Brush, { plates, look, layout }: Drawing): void {
+  for (const plate of plates.filter(({ lines }) => lines.length > 0).reverse()) {
+    const { message, track, spot, x, y, r, halfWidth } = plate;
+    const paint = paintOf(brush, message);
+    const isLit = look.spotlight?.lights(message);
+    // An arrow shows the direction, unless its link is cut or another message comes the other way.
+    const hasArrow =
+      isLit &&
+      !track.isCut &&
+      !plates.some(({ message: { from, to } }) => from === message.to && to === message.from);
+    brush.faded(isLit ? 1 : (message.opacity ?? 1), () => {
+      if (Math.abs(spot.x - x) > halfWidth || Math.abs(spot.y - y) > r) {
+        // Connect a plate that is beside its track to its position on the track.
+        brush.line(x, y, spot.x, spot.y).stroke(paint.edge, 1.5);
+        brush.shape(ARROWHEAD, spot.x, spot.y, 5, spot.angle).fill(paint.edge);
+      } else if (!hasArrow && !message.isLost) {
+        drawNose(brush, plate, paint.edge);
+      }
+    });
+  }
+  for (const plate of plates.filter(({ lines }) => lines.length > 0).reverse()) {
+    drawPlate(brush, plate, paintOf(brush, plate.message), plate.message, layout.labelSize);
+  }
+}
 
-export function drawMessageShape(brush: Brush, paint: Paint, message: Shaped, radius: number) {
-  const { x, y, angle } = message;
-  const shape = MESSAGES[message.kind];
-  const { size = 1, dotted, hollow = dotted, sign, signAt = 0, signSize = 1 } = shape;
-  brush.shape(OUTLINES[shape.outline], x, y, radius * size, angle);
-  if (message.duplicate) {
+export function drawPlate(
+  brush: Brush,
+  plate: Label & Disc,
+  paint: Paint,
+  style: Style,
+  size: number,
+): void {
+  const { theme } = brush;
+  const { lines } = plate;
+  const { x, y, w, h } = boxAround(plate);
+  const isHollow = style.isLost || style.isReply;
+  brush.box(x, y, w, h, Math.min(plate.r, CORNER_MAX));
+  if (style.isDuplicate) {
     // A duplicated message has a second outline.
-    brush.stroke(paint.edge, 8).stroke(brush.theme.ground, 5);
+    brush.stroke(paint.edge, 8).stroke(theme.ground, 5);
   }
-  brush.fill(hollow ? brush.theme.surface : paint.fill);
-  brush.stroke(hollow ? paint.edge : paint.rim, hollow ? 2 : 1.25, dotted ? [DOT, 3.4] : undefined);
-  if (sign) {
-    // The symbol stays upright, whatever the message's direction.
-    const [dx, dy] = [signAt * radius * Math.cos(angle), signAt * radius * Math.sin(angle)];
-    brush.shape(SIGNS[sign], x + dx, y + dy, radius * signSize);
-    brush.stroke(hollow ? paint.edge : paint.ink, Math.max(1.25, radius * 0.2));
+  brush.fill(isHollow ? theme.surface : paint.fill);
+  if (isHollow) {
+    brush.stroke(paint.edge, 2);
+  }
+  const ink = style.isLost ? paint.edge : isHollow ? theme.ink : paint.ink;
+  brush.font("center", 700, size);
+  for (const [place, line] of lines.entries()) {
+    brush.text(line, plate.x, plate.y + (place - (lines.length - 1) / 2) * (size + 3), ink);
+  }
+  if (style.isHeld) {
+    drawPauseBadge(brush, x + w, y, 7);
   }
 }
 
-/** Writes the number of entries in an `AppendEntries` message into its shape at (x, y). */
-export function drawEntryCount(brush: Brush, paint: Paint, entries: number, x: number, y: number) {
-  brush.font("center", 700).text(entries > 99 ? "…" : String(entries), x, y, paint.ink);
-}
-
-/** Writes the progress of a snapshot transfer above a chunk's shape at (x, y). */
-function drawShare(brush: Brush, share: number, x: number, y: number, radius: number): void {
-  brush.font("center", 700).label(`${Math.floor(share * 100)} %`, x, y - 1.2 * radius - 7);
-}
-
-/**
- * Writes a count, such as “×5”, beside each shape that stands for several messages. Call this last,
- * because replicas may cover the shapes.
- */
-export function drawHeaps(brush: Brush, flight: Flight, radius: number): void {
-  // Sort the largest heaps first. If two counts would overlap, only the first is written.
-  const heaps = flight.filter(({ many }) => many > 1).sort((a, b) => b.many - a.many);
-  const written: PlacedMessage[] = [];
-  for (const heap of heaps) {
-    const { many, x, y } = heap;
-    const covers = (other: PlacedMessage) =>
-      Math.abs(other.x - x) < NUMBER_WIDTH && Math.abs(other.y - y) < TEXT_MIN + 2;
-    if ((heaps.length <= NUMBERED_MAX || many >= LARGE_HEAP) && !written.some(covers)) {
-      written.push(heap);
-      brush.font("left", 700).label(`×${many}`, x + radius + 2, y - radius - 4);
-    }
+function paintOf({ theme }: Brush, { isLost, term = 0, from, to }: Message): Paint {
+  if (isLost) {
+    return theme.danger;
   }
+  return from < 0 || to < 0 ? theme.client : termPaint(theme, term);
+}
+
+/** Draws a tip on the front edge of a plate, so that a still picture shows the direction of travel. */
+function drawNose(brush: Brush, { spot, x, y, r, halfWidth }: Plate, colour: string): void {
+  const [cos, sin] = [Math.cos(spot.angle), Math.sin(spot.angle)];
+  const corner = Math.min(r, CORNER_MAX);
+  const isInside = (reach: number) =>
+    Math.hypot(
+      Math.max(0, Math.abs(spot.x + cos * reach - x) - halfWidth + corner),
+      Math.max(0, Math.abs(spot.y + sin * reach - y) - r + corner),
+    ) <= corner;
+  let reach = 0;
+  while (isInside(reach)) {
+    reach += 1;
+  }
+  brush
+    .shape(NOSE, spot.x + cos * (reach + 1), spot.y + sin * (reach + 1), 6.5, spot.angle)
+    .fill(colour);
 }

@@ -1,9 +1,9 @@
 /** The groups of replicas that can still reach one another, and the outline around a group. */
-import type { LinkView } from "../../../../pkg/raftarium.js";
+import type { Link } from "../../scene/scene.js";
 import type { Disc } from "../layout.js";
 
 /** Returns a function that tests whether one direction of a link is cut. */
-export function cutsIn(cuts: readonly LinkView[]): (from: number, to: number) => boolean {
+export function cutsIn(cuts: readonly Link[]): (from: number, to: number) => boolean {
   const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
   return (from, to) => cut.has(`${from} ${to}`);
 }

@@ -1,18 +1,15 @@
 /**
  * Positions each message's plate (its text label). A plate goes on the message's track if there is
- * room, and otherwise close beside it.
+ * room, and otherwise close beside it. If it would still cover something, the message is a dot.
  */
 import type { Point } from "../../../canvas/hit.js";
-import type { Disc } from "../layout.js";
+import { clamp, type Disc, gapBetween, type Size } from "../layout.js";
 import type { PlacedMessage } from "./flight.js";
-import { type Spot, spotAt, type Track } from "./tracks.js";
+import { spotAt, type Track } from "./tracks.js";
 
-/**
- * The text of a message, and the size of the box (the plate) that holds it. `r` is half the box's
- * height.
- */
+/** The text of a message, and the size of its plate. `r` is half the plate's height. */
 export interface Label {
-  /** The lines of text. A heartbeat without text has none, and is drawn as a heart. */
+  /** The lines of text. A dot has none. */
   readonly lines: readonly string[];
   readonly halfWidth: number;
   readonly r: number;
@@ -20,115 +17,135 @@ export interface Label {
   readonly asks?: number | undefined;
 }
 
-/** A message and its text label, before the label is positioned. */
 export interface PlateRequest {
-  readonly message: PlacedMessage;
-  readonly label: Label;
-  /** A smaller label, used if there is no room and another plate shows the same text. */
-  readonly shorter?: Label | undefined;
+  readonly placed: PlacedMessage;
+  /** The labels to try, best first. */
+  readonly labels: readonly Label[];
+  /** The radius of the dot that is drawn if no label fits. */
+  readonly dot: number;
+  /** True if a text relies on the first label. It is then shown at least once, wherever it covers least. */
+  readonly isNeeded: boolean;
 }
 
-export interface Plate extends Label, Point {
-  readonly message: PlacedMessage;
-  /** The point on the message's track to which the label is attached. */
-  readonly spot: Spot;
-}
+/** A message as it is drawn. Its `spot` is the point on the track to which the plate is attached. */
+export interface Plate extends Label, Point, PlacedMessage {}
 
-/**
- * The minimum distance between a message's label and a replica's disc. It leaves room for the
- * replica's timer and for an arrowhead.
- */
+/** The distance that a plate keeps from its sender and receiver, for their timers and an arrowhead. */
 const CLEARANCE = 12;
-/** The minimum distance between the labels of two messages. */
-const GAP = 5;
+/** The distance that a plate tries to keep from anything else. */
+const GAP = 6;
 /** The number of steps along a message's track at which a position for its label is tried. */
-const STEPS = 20;
+const STEPS = 12;
+/** The sideways offsets that are tried, in units of the offset at which a plate just touches its track. */
+const ASIDES = [0, 0.5, -0.5, 1, -1, 1.6, -1.6];
+const FAR_ASIDES = [...ASIDES, 2.4, -2.4, 3.4, -3.4];
 /**
  * The weights in the cost of a label's position, where moving the label by one pixel costs 1.
- * `OVERLAP_COST` is charged per pixel of overlap, and `ASIDE_COST` once for leaving the track.
+ * `crowding` is charged for each pixel that is missing from a gap, and the others once.
  */
-const OVERLAP_COST = 14;
-const ASIDE_COST = 50;
-/** A plate that overlaps others by more pixels than this may switch to its shorter label. */
-const COVERED_MAX = 8;
-/**
- * The fraction of the distance to its new position that a message's label moves per frame while
- * time runs, so that it never jumps.
- */
+const COSTS = { crowding: 14, aside: 50, covering: 1000 };
+/** The part of the way to its new position that a label moves in a frame, so that it never jumps. */
 const GLIDE = 0.3;
 
 export class PlateArranger {
   /** The offset of each plate from its default position in the last frame. */
-  #offsets = new Map<number, Point>();
+  #offsets = new Map<number, Point | "dot">();
 
   /**
-   * Positions the messages' labels so that they overlap `seats` and one another as little as
-   * possible. Earlier labels get the better positions. With `glides`, each label moves gradually
-   * from its position in the last frame.
+   * Positions the labels, clear of `taken` and of one another. Earlier labels get the better
+   * positions. With `glides`, each label moves gradually, and a dot stays a dot.
    */
   arrange(
     requests: readonly PlateRequest[],
-    seats: readonly Disc[],
-    room: { width: number; height: number },
+    taken: readonly Disc[],
+    room: Size,
     glides: boolean,
   ): Plate[] {
-    const plates: Plate[] = [];
-    const offsets = new Map<number, Point>();
-    for (const { message, label, shorter } of requests) {
-      let best = bestPlace(message, label, seats, plates, room);
-      const isRepeated = plates.some(({ lines }) => lines.join() === label.lines.join());
-      if (shorter && isRepeated && best.overlap > COVERED_MAX) {
-        best = bestPlace(message, shorter, seats, plates, room);
+    const before = glides ? this.#offsets : undefined;
+    const obstacles = [...taken];
+    const shown = new Set<string>();
+    this.#offsets = new Map();
+    return requests.map(({ placed, labels, dot, isNeeded }) => {
+      const { message, track, spot, aside, ids } = placed;
+      const last = before?.get(message.id);
+      for (const label of last === "dot" && !isNeeded ? [] : labels) {
+        const mustShow = isNeeded && label === labels[0] && !shown.has(label.lines.join());
+        const best = bestPlace(placed, label, obstacles, room, mustShow ? FAR_ASIDES : ASIDES);
+        if (!best.covers || mustShow) {
+          const wanted = { x: best.x - best.home.x, y: best.y - best.home.y };
+          const { x, y } = typeof last === "object" ? last : wanted;
+          const offset = { x: x + (wanted.x - x) * GLIDE, y: y + (wanted.y - y) * GLIDE };
+          const plate = {
+            ...placed,
+            ...label,
+            spot: spotAt(track, best.part),
+            x: best.home.x + offset.x,
+            y: best.home.y + offset.y,
+          };
+          this.#offsets.set(message.id, offset);
+          obstacles.push(plate);
+          shown.add(label.lines.join());
+          return plate;
+        }
       }
-      const { plate, home } = best;
-      const wanted = { x: plate.x - home.x, y: plate.y - home.y };
-      const before = (glides && this.#offsets.get(message.id)) || wanted;
-      const x = before.x + (wanted.x - before.x) * GLIDE;
-      const y = before.y + (wanted.y - before.y) * GLIDE;
-      offsets.set(message.id, { x, y });
-      plates.push({ ...plate, x: home.x + x, y: home.y + y });
-    }
-    this.#offsets = offsets;
-    return plates;
+      if (labels.length > 0) {
+        this.#offsets.set(message.id, "dot");
+      }
+      return {
+        message,
+        track,
+        spot,
+        aside,
+        ids,
+        x: spot.x,
+        y: spot.y,
+        r: dot,
+        halfWidth: dot,
+        lines: [],
+      };
+    });
   }
 }
 
 function bestPlace(
-  message: PlacedMessage,
-  label: Label,
-  seats: readonly Disc[],
-  others: readonly Plate[],
-  room: { width: number; height: number },
+  { message, track }: PlacedMessage,
+  { r, halfWidth }: Label,
+  obstacles: readonly Disc[],
+  room: Size,
+  asides: readonly number[],
 ) {
-  const { track } = message;
-  const { start, end } = freeStretch(track, label);
+  const { start, end } = freeStretch(track, r, halfWidth);
   const usual = start + (end - start) * message.share;
   const home = spotAt(track, usual);
   const trial = (part: number, aside: number) => {
     const place = spotAt(track, part, aside);
-    const x = Math.max(label.halfWidth + 2, Math.min(room.width - label.halfWidth - 2, place.x));
-    const y = Math.max(label.r + 2, Math.min(room.height - label.r - 2, place.y));
-    const plate: Plate = { ...label, message, x, y, spot: spotAt(track, part) };
-    let overlap = 0;
-    for (const seat of seats) {
-      overlap += Math.max(0, CLEARANCE / 2 - gapBetween(plate, seat));
-    }
-    for (const other of others) {
-      overlap += Math.max(0, GAP - gapBetween(plate, other));
+    const x = clamp(halfWidth + 2, place.x, room.width - halfWidth - 2);
+    const y = clamp(r + 2, place.y, room.height - r - 2);
+    const box = { x, y, r, halfWidth };
+    let [crowding, covers] = [0, x + halfWidth > room.width];
+    for (const obstacle of obstacles) {
+      const gap = gapBetween(box, obstacle);
+      crowding += Math.max(0, GAP - gap);
+      covers ||= gap < 1;
     }
     const moved =
-      Math.hypot(x - home.x, y - home.y) + (aside === 0 ? 0 : ASIDE_COST + Math.abs(aside));
-    return { plate, home, overlap, cost: OVERLAP_COST * overlap + moved };
+      Math.hypot(x - home.x, y - home.y) + (aside === 0 ? 0 : COSTS.aside + Math.abs(aside));
+    return {
+      x,
+      y,
+      part,
+      home,
+      covers,
+      cost: COSTS.crowding * crowding + moved + (covers ? COSTS.covering : 0),
+    };
   };
 
   let best = trial(usual, 0);
-  if (best.overlap > 0) {
-    // The plate's extent across the track: moved aside by that much, it just touches the track.
-    const across =
-      label.halfWidth * Math.abs(Math.sin(home.angle)) + label.r * Math.abs(Math.cos(home.angle));
-    const { start: first, end: last } = freeStretch(track, { lines: [], halfWidth: 0, r: 0 });
-    for (const aside of [0, 0.5, -0.5, 1, -1, 1.6, -1.6, 2.4, -2.4]) {
-      for (let step = 0; step <= STEPS; step += 1) {
+  if (best.cost > 0) {
+    const across = halfWidth * Math.abs(Math.sin(home.angle)) + r * Math.abs(Math.cos(home.angle));
+    const { start: first, end: last } = freeStretch(track, 0, 0);
+    for (const aside of asides) {
+      for (let step = 0; step <= STEPS && (aside === 0 || best.cost > COSTS.aside); step += 1) {
         const next = trial(first + ((last - first) * step) / STEPS, aside * across);
         best = next.cost < best.cost ? next : best;
       }
@@ -142,21 +159,14 @@ function bestPlace(
  * overlaps neither the sender nor the receiver. If no position is clear of both, returns the same
  * middle position twice.
  */
-function freeStretch(track: Track, label: Label): { start: number; end: number } {
-  const parts = Array.from({ length: 2 * STEPS + 1 }, (_, step) => step / (2 * STEPS));
-  const isClearOf = (seat: Disc) => (part: number) =>
-    gapBetween({ ...label, ...spotAt(track, part) }, seat) >= CLEARANCE;
+function freeStretch(track: Track, r: number, halfWidth: number): { start: number; end: number } {
+  const parts = Array.from({ length: 3 * STEPS + 1 }, (_, step) => step / (3 * STEPS));
+  const isClearOf = (seat: Disc) => (part: number) => {
+    const { x, y } = spotAt(track, part);
+    return gapBetween({ x, y, r, halfWidth }, seat) >= CLEARANCE;
+  };
   const start = parts.find(isClearOf(track.from)) ?? 1;
   const end = parts.findLast(isClearOf(track.to)) ?? 0;
   const middle = (start + end) / 2;
   return start <= end ? { start, end } : { start: middle, end: middle };
-}
-
-/** Returns the distance between a plate and a disc or another plate. It is negative if they overlap. */
-export function gapBetween(plate: Disc, other: Disc): number {
-  const isRound = other.halfWidth === undefined;
-  const dx = Math.abs(plate.x - other.x) - (plate.halfWidth ?? 0) - (other.halfWidth ?? 0);
-  const dy = Math.abs(plate.y - other.y) - plate.r - (isRound ? 0 : other.r);
-  const gap = dx > 0 && dy > 0 ? Math.hypot(dx, dy) : Math.max(dx, dy);
-  return gap - (isRound ? other.r : 0);
 }

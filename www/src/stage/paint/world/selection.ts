@@ -1,30 +1,33 @@
 /** Marks the selected replicas, and the subject that the pointer or the keyboard is on. */
-
 import type { Brush } from "../../../canvas/brush.js";
 import type { Subject } from "../../../core/subject.js";
-import { boxAround, type Disc, type Layout, NAMED_INSIDE } from "../layout.js";
-import type { LogGrid } from "../logs/grid.js";
-import type { MessagePlace } from "./flight.js";
+import type { Drawing } from "../drawing.js";
+import { boxAround, type Disc, discIn, NAMED_INSIDE } from "../layout.js";
+import { storeRow } from "../logs/stores.js";
 import { linkTrack, spotAt } from "./tracks.js";
 
+/** The size of the name at the start of a row, which stands for the replica where it has no disc. */
+const ROW_NAME = { w: 40, h: 24 };
+
 /** Returns the current position of a subject. */
-export function placeOf(
-  layout: Layout,
-  messages: readonly MessagePlace[],
-  subject: Subject,
-  grid: LogGrid | undefined,
-): Disc | undefined {
+export function placeOf({ layout, grid, plates }: Drawing, subject: Subject): Disc | undefined {
   switch (subject.kind) {
-    case "replica":
-      return layout.replicas[subject.id - 1] ?? rowOf(layout, grid, subject.id);
+    case "replica": {
+      const row =
+        grid?.rowOf(subject.id)?.box ?? (layout.stores && storeRow(layout.stores, subject.id - 1));
+      const isAbove = layout.logs?.label === "above";
+      return (
+        layout.replicas[subject.id - 1] ??
+        (row && discIn({ ...row, w: ROW_NAME.w, h: isAbove ? ROW_NAME.h : row.h }))
+      );
+    }
     case "client":
       return layout.clients[subject.id - 1];
     case "message":
-      return messages.find(({ id }) => id === subject.id);
+      return plates.find(({ ids, message }) => ids.includes(subject.id) && !message.isLost);
     case "entry": {
-      const { replica, index } = subject;
-      const box = grid?.cells(replica, index, index);
-      return box && { x: box.x + box.w / 2, y: box.y + box.h / 2, r: box.h / 2 };
+      const box = grid?.cell(subject.replica, subject.index);
+      return box && discIn(box);
     }
     case "link": {
       const track = linkTrack(layout, subject);
@@ -33,56 +36,34 @@ export function placeOf(
   }
 }
 
-/**
- * Returns the position of a replica's row label, which represents the replica when there is no
- * ring.
- */
-function rowOf({ stores }: Layout, grid: LogGrid | undefined, id: number): Disc | undefined {
-  const row = grid?.rowOf(id);
-  if (grid && row) {
-    return { x: row.x + grid.plan.labelWidth / 2, y: row.y + row.h / 2, r: row.h / 2 };
-  }
-  if (!stores) {
-    return undefined;
-  }
-  const r = stores.rowHeight / 2;
-  const y = stores.y + stores.h - (stores.rows - id + 0.5) * stores.rowHeight;
-  return { x: stores.x + stores.labelWidth / 2, y, r };
-}
-
-/**
- * Draws a solid ring around each selected replica, and a dashed ring or box around `focus` unless
- * that is a link. The marks are in front of everything else.
- */
-export function drawMarks(
+/** Draws a solid line around each selected replica, and around the inspected entry. */
+export function drawSelected(
   brush: Brush,
-  layout: Layout,
-  messages: readonly MessagePlace[],
-  selected: readonly number[],
-  focus: Subject | undefined,
-  grid: LogGrid | undefined,
+  { layout, look: { selected = [], inspected }, grid }: Drawing,
 ): void {
   const { edge } = brush.theme.accent;
-  for (const id of selected) {
-    const seat = layout.replicas[id - 1];
-    if (seat) {
-      brush.circle(seat.x, seat.y, seat.r + (seat.r < NAMED_INSIDE ? 6 : 10)).stroke(edge, 2.5);
-    }
+  for (const { x, y, r } of selected.flatMap((id) => layout.replicas[id - 1] ?? [])) {
+    brush.circle(x, y, r + (r < NAMED_INSIDE ? 6 : 10)).stroke(edge, 2.5);
   }
-  const place = focus && focus.kind !== "link" && placeOf(layout, messages, focus, grid);
+  const cell = inspected?.kind === "entry" && grid?.cell(inspected.replica, inspected.index);
+  if (cell) {
+    brush.box(cell.x - 2, cell.y - 2, cell.w + 4, cell.h + 4, 8).stroke(edge, 2.5);
+  }
+}
+
+/** Draws a dashed line around the subject with the focus. A link is marked on the backdrop instead. */
+export function drawFocus(brush: Brush, drawing: Drawing): void {
+  const { focus } = drawing.look;
+  const place = focus && focus.kind !== "link" && placeOf(drawing, focus);
   if (!place) {
     return;
   }
-  const { x, y, r } = place;
-  if (focus.kind === "entry") {
-    const width = (grid?.cell(focus.replica, focus.index)?.w ?? 0) + 2;
-    brush.box(x - width / 2 - 1, y - r - 2, width + 1, 2 * r + 4);
-  } else if (focus.kind === "client" || place.halfWidth) {
-    const box = boxAround(place);
-    brush.box(box.x - 4, box.y - 4, box.w + 8, box.h + 8, 8);
+  if (focus.kind === "client" || place.halfWidth) {
+    const [{ x, y, w, h }, reach] = [boxAround(place), focus.kind === "entry" ? 2 : 4];
+    brush.box(x - reach, y - reach, w + 2 * reach, h + 2 * reach, 8);
   } else {
-    // Make the ring large enough to clear the badges of a large replica.
-    brush.circle(x, y, r + (r < NAMED_INSIDE ? 7 : 16));
+    // The ring clears the timer of a large replica.
+    brush.circle(place.x, place.y, place.r + (place.r < NAMED_INSIDE ? 7 : 13));
   }
-  brush.stroke(edge, 2, [5, 3]);
+  brush.stroke(brush.theme.accent.edge, 2, [5, 3]);
 }

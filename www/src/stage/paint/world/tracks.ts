@@ -1,13 +1,8 @@
 /** The tracks on which messages travel. A track follows the line that is drawn for its link. */
-import type { Endpoint, LinkView, View } from "../../../../pkg/raftarium.js";
+import type { Endpoint } from "../../../../pkg/raftarium.js";
 import type { Point } from "../../../canvas/hit.js";
-import type { Disc, Layout } from "../layout.js";
-
-/**
- * The largest cluster whose working links are drawn. With more replicas, the lines would merge into
- * a grey disc.
- */
-export const LINKED_MAX = 9;
+import type { Link, Scene } from "../../scene/scene.js";
+import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
 
 export interface Track {
   readonly from: Disc;
@@ -34,7 +29,7 @@ export interface Spot extends Point {
   readonly along: number;
 }
 
-export type Network = Pick<View, "cuts" | "clogs">;
+export type Network = Pick<Scene, "cuts" | "clogs">;
 
 /**
  * The distances from the sender's and the receiver's rim at which a message starts and ends. It has
@@ -62,7 +57,7 @@ export function endOf(endpoint: Endpoint): number {
 }
 
 /** Returns the track between two ends, or `undefined` if one of them is not on the stage. */
-export function trackBetween(layout: Layout, network: Network, link: LinkView): Track | undefined {
+export function trackBetween(layout: Layout, network: Network, link: Link): Track | undefined {
   const seatOf = (end: number) => (end > 0 ? layout.replicas[end - 1] : layout.clients[-end - 1]);
   const [from, to] = [seatOf(link.from), seatOf(link.to)];
   if (!from || !to) {
@@ -81,7 +76,7 @@ export function trackBetween(layout: Layout, network: Network, link: LinkView): 
   if (link.to < 0) {
     return { from, to, bend: -(detour(layout, to, from) ?? 0) };
   }
-  const has = (links: readonly LinkView[], sender: number, receiver: number) =>
+  const has = (links: readonly Link[], sender: number, receiver: number) =>
     links.some((other) => other.from === sender && other.to === receiver);
   if (layout.count > LINKED_MAX) {
     return sideTrack(from, to);
@@ -89,7 +84,8 @@ export function trackBetween(layout: Layout, network: Network, link: LinkView): 
   // A direction that is clogged, or is cut while the other one works, has a line of its own.
   const isCut = has(network.cuts, link.from, link.to);
   const isAside =
-    has(network.clogs, link.from, link.to) || (isCut && !has(network.cuts, link.to, link.from));
+    has(network.clogs ?? [], link.from, link.to) ||
+    (isCut && !has(network.cuts, link.to, link.from));
   return { from, to, bend: isAside ? sideTrack(from, to).bend : 0, isCut };
 }
 
@@ -191,7 +187,7 @@ export function elbowTrack(from: Disc, to: Disc, lane: { x: number } | { y: numb
 }
 
 /** Returns the track to the left of the rows. The further a message goes, the further out it runs. */
-function gutterTrack({ replicas, count }: Layout, from: Disc, to: Disc, link: LinkView): Track {
+function gutterTrack({ replicas, count }: Layout, from: Disc, to: Disc, link: Link): Track {
   const edge = (replicas[0]?.x ?? 0) - (replicas[0]?.r ?? 0);
   if (link.from < 0 || link.to < 0) {
     const x = 0.28 * edge;
@@ -211,7 +207,7 @@ function overheadTrack(
   { clients: [card], count }: Layout,
   from: Disc,
   to: Disc,
-  link: LinkView,
+  link: Link,
 ): Track {
   const seat = link.from < 0 ? to : from;
   const [top, bottom] = [card ? card.y + card.r : 0, seat.y - seat.r];
@@ -228,7 +224,7 @@ function overheadTrack(
 }
 
 /** Returns how far a link reaches, plus a fraction that gives overlapping links of one reach their own lanes. */
-function laneOf({ from, to }: LinkView): number {
+function laneOf({ from, to }: Link): number {
   const reach = Math.abs(from - to);
   return reach + ((Math.min(from, to) - 1) % reach) / reach;
 }
@@ -265,7 +261,7 @@ function corneredPath(track: Track, until = spotAt(track, 1)): string {
 }
 
 /** Returns the line of a link that works. */
-export function linkTrack(layout: Layout, link: LinkView): Track | undefined {
+export function linkTrack(layout: Layout, link: Link): Track | undefined {
   const track = trackBetween(layout, { cuts: [], clogs: [] }, link);
   return track && { ...track, bend: 0 };
 }

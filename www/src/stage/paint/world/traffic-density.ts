@@ -6,11 +6,9 @@
  */
 
 import { CanvasBrush } from "../../../canvas/canvas-brush.js";
-import type { Theme } from "../../../canvas/palette.js";
+import { type Theme, termPaint } from "../../../canvas/palette.js";
 import { sizeCanvas } from "../../../canvas/pixels.js";
-import { type Layout, ringBox } from "../layout.js";
-import type { Flight } from "./flight.js";
-import { drawDot } from "./messages.js";
+import type { Drawing } from "../drawing.js";
 
 /** The time in which the trace of a message fades to about a third of its opacity. */
 const FADE_MS = 300;
@@ -40,7 +38,7 @@ export class TrafficDensity {
    * Fades the old traces and adds the current messages. A layout unit is `scale` device pixels and
    * `zoom` CSS pixels.
    */
-  draw(theme: Theme, layout: Layout, flight: Flight, scale: number, zoom: number): void {
+  draw(theme: Theme, { layout, plates }: Drawing, scale: number, zoom: number): void {
     const ctx = this.#ctx;
     const { canvas } = ctx;
     const nowMs = performance.now();
@@ -50,7 +48,7 @@ export class TrafficDensity {
     const share = canvas.hidden ? 1 : 1 - Math.exp((this.#drawnMs - nowMs) / FADE_MS);
     this.#drawnMs = nowMs;
     canvas.hidden = false;
-    const { width, height } = ringBox(layout);
+    const { width, height } = layout.field;
     sizeCanvas(ctx, width, height, scale);
     canvas.style.width = `${width * zoom}px`;
     canvas.style.height = `${height * zoom}px`;
@@ -59,8 +57,8 @@ export class TrafficDensity {
     brush.faded(share, () => ctx.fillRect(0, 0, width, height));
     ctx.globalCompositeOperation = "source-over";
     brush.faded(Math.min(TRACE_MAX, 3 * share), () => {
-      for (const message of flight) {
-        drawDot(brush, message, layout.messageRadius);
+      for (const { x, y, r, message } of plates) {
+        brush.circle(x, y, r).fill(termPaint(theme, message.term ?? 0).fill);
       }
     });
   }

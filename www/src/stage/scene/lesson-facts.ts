@@ -2,61 +2,28 @@
  * Chooses the facts that are written as notes on a lesson's stage: client sessions, slow links,
  * slow disks and regions.
  */
-import glossary from "../../../src/text/en/glossary.json" with { type: "json" };
-import words from "../../../src/text/en/stage.json" with { type: "json" };
-import type { EntryView, MessageDetail, ReplicaView, View } from "../../pkg/raftarium.js";
-import type { GuideState } from "../core/guide-state.js";
-import { type Latencies, latenciesAfter, timesOf } from "../core/world/latencies.js";
-import type { RunningWorld } from "../core/world/running-world.js";
-import { EXAM } from "../guide/course/course.js";
-import { duration, replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
-import { PERSON } from "../wasm/person.js";
-import type { Regions } from "./paint/lesson/regions.js";
-import { pairsOf } from "./paint/world/links.js";
-import { groupsOf } from "./paint/world/partitions.js";
-import { endOf, LINKED_MAX } from "./paint/world/tracks.js";
+import glossary from "../../../../src/text/en/glossary.json" with { type: "json" };
+import words from "../../../../src/text/en/stage.json" with { type: "json" };
+import type { EntryView, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { GuideState } from "../../core/guide-state.js";
+import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
+import type { RunningWorld } from "../../core/world/running-world.js";
+import { EXAM } from "../../guide/course/course.js";
+import { duration, replicaName } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { PERSON } from "../../wasm/person.js";
+import { LINKED_MAX } from "../paint/layout.js";
+import { pairsOf } from "../paint/world/links.js";
+import { groupsOf } from "../paint/world/partitions.js";
+import { endOf } from "../paint/world/tracks.js";
+import type { MessageNotes } from "./options.js";
+import type { Facts, NumberedCell, Regions, Remark } from "./scene.js";
 
-/**
- * The latency from which a link or a disk counts as slow. It is several times the usual latency.
- */
-export const SLOW_US = 50_000;
-
-/**
- * A short note about a replica or a client. `end` is the replica's ID, or the negated ID of the
- * client.
- */
-export interface Remark {
-  readonly end: number;
-  readonly lines: readonly string[];
-  /** A shorter version of the lines, for a small ring. */
-  readonly brief?: readonly string[];
-  readonly isAlarm?: boolean;
-}
-
-/** A log entry that holds a client's request. */
-export interface NumberedCell {
-  readonly replica: number;
-  readonly index: number;
-  readonly sequence: number;
-  /**
-   * True if the replica skipped the entry as a duplicate, because its session already had that
-   * sequence number.
-   */
-  readonly isSkipped: boolean;
-}
-
-export interface Facts {
-  readonly remarks: readonly Remark[];
-  readonly slowLinks: readonly { from: number; to: number; text: string }[];
-  readonly cells: readonly NumberedCell[];
-  /** True if client requests are labelled with their sequence numbers. */
-  readonly numbersRequests: boolean;
-  /** True if the message is held, or takes much longer than the maximum latency of its link. */
-  isDelayed(message: MessageDetail): boolean;
-}
-
-export function factsOf(guide: GuideState, run: RunningWorld, view: View): Facts {
+export function factsOf(
+  guide: GuideState,
+  run: RunningWorld,
+  view: View,
+): { facts: Facts; notes: MessageNotes } {
   const { details, scenario } = run;
   const latencies = latenciesAfter(scenario, run.actionsUntil(view.now_us));
   const hasSessions = isAboutSessions(guide, view);
@@ -94,10 +61,7 @@ export function factsOf(guide: GuideState, run: RunningWorld, view: View): Facts
     const brief = [...once, ...far];
     remarks.unshift({ end: -PERSON, lines: far.length > 0 ? [...brief, ...near] : brief, brief });
   }
-  return {
-    remarks,
-    slowLinks: slowLinks(latencies, replicas.length),
-    cells,
+  const notes: MessageNotes = {
     numbersRequests: hasSessions,
     isDelayed: ({ view: { from, to, sent_us, arrive_us, held_us } }) => {
       const latency = latencies(endOf(from), endOf(to));
@@ -105,6 +69,7 @@ export function factsOf(guide: GuideState, run: RunningWorld, view: View): Facts
       return held_us !== undefined || arrive_us - sent_us > limitUs;
     },
   };
+  return { facts: { remarks, slowLinks: slowLinks(latencies, replicas.length), cells }, notes };
 }
 
 /**

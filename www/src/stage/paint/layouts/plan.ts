@@ -1,0 +1,75 @@
+/**
+ * Chooses the stage's layout. It depends on the stage's size, the wanted parts, and the numbers of
+ * replicas and clients, so events in the cluster never move a replica.
+ */
+import type { StageParts } from "../../scene/look.js";
+import type { Regions } from "../../scene/scene.js";
+import { type Layout, LINKED_MAX, type Size } from "../layout.js";
+import { DISK_HEIGHTS, fitsDisks, planDisks } from "./disks.js";
+import { planLessonRing } from "./lesson-ring.js";
+import { planRegions, REGIONS_HEIGHTS, REGIONS_MAX } from "./regions.js";
+import { planRing, ringHeights } from "./ring.js";
+import { planRows, rowsHeights } from "./rows.js";
+
+/** A lesson whose ring would have smaller discs beside its logs shows rows instead. */
+const LESSON_RADIUS_MIN = 22;
+const LESSON_HEIGHT_MIN = 200;
+
+/** Returns the wanted layout, or the nearest one that has room. */
+export function planStage(
+  size: Size,
+  count: number,
+  clients: number,
+  parts: StageParts,
+  regions?: Regions,
+): Layout {
+  const { isLesson = false } = parts;
+  const kind = kindOf(size.width, count, parts);
+  if (kind === "regions" && regions && regions.groups.length <= REGIONS_MAX) {
+    return planRegions(size, count, isLesson, regions);
+  }
+  if (kind === "disk") {
+    return planDisks(size, count, isLesson);
+  }
+  if (kind === "rows") {
+    return planRows(size, count, parts);
+  }
+  if (!isLesson || count > LINKED_MAX || count === 0) {
+    return planRing(size, count, clients, parts);
+  }
+  const ring = planLessonRing(size, count, clients, parts);
+  const isCramped = !ring.logs || (ring.replicas[0]?.r ?? 0) < LESSON_RADIUS_MIN;
+  return parts.logs && isCramped ? planRows(size, count, parts) : ring;
+}
+
+/** Returns the least height at which all wanted parts are shown. */
+export function heightFor(width: number, count: number, parts: StageParts): number {
+  if (parts.isLesson && count <= LINKED_MAX && parts.layout !== "disk") {
+    return parts.logs ? rowsHeights(width, count).least : LESSON_HEIGHT_MIN;
+  }
+  return heightsOf(width, count, parts).least;
+}
+
+/** Returns the height of a figure that may be as high as it likes. */
+export function goodHeightFor(width: number, count: number, parts: StageParts): number {
+  const { least, good } = heightsOf(width, count, parts);
+  return Math.round(Math.max(least, good));
+}
+
+function heightsOf(width: number, count: number, parts: StageParts) {
+  switch (kindOf(width, count, parts)) {
+    case "ring":
+      return ringHeights(width, count, parts);
+    case "rows":
+      return rowsHeights(width, count);
+    case "disk":
+      return DISK_HEIGHTS;
+    case "regions":
+      return REGIONS_HEIGHTS;
+  }
+}
+
+function kindOf(width: number, count: number, { layout = "ring" }: StageParts) {
+  const fits = count > 0 && count <= LINKED_MAX && (layout !== "disk" || fitsDisks(width, count));
+  return fits ? layout : "ring";
+}

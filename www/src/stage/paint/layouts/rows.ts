@@ -1,0 +1,124 @@
+/** The layout `rows`: each replica before its log, and the messages in a gutter at the left. */
+import type { StageParts } from "../../scene/look.js";
+import {
+  clamp,
+  FOOTER,
+  HEADER,
+  type Layout,
+  type LogsPlan,
+  PHONE_WIDTH,
+  type Size,
+} from "../layout.js";
+import { planBand } from "./clients.js";
+import { STORE_RADIUS_MIN } from "./polygon.js";
+import { GUTTER } from "./ring.js";
+import { withStoreColumn } from "./tables.js";
+
+/** The measures on a phone and elsewhere. `gutter` is a share of the width. */
+const PHONE = {
+  rowGood: 52,
+  rowMax: 110,
+  radiusMax: 24,
+  cellMax: 50,
+  gutter: 0.17,
+  afterDisc: 9,
+  end: 2,
+  bottom: 0,
+  chipInset: 0,
+};
+const WIDE = {
+  rowGood: 84,
+  rowMax: 168,
+  radiusMax: 44,
+  cellMax: 72,
+  gutter: 0.19,
+  afterDisc: 20,
+  end: 12,
+  bottom: 4,
+  chipInset: 12,
+};
+const ROW_MIN = 36;
+/** The height of everything but the rows. */
+const SURROUNDINGS = 92;
+const HEIGHT_MIN = 270;
+/** A disc's radius and a cell's height, as shares of the row. A lesson writes between its rows. */
+const SHARES = { lesson: { radius: 0.36, cell: 0.62 }, figure: { radius: 0.45, cell: 0.68 } };
+const RADIUS_MIN = 12;
+/** The room for a timer around each disc. */
+const TIMER = 6;
+const GUTTER_MAX = 170;
+/** From this width on, the role and the term stand between a disc and its log. */
+const ROLE = { from: 900, width: 104 };
+const CHIP = { least: 32, most: 60, width: 112 };
+
+export function rowsHeights(width: number, count: number) {
+  const { rowGood } = width < PHONE_WIDTH ? PHONE : WIDE;
+  return {
+    least: Math.max(HEIGHT_MIN, SURROUNDINGS + ROW_MIN * count),
+    good: SURROUNDINGS + rowGood * count,
+  };
+}
+
+export function planRows(
+  size: Size,
+  count: number,
+  { isLesson = false, stores }: StageParts,
+): Layout {
+  const { width, height } = size;
+  const { band, margin, top } = planBand(size, isLesson);
+  const measures = width < PHONE_WIDTH ? PHONE : WIDE;
+  const shares = SHARES[isLesson ? "lesson" : "figure"];
+  const room = height - top - HEADER - FOOTER - measures.bottom;
+  const rowHeight = Math.floor(Math.min(measures.rowMax, room / count));
+  const r = clamp(
+    RADIUS_MIN,
+    Math.min(shares.radius * rowHeight, rowHeight / 2 - TIMER),
+    measures.radiusMax,
+  );
+  // Menus open over the messages' gutter, so a large stage makes it wide enough for them.
+  const hasMenus = !isLesson && width >= GUTTER.from;
+  const gutter = hasMenus ? GUTTER.width : Math.min(GUTTER_MAX, measures.gutter * width);
+  const x = Math.round(margin + gutter + 2 * r + measures.afterDisc);
+  const y = Math.round(top + (room - count * rowHeight) / 3);
+  const cellHeight = Math.round(Math.min(measures.cellMax, shares.cell * rowHeight));
+  const hasRoles = !isLesson && width >= ROLE.from;
+  const area = { x, y, w: width - x - margin - measures.end, h: HEADER + count * rowHeight };
+  const footerX = width < ROLE.from ? 2 * margin : x;
+  const logs: LogsPlan = {
+    area,
+    rows: count,
+    shared: false,
+    rowHeight,
+    cellTop: Math.round((rowHeight - cellHeight) / 2),
+    cellHeight,
+    label: hasRoles ? "role" : "none",
+    labelWidth: hasRoles ? ROLE.width : 0,
+    storeWidth: 0,
+    footer: { x: footerX, y: y + area.h, w: x + area.w - footerX, h: FOOTER },
+  };
+  const middles = Array.from({ length: count }, (_, row) => y + HEADER + (row + 0.5) * rowHeight);
+  const chip = {
+    x: margin + measures.chipInset,
+    w: Math.min(CHIP.width, gutter - measures.chipInset - TIMER),
+    h: clamp(CHIP.least, cellHeight, CHIP.most),
+  };
+  const layout: Layout = {
+    ...size,
+    ...band,
+    kind: "rows",
+    count,
+    replicas: middles.map((y) => ({ x: margin + gutter + r, y, r, labelX: -1, labelY: 0 })),
+    spacing: rowHeight,
+    field: { width: x - TIMER, height },
+    logs,
+    gutter: hasMenus ? { x: 0, y: top, w: GUTTER.width, h: height - top } : undefined,
+    // The evidence is in the gutter, so that it neither hides a store nor looks like one.
+    evidence: middles.map((y) => ({ ...chip, y: y - chip.h / 2 })),
+  };
+  if (!stores) {
+    return layout;
+  }
+  return !isLesson && r >= STORE_RADIUS_MIN
+    ? { ...layout, hasStoresInDiscs: true }
+    : withStoreColumn(layout);
+}

@@ -1,0 +1,133 @@
+/**
+ * Paints a scene. Every picture of a cluster goes through here: lessons, the laboratory, embedded
+ * figures, reports, the workbench and SVG files.
+ *
+ * A frame has two steps. First everything that moves gets a place, in the order of its importance,
+ * and keeps clear of what was placed before: pills, notes, the signs of a harm, and messages. Then
+ * all is drawn from back to front. A painter remembers earlier frames only to keep a moving picture
+ * calm and cheap, so a still picture does not depend on them.
+ */
+import type { Brush } from "../../canvas/brush.js";
+import type { Look, StageParts } from "../scene/look.js";
+import type { Scene } from "../scene/scene.js";
+import { Backdrop } from "./backdrop.js";
+import type { Drawing, Picture } from "./drawing.js";
+import { drawHarm, placeHarm, signsOf } from "./harm/on-stage.js";
+import { discIn, gapBetween, type Size } from "./layout.js";
+import { planStage } from "./layouts/plan.js";
+import { drawAskedCells, drawNamed, drawOutlines } from "./lesson/highlights.js";
+import { drawMachines, placeMachines } from "./lesson/machines.js";
+import { drawRegions } from "./lesson/regions.js";
+import { drawVoteComparison } from "./lesson/rows.js";
+import { drawRequestNumbers, drawSlowLinks, drawTags, placeTags } from "./lesson/tags.js";
+import { drawStoreTable } from "./logs/stores.js";
+import { LogTable } from "./logs/table.js";
+import { drawPill, placePills } from "./marks/pills.js";
+import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
+import { drawElections, drawFlashes } from "./world/flashes.js";
+import { placeMessages } from "./world/flight.js";
+import { labelMessages } from "./world/labels.js";
+import { drawDots, drawPlates, drawWays } from "./world/messages.js";
+import { PlateArranger } from "./world/plates.js";
+import { drawReplicas, outsideLabels } from "./world/replicas.js";
+import { drawRingLegend, drawRunningCount, placeRingLegend } from "./world/ring-notes.js";
+import { drawFocus, drawSelected } from "./world/selection.js";
+
+/** Draws a complete picture with one brush. */
+export function paintStill(
+  brush: Brush,
+  size: Size,
+  parts: StageParts,
+  scene: Scene,
+  look: Look = {},
+): Drawing {
+  const layout = planStage(size, scene.replicas.length, scene.clients.length, parts, scene.regions);
+  return new Painter().paint(brush, brush, {
+    scene,
+    layout,
+    look: { ...look, playing: false, isFast: false },
+  });
+}
+
+export class Painter {
+  readonly #backdrop = new Backdrop();
+  readonly #table = new LogTable();
+  readonly #arranger = new PlateArranger();
+
+  /** Draws a frame. `back` must still hold the last frame, and `brush` must be empty. */
+  paint(back: Brush, brush: Brush, picture: Picture): Drawing {
+    const { scene, look, layout } = picture;
+    const show = this.#backdrop.begin(back, picture);
+    const grid = layout.logs
+      ? this.#table.draw(back, layout.logs, picture, show)
+      : placeMachines(picture);
+    drawStoreTable(back, picture, show);
+
+    const cards = shownClients(picture).map(({ seat }) => seat);
+    const allPills = placePills(brush, picture);
+    const allTags = placeTags(brush, picture, allPills);
+    const harm =
+      scene.harm && placeHarm(brush, layout, grid, scene.harm, [...allPills, ...allTags]);
+    // The evidence of a harm matters more than a note that it would half cover.
+    const signs = harm ? signsOf(harm) : [];
+    const pills = allPills.filter((pill) => signs.every((sign) => gapBetween(pill, sign) >= 0));
+    const tags = allTags.filter((tag) => signs.every((sign) => gapBetween(tag, sign) >= 0));
+    const taken = [
+      ...layout.replicas,
+      ...cards,
+      ...pills,
+      ...tags,
+      ...signs,
+      ...outsideLabels(layout),
+    ];
+    const legend = placeRingLegend(brush, picture, taken);
+    // In a lesson, a label may reach in between the rows of logs.
+    const rows =
+      layout.kind === "rows" && layout.isLesson
+        ? (grid?.rows ?? []).map(({ strip }) => discIn(strip))
+        : [];
+    const plates = this.#arranger.arrange(
+      labelMessages(brush, picture, placeMessages(scene, layout)),
+      [...taken, ...rows, ...(legend ? [legend] : [])],
+      {
+        width: (rows.length > 0 ? layout : layout.field).width,
+        height: (layout.kind === "rows" && layout.logs?.footer?.y) || layout.field.height,
+      },
+      look.playing === true && !look.reducedMotion,
+    );
+    const drawing = { ...picture, grid, plates, legend };
+
+    drawSlowLinks(brush, picture);
+    drawClientTies(brush, picture);
+    drawElections(brush, picture);
+    // At high speed the stage draws the density of the traffic instead.
+    if (!look.isFast) {
+      drawWays(brush, drawing);
+      drawDots(brush, drawing, taken);
+    }
+    drawMachines(brush, picture);
+    drawRegions(brush, picture);
+    drawRingLegend(brush, legend);
+    drawRunningCount(brush, drawing);
+    drawVoteComparison(brush, drawing);
+    drawOutlines(brush, drawing);
+    drawRequestNumbers(brush, drawing);
+    drawSelected(brush, drawing);
+    drawClients(brush, picture);
+    drawReplicas(brush, picture, harm?.covered ?? []);
+    drawTags(brush, tags);
+    drawFlashes(brush, drawing);
+    if (harm) {
+      drawHarm(brush, layout, grid, harm, scene.replicas);
+    }
+    for (const pill of pills) {
+      drawPill(brush, pill);
+    }
+    // The items that the user acts on come last, so that nothing covers them.
+    drawPlates(brush, drawing);
+    drawAskedCells(brush, drawing);
+    drawNamed(brush, drawing);
+    drawFocus(brush, drawing);
+    return drawing;
+  }
+}

@@ -1,0 +1,99 @@
+/** Makes the scene of a frame of the simulator. */
+import words from "../../../../src/text/en/stage.json" with { type: "json" };
+import type { ClientView, Notice, View } from "../../../pkg/raftarium.js";
+import type { Frame } from "../../core/session.js";
+import type { DetailCache } from "../../core/world/detail-cache.js";
+import { endingIn } from "../../core/world/details.js";
+import { commandText, outcomeText } from "../../text/message-words.js";
+import { clientName } from "../../text/names.js";
+import { say } from "../../text/say.js";
+import { PERSON } from "../../wasm/person.js";
+import { isBroken } from "../harm/find.js";
+import type { SceneOptions } from "./options.js";
+import type { Client, LogsSummary, Scene } from "./scene.js";
+import { flashesOf } from "./simulated-flashes.js";
+import { messagesOf } from "./simulated-messages.js";
+import { replicasOf } from "./simulated-replicas.js";
+
+export { entryReader } from "./simulated-replicas.js";
+
+export function sceneOf(frame: Frame, details: DetailCache, options: SceneOptions = {}): Scene {
+  const { view } = frame;
+  return {
+    replicas: replicasOf(frame, details, options),
+    clients: view.clients.map((client) =>
+      clientOf(
+        client,
+        client.id === PERSON
+          ? details.ending(view)
+          : client.current
+            ? undefined
+            : endingIn(frame.recent, client.id),
+        options,
+      ),
+    ),
+    messages: messagesOf(frame, details, options),
+    cuts: view.cuts,
+    clogs: view.clogs,
+    logs: summaryOf(view, details),
+    isBroken: isBroken(view),
+    flashes: flashesOf(frame, options),
+  };
+}
+
+function summaryOf(view: View, details: DetailCache): LogsSummary {
+  const { newest, runs, differ } = details.overview(view);
+  return {
+    newest,
+    runs: runs.map(({ first_index: first, term }) => ({ first, term })),
+    differ: differ && { first: differ.first_index, last: differ.last_index },
+  };
+}
+
+/** `ending` is the notice with which the client's latest request ended. */
+function clientOf(
+  client: ClientView,
+  ending: Notice | undefined,
+  { lesson }: SceneOptions,
+): Client {
+  const { id, current, away, queued } = client;
+  // A lesson shows a request that was given up only in a step about the client.
+  const hasNews =
+    current || (ending ? "answered" in ending.what || !lesson?.spotlight.about.length : away);
+  const isWanted = lesson
+    ? lesson.client && id === PERSON
+    : id === PERSON || client.believed_leader !== undefined;
+  return {
+    id,
+    name:
+      id !== PERSON ? clientName(id) : lesson?.playsReplica ? words.card_client : words.card_you,
+    state: stateOf(client, ending),
+    attempts: current?.attempts,
+    asked: current?.asked,
+    queued,
+    isAway: away,
+    isHidden: !hasNews && !isWanted,
+  };
+}
+
+function stateOf({ current }: ClientView, ending: Notice | undefined): Client["state"] {
+  if (current) {
+    const { operation } = current;
+    const text =
+      "get" in operation
+        ? say(words.card_reading, { key: operation.get.key })
+        : say(words.card_saving, { command: commandText(operation) });
+    return { kind: "waiting", text: `${text} …` };
+  }
+  const what = ending?.what;
+  if (what && "answered" in what) {
+    const { text, succeeded } = outcomeText(what.answered.operation, what.answered.answer);
+    return succeeded ? { kind: "done", text: `✓ ${text}` } : { kind: "failed", text: `✕ ${text}` };
+  }
+  return what && "gave_up" in what
+    ? {
+        kind: "failed",
+        text: say(words.card_gave_up, { command: commandText(what.gave_up.operation) }),
+      }
+    : undefined;
+}
