@@ -1,13 +1,12 @@
 /** Which replicas of a crowd share a row, without a browser. */
 import { expect, test } from "@playwright/test";
-import type { ReplicaView } from "../../pkg/raftarium.js";
 import { RowSharing } from "../../src/stage/paint/logs/rows.js";
+import type { Replica } from "../../src/stage/scene/scene.js";
 
 const RUNS = [
-  { first_index: 1, term: 1 },
-  { first_index: 50, term: 3 },
+  { first: 1, term: 1 },
+  { first: 50, term: 3 },
 ];
-const SECOND = 1_000_000;
 
 interface Log {
   last: number;
@@ -16,7 +15,7 @@ interface Log {
   crashed?: boolean;
 }
 
-function replicas(logs: readonly Log[]): ReplicaView[] {
+function replicas(logs: readonly Log[]): Replica[] {
   return logs.map(({ last, term, leads, crashed }, at) => {
     const own = term ?? (last < 50 ? 1 : 3);
     return {
@@ -24,8 +23,9 @@ function replicas(logs: readonly Log[]): ReplicaView[] {
       status: crashed ? "crashed" : "running",
       role: leads ? "leader" : "follower",
       term: 3,
-      log: { first_index: last, terms: last > 0 ? [own] : [], last_index: last },
-    } as ReplicaView;
+      name: `R${at + 1}`,
+      log: { last, lastTerm: own },
+    };
   });
 }
 
@@ -41,12 +41,11 @@ function busy(frame: number): Log[] {
   );
 }
 
-const crowd = (logs: readonly Log[], nowUs: number, watched?: number, row = 0) => ({
+const crowd = (logs: readonly Log[], nowUs: number | undefined, watched?: number, row = 0) => ({
   replicas: replicas(logs),
   newest: { newest: 31, runs: RUNS },
   watched,
-  nowUs,
-  secondUs: SECOND,
+  nowMs: nowUs && nowUs / 1000,
   room: 8,
   row,
 });
@@ -83,9 +82,9 @@ test("whoever is behind, differs, is down or looked at has a row, and comes back
   expect(told(sharing.rows(crowd(busy(2), 2000)))).toEqual(lingering);
   expect(told(sharing.rows(crowd(busy(3), 900_000)))).toEqual(lingering);
   expect(told(sharing.rows(crowd(busy(4), 1_100_000)))).toEqual(["alone 31", "level 50"]);
-  // A jump to another moment clears the lingering rows.
+  // A still picture has no lingering rows.
   sharing.rows(crowd(odd(5), 1_200_000));
-  expect(told(sharing.rows(crowd(busy(1), 5000)))).toEqual(["alone 31", "level 50"]);
+  expect(told(sharing.rows(crowd(busy(1), undefined)))).toEqual(["alone 31", "level 50"]);
 });
 
 test("with more kinds of logs than rows, the last row is for the rest", () => {

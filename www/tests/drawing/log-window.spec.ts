@@ -6,12 +6,23 @@ import {
   CALM_MS,
   CalmPanes,
   choosePanes,
-  columnOf,
   type Heads,
-  indexIn,
+  type Pane,
 } from "../../src/stage/paint/logs/window.js";
 
-const CALM: Heads = { last: 100, commit: 99, differ: undefined, selected: undefined, ends: [100] };
+const CALM: Heads = {
+  last: 100,
+  commit: 99,
+  differ: undefined,
+  selected: undefined,
+  ends: [100],
+  named: [],
+};
+
+function columnOf(panes: readonly Pane[], index: number): number | undefined {
+  const pane = panes.find(({ first, count }) => index >= first && index < first + count);
+  return pane && pane.at + index - pane.first;
+}
 
 function shows(heads: Heads, columns: number, index: number): boolean {
   return columnOf(choosePanes(heads, columns, FOLLOWING), index) !== undefined;
@@ -33,7 +44,7 @@ test("where logs differ, the commit index and the chosen entry stay in sight", (
     for (const last of [41, 60, 95, 300, 20_000]) {
       for (const selected of [undefined, 1, 30, last]) {
         const differ = { first: 21, last: 24 };
-        const heads = { last, commit: last - 2, differ, selected, ends: [last, last - 1] };
+        const heads = { ...CALM, last, commit: last - 2, differ, selected, ends: [last, last - 1] };
         const panes = choosePanes(heads, columns, FOLLOWING);
         const told = `${columns} columns of ${last}, ${selected}`;
         const inSight = (index: number) => columnOf(panes, index) !== undefined;
@@ -75,6 +86,7 @@ test("panes never overlap, have a fold between them, and fill the columns", () =
     for (let first = 1; first < last; first += 11) {
       for (const columns of [8, 12, 20]) {
         const heads = {
+          ...CALM,
           last,
           commit: first,
           differ: { first, last: Math.min(last, first + 5) },
@@ -86,7 +98,7 @@ test("panes never overlap, have a fold between them, and fill the columns", () =
         let index = 0;
         for (const pane of panes) {
           const after = pane.first > (index === 0 ? 0 : index + 1);
-          if (pane.at !== at || !after || indexIn(panes, pane.at) !== pane.first) {
+          if (pane.at !== at || !after) {
             faults.push(`${JSON.stringify(heads)}: ${JSON.stringify(panes)}`);
           }
           at += pane.count + 1;
@@ -126,4 +138,23 @@ test("while time runs, columns rest for half a second, and leave room for what c
   expect(columnOf(next, 156)).toBeDefined();
   expect(columnOf(next, 159)).toBeDefined();
   now.mock.restore();
+});
+
+test("the entries that a step names are never folded away", () => {
+  for (let first = 1; first <= 60; first += 1) {
+    for (let second = first; second <= 60; second += 1) {
+      const heads = {
+        last: 60,
+        commit: 40,
+        differ: { first: 22, last: 45 },
+        selected: undefined,
+        ends: [30, 60],
+      };
+      const panes = choosePanes({ ...heads, named: [first, second] }, 8, FOLLOWING);
+      const folded = [first, second].filter((index) => columnOf(panes, index) === undefined);
+      if (folded.length > 0) {
+        expect(folded, `of ${first} and ${second}`).toEqual([]);
+      }
+    }
+  }
 });

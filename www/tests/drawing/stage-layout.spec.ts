@@ -1,7 +1,9 @@
 /** The stage's plan, without a browser: for every cluster and many sizes nothing overlaps. */
 import { expect, test } from "@playwright/test";
-import { type Disc, NAMED_INSIDE, planStage } from "../../src/stage/paint/layout.js";
-import { planSubject } from "../../src/stage/paint/lesson/layouts.js";
+import { boxAround, type Disc, gapBetween, NAMED_INSIDE } from "../../src/stage/paint/layout.js";
+import { heightFor, planStage } from "../../src/stage/paint/layouts/plan.js";
+
+const ALL = { ring: true, logs: true, stores: true };
 
 const SIZES = [
   [340, 420],
@@ -23,7 +25,7 @@ for (const [width, height] of SIZES) {
     const found: string[] = [];
     for (const replicas of REPLICAS) {
       for (const clients of CLIENTS) {
-        const plan = planStage(width, height, replicas, clients);
+        const plan = planStage({ width, height }, replicas, clients, ALL);
         const discs = [...plan.replicas, ...plan.clients];
         const faults = discs.flatMap((disc, at) => [
           ...(inside(disc, width, height) ? [] : [`${at} is outside`]),
@@ -43,17 +45,18 @@ for (const [width, height] of SIZES) {
   });
 
   test(`in rows on ${width} × ${height}, a harm's evidence covers no replica, log or store`, () => {
-    const shown = { ring: true, logs: true, stores: false, round: true, layout: "rows" } as const;
-    const { evidence, replicas } = planSubject({ width, height, count: 3 }, 1, shown, undefined);
+    const shown = { ...ALL, isLesson: true, layout: "rows" } as const;
+    const { evidence, replicas } = planStage({ width, height }, 3, 1, shown);
     const left = Math.min(...replicas.map(({ x, r }) => x - r));
     expect(evidence?.map(({ x, w }) => x >= 0 && x + w <= left)).toEqual([true, true, true]);
   });
 
   test(`the tables stay on the canvas of ${width} × ${height}`, () => {
     const boxes = REPLICAS.flatMap((replicas) => {
-      const { logs, stores } = planStage(width, height, replicas, 3);
-      const cells = logs && { ...logs.area, w: logs.labelWidth + logs.columns * logs.cellWidth };
-      return [logs?.area, cells, stores].flatMap((box) => (box ? [{ ...box, replicas }] : []));
+      const { logs, stores } = planStage({ width, height }, replicas, 3, ALL);
+      return [logs?.area, logs?.footer, stores].flatMap((box) =>
+        box ? [{ ...box, replicas }] : [],
+      );
     });
     expect(boxes.length).toBeGreaterThan(0);
     const isOnCanvas = ({ x, y, w, h }: (typeof boxes)[number]) =>
@@ -62,50 +65,58 @@ for (const [width, height] of SIZES) {
   });
 }
 
-test("the cluster that everyone starts with has its logs and stores beside it", () => {
-  for (const [width, height] of SIZES) {
-    const plan = planStage(width, height, 5, 3);
-    // There are fewer columns where cells are wide enough to show their entries' contents.
-    const { columns = 0, cellWidth = 0 } = plan.logs ?? {};
-    expect(columns, `${width} × ${height}`).toBeGreaterThanOrEqual(
-      cellWidth >= 45 || width < 400 ? 6 : 10,
-    );
-    // If logs and stores do not both fit, the logs take priority.
-    expect(plan.stores?.columns ?? 0, `${width} × ${height}`).toBeGreaterThanOrEqual(
-      height < 430 ? 0 : 2,
-    );
+test("five discs are 80 px wide and hold their stores: in the frame, a text column and on a phone", () => {
+  for (const [width, height] of [
+    [784, 422],
+    [684, 400],
+    [374, 498],
+    [358, 520],
+  ] as const) {
+    const { replicas, hasStoresInDiscs, logs } = planStage({ width, height }, 5, 3, ALL);
+    expect(Math.min(...replicas.map(({ r }) => 2 * r)), `${width}`).toBeGreaterThanOrEqual(80);
+    expect([hasStoresInDiscs, logs?.rows], `${width}`).toEqual([true, 5]);
   }
 });
 
 test("on a phone each replica of a small cluster has its name in it", () => {
   for (const replicas of [1, 2, 3, 4, 5]) {
     for (const clients of [1, 3, 5]) {
-      const { r = 0 } = planStage(344, 420, replicas, clients).replicas[0] ?? {};
+      const { r = 0 } =
+        planStage({ width: 344, height: 420 }, replicas, clients, ALL).replicas[0] ?? {};
       expect(r, `${replicas} replicas, ${clients} clients`).toBeGreaterThanOrEqual(NAMED_INSIDE);
     }
   }
 });
 
-test("the logs are there wherever there is room for both tables", () => {
-  for (const width of [304, 344]) {
-    for (let height = 360; height < 700; height += 10) {
-      expect(planStage(width, height, 5, 3).logs, `${width} × ${height}`).toBeDefined();
+test("from its least height on, a stage has its logs and its stores", () => {
+  const lacking: string[] = [];
+  for (const width of [304, 344, 599, 600, 784, 1216]) {
+    for (const count of [1, 3, 5, 7, 9, 10, 51]) {
+      for (let height = heightFor(width, count, ALL); height < 900; height += 23) {
+        const { logs, hasStoresInDiscs, storeBoxes, stores } = planStage(
+          { width, height },
+          count,
+          3,
+          ALL,
+        );
+        if (!logs || !(hasStoresInDiscs || storeBoxes || stores)) {
+          lacking.push(`${count} on ${width} × ${height}`);
+        }
+      }
     }
   }
+  expect(lacking).toEqual([]);
 });
 
-test("nothing moves but when replicas or clients come and go", () => {
-  expect(planStage(850, 560, 5, 3)).toEqual(planStage(850, 560, 5, 3));
-});
-
-function inside({ x, y, r }: Disc, width: number, height: number): boolean {
-  return x - r >= 0 && x + r <= width && y - r >= 0 && y + r <= height;
+function inside(disc: Disc, width: number, height: number): boolean {
+  const { x, y, w, h } = boxAround(disc);
+  return x >= 0 && x + w <= width && y >= 0 && y + h <= height;
 }
 
-/**
- * True if two discs do not overlap. Clients are squares, but their corners are far from any
- * replica.
- */
+/** True if two items do not overlap. A client's square counts as a disc. */
 function apart(a: Disc, b: Disc): boolean {
+  if (a.halfWidth || b.halfWidth) {
+    return (a.halfWidth ? gapBetween(a, b) : gapBetween(b, a)) > 1;
+  }
   return Math.hypot(a.x - b.x, a.y - b.y) > a.r + b.r + 1;
 }

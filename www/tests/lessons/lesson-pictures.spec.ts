@@ -74,24 +74,25 @@ function faultsOfStep(cluster: Locator, step: number): Promise<string[]> {
 function faultsOfStores(cluster: Locator): Promise<string[]> {
   return call(cluster, ({ controller, shadowRoot, simulation }) => {
     const stage = shadowRoot?.querySelector("raft-stage");
-    const ctx = stage?.shadowRoot
-      ?.querySelector<HTMLCanvasElement>("canvas.front")
-      ?.getContext("2d");
-    if (!stage || !ctx || !controller.frame) {
+    if (!stage || !controller.frame) {
       return ["there is no stage"];
     }
     if (stage.clientWidth === 0) {
       return [];
     }
     const written: { text: string; x: number; y: number }[] = [];
-    ctx.fillText = (text, x, y, room) => {
-      if (/^\w = /.test(text) && /bold|700/.test(ctx.font)) {
+    const { prototype } = CanvasRenderingContext2D;
+    const { fillText } = prototype;
+    prototype.fillText = function (text, x, y, room) {
+      if (/^\w = /.test(text) && /bold|700/.test(this.font)) {
         written.push({ text, x, y });
       }
-      CanvasRenderingContext2D.prototype.fillText.call(ctx, text, x, y, room);
+      fillText.call(this, text, x, y, room);
     };
+    // New colours make the stage draw its tables again.
+    controller.refreshTheme();
     stage.drawFrame(controller.frame);
-    Reflect.deleteProperty(ctx, "fillText");
+    prototype.fillText = fillText;
     return (stage.layout?.replicas ?? []).flatMap(({ x, y, r }, at) => {
       const box = stage.layout?.storeBoxes?.[at] ?? { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
       const inside = written.filter(

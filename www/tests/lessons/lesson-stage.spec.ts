@@ -2,19 +2,17 @@
 import type { Locator, Page } from "@playwright/test";
 import type { Notice, StepSubject } from "../../pkg/raftarium.js";
 import { gapToLine } from "../../src/canvas/hit.js";
-import { FOLLOWING } from "../../src/core/log-window.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { boxAround, type Disc } from "../../src/stage/paint/layout.js";
-import { planLesson } from "../../src/stage/paint/lesson/layout.js";
-import { choosePanes, columnOf } from "../../src/stage/paint/logs/window.js";
-import { Flashes } from "../../src/stage/paint/world/flashes.js";
+import { planLessonRing } from "../../src/stage/paint/layouts/lesson-ring.js";
 import { spotOnTrack, trackBetween } from "../../src/stage/paint/world/tracks.js";
+import { flashesOf } from "../../src/stage/scene/simulated-flashes.js";
 import { call, expect, laidOut, openPage, replica, test } from "../cluster.js";
 import { boxOf, textsOf } from "../looks.js";
 
 test.use({ everyFrame: true, reducedMotion: "reduce" });
 
-const WITH_LOGS = { ring: true, logs: true, stores: false, round: true };
+const WITH_LOGS = { ring: true, logs: true, stores: true, isLesson: true };
 const SHOW = ["logs", "terms"];
 const put = (at_us: number, value: string) => ({
   at_us,
@@ -81,7 +79,7 @@ test("the learner's card and the replicas never overlap, and stay on the stage",
   for (const [width, height] of sizes) {
     for (const count of [1, 2, 3, 4, 5, 7]) {
       for (const logs of [false, true]) {
-        const plan = planLesson(width, height, count, 2, { ...WITH_LOGS, logs });
+        const plan = planLessonRing({ width, height }, count, 2, { ...WITH_LOGS, logs });
         const where = `${count} replicas on ${width} × ${height}, logs: ${logs}`;
         const gap = (card: Disc, disc: Disc) =>
           Math.hypot(
@@ -102,40 +100,24 @@ test("the learner's card and the replicas never overlap, and stay on the stage",
   }
 });
 
-test("the logs leave a large ring, and a phone has room for eight entries", () => {
-  expect(planLesson(872, 654, 3, 1, WITH_LOGS).replicas[0]?.r).toBeGreaterThanOrEqual(60);
-  expect(planLesson(872, 654, 5, 1, WITH_LOGS).replicas[0]?.r).toBeGreaterThanOrEqual(50);
-  expect(planLesson(360, 400, 5, 1, WITH_LOGS).logs?.columns).toBeGreaterThanOrEqual(8);
-});
-
-test("the entries that a step names are never folded away", () => {
-  for (let first = 1; first <= 60; first += 1) {
-    for (let second = first; second <= 60; second += 1) {
-      const heads = {
-        last: 60,
-        commit: 40,
-        differ: { first: 22, last: 45 },
-        selected: undefined,
-        ends: [30, 60],
-      };
-      const panes = choosePanes({ ...heads, named: [first, second] }, 8, FOLLOWING);
-      const folded = [first, second].filter((index) => columnOf(panes, index) === undefined);
-      if (folded.length > 0) {
-        expect(folded, `of ${first} and ${second}`).toEqual([]);
-      }
-    }
-  }
+test("the logs leave a large ring", () => {
+  expect(
+    planLessonRing({ width: 872, height: 654 }, 3, 1, WITH_LOGS).replicas[0]?.r,
+  ).toBeGreaterThanOrEqual(60);
+  expect(
+    planLessonRing({ width: 872, height: 654 }, 5, 1, WITH_LOGS).replicas[0]?.r,
+  ).toBeGreaterThanOrEqual(50);
 });
 
 test("a message travels on the line of its link", () => {
-  const layout = planLesson(872, 654, 5, 1, WITH_LOGS);
+  const layout = planLessonRing({ width: 872, height: 654 }, 5, 1, WITH_LOGS);
   const track = trackBetween(layout, { cuts: [], clogs: [] }, { from: 1, to: 3 });
   const { x, y } = track ? spotOnTrack(track, 0.5) : { x: 0, y: 0 };
   expect(track && gapToLine(track.from, track.to, x, y)).toBeCloseTo(0);
 });
 
 test("losses on a link leave one fading mark, and none on top of a cut", () => {
-  const opacitiesOf = (cause: "chance" | "cut", nowUs: number) => {
+  const agesOf = (cause: "chance" | "cut", nowUs: number) => {
     const lost = {
       from: { replica: 1 },
       to: { replica: 2 },
@@ -150,29 +132,14 @@ test("losses on a link leave one fading mark, and none on top of a cut", () => {
         what: { message_lost: { ...lost, message: id } },
       }),
     );
-    const opacities: number[] = [];
-    const brush = {
-      theme: { danger: {} },
-      faded: (opacity: number, draw: () => void) => {
-        brush.shape = () => ({ stroke: () => opacities.push(opacity) });
-        draw();
-      },
-      shape: () => ({}),
-    };
-    const view = { cuts: [], clogs: [] };
-    new Flashes(recent, nowUs, 1, false).draw(
-      brush as never,
-      planLesson(872, 654, 3, 1, WITH_LOGS),
-      undefined,
-      view as never,
-      false,
+    return flashesOf({ view: { broken: [] } as never, recent, nowUs }, { speed: 1 }).map(
+      ({ age }) => age,
     );
-    return opacities;
   };
-  expect(opacitiesOf("chance", 5000)).toEqual([1]);
-  expect(opacitiesOf("chance", 455_000)).toEqual([0.75]);
-  expect(opacitiesOf("chance", 905_000)).toEqual([]);
-  expect(opacitiesOf("cut", 5000)).toEqual([]);
+  expect(agesOf("chance", 5000)).toEqual([0]);
+  expect(agesOf("chance", 455_000)).toEqual([0.5]);
+  expect(agesOf("chance", 905_000)).toEqual([]);
+  expect(agesOf("cut", 5000)).toEqual([]);
 });
 
 test("in the dark, the dashes around a leader's value have the colour of text", async ({
@@ -266,7 +233,7 @@ test.describe("on a phone", () => {
       page,
       lessonWith({ say: "R2 and R3.", at_us: 700_000, show: SHOW }, writes),
     );
-    expect(await textsOf(cluster, "front")).toEqual(
+    expect(await textsOf(cluster, "back")).toEqual(
       expect.arrayContaining(["no-op", "x=7", "x=1", "x=6"]),
     );
     await cluster.locator("raft-guide .name", { hasText: "R2" }).tap();
@@ -281,7 +248,7 @@ test.describe("on a phone", () => {
 test("a joint configuration is written out in full", async ({ page }) => {
   const change = { at_us: 300_000, do: { change_membership: { voters: [1] } } };
   const cluster = await openLesson(page, lessonWith({ at_us: 305_000, show: SHOW }, [change]));
-  expect(await textsOf(cluster, "front")).toEqual(expect.arrayContaining(["R1–R3", "→R1"]));
+  expect(await textsOf(cluster, "back")).toEqual(expect.arrayContaining(["R1–R3", "→R1"]));
 });
 
 test("with a font twice as large, the picture's labels are twice as large", async ({ page }) => {

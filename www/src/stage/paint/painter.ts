@@ -89,10 +89,7 @@ export class Painter {
     const plates = this.#arranger.arrange(
       labelMessages(brush, picture, placeMessages(scene, layout)),
       [...taken, ...rows, ...(legend ? [legend] : [])],
-      {
-        width: (rows.length > 0 ? layout : layout.field).width,
-        height: (layout.kind === "rows" && layout.logs?.footer?.y) || layout.field.height,
-      },
+      rows.length > 0 ? { ...layout.field, width: layout.width } : layout.field,
       look.playing === true && !look.reducedMotion,
     );
     const drawing = { ...picture, grid, plates, legend };

@@ -19,6 +19,8 @@ const TABLE = { gap: 12, margin: 16, widthMax: 820 };
 const DISC_SHARES = [0.2, 0.2, 0.15, 0.14, 0.125, 0.117, 0.105, 0.097, 0.085, 0.077];
 /** On a small stage, discs grow by up to a ninth to reach a radius at which two values are legible. */
 const RADIUS = { good: 41, growth: 1.11, most: 70 };
+/** The most replicas whose discs can hold their stores on a phone. */
+const STORES_IN_DISCS_MAX = 5;
 const OBLONG_MAX = 1.3;
 export const GUTTER = { width: 208, from: 1050 };
 
@@ -97,8 +99,15 @@ function split(
       table: { x, y: MARGIN / 2, w: width - x - TABLE.margin, h: height - MARGIN },
     };
   }
-  // The rows give way until they are as low as they can be. Only then does the ring shrink.
-  const spare = height - Math.min(RING_HEIGHTS.good, RING_FLATNESS * width);
+  // The rows give way first, while that keeps the stores in the discs. Other rows must hold the stores.
+  const ring =
+    count <= STORES_IN_DISCS_MAX
+      ? Math.min(RING_HEIGHTS.good, RING_FLATNESS * width)
+      : RING_HEIGHTS.crowded;
+  const spare =
+    count <= STORES_IN_DISCS_MAX
+      ? height - ring
+      : Math.min(height - ring, tablesHeight(count, wanted, "good"));
   const h = Math.round(
     clamp(tablesHeight(count, wanted, "least"), spare, tablesHeight(count, wanted, "roomy")),
   );

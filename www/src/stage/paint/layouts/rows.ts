@@ -109,7 +109,7 @@ export function planRows(
     count,
     replicas: middles.map((y) => ({ x: margin + gutter + r, y, r, labelX: -1, labelY: 0 })),
     spacing: rowHeight,
-    field: { width: x - TIMER, height },
+    field: { width: x - TIMER, height: y + area.h },
     logs,
     gutter: hasMenus ? { x: 0, y: top, w: GUTTER.width, h: height - top } : undefined,
     // The evidence is in the gutter, so that it neither hides a store nor looks like one.

@@ -148,11 +148,11 @@ function drawEntries(brush: Brush, machine: Machine, place: "memory" | "disk"): 
   }
 }
 
-/** Returns a store as one line, in ever shorter forms that count the omitted keys. */
+/** Returns a store as one line, in ever shorter forms that mark the omitted keys. */
 function storeTexts({ pairs, keys }: Store): string[] {
   const textOf = (count: number) => {
     const shown = pairs.slice(0, count).sort((a, b) => KEY_ORDER(a.key, b.key));
-    const more = keys > shown.length ? ` +${keys - shown.length}` : "";
+    const more = keys > shown.length ? ", …" : "";
     return shown.map(({ key, value }) => `${key} = ${value}`).join(", ") + more;
   };
   return keys === 0 ? [words.empty] : [textOf(2), textOf(1), say(words.key_count, { count: keys })];

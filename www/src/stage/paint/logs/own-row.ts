@@ -62,12 +62,7 @@ export function ownRow(
     replaced: columns[slots.lastIndexOf("snapshot")]?.index ?? 0,
     snapshot: log.snapshot ?? log.last - (log.entries?.length ?? log.last),
     snapshotValues: snapshotValues(replica),
-    /** The text after the entries, in ever shorter forms. It is needed only if a column is free. */
-    ending: !replica.log
-      ? [words.log_unknown, "?"]
-      : endsUnseen && slots.at(-1) === undefined
-        ? [say(words.ends_at, { last: log.last }), String(log.last)]
-        : [],
+    ending: endingOf(replica, endsUnseen && slots.at(-1) === undefined),
     isCorrupt: replica.isCorrupt,
     hidesTerms: look.hidesTerms,
     store: storeBox && { box: storeBox, lines: storeLines(replica, storeBox.h) },
@@ -151,6 +146,14 @@ function drawMarks(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow):
       brush.box(x - 1.5, y - 1.5, w + 3, h + 3, h / 6 + 2).stroke(brush.theme.ink, 1.5),
     );
   }
+}
+
+/** Returns the text that says where a log ends, if no visible entry does, in ever shorter forms. */
+function endingOf({ log }: Replica, endsInFold: boolean): string[] {
+  if (!log?.last) {
+    return log ? [words.no_entries] : [words.log_unknown, "?"];
+  }
+  return endsInFold ? [say(words.ends_at, { last: log.last }), `‹${log.last}`] : [];
 }
 
 /** Returns the pairs in a replica's snapshot. They are known only while its store has not moved on. */

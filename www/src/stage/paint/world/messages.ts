@@ -13,7 +13,8 @@ import type { Label, Plate } from "./plates.js";
 import { pathOf, spotOnTrack } from "./tracks.js";
 
 const ARROWHEAD = "M.3,0 L-1.3,.8 V-.8 z";
-const NOSE = "M1,0 L-.7,1.1 V-1.1 z";
+/** An arrowhead on a short stem, which begins under its plate. */
+const NOSE = "M11,0 L3,4.5 V1 H-3 V-1 H3 V-4.5 z";
 const CORNER_MAX = 12;
 const TAIL = { length: 15, width: 3, opacity: 0.3 };
 /** With more messages than this, their tails would blur together. */
@@ -37,7 +38,9 @@ export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void 
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
     } else if (isLit || lines.length > 0) {
-      brush.path(pathOf(track, spot)).stroke(edge, isLit ? 2.5 : 1.75);
+      brush
+        .path(pathOf(track, spot))
+        .stroke(edge, isLit ? 2.5 : Math.min(message.from, message.to) < 0 ? 1 : 2);
     } else if (hasTails && !message.isHeld) {
       const { x, y, angle } = spot;
       const [endX, endY] = [x - Math.cos(angle) * TAIL.length, y - Math.sin(angle) * TAIL.length];
@@ -104,7 +107,8 @@ export function drawDot(brush: Brush, { x, y, r }: Disc, { edge }: Paint, style:
 
 /** Draws the plates in reverse order, so that the first ones end up on top. */
 export function drawPlates(brush: Brush, { plates, look, layout }: Drawing): void {
-  for (const plate of plates.filter(({ lines }) => lines.length > 0).reverse()) {
+  const labelled = plates.filter(({ lines }) => lines.length > 0).reverse();
+  for (const plate of labelled) {
     const { message, track, spot, x, y, r, halfWidth } = plate;
     const paint = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
@@ -123,7 +127,7 @@ export function drawPlates(brush: Brush, { plates, look, layout }: Drawing): voi
       }
     });
   }
-  for (const plate of plates.filter(({ lines }) => lines.length > 0).reverse()) {
+  for (const plate of labelled) {
     drawPlate(brush, plate, paintOf(brush, plate.message), plate.message, layout.labelSize);
   }
 }
@@ -178,7 +182,5 @@ function drawNose(brush: Brush, { spot, x, y, r, halfWidth }: Plate, colour: str
   while (isInside(reach)) {
     reach += 1;
   }
-  brush
-    .shape(NOSE, spot.x + cos * (reach + 1), spot.y + sin * (reach + 1), 6.5, spot.angle)
-    .fill(colour);
+  brush.shape(NOSE, spot.x + cos * reach, spot.y + sin * reach, 1, spot.angle).fill(colour);
 }
