@@ -152,3 +152,14 @@ export async function openStory(within, name) {
   await openMenu(within, "Scenario:");
   await list.locator(`button[value="${name}"]`).click();
 }
+
+/**
+ * Opens the list “How do I…?”.
+ *
+ * @param {Scope} within
+ */
+export async function openHow(within) {
+  await opener(within, MORE).or(opener(within, "Share")).waitFor();
+  const around = (await opener(within, MORE).isVisible()) ? await openMenu(within, MORE) : within;
+  await around.getByRole("button", { name: "How do I…?" }).click();
+}

@@ -12,7 +12,7 @@ import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { GuidedController } from "../guide/controller.js";
 import type { StageParts } from "../stage/scene/look.js";
-import { clusterRoot } from "../ui/cluster-root.js";
+import { focusPanel } from "../ui/cluster-root.js";
 import { panelIcon } from "../ui/icons.js";
 import { scrollable } from "../ui/scrollable.js";
 import type { WidthKind } from "../ui/widths.css.js";
@@ -137,9 +137,7 @@ function explainButton(controller: Controller, width: WidthKind) {
       controller.closePanel();
     } else {
       controller.showPanel();
-      clusterRoot(target as Node)
-        ?.querySelector("raft-side-panel")
-        ?.focus();
+      focusPanel(target as Node);
     }
   };
   return html`<button class=${width === "window" ? "explain" : "explain quiet"} aria-expanded=${isOpen} @click=${toggle}>

@@ -188,8 +188,11 @@ export const laboratoryLayout = css`
     }
     /* Keep “Play” on one screen with the stage, as far as the stage's least height allows. */
     .laboratory.full raft-stage {
-      --_other-rows: 15.5rem;
+      --_other-rows: 15.75rem;
       flex-basis: min(var(--_good-height, 33rem), 100svh - var(--_other-rows));
+    }
+    .laboratory.full raft-flaw[shown] + raft-stage {
+      --_other-rows: 19.25rem;
     }
     raft-timeline {
       margin-inline: 12px 0;

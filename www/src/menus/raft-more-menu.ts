@@ -8,9 +8,10 @@ import words from "../../../src/text/en/menus.json" with { type: "json" };
 import panels from "../../../src/text/en/panels.json" with { type: "json" };
 import { shareLines } from "../controls/share.js";
 import { COMMANDS } from "../core/commands.js";
-import type { State } from "../core/state.js";
+import type { State, Tab } from "../core/state.js";
 import { seconds } from "../text/names.js";
 import { say } from "../text/say.js";
+import { focusPanel } from "../ui/cluster-root.js";
 import { ellipsisIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -96,10 +97,14 @@ export class RaftMoreMenu extends Part {
   }
 
   #tabs() {
+    const show = (tab: Tab) => {
+      this.controller.showTab(tab);
+      focusPanel(this);
+    };
     return section(panels.explain, [
-      menuLine(panels.story, () => this.controller.showTab("story")),
-      menuLine(panels.why, () => this.controller.showTab("inspect")),
-      menuLine(panels.events, () => this.controller.showTab("events")),
+      menuLine(panels.story, () => show("story")),
+      menuLine(panels.why, () => show("inspect")),
+      menuLine(panels.events, () => show("events")),
     ]);
   }
 }

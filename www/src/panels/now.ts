@@ -9,7 +9,7 @@ import { FIRST_SCENARIO, type State, type Tab } from "../core/state.js";
 import { storyNow, storySeed } from "../core/time/story.js";
 import { isChanged } from "../text/branches.js";
 import { say } from "../text/say.js";
-import { clusterRoot } from "../ui/cluster-root.js";
+import { focusPanel } from "../ui/cluster-root.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { COLUMN, PHONE } from "../ui/widths.css.js";
@@ -131,7 +131,7 @@ export class RaftNow extends Part {
 
   #show(tab: Tab): void {
     this.controller.showTab(tab);
-    clusterRoot(this)?.querySelector("raft-side-panel")?.focus();
+    focusPanel(this);
   }
 }
 

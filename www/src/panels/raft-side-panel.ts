@@ -3,6 +3,7 @@ import { css, html, nothing } from "lit";
 import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../src/text/en/panels.json" with { type: "json" };
 import type { State, Tab } from "../core/state.js";
+import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
@@ -108,7 +109,11 @@ export class RaftSidePanel extends Part {
     // must not scroll the stage away.
     const isTool = before.tab !== after.tab && after.tab !== "inspect" && after.tab !== "story";
     const isQuestion = before.wonder !== after.wonder && after.wonder !== undefined;
-    if (after.panel === "opened" && (before.panel === "closed" || isTool || isQuestion)) {
+    const isOpening = before.panel === "closed" && after.panel === "opened";
+    // A host or a link that chooses a tab must not scroll the page.
+    const byUser =
+      after.panel === "opened" || (after.panel === "docked" && clusterRoot(this)?.activeElement);
+    if (isOpening || (byUser && (isTool || isQuestion))) {
       requestAnimationFrame(() => this.scrollIntoView({ block: "nearest" }));
     }
   }

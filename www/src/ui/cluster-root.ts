@@ -6,3 +6,8 @@ export function clusterRoot(node: Node): ShadowRoot | undefined {
   }
   return root.host.localName === "raft-cluster" ? root : clusterRoot(root.host);
 }
+
+/** Moves the focus from a control to its cluster's side panel, which comes last in the tab order. */
+export function focusPanel(control: Node): void {
+  clusterRoot(control)?.querySelector("raft-side-panel")?.focus();
+}

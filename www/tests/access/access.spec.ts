@@ -13,7 +13,7 @@ import {
   speedUp,
   test,
 } from "../cluster.js";
-import { openMenu, openStory, showTab, use } from "../menus.mjs";
+import { MORE, openMenu, openStory, showTab, use } from "../menus.mjs";
 import { violations } from "./axe.js";
 
 /**
@@ -163,9 +163,10 @@ test.describe("by touch", () => {
 
   test("fingers find targets of 40 pixels", async ({ page }) => {
     const cluster = await openPage(page);
+    await openMenu(cluster, MORE);
     await openMenu(cluster, "Scenario:");
     const targets = await cluster
-      .locator("raft-scenario-bar, raft-transport, raft-client-form, raft-side-panel")
+      .locator(".top, raft-transport, raft-client-form, raft-side-panel")
       .locator("button, select, input:not(.unseen)")
       .evaluateAll((controls) =>
         controls

@@ -12,7 +12,6 @@ import {
   test,
   view,
 } from "../cluster.js";
-import { opener } from "../menus.mjs";
 
 async function tabTo(page: Page, target: Locator, key = "Tab"): Promise<void> {
   for (let presses = 0; presses < 40; presses += 1) {
@@ -64,8 +63,7 @@ test("asks, breaks and mends by keyboard alone", async ({ page }) => {
   await expect(replica(cluster, leader)).toHaveAccessibleName(/selected/);
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("s");
-  // The tools are right before the stage.
-  await tabTo(page, cluster.getByRole("button", { name: /^Partition/ }), "Shift+Tab");
+  await tabTo(page, cluster.getByRole("button", { name: /^Partition/ }));
   await page.keyboard.press("Enter");
   await expect.poll(async () => (await view(cluster)).cuts.length).toBe(12);
   await tabTo(page, cluster.getByRole("button", { name: "Heal all links" }));
@@ -163,9 +161,7 @@ test("the events that matter are announced, not all of them", async ({ page }) =
   expect(changes).toBeLessThan(8);
 });
 
-test("the side panel is one key away, and the first stop of the Tab key leads there", async ({
-  page,
-}) => {
+test("the side panel is one key away, and “Explain” leads there", async ({ page }) => {
   const cluster = await openPage(page);
   await call(cluster, (element) => element.pause());
   const tab = cluster.getByRole("tab", { selected: true });
@@ -174,8 +170,8 @@ test("the side panel is one key away, and the first stop of the Tab key leads th
     await page.keyboard.press("t");
     await expect(next).toBeFocused();
   }
-  await opener(cluster, "Scenario:").press("Shift+Tab");
-  await expect(cluster.getByRole("button", { name: "Skip to the tabs" })).toBeFocused();
+  await cluster.getByRole("button", { name: "Explain", exact: true }).press("Enter");
+  await expect(tab).toHaveCount(0);
   await page.keyboard.press("Enter");
   await expect(tab).toBeFocused();
 });

@@ -1,7 +1,7 @@
 /** Small screens and fingers. */
 import type { Page } from "@playwright/test";
 import { call, expect, goTo, openPage, replica, speedUp, test } from "../cluster.js";
-import { boxOf, textsOf } from "../looks.js";
+import { boxOf, overlap, textsOf } from "../looks.js";
 import { showTab } from "../menus.mjs";
 
 test("with a tree of branches the client's form stays in sight", async ({ page }) => {
@@ -83,7 +83,7 @@ test.describe("by touch", () => {
       }
       expect(parts[0]?.height).toBeGreaterThan(300);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-      // The timeline is right under Play, and fits on one screen with the stage.
+      // The timeline is beside Play, and fits on one screen with the stage.
       const timeline = await boxOf(cluster.locator("raft-scrubber"));
       expect(timeline.y - (await boxOf(play)).y).toBeLessThan(60);
       expect(timeline.y + timeline.height - (parts[0]?.y ?? 0)).toBeLessThan(740);
@@ -111,9 +111,9 @@ test.describe("by touch", () => {
   test("a lost write can be followed back to the moment that decided it", async ({ page }) => {
     const cluster = await openPage(page, "?scenario=ignores-older-log");
     await goTo(cluster, 500_000);
-    const leader = await boxOf(replica(cluster, 1));
+    const stage = await boxOf(cluster.locator("raft-stage"));
     await call(cluster, (element) => element.say("A passing message."));
-    expect((await boxOf(cluster.locator("p.status"))).x).toBeGreaterThan(leader.x + leader.width);
+    expect(overlap(await boxOf(cluster.locator("p.status")), stage)).toBe(false);
     expect((await textsOf(cluster, "front")).join()).toContain("R3,t1");
     await speedUp(cluster);
     await call(cluster, (element) => element.play());

@@ -421,7 +421,7 @@ test("copies, frames and twenty comings and goings are nothing special", async (
     lost: "NoWorldError: The cluster was closed before it answered.",
     framed: '"written"',
     inFrame: "flex",
-    atHome: "grid",
+    atHome: "flex",
   });
   await otherGoesOn();
 });

@@ -142,9 +142,9 @@ test("a button that leads to the stage scrolls to the cluster, not to the page's
   const go = cluster.locator("raft-search .buttons .primary").first();
   await expect(cluster.locator("raft-search .verdict")).toContainText("Certain");
   await go.scrollIntoViewIfNeeded();
-  await expect(cluster.locator("raft-scenario-bar")).not.toBeInViewport();
+  await expect(cluster.locator(".top")).not.toBeInViewport();
   await go.click();
-  await expect(cluster.locator("raft-scenario-bar")).toBeInViewport();
+  await expect(cluster.locator(".top")).toBeInViewport();
   await expect(cluster.locator("raft-stage")).toBeInViewport();
 });
 

@@ -3,7 +3,7 @@ import type { Locator } from "@playwright/test";
 import { planStage } from "../../src/stage/paint/layout.js";
 import { logRow } from "../../src/stage/paint/logs/grid.js";
 import { call, choose, clickOnStage, expect, openPage, ready, test, view } from "../cluster.js";
-import { opener, showTab, use } from "../menus.mjs";
+import { opener, openPanel, showTab, use } from "../menus.mjs";
 import { host, rehost } from "./host-page.js";
 
 /** Returns the font sizes of all text in the element, except on the canvas. */
@@ -135,6 +135,7 @@ test("nothing of the host's text style comes in, and right-to-left stays outside
       <raft-cluster scenario="leader-crash" paused></raft-cluster>
     </main>`,
   );
+  await openPanel(cluster);
   const story = cluster.locator("raft-story .steps");
   const style = await story.evaluate((element) => {
     const { textAlign, letterSpacing, textTransform, cursor, direction, fontStyle } =
@@ -181,7 +182,7 @@ test("under a strict policy it logs nothing, and each thing on the stage has its
 test("parts and controls are graded", async ({ page }) => {
   const cluster = await host(page, "<raft-cluster controls='none' paused></raft-cluster>");
   const there = async () => {
-    const names = ["scenario-bar", "timeline", "transport", "client-form", "side-panel"];
+    const names = ["story-picker", "timeline", "transport", "client-form", "side-panel"];
     const all = [...names, "story", "narration", "stage"];
     const found = await Promise.all(
       all.map(async (name) => ((await cluster.locator(`raft-${name}`).count()) > 0 ? [name] : [])),
@@ -216,7 +217,7 @@ test("parts and controls are graded", async ({ page }) => {
   expect(await there()).toEqual(["transport", "narration"]);
   await set("full", null);
   expect(await there()).toEqual([
-    "scenario-bar",
+    "story-picker",
     "timeline",
     "transport",
     "client-form",
@@ -282,7 +283,7 @@ test("on paper there are no controls, and children stand for the cluster", async
   await page.emulateMedia({ media: "print" });
   await expect(cluster.locator("raft-stage")).toBeVisible();
   await expect(cluster.locator("raft-narration")).toBeVisible();
-  for (const name of ["scenario-bar", "transport", "client-form", "timeline"]) {
+  for (const name of ["story-picker", "transport", "client-form", "timeline"]) {
     await expect(cluster.locator(`raft-${name}`)).toBeHidden();
   }
   await expect(page.getByText("A picture of it.")).toBeVisible();

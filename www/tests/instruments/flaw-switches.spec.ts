@@ -5,7 +5,7 @@ import type { Action } from "../../pkg/raftarium.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
-import { showTab } from "../menus.mjs";
+import { openHow, showTab } from "../menus.mjs";
 
 const apply = (cluster: Locator, action: Action) =>
   cluster.evaluate((element, action) => (element as RaftCluster).apply(action), action);
@@ -13,7 +13,7 @@ const apply = (cluster: Locator, action: Action) =>
 async function openSwitches(page: Page): Promise<Locator> {
   const cluster = await openPage(page, "?scenario=first-election");
   await goTo(cluster, 600_000);
-  await cluster.getByRole("button", { name: "How do I…?" }).click();
+  await openHow(cluster);
   await cluster.getByRole("button", { name: "Break a rule of Raft" }).click();
   return cluster;
 }

@@ -7,7 +7,7 @@ import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, leadersIn, openPage, test, view } from "../cluster.js";
-import { allowLongSearches, opener, showTab, use } from "../menus.mjs";
+import { allowLongSearches, opener, openHow, showTab, use } from "../menus.mjs";
 
 const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
 const digest = (cluster: Locator) => call(cluster, (it) => it.simulation?.digest());
@@ -45,8 +45,7 @@ test("one click finds a broken rule, as a branch, a link and a curve", async ({
   const own = await digest(cluster);
   await goTo(cluster, 500_000);
   await opener(cluster, "Tools").press("Enter");
-  await page.keyboard.press("ArrowDown");
-  await page.keyboard.press("Enter");
+  await button(cluster, "Break it from here").press("Enter");
   await expect(search.locator(".verdict")).toContainText("This breaks");
   await expect(search.getByRole("region", { name: "Break it" })).toBeFocused();
   await expect(cluster.locator("raft-spacetime")).toBeVisible();
@@ -100,14 +99,14 @@ test("searching again takes a rule into account that was broken since", async ({
   });
   await expect(cluster.getByRole("treeitem")).toHaveCount(2);
   await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
-  await expect(opener(cluster, "View:")).toHaveText("View: Ring");
+  await expect(opener(cluster, "View:")).toHaveAccessibleName("View: Ring");
   await expect(cluster.getByText("Break it from here")).toHaveCount(0);
 });
 
 test("on a phone a question is put together, and its search is stopped", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const { cluster, search } = await openSearch(page);
-  await button(cluster, "How do I…?").click();
+  await openHow(cluster);
   await cluster.getByRole("button", { name: "if something can happen" }).click();
   await search.getByText("Build your own question").click();
   await button(search, "Add a condition").click();

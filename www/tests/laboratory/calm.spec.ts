@@ -2,11 +2,21 @@
 
 import type { Locator, Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
-import { call, clickOnStage, expect, goTo, openPage, speedUp, test, view } from "../cluster.js";
+import {
+  call,
+  clickOnStage,
+  expect,
+  goTo,
+  openAsVisitor,
+  openPage,
+  speedUp,
+  test,
+  view,
+} from "../cluster.js";
 import { boxOf, overlap } from "../looks.js";
-import { MENUS, opener, openMenu, showTab, use } from "../menus.mjs";
+import { MENUS, MORE, opener, openMenu, showTab, use } from "../menus.mjs";
 
-const CONTROLS_MAX = 30;
+const CONTROLS_MAX = { closed: 25, open: 32 };
 
 /**
  * Returns the names of the controls that are shown, those of the page's header included. The things on
@@ -17,7 +27,7 @@ function controls(page: Page): Promise<string[]> {
   return page.locator(kinds).evaluateAll((all) => {
     const isContent = (node: Element | undefined): boolean =>
       node !== undefined &&
-      (node.closest("raft-stage-a11y, raft-narration, [role=tabpanel], .skip") !== null ||
+      (node.closest("raft-stage-a11y, raft-narration, raft-now, [role=tabpanel]") !== null ||
         isContent((node.getRootNode() as Partial<ShadowRoot>).host));
     return all
       .filter((control) => control.checkVisibility() && !isContent(control))
@@ -34,13 +44,14 @@ async function branchOff(cluster: Locator): Promise<void> {
   await expect(cluster.getByRole("treeitem")).toHaveCount(2);
 }
 
-test("at most 30 controls are in view, and no name occurs twice", async ({ page }) => {
-  const cluster = await openPage(page, "?scenario=minority-partition");
+test("few controls are in view, and no name occurs twice", async ({ page }) => {
+  const cluster = await openAsVisitor(page, "?scenario=minority-partition");
   const expectCalm = async (state: string) => {
     const names = await controls(page);
     test.info().annotations.push({ type: state, description: String(names.length) });
     expect(names, state).toEqual(expect.arrayContaining(["Laboratory", "Put", "Tools", "Explain"]));
-    expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(CONTROLS_MAX);
+    const panel = names.includes("Close the panel") ? "open" : "closed";
+    expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(CONTROLS_MAX[panel]);
     expect(names, state).toEqual([...new Set(names)]);
   };
   await expect(opener(cluster, "Tools")).toBeVisible();
@@ -62,7 +73,7 @@ test("at most 30 controls are in view, and no name occurs twice", async ({ page 
   for (const width of [960, 1160, 1280]) {
     await page.setViewportSize({ width, height: 800 });
     const partition = await boxOf(cluster.locator("raft-partition"));
-    expect(overlap(partition, await boxOf(cluster.locator(".cluster > .tools"))), `${width}`).toBe(
+    expect(overlap(partition, await boxOf(cluster.locator(".cluster > .top"))), `${width}`).toBe(
       false,
     );
   }
@@ -160,6 +171,11 @@ test("every line of the menus is two clicks away, and does what it says", async 
     await click(name);
     await expect(cluster.getByRole("button", { name: `View: ${name}` })).toBeVisible();
   }
+  await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
+  await click("Heal all links");
+  expect((await view(cluster)).cuts).toEqual([]);
+  await click("Split the network");
+  await expect(cluster.getByText("Click the replicas of one side.")).toBeVisible();
   await expectChange("Start again", ({ events }) => events === 0);
   await expectChange("New seed", (after, before) => after.seed !== before.seed);
   await call(cluster, (element) => element.open("ignores-older-log"));
@@ -169,17 +185,18 @@ test("every line of the menus is two clicks away, and does what it says", async 
 });
 
 test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
   const parts = {
     "View:": "raft-view-menu",
     Share: "raft-share",
-    Tools: "raft-side-panel",
+    Tools: "raft-tools-menu",
     "Time:": "raft-transport",
-    "Scenario:": "raft-scenario-bar",
+    "Scenario:": "raft-story-picker",
+    [MORE]: "raft-more-menu",
   };
   for (const [name, part] of Object.entries(parts)) {
+    await page.setViewportSize({ width: name === MORE ? 360 : 1280, height: 740 });
     const button = opener(cluster, name);
     const list = button.locator(":scope + [popover]");
     await button.scrollIntoViewIfNeeded();
@@ -189,7 +206,10 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
       await expect(list.getByRole("searchbox")).toBeFocused();
     }
     await page.keyboard.press("ArrowDown");
-    await expect(list.getByRole("button").and(page.locator(":focus")), name).toHaveCount(1);
+    await expect(
+      list.locator("button, input[type=range]").and(page.locator(":focus")),
+      name,
+    ).toHaveCount(1);
     expect(await violations(page, { within: ["raft-cluster", part] }), name).toEqual([]);
     await page.keyboard.press("Escape");
     await expect(list, name).toBeHidden();

@@ -14,9 +14,10 @@ import {
   test,
   view,
 } from "../cluster.js";
+import { openHow } from "../menus.mjs";
 
 async function how(cluster: Locator, name: string): Promise<void> {
-  await cluster.getByRole("button", { name: "How do I…?" }).click();
+  await openHow(cluster);
   const line = cluster.locator("raft-how").getByRole("button", { name });
   await expect(line).toBeInViewport();
   await line.click();
@@ -62,7 +63,7 @@ test("the keyboard goes through the list, and on to what it leads to", async ({ 
   await page.waitForFunction(() => customElements.get("raft-how") !== undefined);
   const open = cluster.getByRole("button", { name: "How do I…?" });
   await open.press("Enter");
-  expect(await violations(page, { within: ["raft-cluster", "raft-scenario-bar"] })).toEqual([]);
+  expect(await violations(page, { within: ["raft-cluster", "raft-how-dialog"] })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(open).toBeFocused();
   expect(await call(cluster, ({ playing }) => playing)).toBe(true);

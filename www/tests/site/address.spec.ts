@@ -288,7 +288,7 @@ test("diagram and told events survive a link and a reload", async ({ page }) => 
   await settled(page);
   await page.reload();
   await ready(cluster);
-  await expect(opener(cluster, "View:")).toHaveText("View: Both");
+  await expect(opener(cluster, "View:")).toHaveAccessibleName("View: Both");
   await expect(cluster.getByRole("checkbox", { name: "everything" })).toBeChecked();
   await expect(at).toHaveValue("3");
   await expect(sort).toHaveValue("messages");

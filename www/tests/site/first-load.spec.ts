@@ -7,6 +7,7 @@ import {
   goTo,
   laidOut,
   nextFrames,
+  openAsVisitor,
   openPage,
   replica,
   speedUp,
@@ -73,7 +74,7 @@ test("the parts that load later do not move the replicas", async ({ page }) => {
   let release = () => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(LATER, (route) => released.then(() => route.continue()));
-  const cluster = await openPage(page);
+  const cluster = await openAsVisitor(page);
   const before = await replica(cluster, 3).boundingBox();
   const waited = laidOut(cluster).then(() => replica(cluster, 3).boundingBox());
   await nextFrames(page, 10);

@@ -164,7 +164,7 @@ test("however near one looks, what was committed has no gaps", async ({ page }) 
       const { width, height, clientHeight } = canvas as HTMLCanvasElement;
       const ctx = (canvas as HTMLCanvasElement).getContext("2d");
       // The lowest pixel row of the bars that show the committed entries.
-      const row = Math.round((59 * height) / clientHeight);
+      const row = Math.round((39 * height) / clientHeight);
       const { data } = ctx?.getImageData(0, row, width, 1) ?? new ImageData(1, 1);
       const green = Array.from(
         { length: width },

@@ -258,7 +258,7 @@ test("a follower that has less than it acknowledged is explained until a new ter
     (element as RaftCluster).scenario = text;
   }, scenario);
   await expect(cluster).toContainText("etcd#10166");
-  const note = cluster.locator("raft-flaw").getByRole("note");
+  const note = cluster.locator("raft-now").getByRole("note");
   await goTo(cluster, 900_000);
   await expect(note).toHaveCount(0);
   await goTo(cluster, 3_000_000);

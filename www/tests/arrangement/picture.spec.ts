@@ -1,0 +1,176 @@
+/** The picture comes first, and the rows around it say what happens without moving it. */
+import { violations } from "../access/axe.js";
+import {
+  call,
+  choose,
+  clickOnStage,
+  expect,
+  goTo,
+  nextFrames,
+  openAsVisitor,
+  runFor,
+  speedUp,
+  test,
+} from "../cluster.js";
+import { host, rehost } from "../element/host-page.js";
+import { boxOf, overlap } from "../looks.js";
+import { use } from "../menus.mjs";
+import { button, embed, SIZES } from "./embed.js";
+
+for (const size of ["window", "frame", "phone"] as const) {
+  test(`a ${size} is mostly stage, does not scroll, and no event moves the stage`, async ({
+    page,
+  }) => {
+    const cluster = await embed(page, size);
+    const stage = await boxOf(cluster.locator("raft-stage"));
+    const share = (stage.width * stage.height) / (SIZES[size].width * SIZES[size].height);
+    expect(share).toBeGreaterThan(size === "window" ? 0.6 : 2 / 3);
+    expect(await violations(page, { within: ["raft-cluster"] })).toEqual([]);
+    const changes: Parameters<typeof call<unknown>>[1][] = [
+      (element) => element.step(),
+      (element) => element.say("A long message. ".repeat(30)),
+      (element) => element.apply({ isolate: { replica: 2 } }),
+      (element) => element.controller.time.jumpTo(1_500_000),
+      (element) => element.goTo(100),
+      (element) => element.apply({ crash: { replica: 1 } }),
+      (element) => element.open("no-such-scenario"),
+    ];
+    for (const change of changes) {
+      await call(cluster, change);
+      await nextFrames(page, 3);
+      expect(await boxOf(cluster.locator("raft-stage")), String(change)).toEqual(stage);
+      const overflow = await cluster
+        .locator(".cluster")
+        .evaluate((box) => [
+          box.scrollWidth - box.clientWidth,
+          box.scrollHeight - box.clientHeight,
+        ]);
+      expect(overflow, String(change)).toEqual([0, 0]);
+    }
+  });
+}
+
+test("in a text column the stage is most of the element, and a phone has one menu and large buttons", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 716, height: 844 });
+  const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
+  await expect(cluster.locator(".top").getByRole("button")).toHaveCount(3);
+  const { height } = await boxOf(cluster);
+  expect(height).toBeLessThan(620);
+  expect((await boxOf(cluster.locator("raft-stage"))).height / height).toBeGreaterThan(0.7);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(cluster.locator(".top").getByRole("button")).toHaveCount(1);
+  for (const name of ["More controls", "Put", "One event back", "Play", "One event"]) {
+    const box = await boxOf(button(cluster, name));
+    expect(Math.min(box.width, box.height), name).toBeGreaterThanOrEqual(44);
+  }
+});
+
+test("the sentence counts down the yeses, and each step names its event", async ({ page }) => {
+  const cluster = await embed(page, "frame");
+  const sentence = cluster.locator("raft-situation p");
+  const status = cluster.locator("p.status");
+  await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
+  const sentences = new Set<string>();
+  for (let steps = 0; steps < 60 && !/commit/.test(await status.innerText()); steps += 1) {
+    await call(cluster, (element) => element.stepOverTicks());
+    await nextFrames(page, 2);
+    sentences.add(await sentence.innerText());
+  }
+  expect([...sentences].filter((text) => text.includes("needs"))).toEqual([
+    "R2 leads term 1 and needs 2 more yeses to commit x = 3.",
+    "R2 leads term 1 and needs one more yes to commit x = 3.",
+  ]);
+  await expect(sentence).toHaveText("R2 leads term 1.");
+  await expect(status).toHaveText(/^Just now: A message arrives: .* to R2.* commit/);
+  const event = await status.innerText();
+  await button(cluster, "One event back").click();
+  await expect(status).toHaveText(event.replace("Just now:", "Undone:"));
+  await expect(sentence).toContainText("one more yes");
+});
+
+test("at the level steps, a step over the user's action names it, and the future is dashed", async ({
+  page,
+}) => {
+  const cluster = await embed(page, "frame", 'level="steps"');
+  const status = cluster.locator("p.status");
+  const undone = cluster.locator("raft-scrubber .undone");
+  await expect(undone).toBeHidden();
+  await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
+  await button(cluster, "One event back").click();
+  await expect(status).toHaveText("Undone: R3 crashes.");
+  await button(cluster, "One event").click();
+  await expect(status).toHaveText("Just now: R3 crashes.");
+  await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
+  await button(cluster, "One event back").click();
+  await expect(status).toHaveText(/^Undone: .*x = 3/);
+  await goTo(cluster, 250_000);
+  const [whole, dashed] = [await boxOf(cluster.locator("raft-scrubber")), await boxOf(undone)];
+  expect((dashed.x - whole.x) / whole.width).toBeCloseTo(0.25);
+  expect(dashed.width / whole.width).toBeCloseTo(0.25);
+});
+
+test("a new reader is invited to click, and hears of the result while the panel stays closed", async ({
+  page,
+}) => {
+  const cluster = await embed(page, "frame");
+  const invitation = cluster.getByText("Click a replica to crash it.");
+  await expect(invitation).toBeVisible();
+  await clickOnStage(cluster, 2);
+  await choose(cluster, /^Crash/);
+  await expect(invitation).toHaveCount(0);
+  await speedUp(cluster);
+  await button(cluster, "Play").click();
+  await expect(cluster.locator("raft-narration").getByRole("status")).toContainText("term 2");
+  await expect(cluster.locator("raft-situation p")).toHaveText(/leads term 2\. R2 has crashed\./);
+  await expect(cluster.getByRole("tab")).toHaveCount(0);
+});
+
+test("the side panel opens with “Explain”, the story, “Why?” or a tool", async ({ page }) => {
+  const cluster = await openAsVisitor(page, "?scenario=leader-crash");
+  await goTo(cluster, 500_000);
+  const story = button(cluster, "Read the whole story");
+  await expect(story).toContainText("R5 leads");
+  for (const [tab, open] of [
+    ["Story", () => button(cluster, "Explain").click()],
+    ["Why?", () => page.keyboard.press("w")],
+    ["Settings", () => use(cluster, "Settings")],
+    ["Story", () => story.click()],
+  ] as const) {
+    await expect(cluster.getByRole("tab")).toHaveCount(0);
+    await open();
+    await expect(cluster.getByRole("tab", { selected: true })).toHaveText(tab);
+    await button(cluster, "Close the panel").click();
+    await expect(button(cluster, "Explain")).toBeFocused();
+  }
+});
+
+test("a link or a host that names the panel shows it, and it covers nothing", async ({ page }) => {
+  const cluster = await embed(page, "frame");
+  const closed = await call(cluster, ({ link }) => link);
+  await use(cluster, "Table");
+  const open = await call(cluster, ({ link }) => link);
+  for (const [attributes, part] of [
+    [`link="${open}"`, "raft-table"],
+    ['parts="ring logs story"', "raft-story"],
+    ['parts="ring narration"', "raft-narration"],
+    ['parts="ring story" level="play"', "raft-story"],
+  ] as const) {
+    await rehost(page, `<raft-cluster paused ${attributes}></raft-cluster>`);
+    await expect(cluster.locator(part)).toBeVisible();
+    expect(
+      overlap(await boxOf(cluster.locator(part)), await boxOf(cluster.locator("raft-stage"))),
+    ).toBe(false);
+  }
+  await rehost(page, `<raft-cluster link="${closed}"></raft-cluster>`);
+  await expect(button(cluster, "Explain")).toHaveAttribute("aria-expanded", "false");
+});
+
+test("the level none shows no button and no event number", async ({ page }) => {
+  const cluster = await embed(page, "phone", 'level="none" scenario="minority-partition"');
+  await runFor(cluster, 1_500_000);
+  // The stage's items are invisible buttons, for keyboards and screen readers.
+  await expect(cluster.locator("button:visible:not([data-subject])")).toHaveCount(0);
+  await expect(cluster.locator("p.status")).toHaveText("");
+});
