@@ -110,6 +110,19 @@ test("messages and entries are reached by pointer and by keys", async ({ page })
   );
 });
 
+test("a run plays from its start, and stops at its end", async ({ page }) => {
+  const run = longRun(10, 3);
+  const cursorUs = () =>
+    page.locator("raft-report").evaluate((it) => (it as RaftReport).look.cursorUs);
+  await open(page, run);
+  await page.getByRole("slider").press("End");
+  await button(page, "Terms and logs").click();
+  await button(page, "Play").click();
+  await expect.poll(cursorUs).toBeLessThan(run.end_us);
+  await expect(button(page, "Play")).toBeVisible();
+  expect(await cursorUs()).toBe(run.end_us);
+});
+
 test("on a dark phone nothing sticks out, and two fingers zoom", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.emulateMedia({ colorScheme: "dark" });
