@@ -64,7 +64,10 @@ function replay(states: readonly Pick<State, "at_us" | "log">[], us: number): Lo
       if (change.snapshot || change.from < log.first || change.from > log.last + 1) {
         log.first = change.from;
       }
-      log.entries.length = change.from - log.first;
+      // Most changes only append, and setting an array's length is slow.
+      if (change.from <= log.last) {
+        log.entries.length = change.from - log.first;
+      }
       for (const entry of change.entries) {
         log.entries.push(entry);
       }
