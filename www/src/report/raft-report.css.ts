@@ -180,12 +180,20 @@ export const style = css`
   raft-report-diagram {
     flex: 1 0 19rem;
   }
+  raft-report-diagram:has(~ .asked) {
+    min-height: 23rem;
+  }
   .drawer {
     flex: 0.3 0 15rem;
     min-height: 0;
   }
+  /* A stage that opens unasked shrinks to fit the window, so that it hides no evidence. */
   raft-report-stage.drawer {
+    flex: 0.3 1 24rem;
     min-height: min-content;
+  }
+  raft-report-stage.asked {
+    flex-shrink: 0;
   }
   .inspector {
     min-height: 0;
@@ -285,6 +293,10 @@ export const style = css`
     .drawer {
       flex: none;
       height: 26rem;
+    }
+    raft-report-stage.drawer {
+      flex: none;
+      height: 32rem;
     }
     .inspector {
       position: sticky;

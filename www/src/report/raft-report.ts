@@ -59,6 +59,7 @@ export class RaftReport extends LitElement {
   declare status: string;
 
   #lanes: Lanes | undefined;
+  #hasChosenDrawer = false;
 
   static define(): void {
     define({
@@ -95,6 +96,7 @@ export class RaftReport extends LitElement {
     if (this.#lanes && changed.has("run")) {
       this.look = opening(this.#lanes.run);
       this.drawer = firstDrawer(this.#lanes);
+      this.#hasChosenDrawer = false;
       this.status = "";
     }
   }
@@ -174,8 +176,11 @@ export class RaftReport extends LitElement {
     const { run } = lanes;
     const { allClients = false, byKey } = this.look;
     const tab = (drawer: Drawer, text: string, isThere: boolean) => {
-      const toggle = () => {
+      const toggle = async () => {
         this.drawer = this.drawer === drawer ? undefined : drawer;
+        this.#hasChosenDrawer = true;
+        await this.updateComplete;
+        this.renderRoot.querySelector(".drawer")?.scrollIntoView({ block: "nearest" });
       };
       return html`<button ?hidden=${!isThere} aria-expanded=${this.drawer === drawer} @click=${toggle}>${text}</button>`;
     };
@@ -198,7 +203,7 @@ export class RaftReport extends LitElement {
   #drawer(lanes: Lanes) {
     const { drawer, look } = this;
     if (drawer === "stage") {
-      return html`<raft-report-stage class="drawer" .lanes=${lanes} .look=${look}
+      return html`<raft-report-stage class="drawer ${this.#hasChosenDrawer ? "asked" : ""}" .lanes=${lanes} .look=${look}
         .lookAt=${this.#lookAt}></raft-report-stage>`;
     }
     return (

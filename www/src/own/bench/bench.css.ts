@@ -17,7 +17,7 @@ export const clusterStyle = css`
     position: relative;
     display: flex;
     flex: 1 0 auto;
-    margin-inline: calc(var(--_margin) - 0.75rem);
+    margin: 0 max(0.25rem, var(--_margin) - 0.75rem) 0.25rem;
     overflow: hidden;
   }
   .pointing {
