@@ -1,6 +1,7 @@
 /** Puts the buttons that partition and heal where they cover nothing. */
 import { freePlace, insideOf } from "./menu/placing.js";
 import { type Disc, discIn, type Layout } from "./paint/layout.js";
+import type { Stage } from "./paint/stage.js";
 
 /** The widths that the buttons try in turn. Narrow buttons wrap, and fit a corner beside the ring. */
 const WIDTHS = ["11rem", "7rem", "4.75rem"];
@@ -18,7 +19,8 @@ export class PartitionPlace {
   #belowAt: number | undefined;
 
   /** Moves the buttons to a free corner of the stage. A full stage gets a row for them below it. */
-  update(stage: HTMLElement, layout: Layout, zoom: number): void {
+  update(stage: HTMLElement, canvas: Stage): void {
+    const { layout } = canvas;
     const buttons = stage.shadowRoot?.querySelector("raft-partition");
     const text = buttons?.shadowRoot?.querySelector("div")?.textContent ?? "";
     if (layout === this.#layout && text === this.#text) {
@@ -29,7 +31,7 @@ export class PartitionPlace {
     if (
       !buttons ||
       text === "" ||
-      (this.#belowAt !== stage.clientWidth && putInside(buttons, layout, zoom))
+      (this.#belowAt !== stage.clientWidth && putInside(buttons, canvas))
     ) {
       this.#belowAt = undefined;
       stage.style.marginBlockEnd = "";
@@ -42,9 +44,10 @@ export class PartitionPlace {
 }
 
 /** Moves the buttons to the free place nearest to the lower left corner. Returns false if there is none. */
-function putInside(buttons: HTMLElement, layout: Layout, zoom: number): boolean {
+function putInside(buttons: HTMLElement, canvas: Stage): boolean {
+  const { layout, zoom } = canvas;
   const area = insideOf({ width: layout.width * zoom, height: layout.height * zoom });
-  const taken = takenIn(layout, zoom);
+  const taken = takenIn(canvas);
   for (const width of WIDTHS) {
     buttons.style.maxWidth = width;
     const size = { w: buttons.offsetWidth, h: buttons.offsetHeight };
@@ -58,11 +61,21 @@ function putInside(buttons: HTMLElement, layout: Layout, zoom: number): boolean 
 }
 
 /** Returns everything that a layout has room for, in CSS pixels. */
-function takenIn(layout: Layout, zoom: number): Disc[] {
-  const areas = [layout.logs?.area];
+function takenIn({ layout, zoom, drawing }: Stage): Disc[] {
+  const { logs, stores, storeBoxes = [], regions = [], machines = [] } = layout;
+  const areas = [
+    logs?.area,
+    logs?.title,
+    logs?.footer,
+    stores,
+    ...storeBoxes,
+    ...regions,
+    ...machines.flatMap(({ memory, disk }) => [memory, disk]),
+  ];
   return [
     ...layout.replicas,
     ...layout.clients,
+    ...(drawing?.legend ? [drawing.legend] : []),
     ...middleOf(layout.replicas),
     ...areas.flatMap((area) => (area ? discIn(area) : [])),
   ].map(({ x, y, r, halfWidth }: Disc) => ({

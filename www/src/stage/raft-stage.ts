@@ -73,8 +73,7 @@ export class RaftStage extends Part {
   #stage: Stage | undefined;
   readonly #press = new LongPress();
   readonly #partition = new PartitionPlace();
-  readonly #placePartition = () =>
-    this.#stage && this.#partition.update(this, this.#stage.layout, this.#stage.zoom);
+  readonly #placePartition = () => this.#stage && this.#partition.update(this, this.#stage);
   readonly #menu = new StageMenu(this);
   #swallowClick = false;
   readonly #step = new StepLink(() => this.controller);

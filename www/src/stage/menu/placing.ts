@@ -1,7 +1,7 @@
 /** Finds room on the stage for a menu or a button, where it covers no replica. All lengths are CSS pixels. */
 
 import type { Rect } from "../paint/layout.js";
-import { boxAround, type Disc } from "../paint/layout.js";
+import { boxAround, clamp, type Disc, type Layout } from "../paint/layout.js";
 
 export interface Point {
   readonly x: number;
@@ -36,6 +36,8 @@ const GAP = 8;
 const STEP = 4;
 /** A box moves this many pixels away from its subject to show one more pixel of its content. */
 const SHRINK_COST = 8;
+/** The distance from a menu to the sides of the gutter. */
+const GUTTER_INSET = 12;
 const DOT_SPACING = 6;
 
 /**
@@ -89,7 +91,7 @@ export function freePlace(
   for (let x = area.x; x + w <= area.x + area.w; x += STEP) {
     for (const { top, bottom } of freeSpans({ ...area, x, w }, taken)) {
       const h = Math.min(size.h, bottom - top);
-      const y = within(wanted.y - h / 2, top, bottom - h);
+      const y = clamp(top, wanted.y - h / 2, bottom - h);
       const cost =
         Math.hypot(x + w / 2 - wanted.x, y + h / 2 - wanted.y) + SHRINK_COST * (size.h - h);
       if (h >= Math.min(leastH, size.h) && (!best || cost < best.cost)) {
@@ -100,6 +102,18 @@ export function freePlace(
   return best?.place;
 }
 
+/** Returns the part of a layout's gutter that a menu may fill. */
+export function gutterOf({ gutter }: Layout, zoom: number): Rect | undefined {
+  return (
+    gutter && {
+      x: gutter.x * zoom + GUTTER_INSET,
+      y: gutter.y * zoom + EDGE,
+      w: gutter.w * zoom - 2 * GUTTER_INSET,
+      h: gutter.h * zoom - 2 * EDGE,
+    }
+  );
+}
+
 /** Returns the stage without its margin. */
 export function insideOf({ width, height }: { width: number; height: number }): Rect {
   return { x: EDGE, y: EDGE, w: width - 2 * EDGE, h: height - 2 * EDGE };
@@ -107,8 +121,8 @@ export function insideOf({ width, height }: { width: number; height: number }): 
 
 /** Returns the dots of the line from a menu's edge to its subject. The line passes behind replicas. */
 export function tetherOf(menu: Rect, { subject, replicas }: Surroundings): Point[] {
-  const x = within(subject.x, menu.x, menu.x + menu.w);
-  const y = within(subject.y, menu.y, menu.y + menu.h);
+  const x = clamp(menu.x, subject.x, menu.x + menu.w);
+  const y = clamp(menu.y, subject.y, menu.y + menu.h);
   const steps = Math.ceil(Math.hypot(subject.x - x, subject.y - y) / DOT_SPACING);
   return Array.from({ length: steps }, (_, step) => ({
     x: x + ((subject.x - x) * (step + 1)) / steps,
@@ -121,7 +135,7 @@ export function tetherOf(menu: Rect, { subject, replicas }: Surroundings): Point
 /** Returns the stretches of a vertical strip that keep clear of `taken`. Some may have no height. */
 function freeSpans(strip: Rect, taken: readonly Disc[]): { top: number; bottom: number }[] {
   const blocked = taken.flatMap(({ x, y, r, halfWidth }) => {
-    const across = Math.abs(x - within(x, strip.x, strip.x + strip.w));
+    const across = Math.abs(x - clamp(strip.x, x, strip.x + strip.w));
     if (across >= (halfWidth ?? r) + GAP) {
       return [];
     }
@@ -140,7 +154,7 @@ function freeSpans(strip: Rect, taken: readonly Disc[]): { top: number; bottom: 
 
 /** Returns the highest place below all replicas, which may reach beyond the stage. */
 function hanging({ w, h, leastH = h }: Size, { subject, replicas, width }: Surroundings): Rect {
-  const x = within(subject.x - w / 2, EDGE, width - EDGE - w);
+  const x = clamp(EDGE, subject.x - w / 2, width - EDGE - w);
   const lowest = freeSpans({ x, y: EDGE, w, h: 0 }, [subject, ...replicas]).at(-1);
   return { x, y: lowest?.top ?? EDGE, w, h: Math.min(h, leastH) };
 }
@@ -153,8 +167,4 @@ function hullOf(discs: readonly Disc[]): Disc {
   const halfWidth = (Math.max(...boxes.map(({ x, w }) => x + w)) - left) / 2;
   const r = (Math.max(...boxes.map(({ y, h }) => y + h)) - top) / 2;
   return { x: left + halfWidth, y: top + r, r, halfWidth };
-}
-
-function within(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(value, most));
 }

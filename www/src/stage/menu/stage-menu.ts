@@ -8,7 +8,7 @@ import { type MenuItem, menuFor } from "../menu-items.js";
 import type { Stage } from "../paint/stage.js";
 import type { Opener } from "../raft-action-menu.js";
 import type { RaftStage } from "../raft-stage.js";
-import type { Surroundings } from "./placing.js";
+import { gutterOf, type Surroundings } from "./placing.js";
 
 export class StageMenu {
   readonly #host: RaftStage;
@@ -59,6 +59,7 @@ export class StageMenu {
     return {
       width,
       height,
+      gutter: gutterOf(stage.layout, stage.zoom),
       subject: stage.place(subject) ?? { x: 0, y: height, r: 0 },
       replicas: replicas.flatMap(({ id }) => stage.place({ kind: "replica", id }) ?? []),
     };
