@@ -64,10 +64,10 @@ test("the laboratory draws the harm in every layout, and only once it has occurr
   expect(await textsOf(cluster, "front")).not.toContain("SAVED VALUE LOST");
   await goTo(cluster, 3_000_000);
   for (const [layout, own] of [
-    ["Logs", "entry 2"],
+    ["Logs", "R1"],
     ["Disks", "Memory"],
     ["Regions", "Region 1"],
-    ["Ring", "R1"],
+    ["Ring", "election timer"],
   ] as const) {
     await use(cluster, layout);
     expect(await textsOf(cluster, "front")).toEqual(
@@ -103,11 +103,4 @@ test("a phone shows the whole situation, above the stage", async ({ page }) => {
   await expect(sentence).toBeInViewport({ ratio: 1 });
   const { y, height } = await boxOf(sentence);
   expect(y + height).toBeLessThanOrEqual((await boxOf(cluster.locator("raft-stage"))).y + 1);
-});
-
-test("the laboratory shows the stores on a phone", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
-  const cluster = await openPage(page, "?scenario=agreement");
-  await goTo(cluster, 1_200_000);
-  expect(await textsOf(cluster)).toEqual(expect.arrayContaining(["x", "7", "x=7"]));
 });

@@ -193,15 +193,15 @@ test("a cell says what its entry holds, in another branch too, as long as it is 
       (element as RaftCluster).apply({ request: { operation } });
     }, value);
     await goTo(cluster, 1_200_000);
-    expect(await times(`x=${value}`)).toBe(5);
+    expect(await times(`x = ${value}`)).toBe(5);
   }
-  expect(await times("x=1")).toBe(0);
+  expect(await times("x = 1")).toBe(0);
   expect(await times("no-op")).toBe(5);
   await expect(
     cluster.locator("raft-stage-a11y").getByRole("button", { name: /^Entry 2 of R1, .*: x=2$/ }),
   ).toBeAttached();
   await call(cluster, (element) => element.controller.logs.zoom(0.5));
-  expect(await times("x=2")).toBe(0);
+  expect(await times("x = 2")).toBe(0);
 });
 
 test("window and chosen entry survive a reload", async ({ page }) => {

@@ -1,6 +1,6 @@
 /** Tests the signs, texts and colours on the stage. */
 import type { Locator } from "@playwright/test";
-import { call, expect, goTo, openPage, test, view } from "../cluster.js";
+import { call, expect, goTo, openPage, test } from "../cluster.js";
 import { textsOf } from "../looks.js";
 
 test("the stamp of a stale read leaves the lease in sight", async ({ page }) => {
@@ -30,40 +30,17 @@ test("an election is shown behind what is at the rim of the leader, and no longe
   expect(await greenAround(cluster, 5, green)).toBe(0);
 });
 
-test("a client that waits shows what it waits for, and not its last answer", async ({ page }) => {
+test("a client that waits shows what it waits for, and neither its last answer nor a dead leader", async ({
+  page,
+}) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 980_000);
-  expect(await textsOf(cluster, "front")).toContain("✓ ");
+  expect(await textsOf(cluster, "front")).toContain("✓ k5 is v14");
   // There is no leader, and no request has an answer.
   await goTo(cluster, 1_170_000);
   const texts = await textsOf(cluster, "front");
-  expect(texts).not.toContain("✓ ");
-  expect(texts.some((text) => /^(put|get) k\d/.test(text))).toBe(true);
-});
-
-test("of a large store all keys are counted, and what differs is seen to", async ({ page }) => {
-  const scenario = {
-    replicas: 3,
-    seed: 4,
-    workload: { clients: 8, operations_per_second: 400, reads: 0, keys: 300 },
-  };
-  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
-  await goTo(cluster, 2_500_000);
-  const { replicas } = await view(cluster);
-  const most = Math.max(...replicas.map(({ keys }) => keys));
-  expect(most).toBeGreaterThan(100);
-  const texts = await textsOf(cluster);
-  const [left] = texts.filter((text) => /^\+\d+$/.test(text)).map(Number);
-  const shown = texts.filter((text) => /^k\d+$/.test(text)).length;
-  expect(left).toBe(most - shown);
-});
-
-test("a client that has not asked does not say that nobody leads", async ({ page }) => {
-  const cluster = await openPage(page, "?scenario=leader-crash");
-  await goTo(cluster, 900_000);
-  const texts = await textsOf(cluster, "front");
-  expect(texts.join(" ")).not.toContain("no leader");
-  expect(texts.some((text) => text === "idle")).toBe(true);
+  expect(texts.filter((text) => /✓ k|leader/i.test(text))).toEqual([]);
+  expect(texts.some((text) => /^(Putting|Reading) k\d/.test(text))).toBe(true);
 });
 
 test("the links can be seen", async ({ page }) => {

@@ -194,7 +194,7 @@ test("pointing at a name lights the thing, and pointing at the thing lights the 
   const say = "R2 has x = 7 as entry 2 from term 1, and you know it. Do you see R3?";
   const cluster = await openLesson(
     page,
-    lessonWith({ say, at_us: 260_000, show: SHOW, about: ["client"] }),
+    lessonWith({ say, at_us: 700_000, show: SHOW, about: ["client"] }),
   );
   const text = cluster.locator("raft-guide p", { hasText: "R2 has" });
   const names = text.locator(".name");
@@ -227,15 +227,15 @@ test("pointing at a name lights the thing, and pointing at the thing lights the 
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true });
 
-  test("a touch lights a name and its thing, and cells show their commands", async ({ page }) => {
+  test("a touch lights a name and its thing, and the newest cell shows its command", async ({
+    page,
+  }) => {
     const writes = [1, 2, 3, 4, 5, 6].map((value) => put(250_000 + 50_000 * value, `${value}`));
     const cluster = await openLesson(
       page,
       lessonWith({ say: "R2 and R3.", at_us: 700_000, show: SHOW }, writes),
     );
-    expect(await textsOf(cluster, "back")).toEqual(
-      expect.arrayContaining(["no-op", "x=7", "x=1", "x=6"]),
-    );
+    expect(await textsOf(cluster, "back")).toEqual(expect.arrayContaining(["1", "8", "x=6"]));
     await cluster.locator("raft-guide .name", { hasText: "R2" }).tap();
     await expect.poll(() => boxesOf(cluster, "named")).toHaveLength(1);
     await laidOut(cluster);

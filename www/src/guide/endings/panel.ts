@@ -132,7 +132,7 @@ function drawCircles(brush: Brush, { x, y, w }: Rect, panel: Panel, unit: number
           .fill(ground)
           .stroke(danger.edge, 2);
       }
-      drawCell(brush, cell, replica.cell, !panel.hasTerms);
+      drawCell(brush, cell, replica.cell, panel.hasTerms ? "on tab" : "hidden");
       brush
         .font("center", 400, sized(14, unit))
         .text(say(words.entry, { index }), seat.x, cell.y + cell.h + 19 * unit, muted);

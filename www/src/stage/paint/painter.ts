@@ -22,11 +22,13 @@ import { drawVoteComparison } from "./lesson/rows.js";
 import { drawRequestNumbers, drawSlowLinks, drawTags, placeTags } from "./lesson/tags.js";
 import { drawStoreTable } from "./logs/stores.js";
 import { LogTable } from "./logs/table.js";
+import { badgePlaces } from "./marks/badges.js";
 import { drawPill, placePills } from "./marks/pills.js";
 import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
 import { drawElections, drawFlashes } from "./world/flashes.js";
 import { placeMessages } from "./world/flight.js";
 import { labelMessages } from "./world/labels.js";
+import { cutMarks } from "./world/links.js";
 import { drawDots, drawPlates, drawWays } from "./world/messages.js";
 import { PlateArranger } from "./world/plates.js";
 import { drawReplicas, outsideLabels } from "./world/replicas.js";
@@ -64,22 +66,16 @@ export class Painter {
     drawStoreTable(back, picture, show);
 
     const cards = shownClients(picture).map(({ seat }) => seat);
+    const marks = [...cutMarks(picture), ...badgePlaces(picture), ...outsideLabels(layout)];
     const allPills = placePills(brush, picture);
     const allTags = placeTags(brush, picture, allPills);
     const harm =
-      scene.harm && placeHarm(brush, layout, grid, scene.harm, [...allPills, ...allTags]);
+      scene.harm && placeHarm(brush, layout, grid, scene.harm, [...marks, ...allPills, ...allTags]);
     // The evidence of a harm matters more than a note that it would half cover.
     const signs = harm ? signsOf(harm) : [];
     const pills = allPills.filter((pill) => signs.every((sign) => gapBetween(pill, sign) >= 0));
     const tags = allTags.filter((tag) => signs.every((sign) => gapBetween(tag, sign) >= 0));
-    const taken = [
-      ...layout.replicas,
-      ...cards,
-      ...pills,
-      ...tags,
-      ...signs,
-      ...outsideLabels(layout),
-    ];
+    const taken = [...layout.replicas, ...cards, ...pills, ...tags, ...signs, ...marks];
     const legend = placeRingLegend(brush, picture, taken);
     // In a lesson, a label may reach in between the rows of logs.
     const rows =

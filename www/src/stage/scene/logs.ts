@@ -30,6 +30,20 @@ export function summaryOf({ logs, replicas }: Scene): LogsSummary {
   if (logs) {
     return logs;
   }
+  // Long logs change far less often than they are drawn.
+  const all = replicas.map(({ log }) => log?.entries);
+  const key = all.find((entries) => entries !== undefined) ?? all;
+  const known = summaries.get(key);
+  const isCurrent =
+    known?.all.length === all.length && known.all.every((entries, at) => entries === all[at]);
+  const summary = isCurrent ? known.summary : summarise(replicas);
+  summaries.set(key, { all, summary });
+  return summary;
+}
+
+const summaries = new WeakMap<object, { all: Log["entries"][]; summary: LogsSummary }>();
+
+function summarise(replicas: readonly Replica[]): LogsSummary {
   const [newest] = replicas.toSorted(
     (a, b) =>
       (lastTermOf(b) ?? 0) - (lastTermOf(a) ?? 0) || (b.log?.last ?? 0) - (a.log?.last ?? 0),

@@ -143,7 +143,12 @@ function drawEntries(brush: Brush, machine: Machine, place: "memory" | "disk"): 
     } else if (slot) {
       // A disk does not know what is committed.
       const known = { last, commit: place === "disk" ? undefined : log.commit };
-      drawCell(brush, box, cellOf(isWorded ? slot : { ...slot, command: undefined }, index, known));
+      drawCell(
+        brush,
+        box,
+        cellOf(isWorded ? slot : { ...slot, command: undefined }, index, known),
+        "on tab",
+      );
     }
   }
 }
@@ -182,7 +187,7 @@ function drawMemory(brush: Brush, machine: Machine): void {
     brush.font("center", 700, 2 * size - 7).text(words.wiped, x + w / 2, y + 0.73 * h, danger.edge);
     return;
   }
-  const label = w > 130 ? `${words.store_word} ` : "";
+  const label = w > 130 || (w > 90 && !replica.store?.keys) ? `${words.store_word} ` : "";
   const indent = brush.font("left", 400, size).width(label);
   brush.text(label, left, y + 0.32 * h, muted);
   const commit = { index: machine.log.commit ?? 0 };

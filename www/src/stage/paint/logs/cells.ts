@@ -15,8 +15,8 @@ import { SHEET } from "../marks/shapes.js";
 
 /** From this height on, a narrow cell has its term above its command. */
 export const STACKED_HEIGHT = 27;
-/** From this size on, the term is on a tab in its full colour, which says “term”. */
-const TAB = { height: 48, width: 36 };
+/** From this size on, the word “term” is above the number. */
+const TAB = { height: 48, width: 36, wordAt: 0.23, termShift: 0.14 };
 /** The term is beside the command in a cell of this aspect. It then takes these shares of the cell. */
 const BESIDE = { aspect: 1.6, ofHeight: 0.9, ofWidth: 0.34 };
 /** The share of a stacked cell's height for its term. */
@@ -45,8 +45,10 @@ export function cellOf(
   };
 }
 
-/** Draws an entry. `hidesTerm` is true before a lesson has explained terms. */
-export function drawCell(brush: Brush, box: Rect, cell: Cell, hidesTerm = false): void {
+/** A lesson hides terms until it has explained them. Then it shows them on a tab in their full colour. */
+export type TermStyle = "plain" | "on tab" | "hidden";
+
+export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle = "plain"): void {
   const { x, y, w, h } = box;
   const { state, command } = cell;
   const paint = termPaint(brush.theme, cell.term ?? 0);
@@ -61,7 +63,14 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, hidesTerm = false)
       .stroke(paint.edge, 1.5, DASHES[state]);
   }
   const term = String(cell.term ?? "?");
-  if (hidesTerm) {
+  /** Draws the tab if there is one, and returns the colour of the term on it. */
+  const drawTab = (w: number, h: number, corners: number[]) => {
+    if (style === "on tab" && state !== "committed") {
+      brush.box(x, y, w, h, corners).fill(paint.fill);
+    }
+    return style === "on tab" ? paint.ink : ink;
+  };
+  if (style === "hidden") {
     writeCommand(brush, box, cell, ink);
   } else if (!command) {
     writeTerm(brush, box, term, ink);
@@ -71,19 +80,21 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, hidesTerm = false)
     }
   } else if (isBeside(brush, box, command)) {
     const tab = { ...box, w: Math.min(BESIDE.ofHeight * h, BESIDE.ofWidth * w) };
-    if (h >= TAB.height && tab.w >= TAB.width) {
-      brush.box(x, y, tab.w, h, [corner, 0, 0, corner]).fill(paint.fill);
-      brush.font("center", 400, 12).text(words.term_word, x + tab.w / 2, y + 0.23 * h, paint.ink);
-      writeTerm(brush, { ...tab, y: y + 0.14 * h }, term, paint.ink);
-    } else {
-      writeTerm(brush, { ...tab, x: x + 1 }, term, ink);
+    const termInk = drawTab(tab.w, h, [corner, 0, 0, corner]);
+    const isNamed = h >= TAB.height && tab.w >= TAB.width;
+    if (isNamed) {
+      brush
+        .font("center", 400, 12)
+        .text(words.term_word, x + tab.w / 2, y + TAB.wordAt * h, termInk);
     }
+    writeTerm(brush, { ...tab, x: x + 1, y: isNamed ? y + TAB.termShift * h : y }, term, termInk);
     brush.faded(0.35, () => brush.bar(Math.round(x + tab.w), y + 0.2 * h, 1, 0.6 * h, ink));
     writeCommand(brush, { ...box, x: x + tab.w, w: w - tab.w }, cell, ink);
   } else {
+    const termInk = drawTab(w, TERM_ROW * h - 1, [corner, corner, 0, 0]);
     brush
       .font("center", 700, Math.round(TERM_SIZE.stacked * h))
-      .squeezed(term, x + w / 2, y + (TERM_ROW * h) / 2 + 1, ink, w - 2);
+      .squeezed(term, x + w / 2, y + (TERM_ROW * h) / 2 + 0.5, termInk, w - 2);
     writeCommand(brush, { x, y: y + TERM_ROW * h - 1.5, w, h: (1 - TERM_ROW) * h }, cell, ink);
   }
 }

@@ -42,13 +42,15 @@ export interface ColumnNeeds {
 /** Cells become narrower than is comfortable until this many fit. The paper's Figure 7 has twelve. */
 const COLUMNS_WANTED = 12;
 /** The table is laid out for at least this many entries, so that the first ones do not move it. */
-const COLUMNS_MIN = 4;
+const COLUMNS_MIN = 3;
 /** A column with only a term: its least room around the digits, and its usual width as a share of its height. */
 const NARROW = { padding: 5, share: 0.6, least: 23, most: 36, widest: 1.3 };
-const WORDED = { padding: 9, termRoom: 12, widest: 2.7 };
+const WORDED = { padding: 6, termRoom: 15, widest: 2.7 };
 const GAP = { share: 0.08, least: 2, most: 10 };
 /** The width of a fold at either end of the table. */
 const END_FOLD = 14;
+/** The most named entries that keep their commands in a folded log. */
+const NAMED_MAX = 2;
 
 /** `choose` picks the indices for a given number of columns, if not all can be shown. */
 export function planColumns(
@@ -69,11 +71,21 @@ export function planColumns(
     const columns = fill(left, room, plan.cellHeight, Math.max(least, usual), wide, needs);
     return { columns, folds: [], panes: [{ first: 1, count: last, at: 0 }] };
   }
-  // A reader who asks for wider entries gets their commands.
-  const isWorded = window.zoom > 1 && wide !== undefined;
-  const wanted = Math.max(least, window.zoom * (isWorded ? wide : narrow));
-  const count = Math.max(1, Math.floor((room - 2 * END_FOLD) / wanted));
-  return fold(left, Math.floor((room - 2 * END_FOLD) / count), choose(count), last, isWorded);
+  // Only the reader can make commands matter more than columns: by zooming in, or by choosing an entry.
+  const isZoomed = window.zoom > 1 && wide !== undefined;
+  const wanted = Math.max(least, window.zoom * (isZoomed ? wide : narrow));
+  const worded = wide === undefined ? [] : [...new Set(needs.named)].slice(0, NAMED_MAX);
+  const extra = Math.ceil(Math.max(0, (wide ?? 0) - wanted));
+  const free = room - 2 * END_FOLD - worded.length * extra;
+  const count = Math.max(1, Math.floor(free / wanted));
+  return fold(
+    left,
+    Math.floor(free / count),
+    extra,
+    choose(count),
+    last,
+    (index) => isZoomed || worded.includes(index),
+  );
 }
 
 /** Gives every index a column, and as many as possible their commands. */
@@ -111,13 +123,14 @@ function fill(
   });
 }
 
-/** Gives the panes columns of one width, with a fold wherever indices are omitted. */
+/** Gives the panes their columns, `extra` wider if worded, with a fold wherever indices are omitted. */
 function fold(
   left: number,
   pitch: number,
+  extra: number,
   panes: readonly Pane[],
   last: number,
-  isWorded: boolean,
+  hasWords: (index: number) => boolean,
 ): Columns {
   const columns: Column[] = [];
   const folds: Fold[] = [];
@@ -132,8 +145,9 @@ function fold(
   for (const { first, count, at } of panes) {
     omitUntil(first, at === 0 ? END_FOLD : pitch);
     for (index = first; index < first + count; index += 1) {
-      columns.push({ index, x, w, isWorded });
-      x += pitch;
+      const isWorded = hasWords(index);
+      columns.push({ index, x, w: isWorded ? w + extra : w, isWorded });
+      x += isWorded ? pitch + extra : pitch;
     }
   }
   omitUntil(last + 1, END_FOLD);

@@ -23,6 +23,7 @@ import {
   drawMatchMark,
   drawNextMark,
   drawSnapshot,
+  type TermStyle,
 } from "./cells.js";
 import { boxOf, type GridRow, type LogGrid } from "./grid.js";
 import { drawRowLabel, rowLabel } from "./row-label.js";
@@ -47,6 +48,11 @@ export function ownRow(
     slotsOf(replica, look, first, count, withCommands),
   );
   const isWatched = watchedIn(look.inspected) === id && !layout.isLesson;
+  const termStyle: TermStyle = look.hidesTerms
+    ? "hidden"
+    : layout.isLesson || layout.kind === "rows"
+      ? "on tab"
+      : "plain";
   const storeBox = layout.storeBoxes?.[id - 1];
   const endsUnseen = folds.some(({ first, last }) => log.last >= first && log.last <= last);
   return {
@@ -64,7 +70,7 @@ export function ownRow(
     snapshotValues: snapshotValues(replica),
     ending: endingOf(replica, endsUnseen && slots.at(-1) === undefined),
     isCorrupt: replica.isCorrupt,
-    hidesTerms: look.hidesTerms,
+    termStyle,
     store: storeBox && { box: storeBox, lines: storeLines(replica, storeBox.h) },
     // The indices of the marks. No entry has index 0, so 0 hides a mark.
     covered: isWatched ? (log.snapshot ?? 0) : 0,
@@ -107,7 +113,7 @@ export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: 
     for (const [at, { x, w }] of row.columns.entries()) {
       const cell = content.cells[at];
       if (cell) {
-        drawCell(brush, { x, y: strip.y, w, h: strip.h }, cell, content.hidesTerms);
+        drawCell(brush, { x, y: strip.y, w, h: strip.h }, cell, content.termStyle);
       }
     }
   });

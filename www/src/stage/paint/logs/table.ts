@@ -95,7 +95,7 @@ export class LogTable {
     const highestTerm = Math.max(0, ...replicas.map((replica) => lastTermOf(replica) ?? 0));
     const needs = {
       last: heads.last,
-      named: heads.named,
+      named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
       termWidth: Math.ceil(brush.font("center", 700).width(String(highestTerm))),
       commandWidth: plan.shared ? 0 : commandWidthOf(brush, scene),
       window,

@@ -2,6 +2,7 @@
 import type { Brush } from "../../../canvas/brush.js";
 import type { Paint } from "../../../canvas/palette.js";
 import type { Replica } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
 import { clamp, type Disc, NAMED_INSIDE } from "../layout.js";
 import { CROSS, PAUSE, STAR } from "./shapes.js";
 
@@ -11,11 +12,28 @@ const DRUM = "M-.5,-.42 a.5,.21 0 0 0 1,0 a.5,.21 0 0 0 -1,0 v.84 a.5,.21 0 0 0 
 
 const SIZE = { small: 5.5, least: 7, share: 0.23, most: 12 };
 
+/** Returns the places of the badges that stay for long, which labels keep clear of. */
+export function badgePlaces({ scene, layout }: Picture): Disc[] {
+  return layout.replicas.flatMap(({ x, y, r }, place) => {
+    const { status, role, isGuessed } = scene.replicas[place] ?? {};
+    const { size, reach } = badgeOn(r);
+    const offsets = [
+      ...(status === "crashed" || role === "leader" ? [-reach] : []),
+      ...(isGuessed ? [reach] : []),
+    ];
+    return offsets.map((offset) => ({ x: x + offset, y: y + offset, r: size }));
+  });
+}
+
+function badgeOn(r: number) {
+  const size = r < NAMED_INSIDE ? SIZE.small : clamp(SIZE.least, SIZE.share * r, SIZE.most);
+  return { size, reach: (r + size / 2) * Math.SQRT1_2 };
+}
+
 export function drawBadges(brush: Brush, { x, y, r }: Disc, replica: Replica, paint: Paint): void {
   const { status, role } = replica;
   const isSmall = r < NAMED_INSIDE;
-  const size = isSmall ? SIZE.small : clamp(SIZE.least, SIZE.share * r, SIZE.most);
-  const reach = (r + size / 2) * Math.SQRT1_2;
+  const { size, reach } = badgeOn(r);
   const [left, right, top, bottom] = [x - reach, x + reach, y - reach, y + reach];
   // The end of the timer's arc stays visible longest on the right, so the main badge is on the left.
   if (status === "crashed" && !isSmall) {

@@ -7,7 +7,7 @@ import { say } from "../../../text/say.js";
 import type { Client } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { drawTorn } from "../harm/signs.js";
-import { boxAround, type Disc, discIn } from "../layout.js";
+import { boxAround, clamp, type Disc, discIn } from "../layout.js";
 import { PERSON_SHAPE } from "../marks/shapes.js";
 import { detour, pathOf, trackBetween } from "./tracks.js";
 
@@ -118,9 +118,11 @@ function drawCard(
     }[state.kind];
     const start = isTight ? x + SHARES.padding * r : left;
     const room = SQUEEZE * (end - start);
+    const fitting = (stateSize * (end - start)) / brush.font("left", 700, stateSize).width(text);
     const shown =
-      brush.font("left", 700, stateSize).firstFitting([text], room) ??
-      brush.fitted(state.text, room);
+      brush
+        .font("left", 700, Math.floor(clamp(TEXT_MIN, fitting, stateSize)))
+        .firstFitting([text], room) ?? brush.fitted(state.text, room);
     brush.squeezed(shown, start, seat.y + SHARES.line * r, colour, end - start);
   }
 }

@@ -6,7 +6,7 @@ import { groundsOf, type Picture } from "../drawing.js";
 import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
 import { drawRowGroups } from "../lesson/rows.js";
 import { convexHull, cutsIn, groupsOf } from "./partitions.js";
-import { linkTrack, pathOf, sideTrack, spotOnTrack } from "./tracks.js";
+import { linkTrack, pathOf, sideTrack, spotAt, spotOnTrack, trackBetween } from "./tracks.js";
 
 /**
  * The maximum number of cut links that are drawn, and likewise of clogged links. Further links are
@@ -15,7 +15,9 @@ import { linkTrack, pathOf, sideTrack, spotOnTrack } from "./tracks.js";
 const CUTS_MAX = 120;
 
 /** The opacity of working links in a figure, where they must not compete with the messages. */
-const IDLE_OPACITY = 0.4;
+const IDLE_OPACITY = 0.7;
+
+const CUT_MARK = 7;
 
 /** A bar across the direction of travel. */
 const BAR = "M0,-1 V1";
@@ -86,6 +88,14 @@ export function drawNetwork(
   each(clogs, (a, b, link) => drawClog(brush, a, b, layout.kind && linkTrack(layout, link)));
 }
 
+/** Returns the places of the marks on cut links, which nothing should hide. Rows and crowds have too many. */
+export function cutMarks({ scene, layout }: Picture): Disc[] {
+  return (layout.kind || layout.count > LINKED_MAX ? [] : scene.cuts).flatMap((link) => {
+    const track = trackBetween(layout, scene, link);
+    return track ? [{ ...spotAt(track, 0.5), r: CUT_MARK }] : [];
+  });
+}
+
 /** Returns each link among `count` replicas once, from the lower ID to the higher. */
 export function pairsOf(count: number): Link[] {
   const ids = Array.from({ length: count }, (_, at) => at + 1);
@@ -99,7 +109,7 @@ function drawIslands(brush: Brush, layout: Layout, islands: number[][]): void {
   const soil = groundsOf(theme, layout).group;
   const r = replicas[0]?.r ?? 0;
   // Make the margin as wide as the space between neighbours allows.
-  const shore = Math.max(r + 5, Math.min(r + 16, spacing / 2 - 4));
+  const shore = Math.max(r + 5, Math.min(r + 13, spacing / 2 - 4));
   // Draw the largest island first, so that it does not cover a smaller one.
   for (const ids of islands.toSorted((a, b) => b.length - a.length)) {
     const hull = convexHull(ids.flatMap((id) => replicas[id - 1] ?? []));

@@ -37,7 +37,7 @@ export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void 
       const tip = spotOnTrack(track, 1);
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
-    } else if (isLit || lines.length > 0) {
+    } else if ((isLit || lines.length > 0) && (!track.isCut || layout.isLesson)) {
       brush
         .path(pathOf(track, spot))
         .stroke(edge, isLit ? 2.5 : Math.min(message.from, message.to) < 0 ? 1 : 2);

@@ -28,10 +28,14 @@ const SHARES = {
   storeLine: 0.42,
   storeHeight: 0.86,
   storeWidth: 1.56,
+  nameWidth: 1.5,
+  termWidth: 1.6,
+  roleWidth: 1.8,
   pendingWidth: 1.2,
 };
 const NAME_SIZE = { least: 12, most: 21 };
 const CAPTION_SIZE_MAX = 14;
+const BOTH_CAPTIONS_FROM = 30;
 const LEADING = 3;
 /** A small disc: the least radii for a name inside and for a follower's label outside, and that label's measures. */
 const SMALL = { named: 9, labelled: 11, reach: 14, width: 30 };
@@ -102,17 +106,30 @@ function drawTexts(
   };
   const terms =
     replica.term === undefined ? [] : [say(words.term, { term: replica.term }), `t${replica.term}`];
-  const term = caption(isCrashed || look.hidesTerms ? [] : terms, 400, 1.6);
-  const role = caption(rolesOf(replica), 700, 1.8);
+  const term = caption(isCrashed || look.hidesTerms ? [] : terms, 400, SHARES.termWidth);
+  // A further line would push the term out of a small disc.
+  const role = caption(
+    term && r < BOTH_CAPTIONS_FROM ? [] : rolesOf(replica),
+    700,
+    SHARES.roleWidth,
+  );
 
   let top = y - height / 2;
   const nextLine = (height: number) => {
     top += height;
     return top - height / 2;
   };
+  // A long name gets smaller letters before it is shortened.
+  const fitting =
+    (nameSize * SHARES.nameWidth * r) / brush.font("center", 700, nameSize).width(replica.name);
   brush
-    .font("center", 700, nameSize)
-    .text(brush.fittedEnds(replica.name, 1.5 * r), x, nextLine(nameSize + LEADING), ink);
+    .font("center", 700, Math.floor(clamp(TEXT_MIN, fitting, nameSize)))
+    .text(
+      brush.fittedEnds(replica.name, SHARES.nameWidth * r),
+      x,
+      nextLine(nameSize + LEADING),
+      ink,
+    );
   if (role) {
     brush
       .font("center", 700, size)
