@@ -117,7 +117,7 @@ test("while paused, frames draw nothing on the canvas behind", async ({ page }) 
   expect(back).toBe(0);
 
   // Only the changed part is redrawn: the row of the selected replica.
-  await call(cluster, (element) => element.controller.set({ selected: [2] }));
+  await call(cluster, (element) => element.select([2]));
   await expect.poll(async () => (await draws()).back).toBeGreaterThan(0);
   const row = (await draws()).back;
   await call(cluster, (element) => element.refreshTheme());

@@ -76,7 +76,7 @@ export class Painter {
     const pills = allPills.filter((pill) => signs.every((sign) => gapBetween(pill, sign) >= 0));
     const tags = allTags.filter((tag) => signs.every((sign) => gapBetween(tag, sign) >= 0));
     const taken = [...layout.replicas, ...cards, ...pills, ...tags, ...signs, ...marks];
-    const legend = placeRingLegend(brush, picture, taken);
+    const legend = look.hidesLegend ? undefined : placeRingLegend(brush, picture, taken);
     // In a lesson, a label may reach in between the rows of logs.
     const rows =
       layout.kind === "rows" && layout.isLesson
