@@ -93,8 +93,6 @@ async function goTo(page, us, settleMs = 500) {
     do {
       await new Promise(requestAnimationFrame);
     } while (controller.state.seeking);
-    // Clears the status line, which would report the jump.
-    controller.say("");
     await new Promise((resolve) => setTimeout(resolve, settleMs));
   }, [us, settleMs]);
 }

@@ -39,6 +39,12 @@ export class RaftMoreMenu extends Part {
       .menu {
         --_width: min(clamp(18rem, 41cqi, 21rem), 100vw - 24px);
       }
+      /* A mouse needs less room than a finger, so that all lines fit into a frame. */
+      @media (pointer: fine) {
+        .pairs {
+          --_target: 1.625rem;
+        }
+      }
       .pairs {
         display: grid;
         grid-template-columns: repeat(auto-fill, minmax(7.5rem, 1fr));

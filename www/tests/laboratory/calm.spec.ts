@@ -69,6 +69,8 @@ test("few controls are in view, and no name occurs twice", async ({ page }) => {
   await showTab(cluster, "Settings");
   await expect(cluster.getByRole("button", { name: "Heal all links" })).toBeVisible();
   await expectCalm("with a branch, a partition and a tool");
+  // The stage has the room that the controls left.
+  expect((await boxOf(cluster.locator("raft-stage"))).height).toBeGreaterThan(490);
   await call(cluster, (element) => element.select([1, 3, 4]));
   for (const width of [960, 1160, 1280]) {
     await page.setViewportSize({ width, height: 800 });
@@ -77,8 +79,6 @@ test("few controls are in view, and no name occurs twice", async ({ page }) => {
       false,
     );
   }
-  // The stage has the room that the controls left.
-  expect((await boxOf(cluster.locator("raft-stage"))).height).toBeGreaterThan(490);
 });
 
 test("every line of the menus is two clicks away, and does what it says", async ({
