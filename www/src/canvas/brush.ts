@@ -40,8 +40,6 @@ export abstract class Brush {
   abstract faded(opacity: number, draw: () => void): void;
   /** Draws with the origin moved to (x, y), and rotated by `angle`. */
   abstract turned(x: number, y: number, angle: number, draw: () => void): void;
-  /** Draws only inside a rectangle. */
-  abstract clipped(x: number, y: number, w: number, h: number, draw: () => void): void;
 
   /** Sets the alignment and font for measuring and drawing subsequent text. */
   abstract font(align: CanvasTextAlign, weight?: Weight, size?: number, isItalic?: boolean): this;

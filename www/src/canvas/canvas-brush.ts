@@ -91,14 +91,6 @@ export class CanvasBrush extends Brush {
     this.ctx.restore();
   }
 
-  clipped(x: number, y: number, w: number, h: number, draw: () => void): void {
-    this.ctx.save();
-    this.#begin().rect(x, y, w, h);
-    this.ctx.clip();
-    draw();
-    this.ctx.restore();
-  }
-
   font(align: CanvasTextAlign, weight: Weight = 400, size = TEXT_MIN, isItalic = false): this {
     setFont(this.ctx, this.theme.font, size, weight, isItalic);
     this.ctx.textAlign = align;

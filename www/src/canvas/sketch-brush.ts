@@ -109,10 +109,6 @@ export class SketchBrush extends Brush {
     this.#group({ placed: { x, y, angle, size: 1 } }, draw);
   }
 
-  clipped(x: number, y: number, w: number, h: number, draw: () => void): void {
-    this.#group({ clip: boxOf(x, y, w, h, 0) }, draw);
-  }
-
   font(align: CanvasTextAlign, weight: Weight = 400, size = TEXT_MIN, isItalic = false): this {
     setFont(this.#ruler, this.theme.font, size, weight, isItalic);
     this.#font = { align, weight, size, isItalic };

@@ -60,7 +60,6 @@ export interface Group {
   /** The opacity of each mark, including the fading of the enclosing groups. */
   readonly opacity?: number;
   readonly placed?: Placement;
-  readonly clip?: Box;
 }
 
 /** Moves the origin to (x, y), rotates by `angle` radians, and scales by `size`. */

@@ -113,13 +113,8 @@ function textTag(mark: Text): Tag {
   };
 }
 
-function groupTag({ marks, opacity, placed, clip }: Group): Tag {
+function groupTag({ marks, opacity, placed }: Group): Tag {
   const children = marks.flatMap(tagsOf);
-  if (clip) {
-    const { x, y, w, h } = clip;
-    const viewBox = rounded(`${x} ${y} ${w} ${h}`);
-    return { name: "svg", attributes: { x, y, width: w, height: h, viewBox }, children };
-  }
   // A canvas fades each mark by itself, whereas `opacity` would fade the finished group.
   const fading = { "fill-opacity": opacity, "stroke-opacity": opacity };
   return { name: "g", attributes: { ...fading, transform: placed && transform(placed) }, children };
