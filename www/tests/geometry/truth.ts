@@ -1,0 +1,273 @@
+/**
+ * Reads a picture as a person would, and compares it with the cluster's state. The layout says
+ * where to look, but only the ink says what is there.
+ */
+import { termPaint } from "../../src/canvas/palette.js";
+import type { Box, Shape, Text } from "../../src/canvas/sketch.js";
+import { boxAround, HEADER, LINKED_MAX } from "../../src/stage/paint/layout.js";
+import type { GridRow } from "../../src/stage/paint/logs/grid.js";
+import { storeRow } from "../../src/stage/paint/logs/stores.js";
+import { type Ink, isIn, middleOf, overlap } from "./ink.js";
+import { type Drawn, THEME } from "./pictures.js";
+import type { ClusterState, ReplicaState } from "./state.js";
+
+type Faults = Generator<string>;
+
+/** A cut's line ends at most this far from the rim of a disc. */
+const LINK_REACH = 16;
+
+/** Returns a sentence for each difference between the picture and the state. */
+export function untrue(drawn: Drawn, state: ClusterState): string[] {
+  const ofReplicas = state.replicas.flatMap((replica) =>
+    [...inDisc(drawn, replica), ...inLog(drawn, replica), ...inStore(drawn, replica)].map(
+      (fault) => `${replica.name} ${fault}`,
+    ),
+  );
+  return [
+    ...ofReplicas,
+    ...inIndices(drawn),
+    ...inSharedRows(drawn),
+    ...inLinks(drawn, state),
+    ...inClient(drawn, state),
+  ];
+}
+
+/** Returns the texts whose middle is in a box. A text that was cut short is given in full. */
+function textsIn(drawn: Drawn, box: Box): string[] {
+  return textInksIn(drawn, box).map(({ mark }) => mark.whole ?? mark.text);
+}
+
+function* inDisc(drawn: Drawn, { id, name, term, leads, isCrashed }: ReplicaState): Faults {
+  const seat = drawn.layout.replicas[id - 1];
+  if (!seat) {
+    yield* drawn.parts.ring ? ["has no disc"] : [];
+    return;
+  }
+  const texts = textsIn(drawn, boxAround(seat));
+  // A small disc has its name beside it, and one in a crowd may have none.
+  const near = textsIn(drawn, boxAround({ ...seat, r: seat.r + LINK_REACH }));
+  if (drawn.layout.count <= LINKED_MAX && !near.includes(name) && !texts.includes(`${id}`)) {
+    yield `has no name on its disc, only ${quoted(texts)}`;
+  }
+  const isWrong = (text: string) =>
+    (/^t(erm )?\d+$/.test(text) && text.replace(/\D+/, "") !== `${term}`) ||
+    (text === "Leader" && !leads) ||
+    (text === "Crashed" && !isCrashed);
+  yield* texts.filter(isWrong).map((text) => `has “${text}” on its disc`);
+  const discs = shapesAt(drawn, boxAround(seat)).filter(({ outline }) => outline.kind === "circle");
+  if ((discs.at(-1)?.fill === termPaint(THEME, term ?? 0).fill) !== leads) {
+    yield `${leads ? "lacks" : "has"} the colour of a leader in term ${term}`;
+  }
+}
+
+function* inLog(drawn: Drawn, replica: ReplicaState): Faults {
+  const { grid, parts, layout } = drawn;
+  const row = grid?.rowOf(replica.id);
+  if (!row) {
+    yield* parts.logs && !grid?.rowsAway ? ["has no log"] : [];
+  } else if (row.ids.length === 1) {
+    if (!layout.kind && !textsIn(drawn, row.box).includes(replica.name)) {
+      yield "has no name on its log";
+    }
+    for (const { index, x, w } of row.columns) {
+      yield* inCell(drawn, { ...row.strip, x, w }, replica, index);
+    }
+    yield* inGaps(drawn, row, replica);
+  }
+}
+
+function* inCell(drawn: Drawn, box: Box, replica: ReplicaState, index: number): Faults {
+  const [shape] = shapesAt(drawn, box);
+  if (index > replica.last) {
+    yield* shape ? [`has no entry ${index}, but one is drawn`] : [];
+    return;
+  }
+  const entry = replica.entry(index);
+  if (!entry) {
+    yield* isInSnapshot(drawn, box)
+      ? []
+      : [`has no mark for entry ${index}, which is in its snapshot`];
+    return;
+  }
+  const [term, command] = textsIn(drawn, box).filter((text) => text !== "term");
+  if (term !== `${entry.term}` || (command && entry.command && !isSame(command, entry.command))) {
+    yield `shows entry ${index} as ${quoted([term, command])}, not ${quoted([entry.term, entry.command])}`;
+  }
+  // That layout shows a crashed replica's disk, which does not know what is committed.
+  const isCommitted =
+    index <= replica.commit && !(replica.isCrashed && drawn.layout.kind === "disk");
+  if (shape?.fill !== termPaint(THEME, entry.term ?? 0)[isCommitted ? "fill" : "tint"]) {
+    yield `does not show entry ${index} as ${isCommitted ? "committed" : "uncommitted"} in term ${entry.term}`;
+  }
+}
+
+/** Wherever a row skips entries of its log, it must have an ellipsis, their number or a snapshot. */
+function* inGaps(drawn: Drawn, { strip, columns }: GridRow, { last }: ReplicaState): Faults {
+  let [next, left] = [1, strip.x];
+  for (const { index, x, w } of [...columns, { index: last + 1, x: strip.x + strip.w, w: 0 }]) {
+    const gap = { ...strip, x: left, w: x - left };
+    const isMark = (text: string) => text === "…" || text === `+${index - next}`;
+    if (
+      next < index &&
+      next <= last &&
+      !textsIn(drawn, gap).some(isMark) &&
+      !isInSnapshot(drawn, gap)
+    ) {
+      yield `omits entries from ${next} on without a mark`;
+    }
+    [next, left] = [index + 1, x + w];
+  }
+}
+
+function* inIndices(drawn: Drawn): Faults {
+  const { area } = drawn.layout.logs ?? {};
+  const columns = (area && drawn.grid?.rows[0]?.columns) || [];
+  const headings = columns.flatMap(({ index, x, w }) =>
+    textsIn(drawn, { x, w, y: area?.y ?? 0, h: HEADER }).map((text) => ({ index, text })),
+  );
+  if (columns.length > 0 && headings.length === 0) {
+    yield "no column has an index";
+  }
+  yield* headings
+    .filter(({ index, text }) => text.replace("entry ", "") !== `${index}`)
+    .map(({ index, text }) => `column ${index} is headed “${text}”`);
+}
+
+function* inSharedRows(drawn: Drawn): Faults {
+  for (const { ids, box } of drawn.grid?.rows ?? []) {
+    if (ids.length > 1 && !textsIn(drawn, box).some((text) => text.startsWith(`${ids.length} `))) {
+      yield `a row does not say that ${ids.length} replicas share it`;
+    }
+  }
+}
+
+function* inStore(drawn: Drawn, { id, name, store }: ReplicaState): Faults {
+  const { layout, parts } = drawn;
+  if (!parts.stores) {
+    return;
+  }
+  if (layout.stores) {
+    const table = layout.stores;
+    const rows = Array.from({ length: table.rows }, (_, place) =>
+      textsIn(drawn, storeRow(table, place)),
+    );
+    const row = rows.find(([first]) => first === name);
+    yield* row
+      ? inStoreRow(textsIn(drawn, { ...table, h: HEADER }), row, store)
+      : layout.count > LINKED_MAX
+        ? []
+        : ["has no store"];
+    return;
+  }
+  const [seat, memory] = [layout.replicas[id - 1], layout.machines?.[id - 1]?.memory];
+  // The lower half of a memory holds the log.
+  const box = memory
+    ? { ...memory, h: memory.h / 2 }
+    : (layout.storeBoxes?.[id - 1] ?? (seat && boxAround(seat)));
+  const texts = (box ? textInksIn(drawn, box) : []).map(({ mark }) => mark);
+  // A value that is only in the log has lighter letters.
+  const bold = texts.filter(({ weight }) => weight === 700).map(({ text, whole }) => whole ?? text);
+  const pairs = bold.join().match(/[^\s,]+ ?= ?[^\s,]+/g) ?? [];
+  const stored = [...store].map((pair) => pair.join("="));
+  yield* pairs
+    .filter((pair) => !stored.some((own) => isSame(pair, own)))
+    .map((pair) => `does not store “${pair}”`);
+  const [omitted = 0] = /(?<=\+)\d+|\d+(?= keys?)/.exec(texts.map(({ text }) => text).join()) ?? [];
+  const trailsOff = bold.some((text) => text.endsWith(", …"));
+  if (trailsOff ? pairs.length >= store.size : pairs.length + Number(omitted) !== store.size) {
+    yield `has ${store.size} keys, but shows ${pairs.length} and marks ${omitted} as omitted`;
+  }
+}
+
+function* inStoreRow(
+  [, ...headings]: string[],
+  [, ...values]: string[],
+  store: ReplicaState["store"],
+): Faults {
+  const omitted = headings.at(-1)?.startsWith("+") ? Number(headings.pop()) : 0;
+  if (headings.length + omitted < store.size) {
+    yield `has ${store.size} keys, but shows ${headings.length} and marks ${omitted} as omitted`;
+  }
+  for (const [column, key] of store.size === 0 && values.length === 1 ? [] : headings.entries()) {
+    const value = [...store].find(([own]) => isSame(key, own))?.[1] ?? "–";
+    if (!isSame(values[column] ?? "", value)) {
+      yield `shows “${values[column]}” for “${key}”, not “${value}”`;
+    }
+  }
+}
+
+/** A dashed red line must join two discs exactly if their link is cut, unless a text names the partition. */
+function* inLinks(drawn: Drawn, { cuts }: ClusterState): Faults {
+  const { inks, layout } = drawn;
+  const lines = inks.filter(
+    ({ mark }) =>
+      mark.kind === "shape" &&
+      mark.outline.kind === "path" &&
+      mark.stroke?.colour === THEME.danger.edge &&
+      mark.stroke.dash.length > 0,
+  );
+  const saysSplit = drawn.texts.some((ink) => /is split|is cut off/.test(ink.mark.text));
+  if (cuts.length === 0 && (lines.length > 0 || saysSplit)) {
+    yield "a cut is drawn, but all links work";
+  }
+  for (const { from, to } of saysSplit || layout.count > LINKED_MAX ? [] : cuts) {
+    const [a, b] = [layout.replicas[from - 1], layout.replicas[to - 1]];
+    if (!a || !b) {
+      continue;
+    }
+    // A straight link has a half from each end, and any other is one line.
+    const quarter = { x: 0.75 * a.x + 0.25 * b.x, y: 0.75 * a.y + 0.25 * b.y };
+    const leavesA = lines.filter((line) => line.distanceTo(a) < a.r + LINK_REACH);
+    if (
+      !leavesA.some((line) => line.distanceTo(quarter) < 1 || line.distanceTo(b) < b.r + LINK_REACH)
+    ) {
+      yield `the cut from R${from} to R${to} is not drawn`;
+    }
+  }
+}
+
+function* inClient(drawn: Drawn, { queued }: ClusterState): Faults {
+  const [card] = drawn.layout.clients;
+  if (
+    queued > 0 &&
+    card &&
+    !textsIn(drawn, boxAround(card)).some((text) => text.startsWith(`+${queued}`))
+  ) {
+    yield `the client does not show that ${queued} requests wait`;
+  }
+}
+
+/** True if a shown text is the real one, apart from spaces, or its beginning with an ellipsis. */
+function isSame(shown: string, real: string): boolean {
+  const [head = "", rest] = shown.replaceAll(" ", "").split("…");
+  return rest === undefined ? head === real : real.startsWith(head);
+}
+
+function isInSnapshot({ inks }: Drawn, box: Box): boolean {
+  return inks.some(
+    (ink) =>
+      ink.mark.kind === "shape" &&
+      ink.mark.fill === THEME.faint &&
+      ink.box.h < box.h + 2 &&
+      isIn(middleOf(box), ink.box),
+  );
+}
+
+function textInksIn({ texts }: Drawn, box: Box): Ink<Text>[] {
+  return texts.filter((ink) => overlap(ink.box, box) && isIn(middleOf(ink.box), box));
+}
+
+/** Returns the filled shapes that are centred in a box, and about as large. */
+function shapesAt({ inks }: Drawn, { x, y, w, h }: Box): Shape[] {
+  const fills = ({ box }: Ink) =>
+    Math.abs(box.w - w) < w / 2 &&
+    Math.abs(2 * (box.x - x) + box.w - w) < 1 &&
+    Math.abs(2 * (box.y - y) + box.h - h) < 1;
+  return inks
+    .filter(fills)
+    .flatMap(({ mark }) => (mark.kind === "shape" && mark.fill ? [mark] : []));
+}
+
+function quoted(texts: readonly unknown[]): string {
+  return `“${texts.join(" ").trim()}”`;
+}
