@@ -3,55 +3,55 @@ import { freePlace, insideOf } from "./menu/placing.js";
 import { type Disc, discIn, type Layout } from "./paint/layout.js";
 import type { Stage } from "./paint/stage.js";
 
-/** The widths that the buttons try in turn. Narrow buttons wrap, and fit a corner beside the ring. */
-const WIDTHS = ["11rem", "7rem", "4.75rem"];
-/** The distance from the stage to buttons below it, in pixels. */
-const GAP = 4;
+/** The widths that the buttons try in turn. Narrow buttons wrap, and the narrowest have a short label. */
+const WIDTHS = ["11rem", "7rem", "4.75rem", "min-content"];
 
 export class PartitionPlace {
   /** The layout and the buttons' text at the last placing. */
   #layout: Layout | undefined;
   #text = "";
-  /**
-   * The stage's width when the buttons went below it. They stay there at this width, because their
-   * row changes the layout, which could otherwise send them back and forth.
-   */
-  #belowAt: number | undefined;
 
-  /** Moves the buttons to a free corner of the stage. A full stage gets a row for them below it. */
-  update(stage: HTMLElement, canvas: Stage): void {
-    const { layout } = canvas;
-    const buttons = stage.shadowRoot?.querySelector("raft-partition");
+  /**
+   * Moves the buttons to a free corner, and never resizes the stage. If no corner is free, the
+   * buttons of a selection go inside the ring or hang below the stage. The button that heals is
+   * then hidden, as the menus have it too.
+   */
+  update(root: ParentNode, stage: Stage): void {
+    const { layout } = stage;
+    const buttons = root.querySelector("raft-partition");
     const text = buttons?.shadowRoot?.querySelector("div")?.textContent ?? "";
-    if (layout === this.#layout && text === this.#text) {
-      return;
-    }
+    const isPlaced = layout === this.#layout && text === this.#text;
     this.#layout = layout;
     this.#text = text;
-    if (
-      !buttons ||
-      text === "" ||
-      (this.#belowAt !== stage.clientWidth && putInside(buttons, canvas))
-    ) {
-      this.#belowAt = undefined;
-      stage.style.marginBlockEnd = "";
+    if (!buttons || text === "" || isPlaced) {
       return;
     }
-    this.#belowAt = stage.clientWidth;
-    Object.assign(buttons.style, { maxWidth: "100%", left: "0", top: `calc(100% + ${GAP}px)` });
-    stage.style.marginBlockEnd = `${buttons.offsetHeight + GAP}px`;
+    buttons.hidden = false;
+    const taken = takenIn(stage);
+    const fits =
+      putInside(buttons, stage, [...taken, ...middleOf(layout.replicas)]) ||
+      (buttons.isChoosing && putInside(buttons, stage, taken));
+    if (!fits) {
+      buttons.hidden = !buttons.isChoosing;
+      Object.assign(buttons.style, { maxWidth: "100%", left: "0", top: "100%" });
+    }
   }
 }
 
 /** Moves the buttons to the free place nearest to the lower left corner. Returns false if there is none. */
-function putInside(buttons: HTMLElement, canvas: Stage): boolean {
-  const { layout, zoom } = canvas;
+function putInside(buttons: HTMLElement, { layout, zoom }: Stage, taken: readonly Disc[]): boolean {
   const area = insideOf({ width: layout.width * zoom, height: layout.height * zoom });
-  const taken = takenIn(canvas);
+  const inPixels = taken.map(({ x, y, r, halfWidth }) => ({
+    x: x * zoom,
+    y: y * zoom,
+    r: r * zoom,
+    ...(halfWidth === undefined ? {} : { halfWidth: halfWidth * zoom }),
+  }));
   for (const width of WIDTHS) {
     buttons.style.maxWidth = width;
+    buttons.toggleAttribute("brief", width === WIDTHS.at(-1));
     const size = { w: buttons.offsetWidth, h: buttons.offsetHeight };
-    const place = freePlace(size, area, taken, { x: 0, y: area.h });
+    const place = freePlace(size, area, inPixels, { x: 0, y: area.h });
     if (place) {
       Object.assign(buttons.style, { left: `${place.x}px`, top: `${place.y}px` });
       return true;
@@ -60,8 +60,8 @@ function putInside(buttons: HTMLElement, canvas: Stage): boolean {
   return false;
 }
 
-/** Returns everything that a layout has room for, in CSS pixels. */
-function takenIn({ layout, zoom, drawing }: Stage): Disc[] {
+/** Returns everything that a layout has room for, in layout units. */
+function takenIn({ layout, drawing }: Stage): Disc[] {
   const { logs, stores, storeBoxes = [], regions = [], machines = [] } = layout;
   const areas = [
     logs?.area,
@@ -76,14 +76,8 @@ function takenIn({ layout, zoom, drawing }: Stage): Disc[] {
     ...layout.replicas,
     ...layout.clients,
     ...(drawing?.legend ? [drawing.legend] : []),
-    ...middleOf(layout.replicas),
     ...areas.flatMap((area) => (area ? discIn(area) : [])),
-  ].map(({ x, y, r, halfWidth }: Disc) => ({
-    x: x * zoom,
-    y: y * zoom,
-    r: r * zoom,
-    ...(halfWidth === undefined ? {} : { halfWidth: halfWidth * zoom }),
-  }));
+  ];
 }
 
 /** Returns the inside of the ring, which belongs to the links and the messages. */

@@ -1,5 +1,6 @@
 /** The buttons that partition off the selected replicas, and that heal cut or clogged links. */
 import { css, html, nothing } from "lit";
+import actions from "../../../src/text/en/actions.json" with { type: "json" };
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { COMMANDS } from "../core/commands.js";
 import type { State } from "../core/state.js";
@@ -27,6 +28,22 @@ export class RaftPartition extends Part {
         padding-inline: 0.5rem;
         pointer-events: auto;
       }
+      [data-choosing] {
+        border-radius: 10px;
+        background: var(--_surface);
+        box-shadow: 0 2px 10px rgb(0 0 0 / 16%);
+        pointer-events: auto;
+      }
+      [role="status"] {
+        padding: 0.25rem;
+      }
+      :host([brief]) div:not([data-choosing]) {
+        padding: 0;
+      }
+      :host([brief]) .long,
+      :host(:not([brief])) .short {
+        display: none;
+      }
     `,
   ];
 
@@ -34,6 +51,12 @@ export class RaftPartition extends Part {
   /** Called after each render, so that the stage can find room for the buttons. */
   declare changed: () => void;
   #pressed = false;
+
+  /** True while the user selects the replicas of one side. */
+  get isChoosing(): boolean {
+    const { selected, splitting } = this.controller.state;
+    return splitting || selected.length > 0;
+  }
 
   /**
    * Renders again only if the selection, the partition mode or the number of cut and clogged links
@@ -76,7 +99,7 @@ export class RaftPartition extends Part {
       }
     };
     const all = selected.length === frame?.view.replicas.length;
-    return html`<div role="group" aria-label=${words.partition}>
+    return html`<div role="group" ?data-choosing=${this.isChoosing} aria-label=${words.partition}>
       ${
         selected.length === 0
           ? splitting
@@ -85,8 +108,15 @@ export class RaftPartition extends Part {
           : html`<button class="primary" ?disabled=${all} @click=${partition}>${item.label}</button>
               ${commandButton(COMMANDS.clearSelection, controller)}`
       }
-      ${bad === 0 ? nothing : commandButton(COMMANDS.healAll, controller)}
+      ${bad === 0 ? nothing : this.#heal()}
     </div>`;
+  }
+
+  #heal() {
+    const label = COMMANDS.healAll.label();
+    return html`<button aria-label=${label} title=${label} @click=${() => COMMANDS.healAll.run(this.controller)}>
+      <span class="long">${label}</span><span class="short">${actions.heal_verb}</span>
+    </button>`;
   }
 
   /** Renders the instruction for partition mode, in which plain clicks select several replicas. */

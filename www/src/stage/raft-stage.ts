@@ -73,7 +73,8 @@ export class RaftStage extends Part {
   #stage: Stage | undefined;
   readonly #press = new LongPress();
   readonly #partition = new PartitionPlace();
-  readonly #placePartition = () => this.#stage && this.#partition.update(this, this.#stage);
+  readonly #placePartition = () =>
+    this.#stage && this.#partition.update(this.renderRoot, this.#stage);
   readonly #menu = new StageMenu(this);
   #swallowClick = false;
   readonly #step = new StepLink(() => this.controller);

@@ -103,8 +103,10 @@ test("steps through links and messages", async ({ page }) => {
   await page.keyboard.press("ArrowDown");
   const link = cluster.getByRole("button", { name: "Link R1 – R2" });
   await expect(link).toBeFocused();
-  await page.keyboard.press("Enter");
-  await page.keyboard.press("Enter");
+  // Open the menu, choose the direction “to R2”, and cut it.
+  for (const key of ["Enter", "ArrowUp", "Enter", "ArrowDown", "Enter"]) {
+    await page.keyboard.press(key);
+  }
   await expect(cluster.getByRole("button", { name: "Link R1 – R2, cut to R2" })).toBeFocused();
   await page.keyboard.press("h");
   await expect(link).toBeFocused();

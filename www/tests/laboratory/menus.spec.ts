@@ -83,6 +83,12 @@ test("neither a menu nor the button that heals covers a replica", async ({ page 
     await expectNoReplicaUnder(cluster, heal);
     const entry = cluster.locator("raft-stage-a11y [data-subject^=entry]").last();
     expect(overlap(await boxOf(heal), await boxOf(entry))).toBe(false);
+
+    const stage = await boxOf(cluster.locator("raft-stage"));
+    await call(cluster, ({ controller }) => controller.select([1, 2]));
+    await expectNoReplicaUnder(cluster, cluster.locator("raft-partition"));
+    expect(await boxOf(cluster.locator("raft-stage"))).toEqual(stage);
+    await call(cluster, ({ controller }) => controller.select([]));
   }
 });
 

@@ -11,7 +11,8 @@ export const actionMenuStyle = css`
     box-sizing: border-box;
     width: min(var(--_gutter, 12rem), 14rem, 100% - 8px);
     padding: 0.25rem;
-    border: 1px solid var(--_line);
+    /* A shadow does not show on a dark stage. */
+    border: 1px solid light-dark(var(--_line), var(--_edge));
     border-radius: 14px;
     background: var(--_surface);
     box-shadow: 0 4px 16px rgb(0 0 0 / 16%);
