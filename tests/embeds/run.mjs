@@ -17,6 +17,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
 import { useEverything } from "./everything.mjs";
+import { isAFigure } from "./figure.mjs";
 import { explainsThePolicy, useInstruments } from "./instruments.mjs";
 import { showsLessons } from "./lessons.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
@@ -62,6 +63,7 @@ const SYSTEMS = {
       await takesDropsOnItselfOnly(browser, address);
       await hasInstruments(browser, address, site);
       await showsLessons(browser, address, site);
+      await isAFigure(browser, address, site);
     },
   },
   mdbook: {
@@ -536,7 +538,7 @@ async function showsFourMoments(browser, address) {
   );
   assert.deepEqual(shown[3].logs, ["11", "1", "1", "1", "12"]);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= 360), "360 pixels");
-  // In print and without scripts, the fallback text replaces the cluster.
+  // The fallback text is shown in print and without scripts.
   await page.emulateMedia({ media: "print" });
   await page.getByText("log ends in an entry of term 1").waitFor({ state: "visible" });
   await page.close();

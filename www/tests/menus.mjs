@@ -18,7 +18,14 @@ export const MENUS = {
     "Narrower entries",
     "Pin the logs",
   ],
-  Share: ["Copy link", "Save the run as a file", "Export", "Embed", "Make an exercise"],
+  Share: [
+    "Copy link",
+    "Save the run as a file",
+    "Export",
+    "Embed",
+    "Make an exercise",
+    ...["SVG", "PNG"].flatMap((format) => [`Save picture (${format})`, `Save logs (${format})`]),
+  ],
   Tools: [
     "Split the network",
     "Heal all links",

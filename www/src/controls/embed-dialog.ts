@@ -4,7 +4,7 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
-import { pictureOf } from "../stage/picture.js";
+import { fallbackPicture } from "../stage/picture.js";
 import { dialog } from "../ui/dialog.css.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { Part } from "../ui/part.js";
@@ -60,17 +60,17 @@ export class RaftEmbedDialog extends Part {
 
   #open() {
     const { controller } = this;
-    const { frame, run, playing } = controller;
+    const { run, playing } = controller;
     this.#played = playing;
     controller.pause();
     const fragment = controller.sharing.address()?.fragment;
-    if (!frame || !run || fragment === undefined) {
+    if (!run || fragment === undefined) {
       controller.say(words.too_large_for_a_link);
       return;
     }
     this.moment = {
       link: `#${fragment}`,
-      picture: pictureOf(frame, run.details, run.scenario.title ?? ""),
+      picture: fallbackPicture(run, controller.state),
     };
     this.#popover()?.showPopover();
   }

@@ -1,14 +1,17 @@
 /**
- * The menu “Share”, which saves or shares the run as a link, a file, an export or embedding code.
+ * The menu “Share”, which saves or shares the run as a link, a file, a picture or embedding code.
  */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { COMMANDS } from "../core/commands.js";
 import type { Controller } from "../core/controller.js";
+import { LAYOUTS } from "../core/state.js";
 import { menuStyle } from "../menus/menu.css.js";
-import { commandLine, menu } from "../menus/menu.js";
+import { commandLine, menu, menuLine } from "../menus/menu.js";
+import { say } from "../text/say.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { PICTURE_FORMATS, type PictureFormat, savePicture } from "./save-picture.js";
 
 export class RaftShare extends Part {
   static override readonly draws = ["run", "sight"] as const;
@@ -27,5 +30,21 @@ export function shareLines(controller: Controller) {
       <raft-export-dialog .controller=${controller}></raft-export-dialog>
       <hr />
       <raft-embed-dialog .controller=${controller}></raft-embed-dialog>
-      <raft-exercise-dialog .controller=${controller}></raft-exercise-dialog>`;
+      <raft-exercise-dialog .controller=${controller}></raft-exercise-dialog>
+      <hr />
+      ${pictureLines(controller, "stage")} ${pictureLines(controller, "logs")}`;
+}
+
+function pictureLines(controller: Controller, subject: "stage" | "logs") {
+  const disabled = subject === "stage" && ![...LAYOUTS, "both"].includes(controller.state.sight);
+  const save = async (format: PictureFormat) => {
+    const still = controller.sharing.picture(subject);
+    if (still) {
+      controller.say(await savePicture(still, `raftarium-${subject}`, format));
+    }
+  };
+  const label = subject === "stage" ? words.save_picture : words.save_logs;
+  return PICTURE_FORMATS.map((format) =>
+    menuLine(say(label, { format }), () => void save(format), { disabled }),
+  );
 }

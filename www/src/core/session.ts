@@ -92,6 +92,29 @@ export class Session implements Resident {
     return this.#controller.run;
   }
 
+  /**
+   * Calls `see` with the world that the element would show now. If that world is not in memory,
+   * builds it for this call only, and the host gets no event. `isNew` is true if it has never
+   * started. The core must be loaded. Throws if the source is invalid.
+   */
+  peek<T>(see: (run: RunningWorld, isNew: boolean) => T): T {
+    this.recover();
+    const { run, source } = this.#controller;
+    if (run) {
+      return see(run, false);
+    }
+    const checkpoint = this.#checkpoint;
+    const copy = checkpoint
+      ? RunningWorld.replay(checkpoint)
+      : RunningWorld.open(source, this.seed);
+    try {
+      copy.finishSeek();
+      return see(copy, !checkpoint);
+    } finally {
+      copy.free(NOT_YET);
+    }
+  }
+
   // --- choosing the scenario and the seed ---
 
   /**

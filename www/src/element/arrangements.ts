@@ -21,8 +21,6 @@ import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./op
 interface Options {
   controls: Controls;
   parts: ReadonlySet<PartName>;
-  /** True if the element has children that replace it in print. */
-  replaced: boolean;
   width: WidthKind;
 }
 
@@ -38,7 +36,7 @@ interface Plan extends Options {
 
 /** Renders the laboratory with the controls and parts that the host has chosen. */
 export function laboratory(controller: Controller, options: Options) {
-  const { controls, parts, replaced } = options;
+  const { controls, parts } = options;
   const full = controls === "all" && hasStage(parts);
   const tabbed = controls === "all" && parts.has("story");
   const steps = controls === "steps" || controls === "all";
@@ -50,7 +48,7 @@ export function laboratory(controller: Controller, options: Options) {
   const branches = steps
     ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
     : nothing;
-  return html`<div class="cluster laboratory ${classMap({ full, sided, steps, replaced })}" data-level=${controls} lang=${language.code} dir="ltr">
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps })}" data-level=${controls} lang=${language.code} dir="ltr">
     ${controls === "all" ? topRow(controller, plan) : nothing}
     ${stage(controller, plan)}
     ${messageRows(controller, plan)}

@@ -1,6 +1,7 @@
 import { css } from "lit";
 import { NARROW, WIDE } from "../guide/panel/column.css.js";
 import { laboratoryLayout } from "./laboratory.css.js";
+import { printLayout } from "./print.css.js";
 import { sidesLayout } from "./sides.css.js";
 
 export const layout = css`
@@ -38,9 +39,6 @@ export const layout = css`
     padding: 0.5rem 0.75rem;
     border: 1px solid var(--_line);
     border-radius: 8px;
-  }
-  .instead {
-    display: none;
   }
   .banner {
     display: flex;
@@ -141,30 +139,5 @@ export const layout = css`
 
   ${laboratoryLayout}
   ${sidesLayout}
-
-  @media print {
-    :host {
-      height: auto;
-      break-inside: avoid;
-    }
-    .cluster {
-      display: block;
-      height: auto;
-      overflow: visible;
-    }
-    .laboratory > :is(.top, .messages, .time),
-    .sides:not([data-panel="docked"]),
-    raft-side-panel:not(:has(raft-narration)),
-    raft-branches,
-    .banner,
-    .cluster.replaced {
-      display: none;
-    }
-    .instead {
-      display: block;
-    }
-    .cluster raft-stage {
-      height: auto;
-    }
-  }
+  ${printLayout}
 `;

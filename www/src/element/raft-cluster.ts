@@ -11,7 +11,7 @@
  * `level` and `parts` (see `options.ts`), `instruments` (adds the laboratory's instruments, which
  * run in workers), and `theme` (`light` or `dark`; by default it follows the host page). The events
  * are listed in `core/events.ts`, and the colours at the top of `canvas/palette.ts`. The element's
- * children are shown when no cluster can be: without JavaScript, without WebAssembly, and in print.
+ * children are shown without JavaScript, without WebAssembly, and in print (see `figure.ts`).
  *
  * This file holds the element's public interface and its custom element lifecycle. Everything else
  * is in the controller, which the parts share. Two elements on a page share only the compiled core.
@@ -40,7 +40,8 @@ import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
 import { PageScheme } from "../ui/page-scheme.js";
 import { ownSize, palette, reset, shared } from "../ui/shared.css.js";
 import { loadCore } from "../wasm/load.js";
-import { guided, laboratory } from "./arrangements.js";
+import { guided, laboratory, stageParts } from "./arrangements.js";
+import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { define, FIRST_PARTS, LazyParts } from "./lazy-parts.js";
@@ -85,7 +86,6 @@ export class RaftCluster extends anyDocument(LitElement) {
     parts: {},
     layout: {},
     theme: { reflect: true },
-    replaced: { state: true },
   };
   /** The level of controls: `none`, `play`, `steps` or `all`. */
   declare level: string | null;
@@ -103,10 +103,10 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** The controller that all parts of the element share. */
   readonly controller = new GuidedController(this, !prefersStillness());
 
-  /** True if the element has children that replace it in print. */
-  declare private replaced: boolean;
-
   readonly #given = new GivenSource(this.controller);
+  readonly #figure: Figure = new Figure(this, this.controller, (sight) =>
+    stageParts(partsIn(this.parts, "all"), sight),
+  );
   readonly #lazy = new LazyParts(this.controller);
   readonly #width = new Width(this);
   readonly #internals = this.attachInternals();
@@ -136,7 +136,6 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.level = null;
     this.controls = "all";
     this.parts = null;
-    this.replaced = false;
     submitByScript(this);
     this.addEventListener("keydown", keepArrowKeys);
     this.addController(new Visibility(this, (isVisible) => this.controller.session.see(isVisible)));
@@ -438,19 +437,13 @@ export class RaftCluster extends anyDocument(LitElement) {
   override render() {
     const { controller } = this;
     const { unavailable } = controller.state;
-    const children = html`<slot
-      @slotchange=${({ target }: Event) => {
-        this.replaced = (target as HTMLSlotElement).assignedElements().length > 0;
-      }}
-    ></slot>`;
     if (unavailable !== undefined) {
       return html`<div class="absent" part="absent">
         <p role="alert">${unavailable}</p>
-        ${children}
+        <slot></slot>
       </div>`;
     }
-    return html`<div class="instead">${children}</div>
-      ${this.#cluster()}`;
+    return html`${this.#figure.render()}${this.#cluster()}`;
   }
 
   #cluster() {
@@ -463,12 +456,7 @@ export class RaftCluster extends anyDocument(LitElement) {
       return guided(controller, layoutIn(this.layout), () => this.#explore());
     }
     this.#lazy.load();
-    return laboratory(controller, {
-      controls,
-      parts,
-      replaced: this.replaced,
-      width: this.#width.kind,
-    });
+    return laboratory(controller, { controls, parts, width: this.#width.kind });
   }
 
   /**

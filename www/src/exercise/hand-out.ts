@@ -4,7 +4,7 @@ import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import type { Lesson } from "../../pkg/raftarium.js";
 import type { Controller } from "../core/controller.js";
 import { download } from "../core/time/save.js";
-import { pictureOf } from "../stage/picture.js";
+import { fallbackPicture } from "../stage/picture.js";
 import { shown } from "../text/say.js";
 import { snippet } from "../text/snippets.js";
 import { linkIcon, nextIcon, saveIcon } from "../ui/icons.js";
@@ -22,7 +22,7 @@ interface Finished {
 
 export function handOut(controller: Controller, exercise: Finished) {
   const { text, title, onTry } = exercise;
-  const { frame, run, sharing } = controller;
+  const { run, sharing } = controller;
   const fragment = fragmentOf(text);
   // Students can open a link only if the page is served over HTTP. Only then are the script and the
   // npm archive available next to the page.
@@ -56,7 +56,7 @@ export function handOut(controller: Controller, exercise: Finished) {
           : html`<raft-snippet
               .controller=${controller}
               .link=${`#${fragment}`}
-              .picture=${frame && run ? pictureOf(frame, run.details, title) : ""}
+              .picture=${run ? fallbackPicture(run, controller.state, title) : ""}
             ></raft-snippet>`
       }
     </details>`;

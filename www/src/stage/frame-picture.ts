@@ -14,7 +14,7 @@ import type { LessonOptions } from "./scene/options.js";
 import type { Scene } from "./scene/scene.js";
 import { entryReader, sceneOf } from "./scene/simulated.js";
 
-interface Setting {
+export interface Setting {
   readonly parts: StageParts | undefined;
   /** The concepts and the subjects of a lesson's step. It is `undefined` in the laboratory. */
   readonly step: Pick<LessonOptions, "timers" | "terms" | "spotlight"> | undefined;
@@ -22,7 +22,7 @@ interface Setting {
 }
 
 export function framePicture(
-  { state, tempo }: Controller,
+  { state, tempo }: Pick<Controller, "state" | "tempo">,
   run: RunningWorld,
   frame: Frame,
   { parts, step, reducedMotion }: Setting,

@@ -1,32 +1,48 @@
-/** Draws a moment as a still picture, with the stage's own scene, layout and painters. */
+/** Makes still pictures of the simulator's current moment. */
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { defaultTheme } from "../canvas/palette.js";
-import { SketchBrush } from "../canvas/sketch-brush.js";
-import { svgText } from "../canvas/svg.js";
-import type { Frame } from "../core/session.js";
-import type { DetailCache } from "../core/world/detail-cache.js";
+import { asSvgText, type Still } from "../canvas/still.js";
+import { LAYOUTS, type State } from "../core/state.js";
+import { recentAfterJump } from "../core/time/recent-notices.js";
+import type { RunningWorld } from "../core/world/running-world.js";
 import { seconds } from "../text/names.js";
 import { say } from "../text/say.js";
-import { goodHeightFor } from "./paint/layouts/plan.js";
-import { paintStill } from "./paint/painter.js";
-import { entryReader, sceneOf } from "./scene/simulated.js";
+import { framePicture, type Setting } from "./frame-picture.js";
+import { type Format, stillOf } from "./still.js";
 
-/** The width of a column of text. */
-const WIDTH = 700;
-const PARTS = { ring: true, logs: true, stores: true };
+/** The width of a column of text, on screen and on paper. */
+export const COLUMN_WIDTH = 700;
 
-/** Returns the moment as the text of an SVG file. */
-export function pictureOf(frame: Frame, details: DetailCache, title: string): string {
-  const ruler = document.createElement("canvas").getContext("2d");
-  if (!ruler) {
-    return "";
-  }
-  const scene = sceneOf(frame, details);
-  const height = goodHeightFor(WIDTH, scene.replicas.length, PARTS);
-  const brush = new SketchBrush(ruler, defaultTheme("light"));
-  const look = { readEntries: entryReader(frame.view, details) };
-  paintStill(brush, { width: WIDTH, height }, PARTS, scene, look);
-  const time = seconds(frame.view.now_us);
-  const caption = say(words.picture_of, { title: title || words.a_cluster, time });
-  return svgText(brush.sketch(WIDTH, height), caption);
+interface Options extends Format {
+  readonly step?: Setting["step"];
+  /** The default is the scenario's title. */
+  readonly title?: string | undefined;
+}
+
+/** Returns the picture that the stage would show if it were paused, without flashes or selection. */
+export function stillOfRun(run: RunningWorld, state: State, options: Options): Still {
+  const { parts, step, title = run.scenario.title } = options;
+  // The last frame may be out of date, because an element draws nothing while it is out of view.
+  const frame = run.enter((world) => ({
+    view: world.view(),
+    messages: world.messages(),
+    nowUs: world.nowUs,
+    recent: recentAfterJump(world, { now: run.now, done: true }),
+  }));
+  const paused = { state: { ...state, playing: false, selected: [] }, tempo: state.speed };
+  const { scene, look } = framePicture(paused, run, frame, { parts, step, reducedMotion: false });
+  const caption = say(words.picture_of, {
+    title: title || words.a_cluster,
+    time: seconds(frame.nowUs),
+  });
+  return stillOf(caption, { ...scene, flashes: [] }, look, options);
+}
+
+/** Returns the SVG that stands for an embedded cluster where it cannot run. */
+export function fallbackPicture(run: RunningWorld, state: State, title?: string): string {
+  const layout = LAYOUTS.find((name) => name === state.sight);
+  const parts = { ring: true, logs: layout !== "regions", stores: true, layout };
+  return asSvgText(
+    stillOfRun(run, state, { parts, title, width: COLUMN_WIDTH, theme: defaultTheme("light") }),
+  );
 }

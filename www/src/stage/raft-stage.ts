@@ -270,6 +270,11 @@ export class RaftStage extends Part {
     return this.#stage?.boxesOf(subject) ?? [];
   }
 
+  /** The scene of the last frame, with the places at which it was drawn. */
+  get drawing() {
+    return this.#stage?.drawing;
+  }
+
   /** The layout of the last frame, in layout units. */
   get layout(): Layout | undefined {
     return this.#stage?.layout;

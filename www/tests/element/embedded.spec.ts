@@ -1,7 +1,6 @@
 /** The element in pages that were not made for it: their styles, their policies, their scales. */
 import type { Locator } from "@playwright/test";
-import { planStage } from "../../src/stage/paint/layout.js";
-import { logRow } from "../../src/stage/paint/logs/grid.js";
+import type { RaftStage } from "../../src/stage/raft-stage.js";
 import { call, choose, clickOnStage, expect, openPage, ready, test, view } from "../cluster.js";
 import { opener, openPanel, showTab, use } from "../menus.mjs";
 import { host, rehost } from "./host-page.js";
@@ -72,19 +71,12 @@ for (const controls of ["all", "none"]) {
 async function clickOnRow(cluster: Locator, id: number): Promise<void> {
   const canvas = cluster.locator("raft-stage canvas.front");
   await canvas.scrollIntoViewIfNeeded();
-  const { width, height } = await canvas.evaluate(({ clientWidth, clientHeight }) => ({
-    width: clientWidth,
-    height: clientHeight,
-  }));
-  const zoom = Math.max(1, Math.min(1.75, width / 1400, height / 800));
-  const { replicas, clients } = await view(cluster);
-  const { logs } = planStage(width / zoom, height / zoom, replicas.length, clients.length);
-  const row = logs && logRow(logs, id);
-  expect(row, `${width} × ${height}`).toBeDefined();
-  if (row) {
-    const position = { x: (row.x + 10) * zoom, y: (row.y + row.h / 2) * zoom };
-    await canvas.click({ position, force: true });
-  }
+  const position = await cluster.locator("raft-stage").evaluate((stage: RaftStage, id) => {
+    const { x = 0, y = 0 } = stage.drawing?.grid?.rowOf(id)?.box ?? {};
+    const zoom = stage.clientWidth / (stage.layout?.width ?? 1);
+    return { x: (x + 10) * zoom, y: (y + 8) * zoom };
+  }, id);
+  await canvas.click({ position, force: true });
 }
 
 test("in 200 pixels of height it keeps to them, and the rest is scrolled", async ({ page }) => {
@@ -272,24 +264,6 @@ test("without WebAssembly the reason and the children are shown", async ({ page,
   complaints.splice(0);
 });
 
-test("on paper there are no controls, and children stand for the cluster", async ({ page }) => {
-  const cluster = await host(
-    page,
-    `<raft-cluster paused></raft-cluster>
-    <raft-cluster paused id="with"><p>A picture of it.</p></raft-cluster>`,
-  );
-  await page.locator("#with").scrollIntoViewIfNeeded();
-  await expect(page.getByText("A picture of it.")).toBeHidden();
-  await page.emulateMedia({ media: "print" });
-  await expect(cluster.locator("raft-stage")).toBeVisible();
-  await expect(cluster.locator("raft-narration")).toBeVisible();
-  for (const name of ["story-picker", "transport", "client-form", "timeline"]) {
-    await expect(cluster.locator(`raft-${name}`)).toBeHidden();
-  }
-  await expect(page.getByText("A picture of it.")).toBeVisible();
-  await expect(page.locator("#with raft-stage")).toBeHidden();
-});
-
 test("long words, addresses and turned text stay within", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 800 });
   const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
@@ -460,5 +434,5 @@ test("“Embed this moment” gives what shows this very moment elsewhere", asyn
     const svg = document.querySelector("raft-cluster svg");
     document.body.replaceChildren(svg as Node);
   });
-  await expect(page.locator("svg")).toContainText("crashed");
+  await expect(page.locator("svg").first()).toContainText("Crashed");
 });

@@ -25,7 +25,10 @@ export function withRecent(known: readonly Notice[], notices: readonly Notice[],
  * Rebuilds the list of recent notices after a seek. Rare events such as elections stay visible for
  * longer, so once the seek is done, older ones are added from the journal.
  */
-export function recentAfterJump(world: Simulation, { now, done }: SeekProgress): Notice[] {
+export function recentAfterJump(
+  world: Simulation,
+  { now, done }: Pick<SeekProgress, "now" | "done">,
+): Notice[] {
   const fromUs = Math.max(0, now.at_us - FREQUENT_US_MAX);
   const recent = world.recent(fromUs);
   const journal = done ? world.journal(JOURNAL_MAX) : [];

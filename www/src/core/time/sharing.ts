@@ -12,6 +12,7 @@ import type {
   SharedSubject,
   SharedView,
 } from "../../../pkg/raftarium.js";
+import type { Still } from "../../canvas/still.js";
 import { SORTS, type Sort } from "../../text/events/sorts.js";
 import { isLink, openLink } from "../../wasm/load.js";
 import { payloadOf, tagOf } from "../../wasm/match.js";
@@ -41,6 +42,8 @@ export class Sharing {
   base: string | undefined;
   /** The contents of the element's tag, until the first world has opened. */
   written: Written = {};
+  /** Returns a picture of the stage as it is shown, or of the logs alone. The element supplies it. */
+  picture: (subject: "stage" | "logs") => Still | undefined = () => undefined;
   readonly #controller: Controller;
 
   constructor(controller: Controller) {
@@ -54,6 +57,12 @@ export class Sharing {
   address(): Address | undefined {
     const view = viewOf(this.#controller.state);
     return this.#controller.run?.look((world) => world.link(view));
+  }
+
+  /** If the source is a link, returns the settings of the stage with which it will open. */
+  stageAsLinked(source: WorldSource): Pick<State, "sight" | "logs"> | undefined {
+    const shared = sharedIn(source);
+    return shared && this.#stageIn(shared.view ?? {}, this.#writtenBeside(source));
   }
 
   /** If the source is a link, applies its display settings and returns true. */

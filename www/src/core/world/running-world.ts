@@ -331,6 +331,14 @@ export class RunningWorld {
     return this.#sought(forASlice((events) => this.#move((world) => world.seekOn(events))));
   }
 
+  /** Runs the current seek to its end, such as the seek to a link's moment. A very long one stops early. */
+  finishSeek(): void {
+    let progress = this.seekOn();
+    while (!progress.done && progress.now.events < REPLAY_EVENTS_MAX) {
+      progress = this.seekOn();
+    }
+  }
+
   cancelSeek(): void {
     this.#move((world) => world.seekCancel());
     this.#arrive(this.#seeksElsewhere);

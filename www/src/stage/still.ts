@@ -1,0 +1,26 @@
+/** Makes a still picture of any scene, with the stage's own layouts and painters. */
+import type { Theme } from "../canvas/palette.js";
+import type { Still } from "../canvas/still.js";
+import { goodHeightFor } from "./paint/layouts/plan.js";
+import { paintStill } from "./paint/painter.js";
+import type { Look, StageParts } from "./scene/look.js";
+import type { Scene } from "./scene/scene.js";
+
+export interface Format {
+  readonly parts: StageParts;
+  readonly theme: Theme;
+  readonly width: number;
+  /** The default is the natural height of a figure. */
+  readonly height?: number | undefined;
+}
+
+export function stillOf(title: string, scene: Scene, look: Look, format: Format): Still {
+  const {
+    parts,
+    theme,
+    width,
+    height = goodHeightFor(width, scene.replicas.length, parts),
+  } = format;
+  const size = { width, height };
+  return { title, theme, ...size, paint: (brush) => paintStill(brush, size, parts, scene, look) };
+}

@@ -1,0 +1,149 @@
+/** The element as a figure: on paper, and saved as a picture. */
+import { readFileSync } from "node:fs";
+import type { Locator, Page } from "@playwright/test";
+import sharp from "sharp";
+import { snippet } from "../../src/text/snippets.js";
+import { call, expect, goTo, test } from "../cluster.js";
+import { openMenu, use } from "../menus.mjs";
+import { host, rehost } from "./host-page.js";
+
+/** A cluster that stores x = 7 in its first second. */
+const SCENARIO = JSON.stringify({
+  seed: 1,
+  actions: [{ at_us: 0, do: { request: { operation: { put: { key: "x", value: "7" } } } } }],
+});
+
+async function withValue(page: Page, attributes = ""): Promise<Locator> {
+  const cluster = await host(
+    page,
+    `<raft-cluster scenario='${SCENARIO}' ${attributes}></raft-cluster>`,
+  );
+  await goTo(cluster, 1_000_000);
+  return cluster;
+}
+
+/** Prints the page, and returns the texts in each cluster's picture at that time. */
+async function printed(page: Page): Promise<string[]> {
+  const texts = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    const read = () => {
+      for (const { shadowRoot } of document.querySelectorAll("raft-cluster")) {
+        texts.push(shadowRoot?.querySelector(".printout")?.textContent ?? "");
+      }
+    };
+    addEventListener("beforeprint", read, { once: true });
+    return texts;
+  });
+  await page.pdf();
+  return texts.jsonValue();
+}
+
+async function saved(cluster: Locator, line: string): Promise<Buffer> {
+  const download = cluster.page().waitForEvent("download");
+  await use(cluster, line);
+  return readFileSync(await (await download).path());
+}
+
+test("clusters that were never on screen print their linked moment and layout, and do not start", async ({
+  page,
+}) => {
+  const link = await call(await withValue(page, 'layout="disk"'), ({ link }) => link ?? "");
+  const below = [
+    ...Array.from({ length: 10 }, () => snippet("markdown", { link })),
+    `<raft-cluster link="${link}" layout="rows" parts="ring narration"></raft-cluster>`,
+    '<raft-cluster scenario="{"></raft-cluster>',
+    '<raft-cluster scenario="leader-crash" parts="guide"></raft-cluster>',
+  ];
+  await rehost(
+    page,
+    `<raft-cluster paused style="margin-bottom: 200vh"></raft-cluster>${below.join("")}`,
+  );
+  const [, ...texts] = await printed(page);
+  expect(texts.splice(0, 10)).toEqual(Array(10).fill(expect.stringMatching(/Memory.*x = 7/)));
+  expect(texts).toEqual([
+    expect.stringMatching(/^(?!.*Memory).*x = 7/),
+    "",
+    expect.stringContaining("R5"),
+  ]);
+  const started = await page.evaluate(
+    () => [...document.querySelectorAll("raft-cluster")].filter(({ run }) => run).length,
+  );
+  expect(started).toBe(1);
+  await expect(page.locator(".printout svg")).toHaveCount(0);
+  await page.emulateMedia({ media: "print" });
+  await expect(page.locator("[layout=rows] .printout svg")).toBeVisible();
+  await expect(page.locator("[layout=rows] .sides")).toBeHidden();
+});
+
+test("a cluster whose memory was freed prints as the reader left it", async ({ page }) => {
+  const cluster = await withValue(page);
+  expect((await printed(page))[0]).not.toContain("Crashed");
+  await call(cluster, (element) => {
+    element.apply({ crash: { replica: 2 } });
+    element.controller.session.doze();
+  });
+  expect((await printed(page))[0]).toMatch(/Crashed.*x = 7/);
+});
+
+test("on paper a light picture replaces the controls, unless the author has given a picture", async ({
+  page,
+}) => {
+  const cluster = await host(
+    page,
+    `<raft-cluster paused parts="ring logs form narration" style="height: 200px"><p>A caption.</p></raft-cluster>
+    <raft-cluster paused id="own"><p><svg><text y="20">My picture.</text></svg></p></raft-cluster>`,
+    "<style>body { background: black }</style>",
+  );
+  await expect(page.getByText("A caption.")).toBeHidden();
+  await page.emulateMedia({ media: "print" });
+  const picture = cluster.locator(".printout > svg");
+  await expect(picture).toBeVisible();
+  await expect(picture.locator("rect").first()).toHaveAttribute("fill", "#ffffff");
+  const [inner, outer] = [await picture.boundingBox(), await cluster.boundingBox()];
+  expect(inner?.height).toBeLessThan(outer?.height ?? 0);
+  await expect(page.getByText("A caption.")).toBeVisible();
+  await expect(cluster.locator("raft-narration")).toBeVisible();
+  await expect(
+    cluster.locator(
+      "canvas:visible, .opener:visible, raft-transport:visible, raft-client-form:visible",
+    ),
+  ).toHaveCount(0);
+  await expect(page.getByText("My picture.")).toBeVisible();
+  await expect(page.locator("#own .cluster")).toBeHidden();
+  await expect(page.locator("#own .printout")).toBeEmpty();
+});
+
+test("a saved SVG and PNG look like the stage, in its layout and colours", async ({ page }) => {
+  const pixels = (png: Buffer) =>
+    sharp(png).resize(200, 120, { fit: "fill" }).removeAlpha().raw().toBuffer();
+  for (const attributes of ['theme="dark"', 'layout="rows" level="steps"']) {
+    const cluster = await withValue(
+      page,
+      `${attributes} style="width: 800px; --raft-term-1: #a0f"`,
+    );
+    await goTo(cluster, 3_000_000);
+    const stage = await pixels(await cluster.locator("raft-stage").screenshot());
+    const png = await saved(cluster, "Save picture (PNG)");
+    const svg = await saved(cluster, "Save picture (SVG)");
+    await page.goto("about:blank");
+    await page.setContent(`<img src="data:image/svg+xml;base64,${svg.toString("base64")}">`);
+    for (const picture of [png, await page.locator("img").screenshot()]) {
+      const differing = (await pixels(picture)).filter(
+        (value, at) => Math.abs(value - (stage[at] ?? 0)) > 40,
+      );
+      expect(differing.length / stage.length, attributes).toBeLessThan(0.005);
+    }
+  }
+});
+
+test("the logs can be saved alone, also from a view that has no picture of the cluster", async ({
+  page,
+}) => {
+  const cluster = await withValue(page);
+  await use(cluster, "Space-time");
+  const svg = String(await saved(cluster, "Save logs (SVG)"));
+  expect(svg.match(/>R\d</g)).toEqual([">R1<", ">R2<", ">R3<", ">R4<", ">R5<"]);
+  expect(svg.match(/>x ?= ?7</g)).toHaveLength(5);
+  const menu = await openMenu(cluster, "Share");
+  await expect(menu.getByRole("button", { name: "Save picture (SVG)" })).toBeDisabled();
+});
