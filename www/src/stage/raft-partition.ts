@@ -24,6 +24,7 @@ export class RaftPartition extends Part {
         overflow-wrap: normal;
       }
       button {
+        flex: auto;
         min-height: max(2rem, var(--_target) - 0.5rem);
         padding-inline: 0.5rem;
         pointer-events: auto;
