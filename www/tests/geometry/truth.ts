@@ -206,7 +206,7 @@ function* inLinks(drawn: Drawn, { cuts }: ClusterState): Faults {
       mark.stroke?.colour === THEME.danger.edge &&
       mark.stroke.dash.length > 0,
   );
-  const saysSplit = drawn.texts.some((ink) => /is split|is cut off/.test(ink.mark.text));
+  const saysSplit = drawn.texts.some((ink) => /is split|^Split: |is cut off/.test(ink.mark.text));
   if (cuts.length === 0 && (lines.length > 0 || saysSplit)) {
     yield "a cut is drawn, but all links work";
   }

@@ -17,7 +17,7 @@ import { discIn, gapBetween, type Size } from "./layout.js";
 import { planStage } from "./layouts/plan.js";
 import { drawAskedCells, drawNamed, drawOutlines } from "./lesson/highlights.js";
 import { drawMachines, placeMachines } from "./lesson/machines.js";
-import { drawRegions } from "./lesson/regions.js";
+import { drawRegions, regionHeadings } from "./lesson/regions.js";
 import { drawVoteComparison } from "./lesson/rows.js";
 import { drawRequestNumbers, drawSlowLinks, drawTags, placeTags } from "./lesson/tags.js";
 import { drawStoreTable } from "./logs/stores.js";
@@ -29,7 +29,7 @@ import { drawElections, drawFlashes } from "./world/flashes.js";
 import { placeMessages } from "./world/flight.js";
 import { labelMessages } from "./world/labels.js";
 import { cutMarks } from "./world/links.js";
-import { drawDots, drawPlates, drawWays } from "./world/messages.js";
+import { drawDirections, drawDots, drawPlates, drawWays } from "./world/messages.js";
 import { PlateArranger } from "./world/plates.js";
 import { drawReplicas, outsideLabels } from "./world/replicas.js";
 import { drawRingLegend, drawRunningCount, placeRingLegend } from "./world/ring-notes.js";
@@ -66,7 +66,14 @@ export class Painter {
     drawStoreTable(back, picture, show);
 
     const cards = shownClients(picture).map(({ seat }) => seat);
-    const marks = [...cutMarks(picture), ...badgePlaces(picture), ...outsideLabels(layout)];
+    const marks = look.isFast
+      ? []
+      : [
+          ...cutMarks(picture),
+          ...badgePlaces(picture),
+          ...outsideLabels(layout),
+          ...regionHeadings(layout),
+        ];
     const allPills = placePills(brush, picture);
     const allTags = placeTags(brush, picture, allPills);
     const harm =
@@ -76,7 +83,7 @@ export class Painter {
     const pills = allPills.filter((pill) => signs.every((sign) => gapBetween(pill, sign) >= 0));
     const tags = allTags.filter((tag) => signs.every((sign) => gapBetween(tag, sign) >= 0));
     const taken = [...layout.replicas, ...cards, ...pills, ...tags, ...signs, ...marks];
-    const legend = look.hidesLegend ? undefined : placeRingLegend(brush, picture, taken);
+    const legend = placeRingLegend(brush, picture, taken);
     // In a lesson, a label may reach in between the rows of logs.
     const rows =
       layout.kind === "rows" && layout.isLesson
@@ -96,6 +103,7 @@ export class Painter {
     // At high speed the stage draws the density of the traffic instead.
     if (!look.isFast) {
       drawWays(brush, drawing);
+      drawDirections(brush, drawing);
       drawDots(brush, drawing, taken);
     }
     drawMachines(brush, picture);

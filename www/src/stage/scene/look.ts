@@ -39,8 +39,6 @@ export interface Look {
   readonly named?: readonly Name[] | undefined;
   /** True before a lesson has explained terms. */
   readonly hidesTerms?: boolean | undefined;
-  /** True while a button takes the corner of the ring's legend. */
-  readonly hidesLegend?: boolean | undefined;
   readonly hidesIdleLinks?: boolean | undefined;
   /** True if the picture may show why a voter decides as it does. */
   readonly explains?: boolean | undefined;

@@ -1,6 +1,6 @@
 /** The layout `regions`: regions side by side, in which the replicas zigzag down to the client. */
 import type { Regions } from "../../scene/scene.js";
-import type { Layout, Seat, Size } from "../layout.js";
+import { clamp, type Layout, type Seat, type Size } from "../layout.js";
 import { cardSize, planBand } from "./clients.js";
 import { seatPolygon } from "./polygon.js";
 
@@ -8,7 +8,7 @@ export const REGIONS_MAX = 4;
 export const REGIONS_HEIGHTS = { least: 360, good: 520 };
 /** The shares of the stage for the gaps between regions, and for their names. */
 const SHARES = { gaps: 0.22, names: 0.1 };
-const RADIUS = { most: 54, ofWidth: 0.3, ofRow: 0.36 };
+const RADIUS = { most: 54, ofWidth: 0.4, ofRow: 0.36 };
 /** A single region has a ring, which is at most this much wider than high. */
 const RING = { wide: 1.5, discsAround: 0.66, discShareMax: 0.125 };
 /** The share of a region's width that stays free beside its replicas. */
@@ -55,14 +55,16 @@ export function planRegions(
       };
     }
   }
-  const halfWidth = Math.min(card.halfWidth, w / 2 - CARD_INSET / 2);
+  // The card may reach into the gaps beside its region.
+  const halfWidth = Math.min(card.halfWidth, (w + gap - CARD_INSET) / 2);
+  const x = clamp(margin + halfWidth, leftOf(client) + w / 2, width - margin - halfWidth);
   return {
     ...size,
     kind: "regions",
     isLesson,
     count,
     replicas,
-    clients: [{ x: leftOf(client) + w / 2, y: y + h + CARD_INSET + card.r, r: card.r, halfWidth }],
+    clients: [{ x, y: y + h + CARD_INSET + card.r, r: card.r, halfWidth }],
     regions: groups.map((_, at) => ({ x: leftOf(at), y: margin, w, h: height - 2 * margin })),
     spacing: w + gap,
     field: size,

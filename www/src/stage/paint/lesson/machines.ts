@@ -192,7 +192,10 @@ function drawMemory(brush: Brush, machine: Machine): void {
   brush.text(label, left, y + 0.32 * h, muted);
   const commit = { index: machine.log.commit ?? 0 };
   brush.squeezed(
-    say(w > 110 ? words.commit_index : words.commit_short, commit),
+    brush.firstFitting(
+      [say(words.commit_index, commit), say(words.commit_short, commit)],
+      1.2 * room,
+    ) ?? `✓ ${commit.index}`,
     left,
     y + 0.46 * h,
     muted,

@@ -4,9 +4,23 @@ import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { say } from "../../../text/say.js";
 import type { Picture } from "../drawing.js";
-import { PHONE_WIDTH } from "../layout.js";
+import { type Disc, discIn, type Layout, PHONE_WIDTH } from "../layout.js";
 
 const ARROW = "M0,0 L-1.2,.7 V-.7 z";
+
+/** The texts about a distance reach this far below the line of the regions' names. */
+const BELOW_NAMES = 30;
+
+/** Returns the band of the regions' names and distances, which labels keep clear of. */
+export function regionHeadings({ regions = [], width, height }: Layout): Disc[] {
+  return regions
+    .slice(0, 1)
+    .map(({ y }) => discIn({ x: 0, y: 0, w: width, h: nameLine(y, height) + BELOW_NAMES }));
+}
+
+function nameLine(top: number, height: number): number {
+  return top + Math.max(18, 0.055 * height);
+}
 
 export function drawRegions(
   brush: Brush,
@@ -16,7 +30,7 @@ export function drawRegions(
   const { ink, muted } = brush.theme;
   const isPhone = width < PHONE_WIDTH;
   for (const [at, { x, y, w }] of regions.entries()) {
-    const line = y + Math.max(18, 0.055 * height);
+    const line = nameLine(y, height);
     const next = regions[at + 1];
     brush
       .font("center", 700, isPhone ? 15 : 26)

@@ -10,6 +10,9 @@ import { type Drawing, groundsOf } from "../drawing.js";
 import type { Layout, Rect } from "../layout.js";
 import { PHONE_WIDTH } from "../layout.js";
 
+/** The middle of the text between two sides, as a share of the width. */
+const SPLIT_AT = 0.64;
+
 /** Shades each run of rows that can reach one another, and says between the runs that the network is split. */
 export function drawRowGroups(brush: Brush, layout: Layout, islands: readonly number[][]): void {
   const { replicas, spacing, width } = layout;
@@ -36,16 +39,21 @@ export function drawRowGroups(brush: Brush, layout: Layout, islands: readonly nu
     if (at > 0) {
       const [alone] = [islandOf(id), islandOf(id - 1)].find((ids) => ids?.length === 1) ?? [];
       const sides = islands.map((ids) => ids.map(replicaName).join(" ")).join(" | ");
+      brush.font("center", 700, isPhone ? TEXT_MIN : 14);
+      const named =
+        starts.length > islands.length
+          ? [say(words.network_sides, { sides }), say(words.split_sides, { sides })]
+          : [];
       const split =
-        starts.length > islands.length ? say(words.network_sides, { sides }) : words.network_split;
+        brush.firstFitting(named, 2 * (1 - SPLIT_AT) * width - 4 * margin) ?? words.network_split;
       const text = alone ? say(words.is_cut_off, { replica: replicaName(alone) }) : split;
-      const half = brush.font("center", 700, isPhone ? TEXT_MIN : 14).width(text) / 2 + 10;
+      const half = brush.width(text) / 2 + 10;
       brush.faded(0.5, () =>
         brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),
       );
       if (alone || at === 1) {
-        brush.bar(0.62 * width - half, top - 2, 2 * half, 4, ground);
-        brush.text(text, 0.62 * width, top, danger.edge);
+        brush.bar(SPLIT_AT * width - half, top - 2, 2 * half, 4, ground);
+        brush.text(text, SPLIT_AT * width, top, danger.edge);
       }
     }
   }

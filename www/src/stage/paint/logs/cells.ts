@@ -128,9 +128,8 @@ function writeCommand(
   const roomy = brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command;
   const whole = isConfiguration && h >= 2 * TEXT_MIN ? command.split(/(?=→)/) : [roomy];
   const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
-  // A configuration loses the “R” of its names before it is cut short.
   const lines =
-    isConfiguration && widest > room ? whole.map((line) => line.replaceAll("R", "")) : whole;
+    isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;
   const most = Math.min(
     isPlain ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
     (COMMAND_SIZE.ofHeight * h) / Math.sqrt(lines.length),
@@ -146,6 +145,21 @@ function writeCommand(
       room,
     );
   }
+}
+
+/** A list of members that was cut short would be another list. So it loses the “R” of its names, and then becomes a word. */
+function shortConfiguration(
+  brush: Brush,
+  command: string,
+  lines: readonly string[],
+  room: number,
+): string[] {
+  const numbers = lines.map((line) => line.replaceAll("R", ""));
+  const word = brush.firstFitting(
+    [command.includes("→") ? words.joint : words.members],
+    SQUEEZE * room,
+  );
+  return numbers.every((line) => brush.width(line) <= SQUEEZE * room) ? numbers : [word ?? "…"];
 }
 
 /**

@@ -38,8 +38,8 @@ export function sharedRow(
   return {
     title: sharingText(sharing, ids.length),
     names: hasOwnNames
-      ? members.map(({ name }) => name).join(", ")
-      : replicaSpans(ids).join(", ").replaceAll("–R", "–"),
+      ? members.map(({ name }) => name)
+      : replicaSpans(ids).map((span) => span.replace("–R", "–")),
     snapshot: Math.min(...members.map(({ log }) => log?.snapshot ?? 0)),
     folds: folds.filter(({ first }) => first <= last).map(({ x, w }) => ({ x, w })),
     held: panes.flatMap((pane) => heldBy(members, pane, look)),
@@ -78,7 +78,9 @@ const HINT = [words.sharing_hint, words.sharing_hint_on];
 export function drawSharingHint(brush: Brush, { x, y, w, h }: Rect, free: number): void {
   const text = HINT[free];
   if (text !== undefined) {
-    brush.font("left").text(text, x + 2, free === 0 ? y + h - 8 : y + 7, brush.theme.muted, w - 4);
+    brush
+      .font("left")
+      .squeezed(text, x + 2, free === 0 ? y + h - 8 : y + 7, brush.theme.muted, w - 4);
   }
 }
 
@@ -102,7 +104,11 @@ export function drawSharedRow(
   ];
   brush.font("left", 600, 12).squeezed(title, box.x + 2, isNamed ? middle - 6 : middle, ink, room);
   if (isNamed) {
-    brush.font("left").text(names, box.x + 2, middle + 7, muted, room);
+    // A name that was cut short would name another replica, so only whole ones are left out.
+    const lists = names.map((_, omitted) =>
+      [...names.slice(0, names.length - omitted), ...(omitted > 0 ? ["…"] : [])].join(", "),
+    );
+    brush.text(brush.font("left").firstFitting(lists, room) ?? "…", box.x + 2, middle + 7, muted);
   }
   // Entries that all the row's replicas have in their snapshots form one block, as in other rows.
   const replaced = columns[held.findLastIndex(({ covered }) => covered === ids.length)]?.index ?? 0;

@@ -13,13 +13,13 @@ const DRUM = "M-.5,-.42 a.5,.21 0 0 0 1,0 a.5,.21 0 0 0 -1,0 v.84 a.5,.21 0 0 0 
 const SIZE = { small: 5.5, least: 7, share: 0.23, most: 12 };
 
 /** Returns the places of the badges that stay for long, which labels keep clear of. */
-export function badgePlaces({ scene, layout }: Picture): Disc[] {
+export function badgePlaces({ scene, look, layout }: Picture): Disc[] {
   return layout.replicas.flatMap(({ x, y, r }, place) => {
-    const { status, role, isGuessed } = scene.replicas[place] ?? {};
+    const { status, role, isGuessed, isWriting } = scene.replicas[place] ?? {};
     const { size, reach } = badgeOn(r);
     const offsets = [
       ...(status === "crashed" || role === "leader" ? [-reach] : []),
-      ...(isGuessed ? [reach] : []),
+      ...(isGuessed || (isWriting && !look.playing) ? [reach] : []),
     ];
     return offsets.map((offset) => ({ x: x + offset, y: y + offset, r: size }));
   });

@@ -80,7 +80,12 @@ export function drawDots(
       })),
     );
     const place = places.find(
-      (place) => place.x > halfWidth && obstacles.every((other) => gapBetween(place, other) > 2),
+      (place) =>
+        place.x > halfWidth &&
+        place.y > place.r &&
+        place.x + halfWidth < field.width &&
+        place.y + place.r < field.height &&
+        obstacles.every((other) => gapBetween(place, other) > 3),
     );
     if (place) {
       obstacles.push(place);
@@ -105,10 +110,9 @@ export function drawDot(brush: Brush, { x, y, r }: Disc, { edge }: Paint, style:
   }
 }
 
-/** Draws the plates in reverse order, so that the first ones end up on top. */
-export function drawPlates(brush: Brush, { plates, look, layout }: Drawing): void {
-  const labelled = plates.filter(({ lines }) => lines.length > 0).reverse();
-  for (const plate of labelled) {
+/** Draws the arrowheads of the plates. They go behind everything that has a text. */
+export function drawDirections(brush: Brush, { plates, look }: Drawing): void {
+  for (const plate of plates.filter(({ lines }) => lines.length > 0)) {
     const { message, track, spot, x, y, r, halfWidth } = plate;
     const paint = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
@@ -127,7 +131,11 @@ export function drawPlates(brush: Brush, { plates, look, layout }: Drawing): voi
       }
     });
   }
-  for (const plate of labelled) {
+}
+
+/** Draws the plates in reverse order, so that the first ones end up on top. */
+export function drawPlates(brush: Brush, { plates, layout }: Drawing): void {
+  for (const plate of plates.filter(({ lines }) => lines.length > 0).reverse()) {
     drawPlate(brush, plate, paintOf(brush, plate.message), plate.message, layout.labelSize);
   }
 }
@@ -158,7 +166,7 @@ export function drawPlate(
     brush.text(line, plate.x, plate.y + (place - (lines.length - 1) / 2) * (size + 3), ink);
   }
   if (style.isHeld) {
-    drawPauseBadge(brush, x + w, y, 7);
+    drawPauseBadge(brush, x + w - 1, y + 1, 5);
   }
 }
 

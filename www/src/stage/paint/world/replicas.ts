@@ -12,7 +12,7 @@ import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import type { Replica } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
-import { clamp, type Disc, type Layout, LINKED_MAX, NAMED_INSIDE, type Seat } from "../layout.js";
+import { clamp, type Disc, type Layout, NAMED_INSIDE, type Seat } from "../layout.js";
 import { roleName } from "../logs/row-label.js";
 import { drawBadges } from "../marks/badges.js";
 import { CROSS } from "../marks/shapes.js";
@@ -66,8 +66,8 @@ export function drawReplicas(brush: Brush, picture: Picture, covered: readonly n
 }
 
 /** Returns the places of the labels beside small discs, which the labels of messages avoid. */
-export function outsideLabels({ replicas, count }: Layout): Disc[] {
-  return count > LINKED_MAX ? [] : replicas.filter(({ r }) => r < NAMED_INSIDE).map(outsideLabel);
+export function outsideLabels({ replicas }: Layout): Disc[] {
+  return replicas.filter(({ r }) => r < NAMED_INSIDE).map(outsideLabel);
 }
 
 /** Writes the name and the store, then the term and the role as far as they fit. */

@@ -11,6 +11,8 @@ export const LINE_HEIGHT_MIN = 12;
 const LINES_MAX = 3;
 const TEXT_MAX = 20;
 const PADDING = 3;
+/** A line is narrowed by up to this factor before it is cut short. */
+const SQUEEZE = 1.25;
 
 export interface StoreLines {
   readonly pairs: readonly Pair[];
@@ -53,7 +55,7 @@ export function drawStoreBox(
   const room = w - 2 * PADDING;
   const textsWith = (sign: string) => pairs.map(({ key, value }) => key + sign + (value || "“”"));
   const widest = (texts: string[]) => Math.max(1, ...texts.map((text) => brush.width(text)));
-  // A long value first makes the letters smaller, then loses its spaces, and only then its middle.
+  // A long value first makes the letters smaller, then loses its spaces, and only then its end.
   brush.font("center", 700);
   const texts = textsWith(widest(textsWith(" = ")) <= room ? " = " : "=");
   const size = Math.floor(
@@ -86,6 +88,6 @@ export function drawStoreBox(
   }
   brush.font("center", 700, size);
   for (const [at, text] of texts.entries()) {
-    brush.text(brush.fittedEnds(text, room), x + w / 2, lineAt(at), ink);
+    brush.squeezed(brush.fitted(text, SQUEEZE * room), x + w / 2, lineAt(at), ink, room);
   }
 }

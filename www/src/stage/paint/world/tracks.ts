@@ -102,7 +102,7 @@ export function sideTrack(from: Disc, to: Disc): Track {
  * Returns the smallest sideways bend with which the track from a client to a replica avoids the
  * other replicas, or `undefined` if no bend does.
  */
-export function detour({ replicas }: Layout, from: Disc, to: Disc): number | undefined {
+export function detour({ replicas, field }: Layout, from: Disc, to: Disc): number | undefined {
   const known = detours.get(from) ?? new Map<Disc, number | undefined>();
   detours.set(from, known);
   if (!known.has(to)) {
@@ -111,8 +111,12 @@ export function detour({ replicas }: Layout, from: Disc, to: Disc): number | und
     const isFree = (bend: number) =>
       Array.from({ length: PLACES }, (_, place) => (place + 1) / PLACES)
         .map((part) => spotAt({ from, to, bend }, part))
-        .every(({ x, y }) =>
-          others.every((seat) => Math.hypot(seat.x - x, seat.y - y) > 1.25 * seat.r),
+        .every(
+          ({ x, y }) =>
+            x > 0 &&
+            x < field.width &&
+            y < field.height &&
+            others.every((seat) => Math.hypot(seat.x - x, seat.y - y) > 1.25 * seat.r),
         );
     known.set(to, DETOURS.map((share) => share * length).find(isFree));
   }
