@@ -103,11 +103,16 @@ test("messages and entries are reached by pointer and by keys", async ({ page })
   await expect(page.getByText("0.005 s, cat → bee: appended")).toBeAttached();
   await page.getByRole("slider").press("End");
   await button(page, "Terms and logs").click();
-  await page.mouse.click(...(await seen(page, /^x=27$/)));
+  await page.mouse.click(...(await seen(page, /^x ?= ?27$/)));
   await expect(selected(page)).toContainText("Why isn’t entry 27 committed at bee?");
   expect(await page.evaluate(() => drawn.texts.filter(({ text }) => /^R\d/.test(text)))).toEqual(
     [],
   );
+  await page.keyboard.press("Escape");
+  await expect(selected(page)).toHaveCount(0);
+  expect(await page.evaluate(() => drawn.texts.map(({ text }) => text))).not.toContain("22");
+  await page.getByRole("checkbox", { name: "Commands" }).uncheck();
+  await seen(page, /^22$/);
 });
 
 test("a run plays from its start, and stops at its end", async ({ page }) => {
