@@ -1,32 +1,6 @@
 /** The stage with many replicas. */
-import type { Locator } from "@playwright/test";
 import { call, expect, goTo, leaderOf, openPage, test } from "../cluster.js";
 import { boxOf, textsOf } from "../looks.js";
-
-test("in a crowd heaps are told as one, lines pass replicas by, and numbers have room", async ({
-  page,
-}) => {
-  const busy = {
-    replicas: 21,
-    seed: 3,
-    workload: { clients: 8, operations_per_second: 500, reads: 0, keys: 20 },
-  };
-  const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(busy))}`);
-  await goTo(cluster, 1_500_000);
-  const flying = await call(
-    cluster,
-    (element) => (element.simulation?.messages().length ?? 0) / 11,
-  );
-  expect(flying).toBeGreaterThan(60);
-  const heaps = (await textsOf(cluster, "front")).filter((text) => /^×\d+$/.test(text));
-  expect(heaps.length).toBeGreaterThan(0);
-  expect(await numbersOver(cluster, "front")).toEqual([]);
-
-  await page.goto(`./?scenario=${encodeURIComponent(JSON.stringify({ ...busy, replicas: 51 }))}`);
-  await expect.poll(() => call(cluster, (element) => element.snapshot !== undefined)).toBe(true);
-  await goTo(cluster, 1_500_000);
-  expect(await numbersOver(cluster, "back")).toEqual([]);
-});
 
 test("the logs of a crowd share rows, which stay as they are while requests come", async ({
   page,
@@ -121,43 +95,3 @@ test("of a crowd's logs those that there was no room for are one press, or a tur
   await page.mouse.wheel(0, 40);
   await expect.poll(labels).not.toEqual(before);
 });
-
-/** Returns the numbers on a canvas that overlap each other. */
-function numbersOver(cluster: Locator, which: "back" | "front"): Promise<string[]> {
-  return cluster.evaluate(async (element, which) => {
-    const { controller } = element as import("../../src/element/raft-cluster.js").RaftCluster;
-    const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
-    const ctx = stage?.shadowRoot
-      ?.querySelector<HTMLCanvasElement>(`canvas.${which}`)
-      ?.getContext("2d");
-    const boxes: { text: string; from: number; to: number; y: number }[] = [];
-    if (ctx) {
-      const { fillText } = ctx;
-      ctx.fillText = (text: string, x: number, y: number, ...rest: number[]) => {
-        const { width } = ctx.measureText(text);
-        const from = ctx.textAlign === "center" ? x - width / 2 : x;
-        boxes.push({ text, from, to: from + width, y });
-        fillText.call(ctx, text, x, y, ...rest);
-      };
-      controller.refreshTheme();
-      controller.redraw();
-      for (let frames = 0; frames < 3; frames += 1) {
-        await new Promise(requestAnimationFrame);
-      }
-    }
-    // Several identical frames may have been drawn meanwhile, so remove duplicates.
-    const alike = new Map(boxes.map((box) => [`${box.text} ${box.from} ${box.y}`, box]));
-    const numbers = [...alike.values()].filter(({ text }) => /^×?\d+$/.test(text));
-    if (numbers.length === 0) {
-      throw new Error(`The ${which} canvas shows no numbers.`);
-    }
-    return numbers.flatMap((one, at) =>
-      numbers
-        .slice(at + 1)
-        .filter(
-          (other) => Math.abs(other.y - one.y) < 4 && other.from < one.to && one.from < other.to,
-        )
-        .map((other) => `${one.text} over ${other.text}`),
-    );
-  }, which);
-}

@@ -40,7 +40,7 @@ test("a client that waits shows what it waits for, and neither its last answer n
   await goTo(cluster, 1_170_000);
   const texts = await textsOf(cluster, "front");
   expect(texts.filter((text) => /✓ k|leader/i.test(text))).toEqual([]);
-  expect(texts.some((text) => /^(Putting|Reading) k\d/.test(text))).toBe(true);
+  expect(texts.some((text) => /^(Saving|Reading) k\d/.test(text))).toBe(true);
 });
 
 test("the links can be seen", async ({ page }) => {

@@ -138,7 +138,7 @@ function put(world: Simulation, key: string, value: string): void {
   world.apply({ request: { operation: { put: { key, value } } } });
 }
 
-function runFor(world: Simulation, us: number): Simulation {
+export function runFor(world: Simulation, us: number): Simulation {
   const untilUs = world.nowUs + us;
   while (world.proceedUntil(untilUs, 100_000) > 0) {
     // One call runs a limited number of events.

@@ -7,7 +7,9 @@ import { join } from "node:path";
 import { env } from "node:process";
 import type { Locator } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { call, expect, openPage, test } from "../cluster.js";
+import { call, expect, laidOut, openPage, test } from "../cluster.js";
+import { openScreen, press } from "./lesson-screens.js";
+import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
 const COURSE = new URL("../../../src/lesson/course/", import.meta.url);
 const SCREENS = [
@@ -114,7 +116,7 @@ for (const [chapter, file] of files.sort().entries()) {
   const lesson = file.replace(".json", "");
   const { parts }: { parts: unknown[] } = JSON.parse(readFileSync(new URL(file, COURSE), "utf8"));
   for (const { viewport, tag } of SCREENS) {
-    test(`lesson ${lesson} shows the stores, and what each step is about, at ${viewport.width} wide`, {
+    test(`lesson ${lesson} is legible, and shows the stores and what each step is about, at ${viewport.width} wide`, {
       tag,
     }, async ({ page }) => {
       await page.setViewportSize(viewport);
@@ -131,6 +133,8 @@ for (const [chapter, file] of files.sort().entries()) {
             ...(await faultsOfStep(cluster, step)),
             ...(await faultsOfStores(cluster)),
           ];
+          const drawn = await sketchOf(cluster);
+          found.push(...(drawn ? illegibleIn(drawn) : []));
           faults.push(...found.map((fault) => `part ${number}, step ${step + 1}: ${fault}`));
           if (env.RAFTARIUM_PICTURES) {
             const name = [lesson, position + 1, step + 1].map((part) => `${part}`.padStart(2, "0"));
@@ -143,3 +147,34 @@ for (const [chapter, file] of files.sort().entries()) {
     });
   }
 }
+
+test("a crashed replica's row stays as it was, and says that it is off", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-2.10.4");
+  await expect.poll(async () => (await sketchOf(cluster))?.scene.harm).toBeDefined();
+  const drawn = await sketchOf(cluster);
+  expect(drawn?.scene.replicas[0]).toMatchObject({
+    status: "crashed",
+    log: { last: 2, commit: 2 },
+  });
+  expect(
+    drawn?.texts.map(({ mark }) => mark.text).filter((text) => /^(off|wiped)$/.test(text)),
+  ).toEqual(["off"]);
+});
+
+test("on a phone, the times on slow links cover no replica once the question is answered", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const cluster = await openScreen(page, "#learn.lesson-1.2");
+  await cluster.locator(".answers").getByRole("button").first().click();
+  await press(cluster, "Check my answer");
+  await expect
+    .poll(() =>
+      call(cluster, ({ controller: { state } }) => state.guide?.guessed && !state.playing),
+    )
+    .toBeTruthy();
+  await laidOut(cluster);
+  const drawn = await sketchOf(cluster);
+  expect(drawn?.texts.some(({ mark }) => mark.text.includes("200 ms"))).toBe(true);
+  expect(drawn && illegibleIn(drawn)).toEqual([]);
+});

@@ -169,7 +169,7 @@ test("messages say what they ask, and a lost reply stays in the picture", async 
   const cut = { at_us: 201_000, do: { isolate: { replica: 3 } } };
   const moments: [object, object[], string[]][] = [
     [{ at_us: 17_000, show: SHOW, about: about(1) }, [], ["Vote for me in term 1?"]],
-    [{ at_us: 205_000, about: about("client") }, [], ["Put x=7", "You", "Putting x = 7 …"]],
+    [{ at_us: 205_000, about: about("client") }, [], ["Put x=7", "You", "Saving x = 7 …"]],
     [
       { at_us: 216_000, show: SHOW, about: [...about(1), { cell: { replica: 2, index: 1 } }] },
       [],

@@ -9,6 +9,7 @@ import type { Drawing } from "./drawing.js";
 import { contains, type Disc, type Layout, LINKED_MAX } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
 import { storeRow } from "./logs/stores.js";
+import { shownClients } from "./world/clients.js";
 import { pairsOf } from "./world/links.js";
 import { linkTrack, piecesIn } from "./world/tracks.js";
 
@@ -21,11 +22,13 @@ const LINK_REACH = 9;
  * Returns the subject at (x, y). The order of priority is replicas, messages, log entries and rows,
  * clients, links.
  */
-export function hit(
-  { scene: { cuts }, layout, grid, plates }: Drawing,
-  x: number,
-  y: number,
-): Subject | undefined {
+export function hit(drawing: Drawing, x: number, y: number): Subject | undefined {
+  const {
+    scene: { cuts },
+    layout,
+    grid,
+    plates,
+  } = drawing;
   // Measure the distance to a wide item, such as a client's card or a message's label, as if it
   // were a thick line with round ends.
   const gapTo = (disc: Disc) => {
@@ -35,7 +38,11 @@ export function hit(
   const seated = (kind: "replica" | "client", reach = 0): Subject | undefined => {
     const seats: readonly Disc[] = kind === "replica" ? layout.replicas : layout.clients;
     const slack = Math.max(4, reach - (seats[0]?.r ?? 0));
-    const seat = nearest(seats, slack, gapTo);
+    const seat = nearest(
+      kind === "replica" ? seats : shownClients(drawing).map(({ seat }) => seat),
+      slack,
+      gapTo,
+    );
     return seat && { kind, id: seats.indexOf(seat) + 1 };
   };
   const message = nearest(

@@ -19,7 +19,7 @@ import type { Message } from "./scene.js";
 /** The greatest number of messages in a scene. A healthy cluster never has more in flight. */
 const SHOWN_MAX = 4096;
 /** With more messages in flight than this, none gets words, which each cost a call into the core. */
-const WORDED_MAX = 32;
+const WORDED_MAX = 64;
 /** A message starts to fade at this part of its way to the place where it is lost. */
 const FADES_FROM = 0.6;
 

@@ -124,7 +124,13 @@ function copiesOf(view: View, replica: ReplicaView, details: DetailCache): Log["
     .followers(view, id)
     .filter(({ match_index }) => match_index >= index)
     .map(({ id }) => id);
-  return { index, tallies: talliesOf(replica.membership, [id, ...holders]) };
+  return {
+    index,
+    tallies: talliesOf(
+      replica.membership,
+      replica.durable_index >= index ? [id, ...holders] : holders,
+    ),
+  };
 }
 
 /** Returns each replica's store. All list their keys in one order, the last written first, so that they can be compared. */

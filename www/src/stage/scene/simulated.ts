@@ -35,13 +35,13 @@ export function sceneOf(frame: Frame, details: DetailCache, options: SceneOption
     messages: messagesOf(frame, details, options),
     cuts: view.cuts,
     clogs: view.clogs,
-    logs: summaryOf(view, details),
+    logs: logsOf(view, details),
     isBroken: isBroken(view),
     flashes: flashesOf(frame, options),
   };
 }
 
-function summaryOf(view: View, details: DetailCache): LogsSummary {
+function logsOf(view: View, details: DetailCache): LogsSummary {
   const { newest, runs, differ } = details.overview(view);
   return {
     newest,

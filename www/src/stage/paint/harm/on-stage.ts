@@ -105,7 +105,7 @@ export function drawHarm(
         .text(replicas[replica - 1]?.name ?? "", seat.x, seat.y - 0.5 * seat.r, ink);
     }
     if (seat) {
-      brush.circle(seat.x, seat.y, seat.r).stroke(danger.edge, 4);
+      brush.circle(seat.x, seat.y, seat.r + 1.5).stroke(danger.edge, 4);
     }
     const view = replicas[replica - 1];
     if (seat && view) {

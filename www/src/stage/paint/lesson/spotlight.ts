@@ -99,7 +99,7 @@ export function isOn(subject: StepSubject, link: Link): boolean {
 }
 
 /** Returns the loss that a notice reports, in a list that is empty for other notices. */
-export function lossIn({ what, at_us: atUs }: Notice): Loss[] {
+function lossIn({ what, at_us: atUs }: Notice): Loss[] {
   if (!("message_lost" in what)) {
     return [];
   }

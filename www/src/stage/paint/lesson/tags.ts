@@ -153,12 +153,14 @@ export function drawRequestNumbers(brush: Brush, { scene, grid }: Drawing): void
     const number = say(words.request_number, { sequence });
     const longer = isSkipped && !note ? [`${number} ${words.skipped}`, words.skipped] : [];
     const text = brush.font("left", 700).firstFitting(longer, w) ?? number;
+    // The tag stays above the term, which a narrow cell has at its top.
+    const top = y - (w < 2 * h ? 10 : 4);
     const left = x + w - brush.width(text) - 5;
     brush
-      .box(left, y - 4, brush.width(text) + 5, 13, 4)
+      .box(left, top, brush.width(text) + 5, 13, 4)
       .fill(surface)
       .stroke(muted);
-    brush.text(text, left + 2.5, y + 2.5, ink);
+    brush.text(text, left + 2.5, top + 6.5, ink);
   }
 }
 

@@ -42,6 +42,7 @@ export function sharedRow(
       : replicaSpans(ids).map((span) => span.replace("–R", "–")),
     snapshot: Math.min(...members.map(({ log }) => log?.snapshot ?? 0)),
     folds: folds.filter(({ first }) => first <= last).map(({ x, w }) => ({ x, w })),
+    knowsCommits: members.some(({ log }) => log?.commit !== undefined),
     held: panes.flatMap((pane) => heldBy(members, pane, look)),
   };
 }
@@ -61,6 +62,7 @@ function heldBy(members: readonly Replica[], { first, count }: Pane, look: Look)
         term = slot.term ?? 0;
         have += 1;
       } else {
+        // This replica lacks the entry, or has another one there.
         continue;
       }
       know += commit >= first + column ? 1 : 0;
@@ -93,7 +95,7 @@ const NAMED_HEIGHT = 27;
 export function drawSharedRow(
   brush: Brush,
   row: GridRow,
-  { title, names, snapshot, folds, held }: SharedContent,
+  { title, names, snapshot, folds, held, knowsCommits }: SharedContent,
 ): void {
   const { ink, muted } = brush.theme;
   const { box, strip, columns, ids } = row;
@@ -122,12 +124,18 @@ export function drawSharedRow(
   for (const [at, { index, x, w }] of columns.entries()) {
     const cell = held[at];
     if (cell && cell.have > 0 && index > replaced) {
-      drawShare(brush, { ...strip, x, w }, cell, ids.length);
+      drawShare(brush, { ...strip, x, w }, cell, ids.length, knowsCommits);
     }
   }
 }
 
-function drawShare(brush: Brush, box: Rect, { term, have, know }: Held, of: number): void {
+function drawShare(
+  brush: Brush,
+  box: Rect,
+  { term, have, know }: Held,
+  of: number,
+  knowsCommits: boolean,
+): void {
   const { theme } = brush;
   const { x, y, w, h } = box;
   const paint = termPaint(theme, term);
@@ -135,7 +143,7 @@ function drawShare(brush: Brush, box: Rect, { term, have, know }: Held, of: numb
   const solid = Math.round((h * know) / of);
   brush.box(x + 0.5, y + h - high + 0.5, w - 1, high - 1).fill(theme.surface);
   brush.bar(x + 0.5, y + h - solid, w - 1, solid, paint.fill);
-  brush.stroke(paint.edge, 1, solid < high ? [4, 2.5] : []);
+  brush.stroke(paint.edge, 1, solid < high && knowsCommits ? [4, 2.5] : []);
   // Write the term only if the cell has almost its full height, and is either almost completely
   // filled or almost unfilled. The term would be unreadable on the border between the filled and
   // the unfilled part.

@@ -37,7 +37,11 @@ export class LogTable {
     const grid = this.#arrange(brush, plan, picture, heads, summary);
     const { title, footer } = plan;
     const columns = JSON.stringify([grid.rows[0]?.columns, grid.folds.map(({ x }) => x)]);
-    if (title) {
+    const knowsCommits = scene.replicas.some(({ log }) => log?.commit !== undefined);
+    if (title && grid.map) {
+      // The map has taken the legend's place.
+      show("title", title, knowsCommits, () => drawLogLegend(brush, title, knowsCommits, true));
+    } else if (title) {
       show("title", title, "", () => drawTitle(brush, title));
     }
     show("indices", { ...plan.area, h: HEADER }, [columns, heads.named], () =>
@@ -68,7 +72,6 @@ export class LogTable {
       }
     }
     const { map, panes, last } = grid;
-    const knowsCommits = scene.replicas.some(({ log }) => log?.commit !== undefined);
     if (footer && map) {
       show("footer", footer, [summary, panes, last, heads.commit], () =>
         drawLogMap(brush, map, summary, grid, heads.commit),

@@ -10,7 +10,7 @@ import type { Label, PlateRequest } from "./plates.js";
 
 /** The radius of a heartbeat, and of any other message without room for its label. */
 export const QUIET_DOT = 4;
-export const DOT_RADIUS = 6;
+const DOT_RADIUS = 6;
 /** The greatest number of labels at one time. Further messages are dots. */
 const LABELS_MAX = 10;
 /** If more messages than this could speak, a sender says the same sentence only once. */
@@ -24,6 +24,8 @@ const LINE = { least: 8, most: 17, share: 0.53, cutAt: 25 };
 const SHORT_LINE = 16;
 /** The room between two rows of logs that a label of two lines needs. */
 const BETWEEN_ROWS = 40;
+/** The width of a line beside rows, as a share of their gutter. */
+const IN_GUTTER = { short: 0.5, long: 0.75, betweenRows: 1.5, phoneMargin: 14 };
 
 /** Returns the labels of each message, best first. The messages that a text is about come first. */
 export function labelMessages(
@@ -37,7 +39,7 @@ export function labelMessages(
     return flight.map((placed) => ({
       placed,
       labels: [],
-      dot: isCrowd ? QUIET_DOT : DOT_RADIUS,
+      dot: isCrowd || placed.message.label?.length === 0 ? QUIET_DOT : DOT_RADIUS,
       isNeeded: false,
     }));
   }
@@ -140,12 +142,12 @@ function gutterRoom(layout: Layout, line: string): number {
   const [seat] = layout.replicas;
   const gutter = seat ? seat.x - seat.r : 0;
   if (layout.width < PHONE_WIDTH) {
-    return hasRoomBetweenRows(layout) ? layout.width / 2 : gutter - 14;
+    return hasRoomBetweenRows(layout) ? layout.width / 2 : gutter - IN_GUTTER.phoneMargin;
   }
   if (hasRoomBetweenRows(layout) && layout.count <= 3) {
-    return 1.5 * gutter;
+    return IN_GUTTER.betweenRows * gutter;
   }
-  return (line.length <= SHORT_LINE ? 0.5 : 0.75) * gutter;
+  return (line.length <= SHORT_LINE ? IN_GUTTER.short : IN_GUTTER.long) * gutter;
 }
 
 function hasRoomBetweenRows({ logs, isLesson }: Layout): boolean {

@@ -134,9 +134,12 @@ export function drawDirections(brush: Brush, { plates, look }: Drawing): void {
 }
 
 /** Draws the plates in reverse order, so that the first ones end up on top. */
-export function drawPlates(brush: Brush, { plates, layout }: Drawing): void {
+export function drawPlates(brush: Brush, { plates, look, layout }: Drawing): void {
   for (const plate of plates.filter(({ lines }) => lines.length > 0).reverse()) {
-    drawPlate(brush, plate, paintOf(brush, plate.message), plate.message, layout.labelSize);
+    const { message } = plate;
+    brush.faded(look.playing ? (message.opacity ?? 1) : 1, () =>
+      drawPlate(brush, plate, paintOf(brush, message), message, layout.labelSize),
+    );
   }
 }
 

@@ -9,6 +9,8 @@ import { drawTimerSample } from "./discs.js";
 import { QUIET_DOT } from "./labels.js";
 
 const LEGEND = { x: 12, y: 10, line: 19, indent: 21, size: 12, clearance: 5 };
+/** The size of the count as a share of a disc's radius, and its other measures as shares of that size. */
+const COUNT = { size: 0.6, caption: 0.45, above: 0.3, below: 0.6 };
 
 /** Returns the place of the legend, if the ring has timers and its corner is free. */
 export function placeRingLegend(
@@ -55,7 +57,7 @@ export function drawRunningCount(brush: Brush, { scene, look, layout, plates }: 
     seats.reduce((sum, { x }) => sum + x, 0) / count,
     seats.reduce((sum, { y }) => sum + y, 0) / count,
   ];
-  const size = Math.round(0.6 * (seats[0]?.r ?? 0));
+  const size = Math.round(COUNT.size * (seats[0]?.r ?? 0));
   const isCovered =
     !look.playing &&
     plates.some(
@@ -65,9 +67,19 @@ export function drawRunningCount(brush: Brush, { scene, look, layout, plates }: 
   if (running < count && count > 2 && size >= TEXT_MIN && !isCovered) {
     brush
       .font("center", 700, size)
-      .text(say(words.running_count, { running, count }), x, y - 0.3 * size, brush.theme.ink);
+      .text(
+        say(words.running_count, { running, count }),
+        x,
+        y - COUNT.above * size,
+        brush.theme.ink,
+      );
     brush
-      .font("center", 400, Math.max(TEXT_MIN, Math.round(0.45 * size)))
-      .text(say(words.are_running, { count: running }), x, y + 0.6 * size, brush.theme.muted);
+      .font("center", 400, Math.max(TEXT_MIN, Math.round(COUNT.caption * size)))
+      .text(
+        say(words.are_running, { count: running }),
+        x,
+        y + COUNT.below * size,
+        brush.theme.muted,
+      );
   }
 }

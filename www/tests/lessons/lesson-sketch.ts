@@ -1,0 +1,52 @@
+/** Draws a lesson's stage again as data, so that the checks of `../geometry` apply to it. */
+import type { Locator } from "@playwright/test";
+import { evidenceOf } from "../../src/stage/harm/harm.js";
+import { boxAround, contains } from "../../src/stage/paint/layout.js";
+import { Spotlight } from "../../src/stage/paint/lesson/spotlight.js";
+import { call } from "../cluster.js";
+import { isText } from "../geometry/ink.js";
+import { illegible } from "../geometry/legibility.js";
+import { type Drawn, draw } from "../geometry/pictures.js";
+
+/** Returns the last frame, or `undefined` if the stage is hidden. */
+export async function sketchOf(cluster: Locator): Promise<Drawn | undefined> {
+  const json = await call(cluster, ({ shadowRoot }) => {
+    const stage = shadowRoot?.querySelector("raft-stage");
+    const { scene, look, layout } = stage?.drawing ?? {};
+    return stage?.clientWidth
+      ? JSON.stringify({
+          scene,
+          look,
+          size: { width: layout?.width, height: layout?.height },
+          parts: stage.shown,
+        })
+      : undefined;
+  });
+  if (json === undefined) {
+    return undefined;
+  }
+  const { scene, look, size, parts } = JSON.parse(json);
+  const spotlight = new Spotlight(look.spotlight.about, look.spotlight.strength);
+  return draw("lesson", size, parts, scene, { ...look, spotlight });
+}
+
+/** Returns the illegible texts, except those that are struck out or replaced on purpose. */
+export function illegibleIn(drawn: Drawn): string[] {
+  const {
+    scene: { harm, facts },
+    layout,
+    grid,
+  } = drawn;
+  const torn = harm?.lost && layout.clients[harm.lost.client - 1];
+  const skipped = facts?.cells.filter(({ isSkipped }) => isSkipped) ?? [];
+  const underChips = harm && harm.wrong?.replica === harm.against?.replica ? evidenceOf(harm) : [];
+  const exempt = [...skipped, ...underChips]
+    .flatMap(({ replica, index = 0 }) => grid?.cell(replica, index) ?? [])
+    .concat(torn ? boxAround(torn) : []);
+  const inks = drawn.inks.filter(
+    (ink) =>
+      !isText(ink) ||
+      !exempt.some((box) => contains(box, ink.box.x + ink.box.w / 2, ink.box.y + ink.box.h / 2)),
+  );
+  return illegible({ ...drawn, inks });
+}
