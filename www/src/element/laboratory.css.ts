@@ -56,6 +56,10 @@ export const laboratoryLayout = css`
     flex: 1 1 26rem;
     min-height: 22rem;
   }
+  /* The view “Both” divides the height evenly. */
+  .laboratory raft-stage:has(+ raft-spacetime) {
+    flex-basis: 26rem;
+  }
   raft-instrument {
     overflow: auto;
   }

@@ -2,6 +2,9 @@
 import { css } from "lit";
 import { COLUMN, WINDOW } from "../ui/widths.css.js";
 
+/** In a narrower element the ring may be above the logs, where the panel would cover replicas. */
+const LOGS_BESIDE_RING = css`(width >= 42rem)`;
+
 export const sidesLayout = css`
   .sides {
     display: flex;
@@ -50,7 +53,7 @@ export const sidesLayout = css`
       --_panel-top: calc(max(var(--_top-row), var(--_button)) + 2 * var(--_gap));
     }
     /* The ring would be too small beside the panel, so the panel takes the place of the logs. */
-    @container ${COLUMN} {
+    @container ${COLUMN} and ${LOGS_BESIDE_RING} {
       .sided > .sides[data-panel="opened"] {
         --_panel-flex: 1 1 0;
         --_events-height: 100%;

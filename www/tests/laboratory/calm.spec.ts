@@ -265,6 +265,8 @@ test("a branch leaves room for “Why?”, and a replica's menu keeps off the lo
   const cluster = await openPage(page, "?scenario=minority-partition");
   await goTo(cluster, 2_000_000);
   await branchOff(cluster);
+  // Only the stage without the panel has a gutter for menus.
+  await cluster.getByRole("button", { name: "Close the panel" }).click();
   const menu = cluster.locator("raft-action-menu");
   const cell = cluster.locator("raft-stage-a11y [data-subject^=entry]").first();
   for (const id of [1, 2, 4, 5, 3]) {
@@ -273,6 +275,7 @@ test("a branch leaves room for “Why?”, and a replica's menu keeps off the lo
     expect(x + width, `R${id}`).toBeLessThan((await boxOf(cell)).x);
     await page.keyboard.press("Escape");
   }
+  await showTab(cluster, "Why?");
   const panel = await boxOf(cluster.locator("raft-side-panel"));
   expect(panel.height).toBeGreaterThan(0.8 * (await boxOf(cluster.locator(".sides"))).height);
   await expect(cluster.locator("raft-why .cause").last()).toBeInViewport({ ratio: 1 });

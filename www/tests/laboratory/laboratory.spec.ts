@@ -10,6 +10,7 @@ import {
   clickOnStage,
   expect,
   goTo,
+  laidOut,
   openPage,
   setRequestOption,
   test,
@@ -88,7 +89,11 @@ test("the logs, the timeline and the diagram grow with the font", async ({ page 
       };
     });
   await expect.poll(async () => (await sizes()).entry).toBeGreaterThan(0);
+  // Cells also grow with spare room, so start from the narrow window that the large font amounts to.
+  await page.setViewportSize({ width: 640, height: 400 });
+  await laidOut(cluster);
   const usual = await sizes();
+  await page.setViewportSize({ width: 1280, height: 800 });
   await cluster.evaluate((element) => {
     element.style.fontSize = "32px";
   });

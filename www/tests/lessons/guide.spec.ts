@@ -103,7 +103,7 @@ test("the laboratory shows the same moment, and leads back", async ({ page }) =>
   await resting(cluster);
   const { events } = await view(cluster);
   await page.getByRole("link", { name: "Laboratory" }).click();
-  await expect(cluster.getByRole("tab", { name: "Story" })).toBeVisible();
+  await expect(cluster.getByRole("button", { name: "Explain", exact: true })).toBeVisible();
   expect((await view(cluster)).events).toBe(events);
   expect(await call(cluster, ({ playing }) => playing)).toBe(false);
   await page.getByRole("link", { name: "Learn" }).click();

@@ -64,7 +64,7 @@ test("a Moodle worksheet comes back with its points, and a solution can be watch
   await expect.poll(() => call(cluster, ({ seed }) => seed)).toBe(7_100_037);
   const [{ at_us, say }] = JSON.parse(EXERCISE).steps;
   await expect.poll(() => call(cluster, ({ simulation }) => simulation?.nowUs)).toBe(at_us);
-  await expect(cluster.locator("raft-story")).toContainText(`José StudentAb. The task: ${say}`);
+  await expect(cluster.locator("raft-now")).toContainText(`José StudentAb. The task: ${say}`);
 });
 
 test("a Canvas quiz report becomes a file for the gradebook", async ({ page }) => {
