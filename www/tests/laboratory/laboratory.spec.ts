@@ -89,11 +89,11 @@ test("the logs, the timeline and the diagram grow with the font", async ({ page 
       };
     });
   await expect.poll(async () => (await sizes()).entry).toBeGreaterThan(0);
-  // Cells also grow with spare room, so start from the narrow window that the large font amounts to.
-  await page.setViewportSize({ width: 640, height: 400 });
+  // Cells also grow with spare room, so the element gets the same room in units of its font.
+  await cluster.evaluate(({ style }) => style.setProperty("height", "40em"));
+  await cluster.evaluate(({ style }) => style.setProperty("width", "40em"));
   await laidOut(cluster);
   const usual = await sizes();
-  await page.setViewportSize({ width: 1280, height: 800 });
   await cluster.evaluate((element) => {
     element.style.fontSize = "32px";
   });
