@@ -21,7 +21,7 @@ const { values: options } = parseArgs({
 });
 
 const RATIO_MAX = 1.2;
-/** At the default speed, this many frames last from one heartbeat to the next, or longer. */
+/** The frames of one round. Each round continues the run. */
 const FRAMES = 60;
 /** Every layout fits into this size without growing. */
 const STAGE = { width: 1200, height: 640 };
