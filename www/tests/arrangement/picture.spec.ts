@@ -115,7 +115,7 @@ test("a new reader is invited to click, and hears of the result while the panel 
   page,
 }) => {
   const cluster = await embed(page, "frame");
-  const invitation = cluster.getByText("Click a replica to crash it.");
+  const invitation = cluster.getByText("Click a replica, then Crash.");
   await expect(invitation).toBeVisible();
   await clickOnStage(cluster, 2);
   await choose(cluster, /^Crash/);

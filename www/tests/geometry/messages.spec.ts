@@ -1,21 +1,13 @@
 /** What the messages in a picture say, and how they give way when space is short. */
 import { expect, test } from "@playwright/test";
-import type { Simulation } from "../../pkg/raftarium.js";
-import { DetailCache } from "../../src/core/world/detail-cache.js";
 import { placeOf } from "../../src/stage/paint/world/selection.js";
 import type { Message, Scene } from "../../src/stage/scene/scene.js";
-import { sceneOf } from "../../src/stage/scene/simulated.js";
 import { illegible } from "./legibility.js";
-import { MOMENTS, runFor } from "./moments.js";
+import { MOMENTS, runFor, sceneNow } from "./moments.js";
 import { ARRANGEMENTS, draw } from "./pictures.js";
 
 const FRAME = { width: 784, height: 422 };
 const PHONE = { width: 374, height: 498 };
-
-function sceneNow(world: Simulation): Scene {
-  const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
-  return sceneOf(frame, new DetailCache((look) => look(world)));
-}
 
 function drawnWith(messages: Omit<Message, "id">[], size = FRAME) {
   return draw("ring", size, ARRANGEMENTS["ring and logs"], {

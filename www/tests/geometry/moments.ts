@@ -7,6 +7,9 @@ import {
   type View,
   type Workload,
 } from "../../pkg/raftarium.js";
+import { DetailCache } from "../../src/core/world/detail-cache.js";
+import type { Scene } from "../../src/stage/scene/scene.js";
+import { sceneOf } from "../../src/stage/scene/simulated.js";
 
 /** Matches the texts with a key or a value that may be too long for its place: ours, and the workload's. */
 export const OVERLONG = /WWW|k\d+ ?= ?v\d/;
@@ -112,6 +115,11 @@ const beforeCrash = new WeakMap<Simulation, Map<number, number>>();
 /** Returns the commit index with which a crashed replica was last seen. */
 export function commitBeforeCrash(world: Simulation, replica: number): number {
   return beforeCrash.get(world)?.get(replica) ?? 0;
+}
+
+export function sceneNow(world: Simulation): Scene {
+  const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
+  return sceneOf(frame, new DetailCache((look) => look(world)));
 }
 
 function crash(world: Simulation, replica: number): void {

@@ -57,8 +57,8 @@ export interface Layout extends Size {
 
   /** The room that is kept for menus. */
   readonly gutter?: Rect | undefined;
-  /** The room that is kept for a harm's stamp, and for its evidence at each replica. A ring keeps none. */
-  readonly banner?: Rect;
+  /** The room that is kept for a harm's stamp, and for its evidence at each replica. A large ring keeps none. */
+  readonly banner?: Rect | undefined;
   readonly evidence?: readonly Rect[];
   /** Each replica's memory and disk, in the layout `disk`. */
   readonly machines?: readonly { readonly memory: Rect; readonly disk: Rect }[];

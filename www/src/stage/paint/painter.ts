@@ -77,7 +77,8 @@ export class Painter {
     const allPills = placePills(brush, picture);
     const allTags = placeTags(brush, picture, allPills);
     const harm =
-      scene.harm && placeHarm(brush, layout, grid, scene.harm, [...marks, ...allPills, ...allTags]);
+      scene.harm &&
+      placeHarm(brush, layout, grid, scene.harm, cards, [...marks, ...allPills, ...allTags]);
     // The evidence of a harm matters more than a note that it would half cover.
     const signs = harm ? signsOf(harm) : [];
     const pills = allPills.filter((pill) => signs.every((sign) => gapBetween(pill, sign) >= 0));

@@ -2,9 +2,11 @@
 
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import type { Point } from "../../../canvas/hit.js";
 import { type Evidence, evidenceOf, type Harm } from "../../harm/harm.js";
 import type { Replica } from "../../scene/scene.js";
 import {
+  clamp,
   type Disc,
   discIn,
   gapBetween,
@@ -18,7 +20,9 @@ import { drawBadges } from "../marks/badges.js";
 import { elbowTrack, spotAt, type Track } from "../world/tracks.js";
 import { drawChip, drawJoin, drawSign, drawStamp, stampSize } from "./signs.js";
 
-const SIGN_RADIUS = { phone: 11, wide: 18 };
+const SIGN_RADIUS = { least: 7, phone: 11, wide: 18 };
+/** Covering a text is this many times as bad as covering anything else. */
+const TEXT_WEIGHT = 50;
 
 /** The positions of a harm's signs. */
 export interface PlacedHarm {
@@ -26,17 +30,19 @@ export interface PlacedHarm {
   readonly stamp: Disc;
   readonly chips: ReadonlyMap<Evidence, Disc>;
   readonly join: Track | undefined;
+  readonly sign: Disc | undefined;
   /** The replicas on whose discs a chip takes the place of their own texts. */
   readonly covered: readonly number[];
 }
 
-/** Places a harm's signs. The stamp keeps clear of `avoided`, as far as there is room. */
+/** Places a harm's signs. The stamp keeps clear of the discs and `cards`, and of `avoided` as far as there is room. */
 export function placeHarm(
   brush: Brush,
   layout: Layout,
   grid: LogGrid | undefined,
   harm: Harm,
-  avoided: readonly Disc[] = [],
+  cards: readonly Disc[],
+  avoided: readonly Disc[],
 ): PlacedHarm {
   const { wrong, against } = harm;
   const isInOneLog = wrong?.replica === against?.replica;
@@ -55,32 +61,41 @@ export function placeHarm(
   }
   const [from, to] = [wrong && chips.get(wrong), against && chips.get(against)];
   const join = from && to && joinOf(layout, from, to, isInOneLog, [...chips.values()]);
-  const taken = [...layout.replicas, ...layout.clients, ...chips.values(), ...avoided];
-  const stamp = placeStamp(
-    brush,
-    layout,
-    harm,
-    join
-      ? [...taken, ...[0.3, 0.4, 0.5, 0.6, 0.7].map((part) => ({ ...spotAt(join, part), r: 16 }))]
-      : taken,
-  );
+  const sign = join && signOn(layout, join);
+  const line = join
+    ? [0.3, 0.4, 0.6, 0.7].map((part) => ({ ...spotAt(join, part), r: SIGN_RADIUS.wide }))
+    : [];
+  const texts = [...layout.replicas, ...cards, ...chips.values(), ...(sign ? [sign] : [])];
+  const stamp = placeStamp(brush, layout, harm, texts, [...avoided, ...line]);
   const coversDiscs = !layout.evidence && !(isInOneLog && join);
   return {
     harm,
     stamp,
     chips,
     join,
+    sign,
     covered: coversDiscs ? evidenceOf(harm).map(({ replica }) => replica) : [],
   };
 }
 
 /** Returns the places that a harm's signs take. */
-export function signsOf({ stamp, chips, join }: PlacedHarm): Disc[] {
-  return [
-    stamp,
-    ...chips.values(),
-    ...(join ? [{ ...spotAt(join, 0.5), r: SIGN_RADIUS.wide }] : []),
-  ];
+export function signsOf({ stamp, chips, sign }: PlacedHarm): Disc[] {
+  return [stamp, ...chips.values(), ...(sign ? [sign] : [])];
+}
+
+/** Returns the sign in the middle of a join. It is small if the chips are close together. */
+function signOn({ width }: Layout, join: Track): Disc {
+  const roomAt = (spot: Point) =>
+    Math.min(...[join.from, join.to].map((chip) => gapBetween(chip, { ...spot, r: 0 })));
+  // Between chips that touch, the sign moves aside.
+  const spots = [0, 1, 2, 3, 4].map((step) => spotAt(join, 0.5, step * SIGN_RADIUS.least));
+  const { x, y } = spots.find((spot) => roomAt(spot) >= SIGN_RADIUS.least / 2) ?? spotAt(join, 0.5);
+  const r = clamp(
+    SIGN_RADIUS.least,
+    roomAt({ x, y }),
+    width < PHONE_WIDTH ? SIGN_RADIUS.phone : SIGN_RADIUS.wide,
+  );
+  return { x: Math.max(x, r), y, r };
 }
 
 export function drawHarm(
@@ -90,8 +105,8 @@ export function drawHarm(
   placed: PlacedHarm,
   replicas: readonly Replica[],
 ): void {
-  const { harm, stamp, chips, join } = placed;
-  const { danger, ground, ink } = brush.theme;
+  const { harm, stamp, chips, join, sign } = placed;
+  const { danger, ink } = brush.theme;
   if (join) {
     drawJoin(brush, join);
   }
@@ -113,8 +128,7 @@ export function drawHarm(
     }
     if (cell) {
       brush
-        .box(cell.x - 3, cell.y - 3, cell.w + 6, cell.h + 6, cell.h / 7 + 3)
-        .stroke(ground, 5)
+        .box(cell.x - 1, cell.y - 1, cell.w + 2, cell.h + 2, cell.h / 6 + 1)
         .stroke(danger.edge, 3);
     }
   }
@@ -122,12 +136,8 @@ export function drawHarm(
   for (const [fact, place] of chips) {
     drawChip(brush, place, fact, fact === harm.wrong);
   }
-  if (join) {
-    const [{ x, y }, r] = [
-      spotAt(join, 0.5),
-      SIGN_RADIUS[layout.width < PHONE_WIDTH ? "phone" : "wide"],
-    ];
-    drawSign(brush, harm.kind, { x: Math.max(x, r), y }, r);
+  if (sign) {
+    drawSign(brush, harm.kind, sign, sign.r);
   }
   drawStamp(brush, harm.kind, stamp);
 }
@@ -154,13 +164,19 @@ function joinOf(
     return elbowTrack(from, to, { y: from.y - from.r - 22 });
   }
   const isBlocked = chips.some(({ y }) => Math.min(from.y, to.y) < y && y < Math.max(from.y, to.y));
-  return layout.kind === "rows" && isBlocked
+  return layout.kind === "rows" && (isBlocked || gapBetween(from, to) < 2 * SIGN_RADIUS.least)
     ? elbowTrack(from, to, { x: layout.width < PHONE_WIDTH ? 2 : 18 })
     : { from, to, bend: 0 };
 }
 
 /** Returns the largest stamp that covers nothing, or else the one that covers least. */
-function placeStamp(brush: Brush, layout: Layout, { kind }: Harm, taken: readonly Disc[]): Disc {
+function placeStamp(
+  brush: Brush,
+  layout: Layout,
+  { kind }: Harm,
+  texts: readonly Disc[],
+  others: readonly Disc[],
+): Disc {
   if (layout.banner) {
     const { w, h } = layout.banner;
     return {
@@ -180,7 +196,8 @@ function placeStamp(brush: Brush, layout: Layout, { kind }: Harm, taken: readonl
       (at) => ({ ...stamp, ...at }),
     );
   });
-  const covered = (stamp: Disc) =>
+  const overlap = (stamp: Disc, taken: readonly Disc[]) =>
     taken.reduce((sum, other) => sum + Math.max(0, 6 - gapBetween(stamp, other)), 0);
+  const covered = (stamp: Disc) => TEXT_WEIGHT * overlap(stamp, texts) + overlap(stamp, others);
   return trials.reduce((best, next) => (covered(next) < covered(best) ? next : best));
 }

@@ -9,6 +9,8 @@ import { boxAround } from "../layout.js";
 import type { Track } from "../world/tracks.js";
 import { pathOf } from "../world/tracks.js";
 
+/** A narrower chip has its caption in lighter, narrower letters. */
+const NARROW_CHIP = 90;
 const TILT = -0.04;
 const NOT_EQUAL = "M-.55,-.22 H.55 M-.55,.22 H.55 M.28,-.6 L-.28,.6";
 
@@ -53,15 +55,19 @@ export function drawChip(
     .box(x, y, w, h, h / 5)
     .fill(isWrong ? danger.fill : surface)
     .stroke(danger.edge, h > 40 ? 3 : 2);
-  brush.font("center", 600, Math.max(TEXT_MIN, Math.round(Math.min(0.23 * h, 0.12 * w))));
-  const lines = brush.width(caption) > 1.1 * w && h >= 42 ? halves(caption) : [caption];
+  brush.font(
+    "center",
+    w < NARROW_CHIP ? 400 : 600,
+    Math.max(TEXT_MIN, Math.round(Math.min(0.23 * h, 0.12 * w))),
+  );
+  const lines = brush.width(caption) > 1.1 * w && h >= 38 ? halves(caption) : [caption];
   for (const [at, line] of lines.entries()) {
     brush.squeezed(
       line,
       place.x,
-      y + (lines.length > 1 ? 0.19 + 0.23 * at : 0.26) * h,
+      y + (lines.length > 1 ? 0.2 + 0.26 * at : 0.26) * h,
       isWrong ? danger.ink : danger.edge,
-      w - 8,
+      w - 5,
     );
   }
   brush.font(
@@ -72,7 +78,7 @@ export function drawChip(
   brush.squeezed(
     brush.fitted(text, 1.5 * w),
     place.x,
-    y + (lines.length > 1 ? 0.75 : 0.67) * h,
+    y + (lines.length > 1 ? 0.77 : 0.67) * h,
     isWrong ? danger.ink : ink,
     w - 10,
   );

@@ -13,7 +13,7 @@ const LEVELS = {
   disk: [0.7, 1],
 } as const;
 const RADIUS = { least: 19, most: 40, ofHeight: 0.065, ofPitch: 0.28 };
-const CHIP = { widthMax: 140, ofWidth: 0.8, least: 32, most: 58, ofHeight: 0.1 };
+const CHIP = { widthMax: 140, ofWidth: 0.9, least: 32, most: 58, ofHeight: 0.1 };
 
 export function fitsDisks(width: number, count: number): boolean {
   return width / count >= COLUMN.least;

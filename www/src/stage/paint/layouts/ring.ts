@@ -13,6 +13,7 @@ const RING = { share: 0.57, aspect: 1.04 };
 const RING_HEIGHTS = { least: 200, crowded: 250, good: 400, most: 500 };
 /** A regular pentagon with its discs is about this much less high than wide. */
 const RING_FLATNESS = 0.94;
+const STAMP_INSIDE_FROM = 370;
 const RING_MARGIN = 4;
 const TABLE = { gap: 12, margin: 16, widthMax: 820 };
 /** A disc's radius, as a share of the ring's shorter side, for 0 to 9 replicas. */
@@ -34,7 +35,8 @@ export function planRing(size: Size, count: number, clients: number, parts: Stag
       h: size.height - MARGIN,
     };
     const noRing = { replicas: [], clients: [], spacing: 0, labelSize: 0, field: size };
-    return { ...common, ...noRing, ...planTables(inside, count, parts) };
+    const tables = planTables(inside, count, parts);
+    return { ...common, ...noRing, ...tables, banner: tables.logs?.footer };
   }
   const gutter =
     size.width >= GUTTER.from ? { x: 0, y: 0, w: GUTTER.width, h: size.height } : undefined;
@@ -42,7 +44,9 @@ export function planRing(size: Size, count: number, clients: number, parts: Stag
     const wanted = { ...parts, stores };
     const { ring, table, field } = split(size, gutter?.w ?? 0, count, wanted);
     const tables = table && planTables(table, count, wanted);
-    return { ...common, ...seatAll(ring, count, clients), ...tables, field, gutter };
+    // A small ring has no room inside for the stamp of a harm.
+    const banner = ring.w < STAMP_INSIDE_FROM ? tables?.logs?.footer : undefined;
+    return { ...common, ...seatAll(ring, count, clients), ...tables, field, gutter, banner };
   };
   if (count > LINKED_MAX || !parts.stores) {
     return arrange(parts.stores);

@@ -49,7 +49,7 @@ const TIMER = 6;
 const GUTTER_MAX = 170;
 /** From this width on, the role and the term stand between a disc and its log. */
 const ROLE = { from: 900, width: 104 };
-const CHIP = { least: 32, most: 60, width: 112 };
+const CHIP = { least: 40, most: 60, width: 112 };
 
 export function rowsHeights(width: number, count: number) {
   const { rowGood } = width < PHONE_WIDTH ? PHONE : WIDE;
@@ -100,7 +100,7 @@ export function planRows(
   const chip = {
     x: margin + measures.chipInset,
     w: Math.min(CHIP.width, gutter - measures.chipInset - TIMER),
-    h: clamp(CHIP.least, cellHeight, CHIP.most),
+    h: Math.min(rowHeight - 2, clamp(CHIP.least, cellHeight, CHIP.most)),
   };
   const layout: Layout = {
     ...size,

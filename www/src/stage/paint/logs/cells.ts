@@ -22,7 +22,7 @@ const BESIDE = { aspect: 1.6, ofHeight: 0.9, ofWidth: 0.34 };
 /** The share of a stacked cell's height for its term. */
 const TERM_ROW = 0.56;
 const TERM_SIZE = { ofHeight: 0.46, stacked: 0.41, ofWidth: 0.75, least: 13 };
-const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 16 };
+const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 14 };
 /** A command is narrowed by up to this factor before it is cut short. */
 const SQUEEZE = 1.2;
 const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
@@ -131,7 +131,7 @@ function writeCommand(
   const lines =
     isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;
   const most = Math.min(
-    isPlain ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
+    weight === 400 ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
     (COMMAND_SIZE.ofHeight * h) / Math.sqrt(lines.length),
   );
   const size = Math.floor(clamp(TEXT_MIN, (TEXT_MIN * COMMAND_SIZE.ofWidth * room) / widest, most));

@@ -113,6 +113,9 @@ function notesOf({ status, log, isCorrupt }: Replica): string[] {
     });
     return tallies.length === 1 ? [say(words.copies_known, { ...tallies[0] }), short] : [short];
   }
+  if (log?.progress) {
+    return [say(words.progress, { ...log.progress })];
+  }
   return log?.snapshot ? [say(words.snapshot_up_to, { index: log.snapshot })] : [];
 }
 

@@ -72,7 +72,9 @@ export class LogTable {
       }
     }
     const { map, panes, last } = grid;
-    if (footer && map) {
+    if (footer && isStamped(plan, picture)) {
+      show("footer", footer, "", () => {});
+    } else if (footer && map) {
       show("footer", footer, [summary, panes, last, heads.commit], () =>
         drawLogMap(brush, map, summary, grid, heads.commit),
       );
@@ -89,10 +91,11 @@ export class LogTable {
   #arrange(
     brush: Brush,
     plan: LogsPlan,
-    { scene, look, layout }: Picture,
+    picture: Picture,
     heads: Heads,
     newest: LogsSummary,
   ): LogGrid {
+    const { scene, look, layout } = picture;
     const { window = FOLLOWING, playing = false } = look;
     const { replicas } = scene;
     const highestTerm = Math.max(0, ...replicas.map((replica) => lastTermOf(replica) ?? 0));
@@ -129,9 +132,15 @@ export class LogTable {
     const rowsAway = plan.shared ? this.#sharing.away : 0;
     const isPartial =
       folds.length > 0 || rowsAway > 0 || window.first !== undefined || window.zoom !== 1;
-    const map = isPartial && !layout.isLesson ? placeMap(plan) : undefined;
+    const map =
+      isPartial && !layout.isLesson && !isStamped(plan, picture) ? placeMap(plan) : undefined;
     return new LogGrid(rows, panes, heads.last, { folds, rowsAway, map });
   }
+}
+
+/** True if the stamp of a harm takes the place of the legend and the map. */
+function isStamped({ footer }: LogsPlan, { scene, layout }: Picture): boolean {
+  return scene.harm !== undefined && layout.banner === footer;
 }
 
 function rowBox({ area, rowHeight }: LogsPlan, place: number): Rect {

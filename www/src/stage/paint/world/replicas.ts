@@ -25,7 +25,7 @@ const SHARES = {
   name: 0.34,
   loneName: 0.45,
   caption: 0.25,
-  storeLine: 0.42,
+  storeLine: 0.38,
   storeHeight: 0.86,
   storeWidth: 1.56,
   nameWidth: 1.5,
