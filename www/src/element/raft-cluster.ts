@@ -136,6 +136,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.level = null;
     this.controls = "all";
     this.parts = null;
+    this.controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
     submitByScript(this);
     this.addEventListener("keydown", keepArrowKeys);
     this.addController(new Visibility(this, (isVisible) => this.controller.session.see(isVisible)));

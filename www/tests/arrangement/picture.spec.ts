@@ -167,6 +167,22 @@ test("a link or a host that names the panel shows it, and it covers nothing", as
   await expect(button(cluster, "Explain")).toHaveAttribute("aria-expanded", "false");
 });
 
+test("an old link opens its default tab only beside the stage, so a frame does not scroll", async ({
+  page,
+}) => {
+  const link =
+    "#run.1.AUMAvP8CBAUIZmlndXJlLTgGhLKgtgEKAQ0LCgkIBwK-AwTAsS4PDw4EvgMGwLEuCQWTsdKqCxEPAgEFA6CcAQcGBXN0b3J5.220126";
+  for (const [size, panel] of [
+    ["frame", "closed"],
+    ["phone", "closed"],
+    ["window", "docked"],
+  ] as const) {
+    const cluster = await embed(page, size, `link="${link}"`);
+    await expect(cluster.locator(".sides")).toHaveAttribute("data-panel", panel);
+    await expect(button(cluster, "Read the whole story")).toBeInViewport();
+  }
+});
+
 test("the level none shows no button and no event number", async ({ page }) => {
   const cluster = await embed(page, "phone", 'level="none" scenario="minority-partition"');
   await runFor(cluster, 1_500_000);

@@ -44,6 +44,8 @@ export class Sharing {
   written: Written = {};
   /** Returns a picture of the stage as it is shown, or of the logs alone. The element supplies it. */
   picture: (subject: "stage" | "logs") => Still | undefined = () => undefined;
+  /** Returns true if the side panel fits beside the stage. The element supplies it. */
+  hasRoomForPanel: () => boolean = () => false;
   readonly #controller: Controller;
 
   constructor(controller: Controller) {
@@ -87,14 +89,17 @@ export class Sharing {
     if (isHeavy) {
       controller.say(words.long_run);
     }
+    const tab = tabIn(view);
     controller.set({
-      tab: TABS.find((it) => it === tabIn(view) && controller.offers(it)) ?? controller.state.tab,
+      tab: TABS.find((it) => it === tab && controller.offers(it)) ?? controller.state.tab,
       ...this.#stageIn(view, written),
       span: view.span ?? undefined,
       inspected: subjectIn(view),
       eventFilter: filterIn(view),
     });
-    if (tabIn(view)) {
+    // Older links always name a tab, which is the story unless their author chose another. The story
+    // also has a line below the stage, so its panel is not worth making a frame scroll.
+    if (tab && (tab !== "story" || this.hasRoomForPanel())) {
       controller.showPanel("docked");
     }
     controller.time.compareWith(view.compared ?? undefined);
