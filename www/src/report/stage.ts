@@ -2,7 +2,6 @@
 import { css, html, type PropertyValues } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };
 import { pointOn } from "../canvas/pixels.js";
-import { FOLLOWING } from "../core/log-window.js";
 import type { Subject } from "../core/subject.js";
 import type { Scene } from "../stage/scene/scene.js";
 import { say } from "../text/say.js";
@@ -20,8 +19,6 @@ import type { Run } from "./run.js";
 /** The maximum number of replicas that the stage can draw. */
 export const STAGED_MAX = 51;
 const SPEEDS = [1, 5, 25];
-/** At any zoom above 1, every visible entry shows its command. */
-const WITH_COMMANDS = { ...FOLLOWING, zoom: 1.1 };
 
 /**
  * True if the stage can draw a run: the run has states, reported or inferred, and at most
@@ -32,7 +29,7 @@ export function hasStage({ states, nodes }: Run): boolean {
 }
 
 export class ReportStage extends ReportPart {
-  static override properties = { isPlaying: { state: true }, hidesCommands: { state: true } };
+  static override properties = { isPlaying: { state: true } };
   static override styles = [
     shared,
     screenStyle,
@@ -57,13 +54,6 @@ export class ReportStage extends ReportPart {
       button {
         flex: none;
       }
-      label:not([hidden]) {
-        display: flex;
-        flex: none;
-        gap: 0.25rem;
-        align-items: center;
-        margin-inline-end: 0.5rem;
-      }
       small {
         font-size: 0.8125rem;
       }
@@ -80,13 +70,11 @@ export class ReportStage extends ReportPart {
   ];
 
   declare private isPlaying: boolean | undefined;
-  declare private hidesCommands: boolean | undefined;
 
-  readonly #screen = new Screen(this);
+  readonly #screen = new Screen(this, { commands: true });
   readonly #ticker = new Ticker();
   #playback: Playback | undefined;
   #scene: Scene | undefined;
-  #hasCommands = false;
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -94,13 +82,13 @@ export class ReportStage extends ReportPart {
   }
 
   /**
-   * Updates only if the cursor, the selection or one of the stage's own controls has changed.
+   * Updates only if the cursor or the selection has changed, or playback has started or stopped.
    * Other changes, such as panning the diagram, do not affect the stage.
    */
   protected override shouldUpdate(changed: PropertyValues): boolean {
     const before: Look | undefined = changed.get("look");
     const hasMoved = before?.cursorUs !== this.look.cursorUs || before.picked !== this.look.picked;
-    return hasMoved || changed.has("isPlaying") || changed.has("hidesCommands");
+    return hasMoved || changed.has("isPlaying");
   }
 
   /**
@@ -127,9 +115,6 @@ export class ReportStage extends ReportPart {
     const chooseSpeed = ({ target }: Event) => {
       this.#ticker.speed = Number((target as HTMLSelectElement).value);
     };
-    const toggleCommands = () => {
-      this.hidesCommands = !this.hidesCommands;
-    };
     return html`<p>
         <button class="play" @click=${this.isPlaying ? this.#pause : this.#play}>
           ${this.isPlaying ? [pauseIcon, words.pause] : [playIcon, words.play]}
@@ -143,9 +128,7 @@ export class ReportStage extends ReportPart {
           ${guessed.length > 0 ? say(words.stage_guessed, { names: lanes.names(guessed) }) : ""}
           ${lanes.reports.logs && !lanes.reports.commits ? words.commits_untold : ""}
         </span>
-        <label ?hidden=${!this.#hasCommands}>
-          <input type="checkbox" checked @change=${toggleCommands} />${words.commands}
-        </label>
+        ${this.#screen.commandsBox()}
         <b id="why">${words.why}</b>
         ${lanes.nodes.map((node) => html`<button aria-describedby="why" @click=${() => this.#pick(node)}>${lanes.name(node)}</button>`)}
       </p>
@@ -158,15 +141,11 @@ export class ReportStage extends ReportPart {
     const { cursorUs, picked } = this.look;
     if (this.#playback?.lanes !== lanes) {
       this.#playback = new Playback(lanes);
-      this.#hasCommands = [...lanes.reported, ...(lanes.run.implied_logs ?? [])].some(({ log }) =>
-        log?.entries.some(({ command }) => command),
-      );
     }
     this.#scene = sceneAt(this.#playback, cursorUs, isPlaying);
     this.#screen.show(lanes, this.#scene, {
       playing: isPlaying,
       selected: picked?.kind === "replica" ? [picked.at + 1] : [],
-      window: this.#hasCommands && !this.hidesCommands ? WITH_COMMANDS : FOLLOWING,
       inspected: this.#inspected(),
       spotlight: isPlaying ? undefined : spotlightAt(this.#playback, cursorUs),
     });

@@ -383,3 +383,32 @@ test("a kept test in the stored format runs, and says if an action is impossible
   await slider(page).press("End");
   await expect(onStage(page, /, cut$/)).toHaveAccessibleName("Link between n2 and n3, cut");
 });
+
+test("a long log shows its commands on request", async ({ page }) => {
+  await page.goto("./#own.write.solution-clients");
+  await startPaused(page);
+  await stepUntil(page, /became the leader of term 1/);
+  for (let value = 7; value <= 26; value += 1) {
+    await page.getByRole("spinbutton", { name: "Value" }).press("Enter");
+    await expect(page.locator("raft-bench-cluster .card")).toContainText(`k0=${value}`);
+  }
+  await stepUntil(page, /committed up to entry/);
+  const texts = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.fillText = function (...args) {
+      texts.push(args[0]);
+      fillText.apply(this, args);
+    };
+    return texts;
+  });
+  const box = page.getByRole("checkbox", { name: "Commands" });
+  const commandsAfterClick = async () => {
+    await box.click();
+    const drawn = await texts.evaluate((texts) => texts.splice(0));
+    return drawn.filter((text) => /^k0 ?= ?\d+$/.test(text)).length;
+  };
+  await expect(box).not.toBeChecked();
+  const withCommands = await commandsAfterClick();
+  expect(await commandsAfterClick()).toBeLessThan(withCommands);
+});

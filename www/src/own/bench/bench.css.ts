@@ -20,6 +20,13 @@ export const clusterStyle = css`
     margin: 0 max(0.25rem, var(--_margin) - 0.75rem) 0.25rem;
     overflow: hidden;
   }
+  /* The ring leaves this corner free, except for the stamp of a harm. */
+  .commands {
+    position: absolute;
+    inset: 0.375rem auto auto 0.5rem;
+    color: var(--_muted);
+    font-size: 0.75rem;
+  }
   .pointing {
     cursor: pointer;
   }

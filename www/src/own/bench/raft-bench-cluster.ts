@@ -32,7 +32,8 @@ export class BenchCluster extends BenchPart {
   /** The subject under the pointer or the keyboard's focus. */
   declare private pointed: Subject | undefined;
 
-  readonly #screen = new Screen(this);
+  // With commands, this narrow stage has room for only about four entries.
+  readonly #screen = new Screen(this, { commands: false });
   #scene: Scene | undefined;
   #offers: Offer[] = [];
   /** The replica that the user chose last. Without one, requests go to the newest leader. */
@@ -73,6 +74,7 @@ export class BenchCluster extends BenchPart {
           .place=${this.#place}
           .open=${(subject: Subject) => this.#open(subject)}
           .moved=${point}></raft-stage-a11y>
+        ${harm ? nothing : this.#screen.commandsBox()}
         ${this.#actions()}
         ${isLoading ? html`<p class="loading">${words.loading}</p>` : nothing}
       </div>
@@ -164,7 +166,7 @@ export class BenchCluster extends BenchPart {
     );
     const write = (event: SubmitEvent) => {
       event.preventDefault();
-      const field = this.#find("input") as HTMLInputElement;
+      const field = this.#find("form input") as HTMLInputElement;
       void player.act({ kind: "write", node, key, value: field.valueAsNumber });
       // A read shows which write it has seen only if the values differ.
       field.stepUp();

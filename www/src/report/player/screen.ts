@@ -1,5 +1,7 @@
 /** The canvases on which the report and the workbench show a scene. */
-import { css, html, type LitElement, type ReactiveController } from "lit";
+import { css, html, type LitElement, nothing, type ReactiveController } from "lit";
+import words from "../../../../src/text/en/report.json" with { type: "json" };
+import { FOLLOWING } from "../../core/log-window.js";
 import { Stage } from "../../stage/paint/stage.js";
 import type { Look } from "../../stage/scene/look.js";
 import type { Scene } from "../../stage/scene/scene.js";
@@ -7,6 +9,8 @@ import type { Lanes } from "../model/lanes.js";
 
 /** With reduced motion, a playing cluster is a series of still pictures, each for this long. */
 const STILL_MS = 500;
+/** At any zoom above 1, every visible entry shows its command. */
+const WITH_COMMANDS = { ...FOLLOWING, zoom: 1.1 };
 
 /** The host renders these in an element of the class `screen`. */
 export const canvases = html`<canvas class="back" aria-hidden="true"></canvas>
@@ -21,6 +25,13 @@ export const screenStyle = css`
     min-height: var(--_least-height);
     border-radius: 16px;
     overflow: hidden;
+  }
+  .commands {
+    display: flex;
+    flex: none;
+    gap: 0.25rem;
+    align-items: center;
+    margin-inline-end: 0.5rem;
   }
   canvas {
     position: absolute;
@@ -49,8 +60,13 @@ export class Screen implements ReactiveController {
   #picture: { readonly scene: Scene; readonly look: Look } | undefined;
   #rows = { count: 0, logs: false };
   #drawnMs = 0;
+  #lanes: Lanes | undefined;
+  #hasCommands = false;
+  #wantsCommands: boolean;
 
-  constructor(host: LitElement) {
+  /** `commands` is the first state of the checkbox “Commands”. */
+  constructor(host: LitElement, { commands }: { commands: boolean }) {
+    this.#wantsCommands = commands;
     this.#host = host;
     host.addController(this);
   }
@@ -85,6 +101,12 @@ export class Screen implements ReactiveController {
     if (reducedMotion && look.playing && performance.now() - this.#drawnMs < STILL_MS) {
       return;
     }
+    if (lanes !== this.#lanes) {
+      this.#lanes = lanes;
+      this.#hasCommands = [...lanes.reported, ...(lanes.run.implied_logs ?? [])].some(({ log }) =>
+        log?.entries.some(({ command }) => command),
+      );
+    }
     const count = lanes.nodes.length;
     const logs = lanes.reports.logs || lanes.run.implied_logs !== undefined;
     if (count !== this.#rows.count || logs !== this.#rows.logs) {
@@ -93,6 +115,19 @@ export class Screen implements ReactiveController {
     }
     this.#picture = { scene, look: { ...look, reducedMotion } };
     this.#draw();
+  }
+
+  /** Renders the checkbox that chooses between commands and more entries, if the run has commands. */
+  commandsBox() {
+    const choose = ({ target }: Event) => {
+      this.#wantsCommands = (target as HTMLInputElement).checked;
+      this.#draw();
+    };
+    return this.#hasCommands
+      ? html`<label class="commands">
+          <input type="checkbox" .checked=${this.#wantsCommands} @change=${choose} />${words.commands}
+        </label>`
+      : nothing;
   }
 
   #refresh(): void {
@@ -119,7 +154,8 @@ export class Screen implements ReactiveController {
 
   #draw(): void {
     if (this.#picture) {
-      this.stage?.draw(this.#picture.scene, this.#picture.look);
+      const window = this.#hasCommands && this.#wantsCommands ? WITH_COMMANDS : FOLLOWING;
+      this.stage?.draw(this.#picture.scene, { ...this.#picture.look, window });
       this.#drawnMs = performance.now();
     }
   }
