@@ -44,11 +44,6 @@ export function toCss({ red, green, blue }: Rgb, alpha = 1): string {
   return `rgba(${Math.round(red)}, ${Math.round(green)}, ${Math.round(blue)}, ${alpha})`;
 }
 
-/** Reads back a colour that `toCss` wrote. */
-export function fromCss(css: string): Rgb {
-  return rgbOf((css.match(/\d+/g) ?? []).map(Number));
-}
-
 /** Blends two colours. A `share` of 0 returns `a`, and 1 returns `b`. */
 export function mix(a: Rgb, b: Rgb, share: number): Rgb {
   const blend = (from: number, to: number) => from + (to - from) * share;

@@ -45,9 +45,6 @@ export const fileIcon = icon("M3 5h7l2 2h9v12H3zm2 2v10h14V9h-7.8l-2-2z");
 export const closeIcon = icon(
   "m6.4 5 5.6 5.6L17.6 5 19 6.4 13.4 12l5.6 5.6-1.4 1.4-5.6-5.6L6.4 19 5 17.6l5.6-5.6L5 6.4z",
 );
-export const helpIcon = icon(
-  "M12 2a10 10 0 1 1 0 20 10 10 0 0 1 0-20zm0 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16zm-1.1 11.8h2.2V18h-2.2zM12 6.2c2.1 0 3.7 1.3 3.7 3.2 0 2.6-2.6 2.8-2.6 4.8h-2.2c0-3.1 2.5-3.2 2.5-4.7 0-.8-.6-1.3-1.5-1.3s-1.5.6-1.6 1.6l-2.1-.4c.2-2 1.8-3.2 3.8-3.2z",
-);
 export const nextIcon = icon("M5 11h10.2l-4.600-4.600L12 5l7 7-7 7-1.400-1.400 4.600-4.600H5z");
 export const backIcon = icon("M19 11H8.800l4.600-4.600L12 5l-7 7 7 7 1.400-1.400L8.800 13H19z");
 export const exploreIcon = icon(
