@@ -7,6 +7,7 @@ import words from "../../../src/text/en/how.json" with { type: "json" };
 import { type DeedName, perform } from "../core/deeds.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { WINDOW } from "../ui/widths.css.js";
 
 /**
  * The element that shows each action's result, unless the ring shows it. That element gets the
@@ -50,6 +51,11 @@ export class RaftHow extends Part {
       span {
         font-size: 0.75rem;
       }
+      @container ${WINDOW} {
+        i {
+          display: none;
+        }
+      }
     `,
   ];
 
@@ -57,7 +63,7 @@ export class RaftHow extends Part {
     const names = (Object.keys(words.names) as DeedName[]).filter((name) =>
       name === "link" ? this.controller.sharing.base !== undefined : this.controller.offers(name),
     );
-    return html`<p class="muted">${words.about}</p>
+    return html`<p class="muted">${words.about} <i>${words.menus_are_folded}</i></p>
       <div @keydown=${this.#keydown}>
         ${names.map(
           (name) => html`<button class="plain" @click=${() => this.#choose(name)}>
