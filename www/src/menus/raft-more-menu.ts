@@ -6,12 +6,14 @@ import { css, html, nothing } from "lit";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/menus.json" with { type: "json" };
 import panels from "../../../src/text/en/panels.json" with { type: "json" };
+import timeline from "../../../src/text/en/timeline.json" with { type: "json" };
 import { shareLines } from "../controls/share.js";
 import { COMMANDS } from "../core/commands.js";
 import type { State, Tab } from "../core/state.js";
 import { seconds } from "../text/names.js";
 import { say } from "../text/say.js";
-import { focusPanel } from "../ui/cluster-root.js";
+import { hasBranches } from "../timeline/raft-branches.js";
+import { clusterRoot, focusPanel } from "../ui/cluster-root.js";
 import { ellipsisIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -69,7 +71,10 @@ export class RaftMoreMenu extends Part {
 
   override stateChanged(before: State, after: State): void {
     super.stateChanged(before, after);
-    if (this.alone && TIME_FIELDS.some((name) => before[name] !== after[name])) {
+    if (
+      this.alone &&
+      [...TIME_FIELDS, "branches" as const].some((name) => before[name] !== after[name])
+    ) {
       this.requestUpdate();
     }
   }
@@ -107,10 +112,13 @@ export class RaftMoreMenu extends Part {
       this.controller.showTab(tab);
       focusPanel(this);
     };
+    const showBranches = () =>
+      clusterRoot(this)?.querySelector<HTMLElement>("raft-branches")?.focus();
     return section(panels.explain, [
       menuLine(panels.story, () => show("story")),
       menuLine(panels.why, () => show("inspect")),
       menuLine(panels.events, () => show("events")),
+      hasBranches(this.controller.state) ? menuLine(timeline.branches, showBranches) : nothing,
     ]);
   }
 }

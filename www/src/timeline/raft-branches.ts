@@ -7,6 +7,7 @@ import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
 import type { Branches, BranchView } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
+import type { State } from "../core/state.js";
 import { shareOf, wholeRun } from "../core/time/scale.js";
 import { branchLabel, branchName, differsText } from "../text/branches.js";
 import { seconds } from "../text/names.js";
@@ -161,10 +162,16 @@ export class RaftBranches extends Part {
     `,
   ];
 
-  /** Hides the element while the run has only one branch and no deleted ones. */
   override willUpdate(): void {
-    const { branches } = this.controller.state;
-    this.hidden = !branches || (branches.branches.length < 2 && branches.deleted.length === 0);
+    this.hidden = !hasBranches(this.controller.state);
+  }
+
+  /** Opens the side panel, below which the list is, and focuses the selected branch. */
+  override focus(): void {
+    this.controller.showPanel();
+    requestAnimationFrame(() => {
+      this.renderRoot.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
+    });
   }
 
   override updated(): void {
@@ -343,6 +350,11 @@ export class RaftBranches extends Part {
     event.preventDefault();
     event.stopPropagation();
   }
+}
+
+/** True if the run has more than one branch, or a deleted one that can be restored. */
+export function hasBranches({ branches }: State): boolean {
+  return branches !== undefined && (branches.branches.length > 1 || branches.deleted.length > 0);
 }
 
 const KEYS: Readonly<Record<string, Command>> = {

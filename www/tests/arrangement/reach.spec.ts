@@ -1,9 +1,9 @@
 /** Every control is at most two presses away at every width, also by keyboard. */
 import type { Page } from "@playwright/test";
-import { call, expect, replica, test } from "../cluster.js";
+import { call, expect, goTo, replica, test } from "../cluster.js";
 import { boxOf, overlap } from "../looks.js";
-import { MENUS, openMenu } from "../menus.mjs";
-import { embed } from "./embed.js";
+import { MENUS, MORE, openHow, openMenu } from "../menus.mjs";
+import { button, embed } from "./embed.js";
 
 /** The starts of the controls' names. Only a page that offers links has “Copy link”. */
 const CONTROLS = [
@@ -72,6 +72,27 @@ for (const size of ["window", "frame"] as const) {
     }
   });
 }
+
+test("on a phone, two presses show the stories, the seed, “How do I…?” or a branch's buttons", async ({
+  page,
+}) => {
+  const cluster = await embed(page, "phone");
+  await button(await openMenu(cluster, MORE), /^Scenario:/).click();
+  await expect(cluster.locator("raft-stories button").first()).toBeInViewport();
+  await expect(cluster.getByRole("textbox", { name: "Seed" })).toBeInViewport();
+  await page.keyboard.press("Escape");
+  await openHow(cluster);
+  await expect(button(cluster, /^Crash the leader/)).toBeInViewport();
+  await expect(cluster.getByText("are in the menu “…”")).toBeVisible();
+  await page.keyboard.press("Escape");
+
+  await expect(button(await openMenu(cluster, MORE), "Branches")).toHaveCount(0);
+  await goTo(cluster, 285_000);
+  await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
+  await button(await openMenu(cluster, MORE), "Branches").click();
+  await expect(cluster.getByRole("treeitem", { selected: true })).toBeFocused();
+  await expect(button(cluster, "Rename")).toBeInViewport();
+});
 
 test("the speed starts at a tenth, and its slider takes the arrow keys inside a menu", async ({
   page,
