@@ -260,6 +260,12 @@ export const laboratoryLayout = css`
     raft-now {
       background: var(--_panel);
     }
+    /* There is room for the story beside a message. */
+    .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
+      --_offer: none;
+      display: flex;
+      flex: 0.7;
+    }
     raft-instrument,
     raft-spacetime {
       min-height: 10rem;

@@ -60,6 +60,9 @@ export class RaftNow extends Part {
       strong {
         color: var(--_danger);
       }
+      .offer {
+        display: var(--_offer, flex);
+      }
       p.offer {
         color: var(--_muted);
         font-weight: 600;

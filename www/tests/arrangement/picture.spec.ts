@@ -90,6 +90,14 @@ test("the sentence counts down the yeses, and each step names its event", async 
   await expect(sentence).toContainText("one more yes");
 });
 
+test("the laboratory keeps the story in sight beside a named step", async ({ page }) => {
+  const cluster = await openAsVisitor(page);
+  await goTo(cluster, 500_000);
+  await button(cluster, "One event").click();
+  await expect(cluster.locator("p.status")).toContainText("Just now:");
+  await expect(cluster.locator("raft-now .story")).toBeVisible();
+});
+
 test("at the level steps, a step over the user's action names it, and the future is dashed", async ({
   page,
 }) => {

@@ -82,7 +82,9 @@ function stateOf({ current }: ClientView, ending: Notice | undefined): Client["s
     const text =
       "get" in operation
         ? say(words.card_reading, { key: operation.get.key })
-        : say(words.card_saving, { command: commandText(operation) });
+        : "delete" in operation
+          ? say(words.card_deleting, { key: operation.delete.key })
+          : say(words.card_saving, { command: commandText(operation) });
     return { kind: "waiting", text: `${text} …` };
   }
   const what = ending?.what;

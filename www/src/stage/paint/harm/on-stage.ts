@@ -23,6 +23,15 @@ import { drawChip, drawJoin, drawSign, drawStamp, stampSize } from "./signs.js";
 const SIGN_RADIUS = { least: 7, phone: 11, wide: 18 };
 /** Covering a text is this many times as bad as covering anything else. */
 const TEXT_WEIGHT = 50;
+/** The sizes of a stamp's letters, and its heights in a ring as shares of the ring, best first. */
+const STAMP_SIZES = [28, 24, 20, 17, 14, 12] as const;
+const STAMP_LEVELS = [0.5, 0.56, 0.44, 0.62, 0.68, 0.38, 0.78, 0.92];
+/** The size of the letters as a share of a banner, and the room that a stamp likes around it. */
+const STAMP = { ofBanner: 0.42, clearance: 6 };
+/** A chip on a disc: half its least height and width, and its measures as shares of the disc's radius. */
+const CHIP = { leastR: 16, leastHalfWidth: 42, r: 0.45, halfWidth: 1.08, top: -0.2 };
+/** The lane of a join: above two entries, or at the left edge of rows. */
+const JOIN_LANE = { above: 22, left: 18, phoneLeft: 2 };
 
 /** The positions of a harm's signs. */
 export interface PlacedHarm {
@@ -147,9 +156,12 @@ function chipOf({ replicas, evidence, width }: Layout, id: number): Disc | undef
   if (reserved || !seat) {
     return reserved && discIn(reserved);
   }
-  const [r, halfWidth] = [Math.max(16, 0.45 * seat.r), Math.max(42, 1.08 * seat.r)];
+  const [r, halfWidth] = [
+    Math.max(CHIP.leastR, CHIP.r * seat.r),
+    Math.max(CHIP.leastHalfWidth, CHIP.halfWidth * seat.r),
+  ];
   // The chip leaves the replica's name free.
-  const y = seat.y + r + (seat.r < NAMED_INSIDE ? seat.r : -0.2 * seat.r);
+  const y = seat.y + r + (seat.r < NAMED_INSIDE ? seat.r : CHIP.top * seat.r);
   return { x: Math.max(halfWidth + 2, Math.min(width - halfWidth - 2, seat.x)), y, r, halfWidth };
 }
 
@@ -161,11 +173,11 @@ function joinOf(
   chips: readonly Disc[],
 ): Track {
   if (isInOneLog) {
-    return elbowTrack(from, to, { y: from.y - from.r - 22 });
+    return elbowTrack(from, to, { y: from.y - from.r - JOIN_LANE.above });
   }
   const isBlocked = chips.some(({ y }) => Math.min(from.y, to.y) < y && y < Math.max(from.y, to.y));
   return layout.kind === "rows" && (isBlocked || gapBetween(from, to) < 2 * SIGN_RADIUS.least)
-    ? elbowTrack(from, to, { x: layout.width < PHONE_WIDTH ? 2 : 18 })
+    ? elbowTrack(from, to, { x: layout.width < PHONE_WIDTH ? JOIN_LANE.phoneLeft : JOIN_LANE.left })
     : { from, to, bend: 0 };
 }
 
@@ -181,14 +193,14 @@ function placeStamp(
     const { w, h } = layout.banner;
     return {
       ...discIn(layout.banner),
-      ...stampSize(brush, kind, Math.min(28, Math.round(0.42 * h)), w),
+      ...stampSize(brush, kind, Math.min(STAMP_SIZES[0], Math.round(STAMP.ofBanner * h)), w),
     };
   }
   const { width, height } = layout.field;
-  const trials = [28, 24, 20, 17, 14, 12].flatMap((size) => {
+  const trials = STAMP_SIZES.flatMap((size) => {
     const stamp = stampSize(brush, kind, size, width - 2 * MARGIN);
     const [x, y] = [stamp.halfWidth + MARGIN, stamp.r + MARGIN + 4];
-    const middles = [0.5, 0.56, 0.44, 0.62, 0.68, 0.38, 0.78, 0.92].map((share) => ({
+    const middles = STAMP_LEVELS.map((share) => ({
       x: layout.gutter ? (layout.replicas[0]?.x ?? width / 2) : width / 2,
       y: share * height,
     }));
@@ -197,7 +209,7 @@ function placeStamp(
     );
   });
   const overlap = (stamp: Disc, taken: readonly Disc[]) =>
-    taken.reduce((sum, other) => sum + Math.max(0, 6 - gapBetween(stamp, other)), 0);
+    taken.reduce((sum, other) => sum + Math.max(0, STAMP.clearance - gapBetween(stamp, other)), 0);
   const covered = (stamp: Disc) => TEXT_WEIGHT * overlap(stamp, texts) + overlap(stamp, others);
   return trials.reduce((best, next) => (covered(next) < covered(best) ? next : best));
 }

@@ -32,6 +32,9 @@ const SHELVES = {
 /** The room for the number of earlier entries, and the least width of an entry that shows its command. */
 const EARLIER_WIDTH = { narrow: 16, wide: 26, from: 80 };
 const WORDED_WIDTH = 32;
+/** The lines of text in the memory and on the disk, as shares of its height. */
+const MEMORY_LINES = { title: 0.14, store: 0.32, commit: 0.46, wiped: 0.73 };
+const DISK_LINES = { lid: 0.11, damaged: 0.55, term: 0.74, vote: 0.87 };
 /** A machine of at least this size has larger letters. */
 const LARGE = { w: 180, h: 110, size: 14 };
 
@@ -171,7 +174,7 @@ function drawMemory(brush: Brush, machine: Machine): void {
   } = machine;
   const { surface, line, rim, ink, muted, danger } = brush.theme;
   const isWiped = replica.status === "crashed";
-  const [left, room] = [x + 0.07 * w, 0.86 * w];
+  const { x: left, w: room } = shelfOf(machine, "memory");
   for (const share of [0.16, 0.33, 0.5, 0.67, 0.84]) {
     brush.box(x - 0.03 * w, y + share * h - 3, 1.06 * w, 6, 2).fill(line);
   }
@@ -181,15 +184,17 @@ function drawMemory(brush: Brush, machine: Machine): void {
     .stroke(rim, 1.5, isWiped ? [2, 4] : []);
   brush
     .font("left", 700, size + 2)
-    .squeezed(words.memory, left, y + 0.14 * h, isWiped ? muted : ink, room);
+    .squeezed(words.memory, left, y + MEMORY_LINES.title * h, isWiped ? muted : ink, room);
   if (isWiped) {
-    brush.shape(BOLT, x + w / 2, y + 0.47 * h, size).stroke(danger.edge, 2);
-    brush.font("center", 700, 2 * size - 7).text(words.wiped, x + w / 2, y + 0.73 * h, danger.edge);
+    brush.shape(BOLT, x + w / 2, y + MEMORY_LINES.commit * h, size).stroke(danger.edge, 2);
+    brush
+      .font("center", 700, 2 * size - 7)
+      .text(words.wiped, x + w / 2, y + MEMORY_LINES.wiped * h, danger.edge);
     return;
   }
   const label = w > 130 || (w > 90 && !replica.store?.keys) ? `${words.store_word} ` : "";
   const indent = brush.font("left", 400, size).width(label);
-  brush.text(label, left, y + 0.32 * h, muted);
+  brush.text(label, left, y + MEMORY_LINES.store * h, muted);
   const commit = { index: machine.log.commit ?? 0 };
   brush.squeezed(
     brush.firstFitting(
@@ -197,7 +202,7 @@ function drawMemory(brush: Brush, machine: Machine): void {
       1.2 * room,
     ) ?? `✓ ${commit.index}`,
     left,
-    y + 0.46 * h,
+    y + MEMORY_LINES.commit * h,
     muted,
     room,
   );
@@ -206,7 +211,7 @@ function drawMemory(brush: Brush, machine: Machine): void {
   brush.squeezed(
     brush.firstFitting(texts, 1.25 * (room - indent)) ?? texts.at(-1) ?? "",
     left + indent,
-    y + 0.32 * h,
+    y + MEMORY_LINES.store * h,
     ink,
     room - indent,
   );
@@ -221,7 +226,7 @@ function drawDisk(brush: Brush, machine: Machine): void {
     stored,
   } = machine;
   const { soil, faint, rim, ink, danger } = brush.theme;
-  const lid = 0.11 * h;
+  const lid = DISK_LINES.lid * h;
   const arc = (by: number) => `a${w / 2},${lid} 0 0 0 ${by},0`;
   brush
     .path(`M${x},${y + lid} v${h - 2 * lid} ${arc(w)} V${y + lid}`)
@@ -244,15 +249,21 @@ function drawDisk(brush: Brush, machine: Machine): void {
       0.85 * w,
     );
   if (replica.isCorrupt) {
-    brush.squeezed(words.unreadable, x + w / 2, y + 0.55 * h, danger.edge, w - 8);
+    brush.squeezed(words.unreadable, x + w / 2, y + DISK_LINES.damaged * h, danger.edge, w - 8);
     return;
   }
   drawEntries(brush, machine, "disk");
   const vote = stored.votedFor ? say(words.voted_for, { replica: stored.votedFor }) : words.no_vote;
   brush
     .font("center", 600, size)
-    .squeezed(say(words.term, { term: stored.term }), x + w / 2, y + 0.74 * h, ink, w - 8);
-  brush.squeezed(vote, x + w / 2, y + 0.87 * h, ink, w - 8);
+    .squeezed(
+      say(words.term, { term: stored.term }),
+      x + w / 2,
+      y + DISK_LINES.term * h,
+      ink,
+      w - 8,
+    );
+  brush.squeezed(vote, x + w / 2, y + DISK_LINES.vote * h, ink, w - 8);
 }
 
 function drawWrite(

@@ -14,7 +14,12 @@ import { PHONE_WIDTH } from "../layout.js";
 const SPLIT_AT = 0.64;
 
 /** Shades each run of rows that can reach one another, and says between the runs that the network is split. */
-export function drawRowGroups(brush: Brush, layout: Layout, islands: readonly number[][]): void {
+export function drawRowGroups(
+  brush: Brush,
+  layout: Layout,
+  islands: readonly number[][],
+  nameOf: (id: number) => string,
+): void {
   const { replicas, spacing, width } = layout;
   const { danger } = brush.theme;
   const { ground, group } = groundsOf(brush.theme, layout);
@@ -38,7 +43,7 @@ export function drawRowGroups(brush: Brush, layout: Layout, islands: readonly nu
       .fill(layout.isLesson ? group : ground);
     if (at > 0) {
       const [alone] = [islandOf(id), islandOf(id - 1)].find((ids) => ids?.length === 1) ?? [];
-      const sides = islands.map((ids) => ids.map(replicaName).join(" ")).join(" | ");
+      const sides = islands.map((ids) => ids.map(nameOf).join(" ")).join(" | ");
       brush.font("center", 700, isPhone ? TEXT_MIN : 14);
       const named =
         starts.length > islands.length
@@ -46,7 +51,7 @@ export function drawRowGroups(brush: Brush, layout: Layout, islands: readonly nu
           : [];
       const split =
         brush.firstFitting(named, 2 * (1 - SPLIT_AT) * width - 4 * margin) ?? words.network_split;
-      const text = alone ? say(words.is_cut_off, { replica: replicaName(alone) }) : split;
+      const text = alone ? say(words.is_cut_off, { replica: nameOf(alone) }) : split;
       const half = brush.width(text) / 2 + 10;
       brush.faded(0.5, () =>
         brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),

@@ -6,7 +6,7 @@ import { groundsOf, type Picture } from "../drawing.js";
 import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
 import { drawRowGroups } from "../lesson/rows.js";
 import { convexHull, cutsIn, groupsOf } from "./partitions.js";
-import { linkTrack, pathOf, sideTrack, spotAt, spotOnTrack, trackBetween } from "./tracks.js";
+import { linkTrack, pathOf, sideTrack, spotOnTrack, trackBetween } from "./tracks.js";
 
 /**
  * The maximum number of cut links that are drawn, and likewise of clogged links. Further links are
@@ -17,14 +17,16 @@ const CUTS_MAX = 120;
 /** The opacity of working links in a figure, where they must not compete with the messages. */
 const IDLE_OPACITY = 0.7;
 
-const CUT_MARK = 7;
+const CUT_MARK = 9;
+/** The place of the mark on a link that is cut in one direction. */
+const ONE_WAY_AT = 0.55;
 
 /** A bar across the direction of travel. */
 const BAR = "M0,-1 V1";
 
 export function drawNetwork(
   brush: Brush,
-  { scene: { cuts, clogs = [] }, look, layout }: Picture,
+  { scene: { replicas, cuts, clogs = [] }, look, layout }: Picture,
 ): void {
   const lit = look.focus?.kind === "link" ? look.focus : undefined;
   const showsIdle = !look.hidesIdleLinks;
@@ -52,7 +54,7 @@ export function drawNetwork(
     return brush.path(track ? pathOf(track) : "");
   };
   if (layout.kind === "rows") {
-    drawRowGroups(brush, layout, islands);
+    drawRowGroups(brush, layout, islands, (id) => replicas[id - 1]?.name ?? "");
   } else if (!layout.kind) {
     drawIslands(
       brush,
@@ -92,7 +94,9 @@ export function drawNetwork(
 export function cutMarks({ scene, layout }: Picture): Disc[] {
   return (layout.kind || layout.count > LINKED_MAX ? [] : scene.cuts).flatMap((link) => {
     const track = trackBetween(layout, scene, link);
-    return track ? [{ ...spotAt(track, 0.5), r: CUT_MARK }] : [];
+    return track
+      ? [{ ...spotOnTrack(track, track.bend === 0 ? 0.5 : ONE_WAY_AT), r: CUT_MARK }]
+      : [];
   });
 }
 
@@ -148,7 +152,7 @@ export function drawCutOneWay(
   hasArrow = true,
 ): void {
   const { edge } = brush.theme.danger;
-  const { x, y, angle } = spotOnTrack(track, 0.55);
+  const { x, y, angle } = spotOnTrack(track, ONE_WAY_AT);
   brush.path(pathOf(track), "round").stroke(edge, 1.5, [5, 5]);
   if (hasArrow) {
     brush.shape("M-3.5,0 l-12,6 v-12 z", x, y, 1, angle).fill(edge);

@@ -2,7 +2,7 @@
 import type { Endpoint } from "../../../../pkg/raftarium.js";
 import type { Point } from "../../../canvas/hit.js";
 import type { Link, Scene } from "../../scene/scene.js";
-import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
+import { clamp, type Disc, type Layout, LINKED_MAX } from "../layout.js";
 
 export interface Track {
   readonly from: Disc;
@@ -44,6 +44,18 @@ const ARRIVE = 9;
 const DETOURS = [0, 0.06, 0.12, 0.2, 0.3, 0.42].flatMap((share) => [share, -share]);
 /** The number of points at which a detour is checked for collisions with replicas. */
 const PLACES = 16;
+
+/** A detour stays this many radii away from the centres of other replicas. */
+const DETOUR_CLEARANCE = 1.25;
+/** The bend of a track beside its link, as a share of its length. */
+const SIDE_BEND = { least: 7, share: 0.07, most: 24 };
+/** The greatest share of a short track that lies inside its sender, or its receiver. */
+const HIDDEN_MAX = 0.45;
+/** The lanes beside rows, as shares of the gutter. Those of longer links, and upward ones, are further out. */
+const GUTTER_LANES = { client: 0.28, nearest: 0.72, spread: 0.4, upwards: 0.05 };
+/** The lanes above replicas in a line, as shares of the room up to the client. */
+const OVERHEAD_LANES = { client: 0.3, spread: 0.8 };
+const CORNER_RADIUS = 22;
 
 /** The cache of detours. Finding one among many replicas is too slow to repeat in each frame. */
 const detours = new WeakMap<Disc, Map<Disc, number | undefined>>();
@@ -95,7 +107,7 @@ export function trackBetween(layout: Layout, network: Network, link: Link): Trac
  */
 export function sideTrack(from: Disc, to: Disc): Track {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  return { from, to, bend: Math.max(7, Math.min(24, length * 0.07)) };
+  return { from, to, bend: clamp(SIDE_BEND.least, SIDE_BEND.share * length, SIDE_BEND.most) };
 }
 
 /**
@@ -116,7 +128,7 @@ export function detour({ replicas, field }: Layout, from: Disc, to: Disc): numbe
             x > 0 &&
             x < field.width &&
             y < field.height &&
-            others.every((seat) => Math.hypot(seat.x - x, seat.y - y) > 1.25 * seat.r),
+            others.every((seat) => Math.hypot(seat.x - x, seat.y - y) > DETOUR_CLEARANCE * seat.r),
         );
     known.set(to, DETOURS.map((share) => share * length).find(isFree));
   }
@@ -138,8 +150,8 @@ export function spotOnTrack(track: Track, share: number, aside = 0): Spot {
   const length = Math.max(1, Math.hypot(dx, dy));
   const rim = ({ r, halfWidth }: Disc) =>
     halfWidth === undefined ? r : length * Math.min(halfWidth / Math.abs(dx), r / Math.abs(dy));
-  const start = Math.min(0.45, (rim(from) + LEAVE) / length);
-  const end = 1 - Math.min(0.45, (rim(to) + ARRIVE) / length);
+  const start = Math.min(HIDDEN_MAX, (rim(from) + LEAVE) / length);
+  const end = 1 - Math.min(HIDDEN_MAX, (rim(to) + ARRIVE) / length);
   return spotAt(track, start + (end - start) * share, aside);
 }
 
@@ -194,7 +206,7 @@ export function elbowTrack(from: Disc, to: Disc, lane: { x: number } | { y: numb
 function gutterTrack({ replicas, count }: Layout, from: Disc, to: Disc, link: Link): Track {
   const edge = (replicas[0]?.x ?? 0) - (replicas[0]?.r ?? 0);
   if (link.from < 0 || link.to < 0) {
-    const x = 0.28 * edge;
+    const x = GUTTER_LANES.client * edge;
     const corners = [{ x, y: Math.max(from.y, to.y) }];
     return link.from < 0
       ? { from: { ...from, x }, to, bend: 0, corners }
@@ -202,7 +214,11 @@ function gutterTrack({ replicas, count }: Layout, from: Disc, to: Disc, link: Li
   }
   const reach = (laneOf(link) - 1) / Math.max(2, count - 2);
   return elbowTrack(from, to, {
-    x: edge * (0.72 - 0.4 * reach - (link.from > link.to ? 0.05 : 0)),
+    x:
+      edge *
+      (GUTTER_LANES.nearest -
+        GUTTER_LANES.spread * reach -
+        (link.from > link.to ? GUTTER_LANES.upwards : 0)),
   });
 }
 
@@ -219,12 +235,14 @@ function overheadTrack(
     const isBelow = card !== undefined && Math.abs(seat.x - card.x) < (card.halfWidth ?? 0);
     return isBelow
       ? { from: { ...from, x: seat.x }, to: { ...to, x: seat.x }, bend: 0 }
-      : elbowTrack(from, to, { y: top + 0.3 * (bottom - top) });
+      : elbowTrack(from, to, { y: top + OVERHEAD_LANES.client * (bottom - top) });
   }
   const reach = laneOf(link);
   return reach === 1
     ? { from, to, bend: 0 }
-    : elbowTrack(from, to, { y: bottom - ((0.8 * reach) / count) * (bottom - top) });
+    : elbowTrack(from, to, {
+        y: bottom - ((OVERHEAD_LANES.spread * reach) / count) * (bottom - top),
+      });
 }
 
 /** Returns how far a link reaches, plus a fraction that gives overlapping links of one reach their own lanes. */
@@ -256,7 +274,12 @@ function corneredPath(track: Track, until = spotAt(track, 1)): string {
   const pieces = piecesIn(track).filter(({ start }) => start < until.along);
   const whole = lengthOf(track);
   const bends = pieces.slice(1).map(({ piece: { from: corner }, start, length }, at) => {
-    const radius = Math.min(22, length / 2, (pieces[at]?.length ?? 0) / 2, until.along - start);
+    const radius = Math.min(
+      CORNER_RADIUS,
+      length / 2,
+      (pieces[at]?.length ?? 0) / 2,
+      until.along - start,
+    );
     const before = spotAt(track, (start - radius) / whole);
     const after = spotAt(track, (start + radius) / whole);
     return `L${before.x},${before.y} Q${corner.x},${corner.y} ${after.x},${after.y}`;
