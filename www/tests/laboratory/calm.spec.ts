@@ -112,6 +112,13 @@ test("every line of the menus is two clicks away, and does what it says", async 
     await expect.poll(async () => holds(await state(), before), name).toBe(true);
   };
 
+  for (const what of ["picture", "logs"]) {
+    for (const format of ["SVG", "PNG"]) {
+      const saved = page.waitForEvent("download");
+      await click(`Save ${what} (${format})`);
+      expect((await saved).suggestedFilename()).toContain(`.${format.toLowerCase()}`);
+    }
+  }
   await expectChange("Wider entries", (after, before) => after.width > before.width);
   await expectChange("Narrower entries", (after, before) => after.width < before.width);
   await expectChange("Pin the logs", ({ pinned }) => pinned);
