@@ -9,7 +9,13 @@ use std::path::Path;
 use serde_json::{Map, Value};
 
 /// The files of `src/text/en` that Rust uses. The others belong to the page, and editing them must rebuild no Rust.
-const SUBJECTS: [&str; 4] = ["decisions", "interventions", "notices", "requests"];
+const SUBJECTS: [&str; 5] = [
+    "decisions",
+    "figure",
+    "interventions",
+    "notices",
+    "requests",
+];
 
 fn main() {
     let sources = shipped::package().join("src");

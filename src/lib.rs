@@ -50,6 +50,8 @@ pub mod course;
 pub mod document;
 pub mod export;
 #[doc(hidden)]
+pub mod figure;
+#[doc(hidden)]
 pub mod lab;
 pub mod lesson;
 pub mod link;

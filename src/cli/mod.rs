@@ -13,6 +13,7 @@
 
 mod course;
 mod export;
+mod figure;
 mod files;
 mod flaws;
 mod go_test;
@@ -87,6 +88,8 @@ enum Command {
     Course(course::Options),
     /// Grade the codes that students have handed in for an exercise.
     Grade(grade::Options),
+    /// Answer questions about a table of logs, or draw it.
+    Figure(figure::Options),
     /// Write a part of a simulated run as a diagram, a trace or a history.
     Export(export::Options),
     /// Print a link that opens a scenario or a recording in the page.
@@ -216,6 +219,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Import(options) => import::run(&options, &mut out),
         Command::Replay(options) => replay::run(&options, &mut out),
         Command::Export(options) => export::run(&options, &mut out),
+        Command::Figure(options) => figure::run(&options, &mut out),
         Command::Link(options) => link::run(&options, &mut out),
         Command::Shrink(options) => shrink::run(&options, &mut out),
         Command::Completions(options) => help::completions(&options, &mut out),

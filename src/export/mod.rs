@@ -18,7 +18,7 @@ mod history;
 mod lines;
 mod mermaid;
 mod shiviz;
-mod svg;
+pub(crate) mod svg;
 mod tla;
 mod words;
 

@@ -102,17 +102,17 @@ fn places(stretch: &Stretch<'_>) -> Vec<Place> {
     replicas.chain(clients).collect()
 }
 
-struct Colours {
-    ground: &'static str,
-    ink: &'static str,
-    muted: &'static str,
-    danger: &'static str,
+pub(crate) struct Colours {
+    pub(crate) ground: &'static str,
+    pub(crate) ink: &'static str,
+    pub(crate) muted: &'static str,
+    pub(crate) danger: &'static str,
     success: &'static str,
-    accent: &'static str,
+    pub(crate) accent: &'static str,
 }
 
 impl Colours {
-    fn of(dark: bool) -> Self {
+    pub(crate) fn of(dark: bool) -> Self {
         let pick = |on_light, on_dark| if dark { on_dark } else { on_light };
         Self {
             ground: pick("#ffffff", "#0f141a"),
@@ -280,7 +280,7 @@ fn mark(
 }
 
 /// Escapes a text for XML content or a double-quoted attribute.
-fn escaped(text: &str) -> String {
+pub(crate) fn escaped(text: &str) -> String {
     // XML does not allow these two code points.
     words::one_line(text)
         .replace(['\u{fffe}', '\u{ffff}'], "")

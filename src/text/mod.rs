@@ -21,6 +21,8 @@ macro_rules! say {
 }
 
 mod decisions;
+#[doc(hidden)]
+pub mod figure;
 mod interventions;
 mod notices;
 mod requests;

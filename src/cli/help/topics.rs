@@ -280,6 +280,26 @@ const TOPICS: &[Topic] = &[
         ],
     },
     Topic {
+        name: "figure",
+        examples: &[
+            Example {
+                purpose: "Find out who can win the next election, and which entries are safe",
+                command: "raftarium figure logs.txt",
+            },
+            Example {
+                purpose: "Draw the logs for an exam",
+                command: "raftarium figure logs.txt --svg logs.svg --no-answers",
+            },
+        ],
+        details: &[
+            "Each line has a name, a colon and the terms of the entries, and may end in `, crashed` or `, leader`. \
+             `4(x=1)` is an entry with a command, `_` is a gap, and `?` is an unknown log. The line `term: 8` gives \
+             the highest term so far, and `first index: 10` the index of the first column.",
+            "Exit status: 0 whether or not the logs can occur, 2 if the table cannot be read or --link has no run, \
+             3 if it is not decided whether the logs can occur.",
+        ],
+    },
+    Topic {
         name: "export",
         examples: &[
             Example {

@@ -1,0 +1,118 @@
+//! `raftarium figure`: answers questions about a table of logs.
+
+use std::error::Error;
+use std::io::{self, Write};
+use std::path::PathBuf;
+
+use clap::Args;
+use raftarium::figure::{self, Answers, RunRequest, STEPS_MAX, TEXT_BYTES_MAX, Table};
+use raftarium::link::{LeftOut, Shared, SharedView};
+use raftarium::text::figure::{Sentences, sentences};
+use serde::Serialize;
+
+use super::{CliError, Exit, files, read, write_json};
+
+#[derive(Args)]
+pub(super) struct Options {
+    /// A table with a line such as `a: 1 1 4 4` for each replica. `-` is the standard input.
+    file: PathBuf,
+    /// Print the answers as JSON.
+    #[arg(long, group = "format")]
+    json: bool,
+    /// Draw the table as SVG, into this file or to the standard output.
+    #[arg(long, group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
+    svg: Option<PathBuf>,
+    /// Leave the answers out of the picture, as for an exam.
+    #[arg(long, requires = "svg", conflicts_with_all = ["json", "link"])]
+    no_answers: bool,
+    /// Print a link that opens a live cluster with these logs.
+    #[arg(long, group = "format")]
+    link: bool,
+    /// The address of the page. Without it, only the part of the link from the # on is printed.
+    #[arg(long, value_name = "ADDRESS", requires = "link", conflicts_with_all = ["json", "svg"])]
+    page: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Report<'a> {
+    #[serde(flatten)]
+    answers: &'a Answers,
+    sentences: &'a Sentences,
+    table: &'a Table,
+}
+
+pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
+    let file = &options.file;
+    let text = read(file, TEXT_BYTES_MAX).map_err(|error| CliError::file(file, error))?;
+    let table = &text
+        .parse::<Table>()
+        .map_err(|error| CliError::file(file, error))?;
+    let answers = &table.answers(STEPS_MAX);
+    let sentences = &sentences(table, answers);
+    if options.link {
+        if answers.occurs != Some(true) {
+            return Err(CliError::file(
+                file,
+                format!("there is no run to link to. {}", sentences.occurs),
+            ));
+        }
+        let fragment = fragment(table).map_err(|error| CliError::file(file, error))?;
+        let page = options
+            .page
+            .as_deref()
+            .and_then(|page| page.split('#').next());
+        writeln!(out, "{}#{fragment}", page.unwrap_or_default())?;
+    } else if let Some(target) = &options.svg {
+        let picture = figure::svg(table, (!options.no_answers).then_some(answers));
+        if target.as_os_str() == "-" {
+            out.write_all(picture.as_bytes())?;
+        } else {
+            files::write(target, &picture)?;
+        }
+    } else if options.json {
+        write_json(
+            &Report {
+                answers,
+                sentences,
+                table,
+            },
+            out,
+        )?;
+    } else {
+        print(table, sentences, out)?;
+    }
+    // "Cannot occur" is an answer, not a failed check: exams show such tables on purpose.
+    let is_complete = answers.occurs.is_some() || options.no_answers;
+    Ok(if is_complete { Exit::Clean } else { Exit::Cut })
+}
+
+fn print(table: &Table, sentences: &Sentences, out: &mut impl Write) -> io::Result<()> {
+    writeln!(
+        out,
+        "{table}\n{}\n\n{}",
+        sentences.occurs, sentences.winners
+    )?;
+    for ballot in &sentences.ballots {
+        writeln!(out, "  {ballot}")?;
+    }
+    if !sentences.fates.is_empty() {
+        writeln!(out, "\n{}", sentences.fates.join("\n"))?;
+    }
+    writeln!(out, "\n{}", sentences.assumptions.join("\n"))
+}
+
+fn fragment(table: &Table) -> Result<String, Box<dyn Error>> {
+    let shared = Shared {
+        recording: table.run(RunRequest::Laboratory {})?.recording,
+        view: SharedView {
+            paused: true,
+            ..SharedView::default()
+        },
+        shipped: None,
+    };
+    let address = shared.link()?;
+    match (address.fragment, address.left_out) {
+        (Some(fragment), LeftOut::Nothing) => Ok(fragment),
+        _ => Err("the run is too large for a link".into()),
+    }
+}

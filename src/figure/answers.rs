@@ -1,0 +1,174 @@
+//! The answers to the three questions about a table, as data.
+
+use serde::Serialize;
+
+use super::future::way_to_lead;
+use super::moves::{Log, rank};
+use super::obstacle::{Cell, Obstacle};
+use super::past;
+use super::table::Table;
+
+/// The usual bound on the search for a history. A step tries one leader for one term.
+pub const STEPS_MAX: usize = 100_000;
+
+/// The answers about a table.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename = "FigureAnswers")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Answers {
+    /// True if a correct Raft can produce the logs. It is missing if the search did not decide.
+    pub occurs: Option<bool>,
+    /// The reason why the logs cannot occur.
+    pub obstacle: Option<Obstacle>,
+    /// The cells that the obstacle concerns.
+    pub marked: Vec<Cell>,
+    /// A term by which the logs can occur, if they cannot by the highest term that the table gives or shows.
+    pub later_term: Option<u32>,
+    /// The names of the replicas that certainly can win the next election.
+    pub winners: Vec<String>,
+    /// For each row, the next election with that replica as the candidate.
+    pub ballots: Vec<Ballot>,
+    /// The index of the last entry that is known to be safe, or 0. It is missing if the logs cannot occur.
+    pub safe_through: Option<usize>,
+    /// For each row, the fates of its entries. The rows are empty if the logs cannot occur.
+    pub fates: Vec<Vec<Fate>>,
+}
+
+/// The votes for one candidate in a fresh term. Crashed replicas are in none of the lists.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename = "FigureBallot")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Ballot {
+    /// True if the candidate can win. It is missing if that depends on unknown logs.
+    pub wins: Option<bool>,
+    /// The rows that grant their vote, including the candidate.
+    pub voters: Vec<usize>,
+    /// The rows whose logs are more up to date.
+    pub refusers: Vec<usize>,
+    /// The rows whose vote depends on an unknown log.
+    pub unknown: Vec<usize>,
+}
+
+/// The possible futures of an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename = "FigureFate", rename_all = "snake_case")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum Fate {
+    /// Every future leader holds the entry.
+    Safe,
+    /// The entry may be committed or lost, depending on the elections.
+    MayBeLost,
+    /// No future leader holds the entry.
+    NeverCommitted,
+    /// The known logs do not settle the question.
+    Undecided,
+}
+
+impl Table {
+    /// Answers the three questions. The search for a history is bounded by `steps_max`; see [`STEPS_MAX`].
+    pub fn answers(&self, steps_max: usize) -> Answers {
+        let past = past::find(self, steps_max);
+        let logs = self.logs();
+        let ballots: Vec<Ballot> = (0..logs.len()).map(|row| self.ballot(&logs, row)).collect();
+        let winners = self
+            .rows
+            .iter()
+            .zip(&ballots)
+            .filter(|(_, ballot)| ballot.wins == Some(true));
+        let is_impossible = past.obstacle.is_some();
+        let fates = if is_impossible {
+            vec![Vec::new(); logs.len()]
+        } else {
+            self.fates(&logs)
+        };
+        let safe = fates
+            .iter()
+            .map(|row| row.partition_point(|&fate| fate == Fate::Safe));
+        Answers {
+            occurs: (is_impossible || past.history.is_some()).then_some(!is_impossible),
+            marked: past.obstacle.iter().flat_map(Obstacle::cells).collect(),
+            obstacle: past.obstacle,
+            later_term: past.later_term,
+            winners: winners.map(|(row, _)| row.name.clone()).collect(),
+            ballots,
+            safe_through: safe
+                .max()
+                .filter(|_| !is_impossible)
+                .map(|count| self.first_index + count - 1),
+            fates,
+        }
+    }
+
+    pub(super) fn ballot(&self, logs: &[Option<Log>], candidate: usize) -> Ballot {
+        let mut ballot = Ballot::default();
+        let take_part = |row: &usize| !self.rows[*row].crashed && !self.rows[candidate].crashed;
+        for row in (0..logs.len()).filter(take_part) {
+            let list = match (&logs[row], &logs[candidate]) {
+                (Some(own), Some(other)) if rank(own) > rank(other) => &mut ballot.refusers,
+                (Some(own), other) if own.is_empty() || other.is_some() => &mut ballot.voters,
+                _ if row == candidate => &mut ballot.voters,
+                _ => &mut ballot.unknown,
+            };
+            list.push(row);
+        }
+        // The majority that elected the leader has taken only the leader's entries since then.
+        let is_elected_again =
+            self.rows[candidate].leader && !self.rows.iter().any(|row| row.crashed);
+        if ballot.voters.len() + ballot.unknown.len() < self.majority() {
+            ballot.wins = Some(false);
+        } else if ballot.voters.len() >= self.majority() || is_elected_again {
+            ballot.wins = Some(true);
+        }
+        ballot
+    }
+
+    fn fates(&self, logs: &[Option<Log>]) -> Vec<Vec<Fate>> {
+        let known: Vec<Log> = logs.iter().flatten().cloned().collect();
+        let is_complete = known.len() == logs.len();
+        let can_lead = |row: &usize| {
+            if is_complete {
+                return way_to_lead(&known, self.highest_shown_term(), *row).is_some();
+            }
+            known
+                .iter()
+                .filter(|log| rank(log) <= rank(&known[*row]))
+                .count()
+                >= self.majority()
+        };
+        let leaders: Vec<&Log> = (0..known.len())
+            .filter(can_lead)
+            .map(|row| &known[row])
+            .collect();
+        let committed = self.certainly_safe(&known);
+        let fate = |entry: &[u32]| {
+            let holders = leaders.iter().filter(|log| log.starts_with(entry)).count();
+            if (1..leaders.len()).contains(&holders) {
+                Fate::MayBeLost
+            } else if is_complete && holders > 0 || committed.starts_with(entry) {
+                Fate::Safe
+            } else if is_complete || !entry.starts_with(committed) {
+                Fate::NeverCommitted
+            } else {
+                Fate::Undecided
+            }
+        };
+        let fates = |log: &[u32]| (1..=log.len()).map(|length| fate(&log[..length])).collect();
+        logs.iter()
+            .map(|log| fates(log.as_deref().unwrap_or_default()))
+            .collect()
+    }
+
+    /// Returns a prefix that is safe whatever the unknown logs hold: it ends in the highest term so far, and every
+    /// majority includes one of its holders (§5.4.2).
+    fn certainly_safe<'a>(&self, known: &'a [Log]) -> &'a [u32] {
+        let mut current: Vec<&Log> = known
+            .iter()
+            .filter(|log| Some(rank(log).term) == self.term)
+            .collect();
+        current.sort_by_key(|log| log.len());
+        let held = current
+            .into_iter()
+            .nth_back(self.rows.len() - self.majority());
+        held.map_or(&[], Vec::as_slice)
+    }
+}

@@ -1,0 +1,47 @@
+//! Answers questions about a table of logs, such as the paper's Figure 7, and acts the answers out with the
+//! real core. This module serves `raftarium figure` and the page, and is not a stable interface.
+//!
+//! # Design
+//!
+//! A replica's term never falls, and it ignores messages of older terms. So every run can be sorted by term,
+//! and a term is one *move*: a majority elects a leader, the leader appends entries, and other replicas take
+//! prefixes of its log. All reasoning is about lists of moves. The simulator is needed only to show one.
+//!
+//! | module | job |
+//! |---|---|
+//! | `table`, `parse` | the [`Table`] and its text |
+//! | `moves` | the rules of a move |
+//! | `obstacle` | the reasons why logs cannot occur, and the checks that need no search |
+//! | `past` | the bounded search for moves that end in the logs |
+//! | `future` | the replicas that can ever lead, which decide the fate of every entry |
+//! | `answers` | the three [`Answers`], as data |
+//! | `run`, `stage` | a [`Run`]: the moves for a request, performed as actions on an ordinary world |
+//! | `svg` | a still picture |
+//!
+//! [`crate::text::figure`] turns the data into sentences.
+//!
+//! Every "can" rests on moves that obey the rules, and every "cannot" on an argument that its module gives.
+//! Anything else is "not decided". The protocol is that of the paper's Figure 2: members are fixed, candidates do
+//! not catch up, and a leader need not append an entry.
+//!
+//! A run never fills a disk directly. It begins with empty logs, so it is an ordinary recording, and the checkers
+//! watch all of it. Replicas are identified by their row, from 0. Row 0 is replica 1 in a recording.
+
+mod answers;
+mod future;
+mod moves;
+mod obstacle;
+mod parse;
+mod past;
+mod run;
+mod stage;
+mod svg;
+mod table;
+
+pub use answers::{Answers, Ballot, Fate, STEPS_MAX};
+pub use obstacle::{Cell, Obstacle};
+pub use parse::{TEXT_BYTES_MAX, TableError};
+pub use run::{Chapter, Run, RunError, RunRequest};
+pub use stage::omits_no_ops;
+pub use svg::svg;
+pub use table::{Entry, Row, Table};

@@ -1,0 +1,449 @@
+//! Performs moves on a world, with ordinary actions only.
+//!
+//! Between moves all links are cut, and election timeouts are too long to expire. A move opens the links that it needs.
+//! A message carries one entry, so cutting a link stops a follower at any prefix. Each command has its own client,
+//! which leaves before it could send the command again.
+
+use super::moves::{Log, Move, rank};
+use super::run::{Chapter, RunError};
+use super::table::Table;
+use crate::flaw::Flaw;
+use crate::kv::{ClientId, Operation};
+use crate::raft::{LogIndex, Replica, ReplicaId, Role};
+use crate::sim::action::{Action, Target};
+use crate::sim::scenario::{Batch, Latency, LinkQuality, Scenario, Timers, Timing, Workload};
+use crate::sim::{Moment, Recorder, Recording, ShownMoment, World};
+
+const LATENCY_US: u64 = 10_000;
+/// Enough time for a disk write and the message that follows it.
+const HOP_US: u64 = 13_000;
+/// The longest election timeout that a scenario allows.
+const TIMEOUT_TICKS: u32 = 10_000;
+/// The latest time of a run. It ends before any election timeout, and bounds the work.
+const END_US: u64 = 99_000_000;
+
+/// True if this is the scenario of a figure's run whose leaders write no opening no-op. The paper's Figure 2 requires
+/// none, so such a run should not be presented as breaking a rule.
+pub fn omits_no_ops(scenario: &Scenario) -> bool {
+    scenario.flaw == Some(Flaw::NoEntryAtStart)
+        && !scenario.candidates_catch_up
+        && scenario.batch.entries_max == 1
+        && scenario.timing.election_timeout_ticks_min == TIMEOUT_TICKS
+}
+
+pub(super) struct Stage<'a> {
+    table: &'a Table,
+    world: Recorder,
+    /// The logs that the moves so far should have produced.
+    logs: Vec<Log>,
+    term: u32,
+    last_client: u16,
+}
+
+impl<'a> Stage<'a> {
+    /// Creates a world that suits all the moves that it will play.
+    pub(super) fn new<'m>(
+        table: &'a Table,
+        moves: impl Iterator<Item = &'m Move>,
+    ) -> Result<Self, RunError> {
+        let empty = vec![Log::new(); table.rows.len()];
+        let (mut logs, mut term) = (empty.clone(), 0);
+        let (mut entries, mut elections, mut has_no_ops) = (0, 0, true);
+        // A single replica wins every term, also one without entries.
+        let is_alone = table.rows.len() == 1;
+        has_no_ops &= !is_alone
+            || table
+                .term
+                .is_none_or(|term| term == table.highest_shown_term());
+        for step in moves {
+            // A no-op would be one entry too many, or would take the place of the author's command.
+            if step.term > term {
+                has_no_ops &= !is_alone || step.term == term + 1;
+                let opening = table.command(logs[step.leader].len() + 1, step.term);
+                has_no_ops &= step.appends > 0 && opening.is_none_or(is_no_op);
+                elections += 1;
+            }
+            entries += step.appends;
+            term = step.term;
+            step.apply(&mut logs);
+        }
+        let commands = if has_no_ops {
+            entries - elections
+        } else {
+            entries
+        };
+        // With a fixed latency, all votes arrive together and commands arrive in order.
+        let network = LinkQuality {
+            latency: Latency::Fixed { us: LATENCY_US },
+            ..LinkQuality::default()
+        };
+        let usual = Workload::default();
+        let scenario = Scenario {
+            title: crate::text::figure::title(!has_no_ops),
+            replicas: id(table.rows.len() - 1).0,
+            flaw: (!has_no_ops).then_some(Flaw::NoEntryAtStart),
+            candidates_catch_up: false,
+            timing: Timing {
+                election_timeout_ticks_min: TIMEOUT_TICKS,
+                election_timeout_ticks_max: TIMEOUT_TICKS,
+                ..Timing::default()
+            },
+            network,
+            client_network: network,
+            batch: Batch {
+                entries_max: 1,
+                ..Batch::default()
+            },
+            workload: Workload {
+                clients: usual.clients + u16::try_from(commands).map_err(|_| RunError::TooLong)?,
+                ..usual
+            },
+            ..Scenario::default()
+        };
+        scenario.validate().map_err(|_| RunError::TooLong)?;
+        let world = Recorder::new(World::new(scenario, 1));
+        let mut stage = Self {
+            table,
+            world,
+            logs: empty,
+            term: 0,
+            last_client: usual.clients + 1,
+        };
+        let groups = stage.rows().map(|row| vec![target(row)]).collect();
+        stage.act(Action::Partition { groups })?;
+        Ok(stage)
+    }
+
+    /// Plays one move, or only its election if that is lost. With `restarts`, crashed replicas take part too.
+    pub(super) fn play(&mut self, step: &Move, restarts: bool) -> Result<Chapter, RunError> {
+        let mut chapter = self.begin_chapter(step.term, step.leader);
+        if restarts {
+            chapter.restarted = self
+                .rows()
+                .filter(|&row| self.replica(row).is_none())
+                .collect();
+            for &row in &chapter.restarted {
+                self.act(Action::Restart {
+                    replica: target(row),
+                })?;
+            }
+        }
+        if step.term > self.term {
+            chapter.voters = self.elect(step.leader, step.term)?;
+        }
+        chapter.leads = self.leads(step.leader);
+        if chapter.leads {
+            let before = self.logs.clone();
+            let mut step = step.clone();
+            for row in self.rows().filter(|&row| self.replica(row).is_none()) {
+                step.sent[row] = 0;
+            }
+            step.apply(&mut self.logs);
+            chapter.appended =
+                (before[step.leader].len() + 1..=self.logs[step.leader].len()).collect();
+            chapter.receivers = self
+                .rows()
+                .filter(|&row| row != step.leader && self.logs[row] != before[row])
+                .collect();
+            chapter.overwritten = self
+                .rows()
+                .filter(|&row| !self.logs[row].starts_with(&before[row]))
+                .collect();
+            self.append(step.leader)?;
+            self.replicate(step.leader, chapter.receivers.clone())?;
+        }
+        self.end_chapter(chapter)
+    }
+
+    /// Gives the cluster the table's highest term, leader and crashes. Returns a chapter if that takes more terms.
+    pub(super) fn finish_history(&mut self, term: u32) -> Result<Option<Chapter>, RunError> {
+        let mut last = None;
+        if term > self.term {
+            let row = self
+                .table
+                .rows
+                .iter()
+                .position(|row| !row.crashed)
+                .unwrap_or(0);
+            let chapter = Chapter {
+                voters: vec![row],
+                ..self.begin_chapter(term, row)
+            };
+            // The others learn the term from the candidate, but their votes do not reach it.
+            self.start_election(row, term)?;
+            self.wait(HOP_US)?;
+            self.act(Action::Isolate {
+                replica: target(row),
+            })?;
+            self.wait(HOP_US)?;
+            last = Some(self.end_chapter(chapter)?);
+        }
+        for (row, given) in self.table.rows.iter().enumerate() {
+            if given.crashed {
+                self.act(Action::crash(id(row)))?;
+            } else if self.leads(row) && !given.leader {
+                self.reboot(row)?;
+            }
+        }
+        Ok(last)
+    }
+
+    /// Makes the cluster an ordinary one, without letting time pass.
+    pub(super) fn release(&mut self) -> Result<(), RunError> {
+        if let Some(flaw) = self.world.scenario().flaw {
+            self.act(Action::MendRule { flaw })?;
+        }
+        self.act(Action::SetTiming {
+            replica: None,
+            timing: Timers::default(),
+        })?;
+        // The timers have run for longer than an ordinary timeout, so they would all expire at once.
+        for row in self.rows() {
+            if self.replica(row).is_some() && !self.leads(row) {
+                self.reboot(row)?;
+            }
+        }
+        let quality = LinkQuality::default();
+        self.act(Action::SetNetwork { quality })?;
+        self.act(Action::SetClientNetwork { quality })?;
+        self.act(Action::SetWorkload {
+            workload: Workload::default(),
+        })?;
+        self.act(Action::HealAll {})
+    }
+
+    pub(super) fn now(&self) -> Moment {
+        Moment {
+            events: self.world.events(),
+            at_us: self.world.now_us(),
+        }
+    }
+
+    pub(super) fn recording(&self) -> Recording {
+        let Moment { events, at_us } = self.now();
+        Recording {
+            format: crate::sim::FORMAT,
+            end: Some(self.now()),
+            shown: Some(ShownMoment {
+                branch: 0,
+                events,
+                at_us,
+                digest: None,
+            }),
+            ..self.world.recording()
+        }
+    }
+
+    fn begin_chapter(&self, term: u32, row: usize) -> Chapter {
+        Chapter {
+            term,
+            skipped_terms: term.saturating_sub(self.term + 1),
+            from: self.now(),
+            to: self.now(),
+            row,
+            leads: false,
+            voters: Vec::new(),
+            restarted: Vec::new(),
+            appended: Vec::new(),
+            receivers: Vec::new(),
+            overwritten: Vec::new(),
+            logs: Vec::new(),
+        }
+    }
+
+    fn end_chapter(&self, chapter: Chapter) -> Result<Chapter, RunError> {
+        if !self.rows().all(|row| self.has_planned_log(row)) {
+            return Err(RunError::Derailed(format!(
+                "the logs differ after term {}",
+                self.term
+            )));
+        }
+        Ok(Chapter {
+            to: self.now(),
+            logs: self.logs.clone(),
+            ..chapter
+        })
+    }
+
+    /// Lets the candidate time out alone until it reaches `term`, and then opens its links.
+    fn start_election(&mut self, row: usize, term: u32) -> Result<(), RunError> {
+        let replica = target(row);
+        while let Some(own) = self
+            .replica(row)
+            .map(|it| it.term().0)
+            .filter(|&own| own < term.into())
+        {
+            // A leader has no election timer.
+            if self.leads(row) {
+                self.reboot(row)?;
+            }
+            self.act(Action::TimeOut { replica })?;
+            if own + 1 < term.into() {
+                self.wait(HOP_US)?;
+            }
+        }
+        self.term = term;
+        self.act(Action::Rejoin { replica })
+    }
+
+    /// Holds an election among all running replicas, and returns those that vote for the candidate.
+    fn elect(&mut self, row: usize, term: u32) -> Result<Vec<usize>, RunError> {
+        self.start_election(row, term)?;
+        // After two hops the votes have arrived, but the winner's first entries have not.
+        self.wait(2 * HOP_US)?;
+        self.act(Action::Isolate {
+            replica: target(row),
+        })?;
+        let has_voted = |voter: &usize| {
+            let disk = self.world.disk_of(id(*voter));
+            disk.term.0 == u64::from(term) && disk.voted_for == Some(id(row))
+        };
+        Ok(self.rows().filter(has_voted).collect())
+    }
+
+    /// Sends the leader a command for each planned entry that it lacks.
+    fn append(&mut self, leader: usize) -> Result<(), RunError> {
+        let first_client = self.last_client + 1;
+        for index in self.world.disk_of(id(leader)).log.len() + 1..=self.logs[leader].len() {
+            self.last_client += 1;
+            let client = ClientId(self.last_client);
+            let operation = operation(self.table.command(index, self.term), index);
+            self.act(Action::Mislead {
+                client,
+                replica: target(leader),
+            })?;
+            self.act(Action::Request {
+                client: Some(client),
+                operation,
+                reads: None,
+            })?;
+        }
+        self.wait(HOP_US)?;
+        (first_client..=self.last_client).try_for_each(|client| {
+            self.act(Action::Leave {
+                client: ClientId(client),
+            })
+        })
+    }
+
+    /// Connects each receiver to the leader until it has its planned log.
+    fn replicate(&mut self, leader: usize, mut receivers: Vec<usize>) -> Result<(), RunError> {
+        let from = target(leader);
+        for &row in &receivers {
+            self.act(Action::Heal {
+                from,
+                to: target(row),
+                both: true,
+            })?;
+        }
+        while !receivers.is_empty() {
+            if !self.world.step_until(END_US) {
+                return Err(self.stopped());
+            }
+            if let Some(done) = receivers.iter().position(|&row| self.has_planned_log(row)) {
+                // The way back stays open, so that the leader can count the copy and commit.
+                let to = target(receivers.remove(done));
+                self.act(Action::Cut {
+                    from,
+                    to,
+                    both: false,
+                })?;
+            }
+        }
+        self.wait(HOP_US)?;
+        self.act(Action::Isolate { replica: from })
+    }
+
+    /// Restarts a replica as a follower, after the messages that it sent as a leader are lost.
+    fn reboot(&mut self, row: usize) -> Result<(), RunError> {
+        let was_leader = self.leads(row);
+        self.act(Action::crash(id(row)))?;
+        if was_leader {
+            self.wait(HOP_US)?;
+        }
+        self.act(Action::Restart {
+            replica: target(row),
+        })
+    }
+
+    fn has_planned_log(&self, row: usize) -> bool {
+        let log = self
+            .replica(row)
+            .map_or(&self.world.disk_of(id(row)).log, Replica::log);
+        let planned = rank(&self.logs[row]);
+        let last = LogIndex(planned.length as u64);
+        log.last_index() == last
+            && log.term_at(last).map_or(0, |term| term.0) == u64::from(planned.term)
+    }
+
+    fn rows(&self) -> std::ops::Range<usize> {
+        0..self.logs.len()
+    }
+
+    fn replica(&self, row: usize) -> Option<&Replica> {
+        self.world.running_replica(id(row))
+    }
+
+    fn leads(&self, row: usize) -> bool {
+        self.replica(row)
+            .is_some_and(|it| matches!(it.role(), Role::Leader(_)))
+    }
+
+    fn act(&mut self, action: Action) -> Result<(), RunError> {
+        self.world
+            .apply(action)
+            .map_err(|refused| RunError::Derailed(refused.to_string()))
+    }
+
+    fn wait(&mut self, duration_us: u64) -> Result<(), RunError> {
+        let until_us = self.world.now_us() + duration_us;
+        while self.world.step_until(until_us) {}
+        self.world.advance(until_us);
+        if until_us > END_US || self.world.violation().is_some() {
+            return Err(self.stopped());
+        }
+        Ok(())
+    }
+
+    fn stopped(&self) -> RunError {
+        self.world
+            .violation()
+            .map_or(RunError::TooLong, |violation| {
+                RunError::Derailed(violation.to_string())
+            })
+    }
+}
+
+fn id(row: usize) -> ReplicaId {
+    ReplicaId(u16::try_from(row + 1).expect("a table has few rows"))
+}
+
+fn target(row: usize) -> Target {
+    id(row).into()
+}
+
+fn is_no_op(command: &str) -> bool {
+    ["no-op", "noop", "nop"]
+        .iter()
+        .any(|name| command.eq_ignore_ascii_case(name))
+}
+
+/// Turns an assignment such as `x←3` into that put. Any other command becomes a key with an empty value.
+fn operation(command: Option<&str>, index: usize) -> Operation {
+    let Some(command) = command else {
+        return Operation::Put {
+            key: "x".into(),
+            value: index.to_string(),
+        };
+    };
+    let parts = ["←", "<-", ":=", "="]
+        .iter()
+        .find_map(|sign| command.split_once(sign));
+    let (key, value) = parts
+        .filter(|(key, _)| !key.is_empty())
+        .unwrap_or((command, ""));
+    Operation::Put {
+        key: key.trim().into(),
+        value: value.trim().into(),
+    }
+}

@@ -1,0 +1,290 @@
+//! Describes the answers about a table of logs, and the terms of its runs.
+
+use serde::Serialize;
+
+use crate::figure::{Answers, Ballot, Chapter, Fate, Obstacle, Table};
+
+include!(concat!(env!("OUT_DIR"), "/figure.rs"));
+
+/// The answers about a table, in sentences.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename = "FigureSentences")]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Sentences {
+    /// Says whether the logs can occur, and why not.
+    pub occurs: String,
+    /// Names the possible winners of the next election.
+    pub winners: String,
+    /// Describes the election of each row.
+    pub ballots: Vec<String>,
+    /// Lists the entries of each fate.
+    pub fates: Vec<String>,
+    /// States the assumptions behind the answers.
+    pub assumptions: Vec<String>,
+}
+
+/// Puts the answers into sentences.
+pub fn sentences(table: &Table, answers: &Answers) -> Sentences {
+    let ballots = answers.ballots.iter().enumerate();
+    let assumptions = [
+        Some(say!(assumes_paper)),
+        Some(say!(assumes_quiet)),
+        table.term.is_none().then(|| say!(assumes_any_term)),
+        table
+            .rows
+            .iter()
+            .any(|row| row.crashed)
+            .then(|| say!(assumes_restart)),
+        (table.first_index > 1).then(|| say!(assumes_prefix, index = table.first_index)),
+        table
+            .rows
+            .iter()
+            .any(|row| row.log.is_none())
+            .then(|| say!(assumes_unknown)),
+    ];
+    Sentences {
+        occurs: occurs(table, answers),
+        winners: winners(table, answers),
+        ballots: ballots
+            .map(|(row, votes)| ballot(table, row, votes))
+            .collect(),
+        fates: fates(table, answers),
+        assumptions: assumptions.into_iter().flatten().collect(),
+    }
+}
+
+/// Describes one term of a run, after any terms that it skips.
+pub fn chapter(table: &Table, chapter: &Chapter) -> String {
+    let (term, name) = (chapter.term, &table.rows[chapter.row].name);
+    let voters = names(table, &chapter.voters);
+    let mut events = match &chapter.restarted[..] {
+        [] => Vec::new(),
+        one @ [_] => vec![say!(restarts, names = names(table, one))],
+        several => vec![say!(restart, names = names(table, several))],
+    };
+    events.push(if chapter.voters.is_empty() {
+        say!(still_leads, name)
+    } else if chapter.leads {
+        say!(elected, name, voters)
+    } else {
+        say!(not_elected, name, voters)
+    });
+    if let Some((&first, &last)) = chapter.appended.first().zip(chapter.appended.last()) {
+        events.push(say!(appends, entries = entries(first, last)));
+    }
+    if !chapter.receivers.is_empty() {
+        events.push(say!(sends, names = names(table, &chapter.receivers)));
+    }
+    if !chapter.overwritten.is_empty() {
+        events.push(say!(overwrites, names = names(table, &chapter.overwritten)));
+    }
+    let sentence = say!(chapter, term, events = events.join("; "));
+    match chapter.skipped_terms {
+        0 => sentence,
+        1 => [say!(skipped_term, term = term - 1), sentence].join(" "),
+        count => [
+            say!(skipped_terms, first = term - count, last = term - 1),
+            sentence,
+        ]
+        .join(" "),
+    }
+}
+
+pub(crate) fn title(omits_no_ops: bool) -> String {
+    if omits_no_ops {
+        say!(title_without_no_ops)
+    } else {
+        say!(title)
+    }
+}
+
+pub(crate) fn highest_term(term: u32) -> String {
+    say!(highest_term, term)
+}
+
+pub(crate) fn fate_label(fate: Fate) -> String {
+    match fate {
+        Fate::Safe => say!(label_safe),
+        Fate::MayBeLost => say!(label_may_be_lost),
+        Fate::NeverCommitted => say!(label_never_committed),
+        Fate::Undecided => say!(label_undecided),
+    }
+}
+
+/// Returns the short note beside a row of a picture.
+pub(crate) fn row_note(table: &Table, answers: Option<&Answers>, row: usize) -> String {
+    let mut notes = Vec::from_iter(table.rows[row].leader.then(|| say!(note_leader)));
+    if table.rows[row].crashed {
+        notes.push(say!(note_crashed));
+    } else if let Some(ballot) = answers.map(|it| &it.ballots[row]) {
+        let voters = names(table, &ballot.voters);
+        notes.push(match ballot.wins {
+            Some(true) => say!(note_wins, voters),
+            Some(false) => say!(note_loses, voters),
+            None => say!(label_undecided),
+        });
+    }
+    notes.join(", ")
+}
+
+fn occurs(table: &Table, answers: &Answers) -> String {
+    let reason = answers.obstacle.as_ref().map(|it| obstacle(table, it));
+    match (reason, answers.later_term, table.term) {
+        (Some(reason), Some(term), Some(highest)) => say!(impossible_yet, highest, reason, term),
+        (Some(reason), ..) => say!(impossible, reason),
+        _ if answers.occurs.is_none() => say!(occurs_undecided),
+        (None, Some(term), _) => say!(occurs_later, term),
+        (None, None, _) => say!(occurs),
+    }
+}
+
+fn obstacle(table: &Table, obstacle: &Obstacle) -> String {
+    let of = |row: usize| &table.rows[row].name;
+    let majority = table.majority();
+    match obstacle {
+        Obstacle::Gap { at } => say!(gap, name = of(at.row), index = at.index),
+        Obstacle::TermFalls { at } => say!(term_falls, name = of(at.row), index = at.index),
+        Obstacle::TermTooHigh { at, term } => {
+            say!(term_too_high, name = of(at.row), index = at.index, term)
+        }
+        Obstacle::TwoBeginnings { at, other, term } => say!(
+            two_beginnings,
+            term,
+            name = of(at.row),
+            index = at.index,
+            other = of(other.row),
+            other_index = other.index
+        ),
+        Obstacle::TwoPasts {
+            at,
+            other,
+            differ_at,
+        } => say!(
+            two_pasts,
+            name = of(at.row),
+            index = at.index,
+            other = of(other.row),
+            differ_at
+        ),
+        Obstacle::TwoCommands { at, other } => say!(
+            two_commands,
+            name = of(at.row),
+            index = at.index,
+            other = of(other.row)
+        ),
+        Obstacle::LeaderLacks { at, leader, term } => say!(
+            leader_lacks,
+            name = of(at.row),
+            index = at.index,
+            leader = of(*leader),
+            term
+        ),
+        Obstacle::NoMajority {
+            term,
+            candidate,
+            refusers,
+        } => say!(
+            no_majority,
+            name = of(*candidate),
+            majority,
+            term,
+            refusers = names(table, refusers)
+        ),
+        Obstacle::LeaderOutdated { leader, refusers } => say!(
+            leader_outdated,
+            name = of(*leader),
+            majority,
+            refusers = names(table, refusers)
+        ),
+    }
+}
+
+fn winners(table: &Table, answers: &Answers) -> String {
+    let with = |wins| {
+        let rows: Vec<usize> = (0..table.rows.len())
+            .filter(|&row| answers.ballots[row].wins == wins)
+            .collect();
+        (!rows.is_empty()).then(|| names(table, &rows))
+    };
+    let certain = with(Some(true)).map(|names| say!(winners, names));
+    let undecided = with(None).map(|names| say!(winners_undecided, names));
+    let parts: Vec<String> = certain.into_iter().chain(undecided).collect();
+    if parts.is_empty() {
+        say!(no_winner)
+    } else {
+        parts.join(" ")
+    }
+}
+
+fn ballot(table: &Table, row: usize, ballot: &Ballot) -> String {
+    let (name, majority) = (&table.rows[row].name, table.majority());
+    let voters = names(table, &ballot.voters);
+    let verdict = match ballot.wins {
+        _ if table.rows[row].crashed => say!(ballot_crashed, name),
+        Some(true) if ballot.voters.len() < majority => say!(wins_again, name),
+        Some(true) => say!(wins, name, voters),
+        Some(false) => say!(loses, name, majority, voters),
+        None => say!(ballot_undecided, name, majority, voters),
+    };
+    let names = names(table, &ballot.refusers);
+    match ballot.refusers.len() {
+        0 => verdict,
+        1 => [verdict, say!(refuser, names)].join(" "),
+        _ => [verdict, say!(refusers, names)].join(" "),
+    }
+}
+
+fn fates(table: &Table, answers: &Answers) -> Vec<String> {
+    if answers.safe_through.is_none() {
+        return Vec::new();
+    }
+    let list = |fate| entries_with(table, answers, fate);
+    let sentences = [
+        Some(list(Fate::Safe).map_or_else(|| say!(none_safe), |entries| say!(safe, entries))),
+        list(Fate::MayBeLost).map(|entries| say!(may_be_lost, entries)),
+        list(Fate::NeverCommitted).map(|entries| say!(never_committed, entries)),
+        list(Fate::Undecided).map(|entries| say!(fate_undecided, entries)),
+    ];
+    sentences.into_iter().flatten().collect()
+}
+
+/// Lists the entries that have a fate. Rows with the same range of indexes are named together.
+fn entries_with(table: &Table, answers: &Answers, fate: Fate) -> Option<String> {
+    let mut groups: Vec<(String, Vec<usize>)> = Vec::new();
+    for (row, fates) in answers.fates.iter().enumerate() {
+        let mut index = table.first_index;
+        for run in fates.chunk_by(PartialEq::eq) {
+            let range = entries(index, index + run.len() - 1);
+            index += run.len();
+            match groups.iter_mut().find(|(known, _)| *known == range) {
+                _ if run[0] != fate => {}
+                Some((_, rows)) => rows.push(row),
+                None => groups.push((range, vec![row])),
+            }
+        }
+    }
+    let parts: Vec<String> = groups
+        .iter()
+        .map(|(entries, rows)| say!(entries_of, entries, names = names(table, rows)))
+        .collect();
+    (!parts.is_empty()).then(|| parts.join("; "))
+}
+
+fn entries(first: usize, last: usize) -> String {
+    if first == last {
+        say!(entry, index = first)
+    } else {
+        say!(entries, first, last)
+    }
+}
+
+fn names(table: &Table, rows: &[usize]) -> String {
+    let names: Vec<&str> = rows
+        .iter()
+        .map(|&row| table.rows[row].name.as_str())
+        .collect();
+    match names.split_last() {
+        Some((last, others)) if !others.is_empty() => say!(and, others = others.join(", "), last),
+        _ => names.concat(),
+    }
+}
