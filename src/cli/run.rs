@@ -59,6 +59,10 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if !options.json {
         writeln!(out, "{} (seed {seed})", scenario.title)?;
         for flaw in recording.flaws() {
+            // The paper requires no opening no-op, and the title of a figure's run says that it has none.
+            if scenario.flaw == Some(flaw) && raftarium::figure::omits_no_ops(scenario) {
+                continue;
+            }
             writeln!(out, "FLAWED, {}: {}", flaw.name(), flaw.story())?;
             if scenario.flaw == Some(flaw)
                 && let Some(why) = recording.beginning().ok().and_then(|it| it.idle_flaw())

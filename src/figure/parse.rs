@@ -29,6 +29,7 @@ const INDEX_NAMES: [&str; 9] = [
 ];
 /// Titles of the column of names.
 const HEADINGS: [&str; 4] = ["replica", "server", "node", "name"];
+const TITLE_ADVICE: &str = "if an earlier line is a title, begin it with `#`";
 const OPENING: [char; 3] = ['(', '[', '{'];
 const CLOSING: [char; 3] = [')', ']', '}'];
 const DELIMITERS: [char; 4] = [',', ';', '|', '\t'];
@@ -101,6 +102,8 @@ struct Reader {
     term: Option<u32>,
     /// True after a line that numbers the columns. Tabs then delimit cells, rather than align them.
     has_columns: bool,
+    /// Says whether the first log has a colon after its name.
+    has_colons: Option<bool>,
 }
 
 impl Reader {
@@ -114,7 +117,10 @@ impl Reader {
         let key = keyword(&name);
         let is_first = self.rows.is_empty();
         let may_be_setting = !(is_quoted && has_colon);
-        let is_heading = is_first && !has_colon && (is_above_rule || HEADINGS.contains(&&*key));
+        let is_heading = !has_colon && (is_first && is_above_rule || HEADINGS.contains(&&*key));
+        if is_heading && !is_first {
+            return Err(format!("a heading follows a log; {TITLE_ADVICE}"));
+        }
         if may_be_setting && TERM_NAMES.contains(&&*key) && !is_heading {
             return match words(rest).collect::<Vec<_>>()[..] {
                 [word] => set_once(&mut self.term, term(word)?, "the highest term"),
@@ -128,6 +134,18 @@ impl Reader {
         if may_be_setting && INDEX_NAMES.contains(&&*key) || is_heading && counts_up(&numbers) {
             if name.is_empty() && (has_colon || !is_first) {
                 return Err("the replica has no name; write a line such as `a: 1 1 4`".into());
+            }
+            if !has_colon && !is_first && numbers.len() > 1 {
+                return Err(format!("indexes follow a log; {TITLE_ADVICE}"));
+            }
+            // The first index would be wrong if the first column had no number.
+            let first_cell = rest.trim_start_matches('\t').split(DELIMITERS).next();
+            if numbers.first() != Some(&1)
+                && !first_cell.is_some_and(|cell| cell.contains(|c: char| c.is_ascii_digit()))
+            {
+                return Err(
+                    "the first column has no index; write it as in `first index: 10`".into(),
+                );
             }
             return self.columns(&numbers);
         }
@@ -150,6 +168,15 @@ impl Reader {
         {
             return Err("this is not a log; write a name and a colon, as in `a: 1 1 4`".into());
         }
+        // A title such as `Figure 7` would otherwise pass for a log.
+        if *self.has_colons.get_or_insert(has_colon) != has_colon {
+            return Err(format!("write a colon after every name; {TITLE_ADVICE}"));
+        }
+        self.row(name, rest, is_quoted)
+    }
+
+    /// Reads a replica. Its marks may follow its name, as in `a (leader)`.
+    fn row(&mut self, name: String, rest: &str, is_quoted: bool) -> Result<(), String> {
         let mut row = Row {
             name,
             log: None,
@@ -450,14 +477,14 @@ fn is_mark(word: &str) -> bool {
         .any(|mark| word.eq_ignore_ascii_case(mark))
 }
 
-/// True for an empty row, a comment, and the fence or tag around a pasted table. `#1:` is a name.
+/// True for an empty row, a comment, and the fence, tag or `sep=` line around a pasted table. `#1:` is a name.
 fn is_ignored(line: &str) -> bool {
     let is_comment = line
         .strip_prefix('#')
         .is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()));
     is_comment
         || line.chars().all(is_separator)
-        || ["//", "```", "<raft-logs", "</raft-logs"]
+        || ["//", "sep=", "```", "<raft-logs", "</raft-logs"]
             .iter()
             .any(|start| line.starts_with(start))
 }

@@ -203,7 +203,10 @@ impl Picture {
         };
         self.rectangle(x, y, width, height, &paint);
         if fate == Fate::NeverCommitted {
-            let bottom = y + height;
+            // The stroke ends inside the round corners.
+            let inset = height / 10;
+            let (x, bottom) = (x + inset, y + height - inset);
+            let (width, height) = (width - 2 * inset, height - 2 * inset);
             self.elements.push(format!(r#"<path d="M{x} {bottom}l{width} -{height}" stroke="{colour}" stroke-width="1.5"/>"#));
         }
     }

@@ -150,6 +150,25 @@ fn the_examples_have_runs_for_every_replica() {
 }
 
 #[test]
+fn a_history_may_need_entries_that_no_log_shows() {
+    let table = table("term: 6 / a: 1 1 1 / b: 2 / c: 4 4 6 / d: 4 4 6 / e: 1 / f: 4 4 4");
+    let (run, _) = replay(&table, RunRequest::History {});
+    assert!(
+        run.past
+            .iter()
+            .any(|chapter| chapter.term == 3 && !chapter.appended.is_empty())
+    );
+}
+
+#[test]
+fn a_replica_may_need_several_elections_before_it_can_lead() {
+    // Logs can be cut back to `1 2` only after e has overwritten their copies of entry 2.
+    let table = table("a: 1 2 6 / b: 1 2 6 / c: 1 2 6 / d: 1 2 6 / e: 1 7 / f: 3 / g:");
+    let (run, _) = replay(&table, RunRequest::Loss { row: 0, index: 1 });
+    assert_eq!(run.future.len(), 4);
+}
+
+#[test]
 fn the_laboratory_gets_a_cluster_that_carries_on() {
     for (text, elects) in [(FIGURE_6, false), (FIGURE_8C, true)] {
         let (_, mut world) = replay(&table(text), RunRequest::Laboratory {});

@@ -21,12 +21,12 @@ fn separators_and_pasted_tables_make_no_difference() {
             "\u{feff}# Title\r\n\r\n a : 1,1,4,\r\nb:1,Crashed\r\nc:\r\n",
             "a:\t\t1\t1\t\t4\rb:\u{a0}1 (crashed)\rc: -",
             "a: [1, 1, 4] / b: [1], crashed / c: []",
-            "a [1][1][4] / b (crashed): (1) / c []",
+            "a [1][1][4] / b (crashed) 1 / c []",
             "a: (1)(1)(4) / b: {1} down / c: ()",
             "a = [1, 1, 4] / b = [1] crashed / c = []",
             "a\t1\t1\t4\nb\t1\t\t\tcrashed\nc\t\t\t",
             "\t1\t2\t3\na\t1\t1\t4\nb\t1\t\t\tcrashed\nc\t\t\t",
-            "server;1;2;3 / \"a\";\"1\";\"1\";\"4\" / b;1;;;crashed / c;;; / ;;;",
+            "sep=; / server;1;2;3 / \"a\";\"1\";\"1\";\"4\" / b;1;;;crashed / c;;; / ;;;",
             "| | 1 | 2 | 3 | |\n|:-|--|--|--|--|\n| **a** | 1 | 1 | 4 | |\n| b | 1 | | | crashed |\n| c | | | | |",
             "Server | Log\n--- | ---\na | `1 1 4`\nb | 1, crashed\nc |",
             "| a | 1 | 1 | 4 |\n|-|-|-|-|\n| b (crashed) | 1 |\n| c |",
@@ -68,6 +68,18 @@ fn an_error_names_its_line() {
     ] {
         let read = format!("a: 1, leader\n\n{line}").parse::<Table>();
         assert_eq!(read.map_err(|error| error.line), Err(3), "{line}");
+    }
+}
+
+#[test]
+fn titles_and_damaged_headings_are_not_read_as_logs() {
+    for text in [
+        "Figure 7\na: 1",
+        "Logs,,\nserver,1,2\na,1,1",
+        "server,,2\na,1,1",
+        "Figure 7\n| | 1 |\n|-|-|\n| a | 1 |",
+    ] {
+        assert!(text.parse::<Table>().is_err(), "{text}");
     }
 }
 

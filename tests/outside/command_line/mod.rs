@@ -2,6 +2,7 @@
 
 #[cfg(unix)]
 mod advice;
+mod figure;
 mod files;
 mod grade;
 mod help;

@@ -82,6 +82,7 @@ const FILES: &[(&str, &str)] = &[
         "examples/replica.py",
         include_str!("../../../examples/replica.py"),
     ),
+    ("logs.txt", "S1: 5 6 7\nS2: 5 8\nS3: 5 8\n"),
     ("my-scenario.json", r#"{ "replicas": 3 }"#),
     (
         "my-recording.json",
