@@ -73,7 +73,8 @@ export class RaftStage extends Part {
   #stage: Stage | undefined;
   readonly #press = new LongPress();
   readonly #partition = new PartitionPlace();
-  readonly #placePartition = () => this.#stage && this.#partition.update(this, this.#stage);
+  readonly #placePartition = () =>
+    this.#stage && this.#partition.update(this.renderRoot, this.#stage);
   readonly #menu = new StageMenu(this);
   #swallowClick = false;
   readonly #step = new StepLink(() => this.controller);
@@ -267,6 +268,11 @@ export class RaftStage extends Part {
    */
   boxesOf(subject: StepSubject | "named"): Rect[] {
     return this.#stage?.boxesOf(subject) ?? [];
+  }
+
+  /** The scene of the last frame, with the places at which it was drawn. */
+  get drawing() {
+    return this.#stage?.drawing;
   }
 
   /** The layout of the last frame, in layout units. */
