@@ -132,6 +132,7 @@ try {
     lines.push(...linesOf(entry, module, declared));
     const attributes = module.RaftCluster?.observedAttributes ?? [];
     lines.push(...attributes.filter(isInManual).map((/** @type {string} */ name) => `attribute ${name}`));
+    for (const name of module.RaftLogs?.observedAttributes ?? []) lines.push(`attribute raft-logs ${name}`);
   }
 } finally {
   api.close();

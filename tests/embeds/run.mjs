@@ -23,6 +23,7 @@ import { showsLessons } from "./lessons.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { serve } from "./serve.mjs";
 import { checkStore, checkStoreInBrowser } from "./store.mjs";
+import { showsTable } from "./tables.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const { chromium } = createRequire(join(here, "../../www/package.json"))("@playwright/test");
@@ -52,6 +53,7 @@ const SYSTEMS = {
       put(site, "raftarium.js", "raftarium.more.js", "raftarium.html", "frame.html", "embed.html", "embed.js");
     },
     pages: ["index.html", "sandbox.html", "strict.html", "embed.html?scenario=bridge&seed=4&controls=play&theme=dark"],
+    tables: ["table.html", "frame.html?answers&logs=S1:+5+6+7%0AS2:+5+8%0AS3:+5+8#logs.elect.S1"],
     // These files are also opened from disk, without a server.
     files: ["index.html", "raftarium.html", "frame.html"],
     // Exercise each shipped file once.
@@ -73,6 +75,7 @@ const SYSTEMS = {
     },
     root: "book",
     pages: ["figure-8.html"],
+    tables: ["table.html"],
     firefox: true,
   },
   // This project's own manual, which opens with four moments.
@@ -82,6 +85,7 @@ const SYSTEMS = {
       run(join(here, "../.."), "mdbook", "build", "docs", "--dest-dir", join(site, "docs"));
     },
     pages: ["docs/ten-minutes.html"],
+    tables: ["docs/lecture-notes.html"],
     more: showsFourMoments,
   },
   // Moodle and Canvas strip scripts from a page, so only the cluster in a frame remains.
@@ -109,6 +113,7 @@ const SYSTEMS = {
       run(site, python("sphinx-build"), "-q", "-W", ".", "_build");
     },
     root: "_build",
+    tables: ["table.html"],
     pages: ["index.html"],
   },
   mkdocs: {
@@ -118,6 +123,7 @@ const SYSTEMS = {
       run(site, python("mkdocs"), "build", "--quiet");
     },
     root: "site",
+    tables: ["table/"],
     pages: ["index.html"],
     firefox: true,
     // Instant navigation replaces the page's content and keeps its scripts.
@@ -174,6 +180,7 @@ const SYSTEMS = {
     // Open the folder's URL: under the file's name, the router finds no page and React logs an
     // error.
     pages: [""],
+    tables: ["table/"],
   },
   vitepress: {
     needs: "node",
@@ -687,6 +694,13 @@ for (const [name, system] of wanted) {
         await page.screenshot({ path: join(work, `${picture}.png`) });
         await system.then?.(page);
         assert.deepEqual(complaints, [], address);
+        await page.close();
+      }
+      for (const path of system.tables ?? []) {
+        const { page, complaints } = await open(browser, server.address + path);
+        await showsTable(page);
+        await page.screenshot({ path: join(work, `${name}-table.png`) });
+        assert.deepEqual(complaints, [], path);
         await page.close();
       }
       await system.more?.(browser, server.address, root);

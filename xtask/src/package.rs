@@ -42,8 +42,9 @@ pub(crate) fn package() -> Outcome {
         .arg(npm.join("types")))?;
     run(node_tool("cem")
         .args(["analyze", "--litelement", "--quiet", "--globs"])
+        .args(["src/element/*.ts", "src/logs/raft-logs.ts"])
         // `cem` treats every path as relative to its working directory.
-        .args(["src/element/*.ts", "--outdir", "pkg"]))?;
+        .args(["--outdir", "pkg"]))?;
     let manifest = "custom-elements.json";
     copy(&www().join("pkg").join(manifest), &npm.join(manifest))?;
     let licences = licences::text(setup::WASM)?;

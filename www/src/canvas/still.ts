@@ -48,7 +48,7 @@ function sketchOf({ width, height, theme, paint }: Still): Sketch {
   return brush.sketch(width, height);
 }
 
-function newContext(): CanvasRenderingContext2D {
+export function newContext(): CanvasRenderingContext2D {
   const ctx = document.createElement("canvas").getContext("2d");
   if (!ctx) {
     throw new Error("This browser cannot draw on a canvas.");

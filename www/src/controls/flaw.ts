@@ -6,7 +6,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
 import type { Controller } from "../core/controller.js";
-import { flawStory, flawsText } from "../text/flaws.js";
+import { bugsAmong, flawStory, flawsText } from "../text/flaws.js";
 import { replicaName, replicaNames } from "../text/names.js";
 import { say } from "../text/say.js";
 import { Part } from "../ui/part.js";
@@ -48,12 +48,14 @@ export class RaftFlaw extends Part {
   }
 
   #flaws(view: View) {
-    const text = flawsText(view);
+    const text = flawsText(view, this.controller.run);
     if (!text) {
       return undefined;
     }
     const { explains } = this;
-    const stories = view.flaws.map((flaw) => flawStory(flaw)?.story).join(" ");
+    const stories = bugsAmong(view.flaws, this.controller.run)
+      .map((flaw) => flawStory(flaw)?.story)
+      .join(" ");
     const idle = this.controller.state.run?.look((world) => world.idleFlaw());
     return html`<p role="note">
       <strong>${text}${explains ? "." : nothing}</strong> ${explains ? stories : nothing}

@@ -236,7 +236,7 @@ export class RaftNarration extends Part {
 
   override render() {
     const { journal, frame, eventFilter } = this.controller.state;
-    const flaws = frame && flawsText(frame.view);
+    const flaws = frame && flawsText(frame.view, this.controller.run);
     const lines = eventFilter ? [] : journal.filter((line) => line.weight > 0);
     return html`
       <header>

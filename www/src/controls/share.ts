@@ -30,6 +30,7 @@ export function shareLines(controller: Controller) {
       <raft-export-dialog .controller=${controller}></raft-export-dialog>
       <hr />
       <raft-embed-dialog .controller=${controller}></raft-embed-dialog>
+      <raft-logs-dialog shares .controller=${controller}></raft-logs-dialog>
       <raft-exercise-dialog .controller=${controller}></raft-exercise-dialog>
       <hr />
       ${pictureLines(controller, "stage")} ${pictureLines(controller, "logs")}`;

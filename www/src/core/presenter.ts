@@ -171,7 +171,7 @@ export class Presenter implements FrameSink {
       const harm = sentences.filter(Boolean).join(" ");
       // Name any deliberately broken rule, because it explains behaviour that correct Raft never
       // shows.
-      const flaws = flawsText(view);
+      const flaws = flawsText(view, this.#controller.run);
       const message = [harm, flaws && `${flaws}.`, end].filter(Boolean).join(" ");
       this.#controller.pause();
       this.#controller.halted = true;

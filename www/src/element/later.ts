@@ -19,6 +19,8 @@ import { RaftExerciseDialog } from "../exercise/raft-exercise-dialog.js";
 import { RaftEndings } from "../guide/endings/raft-endings.js";
 import { RaftLessons } from "../guide/pages/raft-lessons.js";
 import { RaftLessonWhy } from "../guide/panel/raft-lesson-why.js";
+import { RaftLogs } from "../logs/raft-logs.js";
+import { RaftLogsDialog } from "../logs/raft-logs-dialog.js";
 import { RaftMoreMenu } from "../menus/raft-more-menu.js";
 import { RaftStories } from "../menus/raft-stories.js";
 import { RaftStoryPicker } from "../menus/raft-story-picker.js";
@@ -64,6 +66,8 @@ export const LATER = {
   "raft-lesson-why": RaftLessonWhy,
   "raft-lessons": RaftLessons,
   "raft-link-field": RaftLinkField,
+  "raft-logs": RaftLogs,
+  "raft-logs-dialog": RaftLogsDialog,
   "raft-membership-panel": RaftMembershipPanel,
   "raft-more-menu": RaftMoreMenu,
   "raft-narration": RaftNarration,

@@ -2,7 +2,7 @@
  * The script of `embed.html`, which shows an element in an iframe. The query sets the element's
  * attributes, and the fragment is a link. If the query has `origin=`, a parent page of exactly that
  * origin can control the element by messages, and receives its events. `docs/src/element.md`
- * describes the protocol.
+ * describes the protocol. With `logs=`, the page shows that table of logs instead of a cluster.
  */
 import type { RaftCluster } from "../element/raft-cluster.js";
 
@@ -29,7 +29,8 @@ const ATTRIBUTES = [
  * The boolean attributes, which are true whenever they are present. If the query gives `false` or
  * `0` for one, the attribute is not set.
  */
-const BOOLEANS = ["paused", "instruments"];
+const BOOLEANS = ["paused", "instruments", "answers", "editable", "quiz"];
+const TABLE_ATTRIBUTES = ["answers", "editable", "quiz", "theme"];
 const CALLS = [
   "play",
   "pause",
@@ -85,16 +86,24 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
   html, body { height: 100%; margin: 0; }
   raft-cluster { height: 100%; }
+  raft-logs { margin: 0; }
+  :root:has(raft-logs[theme=light]) { color-scheme: light; }
+  :root:has(raft-logs[theme=dark]) { color-scheme: dark; }
   button { position: absolute; z-index: 9; inset: 4px auto auto 4px; padding: 8px; font: 14px system-ui; }
   button:not(:focus) { width: 1px; height: 1px; padding: 0; overflow: hidden; clip-path: inset(50%); }
 `);
 document.adoptedStyleSheets = [sheet];
 
 const cluster = document.createElement("raft-cluster");
-for (const name of ATTRIBUTES) {
+const logs = wanted.get("logs");
+const shown =
+  logs === null
+    ? cluster
+    : Object.assign(document.createElement("raft-logs"), { id: "logs", textContent: logs });
+for (const name of shown === cluster ? ATTRIBUTES : TABLE_ATTRIBUTES) {
   const value = wanted.get(name);
   if (value !== null && !(BOOLEANS.includes(name) && ["false", "0"].includes(value))) {
-    cluster.setAttribute(name, value);
+    shown.setAttribute(name, value);
   }
 }
 const follow = () => {
@@ -116,10 +125,10 @@ past.addEventListener("click", () => end.focus());
 if (customElements.get("raft-cluster")) {
   document.getElementById("placeholder")?.remove();
 }
-document.body.append(past, cluster, end);
+document.body.append(past, shown, end);
 
 const origin = wanted.get("origin");
-if (origin !== null && window.parent !== window) {
+if (origin !== null && shown === cluster && window.parent !== window) {
   serve(origin);
 }
 

@@ -1,8 +1,9 @@
 /**
- * The entry point of the npm package. It registers `<raft-cluster>` in a browser. On a server it
- * can be imported, but does nothing.
+ * The entry point of the npm package. It registers `<raft-cluster>` and `<raft-logs>` in a browser.
+ * On a server it can be imported, but does nothing.
  */
 import { RaftCluster } from "../element/raft-cluster.js";
+import { RaftLogs } from "../logs/raft-logs.js";
 
 export type {
   Action,
@@ -18,8 +19,9 @@ export type {
 export type { Activity, By, CameOfIt, Did, Statement } from "../core/activity.js";
 export type { Failure, RaftClusterEventMap } from "../core/events.js";
 export { CoreError, NoWorldError } from "../wasm/errors.js";
-export { RaftCluster };
+export { RaftCluster, RaftLogs };
 
 if (typeof customElements !== "undefined" && typeof document !== "undefined") {
   RaftCluster.define();
+  RaftLogs.define();
 }

@@ -1,8 +1,9 @@
 /**
  * The entry point of `raftarium.js`, a classic script that embeds the core. It only registers
- * `<raft-cluster>`. If a page loads two copies, the first one is used.
+ * `<raft-cluster>` and `<raft-logs>`. If a page loads two copies, the first one is used.
  */
 import { RaftCluster } from "../element/raft-cluster.js";
+import { RaftLogs } from "../logs/raft-logs.js";
 
 const there = customElements.get("raft-cluster") as typeof RaftCluster | undefined;
 if (there) {
@@ -11,4 +12,5 @@ if (there) {
   );
 } else {
   RaftCluster.define();
+  RaftLogs.define();
 }

@@ -86,6 +86,9 @@ export class RaftStoryPicker extends Part {
         font-family: var(--_mono);
         font-size: 0.8125rem;
       }
+      raft-logs-dialog {
+        width: 100%;
+      }
       footer button {
         flex: 1 1 35%;
       }
@@ -115,7 +118,9 @@ export class RaftStoryPicker extends Part {
   override render() {
     const { controller } = this;
     const { shipped, source, run, seed } = controller.state;
-    const title = caption(shipped.find(({ name }) => name === source) ?? run?.scenario);
+    const title = run?.omitsNoOps
+      ? run.scenario.title
+      : caption(shipped.find(({ name }) => name === source) ?? run?.scenario);
     const close = () => this.#close();
     return html`<button class="opener ${this.look}" part="opener" popovertarget="stories" title=${title}
         aria-label=${say(menus.stories_now, { title })}
@@ -130,6 +135,7 @@ export class RaftStoryPicker extends Part {
         ${dialogHeader(menus.stories, words.close, close)}
         ${this.opened ? html`<raft-stories .controller=${controller} @chosen=${this.#chosen}></raft-stories>` : nothing}
         <footer>
+          <raft-logs-dialog .controller=${controller} @started=${close}></raft-logs-dialog>
           <span class="group" @click=${close}>
             ${commandButton(COMMANDS.restart, controller, { icon: restartIcon })}
             <button title=${words.open_file_about} @click=${this.pickFile}>${fileIcon}${words.open_file}</button>

@@ -8,7 +8,7 @@ import { storyNow, storySeed } from "../core/time/story.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { actionText, isRoutine } from "../text/actions.js";
 import { isChanged } from "../text/branches.js";
-import { flawStory, flawText } from "../text/flaws.js";
+import { bugsAmong, flawStory, flawText } from "../text/flaws.js";
 import { seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
@@ -153,11 +153,11 @@ export class RaftStory extends Part {
       return nothing;
     }
     const { title } = run.scenario;
-    const flaws = frame?.view.flaws.flatMap((flaw) => flawStory(flaw) ?? []);
+    const flaws = bugsAmong(frame?.view.flaws ?? [], run).flatMap((flaw) => flawStory(flaw) ?? []);
     return html`
       <h2>${title || words.your_own_scenario}</h2>
       ${this.#doubt(run)} ${this.#steps(run, branches?.shown)}
-      ${flaws?.map(
+      ${flaws.map(
         (broken) => html`<section>
               <h3>⚠ ${flawText(broken.name)}</h3>
               <p>${broken.story}</p>

@@ -17,7 +17,7 @@ import type {
 import { percentOf } from "../ui/ratio.js";
 import { type Cases, match } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
-import { flawTitle } from "./flaws.js";
+import { flawTitle, NO_OPENING_NO_OP } from "./flaws.js";
 import {
   clientName,
   count,
@@ -166,7 +166,10 @@ const ACTIONS: Cases<Action, string> = {
   set_workload: ({ workload: { operations_per_second } }) =>
     say(words.set_workload, { requests: counted(counts.requests, operations_per_second ?? 0) }),
   break_rule: ({ flaw }) => say(words.break_rule, { flaw: flawTitle(flaw) }),
-  mend_rule: ({ flaw }) => say(words.mend_rule, { flaw: flawTitle(flaw) }),
+  mend_rule: ({ flaw }) =>
+    flaw === NO_OPENING_NO_OP
+      ? words.no_ops_begin
+      : say(words.mend_rule, { flaw: flawTitle(flaw) }),
   reseed: ({ seed }) => say(words.reseed, { seed: String(seed) }),
 };
 

@@ -4,6 +4,16 @@ import type { Flaw, FlawStory, View } from "../../pkg/raftarium.js";
 import { flaws } from "../wasm/load.js";
 import { say } from "./say.js";
 
+/** The thesis adds this rule, but the paper's Figure 2 does not have it. */
+export const NO_OPENING_NO_OP: Flaw = "no-entry-at-start";
+
+type Run = { readonly omitsNoOps: boolean } | undefined;
+
+/** Returns those of a run's flaws that count as bugs. */
+export function bugsAmong(flaws: readonly Flaw[], run: Run): Flaw[] {
+  return flaws.filter((flaw) => !run?.omitsNoOps || flaw !== NO_OPENING_NO_OP);
+}
+
 let known: readonly FlawStory[] | undefined;
 
 /**
@@ -36,7 +46,8 @@ export function flawText(flaw: Flaw): string {
  * Returns the label for a world in which a rule is or was broken. Returns an empty string for
  * correct Raft.
  */
-export function flawsText({ flaws: broken, mended_flaws: mended }: View): string {
+export function flawsText(view: View, run: Run): string {
+  const [broken, mended] = [bugsAmong(view.flaws, run), bugsAmong(view.mended_flaws, run)];
   const [first] = broken;
   if (first === undefined) {
     return mended.length > 0 ? words.flaws_mended : "";

@@ -142,6 +142,7 @@ export const isDocument = (head: string) => callCore(() => core.isDocument(head)
 export const isLink = (text: string) => callCore(() => core.isLink(text));
 export const isTestFile = (text: string) => callCore(() => core.isTestFile(text));
 export const messageKinds = () => callCore(core.messageKinds);
+export const omitsNoOps = (scenario: core.Scenario) => callCore(() => core.omitsNoOps(scenario));
 export const openLink = (text: string) => callCore(() => core.openLink(text));
 export const shippedScenarios = () => callCore(core.shippedScenarios);
 export const shippedTitles = () => callCore(core.shippedTitles);

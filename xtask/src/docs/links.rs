@@ -192,7 +192,9 @@ fn wrong_link(
     if from.starts_with(book) && !target.starts_with(book) {
         return Some(format!("`{link}` leaves the book; name the file as code"));
     }
+    // A link such as `#seven.elect.a` is for a table of logs. No heading's anchor has a dot.
     let known = anchor.is_empty()
+        || anchor.contains(".elect.")
         || pages
             .get(&target)
             .is_some_and(|page| page.anchors.contains(anchor));

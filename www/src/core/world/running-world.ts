@@ -20,6 +20,7 @@ import {
   enterCore,
   freshSeed,
   needRoom,
+  omitsNoOps,
   plain,
   renewCore,
 } from "../../wasm/load.js";
@@ -91,6 +92,8 @@ export class RunningWorld {
   /** The host's handle on the world. It throws a `NoWorldError` once the world is gone. */
   readonly simulation: Simulation;
   readonly scenario: DeepRequired<Scenario>;
+  /** True for the run of a table of logs whose leaders write no opening no-op, which is not a bug. */
+  readonly omitsNoOps: boolean;
   readonly seed: number;
   readonly details: DetailCache;
   /** The trace of recent events and their causes, if a part has requested one. */
@@ -125,6 +128,7 @@ export class RunningWorld {
     this.simulation = handleOn(core, this);
     this.details = new DetailCache((see) => this.enter(see));
     this.scenario = core.scenario() as DeepRequired<Scenario>;
+    this.omitsNoOps = this.scenario.flaw !== undefined && omitsNoOps(this.scenario);
     this.seed = core.seed;
     this.#seen = { recording: this.#record(), events: core.events };
     this.#recorded = this.#done.length > 0;

@@ -4,7 +4,7 @@ import { live } from "lit/directives/live.js";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/flaws.json" with { type: "json" };
 import type { Flaw, View } from "../../../pkg/raftarium.js";
-import { flawStory } from "../../text/flaws.js";
+import { bugsAmong, flawStory } from "../../text/flaws.js";
 import { say } from "../../text/say.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
@@ -114,7 +114,7 @@ export class RaftFlaws extends Part {
       <div id=${flaw}>
         ${broken ? html`<p class="muted">${known?.story} (${flaw}; ${known?.source})</p>` : nothing}
         ${reason ? html`<p>${say(controls.no_difference, { reason })}</p>` : nothing}
-        ${view.mended_flaws.includes(flaw) ? html`<p class="muted">${words.mended}</p>` : nothing}
+        ${bugsAmong(view.mended_flaws, this.controller.run).includes(flaw) ? html`<p class="muted">${words.mended}</p>` : nothing}
       </div>
     </div>`;
   }

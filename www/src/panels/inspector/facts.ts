@@ -6,6 +6,7 @@ import type { LinkView, MembershipView, View } from "../../../pkg/raftarium.js";
 import type { Frame } from "../../core/session.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import { diskFaultText, violationText } from "../../text/events/violations.js";
+import { bugsAmong } from "../../text/flaws.js";
 import { messageText } from "../../text/messages.js";
 import {
   count,
@@ -36,6 +37,7 @@ export function wideFact(name: string, value: unknown) {
 export function clusterFacts({ view }: Frame, run: RunningWorld, why: TemplateResult) {
   const { counters, leader, violation, broken } = view;
   const membership = configurationOf(view);
+  const bugs = bugsAmong(view.flaws, run);
   const fault = diskFaultText(view);
   const timing = { ...run.scenario.timing, ...view.timing };
   const ticks = (number: number) => duration(number * timing.tick_us);
@@ -47,7 +49,7 @@ export function clusterFacts({ view }: Frame, run: RunningWorld, why: TemplateRe
     ${broken.map((it) => html`<p>${say(words.went_on, { violation: violationText(it) })}</p>`)}
     ${fault ? html`<p>${fault}</p>` : nothing}
     <dl class="pairs">
-      ${view.flaws.length === 0 ? nothing : wideFact(words.bug_on_purpose, html`<strong>${view.flaws.join(", ")}</strong>`)}
+      ${bugs.length === 0 ? nothing : wideFact(words.bug_on_purpose, html`<strong>${bugs.join(", ")}</strong>`)}
       ${counters.stale_reads > 0 ? wideFact(words.stale_reads, html`<strong>${count(counters.stale_reads)}</strong>`) : nothing}
       ${fact(words.leader, leader === undefined ? words.none : replicaName(leader))}
       ${fact(words.replicas, count(view.replicas.length))}

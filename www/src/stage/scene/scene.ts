@@ -8,7 +8,13 @@
  * Replicas count from 1, in the order of `replicas`. Where a replica or a client may be meant, as
  * at the ends of a message, a client has the negated ID.
  */
-import type { MemberKind, MessageKind, RoleKind, Status } from "../../../pkg/raftarium.js";
+import type {
+  FigureFate,
+  MemberKind,
+  MessageKind,
+  RoleKind,
+  Status,
+} from "../../../pkg/raftarium.js";
 import type { Harm } from "../harm/harm.js";
 
 export interface Scene {
@@ -68,6 +74,16 @@ export interface Replica {
   readonly waiting?: number | undefined;
   readonly isWriting?: boolean | undefined;
   readonly isCorrupt?: boolean | undefined;
+  readonly note?: RowNote | undefined;
+}
+
+/** The remark on a row of a table of given logs. */
+export interface RowNote {
+  /** The first word, such as “yes” or “leader”. */
+  readonly verdict?: string | undefined;
+  /** The further phrases, such as the names of voters. A line may break between them. */
+  readonly details: readonly string[];
+  readonly isSuccess?: boolean | undefined;
 }
 
 /** A count of votes or copies, and the majority that is needed. */
@@ -105,6 +121,12 @@ export interface Entry {
   /** The command in its short form, such as “x=1”. */
   readonly command?: string | undefined;
   readonly isConfiguration?: boolean | undefined;
+  /** The entry's possible futures, in a table of given logs that shows its answers. */
+  readonly fate?: FigureFate | undefined;
+  /** True if such a table lacks this entry, although it has a later one. */
+  readonly isGap?: boolean | undefined;
+  /** True if the entry makes such a table impossible, or is about to be lost. */
+  readonly isMarked?: boolean | undefined;
 }
 
 /** The content of a log at one index. It is `undefined` beyond the log's end. */

@@ -20,7 +20,7 @@ import type {
   VoteDecision,
 } from "../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
-import { flawStory } from "../flaws.js";
+import { flawStory, NO_OPENING_NO_OP } from "../flaws.js";
 import { bytesText, replicaName, sentence } from "../names.js";
 import { counted, say } from "../say.js";
 
@@ -54,6 +54,10 @@ const DECISIONS: Cases<Decision, string> = {
   transfer: ({ decision }) => transferText(decision),
   broken: ({ flaw, rightly }) => {
     const story = flawStory(flaw);
+    // The run of a table of logs may do this without breaking a rule.
+    if (flaw === NO_OPENING_NO_OP && story) {
+      return story.story;
+    }
     const broken = say(words.rule_broken_in_full, { flaw, source: story?.source ?? "" });
     const right = match(rightly, CORRECT_DECISIONS);
     return right === ""

@@ -28,7 +28,8 @@ const SQUEEZE = 1.2;
 const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
 
 export interface Cell extends Entry {
-  readonly state: "committed" | keyof typeof DASHES;
+  /** An entry is struck out if it can never be committed. */
+  readonly state: "committed" | "struck" | keyof typeof DASHES;
 }
 
 export function cellOf(
@@ -56,6 +57,9 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
   const ink = state === "committed" ? paint.ink : brush.theme.ink;
   if (state === "committed") {
     brush.box(x, y, w, h, corner).fill(paint.fill);
+  } else if (state === "struck") {
+    brush.box(x, y, w, h, corner).fill(paint.tint);
+    brush.line(x + 2, y + h - 2, x + w - 2, y + 2).stroke(paint.edge, 1.25);
   } else {
     brush
       .box(x + 0.75, y + 0.75, w - 1.5, h - 1.5, corner)

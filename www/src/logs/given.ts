@@ -1,0 +1,126 @@
+/** A table of logs, and the core's answers about it. The core must be loaded. */
+import words from "../../../src/text/en/logs.json" with { type: "json" };
+import {
+  answerFigure,
+  type FigureCell,
+  type FigureRunRequest,
+  type FigureTable,
+  type Recording,
+  readFigure,
+  runFigure,
+  writeFigure,
+} from "../../pkg/raftarium.js";
+import { listed, replicaName } from "../text/names.js";
+import { say } from "../text/say.js";
+import { enterCore } from "../wasm/load.js";
+
+/** The most columns that the core reads. */
+export const COLUMNS_MAX = 60;
+/** The room before each name, in a table whose line breaks were lost. */
+const BEFORE_NAME = /(?<!\bfirst)\s+(?=(?:first index|[^\s:]+):(?:\s|$))/g;
+
+export class Given {
+  readonly table: FigureTable;
+  /** The table in its canonical form. */
+  readonly text: string;
+  #solution: ReturnType<typeof answerFigure> | undefined;
+
+  /** Reads a table. Throws an error that names the line of a mistake. */
+  constructor(source: string | FigureTable) {
+    const text = typeof source === "string" ? source : enterCore(() => writeFigure(source));
+    const { table, error } = enterCore(() => read(text));
+    if (error) {
+      throw new Error(say(words.mistake, { line: error.line, reason: error.reason }));
+    }
+    this.table = table;
+    this.text = enterCore(() => writeFigure(table));
+  }
+
+  get answers() {
+    return this.#solved().answers;
+  }
+
+  get sentences() {
+    return this.#solved().sentences;
+  }
+
+  /** The highest index in any log. */
+  get last(): number {
+    const { rows, first_index: first } = this.table;
+    return first - 1 + Math.max(...rows.map(({ log }) => log?.length ?? 0));
+  }
+
+  name(row: number): string {
+    return this.table.rows[row]?.name ?? "";
+  }
+
+  entry({ row, index }: FigureCell) {
+    return this.table.rows[row]?.log?.[index - this.table.first_index];
+  }
+
+  fate({ row, index }: FigureCell) {
+    return this.answers.fates[row]?.[index - this.table.first_index];
+  }
+
+  /** Returns the command that any row gives for an entry. */
+  command(index: number, term: number | undefined): string | undefined {
+    const entries = this.table.rows.map((_, row) => this.entry({ row, index }));
+    return entries.find((entry) => entry?.command && entry.term === term)?.command;
+  }
+
+  /** Returns the table with another term in one cell, or with that cell empty. */
+  withTerm(cell: FigureCell, term: number | undefined): Given {
+    const { rows, first_index: first } = this.table;
+    const log = [...(rows[cell.row]?.log ?? [])];
+    // The same index and term mean the same entry, so it takes the command of its copies.
+    const command = this.command(cell.index, term) ?? this.entry(cell)?.command;
+    log[cell.index - first] = term === undefined ? undefined : { term, command };
+    return new Given({
+      ...this.table,
+      rows: rows.map((row, at) => (at === cell.row ? { ...row, log } : row)),
+    });
+  }
+
+  /** Records a run of the real core. Throws the reason if there is none. */
+  run(request: FigureRunRequest) {
+    return enterCore(() => runFigure(this.text, request));
+  }
+
+  /** Returns a live cluster with these logs. The laboratory numbers its replicas, so the story maps the names. */
+  laboratory(): Recording {
+    const { recording, names, omits_no_ops } = this.run({ laboratory: {} }).run;
+    const pairs = names.map((name, row) =>
+      say(words.renamed, { name, replica: replicaName(row + 1) }),
+    );
+    const isRenamed = names.some((name, row) => name !== replicaName(row + 1));
+    const story = [
+      isRenamed && say(words.story, { names: listed(pairs) }),
+      omits_no_ops && words.no_ops_so_far,
+    ]
+      .filter(Boolean)
+      .join(" ");
+    return { ...recording, scenario: { ...recording.scenario, story } };
+  }
+
+  /** Returns the HTML that shows this table. Markdown and MDX leave character references alone. */
+  tag(): string {
+    const text = this.text.replaceAll(/[&<>{}*`\\]/g, (sign) => `&#${sign.codePointAt(0)};`);
+    return `<raft-logs answers>\n${text}</raft-logs>`;
+  }
+
+  /** Searches at most once, and never for a table that is only drawn. */
+  #solved() {
+    this.#solution ??= enterCore(() => answerFigure(this.text));
+    return this.#solution;
+  }
+}
+
+/** JSX and minifiers join lines, so a single line that is no table is tried again with a break before each name. */
+function read(text: string) {
+  const result = readFigure(text);
+  if (result.table || text.trim().includes("\n")) {
+    return result;
+  }
+  const broken = readFigure(text.replaceAll(/\s+/g, " ").replaceAll(BEFORE_NAME, "\n"));
+  return broken.table ? broken : result;
+}

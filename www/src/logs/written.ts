@@ -1,0 +1,49 @@
+/** Recovers the text that an author wrote inside the tag, from the HTML that a site generator made of it. */
+
+const BLOCKS = "p, div, pre, li, table";
+/** Generators add these to code blocks and headings. An author may add a picture for readers without scripts. */
+const IGNORED = "button, script, style, svg, noscript, caption, .linenos";
+
+export function writtenIn(element: Element): string {
+  // Line 1 is the first line after the opening tag.
+  return childrenOf(element).replace(/^\s*\n/, "");
+}
+
+function childrenOf(parent: Node): string {
+  let text = "";
+  for (const node of parent.childNodes) {
+    if (node.nodeType === Node.TEXT_NODE) {
+      // Typographic filters curl the quotation marks around a name.
+      text += node.textContent?.replaceAll(/^(\s*)“(.*)”:/gm, '$1"$2":');
+    } else if (node.nodeType === Node.ELEMENT_NODE) {
+      const element = node as Element;
+      text = element.matches(BLOCKS)
+        ? ended(ended(text) + textOf(element))
+        : text + textOf(element);
+    }
+  }
+  return text;
+}
+
+function textOf(element: Element): string {
+  if (element.matches(IGNORED)) {
+    return "";
+  }
+  if (element.matches("br")) {
+    return element.nextSibling?.textContent?.startsWith("\n") ? "" : "\n";
+  }
+  if (element.matches("tr")) {
+    const cells = [...element.children].map((cell) => childrenOf(cell).trim());
+    return `| ${cells.join(" | ")} |\n${element.matches("thead > tr") ? "|-|\n" : ""}`;
+  }
+  // Markdown takes a comment for a heading, and the terms between two gaps for emphasis.
+  const text = childrenOf(element);
+  if (element.matches("h1, h2, h3, h4, h5, h6")) {
+    return `# ${text}\n`;
+  }
+  return element.matches("em") && /^[\s,;]/.test(text) ? `_${text}_` : text;
+}
+
+function ended(text: string): string {
+  return /(^|\n)$/.test(text) ? text : `${text}\n`;
+}

@@ -1,0 +1,95 @@
+/** The picture of a table of logs, without a browser. */
+import { expect, test } from "@playwright/test";
+import { SketchBrush } from "../../src/canvas/sketch-brush.js";
+import { PAPER_FIGURES } from "../../src/logs/examples.js";
+import { vote } from "../../src/logs/findings.js";
+import { Replay } from "../../src/logs/replay.js";
+import { sheetOf } from "../../src/logs/scene.js";
+import { cellBox, planSheet, type Sheet } from "../../src/stage/paint/given/plan.js";
+import { paintSheet } from "../../src/stage/paint/given/sheet.js";
+import { contains } from "../../src/stage/paint/layout.js";
+import { inkOf, isText } from "../geometry/ink.js";
+import { illegible } from "../geometry/legibility.js";
+import { THEME } from "../geometry/pictures.js";
+import { DEJAVU } from "../geometry/ruler.js";
+import { FROM_TEN, given, LARGEST, SEVEN, TRAP } from "./tables.js";
+
+const WIDTHS = [280, 328, 480, 700, 1400];
+const TABLES = {
+  ...PAPER_FIGURES,
+  SEVEN,
+  TRAP,
+  FROM_TEN,
+  LARGEST,
+  impossible: "a: 1 1 _ 2 2\nb: ?\nc: 3 1",
+  "long names": "Frankfurt am Main: 1 1(balance=100), leader\nSão Paulo: 1\nOslo: 1 1, crashed",
+  "high indices": "first index: 99998\na: 998 999 999",
+};
+
+function draw(sheet: Sheet, width: number, largest = sheet) {
+  const brush = new SketchBrush(DEJAVU, THEME);
+  const plan = planSheet(brush, width, largest);
+  paintSheet(brush, plan, sheet, { row: 0 });
+  const sketch = brush.sketch(plan.width, plan.height);
+  const inks = inkOf(sketch);
+  return { plan, sketch, inks, texts: inks.filter(isText).map(({ mark }) => mark) };
+}
+
+for (const [name, text] of Object.entries(TABLES)) {
+  test(`every entry of the table “${name}” is legible, below its index`, () => {
+    const logs = given(text);
+    for (const width of WIDTHS) {
+      for (const hasAnswers of [false, true]) {
+        const drawn = draw(sheetOf(logs, hasAnswers), width);
+        expect(illegible(drawn, width < 700 ? /Frankfurt/ : undefined), `${width} px`).toEqual([]);
+        const read = (row: number, index: number) => {
+          const box = cellBox(drawn.plan, row, index);
+          const heading = drawn.texts.some(
+            ({ text, x }) => box && text === `${index}` && x === box.x + box.w / 2,
+          );
+          return drawn.texts
+            .flatMap(({ text, x, y }) => (heading && box && contains(box, x, y) ? text : []))
+            .join("")
+            .replaceAll(/\s/g, "");
+        };
+        const { rows, first_index: first } = logs.table;
+        expect(
+          rows.map(({ log }, row) => log?.map((_, column) => read(row, first + column))),
+        ).toEqual(
+          rows.map(({ log }) => log?.map((entry) => `${entry?.term ?? ""}${entry?.command ?? ""}`)),
+        );
+      }
+    }
+  });
+}
+
+test("Figure 7 stays in one piece on a phone, and has its votes beside it in a column of text", () => {
+  const sheet = sheetOf(given(SEVEN), true);
+  expect(draw(sheet, 328).plan.bands).toHaveLength(1);
+  expect(draw(sheet, 640).plan.notes.isBeside).toBe(true);
+});
+
+test("a picture without answers gives none away", () => {
+  const drawn = (text: string, hasAnswers: boolean) =>
+    JSON.stringify(draw(sheetOf(given(text), hasAnswers), 700).sketch);
+  for (const [text, hint] of [
+    [SEVEN, '"yes"'],
+    [SEVEN, "[4,2.5]"],
+    [SEVEN, "never"],
+    [TABLES.impossible, THEME.danger.edge],
+  ] as const) {
+    expect(
+      [true, false].map((hasAnswers) => drawn(text, hasAnswers).includes(hint)),
+      hint,
+    ).toEqual([true, false]);
+  }
+});
+
+test("every moment of a vote is legible", () => {
+  const replay = new Replay(given(SEVEN), vote(given(SEVEN), 1));
+  for (; !replay.hasEnded; replay.advance(300)) {
+    const { sheet } = replay.picture();
+    expect(WIDTHS.flatMap((width) => illegible(draw(sheet, width, replay.largest)))).toEqual([]);
+  }
+  replay.close();
+});
