@@ -7,6 +7,9 @@ import {
   type View,
   type Workload,
 } from "../../pkg/raftarium.js";
+import { DetailCache } from "../../src/core/world/detail-cache.js";
+import type { Scene } from "../../src/stage/scene/scene.js";
+import { sceneOf } from "../../src/stage/scene/simulated.js";
 
 /** Matches the texts with a key or a value that may be too long for its place: ours, and the workload's. */
 export const OVERLONG = /WWW|k\d+ ?= ?v\d/;
@@ -114,6 +117,11 @@ export function commitBeforeCrash(world: Simulation, replica: number): number {
   return beforeCrash.get(world)?.get(replica) ?? 0;
 }
 
+export function sceneNow(world: Simulation): Scene {
+  const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
+  return sceneOf(frame, new DetailCache((look) => look(world)));
+}
+
 function crash(world: Simulation, replica: number): void {
   const { commit_index } = world.replica(replica, 0).view;
   beforeCrash.set(world, new Map(beforeCrash.get(world)).set(replica, commit_index));
@@ -138,7 +146,7 @@ function put(world: Simulation, key: string, value: string): void {
   world.apply({ request: { operation: { put: { key, value } } } });
 }
 
-function runFor(world: Simulation, us: number): Simulation {
+export function runFor(world: Simulation, us: number): Simulation {
   const untilUs = world.nowUs + us;
   while (world.proceedUntil(untilUs, 100_000) > 0) {
     // One call runs a limited number of events.

@@ -10,6 +10,7 @@ import {
   clickOnStage,
   expect,
   goTo,
+  laidOut,
   openPage,
   setRequestOption,
   test,
@@ -88,6 +89,10 @@ test("the logs, the timeline and the diagram grow with the font", async ({ page 
       };
     });
   await expect.poll(async () => (await sizes()).entry).toBeGreaterThan(0);
+  // Cells also grow with spare room, so the element gets the same room in units of its font.
+  await cluster.evaluate(({ style }) => style.setProperty("height", "40em"));
+  await cluster.evaluate(({ style }) => style.setProperty("width", "40em"));
+  await laidOut(cluster);
   const usual = await sizes();
   await cluster.evaluate((element) => {
     element.style.fontSize = "32px";

@@ -22,7 +22,7 @@ const BESIDE = { aspect: 1.6, ofHeight: 0.9, ofWidth: 0.34 };
 /** The share of a stacked cell's height for its term. */
 const TERM_ROW = 0.56;
 const TERM_SIZE = { ofHeight: 0.46, stacked: 0.41, ofWidth: 0.75, least: 13 };
-const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 16 };
+const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 14 };
 /** A command is narrowed by up to this factor before it is cut short. */
 const SQUEEZE = 1.2;
 const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
@@ -132,11 +132,10 @@ function writeCommand(
   const roomy = brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command;
   const whole = isConfiguration && h >= 2 * TEXT_MIN ? command.split(/(?=→)/) : [roomy];
   const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
-  // A configuration loses the “R” of its names before it is cut short.
   const lines =
-    isConfiguration && widest > room ? whole.map((line) => line.replaceAll("R", "")) : whole;
+    isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;
   const most = Math.min(
-    isPlain ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
+    weight === 400 ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
     (COMMAND_SIZE.ofHeight * h) / Math.sqrt(lines.length),
   );
   const size = Math.floor(clamp(TEXT_MIN, (TEXT_MIN * COMMAND_SIZE.ofWidth * room) / widest, most));
@@ -150,6 +149,21 @@ function writeCommand(
       room,
     );
   }
+}
+
+/** A list of members that was cut short would be another list. So it loses the “R” of its names, and then becomes a word. */
+function shortConfiguration(
+  brush: Brush,
+  command: string,
+  lines: readonly string[],
+  room: number,
+): string[] {
+  const numbers = lines.map((line) => line.replaceAll("R", ""));
+  const word = brush.firstFitting(
+    [command.includes("→") ? words.joint : words.members],
+    SQUEEZE * room,
+  );
+  return numbers.every((line) => brush.width(line) <= SQUEEZE * room) ? numbers : [word ?? "…"];
 }
 
 /**
