@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::future::way_to_lead;
 use super::moves::{Log, rank};
-use super::obstacle::{Cell, Obstacle};
+use super::obstacle::{FigureCell, Obstacle};
 use super::past;
 use super::table::Table;
 
@@ -13,31 +13,40 @@ pub const STEPS_MAX: usize = 100_000;
 
 /// The answers about a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename = "FigureAnswers")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureAnswers")
+)]
 pub struct Answers {
     /// True if a correct Raft can produce the logs. It is missing if the search did not decide.
     pub occurs: Option<bool>,
     /// The reason why the logs cannot occur.
+    #[cfg_attr(target_family = "wasm", tsify(type = "FigureObstacle | undefined"))]
     pub obstacle: Option<Obstacle>,
     /// The cells that the obstacle concerns.
-    pub marked: Vec<Cell>,
+    pub marked: Vec<FigureCell>,
     /// A term by which the logs can occur, if they cannot by the highest term that the table gives or shows.
     pub later_term: Option<u32>,
     /// The names of the replicas that certainly can win the next election.
     pub winners: Vec<String>,
     /// For each row, the next election with that replica as the candidate.
+    #[cfg_attr(target_family = "wasm", tsify(type = "FigureBallot[]"))]
     pub ballots: Vec<Ballot>,
     /// The index of the last entry that is known to be safe, or 0. It is missing if the logs cannot occur.
     pub safe_through: Option<usize>,
     /// For each row, the fates of its entries. The rows are empty if the logs cannot occur.
+    #[cfg_attr(target_family = "wasm", tsify(type = "FigureFate[][]"))]
     pub fates: Vec<Vec<Fate>>,
 }
 
 /// The votes for one candidate in a fresh term. Crashed replicas are in none of the lists.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename = "FigureBallot")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureBallot")
+)]
 pub struct Ballot {
     /// True if the candidate can win. It is missing if that depends on unknown logs.
     pub wins: Option<bool>,
@@ -51,8 +60,12 @@ pub struct Ballot {
 
 /// The possible futures of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename = "FigureFate", rename_all = "snake_case")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureFate")
+)]
 pub enum Fate {
     /// Every future leader holds the entry.
     Safe,

@@ -39,7 +39,7 @@ mod svg;
 mod table;
 
 pub use answers::{Answers, Ballot, Fate, STEPS_MAX};
-pub use obstacle::{Cell, Obstacle};
+pub use obstacle::{FigureCell, Obstacle};
 pub use parse::{TEXT_BYTES_MAX, TableError};
 pub use run::{Chapter, Run, RunError, RunRequest};
 pub use stage::omits_no_ops;

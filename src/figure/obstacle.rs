@@ -9,9 +9,8 @@ use super::table::Table;
 
 /// A place in a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename = "FigureCell")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct Cell {
+pub struct FigureCell {
     /// The replica's row, from 0.
     pub row: usize,
     /// The index in its log.
@@ -20,27 +19,39 @@ pub struct Cell {
 
 /// The reason why a table cannot occur.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename = "FigureObstacle", tag = "kind", rename_all = "snake_case")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureObstacle")
+)]
 pub enum Obstacle {
     /// A log lacks an entry, but has a later one.
-    Gap { at: Cell },
+    Gap { at: FigureCell },
     /// An entry has a lower term than the entry before it.
-    TermFalls { at: Cell },
+    TermFalls { at: FigureCell },
     /// An entry has a term above the highest term so far.
-    TermTooHigh { at: Cell, term: u32 },
+    TermTooHigh { at: FigureCell, term: u32 },
     /// The entries of a term begin at different indexes in two logs.
-    TwoBeginnings { at: Cell, other: Cell, term: u32 },
+    TwoBeginnings {
+        at: FigureCell,
+        other: FigureCell,
+        term: u32,
+    },
     /// Two logs share an entry, but differ at the earlier index `differ_at`.
     TwoPasts {
-        at: Cell,
-        other: Cell,
+        at: FigureCell,
+        other: FigureCell,
         differ_at: usize,
     },
     /// Two entries with the same index and term have different commands.
-    TwoCommands { at: Cell, other: Cell },
+    TwoCommands { at: FigureCell, other: FigureCell },
     /// The leader lacks an entry of its own term.
-    LeaderLacks { at: Cell, leader: usize, term: u32 },
+    LeaderLacks {
+        at: FigureCell,
+        leader: usize,
+        term: u32,
+    },
     /// Every history needs an election that cannot be won. The fields describe that election in the history that
     /// comes closest.
     NoMajority {
@@ -54,7 +65,7 @@ pub enum Obstacle {
 
 impl Obstacle {
     /// Returns the cells that a picture should mark.
-    pub fn cells(&self) -> Vec<Cell> {
+    pub fn cells(&self) -> Vec<FigureCell> {
         match *self {
             Self::Gap { at }
             | Self::TermFalls { at }
@@ -75,7 +86,7 @@ pub(super) fn check(table: &Table) -> Result<(), Obstacle> {
         .into_iter()
         .map(Option::unwrap_or_default)
         .collect();
-    let cell = |row, column| Cell {
+    let cell = |row, column| FigureCell {
         row,
         index: table.first_index + column,
     };

@@ -36,8 +36,11 @@ const DELIMITERS: [char; 4] = [',', ';', '|', '\t'];
 
 /// A mistake in the text of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
-#[serde(rename = "FigureError")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureError")
+)]
 #[error("line {line}: {reason}")]
 pub struct TableError {
     /// The number of the line, from 1.

@@ -13,7 +13,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::moves::{Log, Move, Rank, WHOLE_LOG, lead_to, rank};
-use super::obstacle::{self, Cell, Obstacle};
+use super::obstacle::{self, FigureCell, Obstacle};
 use super::table::Table;
 
 /// The result of the search. If it has neither a history nor an obstacle, the question is not decided.
@@ -148,7 +148,7 @@ impl<'a> Search<'a> {
             let choice = self.shown_choice(term, &needs);
             if own != Need::Free && own != choice.after {
                 let index = self.table.first_index + self.shown[&term].len() - 1;
-                let at = Cell {
+                let at = FigureCell {
                     row: choice.leader,
                     index,
                 };

@@ -15,12 +15,12 @@ const FIRST_INDEX_MAX: usize = 500;
 
 /// The subject of a run. Every run begins with the history of the logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(
-    rename = "FigureRunRequest",
-    rename_all = "snake_case",
-    deny_unknown_fields
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureRunRequest")
 )]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub enum RunRequest {
     /// The history alone.
     History {},
@@ -36,8 +36,11 @@ pub enum RunRequest {
 
 /// A recording that demonstrates an answer.
 #[derive(Clone, Debug, Serialize)]
-#[serde(rename = "FigureRun")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureRun")
+)]
 pub struct Run {
     /// The whole run, from empty logs. It opens at `end`.
     pub recording: Recording,
@@ -50,15 +53,20 @@ pub struct Run {
     /// The last moment.
     pub end: Moment,
     /// The terms before `given`.
+    #[cfg_attr(target_family = "wasm", tsify(type = "FigureChapter[]"))]
     pub past: Vec<Chapter>,
     /// The terms after `given`.
+    #[cfg_attr(target_family = "wasm", tsify(type = "FigureChapter[]"))]
     pub future: Vec<Chapter>,
 }
 
 /// One term of a run. Replicas are given by their rows.
 #[derive(Clone, Debug, Serialize)]
-#[serde(rename = "FigureChapter")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureChapter")
+)]
 pub struct Chapter {
     /// The term.
     pub term: u32,

@@ -9,25 +9,40 @@ use super::parse::needs_quotes;
 
 /// The logs of a cluster at one moment, as an author gives them. They may be impossible.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename = "FigureTable", deny_unknown_fields)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureTable")
+)]
 pub struct Table {
     /// One row for each replica.
+    #[cfg_attr(target_family = "wasm", tsify(type = "FigureRow[]"))]
     pub rows: Vec<Row>,
     /// The index of the first column. Earlier entries are committed, and are in every log.
     pub first_index: usize,
     /// The highest term so far, if the author gives it.
+    #[serde(default)]
     pub term: Option<u32>,
 }
 
 /// One replica of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename = "FigureRow", deny_unknown_fields)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureRow")
+)]
 pub struct Row {
     /// The author's name for the replica.
     pub name: String,
     /// The entries from the first column on, unless the log is unknown. A missing entry is a gap.
+    #[cfg_attr(
+        target_family = "wasm",
+        tsify(type = "(FigureEntry | undefined)[] | undefined")
+    )]
+    #[serde(default)]
     pub log: Option<Vec<Option<Entry>>>,
     /// True if the replica takes no part in the next election. It may restart later.
     pub crashed: bool,
@@ -37,12 +52,17 @@ pub struct Row {
 
 /// One entry of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename = "FigureEntry", deny_unknown_fields)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureEntry")
+)]
 pub struct Entry {
     /// The term in which a leader created the entry.
     pub term: u32,
     /// The author's text for the command.
+    #[serde(default)]
     pub command: Option<String>,
 }
 

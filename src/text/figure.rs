@@ -8,8 +8,11 @@ include!(concat!(env!("OUT_DIR"), "/figure.rs"));
 
 /// The answers about a table, in sentences.
 #[derive(Clone, Debug, Serialize)]
-#[serde(rename = "FigureSentences")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[cfg_attr(
+    target_family = "wasm",
+    derive(tsify::Tsify),
+    tsify(rename = "FigureSentences")
+)]
 pub struct Sentences {
     /// Says whether the logs can occur, and why not.
     pub occurs: String,

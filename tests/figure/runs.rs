@@ -199,7 +199,7 @@ fn commands_take_the_place_of_no_ops_and_the_recording_shows_it() {
     );
     assert!(
         demonstrations()
-            .into_iter()
+            .iter()
             .all(|it| !omits_no_ops(&it.scenario()))
     );
 }

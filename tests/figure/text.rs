@@ -127,3 +127,12 @@ fn random_text_is_refused_or_survives_writing_and_answering() {
         }
     }
 }
+
+#[test]
+fn a_table_from_javascript_may_lack_its_undefined_fields() {
+    let json = r#"{"first_index": 1, "rows": [
+        {"name": "a", "log": [null, {"term": 2}], "crashed": false, "leader": false},
+        {"name": "b", "crashed": false, "leader": false}]}"#;
+    let read: Table = raftarium::lab::read(json).unwrap();
+    assert_eq!(read, table("a: _ 2 / b: ?"));
+}
