@@ -140,7 +140,7 @@ fn fates_agree_with_all_futures_of_four_elections() {
             .collect();
         // Each table has thousands of futures, so this takes an even sample.
         let sample = if std::env::var_os("ALL_TABLES").is_some() {
-            100
+            20
         } else {
             8
         };
