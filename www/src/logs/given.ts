@@ -19,6 +19,13 @@ export const COLUMNS_MAX = 60;
 /** The room before each name, in a table whose line breaks were lost. */
 const BEFORE_NAME = /(?<!\bfirst)\s+(?=(?:first index|[^\s:]+):(?:\s|$))/g;
 
+const origins = new WeakMap<object, Given>();
+
+/** Returns the table from which a cluster's source was made, if it was. */
+export function originOf(source: object | string): Given | undefined {
+  return typeof source === "object" ? origins.get(source) : undefined;
+}
+
 export class Given {
   readonly table: FigureTable;
   /** The table in its canonical form. */
@@ -99,7 +106,9 @@ export class Given {
     ]
       .filter(Boolean)
       .join(" ");
-    return { ...recording, scenario: { ...recording.scenario, story } };
+    recording.scenario.story = story;
+    origins.set(recording, this);
+    return recording;
   }
 
   /** Returns the HTML that shows this table. Markdown and MDX leave character references alone. */

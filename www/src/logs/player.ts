@@ -46,10 +46,10 @@ export class Player implements ReactiveController {
     this.replay?.close();
   }
 
-  /** Keeps the current sentence in view. `scrollIntoView` would also move the page. */
+  /** Keeps the current sentence and the next in view. `scrollIntoView` would also move the page. */
   hostUpdated(): void {
     const current = this.#find(".run [aria-current]");
-    if (current && current !== this.#scrolledTo && this.#ticker.isRunning) {
+    if (current && current !== this.#scrolledTo) {
       this.#scrolledTo = current;
       this.#find(".run ol")?.scrollTo({ top: current.offsetTop - current.offsetHeight });
     }

@@ -2,7 +2,6 @@
 import { css, html, nothing } from "lit";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
-import type { Controller } from "../core/controller.js";
 import { closeMenuAround, returnFocus } from "../menus/menu.js";
 import { say } from "../text/say.js";
 import { dialog } from "../ui/dialog.css.js";
@@ -12,10 +11,7 @@ import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
 import { PAPER_FIGURES } from "./examples.js";
 import { tableOf } from "./from-cluster.js";
-import { Given } from "./given.js";
-
-/** The table from which each element last started a cluster, and the source that it became. */
-const origins = new WeakMap<Controller, { source: unknown; given: Given }>();
+import { Given, originOf } from "./given.js";
 
 const style = css`
   [part="opener"] {
@@ -23,6 +19,7 @@ const style = css`
   }
   [popover] {
     width: min(70rem, 100vw - 1rem);
+    --_target: var(--_usual-target);
     height: 44rem;
     padding-inline: clamp(0.5rem, 2vw, 1.25rem);
   }
@@ -134,20 +131,14 @@ export class RaftLogsDialog extends Part {
 
   #takeLogs(): void {
     const { run, source } = this.controller;
-    const origin = origins.get(this.controller);
-    const table = run?.look((world) =>
-      tableOf(world, origin?.source === source ? origin.given : undefined),
-    );
+    const table = run?.look((world) => tableOf(world, originOf(source)));
     const given = table && tableIn(table);
     this.#write(given?.text ?? "", given ? "" : words.no_table);
   }
 
   #start(given: Given): void {
-    const { controller } = this;
     try {
-      if (controller.open(given.laboratory())) {
-        origins.set(controller, { source: controller.source, given });
-      }
+      this.controller.open(given.laboratory());
       this.#close();
       this.dispatchEvent(new Event("started"));
     } catch (error) {

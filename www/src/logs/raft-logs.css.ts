@@ -166,7 +166,7 @@ export const logsStyle = css`
   }
   .run ol {
     position: relative;
-    max-height: 10rem;
+    max-height: 13rem;
     margin-inline: -0.625rem;
     overflow: auto;
     scrollbar-width: thin;
@@ -192,6 +192,9 @@ export const logsStyle = css`
     justify-content: end;
     padding: 0.125rem 0.625rem 0;
     font-size: 0.75rem;
+  }
+  .tools span {
+    display: flex;
   }
   .tools [aria-expanded] {
     margin-inline-end: auto;

@@ -12,6 +12,7 @@
  * `docs/src/logs.md` is its reference. The core reads the text, answers the questions and records the runs.
  */
 import { html, LitElement, nothing, type PropertyValues } from "lit";
+import { guard } from "lit/directives/guard.js";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureCell, Recording } from "../../pkg/raftarium.js";
@@ -225,8 +226,10 @@ export class RaftLogs extends anyDocument(LitElement) {
         ${given.text === written?.text ? nothing : tool(words.reset, () => this.#restart(written))}
         ${guesses.given.length > 0 ? tool(words.quiz_again, () => this.#restart(given)) : nothing}
         ${opens ? tool(words.open, () => this.#open(given)) : nothing}
-        ${tool(words.save, () => save(reveals))}
-        ${reveals ? tool(words.save_bare, () => save(false), words.save_bare_about) : nothing}
+        <span>
+          ${tool(words.save, () => save(reveals))}
+          ${reveals ? tool(words.save_bare, () => save(false), words.save_bare_about) : nothing}
+        </span>
       </div>
       ${asks ? html`<p class="small assumptions ${showsAssumptions ? "" : "on-paper"}">${given.sentences.assumptions.join(" ")}</p>` : nothing}`;
   }
@@ -234,10 +237,11 @@ export class RaftLogs extends anyDocument(LitElement) {
   /** The laboratory opens over the page, because an embedding page has no address for one. */
   #laboratory() {
     const { laboratory } = this.#state;
+    // Without the guard, each render would set the scenario again, and undo the reader's work.
     return laboratory
       ? html`<dialog aria-labelledby="title" @close=${() => this.#set({ laboratory: undefined })} @keydown=${(event: Event) => event.stopPropagation()}>
           ${dialogHeader(words.laboratory, controls.close, () => this.renderRoot.querySelector("dialog")?.close())}
-          <raft-cluster paused .scenario=${laboratory}></raft-cluster>
+          <raft-cluster paused .scenario=${guard([laboratory], () => laboratory)}></raft-cluster>
         </dialog>`
       : nothing;
   }

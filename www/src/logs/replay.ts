@@ -12,9 +12,9 @@ import { DetailCache } from "../core/world/detail-cache.js";
 import type { Sheet } from "../stage/paint/given/plan.js";
 import type { Emphasis } from "../stage/paint/given/sheet.js";
 import { clamp } from "../stage/paint/layout.js";
-import { roleName } from "../stage/paint/logs/row-label.js";
 import type { Entry, RowNote } from "../stage/scene/scene.js";
 import { entryReader, sceneOf } from "../stage/scene/simulated.js";
+import { roleName, statusName } from "../text/names.js";
 import { say } from "../text/say.js";
 import { coreLife, enterCore } from "../wasm/load.js";
 import type { Demo } from "./findings.js";
@@ -173,7 +173,7 @@ export class Replay {
     const { id, status, role, term } = replica;
     const chapter = this.#chapters[this.at];
     if (status !== "running") {
-      return { details: [roleName(replica)] };
+      return { details: [statusName(status)] };
     }
     if (term === chapter?.term && id !== chapter.row + 1 && chapter.voters.length > 0) {
       const name = this.#given.name(chapter.row);
@@ -182,7 +182,7 @@ export class Replay {
       };
     }
     return {
-      verdict: roleName(replica),
+      verdict: roleName(role),
       details: [say(stage.term, { term })],
       isSuccess: role === "leader",
     };
@@ -193,7 +193,7 @@ function largestOf(given: Given, chapters: readonly FigureChapter[]): Sheet {
   const sheet = sheetOf(given, false);
   const term = chapters.at(-1)?.term ?? 0;
   const notes = [
-    ...[stage.candidate, stage.follower].map((verdict) => ({
+    ...[roleName("candidate"), roleName("follower")].map((verdict) => ({
       verdict,
       details: [say(stage.term, { term })],
     })),

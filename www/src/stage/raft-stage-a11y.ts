@@ -19,6 +19,7 @@ import { styled } from "../ui/styled.js";
 import { readMessages } from "../wasm/in-flight.js";
 import { LINKED_MAX } from "./paint/layout.js";
 import { pairsOf } from "./paint/world/links.js";
+import { seatedClients } from "./scene/simulated.js";
 
 /** The maximum number of messages that the keyboard steps through. */
 const MESSAGES_MAX = 100;
@@ -98,7 +99,7 @@ export class RaftStageA11y extends LitElement {
           ...frame.view.replicas.map((replica) => this.#replica(replica, frame.view)),
           ...links(frame),
           ...(this.playing ? [] : messages(frame)),
-          ...frame.view.clients.map(client),
+          ...seatedClients(frame.view).map(client),
           ...(this.playing ? [] : this.entries()),
         ]
       : (this.listed?.items ?? []);

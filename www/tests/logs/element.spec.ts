@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
 import { button } from "../arrangement/embed.js";
-import { expect, openAsVisitor, ready, test, view } from "../cluster.js";
+import { expect, nextFrames, openAsVisitor, ready, test, view } from "../cluster.js";
 import { given, SEVEN, TRAP } from "./tables.js";
 
 async function notes(page: Page, body: string) {
@@ -70,6 +70,13 @@ test("a link plays an election, and the laboratory opens with the logs", async (
     .toEqual([10, 9, 4, 11, 12, 7, 11]);
   await expect(cluster).toContainText("no opening no-op");
   await expect(cluster.getByText(/\bbug\b/i).filter({ visible: true })).toHaveCount(0);
+  // The table renders again at another width, which must not bring its own cluster back.
+  await cluster.evaluate((element: HTMLElementTagNameMap["raft-cluster"]) =>
+    element.open({ replicas: 3 }),
+  );
+  await page.setViewportSize({ width: 900, height: 800 });
+  await nextFrames(page, 5);
+  expect((await view(cluster)).replicas).toHaveLength(3);
   await page.keyboard.press("Escape");
   await button(table, "Back to the table").click();
   await expect(page.getByRole("link")).toBeFocused();

@@ -11,6 +11,7 @@ import { questionsOf } from "../../src/logs/quiz.js";
 import { Replay } from "../../src/logs/replay.js";
 import { sheetOf } from "../../src/logs/scene.js";
 import type { Sheet } from "../../src/stage/paint/given/plan.js";
+import { seatedClients } from "../../src/stage/scene/simulated.js";
 import { flawsText } from "../../src/text/flaws.js";
 import { FROM_TEN, given, SEVEN, TRAP } from "./tables.js";
 
@@ -138,6 +139,9 @@ test("the laboratory's cluster gives its table back, shows no bug, and lives on"
       expect(tableOf(world, logs)?.rows).toEqual(logs.table.rows);
       expect(flawsText(world.view(), undefined)).toContain("Bug");
       expect(flawsText(world.view(), { omitsNoOps: omitsNoOps(recording.scenario) })).toBe("");
+      expect(seatedClients(world.view()).filter(({ away }) => away)).toEqual([]);
+      // Figure 7's leader commits nothing until it has an entry of its own term.
+      world.apply({ request: { operation: { put: { key: "x", value: "1" } } } });
       goOn(world, world.nowUs + 2_000_000);
       expect(world.view().replicas.filter(({ commit_index }) => commit_index < 8)).toEqual([]);
     });

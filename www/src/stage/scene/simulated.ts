@@ -19,9 +19,10 @@ export { entryReader } from "./simulated-replicas.js";
 
 export function sceneOf(frame: Frame, details: DetailCache, options: SceneOptions = {}): Scene {
   const { view } = frame;
+  const clients = seatedClients(view);
   return {
     replicas: replicasOf(frame, details, options),
-    clients: view.clients.map((client) =>
+    clients: clients.map((client) =>
       clientOf(
         client,
         client.id === PERSON
@@ -32,7 +33,9 @@ export function sceneOf(frame: Frame, details: DetailCache, options: SceneOption
         options,
       ),
     ),
-    messages: messagesOf(frame, details, options),
+    messages: messagesOf(frame, details, options).filter(
+      ({ from, to }) => Math.min(from, to) >= -clients.length,
+    ),
     cuts: view.cuts,
     clogs: view.clogs,
     logs: logsOf(view, details),
@@ -48,6 +51,14 @@ function logsOf(view: View, details: DetailCache): LogsSummary {
     runs: runs.map(({ first_index: first, term }) => ({ first, term })),
     differ: differ && { first: differ.first_index, last: differ.last_index },
   };
+}
+
+/** Omits the last clients if they have left and are no longer in the workload, such as those that wrote a table's logs. */
+export function seatedClients({ clients, workload }: View): ClientView[] {
+  const last = clients.findLastIndex(
+    ({ id, away }) => !away || id <= PERSON + (workload.clients ?? 0),
+  );
+  return clients.slice(0, last + 1);
 }
 
 /** `ending` is the notice with which the client's latest request ended. */

@@ -22,7 +22,7 @@ const STATES: Record<FigureFate, Cell["state"]> = {
 /** The outline of the chosen row reaches this far beyond it. */
 const HALO = { x: 8, y: 5, corner: 12 };
 const RING = { gap: 2, corner: 8 };
-const BADGE = { r: 7, sign: 4.5, inset: 3 };
+const BADGE = { r: 7, sign: 4.5, inset: 1 };
 /** A message's arc bends into the margin by this share of its length. */
 const ARC = { bend: 0.12, dot: 4.5 };
 

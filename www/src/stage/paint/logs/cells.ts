@@ -54,7 +54,7 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
   const { state, command } = cell;
   const paint = termPaint(brush.theme, cell.term ?? 0);
   const corner = Math.min(10, h / 6, w / 5);
-  const ink = state === "committed" ? paint.ink : brush.theme.ink;
+  const ink = state === "committed" ? paint.ink : brush.theme[state === "struck" ? "muted" : "ink"];
   if (state === "committed") {
     brush.box(x, y, w, h, corner).fill(paint.fill);
   } else if (state === "struck") {
