@@ -41,20 +41,15 @@ export function findingsOf(given: Given, choice: Choice): Finding[] {
 
 export function occurrence(given: Given): Finding {
   const text = given.sentences.occurs;
-  // Only the first sentence is set in bold.
-  const [claim = text] = text.split(/(?<=\.) /);
+  const isImpossible = given.answers.occurs === false;
   const history = {
     label: words.run_history,
     title: words.title_history,
     request: { history: {} },
   };
-  const tone = given.answers.occurs === false ? "bad" : undefined;
-  return {
-    claim,
-    reason: text.slice(claim.length).trim(),
-    demos: runnable(given, [history]),
-    tone,
-  };
+  return isImpossible
+    ? { claim: words.impossible, reason: text, demos: [], tone: "bad" }
+    : { claim: text, reason: "", demos: runnable(given, [history]) };
 }
 
 export function election(given: Given, row: number): Finding {
