@@ -100,6 +100,7 @@ function linesOf(entry, module, declared) {
       .flatMap((declaration) => [...(declaration.members ?? [])])
       .filter((member) => !isInternal(member))
       .flatMap((member) => member.name?.text ?? [])
+      .filter((member) => member !== "#private")
       .filter((member) => name !== "RaftCluster" || isInManual(member));
     const kind = values.includes(name) ? "value" : "type";
     return [`${entry} ${kind} ${name}`, ...members.sort().map((member) => `member ${name}.${member}`)];
