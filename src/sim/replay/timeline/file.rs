@@ -26,7 +26,7 @@ impl Timeline {
             let mut digests: Vec<_> = digests.into_iter().map(Some).collect();
             digests.resize(interventions.len(), None);
             let last = interventions.last().map_or(branch.left_at, |last| Moment {
-                events: last.after_events + 1,
+                events: last.after_events.saturating_add(1),
                 at_us: last.at_us,
             });
             branch.end = branch.end.max(last);
