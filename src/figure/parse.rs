@@ -27,6 +27,8 @@ const INDEX_NAMES: [&str; 9] = [
     "entry",
     "",
 ];
+/// Names of a value that lecturers write beside logs, and that would pass for a log or an entry.
+const COMMIT_NAMES: [&str; 4] = ["commit", "committed", "commit index", "commitindex"];
 /// Titles of the column of names.
 const HEADINGS: [&str; 4] = ["replica", "server", "node", "name"];
 const TITLE_ADVICE: &str = "if an earlier line is a title, begin it with `#`";
@@ -90,6 +92,7 @@ pub(super) fn needs_quotes(name: &str) -> bool {
     let key = keyword(name);
     TERM_NAMES.contains(&&*key)
         || INDEX_NAMES.contains(&&*key)
+        || COMMIT_NAMES.contains(&&*key)
         || !name
             .chars()
             .all(|c| c.is_alphanumeric() || " _.".contains(c))
@@ -119,7 +122,14 @@ impl Reader {
         let may_be_setting = !(is_quoted && has_colon);
         let is_heading = !has_colon && (is_first && is_above_rule || HEADINGS.contains(&&*key));
         if is_heading && !is_first {
-            return Err(format!("a heading follows a log; {TITLE_ADVICE}"));
+            return Err(format!("write a colon after every name; {TITLE_ADVICE}"));
+        }
+        if is_heading {
+            check_heading(rest)?;
+        } else if may_be_setting && COMMIT_NAMES.contains(&&*key) {
+            return Err(
+                "leave out the commit index; the answers say which entries are safe".into(),
+            );
         }
         if may_be_setting && TERM_NAMES.contains(&&*key) && !is_heading {
             return match words(rest).collect::<Vec<_>>()[..] {
@@ -213,6 +223,9 @@ impl Reader {
         let mut log = Vec::new();
         let (mut is_unknown, mut is_marked, mut is_cell_empty) = (false, false, true);
         while let Some(next) = rest.chars().next() {
+            if !log.is_empty() && begins_pair(rest) {
+                return Err("write only the term of each entry, without its index".into());
+            }
             if is_separator(next) {
                 // An empty cell is a gap. Gaps at the end only pad the row, and are removed below.
                 if DELIMITERS.contains(&next) && (next != '\t' || self.has_columns && !is_marked) {
@@ -340,6 +353,28 @@ impl<'a> Line<'a> {
             is_quoted,
         }
     }
+}
+
+/// Refuses a column for each replica's term or commit index, whose numbers would pass for entries.
+fn check_heading(titles: &str) -> Result<(), String> {
+    let titles = titles
+        .split(DELIMITERS)
+        .map(keyword)
+        .filter(|title| !title.is_empty());
+    let (state, logs): (Vec<_>, Vec<_>) = titles
+        .partition(|title| TERM_NAMES.contains(&&**title) || COMMIT_NAMES.contains(&&**title));
+    match state.first() {
+        Some(title) if !logs.is_empty() => Err(format!(
+            "leave out the column {title:?}; a row holds only a name and a log"
+        )),
+        _ => Ok(()),
+    }
+}
+
+/// True if the text begins like the pair of index and term `(3, 2)`.
+fn begins_pair(text: &str) -> bool {
+    text.strip_prefix('(')
+        .is_some_and(|inside| inside.trim_start_matches(char::is_numeric).starts_with(','))
 }
 
 /// Takes a term and its command from the beginning of `rest`.

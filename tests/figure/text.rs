@@ -65,6 +65,8 @@ fn an_error_names_its_line() {
         "term: x",
         "first index: 0",
         "hello",
+        "commitIndex: 2",
+        "b: (1,1) (2,1)",
     ] {
         let read = format!("a: 1, leader\n\n{line}").parse::<Table>();
         assert_eq!(read.map_err(|error| error.line), Err(3), "{line}");
@@ -76,6 +78,7 @@ fn titles_and_damaged_headings_are_not_read_as_logs() {
     for text in [
         "Figure 7\na: 1",
         "Logs,,\nserver,1,2\na,1,1",
+        "| Server | Term | Log |\n|-|-|-|\n| a | 1 | 1 1 |",
         "server,,2\na,1,1",
         "Figure 7\n| | 1 |\n|-|-|\n| a | 1 |",
     ] {
