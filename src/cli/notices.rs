@@ -1,7 +1,7 @@
 //! The notices of a simulated run, as `run` and `replay --trace` print them.
 
 use raftarium::sim::notice::{Notice, TraceEvent};
-use raftarium::sim::{StrandedFollower, World};
+use raftarium::sim::{CandidateFetch, StrandedFollower, World};
 use raftarium::text;
 use serde::Serialize;
 
@@ -48,4 +48,13 @@ impl<'a> Explained<'a> {
 /// Returns the warning about a follower that its leader will not repair.
 pub(super) fn stranded(follower: &StrandedFollower) -> String {
     format!("STRANDED: {} {}", follower.why, follower.remedy)
+}
+
+/// Returns the note about a candidate that has fetched entries from a voter.
+pub(super) fn caught_up(fetch: &CandidateFetch) -> String {
+    format!(
+        "{} catches up from {} as a candidate in term {}. This is not in the paper: \"candidates_catch_up\": false \
+         turns it off.",
+        fetch.replica, fetch.from, fetch.term
+    )
 }

@@ -1,6 +1,7 @@
 //! `raftarium run`: simulates a scenario or a link, and prints what happens.
 
-use std::collections::BTreeSet;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::PathBuf;
 use std::thread;
@@ -9,10 +10,10 @@ use clap::{ArgGroup, Args};
 use raftarium::adversary::{Case, End};
 use raftarium::document::Document;
 use raftarium::kv::Answer;
-use raftarium::raft::NUMBER_MAX;
+use raftarium::raft::{NUMBER_MAX, ReplicaId, Term};
 use raftarium::sim::action::Action;
 use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::{Recording, Timeline, World};
+use raftarium::sim::{CandidateFetch, Recording, Timeline, World};
 use raftarium::text::seconds;
 use raftarium_input::plain::counted;
 
@@ -80,9 +81,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         due.is_some_and(|due| due.at_us <= until_us) && timeline.world().violation().is_none()
     };
     let mut warned = BTreeSet::new();
+    let mut fetches = Fetches::new();
     while is_due(&timeline) {
         let due = timeline.step().map_err(|error| chosen.error(error))?;
         print_notices(&mut timeline, options, out)?;
+        note_fetches(timeline.world(), &mut fetches, options, out)?;
         // Finding stranded followers scans all messages in flight, which would be too slow after every event.
         if !options.json && due.is_some_and(|due| matches!(due.action, Action::Tick { .. })) {
             let world = timeline.world();
@@ -104,6 +107,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
                 "digest": format!("{:016x}", world.digest()),
                 "failure": failure,
                 "stranded": world.stranded_followers(),
+                "candidate_fetches": fetches.values().collect::<Vec<_>>(),
                 "view": world.view(),
             }),
             out,
@@ -192,6 +196,27 @@ fn print_notices(
             write_json(&explained, out)?;
         } else if let Some(line) = explained.line() {
             print_line(notice.at_us, &line, out)?;
+        }
+    }
+    Ok(())
+}
+
+/// Each candidate's first fetch in each term. A long log takes many fetches.
+type Fetches = BTreeMap<(Term, ReplicaId), CandidateFetch>;
+
+/// Records and prints that a candidate has begun to catch up.
+fn note_fetches(
+    world: &World,
+    fetches: &mut Fetches,
+    options: &Options,
+    out: &mut impl Write,
+) -> Result<(), CliError> {
+    for fetch in world.candidate_fetches() {
+        if let Entry::Vacant(first) = fetches.entry((fetch.term, fetch.replica)) {
+            first.insert(fetch);
+            if !options.json {
+                print_line(fetch.at_us, &notices::caught_up(&fetch), out)?;
+            }
         }
     }
     Ok(())

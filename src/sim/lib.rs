@@ -148,6 +148,8 @@ pub use replay::{
     SeekTo, ShownMoment, Side, Timeline, TimelineError, TraceProgress, Tracing, Weight,
 };
 pub use scenario::{action, ratio};
+#[doc(hidden)]
+pub use server::fetch::CandidateFetch;
 pub use stranded::StrandedFollower;
 pub use view::{lease, trace as notice};
 #[doc(hidden)]

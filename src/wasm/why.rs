@@ -9,7 +9,7 @@ use crate::raft::LogIndex;
 use crate::sim::causality::Trail;
 use crate::sim::scenario::action::Action;
 use crate::sim::why::{Question, Why};
-use crate::sim::{StrandedFollower, Tracing};
+use crate::sim::{CandidateFetch, StrandedFollower, Tracing};
 
 #[wasm_bindgen]
 impl Simulation {
@@ -38,6 +38,15 @@ impl Simulation {
     #[wasm_bindgen(js_name = strandedFollowers)]
     pub fn stranded_followers(&self) -> Result<Vec<Ts<StrandedFollower>>, JsValue> {
         self.world().stranded_followers().iter().map(give).collect()
+    }
+
+    /// Returns the latest fetch of each replica that has caught up as a candidate, which is not in the paper. A fetch is
+    /// listed until its replica follows a leader, but at least for three seconds. A crash removes it at once.
+    #[doc(hidden)]
+    #[wasm_bindgen(js_name = candidateFetches)]
+    pub fn candidate_fetches(&self) -> Result<Vec<Ts<CandidateFetch>>, JsValue> {
+        let fetches = self.world().candidate_fetches();
+        fetches.map(|fetch| give(&fetch)).collect()
     }
 
     /// Returns the id of the traced happening that `trail` refers to, searching up to the shown moment.

@@ -6,6 +6,7 @@
 
 mod clock;
 mod disk;
+pub(crate) mod fetch;
 pub(super) mod output;
 mod pipeline;
 mod reads;

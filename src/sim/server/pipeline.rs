@@ -11,6 +11,7 @@ use raftarium_raft::{CorrectDecision, Decision, Durable, Effects, Entry, Input, 
 
 use super::Server;
 use super::disk::Record;
+use super::fetch;
 use super::output::{Applied, Fact, Output, Pending, Served, Stepped};
 use super::volatile::Transition;
 use crate::network::packet::Body;
@@ -49,8 +50,10 @@ impl Server {
             _ => None,
         };
         let served = Served::of(&input);
+        let supplier = fetch::supplier(&input);
         let mut pending = self.spare.take();
         let Transition { before, after } = volatile.step(input, &mut pending);
+        volatile.note_fetch(supplier, &pending.effects, now_us);
         let flaw = Flaw::SendsBeforeWrite;
         let effects = &mut pending.effects;
         let awaits = !effects.write.is_empty() && !effects.messages.is_empty();

@@ -9,6 +9,7 @@ use raftarium_raft::{
     VoteDecision,
 };
 
+use super::fetch::LatestFetch;
 use super::output::{Pending, Reply, ReplyKind, RoleSummary};
 use super::reads::{Read, ReadyKey};
 use super::requests::{Owed, Waiting};
@@ -54,6 +55,7 @@ pub(crate) struct Volatile {
     /// The number of steps in which the replica, as a candidate or pre-candidate, has received part of a
     /// newer log or of a snapshot.
     pub(crate) fetched: u64,
+    pub(super) latest_fetch: Option<LatestFetch>,
 }
 
 /// A replica's latest decisions about votes, commits and reads, which are kept for explanations.
@@ -114,6 +116,7 @@ impl Volatile {
             steps: 0,
             elections_started: 0,
             fetched: 0,
+            latest_fetch: None,
         }
     }
 

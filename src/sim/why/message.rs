@@ -239,7 +239,7 @@ fn of_its_kind(
             Why::new("It is part of a read at a follower: the follower asks the leader which entries the \
              read must see.").by("thesis §6.4")
         }
-        _ => Why::new("It is part of an exchange in which a candidate fetches the entries that its log lacks."),
+        _ => Why::new("It is part of an exchange in which a candidate fetches the entries that its log lacks. This is not in the paper."),
     }
 }
 

@@ -34,6 +34,7 @@ use super::property::violation::Violation;
 use super::scenario::action::Action;
 use super::scenario::{Protocol, Scenario, SnapshotSettings, Timers, validate_action};
 use super::schedule::{Event, Schedule, Scheduled};
+use super::server::fetch::CandidateFetch;
 use super::server::{Server, ServerInput};
 use super::view::trace::Notice;
 use super::watchdog::WorldSight;
@@ -263,6 +264,14 @@ impl World {
     /// Returns the scenario that this world was created from.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
+    }
+
+    /// Returns the latest fetch of each replica that has [caught up](Scenario::candidates_catch_up) as a candidate. A
+    /// fetch is listed until its replica follows a leader, but at least for three seconds. A crash removes it at once.
+    #[doc(hidden)]
+    pub fn candidate_fetches(&self) -> impl Iterator<Item = CandidateFetch> {
+        let running = self.servers.iter().filter_map(Server::volatile);
+        running.filter_map(|volatile| volatile.reported_fetch(self.now_us()))
     }
 
     /// Returns the violation that stopped the world, if any.

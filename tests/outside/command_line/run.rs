@@ -76,3 +76,29 @@ fn a_follower_with_less_than_it_acknowledged_is_explained() {
         assert_eq!(stranded["last_index"], last_index);
     }
 }
+
+#[test]
+fn a_candidate_that_catches_up_is_said_to_depart_from_the_paper() {
+    let scenario = include_str!("stale-candidate-wins.json");
+    let run = |name, scenario: &str, option| {
+        stdout(&raftarium(&["run", text(&file(name, scenario)), option])).to_owned()
+    };
+    let said = run("catches-up.json", scenario, "--quiet");
+    let note = "R3 catches up from R2 as a candidate in term 3. This is not in the paper";
+    let (_, after) = said.split_once(note).expect(&said);
+    assert!(
+        after.contains("R3 leads") && !after.contains("catches up"),
+        "{said}"
+    );
+
+    let lines = json_lines(&run("catches-up.json", scenario, "--json"));
+    let fetch = &lines.last().expect("there is a summary")["candidate_fetches"][0];
+    assert_eq!([&fetch["replica"], &fetch["from"]], [3, 2]);
+
+    let paper = scenario.replacen('{', r#"{"candidates_catch_up": false,"#, 1);
+    let said = run("stays-behind.json", &paper, "--quiet");
+    assert!(
+        !said.contains("R3 leads") && !said.contains("catches up"),
+        "{said}"
+    );
+}

@@ -1,6 +1,6 @@
 /**
- * A warning strip above the stage. It reports a Raft rule that is broken on purpose, or a follower
- * whose log the leader will not repair.
+ * A warning strip above the stage. It reports a Raft rule that is broken on purpose, a follower
+ * whose log the leader will not repair, or a candidate that has caught up.
  */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
@@ -11,13 +11,14 @@ import { replicaName, replicaNames } from "../text/names.js";
 import { say } from "../text/say.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
+import { catchUpNote } from "./catch-up.js";
 
 export class RaftFlaw extends Part {
   static override properties = { explains: { attribute: false }, flawsOnly: { attribute: false } };
   static override readonly draws = ["frame"] as const;
   /** True to include the flaw's explanation here, because no other part shows it. */
   declare explains: boolean;
-  /** True if the line below the stage reports stranded followers, which does not move the stage. */
+  /** True if the lines around the stage report everything but flaws, which does not move the stage. */
   declare flawsOnly: boolean;
 
   static override styles = [
@@ -31,6 +32,9 @@ export class RaftFlaw extends Part {
         font-size: 0.8125rem;
         overflow-wrap: anywhere;
       }
+      .catch-up {
+ border-color: var(--_line);
+ }
       strong::before {
         content: "⚠ ";
         color: var(--_danger);
@@ -43,8 +47,9 @@ export class RaftFlaw extends Part {
     // There is room for only one warning. Prefer the broken rule, since it explains more.
     const note =
       view && (this.#flaws(view) ?? (this.flawsOnly ? undefined : strandedNote(this.controller)));
-    this.toggleAttribute("shown", note !== undefined);
-    return note ?? nothing;
+    const caughtUp = this.flawsOnly ? undefined : catchUpNote(this.controller.state);
+    this.toggleAttribute("shown", (note ?? caughtUp) !== undefined);
+    return html`${note}${caughtUp}`;
   }
 
   #flaws(view: View) {

@@ -22,6 +22,7 @@ import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
+import { catchUpText } from "./catch-up.js";
 
 /** The minimum time between two announcements, which gives a screen reader time to speak. */
 const ANNOUNCE_MS = 2500;
@@ -237,6 +238,7 @@ export class RaftNarration extends Part {
   override render() {
     const { journal, frame, eventFilter } = this.controller.state;
     const flaws = frame && flawsText(frame.view);
+    const caughtUp = catchUpText(this.controller.state);
     const lines = eventFilter ? [] : journal.filter((line) => line.weight > 0);
     return html`
       <header>
@@ -263,6 +265,7 @@ export class RaftNarration extends Part {
           </li>`,
         )}
       </ol>
+      ${caughtUp ? html`<p class="muted">${caughtUp} ${words.caught_up_why}</p>` : nothing}
       <p class="unseen" role="status">${this.announced}</p>
     `;
   }

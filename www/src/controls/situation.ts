@@ -8,6 +8,7 @@ import { situationOf, waitOf } from "../text/situation.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/widths.css.js";
+import { catchUpText } from "./catch-up.js";
 
 /** Above this speed, entries commit before a sentence about them can be read. */
 const READABLE_SPEED_MAX = 1 / 5;
@@ -46,6 +47,10 @@ export class RaftSituation extends Part {
       return nothing;
     }
     const { first, more } = situationOf(view);
+    const caughtUp = catchUpText(this.controller.state);
+    if (caughtUp) {
+      return html`<p><b>${first}</b> ${caughtUp} ${more}</p>`;
+    }
     const waiting = more ? undefined : this.#waiting(view);
     return html`<p>${waiting ?? html`<b>${first}</b> ${more || crashedText(view)}`}</p>`;
   }

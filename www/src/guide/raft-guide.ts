@@ -1,6 +1,7 @@
 /** The guide's text column: one short text and one big button. The files in `panel` render its pieces. */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
+import { catchUpNote } from "../controls/catch-up.js";
 import type { GuideState } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
 import { studentStyles } from "../exercise/student.css.js";
@@ -99,7 +100,7 @@ export class RaftGuide extends Part {
     const endings = controller.guide.school.endingsAt(state);
     this.toggleAttribute("compares", endings !== undefined);
     return html`${whereabouts(controller, state)}
-      <div class="words" aria-live="polite">${stepWords(controller, state)}</div>
+      <div class="words" aria-live="polite">${stepWords(controller, state)}${catchUpNote(controller.state)}</div>
       ${endings ? html`<raft-endings .controller=${controller} .endings=${endings}></raft-endings>` : nothing}
       ${flawNote(controller, state)}
       <div class="act">
