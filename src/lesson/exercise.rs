@@ -7,6 +7,7 @@ use serde::de::value::MapAccessDeserializer;
 use serde::de::{Deserializer, Error, MapAccess, Visitor};
 
 use super::Lesson;
+use super::editions::is_world_of;
 use crate::link::{self, LeftOut, Shared, SharedView};
 use crate::raft::NUMBER_MAX;
 use crate::sim::Recording;
@@ -121,12 +122,15 @@ impl Lesson {
 /// # Errors
 /// If the recording is not a run of the exercise, or has more actions than fit in a link.
 pub fn hand_in(exercise: &Lesson, recording: &Recording) -> Result<String, ScenarioError> {
-    if !is_same_world(&exercise.recording.scenario, &recording.scenario) {
+    if !is_world_of(exercise, &recording.scenario) {
         let reason = "this is not a run of the exercise: it has a different cluster";
         return Err(ScenarioError::new("", reason));
     }
     let run = Recording {
-        scenario: link::without_words(&exercise.recording.scenario),
+        scenario: link::without_words(&Scenario {
+            candidates_catch_up: recording.scenario.candidates_catch_up,
+            ..exercise.recording.scenario.clone()
+        }),
         ..line(recording)
     };
     run_link(run)?.ok_or_else(|| {

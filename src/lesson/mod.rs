@@ -25,6 +25,7 @@
 
 mod check;
 mod decide;
+mod editions;
 mod exercise;
 #[doc(hidden)]
 pub mod foresight;

@@ -4,7 +4,8 @@
 
 use raftarium_input::plain::counted;
 
-use super::exercise::{is_exercise, is_same_world, line};
+use super::editions::is_world_of;
+use super::exercise::{is_exercise, line};
 use super::joined::run_of_task;
 use super::{Lesson, Solved, Step, Task};
 use crate::link;
@@ -171,7 +172,7 @@ impl Replayer {
         let run = opened.recording;
         *seed = Some(run.seed);
         let own = &self.exercise.recording;
-        if !is_same_world(&run.scenario, &own.scenario) {
+        if !is_world_of(&self.exercise, &run.scenario) {
             return Err("this belongs to another exercise: it has a different cluster".into());
         }
         if run.seed != own.seed && !self.exercise.own_seed {

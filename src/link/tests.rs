@@ -70,14 +70,16 @@ fn every_shipped_scenario_has_its_digest() {
     pins::assert_pinned("src/link/digests.txt", &digests);
 }
 
-/// Checks that the digest in the file name of each older edition of a shipped scenario matches the file's
+/// Checks that the digest of each older edition of a shipped scenario matches the edition's
 /// contents, and differs from the digest of the current edition.
 #[test]
 fn older_editions_have_their_digests() {
     for file in shipped().iter().chain(demonstrations()) {
-        for (then, edition) in scenario::Shipped::editions(file.name) {
-            assert_eq!(digest(edition.scenario()), then, "{}", edition.name);
-            assert_ne!(digest(file.scenario()), then, "{}", edition.name);
+        for edition in Origin::editions(file.name) {
+            let then = edition.shipped.as_ref().expect("it has shipped").digest;
+            let name = format!("{}.{then:08x}", file.name);
+            assert_eq!(digest(edition.scenario().clone()), then, "{name}");
+            assert_ne!(digest(file.scenario()), then, "{name}");
         }
     }
 }

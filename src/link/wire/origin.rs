@@ -11,6 +11,10 @@ use crate::sim::scenario::{self, Scenario, demonstrations, shipped};
 /// file.
 pub(in crate::link) const DIGESTS: &str = include_str!("../digests.txt");
 
+/// The names and digests of the older editions that differ from the current ones only in that candidates
+/// [catch up](Scenario::candidates_catch_up).
+const DIGESTS_WITH_CATCH_UP: &str = include_str!("../digests_with_catch_up.txt");
+
 /// The base scenario of a link. The link stores only the differences from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::link) struct Origin {
@@ -45,7 +49,7 @@ impl Origin {
         Some(Self {
             shipped: Some(Shipped {
                 name: name.to_owned(),
-                digest: digest(name)?,
+                digest: digest(DIGESTS, name)?,
             }),
             scenario,
         })
@@ -57,14 +61,24 @@ impl Origin {
         editions.find(|it| it.shipped.as_ref().is_some_and(|it| it.digest == digest))
     }
 
-    fn editions(name: &str) -> impl Iterator<Item = Self> {
-        scenario::Shipped::editions(name).map(move |(digest, file)| Self {
+    /// Returns all older editions of the shipped scenario with this name.
+    pub(in crate::link) fn editions(name: &str) -> impl Iterator<Item = Self> {
+        let files = scenario::Shipped::editions(name).map(move |(digest, file)| Self {
             shipped: Some(Shipped {
                 name: name.to_owned(),
                 digest,
             }),
             scenario: file.scenario(),
-        })
+        });
+        files.chain(Self::with_catch_up(name))
+    }
+
+    /// Returns the older edition that differs from the current one only in that candidates catch up.
+    fn with_catch_up(name: &str) -> Option<Self> {
+        let mut origin = Self::shipped(name)?;
+        origin.shipped.as_mut()?.digest = digest(DIGESTS_WITH_CATCH_UP, name)?;
+        origin.scenario.candidates_catch_up = true;
+        Some(origin)
     }
 
     /// True if the scenario differs from this origin at most in its story.
@@ -78,7 +92,7 @@ impl Origin {
 
     /// Chooses the base scenario for a link: the shipped scenario with the same title, or else the default
     /// scenario. An older edition is used if `scenario` differs from it at most in its story, and otherwise
-    /// the current edition.
+    /// the newest edition that agrees with `scenario` on whether candidates catch up.
     pub(in crate::link) fn of(scenario: &Scenario) -> Self {
         /// The names and titles of the shipped scenarios, cached so that not every file is parsed for every
         /// link.
@@ -90,15 +104,17 @@ impl Origin {
         found
             .and_then(|(name, _)| {
                 let older = Self::editions(name).find(|it| it.is_world_of(scenario));
-                older.or_else(|| Self::shipped(name))
+                older
+                    .or_else(|| Self::with_catch_up(name).filter(|_| scenario.candidates_catch_up))
+                    .or_else(|| Self::shipped(name))
             })
             .unwrap_or_else(Self::usual)
     }
 }
 
-/// Returns the digest of the shipped scenario with this name.
-fn digest(name: &str) -> Option<u32> {
-    let mut lines = DIGESTS.lines().filter_map(|line| line.split_once(' '));
+/// Returns the digest that a table lists for this name.
+fn digest(table: &str, name: &str) -> Option<u32> {
+    let mut lines = table.lines().filter_map(|line| line.split_once(' '));
     let (_, digits) = lines.find(|(known, _)| *known == name)?;
     u32::from_str_radix(digits, 16).ok()
 }

@@ -6,7 +6,8 @@
 //! without the flaw.
 //!
 //! A link refers to a scenario by name, and must always replay the same run. So when a scenario's world
-//! changes, the older edition is kept in `shipped/editions`, as `NAME.DIGEST.json`.
+//! changes, the older edition is kept in `shipped/editions`, as `NAME.DIGEST.json`. An edition that differs only
+//! in `candidates_catch_up` is a line of `src/link/digests_with_catch_up.txt` instead.
 
 use std::sync::LazyLock;
 
@@ -118,6 +119,14 @@ mod tests {
             older.inspect(|(_, edition)| assert_eq!(edition.scenario().title, file.title))
         });
         assert_eq!(editions.count(), EDITIONS.len());
+    }
+
+    /// `fast-clock` has other events without the extension, and pages embed it by name.
+    #[test]
+    fn candidates_catch_up_only_in_one_older_scenario() {
+        let extended = all().filter(|file| file.scenario().candidates_catch_up);
+        let names: Vec<&str> = extended.map(|file| file.name).collect();
+        assert_eq!(names, ["fast-clock"]);
     }
 
     #[test]

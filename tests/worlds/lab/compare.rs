@@ -135,11 +135,11 @@ fn a_fault_waits_for_a_leader_and_a_run_that_never_has_one_counts() {
         "election_timeout_ticks_max": max,
     } })
     };
-    // With seed 1, side B has no leader when the fault is due.
+    // With seed 41, side B has no leader when the fault is due.
     for mishap in ["leader_crashes", "leader_cut_off", "leader_deaf"] {
         let runs = experiment(&standard(mishap), &hasty(3, 6))
             .unwrap()
-            .recordings(1);
+            .recordings(41);
         let [a, b] = runs.map(|run| run.interventions);
         assert_eq!(a.len(), b.len(), "{mishap}");
         let late_us = b[0].at_us - a[0].at_us;

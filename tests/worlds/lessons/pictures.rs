@@ -137,6 +137,13 @@ fn texts_are_short_and_tasks_say_what_happened() {
 }
 
 #[test]
+fn candidates_never_catch_up() {
+    for (part, lesson) in parts() {
+        assert!(!lesson.recording.scenario.candidates_catch_up, "{part}");
+    }
+}
+
+#[test]
 fn clusters_have_one_client_two_keys_and_short_logs() {
     let mut faults = Faults::default();
     for (part, lesson) in parts() {

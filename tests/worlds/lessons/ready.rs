@@ -170,6 +170,7 @@ fn check(name: &str, solve: fn(&mut Student)) {
     );
     let file =
         Lesson::from_json(&std::fs::read_to_string(path).expect("it exists")).expect("it is valid");
+    assert!(!file.recording.scenario.candidates_catch_up);
     assert!(file.own_seed && file == file.without_solutions());
     let exercise = Lesson::read(&file.link().expect("it fits into a link")).expect("it opens");
     let moves = single_moves(&exercise);

@@ -22,7 +22,7 @@ const CHAPTERS: readonly Topic[] = [
       "power-cut",
       "lossy-network",
       "slow-disk",
-      "fast-clock",
+      "disruptive-clock",
     ],
   },
   {
@@ -80,15 +80,18 @@ const BUGS: readonly Topic[] = [
   },
 ];
 
+/** The stories that still open by name, each with the story that the menu offers in its place. */
+const SUCCESSORS = new Map<unknown, string>([["fast-clock", "disruptive-clock"]]);
+
 export interface Chapter {
   readonly title: string;
   readonly stories: readonly ShippedTitle[];
 }
 
-/** Groups all shipped stories into chapters. Stories with a broken rule come last. */
+/** Groups the shipped stories into chapters. Stories with a broken rule come last. */
 export function chaptersOf(shipped: readonly ShippedTitle[]): readonly Chapter[] {
   const placed = new Set([...CHAPTERS, ...BUGS].flatMap(({ names }) => names));
-  const others = shipped.filter(({ name }) => !placed.has(name));
+  const others = shipped.filter(({ name }) => !placed.has(name) && !SUCCESSORS.has(name));
   const chapter = ({ title, names }: Topic) => ({
     title,
     stories: names.flatMap((name) => shipped.filter((story) => story.name === name)),
@@ -110,6 +113,6 @@ export function storyAfter(
   name: unknown,
 ): ShippedTitle | undefined {
   const all = chaptersOf(shipped).flatMap(({ stories }) => stories);
-  const here = all.findIndex((story) => story.name === name);
+  const here = all.findIndex((story) => story.name === (SUCCESSORS.get(name) ?? name));
   return all[here + 1];
 }

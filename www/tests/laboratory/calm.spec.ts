@@ -222,9 +222,11 @@ test("all stories are offered in chapters, and are found by their words", async 
   await showTab(cluster, "Legend");
   const list = await openMenu(cluster, "Scenario:");
   const stories = list.getByRole("group").getByRole("button");
+  // Only `fast-clock` is left out, because a candidate catches up in it.
   await expect(stories).toHaveCount(
-    await call(cluster, (it) => it.controller.state.shipped.length),
+    await call(cluster, (it) => it.controller.state.shipped.length - 1),
   );
+  await expect(list.locator("[value=fast-clock]")).toHaveCount(0);
   const field = list.getByRole("searchbox");
   // The title of this story does not say what it is about.
   await field.fill("LEASE clock");

@@ -432,6 +432,21 @@ fn fast_clock() {
 }
 
 #[test]
+fn disruptive_clock() {
+    let hasty = ReplicaId(5);
+    let mut show = Show::of("disruptive-clock");
+    let view = show.at(SECOND + 200_000);
+    let last_index = |id| replica(&view, id).log.last_index;
+    assert_eq!(last_index(hasty).next(), last_index(ReplicaId(4)));
+    show.at(6 * SECOND);
+    let leaders = show.leaders(SECOND, 6 * SECOND);
+    let leaders: Vec<_> = leaders.iter().map(|(id, term)| (id.0, term.0)).collect();
+    assert!(leaders.iter().all(|&(id, _)| id != hasty.0), "{leaders:?}");
+    assert_eq!((leaders[0], leaders.last()), ((4, 8), Some(&(3, 41))));
+    assert_eq!(show.elections(3 * SECOND + 200_000, 6 * SECOND), []);
+}
+
+#[test]
 fn lost_majority() {
     let mut show = Show::of("lost-majority");
     let four = show.at(2 * SECOND - 1);

@@ -1,0 +1,73 @@
+//! Links and codes that commit a2521d80 wrote into `saved/catching-up`, when candidates caught up in the built-in
+//! scenarios and the ready exercises.
+
+use raftarium::lesson::{Lesson, Replayer, grade};
+use raftarium::link;
+use raftarium::sim::Timeline;
+
+/// Each line has a scenario's name, a link to a run of it, and the digest at the moment that the link shows.
+const LINKS: &str = include_str!("saved/catching-up/links.txt");
+/// Each line has an exercise's name, its link, a code that solves it, and the time at which the code reaches the goal.
+const CODES: &str = include_str!("saved/catching-up/codes.txt");
+
+fn fields<const COUNT: usize>(line: &str) -> [&str; COUNT] {
+    let fields: Vec<&str> = line.split(' ').collect();
+    fields.try_into().expect("the line is complete")
+}
+
+/// Returns the current edition of a ready exercise.
+fn current(name: &str) -> Lesson {
+    let path = format!(
+        "{}/www/src/grading/ready/{name}.json",
+        env!("CARGO_MANIFEST_DIR")
+    );
+    let file = std::fs::read_to_string(path);
+    Lesson::read(&file.expect(name)).expect(name)
+}
+
+#[test]
+fn links_to_built_in_scenarios_replay_exactly() {
+    assert_eq!(LINKS.lines().count(), 67);
+    for [name, link, digest] in LINKS.lines().map(fields) {
+        let recording = link::open(link).expect(name).recording;
+        assert!(!recording.is_of_another_version(), "{name}");
+        assert_eq!(
+            recording.scenario.candidates_catch_up,
+            name != "leaves-too-early"
+        );
+        let shown = recording.shown.expect(name);
+        let mut timeline = Timeline::follow(recording).expect(name);
+        for _ in 0..shown.events {
+            timeline.step().expect(name);
+        }
+        let world = timeline.world();
+        assert_eq!(format!("{:016x}", world.digest()), digest, "{name}");
+    }
+}
+
+#[test]
+fn codes_solve_the_old_and_the_current_edition() {
+    assert_eq!(CODES.lines().count(), 8);
+    for [name, link, code, at_us] in CODES.lines().map(fields) {
+        for exercise in [Lesson::read(link).expect(name), current(name)] {
+            let solved = grade(&exercise, code).expect(name).solved.expect(name);
+            assert_eq!(solved.at_us.to_string(), at_us, "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_code_solves_the_task_of_a_built_in_story() {
+    let story = Lesson::read("agreement").expect("it ships");
+    let mut replayer = Replayer::new(&story).expect("it has tasks");
+    let replayed = replayer.replay(include_str!("saved/catching-up/agreement.code").trim());
+    assert!(replayed.tasks[0].solved.is_ok(), "{replayed:?}");
+}
+
+#[test]
+fn a_teachers_own_exercise_refuses_a_code_in_which_candidates_may_catch_up() {
+    let [name, _, code, _] = fields(CODES.lines().next().expect("there are codes"));
+    let mut exercise = current(name);
+    exercise.title = "My own".into();
+    assert!(grade(&exercise, code).expect(name).solved.is_err());
+}
