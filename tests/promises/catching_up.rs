@@ -60,8 +60,8 @@ fn codes_solve_the_old_and_the_current_edition() {
 fn a_code_solves_the_task_of_a_built_in_story() {
     let story = Lesson::read("agreement").expect("it ships");
     let mut replayer = Replayer::new(&story).expect("it has tasks");
-    let replayed = replayer.replay(include_str!("saved/catching-up/agreement.code").trim());
-    assert!(replayed.tasks[0].solved.is_ok(), "{replayed:?}");
+    let result = replayer.replay(include_str!("saved/catching-up/agreement.code").trim());
+    assert!(result.tasks[0].solved.is_ok(), "{result:?}");
 }
 
 #[test]
