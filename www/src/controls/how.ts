@@ -49,6 +49,7 @@ export class RaftHow extends Part {
         color: var(--_accent);
       }
       span {
+        display: block;
         font-size: 0.75rem;
       }
       @container ${WINDOW} {
@@ -63,14 +64,15 @@ export class RaftHow extends Part {
     const names = (Object.keys(words.names) as DeedName[]).filter((name) =>
       name === "link" ? this.controller.sharing.base !== undefined : this.controller.offers(name),
     );
-    return html`<p class="muted">${words.about} <i>${words.menus_are_folded}</i></p>
+    return html`<p class="muted">${words.about}</p>
       <div @keydown=${this.#keydown}>
         ${names.map(
           (name) => html`<button class="plain" @click=${() => this.#choose(name)}>
             <b>${words.names[name]}</b> <span class="muted">${words.by_hand[name]}</span>
           </button>`,
         )}
-      </div>`;
+      </div>
+      <i class="muted">${words.menus_are_folded}</i>`;
   }
 
   /**
