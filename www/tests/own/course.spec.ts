@@ -240,7 +240,7 @@ test("files run in a worker, or in one from a blob, or in the page: whatever may
     await expect(course.getByRole("status")).toHaveText("Done: 16 passed, 0 failed.");
     // A row can be watched wherever it was run.
     await course.getByRole("button", { name: "Watch crash-leader", exact: true }).click();
-    await expect(page.getByRole("heading", { name: "crash-leader" })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Scenario: crash-leader" })).toBeVisible();
     await page.unroute("**/index.html");
     if (policy.startsWith("default-src")) {
       expect(complaints).toEqual([]);
