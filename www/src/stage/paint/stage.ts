@@ -15,7 +15,7 @@ import type { Scene } from "../scene/scene.js";
 import type { Drawing } from "./drawing.js";
 import { hit } from "./hit.js";
 import type { Layout, Rect } from "./layout.js";
-import { goodHeightFor, heightFor, planStage } from "./layouts/plan.js";
+import { goodHeightFor, heightFor, planStage, SIZE_MIN } from "./layouts/plan.js";
 import { namesOf, outlinesNamed, outlinesOf } from "./lesson/highlights.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
 import { Painter } from "./painter.js";
@@ -54,6 +54,7 @@ export class Stage {
   #zoom = 1;
   /** The number of device pixels per layout unit. */
   #scale = 1;
+  #isCollapsed = true;
   #shown: StageParts = { ring: true, logs: true, stores: true };
   /** The part of the scene on which the layout depends. */
   #cast: { count: number; clients: number; regions?: Scene["regions"] } = { count: 0, clients: 0 };
@@ -92,7 +93,9 @@ export class Stage {
         ? clientHeight / (this.#shown.logs ? GOOD_HEIGHT_WITH_LOGS : LEAST_HEIGHT)
         : Number.POSITIVE_INFINITY,
     );
-    this.#zoom = Math.max(1, Math.min(ZOOM_MAX, roomy), legible);
+    // A stage that is narrower than any layout shows a smaller picture.
+    const fitting = clientWidth < SIDE_MIN ? 1 : clientWidth / SIZE_MIN.width;
+    this.#zoom = Math.min(fitting, Math.max(1, Math.min(ZOOM_MAX, roomy), legible));
     this.#scale = pixelRatio() * this.#zoom;
     this.#layout = this.#plan();
   }
@@ -148,8 +151,7 @@ export class Stage {
     }
     const layout = this.#layout;
     const { width, height } = layout;
-    // Draw nothing on a collapsed canvas.
-    if (width < SIDE_MIN || height < SIDE_MIN) {
+    if (this.#isCollapsed) {
       return;
     }
     this.#behind.canvas.toggleAttribute("hidden", false);
@@ -238,6 +240,7 @@ export class Stage {
 
   #plan(): Layout {
     const { clientWidth, clientHeight } = this.#canvas;
+    this.#isCollapsed = clientWidth < SIDE_MIN || clientHeight < SIDE_MIN;
     const { count, clients, regions } = this.#cast;
     return planStage(
       { width: clientWidth / this.#zoom, height: clientHeight / this.#zoom },

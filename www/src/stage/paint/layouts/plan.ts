@@ -14,15 +14,21 @@ import { planRows, rowsHeights } from "./rows.js";
 /** A lesson whose ring would have smaller discs beside its logs shows rows instead. */
 const LESSON_RADIUS_MIN = 22;
 const LESSON_HEIGHT_MIN = 200;
+export const SIZE_MIN = { width: 240, height: 200 };
 
 /** Returns the wanted layout, or the nearest one that has room. */
 export function planStage(
-  size: Size,
+  room: Size,
   count: number,
   clients: number,
   parts: StageParts,
   regions?: Regions,
 ): Layout {
+  // Below these sizes, rows and cells would have less than no room.
+  const size = {
+    width: Math.max(SIZE_MIN.width, room.width),
+    height: Math.max(parts.ring ? SIZE_MIN.height : 0, room.height),
+  };
   const { isLesson = false } = parts;
   const kind = kindOf(size.width, count, parts);
   if (kind === "regions" && regions && regions.groups.length <= REGIONS_MAX) {
@@ -34,7 +40,7 @@ export function planStage(
   if (kind === "rows") {
     return planRows(size, count, parts);
   }
-  if (!isLesson || count > LINKED_MAX || count === 0) {
+  if (!isLesson || !parts.ring || count > LINKED_MAX || count === 0) {
     return planRing(size, count, clients, parts);
   }
   const ring = planLessonRing(size, count, clients, parts);

@@ -1,0 +1,49 @@
+/** A host may squeeze the stage to any size. A canvas throws on a negative radius, so none may occur. */
+import { expect, test } from "@playwright/test";
+import { SketchBrush } from "../../src/canvas/sketch-brush.js";
+import { paintStill } from "../../src/stage/paint/painter.js";
+import { MOMENTS, sceneNow } from "./moments.js";
+import { ARRANGEMENTS, THEME } from "./pictures.js";
+import { DEJAVU } from "./ruler.js";
+
+class RadiusWatch extends SketchBrush {
+  least = 0;
+
+  override circle(x: number, y: number, r: number, share?: number): this {
+    this.least = Math.min(this.least, r);
+    return super.circle(x, y, r, share);
+  }
+
+  override box(x: number, y: number, w: number, h: number, corners: number | number[] = 0): this {
+    this.least = Math.min(this.least, ...[corners].flat());
+    return super.box(x, y, w, h, corners);
+  }
+}
+
+test("a stage that is far too small is drawn without a negative radius", () => {
+  const sides = [60, 95, 140, 230, 700];
+  const sizes = sides.flatMap((width) => sides.map((height) => ({ width, height })));
+  const faults: string[] = [];
+  for (const count of [3, 7, 51]) {
+    const moment = sceneNow(MOMENTS["a write on its way"](count));
+    const regions = {
+      groups: [moment.replicas.map(({ id }) => id)],
+      client: 0,
+      names: [],
+      distances: [],
+    };
+    const scene = { ...moment, regions, harm: { kind: "two_leaders" } } as const;
+    for (const name of ["ring", "rows", "disk", "regions", "logs and stores"] as const) {
+      for (const isLesson of [false, true]) {
+        for (const size of sizes) {
+          const brush = new RadiusWatch(DEJAVU, THEME);
+          paintStill(brush, size, { ...ARRANGEMENTS[name], isLesson }, scene);
+          if (brush.least !== 0) {
+            faults.push(`${count}, ${name}, ${size.width}x${size.height}, lesson: ${isLesson}`);
+          }
+        }
+      }
+    }
+  }
+  expect(faults).toEqual([]);
+});
