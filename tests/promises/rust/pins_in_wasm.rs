@@ -334,6 +334,7 @@ fn wasm__Simulation() {
     let _: fn(&Simulation, f64, f64) -> Result<bool, JsValue> = Simulation::is_committed; // fn is_committed
     let _: fn(&Simulation) -> Result<Vec<_>, JsValue> = Simulation::stranded_followers; // fn stranded_followers
     let _: fn(&Simulation, &JsValue) -> Result<Option<u32>, JsValue> = Simulation::where_leads; // fn where_leads
+    let _: fn(&Simulation, f64) -> Result<f64, JsValue> = Simulation::commit_at_crash; // fn commit_at_crash
 }
 
 fn wasm__SimulationError() {
