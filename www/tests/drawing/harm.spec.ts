@@ -64,15 +64,21 @@ test("the laboratory draws the harm in every layout, and only once it has occurr
   expect(await textsOf(cluster, "front")).not.toContain("SAVED VALUE LOST");
   await goTo(cluster, 3_000_000);
   for (const [layout, own] of [
-    ["Logs", "R1"],
+    ["Logs", "entry 2"],
     ["Disks", "Memory"],
     ["Regions", "Region 1"],
     ["Ring", "election timer"],
   ] as const) {
     await use(cluster, layout);
-    expect(await textsOf(cluster, "front")).toEqual(
+    expect([...(await textsOf(cluster, "back")), ...(await textsOf(cluster, "front"))]).toEqual(
       expect.arrayContaining(["SAVED VALUE LOST", "no x = 1", "saved", own]),
     );
+    // The ring's logs have the same headings as the rows, so no text distinguishes the two.
+    const kind = await call(
+      cluster,
+      ({ shadowRoot }) => shadowRoot?.querySelector("raft-stage")?.layout?.kind,
+    );
+    expect(kind === "rows", layout).toBe(layout === "Logs");
   }
 });
 
