@@ -25,7 +25,7 @@ export interface Flying extends Message {
   readonly isHeld: boolean;
 }
 
-/** What the workbench knows about a run's network, beyond the run itself. */
+/** The facts about a run's network that the workbench knows, and the run does not record. */
 interface Network {
   /** The lanes of the clients whose messages are shown. */
   readonly clients?: readonly number[];

@@ -1,6 +1,6 @@
 /**
- * Paints a scene. Every picture of a cluster goes through here: lessons, the laboratory, embedded
- * figures, reports, the workbench and SVG files.
+ * Paints a scene for lessons, the laboratory, embedded clusters, reports, the workbench and SVG
+ * files. A lesson's two endings and a table of given logs have their own layouts, and share its cells.
  *
  * A frame has two steps. First everything that moves gets a place, in the order of its importance,
  * and keeps clear of what was placed before: pills, notes, the signs of a harm, and messages. Then

@@ -77,7 +77,7 @@ export function messagesOf(
   ];
 }
 
-/** True if an acknowledgement tells its leader nothing new, and no read waits for it. */
+/** True if an acknowledgement reports no new entry to its leader, and no read waits for it. */
 function answersHeartbeat(
   { from, to }: InFlight,
   { body }: MessageDetail,
