@@ -39,7 +39,7 @@ try {
     await page.getByRole("button", { name: "Run the tests" }).click();
     await print(page.locator(".checklist:not(:has(.named.waiting)) .score"));
     if (!values.tests) {
-      await print(page.locator("raft-bench-step h2:is(.passed, .failed)"));
+      await print(page.locator("raft-workbench-step h2:is(.passed, .failed)"));
     }
   }
 } finally {

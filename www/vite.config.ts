@@ -43,7 +43,7 @@ export default defineConfig({
   build: {
     // The one entry needs no preloading, so the site does without its polyfill.
     modulePreload: { polyfill: false },
-    // In kB. The editor is one piece, and comes only to those who write.
+    // In kB. The workbench is one piece, and comes only to those who write.
     chunkSizeWarningLimit: 700,
   },
 });

@@ -73,10 +73,10 @@ export async function useEverything(frame) {
     await frame.getByRole("link", { name: "Go to the stages" }).click();
     await frame.getByRole("button", { name: "Run the tests" }).click();
     await frame.locator(".cm-ran:not(.cm-red)").first().waitFor();
-    const tab = frame.locator("raft-workshop").getByRole("button", { name: "Cluster", exact: true });
+    const tab = frame.locator("raft-workbench").getByRole("button", { name: "Cluster", exact: true });
     if (await tab.isVisible()) await tab.click();
-    await frame.locator("raft-workshop").getByRole("button", { name: "Play", exact: true }).click();
-    await frame.locator("raft-workshop").getByRole("button", { name: "Pause" }).waitFor();
+    await frame.locator("raft-workbench").getByRole("button", { name: "Play", exact: true }).click();
+    await frame.locator("raft-workbench").getByRole("button", { name: "Pause" }).waitFor();
     await frame.getByLabel("Settings of the page").click();
     await frame.getByRole("link", { name: "CS3700's test files" }).click();
     await course.getByRole("button", { name: "Run the built-in files" }).click();

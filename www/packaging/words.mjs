@@ -12,6 +12,9 @@ const TEXTS = fileURLToPath(new URL("../../src/text/", import.meta.url));
 const ENGLISH = /\/src\/text\/en\/([\w-]+)\.json$/;
 const STAGE = /\/src\/text\/en\/(stages\/[\w-]+\.md)$/;
 
+/** The names that files may still have in a translation. @type {Record<string, string>} */
+const FORMER_NAMES = { workbench: "bench" };
+
 /** The Markdown that a stage may use. The page inserts the HTML unchecked, so raw HTML, links and images are not among these. */
 const ALLOWED = [
   "paragraph",
@@ -28,11 +31,11 @@ const ALLOWED = [
 
 /** Reads the sentences of one subject. Untranslated sentences stay in English. @returns {Words} */
 function wordsOf(/** @type {string} */ subject, /** @type {string} */ language) {
-  const read = (/** @type {string} */ folder) => {
-    const file = resolve(TEXTS, folder, `${subject}.json`);
+  const read = (/** @type {string} */ folder, name = subject) => {
+    const file = resolve(TEXTS, folder, `${name}.json`);
     return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
   };
-  return { ...read("en"), ...read(language) };
+  return { ...read("en"), ...read(language, FORMER_NAMES[subject]), ...read(language) };
 }
 
 /**

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from "node:fs";
 import { Progress } from "../src/guide/course/progress.js";
-import { linkedIn } from "../src/own/write/link.js";
+import { linkedIn } from "../src/own/workbench/code/link.js";
 import { call, expect, test } from "./cluster.js";
-import { editor, link, menu } from "./own/editor.js";
+import { editor, link, menu } from "./own/workbench.js";
 
 const saved = (name: string) =>
   readFileSync(new URL(`../../tests/promises/saved/page/${name}`, import.meta.url), "utf8").trim();

@@ -1,5 +1,5 @@
 /** Keeps a student's solutions in the browser, so that they survive a reload of the exercise's page. */
-import { stored } from "../own/write/storage.js";
+import { stored } from "../own/workbench/storage.js";
 
 const KEY = "raftarium.homework";
 /** The number of exercises and student numbers whose solutions are kept. The oldest are dropped. */

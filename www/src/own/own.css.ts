@@ -1,6 +1,6 @@
 import { css } from "lit";
 
-/** The styles that `<raft-own>` and `<raft-workshop>` share. */
+/** The styles that `<raft-own>` and `<raft-workbench>` share. */
 export const common = css`
   a {
     color: var(--_accent);
@@ -188,13 +188,13 @@ export const layout = css`
       height: auto;
     }
     /* The page has no fixed height here, so the workbench takes the window less the header. */
-    raft-workshop.room {
+    raft-workbench.room {
       height: calc(100dvh - 3.5rem);
       min-height: 26rem;
     }
   }
   @media (width <= 56rem) {
-    raft-workshop.room {
+    raft-workbench.room {
       height: calc(100dvh - min(3rem, 9dvh));
     }
   }

@@ -24,7 +24,7 @@ import { start } from "./start.js";
 
 const ROOMS = {
   start: ["#own", words.start],
-  write: ["#own.write", words.editor],
+  workbench: ["#own.write", words.editor],
   report: ["#own.report", words.report],
   course: ["#course", words.test_files],
 } as const;
@@ -64,7 +64,7 @@ export class RaftOwn extends LitElement {
    * measure itself.
    */
   #shown: Run | undefined;
-  #writes = false;
+  #hasWorkbench = false;
   /**
    * The most recent file that was opened alone. It is kept so that it can be paired with the next
    * file: a test's HTML page and its output are in different folders, so the user may open them one
@@ -92,12 +92,12 @@ export class RaftOwn extends LitElement {
   async open(files: readonly NamedFile[]): Promise<void> {
     const only = files.length === 1 ? files[0] : undefined;
     if (only?.name.endsWith(".js")) {
-      // If the editor is showing a stage of the programming exercise, open the file in that stage.
+      // If the workbench is showing a stage of the programming exercise, open the file in that stage.
       const stage = STAGES.find((stage) => addressOf(stage) === location.hash);
       if (!stage) {
-        location.hash = ROOMS.write[0];
+        location.hash = ROOMS.workbench[0];
       }
-      await (await this.#workshop())?.openFile(only.file, stage);
+      await (await this.#workbench())?.openFile(only.file, stage);
       return;
     }
     const name = only?.name ?? counted(words.n_files, files.length);
@@ -125,11 +125,11 @@ export class RaftOwn extends LitElement {
     if (isReport) {
       this.#shown = judged?.run;
     }
-    this.#writes ||= room === "write";
+    this.#hasWorkbench ||= room === "workbench";
     // The page's menu leads to the test files, so they have a tab only while they are open.
     const hasTab = {
       start: true,
-      write: true,
+      workbench: true,
       report: judged,
       course: room === "course",
     };
@@ -139,7 +139,7 @@ export class RaftOwn extends LitElement {
     const hear = ({ detail }: CustomEvent<Judged>) => {
       this.judged = { ...detail, address: RUN_REPORT };
     };
-    return html`<nav ?hidden=${room === "write"} aria-label=${words.rooms}>
+    return html`<nav ?hidden=${room === "workbench"} aria-label=${words.rooms}>
         ${rooms.map(
           ([name, [href, label]]) =>
             html`<a href=${(name === "report" && judged?.address) || href} aria-current=${name === room ? "page" : nothing}>${label}</a>`,
@@ -149,8 +149,8 @@ export class RaftOwn extends LitElement {
       ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
       <div class="room" tabindex="-1" ?hidden=${room !== "start"}>${start(take)}</div>
       ${
-        this.#writes
-          ? html`<raft-workshop class="room" tabindex="-1" ?hidden=${room !== "write"} @raft-judged=${hear}></raft-workshop>`
+        this.#hasWorkbench
+          ? html`<raft-workbench class="room" tabindex="-1" ?hidden=${room !== "workbench"} @raft-judged=${hear}></raft-workbench>`
           : nothing
       }
       ${
@@ -204,8 +204,8 @@ export class RaftOwn extends LitElement {
     // The workbench repeats its run after a reload. It has also taken the place of `#own.ring`.
     const isRun = hash === "#own.ring" || (hash === RUN_REPORT && !this.judged);
     if (isRun || /^#own\.(write|code|stage)/.test(hash)) {
-      this.room = "write";
-      void this.#workshop().then((workshop) => workshop?.follow(isRun ? undefined : hash));
+      this.room = "workbench";
+      void this.#workbench().then((workbench) => workbench?.follow(isRun ? undefined : hash));
     } else if (hash === ROOMS.report[0] || hash === RUN_REPORT) {
       this.room = this.judged ? "report" : "start";
       this.problem = this.judged ? undefined : words.report_gone;
@@ -214,13 +214,13 @@ export class RaftOwn extends LitElement {
     }
   }
 
-  /** Returns the editor's element. Its code is large, so it is loaded on first use. */
-  async #workshop() {
+  /** Returns the workbench's element. Its code is large, so it is loaded on first use. */
+  async #workbench() {
     try {
-      const { RaftWorkshop } = await import("./write/raft-workshop.js");
-      RaftWorkshop.define();
+      const { RaftWorkbench } = await import("./workbench/raft-workbench.js");
+      RaftWorkbench.define();
       await this.updateComplete;
-      return this.renderRoot.querySelector("raft-workshop");
+      return this.renderRoot.querySelector("raft-workbench");
     } catch (error) {
       this.problem = say(words.editor_not_loaded, { reason: errorText(error) });
       return undefined;

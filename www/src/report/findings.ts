@@ -1,6 +1,6 @@
 /**
  * Renders the table of findings, which says what the passing runs did and did not demonstrate about
- * the replica. The report and the editor share it.
+ * the replica. The report and the workbench share it.
  */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };

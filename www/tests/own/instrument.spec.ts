@@ -3,7 +3,7 @@ import { createContext, runInContext } from "node:vm";
 import { expect, test } from "@playwright/test";
 import { instrument } from "../../src/own/trace/instrument.js";
 import type { Trace } from "../../src/own/trace/protocol.js";
-import { read } from "./editor.js";
+import { read } from "./workbench.js";
 
 const RUNTIME = read("../../src/own/judge/runtime.js");
 const TRACER = read("../../src/own/trace/tracer.js");

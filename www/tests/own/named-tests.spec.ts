@@ -1,10 +1,10 @@
-/** The named tests of a stage in the editor: their checklist, their verdicts and their reports. */
+/** The named tests of a stage in the workbench: their checklist, their verdicts and their reports. */
 import type { Page } from "@playwright/test";
 
 import { STAGES } from "../../src/own/stage-names.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
-import { button, link, read, run, turnTo, write } from "./editor.js";
+import { button, link, read, run, turnTo, write } from "./workbench.js";
 
 const ELECTIONS = read("../../src/own/stages/elections.js");
 const STORE = read("../../src/own/stages/store.js");

@@ -7,7 +7,7 @@ import type { Page } from "@playwright/test";
 import type { RaftReport } from "../../src/report/raft-report.js";
 import { violations } from "../access/axe.js";
 import { call, expect, openPage, test } from "../cluster.js";
-import { button, editor, heading, link, menu, read, run, write } from "./editor.js";
+import { button, editor, heading, link, menu, read, run, write } from "./workbench.js";
 
 const shown = (page: Page) => page.locator("raft-report").evaluate((it) => (it as RaftReport).run);
 
@@ -97,7 +97,7 @@ test("a link and a draft that know six kinds of faults repeat their runs", async
   await expect(page.getByText(/ · 7 kinds of faults$/)).toBeVisible();
 });
 
-test("a replica that saves and reports nothing is advised in the editor's words", async ({
+test("a replica that saves and reports nothing is advised in the workbench's words", async ({
   page,
 }) => {
   const right = read("../../src/own/replicas/correct.js");

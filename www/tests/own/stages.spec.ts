@@ -1,4 +1,4 @@
-/** The seven stages in the editor: the ladder, its ticks, hints and solutions. */
+/** The seven stages in the workbench: the ladder, its ticks, hints and solutions. */
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -6,7 +6,7 @@ import { stageText } from "../../packaging/words.mjs";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
-import { button, editor, link, menu, read, run, turnTo, write } from "./editor.js";
+import { button, editor, link, menu, read, run, turnTo, write } from "./workbench.js";
 
 const OWN_STORE = read("../../src/own/stages/store.js").replaceAll("store", "mine");
 
@@ -108,7 +108,7 @@ test("a stage works in a narrow sandboxed frame, which has no storage", async ({
   await turnTo(frame, "Cluster");
   await button(frame, "Play").click();
   await button(frame, "Write to n1").click();
-  await expect(frame.locator("raft-bench-cluster .card")).toHaveText("You: ✓ k0=7");
+  await expect(frame.locator("raft-workbench-cluster .card")).toHaveText("You: ✓ k0=7");
   await button(frame, "Keep as a test").click();
   await expect(frame.locator(".kept.passed")).toHaveText("Write 7 to n1");
   await turnTo(frame, "Code");

@@ -3,7 +3,7 @@ import { deflateSync } from "node:zlib";
 import type { Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
-import { button, editor, heading, link, read, runTests, turnTo, write } from "./editor.js";
+import { button, editor, heading, link, read, runTests, turnTo, write } from "./workbench.js";
 
 const solution = (stage: string) => read(`../../src/own/stages/${stage}.js`);
 const ELECTIONS = solution("elections");
@@ -11,7 +11,7 @@ const VOTES_TWICE = ELECTIONS.replace(" && (vote === null || vote === from)", ""
 
 const slider = (page: Page) => page.getByRole("slider", { name: "Time in the run" });
 const onStage = (page: Page, name: RegExp) =>
-  page.locator("raft-bench-cluster raft-stage-a11y").getByRole("button", { name });
+  page.locator("raft-workbench-cluster raft-stage-a11y").getByRole("button", { name });
 
 async function open(page: Page, stage: string, code: string): Promise<void> {
   await page.goto(`./#own.stage.${stage}`);
@@ -44,14 +44,14 @@ test("a failure opens at its line, the marks follow the steps, and a reload retu
 }) => {
   await open(page, "elections", VOTES_TWICE);
   await runTests(page);
-  const [red, step] = [page.locator(".cm-red"), page.locator("raft-bench-step .step")];
+  const [red, step] = [page.locator(".cm-red"), page.locator("raft-workbench-step .step")];
   await expect(red).toHaveText("vote = from;");
   await expect(red).toHaveAttribute("data-note", 'vote "n2" → "n1"');
   await expect(step).toContainText(
     /Received from n1.*"vote".*Sent to n1.*granted:\strue.*Saved nothing/s,
   );
   await expect(step.locator(".wrong td")).toHaveText(['"n2"', '"n1"']);
-  await expect(page.locator("raft-bench-cluster .harm")).toHaveText(
+  await expect(page.locator("raft-workbench-cluster .harm")).toHaveText(
     "Voted twice. n3: voted for n2 and n1.",
   );
   for (const part of [
@@ -59,10 +59,10 @@ test("a failure opens at its line, the marks follow the steps, and a reload retu
     ".checklist .chosen",
     ".cm-red",
     ".wrong",
-    "raft-bench-cluster",
+    "raft-workbench-cluster",
     ".transport",
   ]) {
-    await expect(page.locator(`raft-workshop ${part}`)).toBeInViewport({ ratio: 0.9 });
+    await expect(page.locator(`raft-workbench ${part}`)).toBeInViewport({ ratio: 0.9 });
   }
   expect(await violations(page)).toEqual([]);
 
@@ -127,7 +127,7 @@ test("code that notices the instruments keeps its run, and gets no false marks",
   await expect(button(page, "onVote")).toBeVisible();
   await expect(page.locator(".cm-red")).toHaveCount(0);
   await show(`${VOTES_TWICE}console.log(String(onVote).length);`);
-  await expect(page.locator("raft-bench-calls")).toContainText("can’t be shown");
+  await expect(page.locator("raft-workbench-calls")).toContainText("can’t be shown");
   await expect(page.locator(".cm-ran")).toHaveCount(0);
 });
 
@@ -141,10 +141,12 @@ test("the keyboard drops a message, writes, reads, cuts a leader off and goes ba
   await expect(onStage(page, /^vote from/).first()).toBeFocused();
   await act(page, /^vote from/, "Drop");
   await expect(onStage(page, /^vote from/)).toHaveCount(1);
-  await expect(page.locator("raft-bench-step")).toContainText(/\(lost\).*Saved\s*\{\sterm:\s1/s);
+  await expect(page.locator("raft-workbench-step")).toContainText(
+    /\(lost\).*Saved\s*\{\sterm:\s1/s,
+  );
   await stepUntil(page, /became the leader of term 1/);
 
-  const card = page.locator("raft-bench-cluster .card");
+  const card = page.locator("raft-workbench-cluster .card");
   await page.getByRole("spinbutton", { name: "Value" }).press("Enter");
   await expect(card).toHaveText("You: k0=7 …");
   await stepUntil(page, /committed up to entry 2/);
@@ -172,7 +174,7 @@ test("a rule that is broken in play leads to its line, and the kept test runs wi
   await stepUntil(page, /voted for/);
   await act(page, /follower, term 1/, "Crash");
   await act(page, /crashed/, "Restart");
-  await expect(page.locator("raft-bench-cluster .harm")).toContainText("Not on disk");
+  await expect(page.locator("raft-workbench-cluster .harm")).toContainText("Not on disk");
   await button(page, "Go to the step that made the change").click();
   await expect(page.locator(".cm-red")).toHaveText("vote = from;");
   await button(page, "Keep as a test").click();
@@ -310,7 +312,7 @@ test("splitters move by pointer and keys, and a phone has tabs with Run in reach
 }) => {
   await open(page, "elections", VOTES_TWICE);
   const splitter = page.getByRole("separator", { name: "Width of the task" });
-  const width = () => page.locator("raft-workshop .side").evaluate((side) => side.clientWidth);
+  const width = () => page.locator("raft-workbench .side").evaluate((side) => side.clientWidth);
   await splitter.hover();
   await page.mouse.down();
   await page.mouse.move(400, 300);
@@ -390,7 +392,7 @@ test("a long log shows its commands on request", async ({ page }) => {
   await stepUntil(page, /became the leader of term 1/);
   for (let value = 7; value <= 26; value += 1) {
     await page.getByRole("spinbutton", { name: "Value" }).press("Enter");
-    await expect(page.locator("raft-bench-cluster .card")).toContainText(`k0=${value}`);
+    await expect(page.locator("raft-workbench-cluster .card")).toContainText(`k0=${value}`);
   }
   await stepUntil(page, /committed up to entry/);
   const texts = await page.evaluateHandle(() => {

@@ -110,7 +110,7 @@ test("the attribute `instruments` can be removed and added again", async ({ page
 test("the workbench and the judge are loaded only when a stage is opened", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) =>
-    asked.push(...(/raft-workshop|judge_bg|emscripten/.exec(request.url()) ?? [])),
+    asked.push(...(/raft-workbench|judge_bg|emscripten/.exec(request.url()) ?? [])),
   );
   await openPage(page);
   await page.getByRole("link", { name: "Your own Raft" }).click();
@@ -119,7 +119,7 @@ test("the workbench and the judge are loaded only when a stage is opened", async
   expect(asked).toEqual([]);
   await stages.click();
   await page.locator(".checklist .named").first().waitFor();
-  expect(asked).toEqual(["raft-workshop", "judge_bg"]);
+  expect(asked).toEqual(["raft-workbench", "judge_bg"]);
   await page.getByRole("link", { name: "Your own Raft" }).click();
   await stages.waitFor();
 });

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { createServer } from "vite";
 import { expect, ready, test } from "../cluster.js";
 import { use } from "../menus.mjs";
-import { link, run } from "../own/editor.js";
+import { link, run } from "../own/workbench.js";
 
 test(
   "the page loads once, also when its later parts need more packages",

@@ -19,7 +19,7 @@ const THESIS = "https://github.com/ongardie/dissertation";
 /**
  * Returns the last screen of a lesson, with the number of solved tasks and the rule card. On
  * Raftarium's own page, it also links to the lesson's stage of the programming exercise, if there
- * is one. Other pages have no editor for that.
+ * is one. Other pages have no workbench for that.
  */
 export function lessonEnd(school: School, chapter: number, ownsPage: boolean): Sheet {
   const { progress, chapters } = school;
@@ -64,7 +64,7 @@ function afterLesson(school: School, chapter: number): BigButton {
 
 /**
  * Returns the page that shows the rule cards of all ten lessons. On Raftarium's own page, it also
- * links to the code editor.
+ * links to the workbench.
  */
 export function allRules(school: School, ownsPage: boolean): Sheet {
   return {

@@ -1,11 +1,11 @@
-/** Adds what only the editor knows to the judge's results: the cause of a crash, and its settings. */
+/** Adds what only the workbench knows to the judge's results: the cause of a crash, and its settings. */
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import type { Finding, Run } from "../../report/run.js";
 import { say } from "../../text/say.js";
 import type { Crash, Evidence, Settings } from "./protocol.js";
 
 /**
- * Replaces a finding's advice, which names flags and files, by advice on the editor's functions and
+ * Replaces a finding's advice, which names flags and files, by advice on the workbench's functions and
  * settings.
  */
 export function findingInOwnWords(
