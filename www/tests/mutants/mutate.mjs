@@ -73,8 +73,11 @@ export function mutantsOf(source) {
   return changes.map(({ start, end, by }) => {
     const outer = program.body.find((statement) => start < statement.end);
     const place = outer?.type === "FunctionDeclaration" ? outer.id?.name : "top";
-    const old = text({ start, end }).replaceAll(/\s+/g, " ");
-    const name = `${place}: ${by === ";" ? `delete ${old}` : `${old} → ${by}`}`;
+    const old = text({ start, end });
+    const name = `${place}: ${by === ";" ? `delete ${old}` : `${old} → ${by}`}`.replaceAll(
+      /\s+/g,
+      " ",
+    );
     const use = (uses.get(name) ?? 0) + 1;
     uses.set(name, use);
     return {

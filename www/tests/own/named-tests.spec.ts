@@ -57,12 +57,12 @@ test("each failed test has its rule, its steps and its report, and no random run
 
 test("a crash in a test has its line, and an endless loop ends the tests", async ({ page }) => {
   await page.goto("./#own.stage.store");
-  expect(await run(page)).toMatch(/Line 16: .*"read".*Test: A read returns/s);
+  expect(await run(page)).toMatch(/Line 18: .*"read".*Test: A read returns/s);
   expect(await signs(page)).toBe("✓✗––✗–");
   await expect(page.locator(".checklist")).toContainText("Not reached: another rule broke first");
 
-  await write(page, STORE.replace('"read") return', '"read") for (;;) value ='));
-  expect(await run(page)).toMatch(/endless loop\s+Line 10:/);
+  await write(page, STORE.replace(/"read"\)\s+return/, '"read") for (;;) value ='));
+  expect(await run(page)).toMatch(/endless loop\s+Line 11:/);
   expect(await signs(page)).toBe("✓✗––––");
 
   await write(page, "\nlet let;");

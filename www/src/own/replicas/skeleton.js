@@ -1,7 +1,9 @@
-// Each replica runs this code. "Functions", beside the task, lists what it can use.
+// Each replica runs this code. "Functions", beside the task, lists
+// what it can use.
 const store = new Map();
 
-// Handles a message from a client, such as "c1". In later stages, replicas send messages too.
+// Handles a message from a client, such as "c1". In later stages,
+// replicas send messages too.
 function onMessage(from, body) {
   if (from.startsWith("c")) reply(from, body, apply(body));
 }
@@ -16,13 +18,15 @@ function apply(request) {
   throw new Error(`apply() does not handle "${request.type}" yet`);
 }
 
-// The rest is for the stage "elections". The stage "store" needs none of it.
+// The rest is for the stage "elections". The stage "store" needs none
+// of it.
 let me, others, timer;
 let term = 0;
 let role = "follower";
 let vote = null;
 
-// Runs at the start, with this replica's name and the names of all replicas.
+// Runs at the start, with this replica's name and the names of all
+// replicas.
 function onInit(id, ids) {
   me = id;
   others = ids.filter((other) => other !== me);
@@ -35,11 +39,13 @@ function restartElectionTimer() {
 }
 
 function onElectionTimeout() {
-  // Start an election here. The other replicas get your messages in onMessage:
+  // Start an election here. The other replicas get your messages in
+  // onMessage:
   // for (const other of others) send(other, { type: "vote", term });
 }
 
-// Returns the state report, which the judge reads after each message and timer.
+// Returns the state report, which the judge reads after each message
+// and timer.
 function onShow() {
   // To report elections: return { term, role, vote };
   return {};

@@ -23,7 +23,8 @@ export function solvedBy(example: string | undefined): Stage | undefined {
 
 /** True if code is a published solution that passes the stage, or began as a copy of one. */
 export function isFromSolution(stage: Stage, code: string, example: string | undefined): boolean {
-  const bare = (text: string) => text.replaceAll(/\/\/.*|\s/g, "");
+  // A formatter also adds and removes commas and parentheses.
+  const bare = (text: string) => text.replaceAll(/\/\/.*|[\s,()]/g, "");
   return STAGES.slice(STAGES.indexOf(stage)).some(
     (solved) => example === solutionId(solved) || bare(code) === bare(solutionOf(solved)),
   );

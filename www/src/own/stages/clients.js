@@ -1,4 +1,4 @@
-// Stage "clients": each request is applied once, and no read is stale.
+// Stage "clients": requests are applied once, and no read is stale.
 // Section numbers refer to the Raft paper.
 const HEARTBEAT_MS = 80;
 const TIMEOUT_MS = 300;
@@ -6,13 +6,20 @@ const BATCH_MAX = 30;
 
 let me, others, timer;
 // log[0] is a placeholder: entries count from 1.
-let { term, vote, log } = disk.load() ?? { term: 0, vote: null, log: [{ term: 0 }] };
+let { term, vote, log } = disk.load() ?? {
+  term: 0,
+  vote: null,
+  log: [{ term: 0 }],
+};
 let role = "follower";
 let commit = 0;
 let votes; // The replicas that voted for this candidate.
-let next, match; // By follower: the next index to send, and the last index that it has stored.
+// By follower: the next index to send, and the last index that it has
+// stored.
+let next, match;
 const store = new Map();
-const sessions = new Map(); // By client: the id and the result of its last applied request.
+// By client: the id and the result of its last applied request.
+const sessions = new Map();
 
 const lastIndex = () => log.length - 1;
 const termAt = (index) => log[index]?.term;
@@ -52,15 +59,26 @@ function startElection() {
   [term, vote, role, votes] = [term + 1, me, "candidate", new Set()];
   persist();
   waitForLeader();
-  const request = { type: "vote", term, last: lastIndex(), lastTerm: termAt(lastIndex()) };
+  const request = {
+    type: "vote",
+    term,
+    last: lastIndex(),
+    lastTerm: termAt(lastIndex()),
+  };
   for (const other of others) send(other, request);
   onVoted(me, { term, granted: true });
 }
 
 function onVote(from, body) {
   const lastTerm = termAt(lastIndex());
-  const isBehind = body.lastTerm === lastTerm ? body.last < lastIndex() : body.lastTerm < lastTerm;
-  const granted = body.term === term && (vote === null || vote === from) && !isBehind;
+  const isBehind =
+    body.lastTerm === lastTerm
+      ? body.last < lastIndex()
+      : body.lastTerm < lastTerm;
+  const granted =
+    body.term === term &&
+    (vote === null || vote === from) &&
+    !isBehind;
   if (granted) {
     vote = from;
     persist();
@@ -70,12 +88,17 @@ function onVote(from, body) {
 }
 
 function onVoted(from, body) {
-  if (role !== "candidate" || body.term !== term || !body.granted) return;
+  if (role !== "candidate" || body.term !== term || !body.granted)
+    return;
   if (!isMajority(votes.add(from).size)) return;
   role = "leader";
-  next = Object.fromEntries(others.map((other) => [other, lastIndex() + 1]));
+  next = Object.fromEntries(
+    others.map((other) => [other, lastIndex() + 1]),
+  );
   match = Object.fromEntries(others.map((other) => [other, 0]));
-  propose({}); // An empty entry of this term commits the entries before it (§5.4.2).
+  // An empty entry of this term commits the entries before it
+  // (§5.4.2).
+  propose({});
 }
 
 // The log (§5.3, §5.4.2)
@@ -95,22 +118,34 @@ function sendHeartbeats() {
 function sendEntries(follower) {
   const prev = next[follower] - 1;
   const entries = log.slice(prev + 1, prev + 1 + BATCH_MAX);
-  send(follower, { type: "append", term, prev, prevTerm: termAt(prev), commit, entries });
+  send(follower, {
+    type: "append",
+    term,
+    prev,
+    prevTerm: termAt(prev),
+    commit,
+    entries,
+  });
 }
 
-// The answer has an index up to which the follower's log is known to match the leader's. After a
-// mismatch that is the commit index, because every leader has all committed entries.
+// The answer has an index up to which the follower's log is known to
+// match the leader's. After a mismatch that is the commit index,
+// because every leader has all committed entries.
 function onAppend(from, body) {
-  const answer = (ok, index) => send(from, { type: "appended", term, ok, index });
+  const answer = (ok, index) =>
+    send(from, { type: "appended", term, ok, index });
   if (body.term < term) return answer(false, commit);
   role = "follower";
   waitForLeader();
-  if (termAt(body.prev) !== body.prevTerm) return answer(false, commit);
+  if (termAt(body.prev) !== body.prevTerm)
+    return answer(false, commit);
   let index = body.prev;
   for (const entry of body.entries) {
     index += 1;
-    // Only a conflict cuts the log: a late message must not remove newer entries.
-    if (termAt(index) !== entry.term) log.splice(index, Infinity, entry);
+    // Only a conflict cuts the log: a late message must not remove
+    // newer entries.
+    if (termAt(index) !== entry.term)
+      log.splice(index, Infinity, entry);
   }
   if (body.entries.length > 0) persist();
   commitUpTo(Math.min(body.commit, index));
@@ -120,20 +155,28 @@ function onAppend(from, body) {
 function onAppended(from, body) {
   if (role !== "leader" || body.term !== term) return;
   if (body.ok) match[from] = Math.max(match[from], body.index);
-  next[from] = Math.max(match[from], Math.min(body.index, lastIndex())) + 1;
+  next[from] =
+    Math.max(match[from], Math.min(body.index, lastIndex())) + 1;
   advanceCommit();
 }
 
 function advanceCommit() {
-  for (let index = lastIndex(); index > commit && termAt(index) === term; index--) {
-    const copies = 1 + others.filter((other) => match[other] >= index).length;
+  for (
+    let index = lastIndex();
+    index > commit && termAt(index) === term;
+    index--
+  ) {
+    const copies =
+      1 + others.filter((other) => match[other] >= index).length;
     if (isMajority(copies)) commitUpTo(index);
   }
 }
 
-// Clients (§8). Reads go through the log too, so a leader that is cut off answers none.
+// Clients (§8). Reads go through the log too, so a leader that is cut
+// off answers none.
 function onRequest(client, command) {
-  if (role !== "leader") reply(client, command, { type: "error", code: 11 });
+  if (role !== "leader")
+    reply(client, command, { type: "error", code: 11 });
   else propose({ client, command });
 }
 
@@ -145,7 +188,8 @@ function commitUpTo(index) {
   }
 }
 
-// Returns nothing for a request that is older than the client's last: no client waits for it.
+// Returns nothing for a request that is older than the client's last:
+// no client waits for it.
 function applyOnce(client, command) {
   const last = sessions.get(client);
   if (last && command.msg_id < last.id) return undefined;
@@ -156,9 +200,12 @@ function applyOnce(client, command) {
 }
 
 function apply({ type, key, value, from, to }) {
-  if (type !== "write" && !store.has(key)) return { type: "error", code: 20 };
-  if (type === "read") return { type: "read_ok", value: store.get(key) };
-  if (type === "cas" && store.get(key) !== from) return { type: "error", code: 22 };
+  if (type !== "write" && !store.has(key))
+    return { type: "error", code: 20 };
+  if (type === "read")
+    return { type: "read_ok", value: store.get(key) };
+  if (type === "cas" && store.get(key) !== from)
+    return { type: "error", code: 22 };
   store.set(key, type === "cas" ? to : value);
   return { type: `${type}_ok` };
 }

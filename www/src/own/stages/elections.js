@@ -47,7 +47,8 @@ function startElection() {
 }
 
 function onVote(from, body) {
-  const granted = body.term === term && (vote === null || vote === from);
+  const granted =
+    body.term === term && (vote === null || vote === from);
   if (granted) {
     vote = from;
     waitForLeader();
@@ -56,7 +57,8 @@ function onVote(from, body) {
 }
 
 function onVoted(from, body) {
-  if (role !== "candidate" || body.term !== term || !body.granted) return;
+  if (role !== "candidate" || body.term !== term || !body.granted)
+    return;
   if (!isMajority(votes.add(from).size)) return;
   role = "leader";
   sendHeartbeats();
@@ -77,9 +79,12 @@ function onAppend(from, body) {
 }
 
 function apply({ type, key, value, from, to }) {
-  if (type !== "write" && !store.has(key)) return { type: "error", code: 20 };
-  if (type === "read") return { type: "read_ok", value: store.get(key) };
-  if (type === "cas" && store.get(key) !== from) return { type: "error", code: 22 };
+  if (type !== "write" && !store.has(key))
+    return { type: "error", code: 20 };
+  if (type === "read")
+    return { type: "read_ok", value: store.get(key) };
+  if (type === "cas" && store.get(key) !== from)
+    return { type: "error", code: 22 };
   store.set(key, type === "cas" ? to : value);
   return { type: `${type}_ok` };
 }

@@ -7,11 +7,14 @@ const BATCH_MAX = 30;
 let me, others, timer;
 let term = 0;
 let vote = null;
-const log = [{ term: 0 }]; // log[0] is a placeholder: entries count from 1.
+// log[0] is a placeholder: entries count from 1.
+const log = [{ term: 0 }];
 let role = "follower";
 let commit = 0;
 let votes; // The replicas that voted for this candidate.
-let next, match; // By follower: the next index to send, and the last index that it has stored.
+// By follower: the next index to send, and the last index that it has
+// stored.
+let next, match;
 const store = new Map();
 
 const lastIndex = () => log.length - 1;
@@ -49,15 +52,26 @@ function waitForLeader() {
 function startElection() {
   [term, vote, role, votes] = [term + 1, me, "candidate", new Set()];
   waitForLeader();
-  const request = { type: "vote", term, last: lastIndex(), lastTerm: termAt(lastIndex()) };
+  const request = {
+    type: "vote",
+    term,
+    last: lastIndex(),
+    lastTerm: termAt(lastIndex()),
+  };
   for (const other of others) send(other, request);
   onVoted(me, { term, granted: true });
 }
 
 function onVote(from, body) {
   const lastTerm = termAt(lastIndex());
-  const isBehind = body.lastTerm === lastTerm ? body.last < lastIndex() : body.lastTerm < lastTerm;
-  const granted = body.term === term && (vote === null || vote === from) && !isBehind;
+  const isBehind =
+    body.lastTerm === lastTerm
+      ? body.last < lastIndex()
+      : body.lastTerm < lastTerm;
+  const granted =
+    body.term === term &&
+    (vote === null || vote === from) &&
+    !isBehind;
   if (granted) {
     vote = from;
     waitForLeader();
@@ -66,12 +80,17 @@ function onVote(from, body) {
 }
 
 function onVoted(from, body) {
-  if (role !== "candidate" || body.term !== term || !body.granted) return;
+  if (role !== "candidate" || body.term !== term || !body.granted)
+    return;
   if (!isMajority(votes.add(from).size)) return;
   role = "leader";
-  next = Object.fromEntries(others.map((other) => [other, lastIndex() + 1]));
+  next = Object.fromEntries(
+    others.map((other) => [other, lastIndex() + 1]),
+  );
   match = Object.fromEntries(others.map((other) => [other, 0]));
-  propose({}); // An empty entry of this term commits the entries before it (§5.4.2).
+  // An empty entry of this term commits the entries before it
+  // (§5.4.2).
+  propose({});
 }
 
 // The log (§5.3, §5.4.2)
@@ -90,22 +109,34 @@ function sendHeartbeats() {
 function sendEntries(follower) {
   const prev = next[follower] - 1;
   const entries = log.slice(prev + 1, prev + 1 + BATCH_MAX);
-  send(follower, { type: "append", term, prev, prevTerm: termAt(prev), commit, entries });
+  send(follower, {
+    type: "append",
+    term,
+    prev,
+    prevTerm: termAt(prev),
+    commit,
+    entries,
+  });
 }
 
-// The answer has an index up to which the follower's log is known to match the leader's. After a
-// mismatch that is the commit index, because every leader has all committed entries.
+// The answer has an index up to which the follower's log is known to
+// match the leader's. After a mismatch that is the commit index,
+// because every leader has all committed entries.
 function onAppend(from, body) {
-  const answer = (ok, index) => send(from, { type: "appended", term, ok, index });
+  const answer = (ok, index) =>
+    send(from, { type: "appended", term, ok, index });
   if (body.term < term) return answer(false, commit);
   role = "follower";
   waitForLeader();
-  if (termAt(body.prev) !== body.prevTerm) return answer(false, commit);
+  if (termAt(body.prev) !== body.prevTerm)
+    return answer(false, commit);
   let index = body.prev;
   for (const entry of body.entries) {
     index += 1;
-    // Only a conflict cuts the log: a late message must not remove newer entries.
-    if (termAt(index) !== entry.term) log.splice(index, Infinity, entry);
+    // Only a conflict cuts the log: a late message must not remove
+    // newer entries.
+    if (termAt(index) !== entry.term)
+      log.splice(index, Infinity, entry);
   }
   commitUpTo(Math.min(body.commit, index));
   answer(true, index);
@@ -114,21 +145,29 @@ function onAppend(from, body) {
 function onAppended(from, body) {
   if (role !== "leader" || body.term !== term) return;
   if (body.ok) match[from] = Math.max(match[from], body.index);
-  next[from] = Math.max(match[from], Math.min(body.index, lastIndex())) + 1;
+  next[from] =
+    Math.max(match[from], Math.min(body.index, lastIndex())) + 1;
   advanceCommit();
 }
 
 function advanceCommit() {
-  for (let index = lastIndex(); index > commit && termAt(index) === term; index--) {
-    const copies = 1 + others.filter((other) => match[other] >= index).length;
+  for (
+    let index = lastIndex();
+    index > commit && termAt(index) === term;
+    index--
+  ) {
+    const copies =
+      1 + others.filter((other) => match[other] >= index).length;
     if (isMajority(copies)) commitUpTo(index);
   }
 }
 
 // Clients
 function onRequest(client, command) {
-  if (role !== "leader") reply(client, command, { type: "error", code: 11 });
-  else if (command.type === "read") reply(client, command, apply(command));
+  if (role !== "leader")
+    reply(client, command, { type: "error", code: 11 });
+  else if (command.type === "read")
+    reply(client, command, apply(command));
   else propose({ client, command });
 }
 
@@ -141,9 +180,12 @@ function commitUpTo(index) {
 }
 
 function apply({ type, key, value, from, to }) {
-  if (type !== "write" && !store.has(key)) return { type: "error", code: 20 };
-  if (type === "read") return { type: "read_ok", value: store.get(key) };
-  if (type === "cas" && store.get(key) !== from) return { type: "error", code: 22 };
+  if (type !== "write" && !store.has(key))
+    return { type: "error", code: 20 };
+  if (type === "read")
+    return { type: "read_ok", value: store.get(key) };
+  if (type === "cas" && store.get(key) !== from)
+    return { type: "error", code: 22 };
   store.set(key, type === "cas" ? to : value);
   return { type: `${type}_ok` };
 }

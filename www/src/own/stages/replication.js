@@ -7,11 +7,14 @@ const BATCH_MAX = 30;
 let me, others, timer;
 let term = 0;
 let vote = null;
-const log = [{ term: 0 }]; // log[0] is a placeholder: entries count from 1.
+// log[0] is a placeholder: entries count from 1.
+const log = [{ term: 0 }];
 let role = "follower";
 let commit = 0;
 let votes; // The replicas that voted for this candidate.
-let next, match; // By follower: the next index to send, and the last index that it has stored.
+// By follower: the next index to send, and the last index that it has
+// stored.
+let next, match;
 const store = new Map();
 
 const lastIndex = () => log.length - 1;
@@ -53,7 +56,8 @@ function startElection() {
 }
 
 function onVote(from, body) {
-  const granted = body.term === term && (vote === null || vote === from);
+  const granted =
+    body.term === term && (vote === null || vote === from);
   if (granted) {
     vote = from;
     waitForLeader();
@@ -62,10 +66,13 @@ function onVote(from, body) {
 }
 
 function onVoted(from, body) {
-  if (role !== "candidate" || body.term !== term || !body.granted) return;
+  if (role !== "candidate" || body.term !== term || !body.granted)
+    return;
   if (!isMajority(votes.add(from).size)) return;
   role = "leader";
-  next = Object.fromEntries(others.map((other) => [other, lastIndex() + 1]));
+  next = Object.fromEntries(
+    others.map((other) => [other, lastIndex() + 1]),
+  );
   match = Object.fromEntries(others.map((other) => [other, 0]));
   sendHeartbeats();
 }
@@ -90,11 +97,14 @@ function sendEntries(follower) {
 }
 
 function onAppend(from, body) {
-  if (body.term < term) return send(from, { type: "appended", term, index: 0 });
+  if (body.term < term)
+    return send(from, { type: "appended", term, index: 0 });
   role = "follower";
   waitForLeader();
-  // Without faults, no log ever conflicts with the leader's: only the new entries are missing.
-  if (body.prev <= lastIndex()) log.push(...body.entries.slice(lastIndex() - body.prev));
+  // Without faults, no log ever conflicts with the leader's: only the
+  // new entries are missing.
+  if (body.prev <= lastIndex())
+    log.push(...body.entries.slice(lastIndex() - body.prev));
   commitUpTo(Math.min(body.commit, lastIndex()));
   send(from, { type: "appended", term, index: lastIndex() });
 }
@@ -108,15 +118,18 @@ function onAppended(from, body) {
 
 function advanceCommit() {
   for (let index = lastIndex(); index > commit; index--) {
-    const copies = 1 + others.filter((other) => match[other] >= index).length;
+    const copies =
+      1 + others.filter((other) => match[other] >= index).length;
     if (isMajority(copies)) commitUpTo(index);
   }
 }
 
 // Clients
 function onRequest(client, command) {
-  if (role !== "leader") reply(client, command, { type: "error", code: 11 });
-  else if (command.type === "read") reply(client, command, apply(command));
+  if (role !== "leader")
+    reply(client, command, { type: "error", code: 11 });
+  else if (command.type === "read")
+    reply(client, command, apply(command));
   else propose({ client, command });
 }
 
@@ -129,9 +142,12 @@ function commitUpTo(index) {
 }
 
 function apply({ type, key, value, from, to }) {
-  if (type !== "write" && !store.has(key)) return { type: "error", code: 20 };
-  if (type === "read") return { type: "read_ok", value: store.get(key) };
-  if (type === "cas" && store.get(key) !== from) return { type: "error", code: 22 };
+  if (type !== "write" && !store.has(key))
+    return { type: "error", code: 20 };
+  if (type === "read")
+    return { type: "read_ok", value: store.get(key) };
+  if (type === "cas" && store.get(key) !== from)
+    return { type: "error", code: 22 };
   store.set(key, type === "cas" ? to : value);
   return { type: `${type}_ok` };
 }

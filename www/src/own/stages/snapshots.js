@@ -15,13 +15,19 @@ let { term, vote, log, snapshot } = disk.load() ?? {
 let role = "follower";
 let commit = snapshot.index;
 let votes; // The replicas that voted for this candidate.
-let next, match; // By follower: the next index to send, and the last index that it has stored.
+// By follower: the next index to send, and the last index that it has
+// stored.
+let next, match;
 let store = new Map(snapshot.store);
-let sessions = new Map(snapshot.sessions); // By client: the id and result of its last request.
+// By client: the id and result of its last request.
+let sessions = new Map(snapshot.sessions);
 
 const lastIndex = () => snapshot.index + log.length;
 const placeOf = (index) => index - snapshot.index - 1;
-const termAt = (index) => (index === snapshot.index ? snapshot.term : log[placeOf(index)]?.term);
+const termAt = (index) =>
+  index === snapshot.index
+    ? snapshot.term
+    : log[placeOf(index)]?.term;
 const isMajority = (count) => 2 * count > others.length + 1;
 const persist = () => disk.save({ term, vote, log, snapshot });
 
@@ -33,7 +39,15 @@ function onInit(id, ids, options) {
 }
 
 function onShow() {
-  return { term, role, vote, commit, log, snapshot: snapshot.index, snapshotTerm: snapshot.term };
+  return {
+    term,
+    role,
+    vote,
+    commit,
+    log,
+    snapshot: snapshot.index,
+    snapshotTerm: snapshot.term,
+  };
 }
 
 function onMessage(from, body) {
@@ -60,15 +74,26 @@ function startElection() {
   [term, vote, role, votes] = [term + 1, me, "candidate", new Set()];
   persist();
   waitForLeader();
-  const request = { type: "vote", term, last: lastIndex(), lastTerm: termAt(lastIndex()) };
+  const request = {
+    type: "vote",
+    term,
+    last: lastIndex(),
+    lastTerm: termAt(lastIndex()),
+  };
   for (const other of others) send(other, request);
   onVoted(me, { term, granted: true });
 }
 
 function onVote(from, body) {
   const lastTerm = termAt(lastIndex());
-  const isBehind = body.lastTerm === lastTerm ? body.last < lastIndex() : body.lastTerm < lastTerm;
-  const granted = body.term === term && (vote === null || vote === from) && !isBehind;
+  const isBehind =
+    body.lastTerm === lastTerm
+      ? body.last < lastIndex()
+      : body.lastTerm < lastTerm;
+  const granted =
+    body.term === term &&
+    (vote === null || vote === from) &&
+    !isBehind;
   if (granted) {
     vote = from;
     persist();
@@ -78,12 +103,17 @@ function onVote(from, body) {
 }
 
 function onVoted(from, body) {
-  if (role !== "candidate" || body.term !== term || !body.granted) return;
+  if (role !== "candidate" || body.term !== term || !body.granted)
+    return;
   if (!isMajority(votes.add(from).size)) return;
   role = "leader";
-  next = Object.fromEntries(others.map((other) => [other, lastIndex() + 1]));
+  next = Object.fromEntries(
+    others.map((other) => [other, lastIndex() + 1]),
+  );
   match = Object.fromEntries(others.map((other) => [other, 0]));
-  propose({}); // An empty entry of this term commits the entries before it (§5.4.2).
+  // An empty entry of this term commits the entries before it
+  // (§5.4.2).
+  propose({});
 }
 
 // The log (§5.3, §5.4.2)
@@ -102,24 +132,40 @@ function sendHeartbeats() {
 
 function sendEntries(follower) {
   const prev = next[follower] - 1;
-  if (prev < snapshot.index) return send(follower, { type: "install", term, snapshot });
-  const entries = log.slice(placeOf(prev + 1), placeOf(prev + 1) + BATCH_MAX);
-  send(follower, { type: "append", term, prev, prevTerm: termAt(prev), commit, entries });
+  if (prev < snapshot.index)
+    return send(follower, { type: "install", term, snapshot });
+  const entries = log.slice(
+    placeOf(prev + 1),
+    placeOf(prev + 1) + BATCH_MAX,
+  );
+  send(follower, {
+    type: "append",
+    term,
+    prev,
+    prevTerm: termAt(prev),
+    commit,
+    entries,
+  });
 }
 
-// The answer has an index up to which the follower's log is known to match the leader's. After a
-// mismatch that is the commit index, because every leader has all committed entries.
+// The answer has an index up to which the follower's log is known to
+// match the leader's. After a mismatch that is the commit index,
+// because every leader has all committed entries.
 function onAppend(from, body) {
-  const answer = (ok, index) => send(from, { type: "appended", term, ok, index });
+  const answer = (ok, index) =>
+    send(from, { type: "appended", term, ok, index });
   if (body.term < term) return answer(false, commit);
   role = "follower";
   waitForLeader();
-  if (termAt(body.prev) !== body.prevTerm) return answer(false, commit);
+  if (termAt(body.prev) !== body.prevTerm)
+    return answer(false, commit);
   let index = body.prev;
   for (const entry of body.entries) {
     index += 1;
-    // Only a conflict cuts the log: a late message must not remove newer entries.
-    if (termAt(index) !== entry.term) log.splice(placeOf(index), Infinity, entry);
+    // Only a conflict cuts the log: a late message must not remove
+    // newer entries.
+    if (termAt(index) !== entry.term)
+      log.splice(placeOf(index), Infinity, entry);
   }
   if (body.entries.length > 0) persist();
   commitUpTo(Math.min(body.commit, index));
@@ -129,43 +175,68 @@ function onAppend(from, body) {
 function onAppended(from, body) {
   if (role !== "leader" || body.term !== term) return;
   if (body.ok) match[from] = Math.max(match[from], body.index);
-  next[from] = Math.max(match[from], Math.min(body.index, lastIndex())) + 1;
+  next[from] =
+    Math.max(match[from], Math.min(body.index, lastIndex())) + 1;
   advanceCommit();
 }
 
 function advanceCommit() {
-  for (let index = lastIndex(); index > commit && termAt(index) === term; index--) {
-    const copies = 1 + others.filter((other) => match[other] >= index).length;
+  for (
+    let index = lastIndex();
+    index > commit && termAt(index) === term;
+    index--
+  ) {
+    const copies =
+      1 + others.filter((other) => match[other] >= index).length;
     if (isMajority(copies)) commitUpTo(index);
   }
 }
 
 // Snapshots (§7)
 function takeSnapshot() {
-  const taken = { index: commit, term: termAt(commit), store: [...store], sessions: [...sessions] };
+  const taken = {
+    index: commit,
+    term: termAt(commit),
+    store: [...store],
+    sessions: [...sessions],
+  };
   log = log.slice(placeOf(commit + 1));
   snapshot = taken;
   persist();
 }
 
 function onInstall(from, body) {
-  if (body.term < term) return send(from, { type: "appended", term, ok: false, index: commit });
+  if (body.term < term)
+    return send(from, {
+      type: "appended",
+      term,
+      ok: false,
+      index: commit,
+    });
   role = "follower";
   waitForLeader();
   const { index } = body.snapshot;
   // A late snapshot must not take the store back.
   if (index > commit) {
-    log = termAt(index) === body.snapshot.term ? log.slice(placeOf(index + 1)) : [];
+    log =
+      termAt(index) === body.snapshot.term
+        ? log.slice(placeOf(index + 1))
+        : [];
     [snapshot, commit] = [body.snapshot, index];
-    [store, sessions] = [new Map(snapshot.store), new Map(snapshot.sessions)];
+    [store, sessions] = [
+      new Map(snapshot.store),
+      new Map(snapshot.sessions),
+    ];
     persist();
   }
   send(from, { type: "appended", term, ok: true, index: commit });
 }
 
-// Clients (§8). Reads go through the log too, so a leader that is cut off answers none.
+// Clients (§8). Reads go through the log too, so a leader that is cut
+// off answers none.
 function onRequest(client, command) {
-  if (role !== "leader") reply(client, command, { type: "error", code: 11 });
+  if (role !== "leader")
+    reply(client, command, { type: "error", code: 11 });
   else propose({ client, command });
 }
 
@@ -178,7 +249,8 @@ function commitUpTo(index) {
   if (commit - snapshot.index > logMax) takeSnapshot();
 }
 
-// Returns nothing for a request that is older than the client's last: no client waits for it.
+// Returns nothing for a request that is older than the client's last:
+// no client waits for it.
 function applyOnce(client, command) {
   const last = sessions.get(client);
   if (last && command.msg_id < last.id) return undefined;
@@ -189,9 +261,12 @@ function applyOnce(client, command) {
 }
 
 function apply({ type, key, value, from, to }) {
-  if (type !== "write" && !store.has(key)) return { type: "error", code: 20 };
-  if (type === "read") return { type: "read_ok", value: store.get(key) };
-  if (type === "cas" && store.get(key) !== from) return { type: "error", code: 22 };
+  if (type !== "write" && !store.has(key))
+    return { type: "error", code: 20 };
+  if (type === "read")
+    return { type: "read_ok", value: store.get(key) };
+  if (type === "cas" && store.get(key) !== from)
+    return { type: "error", code: 22 };
   store.set(key, type === "cas" ? to : value);
   return { type: `${type}_ok` };
 }

@@ -6,20 +6,25 @@ function onMessage(from, body) {
 }
 
 function apply({ type, key, value, from, to }) {
-  if (type !== "write" && !store.has(key)) return { type: "error", code: 20 };
-  if (type === "read") return { type: "read_ok", value: store.get(key) };
-  if (type === "cas" && store.get(key) !== from) return { type: "error", code: 22 };
+  if (type !== "write" && !store.has(key))
+    return { type: "error", code: 20 };
+  if (type === "read")
+    return { type: "read_ok", value: store.get(key) };
+  if (type === "cas" && store.get(key) !== from)
+    return { type: "error", code: 22 };
   store.set(key, type === "cas" ? to : value);
   return { type: `${type}_ok` };
 }
 
-// The rest is for the stage "elections". The stage "store" needs none of it.
+// The rest is for the stage "elections". The stage "store" needs none
+// of it.
 let me, others, timer;
 let term = 0;
 let role = "follower";
 let vote = null;
 
-// Runs at the start, with this replica's name and the names of all replicas.
+// Runs at the start, with this replica's name and the names of all
+// replicas.
 function onInit(id, ids) {
   me = id;
   others = ids.filter((other) => other !== me);
@@ -32,11 +37,13 @@ function restartElectionTimer() {
 }
 
 function onElectionTimeout() {
-  // Start an election here. The other replicas get your messages in onMessage:
+  // Start an election here. The other replicas get your messages in
+  // onMessage:
   // for (const other of others) send(other, { type: "vote", term });
 }
 
-// Returns the state report, which the judge reads after each message and timer.
+// Returns the state report, which the judge reads after each message
+// and timer.
 function onShow() {
   // To report elections: return { term, role, vote };
   return {};
