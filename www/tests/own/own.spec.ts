@@ -153,7 +153,8 @@ test("code that can't go on is told why and where, and other code runs after it"
   const talks = `${handler("")} const onInit = () => send("n1", { type: "hello" });`;
   for (const [code, verdict] of [
     [handler("let a = ;"), /syntax error\s+Line 2: /],
-    [handler("if (from) {"), /a bracket above is not closed/],
+    [handler("if (from) {"), /Line \d: A closing brace is missing/],
+    [handler("(async () => {\nawait 1; fetch; })();"), /Line 3: .*'fetch' is not defined/],
     [handler("send(from, {});"), /Answer a client with reply/],
     [`${talks} const onShow = () => ({ role: "candidate" });`, /sent no request for votes/],
     ["let a;", /no function onMessage/],

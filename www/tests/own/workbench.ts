@@ -1,6 +1,6 @@
 /** Shared by the tests of the workbench in “Your own Raft”. */
 import { readFileSync } from "node:fs";
-import type { FrameLocator, Page } from "@playwright/test";
+import { expect, type FrameLocator, type Page } from "@playwright/test";
 
 type Scope = Page | FrameLocator;
 
@@ -39,4 +39,35 @@ export async function run(scope: Scope): Promise<string> {
   await runTests(scope);
   await button(scope, "Verdict").click();
   return `${await heading(scope).innerText()}\n${await scope.locator("raft-workbench .verdict").innerText()}`;
+}
+
+export const solution = (stage: string) => read(`../../src/own/stages/${stage}.js`);
+export const slider = (page: Page) => page.getByRole("slider", { name: "Time in the run" });
+export const onStage = (page: Page, name: RegExp) =>
+  page.locator("raft-workbench-cluster raft-stage-a11y").getByRole("button", { name });
+
+export async function open(page: Page, stage: string, code: string): Promise<void> {
+  await page.goto(`./#own.stage.${stage}`);
+  await write(page, code);
+}
+
+/** Starts a cluster, and pauses it at its start. */
+export async function startPaused(page: Page): Promise<void> {
+  await button(page, "Play").press("Enter");
+  await button(page, "Pause").press("Enter");
+  await slider(page).press("Home");
+}
+
+/** Goes from one change of a state to the next, until a step has this title. */
+export async function stepUntil(page: Page, title: RegExp): Promise<void> {
+  await expect(async () => {
+    await slider(page).press("PageDown");
+    expect(await heading(page).innerText()).toMatch(title);
+  }).toPass({ intervals: [0], timeout: 60_000 });
+}
+
+export async function act(page: Page, subject: RegExp, action: string): Promise<void> {
+  await onStage(page, subject).first().press("Enter");
+  await button(page, action).press("Enter");
+  await expect(page.locator(".loading")).toHaveCount(0);
 }

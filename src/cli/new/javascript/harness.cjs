@@ -1,5 +1,5 @@
 // Runs replica.js as a process for `raftarium judge`, in lock-step or in real time. The functions
-// that the replica calls are in runtime.js, which the page's editor uses too.
+// that the replica calls are in runtime.js, which the page's workbench uses too.
 const fs = require("node:fs");
 const path = require("node:path");
 const readline = require("node:readline");
@@ -101,14 +101,9 @@ function sharedLength(one, other) {
 
 let disk;
 let isLockStep = false;
-let isUnsaved = false;
 let alarm;
-
-const { save } = context.disk;
-context.disk.save = (state) => {
-  save(state);
-  isUnsaved = true;
-};
+/** The end of the last step that has begun or is waiting. */
+let steps = Promise.resolve();
 
 const realTimeUs = () => Math.round(performance.now() * 1000);
 
@@ -125,14 +120,15 @@ function start(init) {
 }
 
 /** Gives the replica one input. Then saves its state, reports it, and sends its messages. */
-function step(line) {
+async function step(line) {
   if (!disk) runtime.take(start(JSON.parse(line)));
   else if (isLockStep) runtime.take(line);
   else runtime.take(JSON.stringify({ ...JSON.parse(line), now_us: realTimeUs() }));
   runPromises.runInContext(context);
+  // Node.js reports unhandled rejections before this resolves, and so before any message leaves.
+  await new Promise(setImmediate);
   const said = runtime.finish().split("\n");
-  const output = isUnsaved ? disk.write(runtime.disk()) : [];
-  isUnsaved = false;
+  const output = runtime.hasSaved() ? disk.write(runtime.disk()) : [];
   if (!isLockStep) wakeAt(JSON.parse(said.pop().slice(1)).wake_us);
   print(2, linesOf(said, "#"));
   print(1, [...output, ...linesOf(said, ">")]);
@@ -142,7 +138,7 @@ function wakeAt(wakeUs) {
   clearTimeout(alarm);
   if (wakeUs === undefined) return;
   const tick = '{"src":"c0","body":{"type":"tick"}}';
-  alarm = setTimeout(guardedStep, Math.ceil((wakeUs - realTimeUs()) / 1000), tick);
+  alarm = setTimeout(queueStep, Math.ceil((wakeUs - realTimeUs()) / 1000), tick);
 }
 
 /** The runtime marks lines of the standard output with ">", and of the standard error with "#". */
@@ -170,16 +166,15 @@ function describe(error) {
   return lines.filter((line) => line && !isFrame(line));
 }
 
-function guardedStep(line) {
-  try {
-    step(line);
-  } catch (error) {
-    print(2, [...linesOf(runtime.lastWords().split("\n"), "#"), ...describe(error)]);
-    process.exit(1);
-  }
+function queueStep(line) {
+  steps = steps.then(() => step(line)).catch(fail);
 }
 
-// As in the page, only a promise that a handler awaits or returns can end the replica.
-process.on("unhandledRejection", (error) => print(2, describe(error)));
+function fail(error) {
+  print(2, [...linesOf(runtime.lastWords().split("\n"), "#"), ...describe(error)]);
+  process.exit(1);
+}
+
+process.on("unhandledRejection", fail);
 const input = readline.createInterface({ input: process.stdin });
-input.on("line", guardedStep).on("close", () => process.exit(0));
+input.on("line", queueStep).on("close", () => steps.then(() => process.exit(0)));

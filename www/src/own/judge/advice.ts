@@ -59,7 +59,10 @@ export function withCrash(run: Run, crash: Crash | undefined): Run {
   const [line] = lines;
   const node = failure.node ?? "";
   const { title, reason } = {
-    syntax: { title: words.syntax_error, reason: plainly(message) },
+    syntax: {
+      title: words.syntax_error,
+      reason: crash.isUnclosed ? words.unclosed : plainly(message),
+    },
     thrown: { title: say(words.threw, { node }), reason: plainly(message) },
     endless: { title: say(words.hangs, { node }), reason: words.endless },
     memory: { title: say(words.is_full, { node }), reason: words.memory },

@@ -71,8 +71,8 @@ export class Campaign {
   }
 
   /**
-   * Runs the named and the kept tests, and then the seeds unless a named test has failed. A kept
-   * test holds nothing up, since its faults may be beyond the stage.
+   * Runs the named and the kept tests, and then the seeds unless a named test has failed. The seeds
+   * follow a failed kept test too, since the user may remove that test.
    */
   async run(
     kept: readonly { id: string; plan: Plan }[],

@@ -38,12 +38,14 @@ export interface Plan {
 
 /** The place of a failure. */
 export interface Blame {
-  readonly offence: "step" | "answer" | "state" | "forgot" | "stall";
+  readonly offence: "step" | "answer" | "message" | "state" | "forgot" | "stall";
   readonly at_us: number;
   readonly node: number | null;
   readonly other: number | null;
   readonly field: Field | null;
   readonly index: number | null;
+  /** The receiver of the offending message. */
+  readonly receiver: string | null;
   readonly harm: HarmKind | null;
 }
 

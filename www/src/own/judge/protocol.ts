@@ -53,6 +53,8 @@ export interface Crash {
    * first, then its callers.
    */
   readonly lines: readonly number[];
+  /** True if the line is that of a brace which seems to lack its partner. */
+  readonly isUnclosed?: boolean;
 }
 
 export interface RunRequest {

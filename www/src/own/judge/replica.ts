@@ -8,10 +8,14 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from "quickjs-e
 import type { Exchange } from "../trace/protocol.js";
 import tracer from "../trace/tracer.js?raw";
 import type { Crash } from "./protocol.js";
+import rejections from "./rejections.js?raw";
 import runtime from "./runtime.js?raw";
+import { unclosedLine, withoutWrappers, withWatchedAsync } from "./syntax.js";
 import type { CallCounter } from "./watchdog.js";
 
 const FILE = "replica.js";
+/** The interpreter's error for code that ends in the middle of a block or an expression. */
+const ENDS_EARLY = "SyntaxError: unexpected token in expression: ''";
 /**
  * The limit on interrupt checks while a replica handles one input. Beyond it, the code is
  * considered to loop endlessly. The interpreter makes one check per 10,000 calls and loop
@@ -66,9 +70,13 @@ class Replica {
 
   begin(code: string, init: string, kept: string): void {
     this.call("begin", `{"init":${init}${kept && `,"kept":${kept}`}}`);
+    if (/async|Promise/.test(code)) {
+      const check = this.#context.evalCode(rejections, "rejections.js", { type: "global" });
+      this.#functions.set("throwUnhandled", check.unwrap());
+    }
     const read = this.#context.evalCode(code, FILE, { type: "global", strict: true });
     if (read.error) {
-      throw this.#crashed(read.error, true);
+      throw this.#crashed(read.error, code);
     }
     read.dispose();
   }
@@ -87,10 +95,13 @@ class Replica {
     if (this.#asked > ASKED_MAX) {
       throw new Crashed({ kind: "endless", message: "", lines: [] });
     }
+    if (this.#functions.has("throwUnhandled")) {
+      this.call("throwUnhandled");
+    }
     return this.call("finish");
   }
 
-  /** Calls a function of `runtime.js`. */
+  /** Calls a function of `runtime.js` or `rejections.js`. */
   call(name: string, text?: string): string {
     const context = this.#context;
     const called = this.#functions.get(name) ?? context.getProp(this.#door, name);
@@ -114,17 +125,22 @@ class Replica {
     }
   }
 
-  #crashed(handle: QuickJSHandle, isRead = false): Crashed {
+  /** `code` is given if the error occurred while the interpreter was reading it. */
+  #crashed(handle: QuickJSHandle, code?: string): Crashed {
     const isEndless = this.#asked > ASKED_MAX;
     this.#asked = 0;
     this.#sinceMs = performance.now();
     const error = this.#context.dump(handle);
     const message = error?.name ? `${error.name}: ${error.message}` : String(JSON.stringify(error));
-    const places = String(error?.stack).matchAll(/replica\.js:(\d+)/g);
+    const places = withoutWrappers(String(error?.stack)).matchAll(/replica\.js:(\d+)/g);
     const lines = [...new Set(Array.from(places, ([, line]) => Number(line)))].slice(0, 5);
     // When memory runs out, the interpreter may be unable to allocate an error object.
     const isFull = error === null || error === "" || message.includes("out of memory");
-    const isSyntax = isRead && error?.name === "SyntaxError";
+    const isSyntax = code !== undefined && error?.name === "SyntaxError";
+    const unclosed = isSyntax && message === ENDS_EARLY && unclosedLine(code);
+    if (unclosed) {
+      return new Crashed({ kind: "syntax", message, lines: [unclosed], isUnclosed: true });
+    }
     const kind = isEndless ? "endless" : isFull ? "memory" : isSyntax ? "syntax" : "thrown";
     return new Crashed({ kind, message: message.slice(0, 300), lines });
   }
@@ -152,7 +168,7 @@ export class Replicas {
   constructor(interpreter: QuickJSWASMModule, code: string, calls: CallCounter) {
     this.#interpreter = interpreter;
     this.#calls = calls;
-    this.#code = code;
+    this.#code = code.includes("async") ? withWatchedAsync(code) : code;
   }
 
   /** Discards the replicas, disks and crash of the previous run. */
@@ -194,8 +210,9 @@ export class Replicas {
     const disk = this.#living.has(node) ? undefined : (this.#disks.get(node) ?? "");
     const output = this.#answer(node, input, disk, false);
     this.#exchangesLength += input.length + output.length + (disk?.length ?? 0);
-    if (this.#exchangesLength <= EXCHANGES_LENGTH_MAX) {
-      this.exchanges?.push({ node, input, output, disk });
+    if (this.exchanges && this.#exchangesLength <= EXCHANGES_LENGTH_MAX) {
+      const hasSaved = !this.crash && this.#guard(() => this.#living.get(node)?.call("hasSaved"));
+      this.exchanges.push({ node, input, output, disk, hasSaved: Boolean(hasSaved) });
     }
     return output;
   }

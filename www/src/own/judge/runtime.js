@@ -107,6 +107,7 @@
   // The disk
 
   let saved;
+  let hasSaved = false;
 
   /**
    * Copies a value, but shares the items of arrays: copying a whole log at each save would take
@@ -126,6 +127,7 @@
     save(state) {
       need(typeof state === "object" && state !== null, "disk.save(state) takes one object");
       saved = copy(state);
+      hasSaved = true;
     },
     load: () => (saved === undefined ? undefined : parse(stringify(saved))),
   };
@@ -298,6 +300,12 @@
     },
     lastWords: () => said.filter((line) => line[0] === "#").join("\n"),
     keeps: () => (saved === undefined ? "" : "yes"),
+    /** Returns "yes" if the replica has saved since the last call. */
+    hasSaved() {
+      const answer = hasSaved ? "yes" : "";
+      hasSaved = false;
+      return answer;
+    },
     disk: () => stringify(saved),
   };
 })();

@@ -11,6 +11,8 @@ export interface Exchange {
   readonly output: string;
   /** The disk's contents as JSON or the empty string, if the replica started with this input. */
   readonly disk: string | undefined;
+  /** True if the replica called `disk.save`. */
+  readonly hasSaved: boolean;
 }
 
 export interface TraceRequest {
@@ -25,13 +27,28 @@ export interface TraceRequest {
 /** The probe of an expression, followed by those of the calls that led to it. */
 export type Stack = readonly number[];
 
+/** A change of the reported state. The values are JSON; a log is given by its length. */
+export interface Change {
+  readonly stack: Stack;
+  readonly field: Field;
+  readonly from: string;
+  readonly to: string;
+  /** The first and the last index at which an entry was added, replaced or removed. */
+  readonly entries?: readonly [first: number, last: number];
+}
+
 /** The record of what the code did with one input. A probe is an index into the code's probes. */
 export interface Trace {
   /** The probes that ran, in the order of their first execution. */
   readonly ran: readonly number[];
-  /** The changes of the reported state, in order. The values are JSON; a log is given by its length. */
-  readonly changes: readonly { stack: Stack; field: Field; from: string; to: string }[];
-  readonly sends: readonly { stack: Stack; to: string }[];
+  /** The changes of the reported state, in order. */
+  readonly changes: readonly Change[];
+  /** True if later changes may be missing. */
+  readonly isPartial?: boolean;
+  /** The messages, each with its `in_reply_to`. */
+  readonly sends: readonly { stack: Stack; to: string; answers?: unknown }[];
+  /** The last call of `disk.save`, and the number of changes before it. */
+  readonly lastSave?: { readonly stack: Stack; readonly changeCount: number };
   readonly timersMs: readonly number[];
   /** The beginning of the JSON that was saved last, if the handler saved anything. */
   readonly saved?: string;
