@@ -90,3 +90,12 @@ test("time hurries to the next message, and slows down while it flies", () => {
   expect(playback.after(2000, 100)).toBeLessThan(4500);
   expect(playback.after(5000, 100)).toBeGreaterThan(20_000);
 });
+
+test("a still picture counts equal messages, and shows the one of the moment", () => {
+  const messages = [{}, {}, { to: 2 }, { kind: "Vote" }, { sent_us: 3000 }].map(message);
+  expect(sceneAt(judged({ messages }), 3000).messages).toMatchObject([
+    { id: 4, label: ["Append ×3"] },
+    { id: 2, label: ["Append"] },
+    { id: 3, label: ["Vote"] },
+  ]);
+});

@@ -8,7 +8,7 @@ import { PERSON } from "../../wasm/person.js";
 import { cuts } from "../model/cuts.js";
 import type { Lane, Lanes } from "../model/lanes.js";
 import { impliedAt, logAt } from "../model/log.js";
-import { countUntil } from "../model/sorted.js";
+import { countUntil, grouped } from "../model/sorted.js";
 import type { Fault } from "../run.js";
 import type { Flying, Playback } from "./playback.js";
 
@@ -24,9 +24,9 @@ export function sceneAt(playback: Playback, us: number, isPlaying = false): Scen
   return {
     replicas: lanes.nodes.map((node) => replicaAt(lanes, node, us, faults)),
     clients: [],
-    messages: playback
-      .drawnAt(us)
-      .map((flying) => messageOf(lanes, flying, !isPlaying && isOfMoment(flying, us))),
+    messages: isPlaying
+      ? playback.drawnAt(us).map((flying) => messageOf(lanes, flying, false))
+      : stillMessagesAt(playback, us),
     cuts: cutsOf(lanes, faults),
   };
 }
@@ -45,6 +45,21 @@ export function spotlightAt(playback: Playback, us: number): Spotlight {
 /** Returns a short name for a message's type. */
 export function labelOf(kind: string): string {
   return kind.length > LABEL_LENGTH_MAX ? `${kind.slice(0, LABEL_LENGTH_MAX)}…` : kind || "{…}";
+}
+
+/** In a still picture, the equal messages on a link are drawn as one, with their number. */
+function stillMessagesAt(playback: Playback, us: number): Message[] {
+  const { lanes } = playback;
+  const groups = grouped(playback.drawnAt(us), ({ from, to, kind, isHeld, sent_us }) =>
+    JSON.stringify([from, to, kind, isHeld, lanes.roleAt(from, sent_us)?.term]),
+  );
+  return [...groups.values()].map((equal) => {
+    const flying = equal.findLast((flying) => isOfMoment(flying, us)) ?? (equal[0] as Flying);
+    const message = messageOf(lanes, flying, isOfMoment(flying, us));
+    return equal.length > 1
+      ? { ...message, label: [`${labelOf(flying.kind)} ×${equal.length}`] }
+      : message;
+  });
 }
 
 function isOfMoment({ sent_us, arrived_us }: Flying, us: number): boolean {

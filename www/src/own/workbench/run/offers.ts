@@ -78,6 +78,7 @@ export function offersIn(
   });
   const messages = (isPlaying ? [] : recording.playback.drawnAt(cursorUs))
     .filter((message) => message.sent_us <= actionUs && recording.canDrop(message, actionUs))
+    .filter(({ id }) => scene.messages.some((drawn) => drawn.id === id))
     .slice(0, MESSAGES_MAX)
     .map(
       ({ id, from, to, kind: name, sent_us }): Offer => ({
