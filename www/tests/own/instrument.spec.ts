@@ -107,3 +107,23 @@ test("a function that the parser can't read stays unchanged, and its line is nam
     2,
   ]);
 });
+
+test("a change of the log names its entries, also if the report is made of new objects", async () => {
+  for (const shown of ["entries", "[null, ...entries]", "entries.map((entry) => ({ ...entry }))"]) {
+    const { code } =
+      instrument(`let entries = [1, 2, 3, 4].map((command) => ({ term: 1, command }));
+      const onShow = () => ({ snapshot: 10, log: ${shown} });
+      function onMessage() {
+        entries[1] = { term: 1, command: 5 };
+        entries[2].term = 2;
+        entries.push({ term: 2 });
+        entries.length = 3;
+        entries = entries.slice(2);
+      }`);
+    const { trace } = await handle(code, true);
+    expect(
+      trace.changes.map(({ entries }) => entries?.join("-")),
+      shown,
+    ).toEqual(["12-12", "13-13", "15-15", "14-15", "11-12"]);
+  }
+});

@@ -4,6 +4,8 @@
   const { parse, stringify } = JSON;
   /** The state is compared at most this often for one input, so that a long loop stays quick. */
   const LOOKS_MAX = 5000;
+  /** Comparing this many log entries counts as one more look. */
+  const ENTRIES_PER_LOOK = 200;
   const CALLERS_MAX = 4;
   const SAVED_LENGTH_MAX = 20000;
 
@@ -28,15 +30,43 @@
     }
   }
 
+  const termOf = (entry) => entry?.term ?? entry;
+
+  /** Returns the reported state, with the range of the entries that differ from the last look. */
   function readState() {
-    const { term, role, vote, commit, log, snapshot } = onShow();
-    const end = log?.at(-1);
-    return { term, role, vote, commit, snapshot, length: log?.length, endTerm: end?.term ?? end };
+    const { term, role, vote, commit, log = [], snapshot } = onShow();
+    looksLeft -= log.length / ENTRIES_PER_LOOK;
+    const entries = state && changedEntries(state, log);
+    const copy = state && !entries ? state : { log: [...log], terms: log.map(termOf) };
+    return { ...copy, term, role, vote, commit, snapshot, entries };
+  }
+
+  function changedEntries({ log: old, terms, snapshot }, log) {
+    // An entry's term may change in place, and `onShow` may make new objects for the same entries.
+    const isSame = (was, is) =>
+      terms[was] === termOf(log[is]) &&
+      (old[was] === log[is] || stringify(old[was]) === stringify(log[is]));
+    let [first, last] = [0, Math.max(old.length, log.length) - 1];
+    while (first <= last && log[first] === old[first] && log[first]?.term === terms[first]) first++;
+    while (first <= last && isSame(first, first)) first++;
+    if (first > last) return undefined;
+    while (isSame(last, last)) last--;
+    // Compaction moves the remaining entries, but does not change them.
+    const removed = old.length - log.length;
+    if (
+      removed > 0 &&
+      first < log.length &&
+      log.every((_, at) => at < first || isSame(at + removed, at))
+    )
+      last = first + removed - 1;
+    const hasPlaceholder = !(termOf((old.length > 0 ? old : log)[0]) > 0);
+    return [first, last].map((place) => (snapshot ?? 0) + place + (hasPlaceholder ? 0 : 1));
   }
 
   /** Attributes each change of the reported state since the last look to this stack of probes. */
   function look(stack) {
-    if (looksLeft-- <= 0) return;
+    trace.isPartial = looksLeft-- <= 0;
+    if (trace.isPartial) return;
     const [before, after] = [state, unrecorded(readState)];
     state = after ?? before;
     if (!before || !after || stack.length === 0) return;
@@ -48,8 +78,9 @@
         trace.changes.push({ stack, field, from, to });
       }
     }
-    if (before.length !== after.length || before.endTerm !== after.endTerm) {
-      trace.changes.push({ stack, field: "log", from: `${before.length}`, to: `${after.length}` });
+    if (after.entries) {
+      const [from, to] = [before, after].map(({ log }) => `${log.length}`);
+      trace.changes.push({ stack, field: "log", from, to, entries: after.entries });
     }
   }
 
@@ -88,11 +119,12 @@
   const noteTimer = (...values) => trace.timersMs.push(values.find(Number.isFinite) ?? 0);
   for (const name of ["setTimer", "setTimeout", "setInterval"])
     observe(globalThis, name, noteTimer);
-  for (const name of ["send", "reply"]) {
-    observe(globalThis, name, (to) => trace.sends.push({ stack: current, to }));
-  }
+  const noteSend = (to, answers) => trace.sends.push({ stack: current, to, answers });
+  observe(globalThis, "send", (to, body) => noteSend(to, body.in_reply_to));
+  observe(globalThis, "reply", (to, request) => noteSend(to, request.msg_id));
   observe(disk, "save", () => {
-    trace.saved = "";
+    look(current);
+    trace.lastSave = { stack: current, changeCount: trace.changes.length };
   });
 
   return {
@@ -108,8 +140,8 @@
       return runtime.finish();
     },
     recorded() {
-      const { ran, saved, ...rest } = trace ?? finished;
-      const text = saved === undefined ? undefined : unrecorded(runtime.disk);
+      const { ran, ...rest } = trace ?? finished;
+      const text = rest.lastSave && unrecorded(runtime.disk);
       return stringify({ ...rest, ran: [...ran], saved: text?.slice(0, SAVED_LENGTH_MAX) });
     },
   };

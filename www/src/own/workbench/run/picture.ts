@@ -31,7 +31,7 @@ export function workbenchSceneAt(recording: Recording, us: number, isPlaying: bo
 }
 
 /** Returns the card of the client that was heard of last, with its last request and the answer. */
-function cardAt({ run, lanes, plan }: Recording, us: number): Card | undefined {
+function cardAt({ run, lanes, plan, replay, blamed }: Recording, us: number): Card | undefined {
   const sent = run.messages.slice(
     0,
     countUntil(run.messages, us, ({ sent_us }) => sent_us),
@@ -40,8 +40,17 @@ function cardAt({ run, lanes, plan }: Recording, us: number): Card | undefined {
   const last = sent.findLast(
     ({ from, to }) => Math.max(from, to) >= run.nodes.length && isClient(Math.max(from, to)),
   );
-  const own = plan.play?.actions.findLast(({ at_us, action }) => at_us <= us && "key" in action);
-  const client = own ? run.nodes.length : last && Math.max(last.from, last.to);
+  // From a wrong answer on, the card is that of its client.
+  const isBlamed = replay.blame?.offence === "answer" && blamed !== undefined && us >= blamed.us;
+  const wronged = isBlamed ? run.clients.indexOf(replay.blame?.receiver ?? "") : -1;
+  const own =
+    wronged > 0
+      ? undefined
+      : plan.play?.actions.findLast(({ at_us, action }) => at_us <= us && "key" in action);
+  const client =
+    own || wronged >= 0
+      ? run.nodes.length + Math.max(0, wronged)
+      : last && Math.max(last.from, last.to);
   const request = sent.findLast(
     ({ from, sent_us }) => from === client && sent_us >= (own?.at_us ?? 0),
   );
@@ -70,16 +79,17 @@ function cardAt({ run, lanes, plan }: Recording, us: number): Card | undefined {
     return { name, state: { kind: "waiting", text: `${asked} …` } };
   }
   const text = (value: unknown) => labelOf(JSON.stringify(value ?? null));
-  return answer.type === "error"
-    ? {
-        name,
-        state: { kind: "failed", text: `✕ ${say(words.card_error, { code: text(answer.code) })}` },
-      }
-    : {
-        name,
-        state: {
-          kind: "done",
-          text: `✓ ${type === "read" ? `k${key}=${text(answer.value)}` : asked}`,
-        },
-      };
+  const isOk = answer.type === `${type}_ok`;
+  const result = type === "read" ? `k${key}=${text(answer.value)}` : asked;
+  const other =
+    answer.type === "error"
+      ? say(words.card_error, { code: text(answer.code) })
+      : text(answer.type);
+  return {
+    name,
+    state:
+      isOk && !isBlamed
+        ? { kind: "done", text: `✓ ${result}` }
+        : { kind: "failed", text: `✕ ${isOk ? result : other}` },
+  };
 }

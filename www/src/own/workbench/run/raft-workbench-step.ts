@@ -18,7 +18,15 @@ import { sentence } from "../verdict.js";
 import { PLAY_US_MAX } from "./player.js";
 import { bodyOf, type Recording, type Step } from "./recording.js";
 import { stepStyle } from "./run.css.js";
-import { jsonText, outputOf, receivedIn, stateTexts, titleOf, valueText } from "./step-text.js";
+import {
+  jsonText,
+  outputOf,
+  receivedIn,
+  replacedIn,
+  stateTexts,
+  titleOf,
+  valueText,
+} from "./step-text.js";
 
 const SENT_MAX = 12;
 
@@ -46,6 +54,9 @@ export class WorkbenchStep extends WorkbenchPart {
     if (this.#verdictAt?.recording !== recording || this.#verdictAt?.us !== cursorUs) {
       this.#verdictAt = undefined;
     }
+    // The layout makes room for an explanation, but keeps still from one ordinary step to the next.
+    this.toggleAttribute("explains", this.#verdictAt !== undefined || this.#isFailing);
+    this.toggleAttribute("verdict", this.#verdictAt !== undefined);
   }
 
   override updated(): void {
@@ -57,20 +68,19 @@ export class WorkbenchStep extends WorkbenchPart {
   }
 
   override render() {
-    const { recording, step, failure, cursorUs, traces, isPlaying } = this.player;
+    const { recording, step, failure, traces, isPlaying } = this.player;
     if (!recording) {
       return html`<header><h2>${words.no_step_title}</h2></header>
         <div class="body" tabindex="0"><p class="muted">${words.no_step}</p></div>`;
     }
     const isVerdict = this.#verdictAt !== undefined;
-    const isFailing =
-      failure !== undefined &&
-      (isVerdict || step === recording.blamed || cursorUs >= recording.failedUs);
-    const title = isFailing
-      ? failure.title
-      : isVerdict
-        ? this.verdictTitle
-        : step && titleOf(recording, step);
+    const isFailing = this.#isFailing;
+    const title =
+      failure && isFailing
+        ? failure.title
+        : isVerdict
+          ? this.verdictTitle
+          : step && titleOf(recording, step);
     return html`<header>
         <h2 class=${isFailing ? "failed" : isVerdict && this.hasPassed ? "passed" : ""} aria-live=${isPlaying ? "off" : "polite"}>
           ${isFailing ? html`<span class="cross">${crossIcon}</span>` : nothing}<span>${withCode(title ?? words.step)}</span>
@@ -94,7 +104,16 @@ export class WorkbenchStep extends WorkbenchPart {
       </div>`;
   }
 
-  #about({ blamed, endUs, replay, plan, isCutShort }: Recording, isFailing: boolean) {
+  get #isFailing(): boolean {
+    const { recording, step, failure, cursorUs } = this.player;
+    return (
+      recording !== undefined &&
+      failure !== undefined &&
+      (this.#verdictAt !== undefined || step === recording.blamed || cursorUs >= recording.failedUs)
+    );
+  }
+
+  #about({ blamed, endUs, replay, plan, isCutShort, loss }: Recording, isFailing: boolean) {
     const { failure, step, cursorUs } = this.player;
     if (!failure) {
       const isTimeUp = plan.play && cursorUs >= plan.play.from_us + PLAY_US_MAX;
@@ -111,15 +130,24 @@ export class WorkbenchStep extends WorkbenchPart {
     if (isCutShort) {
       return [what, step && words.no_details];
     }
+    if (loss?.place === "restart") {
+      return [what, words.blamed_restart];
+    }
+    const isSave = loss?.place === "save";
     const offence = blamed && blamed.us < endUs ? replay.blame?.offence : undefined;
     if (offence === "stall") {
       return [what, step === blamed ? words.blamed_stall : this.#link(words.to_wait, blamed?.us)];
     }
     if ((offence === "state" || offence === "forgot") && step !== blamed) {
-      return [what, this.#link(words.to_change, blamed?.us)];
+      return [what, this.#link(isSave ? words.to_save : words.to_change, blamed?.us)];
     }
     return offence === "forgot"
-      ? [what, words.blamed_forgot, " ", this.#link(words.to_restart, endUs)]
+      ? [
+          what,
+          isSave ? words.blamed_save : words.blamed_forgot,
+          " ",
+          this.#link(words.to_restart, endUs),
+        ]
       : what;
   }
 
@@ -184,6 +212,7 @@ export class WorkbenchStep extends WorkbenchPart {
     const [before, after] = [stateTexts(lanes, node, us - 1), stateTexts(lanes, node, us)];
     const fields = FIELDS.filter((field) => before[field] ?? after[field]);
     const changes = recording.changesOf(step);
+    const replaced = replacedIn(lanes, step);
     const row = (field: Field) => {
       const isWrong =
         isFailing &&
@@ -191,10 +220,16 @@ export class WorkbenchStep extends WorkbenchPart {
         field === replay.blame?.field &&
         node === replay.blame.node;
       const earlier = recording.lastChange(node, field, us - 1);
-      return html`<tr class=${isWrong ? "wrong" : changes.includes(field) ? "changed" : ""}>
-        <th scope="row">${this.#link(field, earlier?.us, say(words.to_last_change, { field }))}</th>
-        ${[before, after].map((state) => html`<td>${state[field] ?? "–"}</td>`)}
-      </tr>`;
+      const mark = isWrong ? "wrong" : changes.includes(field) ? "changed" : "";
+      const cells = (name: unknown, texts: (string | undefined)[]) =>
+        html`<tr class=${mark}><th scope="row">${name}</th>${texts.map((text) => html`<td>${text ?? "–"}</td>`)}</tr>`;
+      return [
+        cells(this.#link(field, earlier?.us, say(words.to_last_change, { field })), [
+          before[field],
+          after[field],
+        ]),
+        field === "log" && replaced ? cells(replaced.name, replaced.texts) : nothing,
+      ];
     };
     return fields.length === 0
       ? html`<p class="notes muted">${words.no_state}</p>`

@@ -6,6 +6,7 @@ import { FLIGHT_US, type Flying, Playback } from "../../../report/player/playbac
 import type { Message, Run } from "../../../report/run.js";
 import type { Blame, Plan, Replay } from "../../judge/plan.js";
 import { type Exchange, FIELDS, type Field } from "../../trace/protocol.js";
+import { type Loss, lossIn } from "./loss.js";
 
 /** The usual time of a message between replicas in the manual mode. */
 const PLAY_FLIGHT_US = 7000;
@@ -30,6 +31,8 @@ export class Recording {
   readonly steps: readonly Step[];
   /** The step at which a failure opens. */
   readonly blamed: Step | undefined;
+  /** The place at which state was lost, if the failure is a restart without it. */
+  readonly loss: Loss<Step> | undefined;
   readonly #removedUs: ReadonlyMap<number, number>;
 
   constructor(code: string, plan: Plan, replay: Replay) {
@@ -43,7 +46,10 @@ export class Recording {
     this.steps = exchanges
       .map((exchange, index) => ({ ...exchange, index, us: inputs_us[index] ?? 0 }))
       .filter(({ us }) => us <= this.endUs);
-    this.blamed = blame ? this.#stepOf(blame) : undefined;
+    const step = blame ? this.#stepOf(blame) : undefined;
+    const since = this.steps.filter(({ node, us }) => node === step?.node && us >= step.us);
+    this.loss = blame?.offence === "forgot" ? lossIn(since, this.lanes, blame) : undefined;
+    this.blamed = this.loss?.step ?? step;
     this.#removedUs = new Map(removed);
     this.playback = new Playback(this.lanes, {
       clients: run.clients.flatMap((name, at) =>

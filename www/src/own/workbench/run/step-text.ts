@@ -1,4 +1,5 @@
 /** The texts of a step: its title, its messages, and the values of the reported state. */
+import harmWords from "../../../../../src/text/en/harm.json" with { type: "json" };
 import words from "../../../../../src/text/en/workbench.json" with { type: "json" };
 import type { Lanes } from "../../../report/model/lanes.js";
 import { logAt } from "../../../report/model/log.js";
@@ -90,6 +91,21 @@ export function stateTexts(lanes: Lanes, node: number, us: number): Partial<Reco
     ...(log && { log: log.last > 0 ? say(words.log_end, { index: log.last }) : "[]" }),
     ...(log && log.first > 1 && { snapshot: `${log.first - 1}` }),
   };
+}
+
+/** Returns the first entry that a step has replaced, with its terms or else its commands before and after. */
+export function replacedIn(lanes: Lanes, { node, us }: Step) {
+  const [before, after] = [logAt(lanes, node, us - 1), logAt(lanes, node, us)];
+  for (let index = before?.first ?? 1; index <= (before?.last ?? 0); index++) {
+    const [was, is] = [before?.at(index), after?.at(index)];
+    if (was && is && (was.term !== is.term || was.command !== is.command)) {
+      const texts = [was, is].map(({ term, command }) =>
+        was.term === is.term ? labelOf(command ?? "–") : say(harmWords.term, { term }),
+      );
+      return { name: say(harmWords.entry, { index }), texts };
+    }
+  }
+  return undefined;
 }
 
 /** Writes a value as JavaScript does, without quotation marks around plain keys. */

@@ -4,9 +4,10 @@ import { grouped } from "../../../report/model/sorted.js";
 import { say } from "../../../text/say.js";
 import { traceSteps } from "../../judge/workers.js";
 import { type Instrumented, instrument, type Probe } from "../../trace/instrument.js";
-import type { Stack, Trace } from "../../trace/protocol.js";
+import type { Trace } from "../../trace/protocol.js";
 import type { Marks } from "../code/marks.js";
 import type { Recording, Step } from "./recording.js";
+import { redLineOf } from "./red-line.js";
 
 /** One job traces this many of a replica's steps before the wanted one, and as many after it. */
 const NEIGHBOURS = 30;
@@ -105,9 +106,8 @@ export class Traces {
       ({ stack: [probe = 0] }) => probes[probe]?.line ?? 1,
     );
     const notes = new Map([...changes].map(([line, ofLine]) => [line, noteOf(ofLine)]));
-    const { blamed, isCutShort, replay } = this.#recording;
-    const isGuilty = step === blamed && !isCutShort && replay.blame?.offence !== "stall";
-    const offending = isGuilty ? this.#offending(step) : undefined;
+    const { blamed, isCutShort } = this.#recording;
+    const offending = step === blamed && !isCutShort ? this.#offending(step) : undefined;
     const [red, ...callers] = new Set(offending?.lines);
     if (red && offending?.note) {
       notes.set(red, offending.note);
@@ -121,23 +121,12 @@ export class Traces {
 
   /** Returns the line that crashed, sent the wrong answer or changed the offending state, and its callers. */
   #offending(step: Step): { lines: readonly number[]; note: string | undefined } {
-    const { crash, blame, run } = this.#recording.replay;
-    const { changes = [], sends = [] } = this.get(step) ?? {};
-    const at = (stack: Stack = [], note?: string) => ({
-      lines: stack.flatMap((probe) => this.#instrumented.probes[probe]?.line ?? []),
-      note,
-    });
+    const [{ crash }, trace] = [this.#recording.replay, this.get(step)];
     if (crash) {
-      return { lines: crash.lines, note: words.stopped_here };
+      return { lines: crash.lines, note: crash.isUnclosed ? words.not_closed : words.stopped_here };
     }
-    if (blame?.offence === "answer") {
-      const { client } = run.operations[run.failure?.contradicting.at(-1) ?? -1] ?? {};
-      const clients = client === undefined ? run.clients : [this.#recording.lanes.name(client)];
-      return at(sends.findLast(({ to }) => clients.includes(to))?.stack, words.answered_here);
-    }
-    const offending = changes.filter(({ field }) => field === blame?.field);
-    // Entries are removed before others take their place.
-    return at(offending.at(blame?.harm === "entry_lost" ? 0 : -1)?.stack);
+    const { stack = [], note } = (trace && redLineOf(this.#recording, step, trace)) ?? {};
+    return { lines: stack.flatMap((probe) => this.#instrumented.probes[probe]?.line ?? []), note };
   }
 }
 
@@ -146,6 +135,13 @@ function noteOf(changes: Trace["changes"]): string {
   const fields = grouped(changes, ({ field }) => field);
   const texts = [...fields].map(([field, all]) => {
     const [from = "", to = ""] = [all[0]?.from, all.at(-1)?.to];
+    const indices = all.flatMap(({ entries }) => entries ?? []);
+    if (indices.length > 0 && from === to) {
+      const [first, last] = [Math.min(...indices), Math.max(...indices)];
+      return first === last
+        ? say(words.entry_replaced, { index: first })
+        : say(words.entries_replaced, { first, last });
+    }
     return field === "log" ? say(words.log_change, { from, to }) : `${field} ${from} → ${to}`;
   });
   return texts.join(", ").slice(0, 120);
