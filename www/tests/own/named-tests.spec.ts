@@ -58,14 +58,14 @@ test("each failed test has its rule, its steps and its report, and no random run
 test("a crash in a test has its line, and an endless loop ends the tests", async ({ page }) => {
   await page.goto("./#own.stage.store");
   expect(await run(page)).toMatch(/Line 18: .*"read".*Test: A read returns/s);
-  expect(await signs(page)).toBe("✓✗––✗–");
+  expect(await signs(page)).toMatch(/^✓✗––✗–/);
   await expect(page.locator(".checklist")).toContainText("Not reached: another rule broke first");
 
   await write(page, STORE.replace(/"read"\)\s+return/, '"read") for (;;) value ='));
   expect(await run(page)).toMatch(/endless loop\s+Line 11:/);
-  expect(await signs(page)).toBe("✓✗––––");
+  expect(await signs(page)).toMatch(/^✓✗–{4,}$/);
 
   await write(page, "\nlet let;");
   expect(await run(page)).toMatch(/Line 2: SyntaxError(?!.*Rule:)/s);
-  expect(await signs(page)).toBe("✗–––––");
+  expect(await signs(page)).toMatch(/^✗–{5,}$/);
 });

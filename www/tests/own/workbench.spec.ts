@@ -1,43 +1,26 @@
 /** The workbench: a failure's step and lines, playing with one's own cluster, and what survives. */
 import { deflateSync } from "node:zlib";
-import type { Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
-import { button, editor, heading, link, read, runTests, turnTo, write } from "./workbench.js";
+import {
+  act,
+  button,
+  editor,
+  heading,
+  link,
+  onStage,
+  open,
+  runTests,
+  slider,
+  solution,
+  startPaused,
+  stepUntil,
+  turnTo,
+  write,
+} from "./workbench.js";
 
-const solution = (stage: string) => read(`../../src/own/stages/${stage}.js`);
 const ELECTIONS = solution("elections");
 const VOTES_TWICE = ELECTIONS.replace(" && (vote === null || vote === from)", "");
-
-const slider = (page: Page) => page.getByRole("slider", { name: "Time in the run" });
-const onStage = (page: Page, name: RegExp) =>
-  page.locator("raft-workbench-cluster raft-stage-a11y").getByRole("button", { name });
-
-async function open(page: Page, stage: string, code: string): Promise<void> {
-  await page.goto(`./#own.stage.${stage}`);
-  await write(page, code);
-}
-
-/** Starts a cluster, and pauses it at its start. */
-async function startPaused(page: Page): Promise<void> {
-  await button(page, "Play").press("Enter");
-  await button(page, "Pause").press("Enter");
-  await slider(page).press("Home");
-}
-
-/** Goes from one change of a state to the next, until a step has this title. */
-async function stepUntil(page: Page, title: RegExp): Promise<void> {
-  await expect(async () => {
-    await slider(page).press("PageDown");
-    expect(await heading(page).innerText()).toMatch(title);
-  }).toPass({ intervals: [0], timeout: 60_000 });
-}
-
-async function act(page: Page, subject: RegExp, action: string): Promise<void> {
-  await onStage(page, subject).first().press("Enter");
-  await button(page, action).press("Enter");
-  await expect(page.locator(".loading")).toHaveCount(0);
-}
 
 test("a failure opens at its line, the marks follow the steps, and a reload returns there", async ({
   page,
@@ -185,6 +168,7 @@ test("a rule that is broken in play leads to its line, and the kept test runs wi
   await page.reload();
   await expect(page.locator(".cm-red")).toHaveText("vote = from;");
   expect(await heading(page).innerText()).toBe(failure);
+  await expect(page.locator(".kept.failed")).toHaveCount(1);
   await write(page, solution("disk"));
   await button(page, "Run the tests").click();
   await expect(page.locator(".kept.passed")).toHaveCount(1);

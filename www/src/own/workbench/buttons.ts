@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
 import workbenchWords from "../../../../src/text/en/workbench.json" with { type: "json" };
-import { say } from "../../text/say.js";
+import { counted, say } from "../../text/say.js";
 import { nextIcon, playIcon, zoomInIcon as plusIcon } from "../../ui/icons.js";
 import type { Campaign } from "../judge/campaign.js";
 import { BASIC_FAULTS } from "../judge/protocol.js";
@@ -28,6 +28,7 @@ export function runButtons(
   const next = work ? undefined : nextLink(workbench, opened);
   const label = work ? words.stop : workbenchWords.run_tests;
   return html`<div class="act">
+    <div class="discarded" aria-live="polite">${discardedNotice(workbench)}</div>
     ${work && campaign ? progress(campaign, work) : nothing}
     ${!work && number > 1 ? html`<button class="link" @click=${runStages}>${say(workbenchWords.run_stages, { number })}</button>` : nothing}
     <button class="big run ${next ? "again" : work ? "" : "primary"}" aria-label=${label} title=${next ? label : nothing}
@@ -49,9 +50,10 @@ export function keepButton(workbench: Workbench) {
   </button>`;
 }
 
-/** Returns the way in which the last campaign has passed its stage, if it has. */
-export function tickOf({ campaign }: Workbench, { stage, example }: Opened): Tick | undefined {
-  if (!stage || !campaign?.hasPassed) {
+/** Returns the way in which the last campaign has passed its stage, if it has and no kept test fails. */
+export function tickOf(workbench: Workbench, { stage, example }: Opened): Tick | undefined {
+  const { campaign } = workbench;
+  if (!stage || !campaign?.hasPassed || workbench.failsKept(campaign.code)) {
     return undefined;
   }
   return isFromSolution(stage, campaign.code, example) ? "solution" : "own";
@@ -74,6 +76,26 @@ export function nextPuzzle(
     runs >= SETTINGS.runs &&
     BASIC_FAULTS.every((kind) => faults.includes(kind));
   return isHard ? AFTER.get(example) : undefined;
+}
+
+function discardedNotice(workbench: Workbench) {
+  const { play, stage } = workbench.discarded?.plan ?? {};
+  if (!play) {
+    return nothing;
+  }
+  const settle =
+    (keeps: boolean) =>
+    ({ target }: Event) => {
+      // The pressed button vanishes with the notice.
+      (target as Element).closest(".act")?.querySelector<HTMLElement>(".run")?.focus();
+      workbench.settleDiscarded(keeps);
+    };
+  const keep = stage
+    ? say(workbenchWords.keep_in_stage, { number: numberOf(stage) })
+    : workbenchWords.keep_discarded;
+  return html`<p>${counted(workbenchWords.discarded, play.actions.length)}</p>
+    <button class="link" @click=${settle(true)}>${keep}</button>
+    <button class="link" @click=${settle(false)}>${workbenchWords.discard}</button>`;
 }
 
 function nextLink(workbench: Workbench, opened: Opened) {

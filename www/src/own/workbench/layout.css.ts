@@ -5,11 +5,13 @@ export const layout = css`
   :host {
     --_margin: 1.5rem;
     --_bar: 3.25rem;
+    --_code-size: 0.8125rem;
+    --_step-height: var(--_step-size, clamp(min(15.5rem, 36%), 30%, 20rem));
     position: relative;
     display: grid;
     grid-template-areas: "side code cluster" "side step time" "act step time";
-    grid-template-columns: var(--_task-size, clamp(19.5rem, 21%, 25rem)) minmax(0, 1fr) var(--_cluster-size, 33.75%);
-    grid-template-rows: calc(100% - var(--_step-size, clamp(min(15.5rem, 36%), 30%, 20rem))) minmax(0, 1fr) auto;
+    grid-template-columns: var(--_task-size, clamp(19.5rem, 21%, 25rem)) minmax(0, 1fr) var(--_cluster-size, 31%);
+    grid-template-rows: calc(100% - var(--_step-height)) minmax(0, 1fr) auto;
   }
   .tabs, .bar .near {
     display: none;
@@ -19,7 +21,12 @@ export const layout = css`
     display: flex;
     flex-direction: column;
     min-height: 0;
+    overflow-y: auto;
     background: var(--_panel);
+    scrollbar-width: thin;
+  }
+  .middle {
+    display: contents;
   }
   .act {
     grid-area: act;
@@ -57,6 +64,19 @@ export const layout = css`
     width: 100%;
   }
   .act > button.link {
+    font-size: 0.8125rem;
+  }
+  .discarded {
+    display: contents;
+  }
+  .discarded:has(p) {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1rem;
+    width: 100%;
+    padding: 0.5rem 0.75rem;
+    border-radius: 8px;
+    background: var(--_tint);
     font-size: 0.8125rem;
   }
   .progress {
@@ -146,6 +166,36 @@ export const layout = css`
     grid-template-columns: minmax(0, 1fr);
     gap: 0.5rem;
   }
+  /* The pane grows to hold the advice, and only the beginning of the rest. */
+  .more {
+    max-height: 4rem;
+  }
+  .ending, .ending ul {
+    display: grid;
+    gap: 0.375rem;
+  }
+  .ending ol, .ending ol li {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.25rem;
+    align-items: center;
+  }
+  .ending ol li {
+    padding: 0.125rem 0.625rem 0.125rem 0.375rem;
+    border-radius: 1rem;
+    background: var(--_success);
+    color: var(--_ground);
+    font-weight: 700;
+  }
+  .ending h3 {
+    color: inherit;
+    font-size: inherit;
+    font-weight: 700;
+  }
+  .ending ul {
+    padding-inline-start: 1.25rem;
+    list-style: disc;
+  }
   .hints p, .check {
     padding: 0.5rem 0.75rem;
     border-radius: 8px;
@@ -157,6 +207,37 @@ export const layout = css`
     gap: 0.375rem;
     padding-inline-start: 1.75rem;
     list-style: decimal;
+  }
+  /* The starters' lines have up to 70 characters, and must not wrap on a laptop. */
+  @media (75rem <= width < 85rem) {
+    :host {
+      --_code-size: 0.75rem;
+    }
+  }
+  /* An explanation takes the room that it needs from the code. */
+  @media (width >= 75rem) {
+    .middle {
+      grid-area: 1 / 2 / -1;
+      display: flex;
+      flex-direction: column;
+      min-height: 0;
+    }
+    .code {
+      flex: 1 1 0;
+      min-height: 10rem;
+    }
+    .of-step {
+      flex: none;
+      margin-block-end: -5px;
+    }
+    raft-workbench-step {
+      flex: 0 1 var(--_step-height);
+      box-sizing: border-box;
+    }
+    raft-workbench-step[explains] {
+      flex-basis: auto;
+      min-height: var(--_step-height);
+    }
   }
   /* The ring goes under the code. */
   @media (width < 75rem) {
@@ -176,6 +257,9 @@ export const layout = css`
   }
   /* While the code has no run, it gets the room of the ring. */
   @media (56.25rem <= width < 75rem) {
+    .middle:has([verdict]) ~ raft-workbench-timeline::part(lanes) {
+      display: none;
+    }
     :host([writing]) {
       grid-template-rows: calc(100% - 10rem) minmax(0, 1fr) 0 auto;
     }
@@ -230,6 +314,13 @@ export const layout = css`
     }
     raft-workbench-step {
       flex: 0 0 30%;
+    }
+    .code {
+      flex-basis: 0;
+      min-height: 8rem;
+    }
+    raft-workbench-step[verdict] {
+      flex: 0 1 auto;
     }
     raft-workbench-timeline {
       flex: none;

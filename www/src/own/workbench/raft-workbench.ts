@@ -21,13 +21,20 @@ import { FAULTS, type Settings } from "../judge/protocol.js";
 import { common } from "../own.css.js";
 import { AFTER, exampleOf } from "../replicas/examples.js";
 import { solutionId } from "../replicas/solutions.js";
-import { addressOf, STAGES, type Stage, stageNamed } from "../stage-names.js";
+import { STAGES, type Stage, stageNamed } from "../stage-names.js";
 import { keepButton, nextPuzzle, runButtons, tickOf } from "./buttons.js";
 import { type Draft, Drafts } from "./code/drafts.js";
 import { Editor } from "./code/editor.js";
 import { CODE_BYTES_MAX, fragmentOf, linkedIn, SETTINGS, settingsFor } from "./code/link.js";
 import { menu } from "./code/menu.js";
-import { isForStages, type Opened, openedExample, startOf, takenTo } from "./code/opened.js";
+import {
+  fragmentFor,
+  isForStages,
+  type Opened,
+  openedExample,
+  startOf,
+  takenTo,
+} from "./code/opened.js";
 import { binIcon } from "./icons.js";
 import { layout } from "./layout.css.js";
 import { workbenchStyle } from "./part.js";
@@ -185,6 +192,7 @@ export class RaftWorkbench extends LitElement {
 
   override willUpdate(): void {
     this.#workbench.use(this.opened.code, this.settings);
+    this.#settleTick();
     const { recording, isStale } = this.#workbench.player;
     this.toggleAttribute("writing", !recording || isStale);
     // A narrow window has its errors above the code.
@@ -202,6 +210,7 @@ export class RaftWorkbench extends LitElement {
       isSolved,
       isPuzzle: AFTER.has(opened.example ?? ""),
       tick: tickOf(workbench, opened),
+      hasPassedAll: this.#ticks.areAllBy(opened.code),
     });
     const isLocked = opened.kind === "link" && !workbench.campaign && !player.recording;
     const stages = opened.stage ? this.#ticks.soFar(opened.stage) : [];
@@ -219,8 +228,11 @@ export class RaftWorkbench extends LitElement {
         () => this.#run(),
         () => this.#runStages(stages),
       )}
-      ${this.#splitters.render("task")} ${this.#code()} ${this.#splitters.render("step")}
-      <raft-workbench-step .player=${player} .verdictTitle=${title} .hasPassed=${workbench.shownCampaign?.hasPassed} @raft-report=${this.#report}>${body}</raft-workbench-step>
+      ${this.#splitters.render("task")}
+      <div class="middle">
+        ${this.#code()} ${this.#splitters.render("step")}
+        <raft-workbench-step .player=${player} .verdictTitle=${title} .hasPassed=${workbench.shownCampaign?.hasPassed && !workbench.failsKept(opened.code)} @raft-report=${this.#report}>${body}</raft-workbench-step>
+      </div>
       ${this.#splitters.render("cluster")}
       <raft-workbench-cluster .player=${player}></raft-workbench-cluster>
       <raft-workbench-timeline .player=${player}>${keepButton(workbench)}</raft-workbench-timeline>`;
@@ -230,7 +242,7 @@ export class RaftWorkbench extends LitElement {
     const before = changed.get("opened") as Opened | undefined;
     const focused = this.shadowRoot?.activeElement;
     if (before && before.stage !== this.opened.stage) {
-      this.#find(".task")?.scrollTo(0, 0);
+      this.#find(".side")?.scrollTo(0, 0);
       // Move the focus, since the link or button that led here may be gone. Leave it on the menu,
       // where the user may be using the arrow keys.
       if (focused !== this.#find(".menu")) {
@@ -415,13 +427,21 @@ export class RaftWorkbench extends LitElement {
     let hasPassed = false;
     await this.#showing(async () => {
       const campaign = await workbench.run(opened.code, settings);
-      const tick = campaign && tickOf(workbench, opened);
-      if (opened.stage && tick) {
-        this.#ticks.earn(opened.stage, tick, opened.code);
-        hasPassed = !Object.values(campaign.results.kept).includes("failed");
-      }
+      this.#settleTick();
+      hasPassed = campaign !== undefined && tickOf(workbench, opened) !== undefined;
     });
     return hasPassed;
+  }
+
+  /** Gives or withdraws the tick. Keeping or removing a test can change it as well as a run. */
+  #settleTick(): void {
+    const [{ stage, code }, workbench] = [this.opened, this.#workbench];
+    const tick = tickOf(workbench, this.opened);
+    if (stage && tick && workbench.campaign) {
+      this.#ticks.earn(stage, tick, workbench.campaign.code);
+    } else if (stage && workbench.failsKept(code)) {
+      this.#ticks.withdraw(stage, code);
+    }
   }
 
   /** Takes the code through these stages, and stays in the first that fails. */
@@ -495,11 +515,6 @@ export class RaftWorkbench extends LitElement {
       this.problem = errorText(error);
     }
   }
-}
-
-/** Returns the workbench's default address for a draft: its stage's address, or `#own.write`. */
-function fragmentFor({ stage }: Draft): string {
-  return stage ? addressOf(stage) : "#own.write";
 }
 
 declare global {

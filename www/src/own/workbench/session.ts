@@ -5,7 +5,7 @@ import type { Opened } from "./code/opened.js";
 import { stored } from "./storage.js";
 import type { SavedWorkbench } from "./workbench.js";
 
-/** The key needs a new number whenever `Session` changes, because a reload may load a newer page. */
+/** The key needs a new number whenever an older `Session` no longer fits, because a reload may load a newer page. */
 const KEY = "raftarium.workbench.1";
 
 export interface Session {

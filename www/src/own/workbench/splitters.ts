@@ -9,7 +9,7 @@ const PERCENT_PER_KEY = 2;
 /** For each splitter: its name, the edge from which it is measured, and its least, usual and greatest size. */
 const SPLITTERS = {
   task: { label: words.task_width, edge: "left", min: 14, usual: 24, max: 36 },
-  cluster: { label: words.cluster_width, edge: "right", min: 22, usual: 34, max: 46 },
+  cluster: { label: words.cluster_width, edge: "right", min: 22, usual: 31, max: 46 },
   step: { label: words.step_height, edge: "bottom", min: 20, usual: 33, max: 70 },
 } as const;
 type Name = keyof typeof SPLITTERS;

@@ -10,6 +10,7 @@ import { clues, stopped, testAndRule } from "../../report/verdict.js";
 import { counted, say } from "../../text/say.js";
 import type { Results } from "../judge/campaign.js";
 import { neighbourOf, numberOf } from "../stage-names.js";
+import { ending } from "./ending.js";
 import type { Tick } from "./task/ladder.js";
 import type { Workbench } from "./workbench.js";
 
@@ -20,25 +21,33 @@ export interface Verdict {
   readonly isSolved: boolean;
   /** The way in which the runs passed the stage, if they did. */
   readonly tick: Tick | undefined;
+  /** True if the open code has passed all stages. */
+  readonly hasPassedAll: boolean;
 }
 
 /** Returns the verdict's title, and its body. */
 export function verdict(given: Verdict) {
-  const { workbench, isPuzzle } = given;
+  const { workbench, isPuzzle, tick, hasPassedAll } = given;
   const { report: run, shownCampaign: campaign } = workbench;
   const { failure, recording } = workbench.player;
   const crash = failure && recording?.replay.crash;
-  const [title, ...sentences] = failure ? [failure.title, sentence(failure.what)] : passText(given);
+  const isEnding = tick && hasPassedAll && campaign && workbench.isCurrent;
+  const [title, ...sentences] = failure
+    ? [failure.title, sentence(failure.what)]
+    : isEnding
+      ? [stageWords.all_passed]
+      : passText(given);
   const count = campaign?.results.tried.length ?? 0;
   // Code that cannot start has broken no rule.
   const test = failure?.is_at_start ? undefined : run?.test;
   const body =
     run &&
     html`<div class="verdict">
+    ${isEnding ? ending(tick) : nothing}
     ${sentences.map((text) => html`<p>${withCode(text)}</p>`)}
     ${failure?.check && !isPuzzle ? html`<p class="check">${withCode(failure.check)}</p>` : nothing}
     ${isPuzzle ? nothing : clues(failure)}
-    ${test && [testAndRule(test), story(run)]}
+    ${test && testAndRule(test)}
     ${
       failure && !crash && campaign && count > 0
         ? html`<p class="muted">
@@ -48,7 +57,7 @@ export function verdict(given: Verdict) {
         : nothing
     }
     ${campaign && !workbench.isCurrent ? html`<p class="muted">${words.changed_since}</p>` : nothing}
-    ${findingsTable(run.findings)} ${costsTable(run.costs)}
+    <div class="more">${test && story(run)} ${findingsTable(run.findings)} ${costsTable(run.costs)}</div>
   </div>`;
   return { title, body };
 }
@@ -88,6 +97,7 @@ function passText({ workbench, isSolved, tick }: Verdict): string[] {
   return [
     counted(words.passed, tried.length - undecided),
     ...(tried.length < runs ? [words.stopped] : stage ? [] : [about]),
+    ...(stage && workbench.failsKept(campaign.code) ? [workbenchWords.tick_withheld] : []),
     ...(undecided > 0 ? undecidedText(campaign.results) : []),
     ...(workbench.report?.notes ?? []),
   ];

@@ -6,14 +6,21 @@ import { say } from "../../text/say.js";
 import { Campaign, seedPlan, statusOf } from "../judge/campaign.js";
 import type { NamedTest, Settings } from "../judge/protocol.js";
 import { listTests } from "../judge/workers.js";
-import { Player } from "./run/player.js";
+import { type Choice, Player } from "./run/player.js";
 import { type KeptTest, KeptTests } from "./task/kept.js";
 
+/** The result of a kept test, with the code that earned it. */
+interface KeptResult {
+  readonly code: string;
+  readonly status: ReturnType<typeof statusOf>;
+}
+
 /** The part of the state that survives a reload. */
-export interface SavedWorkbench extends Pick<Player, "mode" | "choices"> {
+export interface SavedWorkbench extends Pick<Player, "mode" | "choices" | "discarded"> {
   readonly campaign: Pick<Campaign, "code" | "settings" | "results"> | undefined;
   /** The code of the run that was shown. */
   readonly code: string | undefined;
+  readonly justKept?: readonly [id: string, result: KeptResult][];
 }
 
 export class Workbench {
@@ -22,13 +29,15 @@ export class Workbench {
   campaign: Campaign | undefined;
   work: "runs" | "shrinks" | undefined;
   /** The ID of the kept test that one more press removes. */
-  doomed: string | undefined;
+  removing: string | undefined;
+  /** True if the checklist lists the named tests that have passed. */
+  showsPassed = false;
 
   readonly #changed: () => void;
   #allTests: NamedTest[] | undefined;
   #stop = new AbortController();
-  /** The results of the tests that were kept since the last campaign, with the code that they ran. */
-  readonly #justKept = new Map<string, { code: string; status: ReturnType<typeof statusOf> }>();
+  /** The results of the tests that were kept since the last campaign. */
+  readonly #justKept = new Map<string, KeptResult>();
 
   constructor(changed: () => void) {
     this.#changed = changed;
@@ -69,14 +78,31 @@ export class Workbench {
     );
   }
 
-  get saved(): SavedWorkbench {
-    const { mode, choices, recording } = this.player;
-    return { mode, choices, code: recording?.code, campaign: this.campaign };
+  /** The live cluster whose actions were discarded, unless a test has them. */
+  get discarded(): Choice | undefined {
+    const { discarded } = this.player;
+    return discarded && !this.kept.has(discarded.plan, 0) ? discarded : undefined;
   }
 
-  restore({ mode, choices, code, campaign }: SavedWorkbench): void {
+  get saved(): SavedWorkbench {
+    const { mode, choices, discarded, recording } = this.player;
+    return {
+      mode,
+      choices,
+      code: recording?.code,
+      campaign: this.campaign,
+      discarded,
+      justKept: [...this.#justKept],
+    };
+  }
+
+  restore({ mode, choices, code, campaign, discarded, justKept = [] }: SavedWorkbench): void {
     this.campaign = campaign && new Campaign(campaign.code, campaign.settings, campaign.results);
     this.player.choices = choices;
+    this.player.discarded = discarded;
+    for (const [id, result] of justKept) {
+      this.#justKept.set(id, result);
+    }
     if (choices[mode] && code !== undefined) {
       void this.player.open(choices[mode], code);
     }
@@ -121,6 +147,7 @@ export class Workbench {
     const kept = this.kept.of(settings.stage);
     const shownPlan = player.choice?.plan;
     this.campaign = campaign;
+    this.showsPassed = false;
     this.#justKept.clear();
     player.pause();
     await this.#working("runs", async (signal) => {
@@ -167,6 +194,29 @@ export class Workbench {
     );
   }
 
+  /** True if this code has failed a kept test of the open stage. */
+  failsKept(code: string): boolean {
+    return this.kept
+      .of(this.player.settings?.stage)
+      .map((test) => this.resultOf(test))
+      .some((result) => result.status === "failed" && result.code === code);
+  }
+
+  togglePassed(): void {
+    this.showsPassed = !this.showsPassed;
+    this.#changed();
+  }
+
+  /** Keeps the discarded actions as a test of their stage, or forgets them. */
+  settleDiscarded(keeps: boolean): void {
+    const { plan, reachedUs, cursorUs = 0 } = this.player.discarded ?? {};
+    if (keeps && plan?.play) {
+      this.kept.keep(plan, plan.play, reachedUs ?? cursorUs);
+    }
+    this.player.discarded = undefined;
+    this.#changed();
+  }
+
   /** Adds the actions of the live cluster to the checklist, unless a test already covers them. */
   keep(): void {
     const { recording, endUs } = this.player;
@@ -184,10 +234,12 @@ export class Workbench {
 
   /** Removes a kept test at the second call. Without an ID, it forgets the first call. */
   remove(id: string | undefined): void {
-    if (id && id === this.doomed) {
+    if (id && id === this.removing) {
+      // Actions that only this test had kept are not offered again.
+      this.player.discarded = this.discarded;
       this.kept.remove(id);
     }
-    this.doomed = id === this.doomed ? undefined : id;
+    this.removing = id === this.removing ? undefined : id;
     this.#changed();
   }
 

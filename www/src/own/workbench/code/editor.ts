@@ -18,12 +18,12 @@ import { GIVEN } from "../task/reference.js";
 import { type Marks, mainLineOf, setMarks, stepMarks } from "./marks.js";
 
 const theme = EditorView.theme({
-  "&": { height: "100%", fontSize: "0.8125rem" },
+  "&": { height: "100%", fontSize: "var(--_code-size)" },
   "&.cm-focused": { outline: "none" },
-  ".cm-scroller": { fontFamily: "var(--_mono)", lineHeight: "1.55" },
+  ".cm-scroller": { fontFamily: "var(--_mono)", scrollbarWidth: "thin", lineHeight: "1.25rem" },
   ".cm-content": { caretColor: "var(--_ink)", paddingBlock: "0.25rem" },
   ".cm-gutters": { background: "var(--_ground)", color: "var(--_muted)", border: "none" },
-  ".cm-lineNumbers .cm-gutterElement": { paddingInline: "1rem 0.75rem" },
+  ".cm-lineNumbers .cm-gutterElement": { paddingInline: "0.625rem 0.5rem" },
   ".cm-activeLine": { background: "none" },
   "&.cm-focused .cm-activeLine:not(.cm-ran)": { background: "var(--_panel)" },
   ".cm-selectionMatch": { background: "var(--_tint)" },
@@ -93,6 +93,8 @@ export class Editor {
     // In a shadow root, CodeMirror uses adopted style sheets, which a strict content security
     // policy allows.
     this.#view = new EditorView({ parent, root: parent.getRootNode() as ShadowRoot });
+    // The verdict beneath may take the room in which the marked line was.
+    new ResizeObserver(() => this.#view.hasFocus || this.showMarks()).observe(parent);
   }
 
   open(code: string): void {

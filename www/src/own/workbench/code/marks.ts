@@ -58,7 +58,7 @@ const theme = EditorView.theme({
   // The continuation of a wrapped line is indented.
   ".cm-line": {
     display: "flow-root",
-    paddingInline: "calc(0.125rem + 6ch) 0.75rem",
+    paddingInline: "calc(0.125rem + 6ch) 0.5rem",
     textIndent: "-6ch",
   },
   ".cm-line.cm-ran, .cm-ran-number": {

@@ -5,7 +5,7 @@
 import { FAULTS } from "../../judge/protocol.js";
 import { exampleOf } from "../../replicas/examples.js";
 import { solutionId, solvedBy } from "../../replicas/solutions.js";
-import { neighbourOf, type Stage } from "../../stage-names.js";
+import { addressOf, neighbourOf, type Stage } from "../../stage-names.js";
 import type { Draft } from "./drafts.js";
 
 /**
@@ -51,4 +51,9 @@ export function takenTo(stage: Stage, opened: Opened, draft: Draft | undefined):
     return { ...opened, stage };
   }
   return draft ? { ...draft, kind: "draft", stage } : start;
+}
+
+/** Returns the default address for a draft: its stage's address, or `#own.write`. */
+export function fragmentFor({ stage }: Draft): string {
+  return stage ? addressOf(stage) : "#own.write";
 }

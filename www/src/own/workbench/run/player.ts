@@ -46,6 +46,8 @@ export class Player extends EventTarget {
   cursorUs = 0;
   readonly ticker = new Ticker();
   problem: string | undefined;
+  /** The last live cluster whose actions were discarded. The user can still keep it as a test. */
+  discarded: Choice | undefined;
 
   /** The replay that is under way. While it only extends the recording, time goes on. */
   #loading: { stop: AbortController; purpose: Purpose } | undefined;
@@ -113,6 +115,7 @@ export class Player extends EventTarget {
   close(): void {
     this.#loading?.stop.abort();
     this.traces?.stop();
+    this.#noteDiscarded([]);
     this.#loading = this.recording = this.traces = this.problem = undefined;
     [this.mode, this.choices, this.cursorUs] = ["test", {}, 0];
     this.pause();
@@ -276,6 +279,9 @@ export class Player extends EventTarget {
     const loading = { stop: new AbortController(), purpose };
     this.#loading?.stop.abort();
     [this.#loading, this.problem, this.mode] = [loading, undefined, choice.row ? "test" : "play"];
+    if (this.mode === "play") {
+      this.#noteDiscarded(choice.plan.play?.actions ?? []);
+    }
     this.choices[this.mode] = choice;
     this.#settle();
     try {
@@ -301,6 +307,13 @@ export class Player extends EventTarget {
         this.pause();
       }
       return false;
+    }
+  }
+
+  #noteDiscarded(remaining: Play["actions"]): void {
+    const { play: live } = this.choices;
+    if (live?.plan.play?.actions.some((action) => !remaining.includes(action))) {
+      this.discarded = live;
     }
   }
 

@@ -208,7 +208,7 @@ export const stepStyle = css`
     padding-inline: 0.4375rem;
   }
   .body {
-    flex: 1;
+    flex: 1 1 auto;
     min-height: 0;
     padding: 0 var(--_margin) 0.5rem;
     overflow-y: auto;
@@ -224,6 +224,9 @@ export const stepStyle = css`
     gap: 0.5rem 1rem;
     align-items: start;
     margin-block-start: 0.25rem;
+    /* At a failure the pane grows to hold the table, but not every message. */
+    max-height: 13rem;
+    grid-auto-rows: max-content;
   }
   dt, thead th, .notes {
     color: var(--_muted);

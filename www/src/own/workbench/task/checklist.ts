@@ -8,7 +8,7 @@ import { sentenceCase } from "../../../text/names.js";
 import { counted, say } from "../../../text/say.js";
 import { itemAfter } from "../../../ui/keys.js";
 import type { Settings } from "../../judge/protocol.js";
-import { binIcon, crossIcon, dashIcon, tickIcon } from "../icons.js";
+import { binIcon, crossIcon, dashIcon, tickIcon, unfoldIcon } from "../icons.js";
 import type { Workbench } from "../workbench.js";
 
 const SIGNS = {
@@ -50,22 +50,26 @@ export function checklist(
   ];
   const score =
     passed === all ? say(words.all_pass, { all }) : say(words.some_pass, { passed, all });
+  const passedNamed = rows.filter(({ kind, status }) => kind === "named" && status === "passed");
+  const isFolded = (row: Row) =>
+    !workbench.showsPassed && row !== chosen && passedNamed.includes(row);
+  const tabStop = chosen ?? rows.find((row) => !isFolded(row));
   const item = (row: Row) => {
     const { kind, id, title, status, isOld, note, about } = row;
     const [icon, label] = SIGNS[status];
-    const [isChosen, isDoomed] = [row === chosen, workbench.doomed === id];
-    return html`<li class="${kind} ${status} ${isOld ? "old" : ""} ${isChosen ? "chosen" : ""}">
+    const [isChosen, isRemoving] = [row === chosen, workbench.removing === id];
+    return html`<li class="${kind} ${status} ${isOld ? "old" : ""} ${isChosen ? "chosen" : ""}" ?hidden=${isFolded(row)}>
       <button class="choose" aria-current=${isChosen} aria-description=${isOld && status !== "waiting" ? `${label}, ${words.older_results}` : label}
-        tabindex=${row === (chosen ?? rows[0]) ? 0 : -1} aria-disabled=${isLocked} @click=${() => isLocked || choose(row.show)}>
+        tabindex=${row === tabStop ? 0 : -1} aria-disabled=${isLocked} @click=${() => isLocked || choose(row.show)}>
         <span class="sign ${status === "failed" ? "cross" : ""}" title=${label} aria-hidden="true">${icon}</span>${title}
       </button>
       ${
         kind === "kept"
-          ? html`<button class="plain remove" aria-label=${isDoomed ? words.really_remove : say(words.remove_test, { name: title })}
+          ? html`<button class="plain remove" aria-label=${isRemoving ? words.really_remove : say(words.remove_test, { name: title })}
               @click=${() => workbench.remove(id)} @blur=${() => workbench.remove(undefined)}>${binIcon}</button>`
           : nothing
       }
-      ${note || isDoomed ? html`<small>${isDoomed ? words.really_remove : note}</small>` : nothing}
+      ${note || isRemoving ? html`<small>${isRemoving ? words.really_remove : note}</small>` : nothing}
       ${about && isChosen ? html`<small>${withCode(about)}</small>` : nothing}
     </li>`;
   };
@@ -74,13 +78,24 @@ export function checklist(
       <h3 id="tests" tabindex="-1">${words.tests}</h3>
       <span class="muted score" aria-live=${workbench.work ? "off" : "polite"}>${workbench.campaign && (workbench.isCurrent ? (all > 1 ? score : "") : words.older_results)}</span>
     </header>
-    <ol @keydown=${moveFocus}>${rows.map(item)}</ol>
+    <ol @keydown=${moveFocus}>${foldRow(workbench, passedNamed.length)}${rows.map(item)}</ol>
   </section>`;
 }
 
-/** The list is one stop of the Tab key. The arrow keys move within it. */
+/** Renders the row that stands for the passed named tests, and unfolds them. */
+function foldRow(workbench: Workbench, count: number) {
+  return html`<li class="fold passed ${workbench.isCurrent ? "" : "old"}" ?hidden=${count === 0}>
+    <button class="choose" aria-expanded=${workbench.showsPassed} @click=${() => workbench.togglePassed()}>
+      <span class="sign" aria-hidden="true">${tickIcon}</span>${counted(words.passed_tests, count)}${unfoldIcon}
+    </button>
+  </li>`;
+}
+
+/** The tests are one stop of the Tab key. The arrow keys move among them. */
 function moveFocus(event: KeyboardEvent): void {
-  const buttons = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(".choose")];
+  const buttons = [
+    ...(event.currentTarget as Element).querySelectorAll<HTMLElement>("li:not([hidden]) .choose"),
+  ];
   const next = itemAfter(
     event.key,
     buttons,
@@ -97,7 +112,8 @@ function namedRows(workbench: Workbench): Row[] {
   const results = workbench.campaign?.results.checklist?.rows ?? [];
   return workbench.tests.map((test, place) => {
     const { status = "waiting", reason } = results[place] ?? {};
-    const isRepeated = reason === results[place - 1]?.reason;
+    const isRepeated =
+      reason === results.slice(0, place).findLast((row) => row.status !== "passed")?.reason;
     return {
       kind: "named",
       id: test.name,
@@ -118,7 +134,9 @@ function keptRows(workbench: Workbench, { stage }: Settings): Row[] {
     const note =
       status === "not_reached"
         ? say(stageWords.not_reached_because, { reason: words.action_missed })
-        : undefined;
+        : status === "failed" && stage
+          ? words.withholds_tick
+          : undefined;
     return {
       ...test,
       kind: "kept",

@@ -21,6 +21,8 @@ export type Tick = "own" | "solution";
 export class Ticks {
   readonly #earned = new Map<Stage, Tick>();
   readonly #fingerprints = new Map<Stage, string>();
+  /** The code that passed each stage last in this page, even if an earlier tick has stayed. */
+  readonly #passed = new Map<Stage, string>();
 
   get(stage: Stage): Tick | undefined {
     const known = [this.#earned.get(stage), stored((storage) => storage.getItem(TICK + stage))];
@@ -38,6 +40,10 @@ export class Ticks {
 
   /** Records a pass. A pass with the solution does not replace one with the learner's own code. */
   earn(stage: Stage, tick: Tick, code: string): void {
+    if (this.#passed.get(stage) === code) {
+      return;
+    }
+    this.#passed.set(stage, code);
     if (tick === "own" || this.get(stage) !== "own") {
       this.#earned.set(stage, tick);
       this.#fingerprints.set(stage, fingerprint(code));
@@ -46,6 +52,27 @@ export class Ticks {
         storage.setItem(CODE + stage, fingerprint(code));
       });
     }
+  }
+
+  /** Removes a tick, if this code has earned it. */
+  withdraw(stage: Stage, code: string): void {
+    this.#passed.delete(stage);
+    if (this.fingerprintOf(stage) === fingerprint(code)) {
+      this.#earned.delete(stage);
+      this.#fingerprints.delete(stage);
+      stored((storage) => {
+        storage.removeItem(TICK + stage);
+        storage.removeItem(CODE + stage);
+      });
+    }
+  }
+
+  /** True if this code has passed all stages. */
+  areAllBy(code: string): boolean {
+    const own = fingerprint(code);
+    return STAGES.every(
+      (stage) => this.#passed.get(stage) === code || this.fingerprintOf(stage) === own,
+    );
   }
 
   /** Returns the stages up to the open one, or up to the last that has a tick. */

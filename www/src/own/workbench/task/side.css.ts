@@ -60,13 +60,10 @@ export const sideStyle = css`
   }
   .task {
     display: grid;
-    flex: 0 1 auto;
+    flex: none;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.5rem;
-    min-height: 0;
     padding: 0.5rem var(--_margin);
-    overflow-y: auto;
-    scrollbar-width: thin;
   }
   .task h2 {
     outline: none;
@@ -85,7 +82,7 @@ export const sideStyle = css`
   }
   .sections {
     position: sticky;
-    top: -0.5rem;
+    top: 0;
     gap: 0 0.75rem;
     font-size: 0.8125rem;
     background: var(--_panel);
@@ -103,6 +100,10 @@ export const sideStyle = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.5rem;
+  }
+  .rules {
+    font-size: 0.8125rem;
+    line-height: 1.35;
   }
   summary {
     padding-block: 0.375rem;
@@ -138,6 +139,16 @@ export const sideStyle = css`
     overflow-y: auto;
     scrollbar-width: thin;
     scroll-padding-block: 3rem;
+  }
+  /* An unfolded section is shown in full, and scrolls together with the tests. */
+  .task:has([aria-expanded="true"]) + .checklist, .task:has([aria-expanded="true"]) + .checklist ol {
+    flex: none;
+  }
+  .fold .choose > svg {
+    margin-inline-start: auto;
+  }
+  .fold [aria-expanded="true"] > svg {
+    rotate: 180deg;
   }
   .checklist li {
     display: grid;

@@ -1,0 +1,106 @@
+/** The way through the stages on a laptop: what is in sight, what withholds a tick, and the ending. */
+import { STAGES } from "../../src/own/stage-names.js";
+import { fingerprint } from "../../src/own/workbench/storage.js";
+import { violations } from "../access/axe.js";
+import { expect, test } from "../cluster.js";
+import {
+  act,
+  button,
+  heading,
+  link,
+  open,
+  read,
+  run,
+  runTests,
+  solution,
+  startPaused,
+  write,
+} from "./workbench.js";
+
+test("the rules, the starters' lines, the failed tests and the advice fit 1280 × 800", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const lines = [read("../../src/own/replicas/skeleton.js"), ...STAGES.map(solution)]
+    .join("")
+    .split(/\r?\n/);
+  const [longest] = lines.sort((one, other) => other.length - one.length);
+  await open(page, "store", `${"\n".repeat(100)}${longest}`);
+  await expect(page.locator(".cm-line").last()).toHaveCSS("height", "20px");
+  await expect(page.locator(".rules li").last()).toBeInViewport({ ratio: 0.99 });
+
+  await open(page, "elections", solution("elections").replace(" || !body.granted", ""));
+  await run(page);
+  for (const part of [".verdict .check", ".verdict .test", ".cm-red", ".fold", ".random"]) {
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  }
+  const passed = page.locator(".named.passed .choose").first();
+  await expect(passed).toBeHidden();
+  await page.getByRole("button", { name: /named tests passed/ }).press("Enter");
+  await page.keyboard.press("ArrowDown");
+  await expect(passed).toBeFocused();
+});
+
+test("a kept test that fails takes the tick, until it is removed", { tag: "@all" }, async ({
+  page,
+}) => {
+  await open(page, "store", solution("store").replace("to : value", "to : value % 987654"));
+  const tick = page.getByRole("link", { name: /^Stage 1: Store, passed/ });
+  await runTests(page);
+  await expect(tick).toBeVisible();
+  await startPaused(page);
+  await page.getByRole("spinbutton", { name: "Value" }).fill("987655");
+  await button(page, "Write to n1").click();
+  await expect(heading(page)).toContainText("write");
+  await button(page, "Read from n1").click();
+  await expect(page.locator(".cm-red")).toContainText("reply(");
+  await button(page, "Keep as a test").click();
+  await expect(tick).toHaveCount(0);
+  await page.reload();
+  await runTests(page);
+  await expect(page.locator(".random.passed")).toBeVisible();
+  await expect(page.locator(".kept.failed")).toContainText("no tick");
+  await expect(tick.or(page.locator(".act .next"))).toHaveCount(0);
+  await page.getByRole("button", { name: /^Remove the test/ }).dblclick();
+  await expect(tick).toBeVisible();
+});
+
+test("actions that are left behind in Play can still be kept", async ({ page }) => {
+  const notice = page.locator(".discarded");
+  await page.goto("./#own.write.solution-elections");
+  await startPaused(page);
+  await act(page, /^n1/, "Crash");
+  await act(page, /^n2/, "Cut off");
+  await expect(notice).toBeEmpty();
+  await button(page, "Start a new cluster").click();
+  await expect(notice).toContainText("2 actions");
+  await button(page, "Discard it").click();
+  await expect(notice).toBeEmpty();
+  await act(page, /^n3/, "Crash");
+  await link(page, "Stage 3: Replication").click();
+  await expect(notice).toContainText("1 action.");
+  await button(page, "Keep it as a test of stage 2").click();
+  await link(page, "Stage 2: Elections").click();
+  await expect(page.locator(".kept")).toHaveText("Crash n3");
+});
+
+test("code that has passed all seven stages gets the ending, and changed code does not", {
+  tag: "@all",
+}, async ({ page }) => {
+  const code = solution("store").replaceAll("store", "mine").replaceAll("\r", "");
+  await open(page, "store", code);
+  await page.evaluate(
+    ({ stages, print }) => {
+      for (const stage of stages) {
+        localStorage.setItem(`raftarium.stage.${stage}`, "own");
+        localStorage.setItem(`raftarium.stage-code.${stage}`, print);
+      }
+    },
+    { stages: STAGES.slice(1), print: fingerprint(code) },
+  );
+  expect(await run(page)).toMatch(/^All seven stages passed.*You have built Raft/s);
+  await expect(page.locator(".ending")).toBeInViewport({ ratio: 0.99 });
+  expect(await violations(page)).toEqual([]);
+  await write(page, `${code};`);
+  expect(await run(page)).toMatch(/^Stage 1 passed/);
+});
