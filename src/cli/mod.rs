@@ -16,6 +16,7 @@ mod export;
 mod figure;
 mod files;
 mod flaws;
+mod go;
 mod go_test;
 mod grade;
 mod help;

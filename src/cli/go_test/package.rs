@@ -1,6 +1,5 @@
 //! Finds a Go package with tests, and builds them for virtual time.
 
-use std::collections::VecDeque;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,10 +8,8 @@ use std::{fs, io};
 use serde::Deserialize;
 
 use crate::cli::files;
+use crate::cli::go::packages::{self, SearchError};
 use crate::cli::virtual_time::{Overlay, Program, go, output_of};
-
-/// The maximum number of folders that are searched for tests.
-const FOLDERS_MAX: usize = 5_000;
 
 /// A package as `go list` describes it.
 #[derive(Default, Deserialize)]
@@ -37,55 +34,25 @@ pub(super) fn find(top: &Path) -> Result<PathBuf, Box<dyn Error>> {
         return Err("this is a file; name the folder of its package".into());
     }
     fs::read_dir(top).map_err(|error| files::unread(&error))?;
-    let (mut found, mut folders) = (Vec::new(), VecDeque::from([top.to_owned()]));
-    for _ in 0..FOLDERS_MAX {
-        let Some(folder) = folders.pop_front() else {
-            break;
-        };
-        let mut has_tests = false;
-        for entry in fs::read_dir(&folder).into_iter().flatten().flatten() {
+    if has_tests(top) {
+        return Ok(top.into());
+    }
+    packages::find(top, top, has_tests).map_err(|error| match error {
+        SearchError::Missing => "there is no file that ends in _test.go, here or below".into(),
+        SearchError::Several(_) => format!("several packages have tests; {error}").into(),
+        SearchError::TooManyFolders => error.into(),
+    })
+}
+
+fn has_tests(folder: &Path) -> bool {
+    fs::read_dir(folder)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .any(|entry| {
             let name = entry.file_name().to_string_lossy().into_owned();
-            if name.starts_with(['.', '_'])
-                || ["vendor", "testdata", "node_modules"].contains(&&*name)
-            {
-                continue;
-            }
-            has_tests |= name.ends_with("_test.go");
-            if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-                folders.push_back(entry.path());
-            }
-        }
-        if has_tests && folder == top {
-            return Ok(folder);
-        }
-        found.extend(has_tests.then_some(folder));
-    }
-    if !folders.is_empty() {
-        return Err(
-            format!("there are more than {FOLDERS_MAX} folders here; name the package").into(),
-        );
-    }
-    let is_raft = |folder: &PathBuf| folder.ends_with("raft") || folder.ends_with("raft1");
-    if found.iter().any(is_raft) {
-        found.retain(is_raft);
-    }
-    found.sort();
-    match &found[..] {
-        [] => Err("there is no file that ends in _test.go, here or below".into()),
-        [only] => Ok(only.clone()),
-        several => {
-            let names: Vec<_> = several
-                .iter()
-                .take(10)
-                .map(|folder| folder.to_string_lossy())
-                .collect();
-            Err(format!(
-                "several packages have tests; name one of them: {}",
-                names.join(", ")
-            )
-            .into())
-        }
-    }
+            name.ends_with("_test.go") && !name.starts_with(['.', '_'])
+        })
 }
 
 /// Builds the tests of the package in the canonical path `folder`, into the overlay's folder.

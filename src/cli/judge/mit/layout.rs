@@ -5,10 +5,8 @@ use std::{fmt, fs};
 
 use super::source::{Source, cleaned};
 use crate::cli::files;
+use crate::cli::go::packages::{self, SearchError};
 
-/// The limits of the search for the package: the maximum folder depth, and the maximum number of folders.
-const DEPTH_MAX: usize = 6;
-const FOLDERS_MAX: usize = 5_000;
 const EXPECTED: &str = "expected a folder such as src/raft or src/raft1, here or below, whose Go files import labrpc and declare `func Make(`";
 
 /// A version of Go without its patch number, such as 1.22.
@@ -28,12 +26,6 @@ impl fmt::Display for Version {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{}.{}", self.major, self.minor)
     }
-}
-
-/// A Raft package that the search has found.
-struct Package {
-    folder: PathBuf,
-    sources: Vec<Source>,
 }
 
 /// The location and structure of a student's solution: its package, its module and its Go version.
@@ -109,31 +101,12 @@ impl Layout {
         if top.is_file() && top.extension().is_some_and(|ending| ending == "go") {
             top.pop();
         }
-        let mut packages = packages_below(&top);
-        // Ignore copies and backups of the package. These are not named `raft` or `raft1`, or they lie inside
-        // the package that the user has named.
-        let is_usual = |folder: &Path| folder.ends_with("raft") || folder.ends_with("raft1");
-        let is_named = packages.first().is_some_and(|first| first.folder == top);
-        if is_named && is_usual(&top) {
-            packages.truncate(1);
-        } else if packages.iter().any(|package| is_usual(&package.folder)) {
-            packages.retain(|package| is_usual(&package.folder));
-        }
-        if packages.len() > 1 {
-            let shown = |folder: &Path| path.join(folder.strip_prefix(&top).unwrap_or(folder));
-            let names: Vec<String> = packages
-                .iter()
-                .take(10)
-                .map(|found| shown(&found.folder).display().to_string())
-                .collect();
-            return Err(format!(
-                "there are several Raft packages; name one of them: {}",
-                names.join(", ")
-            ));
-        }
-        let Package { folder, sources } = packages
-            .pop()
-            .ok_or(format!("there is no solution of the Raft lab; {EXPECTED}"))?;
+        let folder = packages::find(&top, path, has_raft).map_err(|error| match error {
+            SearchError::Missing => format!("there is no solution of the Raft lab; {EXPECTED}"),
+            SearchError::Several(_) => format!("there are several Raft packages; {error}"),
+            SearchError::TooManyFolders => error.to_string(),
+        })?;
+        let sources = Source::all_in(&folder).map_err(|error| files::unread(&error).to_string())?;
         Ok(Self::of(folder, &sources))
     }
 
@@ -232,34 +205,11 @@ fn version(text: &str) -> Option<Version> {
     })
 }
 
-/// Returns the Raft packages at or below a folder, with their files.
-fn packages_below(top: &Path) -> Vec<Package> {
-    let mut packages = Vec::new();
-    let mut folders = std::collections::VecDeque::from([(top.to_owned(), 0)]);
-    for _ in 0..FOLDERS_MAX {
-        let Some((folder, depth)) = folders.pop_front() else {
-            break;
-        };
-        let sources = Source::all_in(&folder).unwrap_or_default();
-        let makes =
-            |source: &Source| source.declares("func Make(") && source.text.contains("ApplyMsg");
-        if sources.iter().any(makes) && labrpc_import(&sources).is_some() {
-            packages.push(Package {
-                folder: folder.clone(),
-                sources,
-            });
-        }
-        for entry in fs::read_dir(&folder).into_iter().flatten().flatten() {
-            let name = entry.file_name().to_string_lossy().into_owned();
-            let is_skipped = name.starts_with('.') || ["vendor", "node_modules"].contains(&&*name);
-            if depth < DEPTH_MAX && !is_skipped && entry.file_type().is_ok_and(|kind| kind.is_dir())
-            {
-                folders.push_back((entry.path(), depth + 1));
-            }
-        }
-    }
-    packages.sort_by(|first, second| first.folder.cmp(&second.folder));
-    packages
+/// True if a folder holds a solution of the Raft lab.
+fn has_raft(folder: &Path) -> bool {
+    let sources = Source::all_in(folder).unwrap_or_default();
+    let makes = |source: &Source| source.declares("func Make(") && source.text.contains("ApplyMsg");
+    sources.iter().any(makes) && labrpc_import(&sources).is_some()
 }
 
 /// Returns the path under which the student's files import `labrpc`.

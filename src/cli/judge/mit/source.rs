@@ -4,6 +4,8 @@ use std::ops::Range;
 use std::path::{Component, Path, PathBuf};
 use std::{fs, io};
 
+use crate::cli::go::tokens;
+
 /// A Go file.
 pub(super) struct Source {
     pub(super) path: PathBuf,
@@ -52,7 +54,9 @@ impl Source {
 
     /// Returns the name of the package.
     pub(super) fn package(&self) -> &str {
-        self.tokens().nth(1).map_or("", |name| &self.text[name])
+        tokens(&self.text)
+            .nth(1)
+            .map_or("", |name| &self.text[name])
     }
 
     /// Returns the byte range of each import path in the text, without its quotes.
@@ -60,8 +64,7 @@ impl Source {
         let is_header = |token: &Range<usize>| {
             !matches!(&self.text[token.clone()], "func" | "type" | "var" | "const")
         };
-        let strings = self
-            .tokens()
+        let strings = tokens(&self.text)
             .take_while(is_header)
             .filter(|token| token.len() > 2 && self.text[token.start..].starts_with(['"', '`']));
         strings.map(|token| token.start + 1..token.end - 1)
@@ -69,33 +72,6 @@ impl Source {
 
     pub(super) fn imports(&self) -> impl Iterator<Item = &str> {
         self.import_places().map(|place| &self.text[place])
-    }
-
-    /// Returns the byte ranges of the words and string literals in the text. Comments and punctuation are
-    /// skipped.
-    fn tokens(&self) -> impl Iterator<Item = Range<usize>> {
-        let mut end = 0;
-        std::iter::from_fn(move || {
-            loop {
-                let (start, rest) = (end, &self.text[end..]);
-                let first = rest.chars().next()?;
-                let is_of_name = |character: char| character.is_alphanumeric() || character == '_';
-                let (length, is_token) = match first {
-                    '/' if rest.starts_with("//") => (rest.find('\n')?, false),
-                    '/' if rest.starts_with("/*") => (rest[2..].find("*/")? + 4, false),
-                    '"' | '`' => (rest[1..].find(first)? + 2, true),
-                    _ if is_of_name(first) => (
-                        rest.find(|next| !is_of_name(next)).unwrap_or(rest.len()),
-                        true,
-                    ),
-                    _ => (first.len_utf8(), false),
-                };
-                end += length;
-                if is_token {
-                    return Some(start..end);
-                }
-            }
-        })
     }
 }
 
