@@ -238,7 +238,7 @@ impl Draft {
         if self.run.failure.is_none() {
             reported.steps = steps_to(&self.run, &reported);
             if self.form == Form::Porcupine {
-                answers::surround(&self.run, &mut reported);
+                raftarium_judge::wording::surround(&self.run, &mut reported);
             }
             (self.run.failure, self.run.undecided) = (Some(reported), false);
         }

@@ -46,7 +46,8 @@ function wordsOf(/** @type {string} */ subject, /** @type {string} */ language) 
  */
 export function stageText(markdown, file) {
   const marked = new Marked();
-  const tokens = marked.lexer(markdown);
+  // Each rule ends with its id, which only the judge needs.
+  const tokens = marked.lexer(markdown.replace(/ <!-- \w+ -->/g, ""));
   marked.walkTokens(tokens, ({ type, raw }) => {
     if (!ALLOWED.includes(type)) {
       throw new Error(`${file}: a stage's text may not contain ${type}: ${raw}`);

@@ -144,13 +144,16 @@ impl Failing {
             ),
         );
         let has_rules = self.failure.audience.setup != Setup::MitLab;
-        if let Some(named) = Test::named(name).filter(|_| has_rules && !self.failure.is_at_start) {
+        if let Some(rule) = Test::named(name)
+            .and_then(|test| test.rule.statement())
+            .filter(|_| has_rules && !self.failure.is_at_start)
+        {
             text.wrap(
                 4,
                 &format!(
                     "  {} {}",
-                    text.paint(LABEL, &format!("rule {}:", named.rule)),
-                    named.rule_text()
+                    text.paint(LABEL, &format!("rule {}:", rule.number)),
+                    rule.text
                 ),
             );
         }

@@ -10,7 +10,7 @@ use super::faults::index;
 use super::node::Init;
 use super::resends::Attempts;
 use super::{Judge, Message, Moment, Phase, Settings, Status};
-use crate::failure::{Cause, Defect, Kind, Problem, Refusal, Seconds};
+use crate::data::failure::{Cause, Defect, Kind, Problem, Refusal, Seconds};
 use crate::{short, whole_number};
 
 /// A client's timeout for an answer, as in Maelstrom. It is multiplied by the `stretch` setting, and raised

@@ -10,7 +10,7 @@
 use std::collections::BTreeMap;
 
 use super::Judge;
-use crate::run::{Lost, Role};
+use crate::data::run::{Lost, Role};
 
 /// A stopped clock runs for this long after each message, so that the replica can finish work that it has put off.
 const HANDLING_US: u64 = 25_000;

@@ -6,8 +6,8 @@ use raftarium_raft::rng::Pcg32;
 
 use super::scripts::Script;
 use super::{Judge, Order, Phase, Settings, Status, steps};
-use crate::run::{FaultKind, Lost};
-use crate::stages::Stage;
+use crate::data::run::{FaultKind, Lost};
+use crate::data::stage::Stage;
 
 /// A partial partition: no message passes between the fault's first node and its other nodes, while the
 /// remaining nodes reach both sides.
@@ -254,7 +254,7 @@ impl Judge {
             until_us,
             recorded: run.faults.len(),
         });
-        run.faults.push(crate::run::Fault {
+        run.faults.push(crate::data::run::Fault {
             kind,
             nodes,
             from_us: self.now_us,

@@ -14,7 +14,7 @@
 
 use super::Judge;
 use super::faults::BRIDGE;
-use crate::run::FaultKind;
+use crate::data::run::FaultKind;
 
 /// The time without faults before the script begins, so that terms and logs can become equal.
 const CALM_US: u64 = 200_000;

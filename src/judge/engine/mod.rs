@@ -11,10 +11,12 @@
 //! of the random faults and the tests of requirements.
 
 mod clients;
+pub(crate) mod conclusion;
 mod control;
 mod disk;
 mod faults;
 mod kill_voters;
+pub mod lock_step;
 pub mod manual;
 mod message;
 mod network;
@@ -28,7 +30,8 @@ mod resends;
 mod roles;
 mod scripts;
 mod services;
-pub(crate) mod steps;
+pub mod shrink;
+mod steps;
 #[cfg(test)]
 mod tests;
 mod workload;
@@ -37,7 +40,7 @@ use std::collections::VecDeque;
 
 use clients::Client;
 use control::Control;
-pub(super) use faults::plan;
+
 use faults::{Active, Planned};
 use kill_voters::KillVoters;
 use message::{Lines, Message, Written};
@@ -55,13 +58,14 @@ use serde_json::json;
 use services::Services;
 use steps::Staged;
 
-use super::answers::{self, Moment};
-use super::recorder::GRACE_US;
-use super::run::{Clock, Failure};
-use super::stages::{LOG_MAX, Stage};
-use super::{Recorder, Run, Said, Settings, diagnosis, short};
-use crate::failure::{Cause, Kind, Problem, Symptom};
-use crate::wording::Audience;
+use crate::checks::answers::{self, Moment};
+use crate::checks::diagnosis;
+use crate::checks::recorder::GRACE_US;
+use crate::data::audience::Audience;
+use crate::data::failure::{Cause, Kind, Problem, Symptom};
+use crate::data::run::{Clock, Failure};
+use crate::data::stage::{LOG_MAX, Stage};
+use crate::{Recorder, Run, Said, Settings, short};
 
 /// The sender name of the judge's own messages.
 const JUDGE: &str = "c0";
@@ -156,7 +160,7 @@ impl Judge {
             known: vec![None; settings.keys as usize],
             network: Network::new(seed, nodes),
             services: Services::default(),
-            plan: plan(&settings),
+            plan: faults::plan(&settings),
             faults: Vec::new(),
             voter_kills: None,
             script: None,
@@ -293,7 +297,7 @@ impl Judge {
         // A named test knows why its own expectation matters.
         let needs_diagnosis = !self.staged.story.is_unmet;
         if needs_diagnosis {
-            crate::inferred::read_since(&mut run, self.staged.failed_since_us);
+            crate::checks::inferred::read_since(&mut run, self.staged.failed_since_us);
         }
         let lane =
             |client| self.nodes.len() + self.clients.partition_point(|it| it.number < client);
@@ -312,7 +316,7 @@ impl Judge {
         }
         diagnosis::mention_excused(&mut run, excused);
         diagnosis::mention_unsaved(&mut run, |node| self.nodes[node].keeps);
-        crate::traceback::mention(&mut run);
+        crate::checks::traceback::mention(&mut run);
         workload::mention(&mut run);
         if let Some(failure) = &mut run.failure {
             failure.audience = Audience {

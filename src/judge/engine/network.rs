@@ -8,8 +8,8 @@ use super::control::Fate;
 use super::faults::Active;
 use super::node::Busy;
 use super::{Judge, Message, Order, Status, services};
-use crate::failure::{Cause, Flood, Kind, Problem};
-use crate::run::{self, FaultKind, Lost, Role};
+use crate::data::failure::{Cause, Flood, Kind, Problem};
+use crate::data::run::{self, FaultKind, Lost, Role};
 use crate::short;
 
 /// The maximum number of messages in flight. With more, the run fails because the nodes flood the network.

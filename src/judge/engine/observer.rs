@@ -3,7 +3,7 @@
 
 use super::{Judge, Status};
 use crate::Run;
-use crate::raft::View;
+use crate::checks::raft::View;
 
 impl Judge {
     /// Returns the run so far, without its operations and its lines.

@@ -6,8 +6,8 @@ use raftarium_history::Operation;
 
 use super::faults::BRIDGE;
 use super::{Judge, Phase, Settings, services};
-use crate::evidence::{Evidence, Reported};
-use crate::run::{FaultKind, Outcome, Run};
+use crate::data::evidence::{Evidence, Reported};
+use crate::data::run::{FaultKind, Outcome, Run};
 
 /// The shortest fault that gives the cluster a fair chance to hold an election. It is multiplied by the
 /// `stretch` setting.

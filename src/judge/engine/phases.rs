@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use raftarium_history::Operation;
 
 use super::{Failure, Judge, Settings, Status};
-use crate::failure::{Cause, Doubt, Goal, Kind, Problem, Refusal, Seconds, Sign, Stall, Symptom};
-use crate::inferred;
-use crate::run::{FaultKind, Outcome, Role, Run, Step};
+use crate::checks::inferred;
+use crate::data::failure::{
+    Cause, Doubt, Goal, Kind, Problem, Refusal, Seconds, Sign, Stall, Symptom,
+};
+use crate::data::run::{FaultKind, Outcome, Role, Run, Step};
 
 /// The minimum length of a run's final phase, so that all keys are requested once more.
 const END_US: u64 = 1_000_000;
@@ -253,7 +255,9 @@ pub(super) fn check_served(run: &mut Run) {
         .clone()
         .filter(|it| matches!(it.request, Some(Operation::Write(_))))
         .count();
-    if run.failure.is_none() && writes >= WRITES_MIN && !served.any(crate::run::Operation::is_read)
+    if run.failure.is_none()
+        && writes >= WRITES_MIN
+        && !served.any(crate::data::run::Operation::is_read)
     {
         let symptom = Symptom::Stall(Stall::NoRead { writes });
         run.failure = Some(Failure {

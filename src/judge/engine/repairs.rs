@@ -6,9 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Judge, Message, Phase};
-use crate::failure::Doubt;
-use crate::inferred::{classify, numbers};
-use crate::run::Role;
+use crate::checks::inferred::{classify, numbers};
+use crate::data::failure::Doubt;
+use crate::data::run::Role;
 
 /// A wait is extended to this many times [`Settings::wait_us`](crate::Settings::wait_us) at most.
 const EXTENSION_MAX: u64 = 6;

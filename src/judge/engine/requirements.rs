@@ -11,9 +11,8 @@ use raftarium_raft::rng::Pcg32;
 use super::clients::Directed;
 use super::faults::index;
 use super::{Failure, Judge, Phase, Settings};
-use crate::failure::{Absent, Cause, Kind, Seconds, Stall, Symptom};
-
-use crate::run::{FaultKind, Step};
+use crate::data::failure::{Absent, Cause, Kind, Seconds, Stall, Symptom};
+use crate::data::run::{FaultKind, Step};
 
 /// A test lasts at least this long, so that the replicas that are out fall behind.
 const FAILOVER_US_MIN: u64 = 300_000;

@@ -9,10 +9,10 @@ use serde_json::Value as Json;
 use super::clients::{OpenRequest, completion};
 use super::faults::index;
 use super::{Judge, Message, Status};
-use crate::failure::{Act, Minority, Names, Objection, Seconds};
-use crate::raft::ANSWERS_EARLY;
-use crate::run::FaultKind;
-use crate::stages::Stage;
+use crate::checks::raft::ANSWERS_EARLY;
+use crate::data::failure::{Act, Minority, Names, Objection, Seconds};
+use crate::data::run::FaultKind;
+use crate::data::stage::Stage;
 
 // These times are multiplied by the stretch.
 /// A client repeats a request after this long without an answer.

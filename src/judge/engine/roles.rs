@@ -6,8 +6,8 @@
 use serde_json::Value as Json;
 
 use super::{Judge, Message, Status};
-use crate::inferred::{RpcKind, classify};
-use crate::run::Role;
+use crate::checks::inferred::{RpcKind, classify};
+use crate::data::run::Role;
 
 /// The role of a replica, and its term as far as that is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

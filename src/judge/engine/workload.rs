@@ -3,8 +3,8 @@
 use serde_json::Value as Json;
 
 use super::{Judge, Phase};
-use crate::failure::{Cause, Clue, Kind, Problem};
-use crate::run::Run;
+use crate::data::failure::{Cause, Clue, Kind, Problem};
+use crate::data::run::Run;
 use crate::{short, whole_number};
 
 /// The time to wait before concluding that no node supports writes. A real Raft may refuse with the same

@@ -1,9 +1,9 @@
 //! Adds what the watch has seen to a failure: panics, blocked calls, empty persisters and warnings.
 
 use super::{Watch, goroutines};
-use crate::failure::{Cause, Clue, Kind, LabClue, Problem, Seconds, Sign, Stall, Symptom};
-use crate::run::{Failure, FaultKind};
-use crate::wording::{Audience, Setup};
+use crate::data::audience::{Audience, Setup};
+use crate::data::failure::{Cause, Clue, Kind, LabClue, Problem, Seconds, Sign, Stall, Symptom};
+use crate::data::run::{Failure, FaultKind};
 use crate::{Run, short};
 
 impl Watch {

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use super::event::Command;
 use super::rpc::Request;
 use super::{Verdict, Watch, When};
-use crate::failure::{
+use crate::data::command::{Command, is_command};
+use crate::data::failure::{
     Breach, Cause, Clue, Doubt, LabAct, LabClue, LabWarning, Predecessor, Seconds, StartCall,
 };
 
@@ -189,8 +189,8 @@ impl Watch {
     pub(super) fn check_apply(&mut self, when: When, index: i64, command: &Command) -> Verdict {
         let replica = &self.applies.replicas[when.node];
         // The lab's tester lets a solution apply a placeholder entry at index 0, so ignore such an entry.
-        let is_placeholder = index == 0
-            && !matches!(command, Command::Number(number) if super::event::is_command(*number));
+        let is_placeholder =
+            index == 0 && !matches!(command, Command::Number(number) if is_command(*number));
         let is_overtaken =
             self.lab.ignores_old_commands && replica.compacted > 0 && index <= replica.index;
         if is_placeholder || is_overtaken {
@@ -238,7 +238,7 @@ impl Watch {
         );
         self.catch_up.note_commit(index, when.at_us);
         if let Command::Number(number) = *command
-            && super::event::is_command(number)
+            && is_command(number)
         {
             let place = Place { index, when };
             let first = *self.applies.places.entry(number).or_insert(place);

@@ -7,7 +7,7 @@ use super::When;
 use super::logs::End;
 use super::replies::Meaning;
 use super::rpc::{Append, Request, Vote};
-use crate::run::{FaultKind, Lost, Message};
+use crate::data::run::{FaultKind, Lost, Message};
 use crate::{Order, Run};
 
 /// The maximum number of unanswered calls that are kept.

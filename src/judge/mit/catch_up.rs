@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{Verdict, Watch, When};
 use crate::Run;
-use crate::failure::{Breach, Cause, Doubt, Kind, LabAct, Seconds};
+use crate::data::failure::{Breach, Cause, Doubt, Kind, LabAct, Seconds};
 
 /// The run becomes undecided if a lagging replica still makes progress, but has not reached the goal this
 /// many times `wait_us` after the goal was set.

@@ -1,14 +1,9 @@
 //! Reads the lines that the Go program around a solution writes on standard output.
 
-use std::fmt;
-
 use serde::Deserialize;
 use serde_json::Value as Json;
 
-/// A command packs its key and values into the decimal digits of one number. These constants are the ranges
-/// of the key and of each value.
-const KEY_RANGE: i64 = 10_000;
-const VALUE_RANGE: i64 = 10_000_000;
+use crate::data::command::Command;
 
 /// One line of a replica's standard output: a message or an event.
 pub(super) enum Written {
@@ -79,16 +74,6 @@ pub(super) struct Blocked {
     pub(super) goroutines: String,
 }
 
-/// The command of a log entry.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(untagged)]
-pub enum Command {
-    /// A number. Each client request is encoded as a unique number.
-    Number(i64),
-    /// A value that the solution has added, as Go prints it.
-    Other(String),
-}
-
 /// Returns the message or the event in a line, or `None` if it has neither.
 pub(super) fn read(line: &str) -> Option<Written> {
     #[derive(Deserialize)]
@@ -100,15 +85,6 @@ pub(super) fn read(line: &str) -> Option<Written> {
         return Some(Written::Event(wrapped.lab));
     }
     serde_json::from_str(line).ok().map(Written::Message)
-}
-
-/// True if a number's absolute value is large enough for a client's command, so that it can't be a term or an
-/// index. The command of a read is negative.
-pub(super) fn is_command(number: i64) -> bool {
-    // `isRequest` in `store.go` has the same rule, and explains the digits.
-    let number = number.unsigned_abs();
-    let (key, value) = (number % 10_000, number / 10_000 % 10_000_000);
-    value > 100 && value % 100 > 0 && key < 2_000 && number < 10_u64.pow(18)
 }
 
 impl Event {
@@ -146,21 +122,5 @@ impl Event {
             Self::Warning { text } => text.clone(),
             Self::State { .. } | Self::Stuck(_) | Self::Unusable { .. } => return None,
         })
-    }
-}
-
-impl fmt::Display for Command {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let number = match self {
-            Self::Other(text) => return write!(out, "{}", crate::short(text)),
-            Self::Number(number) if !is_command(*number) => return write!(out, "{number}"),
-            Self::Number(number) => *number,
-        };
-        let (key, values) = ((number % KEY_RANGE).abs(), number / KEY_RANGE);
-        match (values / VALUE_RANGE, values % VALUE_RANGE) {
-            _ if number < 0 => write!(out, "{number} (read key {key})"),
-            (0, value) => write!(out, "{number} (write {value} to key {key})"),
-            (from, to) => write!(out, "{number} (change key {key} from {from} to {to})"),
-        }
     }
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::event::Blocked;
 use super::{STAND_INS, Verdict, Watch, When};
-use crate::failure::{Breach, Cause, Clue, Frames, Kind, LabAct, LabClue, Seconds};
-use crate::run::Line;
+use crate::data::failure::{Breach, Cause, Clue, Frames, Kind, LabAct, LabClue, Seconds, Wait};
+use crate::data::run::Line;
 use crate::short;
 
 /// The maximum number of code locations that are listed for a hang.
@@ -30,22 +30,6 @@ pub(super) struct Goroutine {
     wait: Wait,
     /// The student's frames, innermost first, such as `ticker (/lab/raft/raft.go:12)`.
     pub(super) frames: Vec<String>,
-}
-
-/// The state of a goroutine in a traceback. The states in which it is most likely to hold the lock sort
-/// first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Wait {
-    /// It waits to send on a channel.
-    Send,
-    /// It runs, or could run.
-    Running,
-    /// It waits for a lock.
-    Lock,
-    /// It waits for an RPC.
-    Call,
-    /// It sleeps, or waits for something else.
-    Other,
 }
 
 /// Returns the goroutines of a traceback that have a frame in the student's code, whose files are in the

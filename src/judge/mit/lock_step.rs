@@ -1,8 +1,9 @@
 //! Runs a solution in virtual time, with a [`Watch`] between its peers and the judge.
 
 use super::{Lab, Tally, Watch};
-use crate::lock_step::{Driver, Nodes};
-use crate::stages::named::{Status, Test, TestResult, lab};
+use crate::data::test::Test;
+use crate::engine::lock_step::{Driver, Nodes};
+use crate::stages::named::{Status, TestResult, lab};
 use crate::{Order, Run, Said, Settings};
 
 /// The start of the line with which the Go program around a solution ends a step.

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use super::When;
 use super::replies::Meaning;
 use super::rpc::{Append, Request};
-use crate::keys::EntryId;
+use crate::data::keys::EntryId;
 
 const EMPTY: EntryId<i64> = EntryId { term: 0, index: 0 };
 /// An index beyond this is a solution's mistake, and is not followed.

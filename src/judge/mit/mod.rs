@@ -19,7 +19,6 @@ mod replication;
 mod replies;
 mod report;
 mod rpc;
-mod settings;
 mod tally;
 #[cfg(test)]
 mod tests;
@@ -29,28 +28,26 @@ mod votes;
 use applies::Applies;
 use calls::Calls;
 use catch_up::CatchUp;
-pub use event::Command;
 use event::{Event, Written};
 use fields::Fields;
 use goroutines::Stuck;
-pub use goroutines::Wait;
 pub use logs::ImpliedLog;
 use logs::Logs;
 use replication::Replication;
 use replies::Meaning;
 use rpc::Request;
-pub use settings::adjust;
 pub use tally::Tally;
 use views::Views;
 use votes::Votes;
 
-use crate::failure::{
+use crate::data::failure::{
     Breach, Cause, Doubt, Earlier, Incident, Kind, LabAct, LabWarning, Seconds, Symptom,
 };
-use crate::keys::{EntryId, NodeInTerm};
-use crate::run::{Failure, Step};
-use crate::stages::Stage;
-use crate::stages::named::Test;
+use crate::data::keys::{EntryId, NodeInTerm};
+use crate::data::run::{Failure, Step};
+use crate::data::stage::Stage;
+use crate::data::test::Test;
+pub use crate::stages::lab_settings::adjust;
 use crate::{Order, Run, Said, Settings, short};
 
 /// The name of the virtual folder in which the Go compiler sees the judge's replacements for the lab's

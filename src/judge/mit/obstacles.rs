@@ -6,7 +6,7 @@ use super::event::Body;
 use super::fields::Fields;
 use super::replies::{Answer, Meaning, names_conflict};
 use super::rpc::Request;
-use crate::failure::Obstacle;
+use crate::data::failure::Obstacle;
 
 /// The first obstacle for each group of rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

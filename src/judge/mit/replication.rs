@@ -5,12 +5,12 @@
 
 use std::collections::BTreeMap;
 
-use super::event::Command;
 use super::replies::{Answer, Meaning, Replies};
 use super::rpc::{Append, Request, Vote};
 use super::{Verdict, Watch, When};
-use crate::failure::{Breach, Cause, LabAct, Obstacle};
-use crate::keys::EntryId;
+use crate::data::command::Command;
+use crate::data::failure::{Breach, Cause, LabAct, Obstacle};
+use crate::data::keys::EntryId;
 
 #[derive(Debug, Default)]
 pub(super) struct Replication {

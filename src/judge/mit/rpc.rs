@@ -3,9 +3,9 @@
 
 use serde_json::Value as Json;
 
-use super::event::is_command;
 use super::fields::{Field, Fields, only};
-use crate::keys::EntryId;
+use crate::data::command::is_command;
+use crate::data::keys::EntryId;
 
 /// A field with one of these words in its name may turn a request for a vote into a pre-vote.
 const PRE_VOTE_WORDS: [&str; 6] = ["pre", "type", "kind", "phase", "mode", "stage"];

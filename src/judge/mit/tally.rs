@@ -6,9 +6,9 @@ use super::applies::STATE_BYTES_MAX;
 use super::obstacles::Obstacles;
 use super::report::Sighting;
 use crate::counted;
-use crate::evidence::{Finding, Status};
-use crate::failure::Obstacle;
-use crate::stages::Stage;
+use crate::data::evidence::{Finding, Status};
+use crate::data::failure::Obstacle;
+use crate::data::stage::Stage;
 use crate::stages::named::lab::Fact;
 
 /// The log length at which an untrimmed log would exceed the limit on the persisted state. A run must get

@@ -5,8 +5,8 @@ use super::Watch;
 use super::event::Event;
 use super::replies::Meaning;
 use super::rpc::Request;
-use crate::raft::View;
-use crate::run::Role;
+use crate::checks::raft::View;
+use crate::data::run::Role;
 
 #[derive(Debug)]
 pub(super) struct Views(Vec<Peer>);

@@ -6,8 +6,8 @@ use super::replication::Shortfall;
 use super::replies::{Answer, Meaning, Replies};
 use super::rpc::Vote;
 use super::{Verdict, Watch, When};
-use crate::failure::{Breach, Cause, Clue, LabAct, LabClue, Names, Seconds};
-use crate::keys::{EntryId, NodeInTerm};
+use crate::data::failure::{Breach, Cause, Clue, LabAct, LabClue, Names, Seconds};
+use crate::data::keys::{EntryId, NodeInTerm};
 
 #[derive(Debug, Default)]
 pub(super) struct Votes {

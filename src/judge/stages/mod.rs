@@ -1,99 +1,11 @@
 //! The seven stages in which a learner builds Raft. A stage is a choice of faults, requests and requirements for
 //! the one judge.
 
-mod costs;
-mod findings;
+pub(crate) mod lab_settings;
 pub mod named;
 #[cfg(test)]
 mod tests;
 
-pub use costs::{Cost, Mean, Measures};
-pub(crate) use findings::findings;
-use serde::{Deserialize, Serialize};
-
-use crate::{Allowed, Required, Settings};
-
-/// The number of committed entries that a log may keep in the stage `snapshots`. `init` has it as `log_max`.
-pub const LOG_MAX: u64 = 20;
-
-/// A stage. A correct solution of a stage also passes all earlier stages.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Stage {
-    /// One replica answers `read`, `write` and `cas`.
-    Store,
-    /// A term has at most one leader, and a connected majority soon has one.
-    Elections,
-    /// Without faults, a write is answered only when a majority has it.
-    Replication,
-    /// Logs are repaired after partitions, loss and late messages.
-    Repair,
-    /// Term, vote and log survive kills.
-    Disk,
-    /// A repeated request is applied once, and no read is stale.
-    Clients,
-    /// Logs stay short, and a replica that is far behind catches up.
-    Snapshots,
-}
-
-impl Stage {
-    /// All stages, in their order.
-    pub const ALL: [Self; 7] = [
-        Self::Store,
-        Self::Elections,
-        Self::Replication,
-        Self::Repair,
-        Self::Disk,
-        Self::Clients,
-        Self::Snapshots,
-    ];
-
-    /// Returns the name that the command line and the page use.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Store => "store",
-            Self::Elections => "elections",
-            Self::Replication => "replication",
-            Self::Repair => "repair",
-            Self::Disk => "disk",
-            Self::Clients => "clients",
-            Self::Snapshots => "snapshots",
-        }
-    }
-
-    /// Returns the stage with this name.
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|stage| stage.name() == name)
-    }
-
-    /// Returns the settings for one run of this stage. From `elections` on, every third seed has five replicas, and
-    /// the others have three.
-    pub fn settings(self, seed: u64) -> Settings {
-        let has_faults = self == Self::Elections || self >= Self::Repair;
-        let allowed = Allowed::by_name(|name| match name {
-            "pause" => false,
-            "kill" => self >= Self::Disk,
-            "stale-leader" => self >= Self::Clients,
-            "figure-8" => self >= Self::Repair,
-            _ => has_faults,
-        });
-        Settings {
-            nodes: match self {
-                Self::Store => 1,
-                _ if seed.is_multiple_of(3) => 5,
-                _ => 3,
-            },
-            clients: if self == Self::Elections { 0 } else { 5 },
-            keys: 2,
-            think_us: 600_000,
-            allowed,
-            duplicates_requests: false,
-            required: Required {
-                failover: self >= Self::Repair,
-                durability: self >= Self::Disk,
-            },
-            stage: Some(self),
-            ..Settings::new(seed)
-        }
-    }
-}
+pub use crate::data::costs::{Cost, Mean, Measures};
+pub use crate::data::rule::{Rule, Statement};
+pub use crate::data::stage::{LOG_MAX, Stage};

@@ -1,6 +1,6 @@
 //! The advice for each cause, for a reader who judges a program of their own in a terminal.
 
-use crate::failure::Cause;
+use crate::data::failure::Cause;
 
 #[expect(clippy::too_many_lines, reason = "it is a table")]
 #[rustfmt::skip]

@@ -5,10 +5,10 @@ use std::fmt;
 use raftarium_history::{Answer, Operation, Value};
 
 use super::values::optional;
-use crate::failure::{
+use crate::checks::answers::symptom::Row;
+use crate::data::failure::{
     Anomaly, AnswerClue, Contradiction, Exchange, Leadership, Loss, Newer, Parties, Server,
 };
-use crate::run::Run;
 
 impl fmt::Display for Server {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -63,10 +63,15 @@ fn key_name(key: &Value) -> String {
     }
 }
 
-impl Exchange {
-    /// Returns a line of a table. `shown` is the same operation in the run.
-    pub(crate) fn line(&self, run: &Run, shown: &crate::run::Operation, has_ended: bool) -> String {
-        let Parties { client, node, at } = &self.parties;
+impl fmt::Display for Row<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self {
+            exchange,
+            run,
+            shown,
+            has_ended,
+        } = self;
+        let Parties { client, node, at } = &exchange.parties;
         let (node, at) = (node.to_string(), at.to_string());
         let asked = shown.node.map_or(&*node, |it| run.name(it));
         let (until, outcome) = if !has_ended {
@@ -76,8 +81,9 @@ impl Exchange {
         } else {
             (at, format!("{} (by {node})", shown.answer))
         };
-        let (from, key) = (run.time(shown.called_us), key_name(&self.key));
-        format!(
+        let (from, key) = (run.time(shown.called_us), key_name(&exchange.key));
+        write!(
+            out,
             "{from} to {until:>8}  {client} asked {asked}, {key}: {}: {outcome}",
             shown.asked
         )

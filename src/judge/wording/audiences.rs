@@ -1,8 +1,8 @@
 //! The advice that differs for an audience. Each function returns `None` if the general advice fits.
 
 use super::Language::{self, Go, JavaScript, Python};
-use crate::failure::Cause;
-use crate::stages::Stage;
+use crate::data::failure::Cause;
+use crate::data::stage::Stage;
 
 /// Returns advice without flags, files or threads, which the page's editor does not have.
 #[rustfmt::skip]

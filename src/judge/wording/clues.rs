@@ -3,8 +3,7 @@
 use std::fmt;
 
 use super::{Audience, Setup};
-use crate::failure::Limit;
-use crate::failure::{Clue, Doubt, Failure, Load, LogEnd};
+use crate::data::failure::{Clue, Doubt, Limit, Load, LogEnd, Undecided};
 use crate::{listed, seconds};
 
 #[expect(clippy::too_many_lines, reason = "it is a table")]
@@ -183,17 +182,16 @@ impl fmt::Display for Load {
     }
 }
 
-impl Doubt {
-    /// Returns the reason and its remedy, without the last full stop. `excused` is the failure that is in doubt.
-    pub(crate) fn explanation(&self, excused: Option<&Failure>) -> String {
-        let reason = match self {
-            Self::SlowRepair => "the leader was still stepping back through a follower's log, or sending it entries, when the time ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3)".into(),
-            Self::LateAnswers => "writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch".into(),
-            Self::Overload(load) => format!("the machine was too busy to judge timing ({load}). Try again when it is idle, or with --threads 1"),
-            Self::SharedFiles => "the replicas keep files in the working directory, and the runs could not be kept apart".into(),
-            Self::UnreadableSnapshot => "a peer restarted from a snapshot that it had saved in a form of its own, so the judge's service could not be restored. Send that snapshot on applyCh after a restart, or save its bytes unchanged".into(),
-            Self::Unusable(reason) => reason.clone(),
-            Self::VirtualTime { limit, line } => {
+impl fmt::Display for Undecided<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let reason = match self.doubt {
+            Doubt::SlowRepair => "the leader was still stepping back through a follower's log, or sending it entries, when the time ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3)".into(),
+            Doubt::LateAnswers => "writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch".into(),
+            Doubt::Overload(load) => format!("the machine was too busy to judge timing ({load}). Try again when it is idle, or with --threads 1"),
+            Doubt::SharedFiles => "the replicas keep files in the working directory, and the runs could not be kept apart".into(),
+            Doubt::UnreadableSnapshot => "a peer restarted from a snapshot that it had saved in a form of its own, so the judge's service could not be restored. Send that snapshot on applyCh after a restart, or save its bytes unchanged".into(),
+            Doubt::Unusable(reason) => reason.clone(),
+            Doubt::VirtualTime { limit, line } => {
                 let at = line.as_ref().map(|line| format!(" at {line}")).unwrap_or_default();
                 match limit {
                     Limit::BusyLoop => format!("the loop{at} spins without waiting, so virtual time had to slow it down. Check that it ends, and let it sleep or wait; or use --real-time"),
@@ -203,9 +201,9 @@ impl Doubt {
                 }
             }
         };
-        match excused {
-            Some(failure) => format!("{reason}. The judge saw that {}", failure.what),
-            None => reason,
+        match self.excused {
+            Some(failure) => write!(out, "{reason}. The judge saw that {}", failure.what),
+            None => write!(out, "{reason}"),
         }
     }
 }

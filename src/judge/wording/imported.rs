@@ -1,8 +1,8 @@
 //! Adds the operations and faults of a run to the words of another checker.
 
-use crate::answers::end_us;
-use crate::failure::{Circumstance, Failure};
-use crate::run::{Fault, FaultKind, Run, Step};
+use crate::checks::answers::end_us;
+use crate::data::failure::{Circumstance, Failure};
+use crate::data::run::{Fault, FaultKind, Run, Step};
 
 /// Adds context to a failure that an external checker has found, so that it reads like the judge's own
 /// failures. Lists the contradicting operations and the last few faults during them, and names the replica

@@ -4,8 +4,10 @@ use std::fmt;
 
 use super::values::optional;
 use crate::counted;
-use crate::failure::{Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, StartCall};
-use crate::mit::Wait;
+use crate::data::command::{Command, KEY_RANGE, VALUE_RANGE, is_command};
+use crate::data::failure::{
+    Advised, Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, StartCall, Wait,
+};
 
 #[rustfmt::skip]
 impl fmt::Display for LabAct {
@@ -118,9 +120,8 @@ impl fmt::Display for Obstacle {
 }
 
 #[rustfmt::skip]
-impl LabWarning {
-    /// Returns the cure, unless the warning's own sentence has it.
-    pub(crate) fn advice(&self) -> Option<&'static str> {
+impl Advised for LabWarning {
+    fn advice(&self) -> Option<&'static str> {
         match self {
             Self::PostponedElection { .. } => Some("Reset a follower's election timer when it grants a vote or hears from the current leader, but not when it only sees a higher term. Otherwise a peer with a stale log can keep the others from being elected. Raft paper, Figure 2"),
             Self::SlowBackup { .. } => Some("Backing up entry by entry is safe, but usually too slow for the lab's test Figure 8 (unreliable). Let a rejection carry XTerm, XIndex and XLen, and move nextIndex back by a whole term. Raft paper, end of §5.3"),
@@ -148,4 +149,20 @@ fn goroutines(count: usize, wait: Wait) -> String {
         Wait::Other => ("goroutine sleeps or waits", "goroutines sleep or wait"),
     };
     counted(count, one, many)
+}
+
+impl fmt::Display for Command {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let number = match self {
+            Self::Other(text) => return write!(out, "{}", crate::short(text)),
+            Self::Number(number) if !is_command(*number) => return write!(out, "{number}"),
+            Self::Number(number) => *number,
+        };
+        let (key, values) = ((number % KEY_RANGE).abs(), number / KEY_RANGE);
+        match (values / VALUE_RANGE, values % VALUE_RANGE) {
+            _ if number < 0 => write!(out, "{number} (read key {key})"),
+            (0, value) => write!(out, "{number} (write {value} to key {key})"),
+            (from, to) => write!(out, "{number} (change key {key} from {from} to {to})"),
+        }
+    }
 }

@@ -5,12 +5,13 @@ mod answers;
 mod audiences;
 mod clues;
 mod imported;
+mod json;
 mod lab;
 mod outage;
 mod progress;
 mod rpcs;
 mod rules;
-pub(crate) mod story;
+mod story;
 mod symptom;
 #[cfg(test)]
 mod tests;
@@ -20,46 +21,11 @@ use std::fmt::Write as _;
 
 pub use imported::surround;
 
-use crate::failure::{Cause, Failure, Kind, Symptom};
-use crate::run::Step;
-use crate::stages::Stage;
+pub use crate::data::audience::{Audience, Language, Setup};
+use crate::data::failure::{Cause, Failure};
 
 /// The most causes that are named. A longer list would not narrow the search.
 const CAUSES_MAX: usize = 3;
-
-/// The reader of a failure.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Audience {
-    /// The surroundings of the reader's code.
-    pub setup: Setup,
-    /// The stage that the reader has reached, if the run belongs to one.
-    pub stage: Option<Stage>,
-}
-
-/// The surroundings of the code that is judged.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Setup {
-    /// A program that speaks the protocol itself.
-    #[default]
-    Program,
-    /// A starter of `raftarium new`, whose harness speaks the protocol.
-    Starter(Language),
-    /// The editor in the page.
-    Page,
-    /// MIT's Raft lab.
-    MitLab,
-    /// The project of the networks course.
-    NetworksCourse,
-}
-
-/// The language of a starter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "they are names")]
-pub enum Language {
-    Go,
-    JavaScript,
-    Python,
-}
 
 impl Audience {
     /// Returns the advice for a cause, with the source of its rule.
@@ -78,30 +44,7 @@ impl Audience {
     }
 }
 
-impl Step {
-    /// Returns the step for an event from [`failure`](crate::failure), such as an [`Incident`](crate::failure::Incident).
-    pub fn of(at_us: u64, lane: Option<usize>, event: &impl ToString) -> Self {
-        Self::new(at_us, lane, event.to_string())
-    }
-}
-
 impl Failure {
-    /// Returns a failure with this symptom, without a time, a replica or steps.
-    pub fn of(kind: Kind, symptom: Symptom) -> Self {
-        let mut failure = Self {
-            kind,
-            ..Self::default()
-        };
-        failure.set_symptom(symptom);
-        failure
-    }
-
-    /// Replaces the symptom, and with it the title and the sentence.
-    pub(crate) fn set_symptom(&mut self, symptom: Symptom) {
-        (self.title, self.what) = (symptom.title(), symptom.to_string());
-        self.symptom = Some(Box::new(symptom));
-    }
-
     /// Returns a sentence or two for each clue.
     pub fn hints(&self) -> Vec<String> {
         self.clues

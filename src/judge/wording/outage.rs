@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::values::optional;
 use crate::counted;
-use crate::failure::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
+use crate::data::failure::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
 
 #[rustfmt::skip]
 impl fmt::Display for OutageClue {

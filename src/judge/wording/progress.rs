@@ -3,9 +3,11 @@
 use std::fmt;
 
 use super::values::{list, optional};
-use crate::failure::{Defect, Flood, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall};
-use crate::run::Role;
-use crate::stages::LOG_MAX;
+use crate::data::failure::{
+    Defect, Flood, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall,
+};
+use crate::data::run::Role;
+use crate::data::stage::LOG_MAX;
 
 #[rustfmt::skip]
 impl fmt::Display for Problem {

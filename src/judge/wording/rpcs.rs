@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::counted;
-use crate::failure::{RpcEvent, RpcStep};
+use crate::data::failure::{RpcEvent, RpcStep};
 
 #[rustfmt::skip]
 impl fmt::Display for RpcStep {

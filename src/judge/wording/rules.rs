@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::failure::{Act, Breach, Earlier, EntryAt, Objection};
+use crate::data::failure::{Act, Breach, Earlier, EntryAt, Objection};
 use crate::short;
 
 #[rustfmt::skip]

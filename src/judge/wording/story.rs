@@ -1,128 +1,121 @@
 //! The sentences for the steps of a named test.
 
-use crate::engine::steps::{Condition, Request, Step};
-use crate::failure::{Failure, Kind};
-use crate::stages::named::Test;
-use crate::{Run, counted, listed, seconds};
+use crate::data::failure::Seconds;
+use crate::data::script::{Condition, Request, Step};
+use crate::engine::conclusion::Narrated;
+use crate::{Run, counted, listed};
 
-/// Returns the sentence for a step, without its full stop, or `None` if the step is not worth telling.
-pub(crate) fn told(step: Step, run: &Run) -> Option<String> {
-    let name = |node| run.name(node);
-    let names = |nodes: &[usize]| listed(&nodes.iter().map(|&node| name(node)).collect::<Vec<_>>());
-    let link = |from, to| format!("messages from {} to {}", name(from), name(to));
-    let writes = |count| {
-        counted(
-            usize::try_from(count).unwrap_or(usize::MAX),
-            "write",
-            "writes",
-        )
-    };
-    Some(match step {
-        Step::Connect([]) => "all links are cut".into(),
-        Step::Connect(group) if group.len() == run.nodes.len() => {
-            "all replicas are connected again".into()
-        }
-        Step::Connect(group) => format!("only {} reach each other", names(group)),
-        Step::Hold(from, to) => format!("{} are held back", link(from, to)),
-        Step::Block(from, to) => format!("{} are lost", link(from, to)),
-        Step::Duplicate(from, to) => format!("copies of the {} are held back", link(from, to)),
-        Step::Open(from, to) => format!("new {} pass", link(from, to)),
-        Step::Deliver(from, to) => format!("the held {} arrive", link(from, to)),
-        Step::DeliverSlowly(from, to) => format!("the held {} arrive one by one", link(from, to)),
-        Step::TimeOut(node, Condition::Leads(_)) => {
-            format!("{} times out first, to be elected", name(node))
-        }
-        Step::TimeOut(node, Condition::VotedFor(voter, _) | Condition::HasAsked(_, voter)) => {
-            format!(
-                "{} times out first, and asks {} for its vote",
-                name(node),
-                name(voter)
+impl Narrated for Step {
+    fn told(self, run: &Run) -> Option<String> {
+        let name = |node| run.name(node);
+        let names =
+            |nodes: &[usize]| listed(&nodes.iter().map(|&node| name(node)).collect::<Vec<_>>());
+        let link = |from, to| format!("messages from {} to {}", name(from), name(to));
+        let writes = |count| {
+            counted(
+                usize::try_from(count).unwrap_or(usize::MAX),
+                "write",
+                "writes",
             )
-        }
-        Step::TimeOut(node, _) => format!("{} times out, and starts an election", name(node)),
-        Step::RunTimers if run.nodes.len() > 1 => "all timers run".into(),
-        Step::Restart(nodes) => format!(
-            "{} {} killed and restarted",
-            names(nodes),
-            if nodes.len() == 1 { "is" } else { "are" }
-        ),
-        Step::Send(node, request) => format!("a client sends {} to {}", asked(request), name(node)),
-        Step::Ask(request) => format!(
-            "a client sends {}, and waits for the answer",
-            asked(request)
-        ),
-        Step::AskUnanswered(request) => {
-            format!("a client sends {}, and the answer is lost", asked(request))
-        }
-        Step::RepeatUnanswered => "the client without an answer repeats its request".into(),
-        Step::SendTwice => {
-            "a client sends one cas twice at once, and the first answer is lost".into()
-        }
-        Step::Remember => "the network keeps a copy of that request".into(),
-        Step::ResendRemembered => "that copy reaches the leader".into(),
-        Step::Append(node, 1) => format!("{} gets a write", name(node)),
-        Step::Append(node, _) => format!("{} gets several writes", name(node)),
-        Step::CommitEntries(count) => format!("the leader gets {} to commit", writes(count)),
-        Step::WriteUntilSnapshot(node) => {
-            format!("{} gets writes until it takes a snapshot", name(node))
-        }
-        Step::Until(
-            condition @ (Condition::HasLogOf(..)
-            | Condition::HasSnapshot(_)
-            | Condition::SteppedDown(_)
-            | Condition::VotedFor(..)),
-        ) => format!("the test waits until {}", state(condition, run)),
-        _ => return None,
-    })
-}
+        };
+        Some(match self {
+            Step::Connect([]) => "all links are cut".into(),
+            Step::Connect(group) if group.len() == run.nodes.len() => {
+                "all replicas are connected again".into()
+            }
+            Step::Connect(group) => format!("only {} reach each other", names(group)),
+            Step::Hold(from, to) => format!("{} are held back", link(from, to)),
+            Step::Block(from, to) => format!("{} are lost", link(from, to)),
+            Step::Duplicate(from, to) => format!("copies of the {} are held back", link(from, to)),
+            Step::Open(from, to) => format!("new {} pass", link(from, to)),
+            Step::Deliver(from, to) => format!("the held {} arrive", link(from, to)),
+            Step::DeliverSlowly(from, to) => {
+                format!("the held {} arrive one by one", link(from, to))
+            }
+            Step::TimeOut(node, Condition::Leads(_)) => {
+                format!("{} times out first, to be elected", name(node))
+            }
+            Step::TimeOut(node, Condition::VotedFor(voter, _) | Condition::HasAsked(_, voter)) => {
+                format!(
+                    "{} times out first, and asks {} for its vote",
+                    name(node),
+                    name(voter)
+                )
+            }
+            Step::TimeOut(node, _) => format!("{} times out, and starts an election", name(node)),
+            Step::RunTimers if run.nodes.len() > 1 => "all timers run".into(),
+            Step::Restart(nodes) => format!(
+                "{} {} killed and restarted",
+                names(nodes),
+                if nodes.len() == 1 { "is" } else { "are" }
+            ),
+            Step::Send(node, request) => {
+                format!("a client sends {} to {}", asked(request), name(node))
+            }
+            Step::Ask(request) => format!(
+                "a client sends {}, and waits for the answer",
+                asked(request)
+            ),
+            Step::AskUnanswered(request) => {
+                format!("a client sends {}, and the answer is lost", asked(request))
+            }
+            Step::RepeatUnanswered => "the client without an answer repeats its request".into(),
+            Step::SendTwice => {
+                "a client sends one cas twice at once, and the first answer is lost".into()
+            }
+            Step::Remember => "the network keeps a copy of that request".into(),
+            Step::ResendRemembered => "that copy reaches the leader".into(),
+            Step::Append(node, 1) => format!("{} gets a write", name(node)),
+            Step::Append(node, _) => format!("{} gets several writes", name(node)),
+            Step::CommitEntries(count) => format!("the leader gets {} to commit", writes(count)),
+            Step::WriteUntilSnapshot(node) => {
+                format!("{} gets writes until it takes a snapshot", name(node))
+            }
+            Step::Until(
+                condition @ (Condition::HasLogOf(..)
+                | Condition::HasSnapshot(_)
+                | Condition::SteppedDown(_)
+                | Condition::VotedFor(..)),
+            ) => format!("the test waits until {}", state(condition, &run.nodes)),
+            _ => return None,
+        })
+    }
 
-/// Returns the reason why a test was not reached, if it got no further than this step.
-pub(crate) fn missed(step: Step, run: &Run) -> String {
-    let never = |condition| format!("it never happened that {}", state(condition, run));
-    match step {
-        Step::TimeOut(_, condition) | Step::Until(condition) => never(condition),
-        Step::Deliver(from, to) => never(Condition::Held(from, to)),
-        Step::Expect(_) | Step::Forbid(_) => "an election came in between".into(),
-        Step::Append(node, _) => {
-            format!("{} did not append the writes that it got", run.name(node))
+    fn missed(self, run: &Run) -> String {
+        let never = |condition| format!("it never happened that {}", state(condition, &run.nodes));
+        match self {
+            Step::TimeOut(_, condition) | Step::Until(condition) => never(condition),
+            Step::Deliver(from, to) => never(Condition::Held(from, to)),
+            Step::Expect(_) | Step::Forbid(_) => "an election came in between".into(),
+            Step::Append(node, _) => {
+                format!("{} did not append the writes that it got", run.name(node))
+            }
+            Step::WriteUntilSnapshot(node) => format!("{} took no snapshot", run.name(node)),
+            _ => "a request on the way was not served".into(),
         }
-        Step::WriteUntilSnapshot(node) => format!("{} took no snapshot", run.name(node)),
-        _ => "a request on the way was not served".into(),
     }
 }
 
-/// Returns the failure for a step `Expect` or `Forbid` that is not met.
-pub(crate) fn unmet(test: &Test, step: Step, run: &Run, waited_us: u64) -> Failure {
-    let (kind, title, what) = match step {
+/// Returns the title and the sentence for a step `Expect` or `Forbid` that is not met.
+pub(super) fn unmet(step: Step, nodes: &[String], waited: Seconds) -> (String, String) {
+    match step {
         Step::Expect(Condition::KeyIsMissing) => (
-            Kind::Test,
             "The answer has the wrong code".into(),
             "the key was never written, but the answer was not error 20".into(),
         ),
         Step::Expect(condition) => {
-            let state = state(condition, run);
+            let state = state(condition, nodes);
             (
-                Kind::Silent,
                 format!("It never happens that {state}"),
-                format!(
-                    "the test waited for {} until {state}, in vain",
-                    seconds(waited_us / 100_000 * 100_000)
-                ),
+                format!("the test waited for {waited} until {state}, in vain"),
             )
         }
-        Step::Forbid(condition) => (
-            Kind::Raft,
-            state(condition, run),
-            format!(
-                "after these steps {}, which the rule forbids",
-                state(condition, run)
-            ),
-        ),
+        Step::Forbid(condition) => {
+            let state = state(condition, nodes);
+            let what = format!("after these steps {state}, which the rule forbids");
+            (state, what)
+        }
         _ => unreachable!("no other step has an expectation"),
-    };
-    Failure {
-        causes: vec![test.cause],
-        ..Failure::new(kind, title, what)
     }
 }
 
@@ -136,8 +129,8 @@ fn asked(request: Request) -> String {
     }
 }
 
-fn state(condition: Condition, run: &Run) -> String {
-    let name = |node| run.name(node);
+fn state(condition: Condition, nodes: &[String]) -> String {
+    let name = |node: usize| &nodes[node];
     match condition {
         Condition::Campaigns(node) | Condition::SeeksVotes(node) => {
             format!("{} starts an election", name(node))

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use super::story;
 use super::values::optional;
-use crate::failure::{Criterion, Incident, Mismatch, Symptom};
+use crate::data::failure::{Criterion, Incident, Mismatch, Symptom, Titled};
 
 #[rustfmt::skip]
 impl fmt::Display for Symptom {
@@ -13,6 +14,7 @@ impl fmt::Display for Symptom {
             Self::Lab { node, did, earlier, .. } => write!(out, "{node} {did}{}", optional(", though ", earlier.as_ref())),
             Self::Replica { node, problem } => write!(out, "{node} {problem}"),
             Self::Stall(stall) => write!(out, "{stall}"),
+            Self::Unmet { step, nodes, waited } => write!(out, "{}", story::unmet(*step, &nodes.0, *waited).1),
             Self::WrongAnswer { exchange, contradiction, after, .. } => write!(out, "{exchange}, {contradiction}{}", optional("; ", after.as_ref())),
             Self::MissedCriterion { figures, .. } => write!(out, "{figures}"),
             Self::WrongGet { node, client, key, value, at, last, acknowledged, fault, .. } => write!(out, "Client {client} got {value} for key {key} from {node} at {at}, though {last} was the last value to be acknowledged, at {acknowledged}{}", optional("; ", fault.as_ref().map(|(absent, at)| format!("{absent} at {at}")))),
@@ -21,12 +23,13 @@ impl fmt::Display for Symptom {
 }
 
 #[rustfmt::skip]
-impl Symptom {
-    pub(super) fn title(&self) -> String {
+impl Titled for Symptom {
+    fn title(&self) -> String {
         match self {
             Self::BrokenRule { node, breach, .. } | Self::Lab { node, breach, .. } => format!("{node} {breach}"),
             Self::Replica { node, problem } => format!("{node} {}", problem.title()),
             Self::Stall(stall) => stall.title(),
+            Self::Unmet { step, nodes, waited } => story::unmet(*step, &nodes.0, *waited).0,
             Self::WrongAnswer { anomaly: Some(anomaly), .. } => anomaly.to_string(),
             Self::WrongAnswer { exchange, contradiction, .. } => format!("{} {}", exchange.parties.node.0.as_deref().unwrap_or("The store"), contradiction.title()),
             Self::MissedCriterion { criterion, .. } => criterion.to_string(),

@@ -1,8 +1,8 @@
 use raftarium_history::{Answer, Operation};
 
 use super::*;
-use crate::failure::{Contradiction, Exchange, Parties, Server, Time, cause};
-use crate::run::Clock;
+use crate::data::failure::{Contradiction, Exchange, Kind, Parties, Server, Symptom, Time, cause};
+use crate::data::run::Clock;
 
 fn advice(setup: Setup, cause: Cause) -> &'static str {
     Audience { setup, stage: None }.advice(cause)

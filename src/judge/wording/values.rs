@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use crate::failure::{Absent, Circumstance, Length, Minority, Names, Seconds, Time};
-use crate::run::{Clock, FaultKind};
+use crate::data::failure::{Absent, Circumstance, Length, Minority, Names, Seconds, Time};
+use crate::data::run::{Clock, FaultKind};
 use crate::{listed, seconds, short};
 
 impl fmt::Display for Seconds {

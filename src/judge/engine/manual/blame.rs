@@ -3,11 +3,11 @@
 use serde::Serialize;
 
 use crate::Run;
-use crate::engine::Judge;
-use crate::engine::steps::{Condition, Step};
-use crate::failure::{
+use crate::data::failure::{
     Act, Anomaly, Breach, Contradiction, Failure, Kind, Objection, Problem, Symptom,
 };
+use crate::data::script::{Condition, Step};
+use crate::engine::Judge;
 
 /// The place of a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -151,11 +151,11 @@ impl Blame {
                     _ => Harm::Broken,
                 });
             }
-            (None, Some(Step::Forbid(condition))) => {
+            (Some(Symptom::Unmet { .. }), Some(Step::Forbid(condition))) => {
                 (blame.node, blame.field) = subject_of(condition).unzip();
                 (blame.offence, blame.harm) = (Offence::State, Some(Harm::Broken));
             }
-            (None, Some(Step::Expect(Condition::KeyIsMissing))) => {
+            (Some(Symptom::Unmet { .. }), Some(Step::Expect(Condition::KeyIsMissing))) => {
                 let last = run.operations.last()?;
                 (blame.node, blame.at_us) = (last.answered_by, last.ended_us?);
                 (blame.offence, blame.harm) = (Offence::Answer, Some(Harm::Broken));

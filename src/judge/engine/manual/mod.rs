@@ -16,10 +16,10 @@ use super::clients::Client;
 use super::control::{Control, Fate};
 use super::faults::{Active, BRIDGE};
 use super::{Judge, Order, Phase, Status};
-use crate::failure::{Stall, Symptom};
-use crate::lock_step::{Driver, Nodes};
-use crate::run::{FaultKind, Lost, Message};
-use crate::stages::Stage;
+use crate::data::failure::{Stall, Symptom};
+use crate::data::run::{FaultKind, Lost, Message};
+use crate::data::stage::Stage;
+use crate::engine::lock_step::{Driver, Nodes};
 use crate::{Allowed, Run, Settings};
 
 /// The time that is added to each message between replicas, so that the user can catch it.

@@ -15,11 +15,11 @@ use std::collections::VecDeque;
 use raftarium_raft::rng::Pcg32;
 
 use super::rounds::{self, Round};
+use crate::data::run::{FaultKind, Role};
 use crate::engine::Judge;
 use crate::engine::clients::Directed;
 use crate::engine::faults::{BRIDGE, index};
 use crate::engine::roles::RoleInTerm;
-use crate::run::{FaultKind, Role};
 
 // These times are multiplied by the stretch.
 /// The cluster has this long to recover from earlier faults.

@@ -23,15 +23,16 @@ use stale_leader::StaleLeader;
 
 use super::clients::Directed;
 use super::faults::index;
-use super::steps::{self, Steps};
+use super::steps::Steps;
 use super::{Judge, Settings};
+use crate::data::script::StageScript;
 
 /// The kind of a script.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Script {
     StaleLeader { holds: bool },
     Figure8 { holds: bool },
-    Steps(steps::StageScript),
+    Steps(StageScript),
 }
 
 impl Script {

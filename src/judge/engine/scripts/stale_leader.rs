@@ -9,10 +9,10 @@
 
 use raftarium_raft::rng::Pcg32;
 
+use crate::data::run::FaultKind;
 use crate::engine::Judge;
 use crate::engine::clients::{Client, Directed};
 use crate::engine::faults::index;
-use crate::run::FaultKind;
 
 // These times are multiplied by the stretch.
 /// The time for which clients stop writing before the leader is cut off. It is extended while a write is

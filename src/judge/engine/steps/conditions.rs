@@ -4,50 +4,14 @@ use raftarium_history::{Answer, Completion, Value};
 
 use super::Steps;
 use super::named::SENDER;
+use crate::data::run::Role;
+use crate::data::script::Condition;
 use crate::engine::Judge;
-use crate::run::Role;
 
 /// A voter that has been asked for this long, and has kept its term, has refused a pre-vote.
 const REFUSING_US: u64 = 4_000_000;
 /// Some leaders send their commit index only with entries, so `InStep` waits for it no longer than this.
 const COMMIT_US: u64 = 700_000;
-
-/// A state of the cluster. The first replica is the subject.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Condition {
-    /// The replica is a candidate, in a term that began during this step.
-    Campaigns(usize),
-    /// Any replica is a candidate or a leader.
-    AnyCampaigns,
-    /// The replica has started an election during this step, or has sent a message, which may ask for a pre-vote.
-    SeeksVotes(usize),
-    /// The candidate's request has reached the voter, whatever the voter decided.
-    HasAsked(usize, usize),
-    /// The voter has voted for the candidate, in the candidate's term.
-    VotedFor(usize, usize),
-    /// The voter reports a vote for the other replica, in any term.
-    HasVoteFor(usize, usize),
-    SameTerm(usize, usize),
-    /// The replica leads, and no connected replica has a higher term.
-    Leads(usize),
-    /// The replica does not report that it leads.
-    SteppedDown(usize),
-    /// The replica is a follower in the leader's term.
-    Follows(usize, usize),
-    /// The replica has the last entry of the other's log.
-    HasLogOf(usize, usize),
-    /// All connected replicas have the leader's log and commit index.
-    InStep,
-    /// All connected replicas have committed every entry that any replica had when the step began.
-    CaughtUp,
-    HasSnapshot(usize),
-    /// A message from the replica to the other is held back.
-    Held(usize, usize),
-    /// The request of the last `Send` has an answer.
-    Answered,
-    /// The last request was answered with error 20.
-    KeyIsMissing,
-}
 
 impl Steps {
     pub(super) fn holds(&self, judge: &Judge, condition: Condition) -> bool {

@@ -6,7 +6,6 @@
 //! | module | job |
 //! |---|---|
 //! | [`stage_scripts`] | the scripts of each stage, and the steps of each script |
-//! | [`step`] | the steps as data |
 //! | [`named`], [`conditions`] | the steps of named tests, and the states that they wait for |
 //! | [`requests`] | the steps that make requests |
 //! | [`waits`] | the steps that wait for a leader or for equal logs |
@@ -19,26 +18,22 @@ mod named;
 mod reports;
 mod requests;
 mod stage_scripts;
-mod step;
 mod waits;
 
 use std::collections::VecDeque;
 
-pub(crate) use conditions::Condition;
-use moments::Moment;
 use raftarium_raft::rng::Pcg32;
-pub(crate) use stage_scripts::LONG;
-pub(super) use stage_scripts::{StageScript, scripts_of};
-use step::Target;
-pub(crate) use step::{Request, Step};
+pub(super) use stage_scripts::scripts_of;
 
+use super::conclusion::Story;
 use super::faults::{BRIDGE, index};
 use super::resends::Attempts;
 use super::scripts::{Running, Script};
 use super::{Judge, Phase};
-use crate::run::{FaultKind, Role};
-use crate::stages::named::Story;
-use crate::stages::{Measures, Stage};
+use crate::data::costs::Measures;
+use crate::data::run::{FaultKind, Role};
+use crate::data::script::{StageScript, Step, Target};
+use crate::data::stage::Stage;
 
 /// A waiting step checks the cluster at least this often.
 const POLL_US: u64 = 5_000;

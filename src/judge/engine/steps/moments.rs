@@ -1,21 +1,12 @@
 //! The steps of a script that wait for the right moment for a fault. They require nothing.
 
 use super::Steps;
+use crate::data::run::Role;
+use crate::data::script::Moment;
 use crate::engine::Judge;
-use crate::run::Role;
 
 /// The longest time that a script waits for a `Moment`. It is multiplied by the `stretch` setting.
 const WAIT_US_MAX: u64 = 1_500_000;
-
-/// A state of the cluster that a script waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Moment {
-    /// A replica has started an election. The script remembers it as `kept` for later steps.
-    Candidate,
-    /// The kept replica has reached the leader's term, and has sent a message since. That message is probably
-    /// a reply, from which the leader learns what the replica lacks.
-    Reply,
-}
 
 impl Steps {
     /// Returns true if the moment has come, or the wait is over.

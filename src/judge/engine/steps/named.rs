@@ -2,14 +2,14 @@
 
 use raftarium_history::Completion;
 
-use super::{Condition, Request, StageScript, Step, Steps};
+use super::Steps;
+use crate::checks::raft::View;
+use crate::data::run::{FaultKind, Lost, Role};
+use crate::data::script::{Condition, Request, StageScript, Step};
+use crate::data::test::Test;
 use crate::engine::control::Fate;
 use crate::engine::scripts::Script;
 use crate::engine::{Judge, Phase};
-use crate::raft::View;
-use crate::run::{FaultKind, Lost, Role};
-use crate::stages::named::Test;
-use crate::wording::story;
 
 /// The client of the step `Send`. The steps that wait for their answers use the clients before it.
 pub(super) const SENDER: usize = 3;
@@ -29,7 +29,7 @@ const APPENDED_MIN: u64 = 3;
 /// `Append` and `WriteUntilSnapshot` send another write if the last has had no effect for this long.
 const RETRY_US: u64 = 500_000;
 /// `WriteUntilSnapshot` gives up after this many entries.
-const ENTRIES_MAX: u64 = 3 * crate::stages::LOG_MAX;
+const ENTRIES_MAX: u64 = 3 * crate::data::stage::LOG_MAX;
 
 /// The state of the current step.
 #[derive(Debug, Default)]
@@ -113,7 +113,7 @@ impl Steps {
             Step::Forbid(Condition::Leads(_)) if !judge.settings.profile.reports_each_step => true,
             Step::Expect(_) | Step::Forbid(_) => {
                 judge.check_reports(true);
-                let failure = story::unmet(test, step, &judge.recorder.run, passed_us);
+                let failure = test.unmet(step, &judge.recorder.run, passed_us);
                 judge.recorder.fail(None, judge.now_us, failure);
                 judge.staged.story.is_unmet = true;
                 false

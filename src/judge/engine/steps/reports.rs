@@ -1,9 +1,9 @@
 //! The requirements of a stage that hold all the time: replicas report their state, and keep their logs short.
 
+use crate::data::failure::{Cause, Kind, Problem, Seconds};
+use crate::data::stage::{LOG_MAX, Stage};
 use crate::engine::node::LongLog;
 use crate::engine::{Judge, Phase, Status};
-use crate::failure::{Cause, Kind, Problem, Seconds};
-use crate::stages::{LOG_MAX, Stage};
 
 /// The time for which a replica's log may exceed the limit on committed entries before the run fails. It is
 /// multiplied by the `stretch` setting.

@@ -2,12 +2,13 @@
 
 use raftarium_history::Operation;
 
-use super::{Request, Steps};
+use super::Steps;
+use crate::checks::raft::View;
+use crate::data::failure::{Cause, Goal, Kind, Problem, Seconds, Sign};
+use crate::data::run::Role;
+use crate::data::script::Request;
 use crate::engine::Judge;
 use crate::engine::resends::Attempts;
-use crate::failure::{Cause, Goal, Kind, Problem, Seconds, Sign};
-use crate::raft::View;
-use crate::run::Role;
 
 // These times are multiplied by the stretch.
 /// The minimum time from sending a request that is refused to sending the request that replaces it.

@@ -5,63 +5,13 @@
 
 use raftarium_raft::rng::Pcg32;
 
-use super::{Moment, Request, Step, Target};
 use crate::Settings;
+use crate::data::run::FaultKind;
+use crate::data::script::{LONG, Moment, Request, StageScript, Step, Target};
+use crate::data::stage::Stage;
+use crate::data::test::Test;
 use crate::engine::faults::index;
 use crate::engine::scripts::Script;
-use crate::run::FaultKind;
-use crate::stages::named::Test;
-use crate::stages::{LOG_MAX, Stage};
-
-/// The number of entries that a script writes to get a long log. It exceeds [`LOG_MAX`], so a log that
-/// respects that limit must have discarded the first of them.
-pub(crate) const LONG: u64 = LOG_MAX + 4;
-
-/// The kind of a script.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum StageScript {
-    /// The named test of the settings.
-    Named,
-    /// Waits for the first leader. The stage `elections` needs this, because it has no writes that would
-    /// prove that a leader exists.
-    FirstLeader,
-    /// Makes reads, writes and compare-and-sets so that each possible answer occurs, including the errors.
-    Requests,
-    /// Clients keep the cluster busy, without faults.
-    Load,
-    /// The leader must remain the leader while there are no faults.
-    StableLeader,
-    /// The leader is cut off from the majority, alone or with some followers, and is reconnected after its
-    /// successor is elected.
-    CutLeader,
-    /// A candidate is cut off right after it has asked for votes.
-    CutCandidate,
-    /// For longer than an election takes, either a minority of followers is cut off from the majority, or
-    /// each replica is cut off from all others.
-    Split,
-    /// Messages are lost, at random or in one direction.
-    LoseMessages,
-    /// A leader that is cut off appends many uncommitted entries. The leader after its successor must then
-    /// repair that log.
-    Diverge,
-    /// Replicas are killed right after a vote.
-    KillVoters,
-    /// Single replicas are killed after an election, and while they store entries.
-    KillSome,
-    /// All replicas are killed at once.
-    KillAll,
-    /// A request is repeated after another has overwritten its value, perhaps at another leader.
-    Repeat,
-    /// Two copies of a request are in flight at once, and an old copy arrives after a newer request.
-    Copies,
-    /// A follower falls so far behind that it needs a snapshot. Then it is made the leader, and gets a
-    /// duplicate of a request that it missed.
-    FallBehind,
-    /// All replicas restart from their snapshots, and get a repeated request.
-    RestartFromSnapshots,
-    /// All faults are over, and the cluster must recover fully.
-    Recovery,
-}
 
 /// Returns the scripts that the seed chooses for a run of this stage, in order. A script is
 /// `None` if the settings rule it out, for example by forbidding a fault that it needs.

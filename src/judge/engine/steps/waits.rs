@@ -1,14 +1,14 @@
 //! The steps of a script that wait for a leader, or for equal logs.
 
-use super::stage_scripts::LONG;
-use super::{Step, Steps};
-use crate::engine::{Failure, Judge};
-use crate::failure::{
+use super::Steps;
+use crate::checks::raft::View;
+use crate::data::failure::{
     Absent, Cause, Goal, Kind, Problem, ReignEnd, RoleInTerm, Seconds, Sign, Stall, Symptom,
 };
-use crate::raft::View;
-use crate::run::{self, Role};
-use crate::stages::Stage;
+use crate::data::run::{self, Role};
+use crate::data::script::{LONG, Step};
+use crate::data::stage::Stage;
+use crate::engine::{Failure, Judge};
 
 // These times are multiplied by the stretch.
 /// The time for which all replicas must have followed a leader before it counts as settled. Until then, a
@@ -371,7 +371,7 @@ impl Steps {
         if is_contacted && received <= lead.last + 10 || judge.is_repairing() {
             return judge.extend_wait(passed_us);
         }
-        let end = |view: View| crate::failure::LogEnd {
+        let end = |view: View| crate::data::failure::LogEnd {
             term: view.last_term,
             index: view.last,
         };

@@ -8,11 +8,11 @@ use std::collections::VecDeque;
 use serde_json::{Value as Json, json};
 
 use super::services::Services;
-use crate::compare::first_difference;
-use crate::failure::Kind;
-use crate::lock_step::{self, Nodes};
-use crate::run::{Failure, FaultKind, Lost};
-use crate::shrink::shrink;
+use crate::checks::compare::first_difference;
+use crate::data::failure::Kind;
+use crate::data::run::{Failure, FaultKind, Lost};
+use crate::engine::lock_step::{self, Nodes};
+use crate::engine::shrink::shrink;
 use crate::{Allowed, Run, Said, Settings};
 
 /// Nodes that answer `init` automatically, and pass every message, including `init`, to a function that

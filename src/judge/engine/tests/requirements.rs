@@ -3,9 +3,9 @@
 use serde_json::{Value as Json, json};
 
 use super::{Services, assert_fails_with, reply, run, store};
-use crate::evidence::Status;
-use crate::failure::Kind;
-use crate::run::FaultKind;
+use crate::data::evidence::Status;
+use crate::data::failure::Kind;
+use crate::data::run::FaultKind;
 use crate::{Required, Run, Settings};
 
 fn requiring(failover: bool, durability: bool) -> Settings {

@@ -1,7 +1,7 @@
 //! Finds the guilty RPC of a failure that is about an applied entry.
 
 use super::culprit::Story;
-use crate::failure::RpcEvent;
+use crate::data::failure::RpcEvent;
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
 use crate::mit::{Watch, When};

@@ -1,13 +1,13 @@
 //! Finds the RPC that did the damage, which may lie long before the failure, and makes it a step.
 
-use crate::failure::{
+use crate::data::failure::{
     Breach, Cause, Clue, LabAct, OutageClue, RpcEvent, RpcStep, Seconds, Symptom,
 };
+use crate::data::run::{Failure, Step};
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
 use crate::mit::rpc::Request;
 use crate::mit::{Watch, When};
-use crate::run::{Failure, Step};
 
 /// The RPCs behind a failure.
 pub(super) struct Story {

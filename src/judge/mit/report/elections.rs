@@ -1,7 +1,7 @@
 //! Finds the guilty RPC of a failure that is about votes or leaders.
 
 use super::culprit::Story;
-use crate::failure::{Cause, RpcEvent, Seconds};
+use crate::data::failure::{Cause, RpcEvent, Seconds};
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
 use crate::mit::{Watch, When};

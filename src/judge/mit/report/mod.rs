@@ -11,7 +11,7 @@ pub(super) use warnings::Sighting;
 
 use super::Watch;
 use crate::Run;
-use crate::failure::{Clue, LabClue};
+use crate::data::failure::{Advised, Clue, LabClue};
 
 impl Watch {
     /// Adds the guilty RPC, the labels of the messages, the implied logs and the warnings.

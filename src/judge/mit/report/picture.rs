@@ -1,10 +1,10 @@
 //! Gives the report what it draws: a label for each RPC, and the logs that the RPCs imply.
 
 use crate::Run;
+use crate::data::run::{Entry, ImpliedState, LogChange};
 use crate::mit::Watch;
 use crate::mit::replies::Meaning;
 use crate::mit::rpc::Request;
-use crate::run::{Entry, ImpliedState, LogChange};
 
 /// The most entries that the changes of all logs may have together.
 const ENTRIES_MAX: usize = 1_000_000;

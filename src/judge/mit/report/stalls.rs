@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::culprit::Story;
-use crate::failure::{Cause, RpcEvent};
+use crate::data::failure::{Cause, RpcEvent};
 use crate::mit::Watch;
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;

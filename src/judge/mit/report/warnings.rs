@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::Run;
-use crate::evidence::{Finding, Status};
-use crate::failure::{LabWarning, Seconds};
+use crate::data::evidence::{Finding, Status};
+use crate::data::failure::{Advised, LabWarning, Seconds};
+use crate::data::test::Test;
 use crate::mit::Watch;
 use crate::mit::replies::Meaning;
 use crate::mit::rpc::{Append, Request};
-use crate::stages::named::Test;
 
 /// A peer has put off its election if it only refuses votes for this long, which is all the time that the lab
 /// allows for an election, and also for `TIMEOUTS_MIN` of the longest election timeout in the run.

@@ -8,8 +8,8 @@ mod warnings;
 use serde_json::{Value as Json, json};
 
 use super::{Lab, Watch};
-use crate::failure::{Cause, Kind};
-use crate::run::{Failure, FaultKind, Line, Lost, Message};
+use crate::data::failure::{Cause, Kind};
+use crate::data::run::{Failure, FaultKind, Line, Lost, Message};
 use crate::{Order, Run, Said, Settings};
 
 /// Commands that write 1001 and 1002 to key 0.

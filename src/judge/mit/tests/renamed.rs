@@ -1,8 +1,8 @@
 //! RPCs whose fields are not named as in Figure 2.
 
 use super::*;
-use crate::evidence::Status;
-use crate::stages::Stage;
+use crate::data::evidence::Status;
+use crate::data::stage::Stage;
 
 /// Returns the forms of a reply, as its fields for yes and for no.
 fn forms() -> Vec<[Json; 2]> {

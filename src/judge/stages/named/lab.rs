@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use super::prelude::*;
 use super::repair::{DIVERGED, N1_RETURNS, N3_LAGS};
 use super::snapshots::{N3_INSTALLS, N3_IS_AWAY};
-use crate::stages::Stage;
+use crate::data::stage::Stage;
 
 static PARTS: LazyLock<[(Stage, Vec<Test>); 4]> = LazyLock::new(|| {
     [
@@ -71,25 +71,10 @@ pub(super) fn part_of(test: &Test) -> Option<Stage> {
         .map(|&(part, _)| part)
 }
 
-/// Replaces the steps that the lab can't take as they are.
-pub(super) fn adapted([setup, mut then]: [Vec<Step>; 2]) -> [Vec<Step>; 2] {
-    // Many solutions commit and apply only when a timer fires.
-    then.push(HEARTBEATS);
-    let adapt = |step| match step {
-        // No two commands may be equal, even if a client tries again.
-        Ask(Put(_) | Swap(..)) => vec![Ask(Write)],
-        Send(node, Put(_) | Swap(..)) => vec![Send(node, Write)],
-        // A new leader need not commit anything before it gets a command.
-        AwaitEqualLogs => vec![Ask(Write), Expect(CaughtUp)],
-        step => vec![step],
-    };
-    [setup, then].map(|steps| steps.into_iter().flat_map(adapt).collect())
-}
-
 /// Returns the test of a stage.
 fn shared(name: &str) -> Test {
     Test {
-        rule: 0,
+        rule: Rule::OfLab,
         ..*Test::named(name).expect("a stage has this test")
     }
 }

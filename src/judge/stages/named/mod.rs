@@ -16,19 +16,19 @@ mod store;
 use serde::Serialize;
 
 use super::Stage;
-use crate::engine::steps::{Condition, Step};
-use crate::failure::{Cause, Kind};
-use crate::wording::story;
-use crate::{Allowed, Run, Settings, run};
+use crate::data::failure::Cause;
+pub use crate::data::test::{Status, Test, TestResult};
+use crate::{Allowed, Run, Settings};
 
 /// The words in which the tests are written.
 mod prelude {
     pub(super) use super::Test;
-    pub(super) use crate::engine::steps::Condition::*;
-    pub(super) use crate::engine::steps::LONG;
-    pub(super) use crate::engine::steps::Request::*;
-    pub(super) use crate::engine::steps::Step::{self, *};
-    pub(super) use crate::failure::Cause;
+    pub(super) use crate::data::failure::Cause;
+    pub(super) use crate::data::rule::Rule;
+    pub(super) use crate::data::script::Condition::*;
+    pub(super) use crate::data::script::Request::*;
+    pub(super) use crate::data::script::Step::{self, *};
+    pub(super) use crate::data::script::{HEARTBEATS, LONG};
 
     pub(super) const N1: usize = 0;
     pub(super) const N2: usize = 1;
@@ -38,8 +38,6 @@ mod prelude {
     pub(super) const ALL_THREE: &[usize] = &[N1, N2, N3];
     /// Waits for a few round trips.
     pub(super) const SETTLE: Step = Wait(40_000);
-    /// Waits for at least one heartbeat.
-    pub(super) const HEARTBEATS: Step = Wait(400_000);
 
     pub(super) const fn elect(node: usize) -> Step {
         TimeOut(node, Leads(node))
@@ -53,64 +51,6 @@ mod prelude {
     pub(super) const N1_LEADS: &[Step] = &[elect(N1), Ask(Put(501)), Until(InStep)];
     /// n1 is cut off, and n2 replaces it.
     pub(super) const N2_TAKES_OVER: &[Step] = &[Connect(&[N2, N3]), elect(N2)];
-}
-
-/// A named test.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Test {
-    /// The name for `--test`. It is unique among all stages.
-    pub name: &'static str,
-    /// The statement that the test checks.
-    pub claim: &'static str,
-    /// The number of the rule in the stage's text, from 1. It is 0 in MIT's lab, which has no such text.
-    pub rule: usize,
-    /// The mistake that the test looks for.
-    pub(crate) cause: Cause,
-    nodes: usize,
-    setup: &'static [&'static [Step]],
-    then: &'static [Step],
-}
-
-/// The course of a test's run.
-#[derive(Debug, Default)]
-pub(crate) struct Story {
-    /// The steps so far, each with the time at which it began.
-    pub(crate) begun: Vec<(u64, Step)>,
-    /// The step that waited in vain for its situation.
-    pub(crate) missed: Option<Step>,
-    /// True if an expectation of the test has failed the run.
-    pub(crate) is_unmet: bool,
-}
-
-/// A row of the checklist.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct TestResult {
-    /// The test's name.
-    pub name: &'static str,
-    /// The statement that the test checks.
-    pub claim: &'static str,
-    /// The rule, as the stage's text states it.
-    pub rule: &'static str,
-    /// The result.
-    pub status: Status,
-    /// The reason why the test was not reached.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub reason: Option<String>,
-    /// True if the run failed before it had made the test's situation.
-    #[serde(skip)]
-    pub is_in_setup: bool,
-}
-
-/// The result of a test.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Status {
-    /// The situation was made, and no rule was broken.
-    Passed,
-    /// The run failed.
-    Failed,
-    /// The situation could not be made. A correct design may avoid it, so this fails no stage.
-    NotReached,
 }
 
 /// The results of a stage's tests so far.
@@ -181,25 +121,6 @@ impl Stage {
             Self::Snapshots => snapshots::TESTS,
         }
     }
-
-    /// Returns the task, in Markdown.
-    pub fn text(self) -> &'static str {
-        match self {
-            Self::Store => include_str!("../../../text/en/stages/store.md"),
-            Self::Elections => include_str!("../../../text/en/stages/elections.md"),
-            Self::Replication => include_str!("../../../text/en/stages/replication.md"),
-            Self::Repair => include_str!("../../../text/en/stages/repair.md"),
-            Self::Disk => include_str!("../../../text/en/stages/disk.md"),
-            Self::Clients => include_str!("../../../text/en/stages/clients.md"),
-            Self::Snapshots => include_str!("../../../text/en/stages/snapshots.md"),
-        }
-    }
-
-    /// Returns the rules, which are the items of the task's numbered list.
-    pub fn rules(self) -> impl Iterator<Item = &'static str> {
-        let items = self.text().lines().filter_map(|line| line.split_once(". "));
-        items.filter_map(|(number, rule)| number.parse::<u32>().is_ok().then_some(rule))
-    }
 }
 
 impl Test {
@@ -224,19 +145,6 @@ impl Test {
         stage.unwrap_or(Stage::Store)
     }
 
-    /// Returns the rule, as the stage's text states it.
-    pub fn rule_text(&self) -> &'static str {
-        if self.is_of_lab() {
-            return self.claim;
-        }
-        self.stage().rules().nth(self.rule - 1).unwrap_or_default()
-    }
-
-    /// True if the test is one of [MIT's lab](lab).
-    pub fn is_of_lab(&self) -> bool {
-        self.rule == 0
-    }
-
     /// Returns the settings of the test's run, which must be made in lock-step.
     pub fn settings(&'static self) -> Settings {
         let mut settings = Settings {
@@ -246,104 +154,8 @@ impl Test {
             ..self.stage().settings(1)
         };
         if self.is_of_lab() {
-            crate::mit::adjust(&mut settings);
+            super::lab_settings::adjust(&mut settings);
         }
         settings
-    }
-
-    pub(crate) fn steps(&self) -> Vec<Step> {
-        self.halves().concat()
-    }
-
-    /// True if a step waits until a replica has the entries of another.
-    pub(crate) fn awaits_log(&self) -> bool {
-        self.steps()
-            .iter()
-            .any(|step| matches!(step, Step::Until(Condition::HasLogOf(..))))
-    }
-
-    /// Returns the steps that make the situation, and those that test the rule.
-    fn halves(&self) -> [Vec<Step>; 2] {
-        let halves = [
-            [&[Step::NewKey], &self.setup.concat()[..]].concat(),
-            self.then.into(),
-        ];
-        if self.is_of_lab() {
-            lab::adapted(halves)
-        } else {
-            halves
-        }
-    }
-
-    fn result(&self, status: Status, reason: Option<String>) -> TestResult {
-        let rule = self.rule_text();
-        TestResult {
-            name: self.name,
-            claim: self.claim,
-            rule,
-            status,
-            reason,
-            is_in_setup: false,
-        }
-    }
-
-    /// Adds the result to the test's finished run, and tells the story in the steps of its failure.
-    pub(crate) fn conclude(
-        &self,
-        run: &mut Run,
-        Story {
-            mut begun, missed, ..
-        }: Story,
-    ) {
-        let Some(mut failure) = run.failure.take() else {
-            let reason = missed
-                .map(|step| story::missed(step, run))
-                .or(run.why_undecided.clone());
-            let status = if reason.is_some() || run.undecided {
-                Status::NotReached
-            } else {
-                Status::Passed
-            };
-            run.test = Some(self.result(status, reason));
-            return;
-        };
-        let then = begun.get(self.halves()[0].len());
-        let is_in_setup =
-            then.is_none_or(|&(at_us, _)| failure.at_us < at_us) && failure.causes != [self.cause];
-        // The story was made to provoke this mistake, so it leads the causes that a wrong answer or a crash leaves open.
-        if !is_in_setup
-            && (failure.may_be(self.cause)
-                || matches!(failure.kind, Kind::Linearizability | Kind::Ended)
-                    && failure.causes.len() < 3)
-        {
-            let is_covered =
-                |cause| self.cause == Cause::SnapshotShared && cause == Cause::SnapshotContents;
-            failure
-                .causes
-                .retain(|&cause| cause != self.cause && !is_covered(cause));
-            failure.causes.insert(0, self.cause);
-        }
-        // The lab has a test that repeats one step many times.
-        begun.dedup_by(|(_, one), (_, other)| one == other && self.is_of_lab());
-        let earlier = begun
-            .into_iter()
-            .filter(|&(at_us, _)| at_us <= failure.at_us);
-        let told = earlier
-            .filter_map(|(at_us, step)| Some(run::Step::new(at_us, None, story::told(step, run)?)));
-        // The steps of a failure in the lab point to its RPCs, which the story does not.
-        let first_kept = if self.is_of_lab() {
-            0
-        } else {
-            failure.steps.len().saturating_sub(1)
-        };
-        failure.steps = told.chain(failure.steps.split_off(first_kept)).collect();
-        if let [before @ .., _] = &mut failure.steps[..] {
-            before.sort_by_key(|step| step.at_us);
-        }
-        run.failure = Some(failure);
-        run.test = Some(TestResult {
-            is_in_setup,
-            ..self.result(Status::Failed, None)
-        });
     }
 }

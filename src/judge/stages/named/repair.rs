@@ -32,13 +32,13 @@ pub(super) const N1_RETURNS: &[Step] = &[
 #[rustfmt::skip]
 pub(super) const TESTS: &[Test] = &[
     Test {
-        name: "lost-entries", rule: 1, cause: Cause::EntriesNotSent, nodes: 3,
+        name: "lost-entries", rule: Rule::LogCheck, cause: Cause::EntriesNotSent, nodes: 3,
         claim: "entries that were lost are sent again",
         setup: &[N1_LEADS, &[Connect(&[N1, N2]), CommitEntries(3)]],
         then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs],
     },
     Test {
-        name: "late-append", rule: 2, cause: Cause::LogCut, nodes: 3,
+        name: "late-append", rule: Rule::Conflict, cause: Cause::LogCut, nodes: 3,
         claim: "a late AppendEntries removes no entry and no commit",
         setup: &[
             N1_LEADS,
@@ -47,7 +47,7 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N1, N2), SETTLE],
     },
     Test {
-        name: "late-uncommitted-append", rule: 2, cause: Cause::LogCut, nodes: 5,
+        name: "late-uncommitted-append", rule: Rule::Conflict, cause: Cause::LogCut, nodes: 5,
         claim: "a late AppendEntries removes no uncommitted entry either",
         setup: &[
             N1_LEADS,
@@ -57,13 +57,13 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N1, N2), SETTLE],
     },
     Test {
-        name: "late-answer", rule: 7, cause: Cause::MatchIndex, nodes: 3,
+        name: "late-answer", rule: Rule::Confirmation, cause: Cause::MatchIndex, nodes: 3,
         claim: "a late answer confirms only the entries that it was for",
         setup: &[N1_LEADS, &[Duplicate(N2, N1), Ask(Put(502)), Until(InStep), Connect(&[]), Append(N1, 2)]],
         then: &[Deliver(N2, N1), SETTLE],
     },
     Test {
-        name: "duplicate-answer", rule: 7, cause: Cause::MatchIndex, nodes: 5,
+        name: "duplicate-answer", rule: Rule::Confirmation, cause: Cause::MatchIndex, nodes: 5,
         claim: "an answer that arrives twice is one copy",
         setup: &[
             N1_LEADS,
@@ -72,70 +72,70 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N2, N1), SETTLE, Connect(&[N1, N2, N3]), RunTimers, Ask(Put(502))],
     },
     Test {
-        name: "equal-log-wins", rule: 4, cause: Cause::LogComparison, nodes: 3,
+        name: "equal-log-wins", rule: Rule::UpToDate, cause: Cause::LogComparison, nodes: 3,
         claim: "a candidate with an equal log gets the vote",
         setup: &[N1_LEADS],
         then: &[Connect(&[N2, N3]), RunTimers, AwaitLeader],
     },
     Test {
-        name: "new-leader-serves", rule: 8, cause: Cause::Apply, nodes: 3,
+        name: "new-leader-serves", rule: Rule::NewLeaderServes, cause: Cause::Apply, nodes: 3,
         claim: "a new leader serves from the store that it built as a follower",
         setup: &[N1_LEADS, N2_TAKES_OVER],
         then: &[RunTimers, Ask(Swap(501, 502))],
     },
     Test {
-        name: "shorter-log-loses", rule: 4, cause: Cause::VotesForOlderLog, nodes: 3,
+        name: "shorter-log-loses", rule: Rule::UpToDate, cause: Cause::VotesForOlderLog, nodes: 3,
         claim: "a candidate with a shorter log of the same term gets no vote",
         setup: &[N1_LEADS, &[Connect(&[N1, N2]), Ask(Put(502)), Connect(&[N2, N3])]],
         then: &[TimeOut(N3, HasAsked(N3, N2)), SETTLE],
     },
     Test {
-        name: "older-term-loses", rule: 4, cause: Cause::VotesForOlderLog, nodes: 3,
+        name: "older-term-loses", rule: Rule::UpToDate, cause: Cause::VotesForOlderLog, nodes: 3,
         claim: "a candidate with a longer log of an older term gets no vote",
         setup: &[N1_LEADS, DIVERGED],
         then: &[Connect(&[N1, N3]), TimeOut(N1, HasAsked(N1, N3)), SETTLE],
     },
     Test {
-        name: "newer-term-wins", rule: 4, cause: Cause::LogComparison, nodes: 3,
+        name: "newer-term-wins", rule: Rule::UpToDate, cause: Cause::LogComparison, nodes: 3,
         claim: "a candidate with a shorter log of a newer term gets the vote",
         setup: &[N1_LEADS, DIVERGED],
         then: &[Connect(&[N1, N3]), RunTimers, AwaitLeader],
     },
     Test {
-        name: "leader-steps-back", rule: 1, cause: Cause::LogNotRepaired, nodes: 3,
+        name: "leader-steps-back", rule: Rule::LogCheck, cause: Cause::LogNotRepaired, nodes: 3,
         claim: "a new leader steps back to the end of a follower's log",
         setup: &[N1_LEADS, N3_LAGS, &[elect(N2)]],
         then: &[RunTimers, Ask(Put(502)), AwaitEqualLogs],
     },
     Test {
-        name: "conflict-is-replaced", rule: 2, cause: Cause::LogNotRepaired, nodes: 3,
+        name: "conflict-is-replaced", rule: Rule::Conflict, cause: Cause::LogNotRepaired, nodes: 3,
         claim: "conflicting entries are replaced, with all after them",
         setup: &[N1_LEADS, DIVERGED],
         then: &[Block(N1, N2), Block(N1, N3), Connect(ALL_THREE), Until(Follows(N1, N2)), Open(N1, N2),
                 Open(N1, N3), RunTimers, AwaitEqualLogs],
     },
     Test {
-        name: "previous-term", rule: 1, cause: Cause::LogUnchecked, nodes: 3,
+        name: "previous-term", rule: Rule::LogCheck, cause: Cause::LogUnchecked, nodes: 3,
         claim: "the term of the previous entry is checked, also in a heartbeat",
         setup: &[N1_LEADS, DIVERGED, &[Connect(&[N1, N3]), elect(N3)]],
         then: &[HEARTBEATS, RunTimers, Ask(Put(503)), AwaitEqualLogs],
     },
     Test {
-        name: "old-append", rule: 6, cause: Cause::OldMessageAccepted, nodes: 3,
+        name: "old-append", rule: Rule::NewTerm, cause: Cause::OldMessageAccepted, nodes: 3,
         claim: "entries from a deposed leader are refused",
         setup: &[N1_LEADS, &[Hold(N1, N3)], DIVERGED],
         then: &[Deliver(N1, N3), SETTLE],
     },
     // If the new leader appends nothing, its heartbeat matches n1's log, which goes on with other entries.
     Test {
-        name: "longer-follower", rule: 7, cause: Cause::MatchIndex, nodes: 3,
+        name: "longer-follower", rule: Rule::Confirmation, cause: Cause::MatchIndex, nodes: 3,
         claim: "a follower confirms only the entries that it shares with the leader",
         setup: &[N1_LEADS, &[Connect(&[N2, N3]), Append(N1, 3), elect(N2)]],
         then: &[Hold(N1, N2), Connect(&[N1, N2]), Until(Follows(N1, N2)), Connect(&[]), SETTLE, Append(N2, 1),
                 Deliver(N1, N2), SETTLE],
     },
     Test {
-        name: "figure-8", rule: 5, cause: Cause::OlderTermCommitted, nodes: 5,
+        name: "figure-8", rule: Rule::OwnTermCommit, cause: Cause::OlderTermCommitted, nodes: 5,
         claim: "copies of an entry from an earlier term commit nothing",
         setup: &[
             N1_LEADS,
@@ -145,7 +145,7 @@ pub(super) const TESTS: &[Test] = &[
     },
     // n1 has many uncommitted entries that match, and then some that don't. A message of limited size ends before those.
     Test {
-        name: "commit-within-message", rule: 3, cause: Cause::FollowerCommit, nodes: 5,
+        name: "commit-within-message", rule: Rule::CommitWithinMessage, cause: Cause::FollowerCommit, nodes: 5,
         claim: "a follower commits only entries that the message has confirmed",
         setup: &[
             N1_LEADS,
@@ -155,13 +155,13 @@ pub(super) const TESTS: &[Test] = &[
         then: &[RunTimers, Ask(Put(502)), AwaitEqualLogs],
     },
     Test {
-        name: "match-is-reset", rule: 6, cause: Cause::MatchIndex, nodes: 5,
+        name: "match-is-reset", rule: Rule::NewTerm, cause: Cause::MatchIndex, nodes: 5,
         claim: "a leader forgets the matchIndex of its earlier term",
         setup: &[N1_LEADS, &[Connect(&[N1, N2]), Append(N1, 6), Until(HasLogOf(N2, N1)), SETTLE], N1_RETURNS],
         then: &[Append(N1, 1), Until(HasLogOf(N4, N1)), SETTLE],
     },
     Test {
-        name: "old-answer", rule: 6, cause: Cause::OldReplyCounted, nodes: 5,
+        name: "old-answer", rule: Rule::NewTerm, cause: Cause::OldReplyCounted, nodes: 5,
         claim: "an answer from an earlier term is not counted as a copy",
         setup: &[
             N1_LEADS,
@@ -172,7 +172,7 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N2, N1), SETTLE],
     },
     Test {
-        name: "replaced-entry", rule: 9, cause: Cause::AnswersByIndex, nodes: 3,
+        name: "replaced-entry", rule: Rule::AnswerByEntry, cause: Cause::AnswersByIndex, nodes: 3,
         claim: "a client whose entry was replaced is not told that it succeeded",
         setup: &[
             N1_LEADS,
@@ -181,7 +181,7 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Connect(ALL_THREE), Until(InStep), Ask(Swap(501, 503))],
     },
     Test {
-        name: "surviving-entry", rule: 9, cause: Cause::RefusesLoggedWrite, nodes: 3,
+        name: "surviving-entry", rule: Rule::AnswerByEntry, cause: Cause::RefusesLoggedWrite, nodes: 3,
         claim: "a request that is in the log is not refused",
         setup: &[
             N1_LEADS,

@@ -1,8 +1,7 @@
 //! The named tests of the stage `snapshots`.
 
-use super::prelude::*;
-
 use super::clients::OVERWRITTEN;
+use super::prelude::*;
 
 /// n3 is cut off.
 pub(super) const N3_IS_AWAY: &[Step] = &[Connect(&[N1, N2])];
@@ -28,19 +27,19 @@ const NOT_REPEATABLE: &[Step] = &[
 #[rustfmt::skip]
 pub(super) const TESTS: &[Test] = &[
     Test {
-        name: "short-log", rule: 1, cause: Cause::LogNotCompacted, nodes: 3,
+        name: "short-log", rule: Rule::TakeSnapshot, cause: Cause::LogNotCompacted, nodes: 3,
         claim: "every replica applies its entries and keeps its log short",
         setup: &[N1_LEADS],
         then: &[RunTimers, CommitEntries(2 * LONG), AwaitEqualLogs, Ask(Read)],
     },
     Test {
-        name: "many-commits-at-once", rule: 1, cause: Cause::LogNotCompacted, nodes: 3,
+        name: "many-commits-at-once", rule: Rule::TakeSnapshot, cause: Cause::LogNotCompacted, nodes: 3,
         claim: "the log stays short if the commit index jumps over the limit",
         setup: &[N1_LEADS, &[Block(N2, N1), Block(N3, N1), Append(N1, LONG), SETTLE]],
         then: &[Open(N2, N1), Open(N3, N1), HEARTBEATS, RunTimers, CommitEntries(LONG), AwaitEqualLogs],
     },
     Test {
-        name: "snapshot-ends-at-applied", rule: 1, cause: Cause::SnapshotUncommitted, nodes: 3,
+        name: "snapshot-ends-at-applied", rule: Rule::TakeSnapshot, cause: Cause::SnapshotUncommitted, nodes: 3,
         claim: "a snapshot covers only applied entries, and later ones stay",
         setup: &[
             N1_LEADS,
@@ -50,38 +49,38 @@ pub(super) const TESTS: &[Test] = &[
     },
     // n3 learns only from the next leader that the entry which fills its log is committed.
     Test {
-        name: "snapshot-term", rule: 1, cause: Cause::SnapshotTerm, nodes: 3,
+        name: "snapshot-term", rule: Rule::TakeSnapshot, cause: Cause::SnapshotTerm, nodes: 3,
         claim: "a snapshot has the term of its last entry",
         setup: &[N1_LEADS, &[WriteUntilSnapshot(N1), Connect(&[N1, N2]), Until(InStep)], N2_TAKES_OVER],
         then: &[RunTimers, Ask(Read), AwaitEqualLogs],
     },
     Test {
-        name: "snapshot-restarts", rule: 3, cause: Cause::SnapshotContents, nodes: 3,
+        name: "snapshot-restarts", rule: Rule::SaveSnapshot, cause: Cause::SnapshotContents, nodes: 3,
         claim: "the store is loaded from the snapshot after a kill",
         setup: &[N1_LEADS, &[WriteUntilSnapshot(N1), Until(InStep)]],
         then: &[Restart(ALL_THREE), RunTimers, AwaitLeader, Ask(Read), AwaitEqualLogs],
     },
     Test {
-        name: "sessions-restart", rule: 3, cause: Cause::SessionsNotInSnapshot, nodes: 3,
+        name: "sessions-restart", rule: Rule::SaveSnapshot, cause: Cause::SessionsNotInSnapshot, nodes: 3,
         claim: "the sessions are saved in the snapshot, and loaded after a kill",
         setup: &[N1_LEADS, OVERWRITTEN, &[WriteUntilSnapshot(N1), Until(InStep), Restart(ALL_THREE), elect(N1)]],
         then: &[RunTimers, RepeatUnanswered, Ask(Read)],
     },
     Test {
-        name: "snapshot-is-a-copy", rule: 2, cause: Cause::SnapshotShared, nodes: 3,
+        name: "snapshot-is-a-copy", rule: Rule::SnapshotIsCopy, cause: Cause::SnapshotShared, nodes: 3,
         claim: "later entries do not change a snapshot",
         setup: &[N1_LEADS, &[WriteUntilSnapshot(N1), Until(InStep)], NOT_REPEATABLE],
         then: &[Restart(ALL_THREE), elect(N1), Ask(Read), CommitEntries(1), Until(InStep), Restart(ALL_THREE),
                 elect(N1), Ask(Read)],
     },
     Test {
-        name: "vote-after-snapshot", rule: 4, cause: Cause::SnapshotLastTerm, nodes: 3,
+        name: "vote-after-snapshot", rule: Rule::SnapshotInLog, cause: Cause::SnapshotLastTerm, nodes: 3,
         claim: "a snapshot's last entry counts in an election",
         setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1), Until(InStep), Connect(&[N2, N3])]],
         then: &[TimeOut(N3, HasAsked(N3, N2)), SETTLE, RunTimers, AwaitLeader],
     },
     Test {
-        name: "append-before-snapshot", rule: 4, cause: Cause::EntriesInSnapshot, nodes: 3,
+        name: "append-before-snapshot", rule: Rule::SnapshotInLog, cause: Cause::EntriesInSnapshot, nodes: 3,
         claim: "late entries that a snapshot covers do no harm",
         setup: &[
             N1_LEADS,
@@ -90,14 +89,14 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N1, N2), SETTLE, RunTimers, Ask(Read), AwaitEqualLogs],
     },
     Test {
-        name: "snapshot-is-sent", rule: 5, cause: Cause::SnapshotNotSent, nodes: 3,
+        name: "snapshot-is-sent", rule: Rule::SendSnapshot, cause: Cause::SnapshotNotSent, nodes: 3,
         claim: "a follower that lacks discarded entries gets the snapshot",
         setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1), CommitEntries(2), HEARTBEATS]],
         then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs],
     },
     // A leader that sends without waiting learns only from an answer that n3 needs the snapshot.
     Test {
-        name: "lost-snapshot", rule: 5, cause: Cause::SnapshotNotSent, nodes: 3,
+        name: "lost-snapshot", rule: Rule::SendSnapshot, cause: Cause::SnapshotNotSent, nodes: 3,
         claim: "a snapshot that was lost is sent again",
         setup: &[
             N1_LEADS,
@@ -107,43 +106,43 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Block(N1, N3), Deliver(N3, N1), HEARTBEATS, Open(N1, N3), Open(N3, N1), RunTimers, AwaitEqualLogs],
     },
     Test {
-        name: "loaded-snapshot-is-sent", rule: 5, cause: Cause::SnapshotNotSent, nodes: 3,
+        name: "loaded-snapshot-is-sent", rule: Rule::SendSnapshot, cause: Cause::SnapshotNotSent, nodes: 3,
         claim: "a restarted leader sends the snapshot that it has loaded",
         setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1), Until(InStep), Restart(&[N2])], N2_TAKES_OVER],
         then: &[RunTimers, Ask(Read), AwaitEqualLogs],
     },
     Test {
-        name: "installed-store", rule: 7, cause: Cause::SnapshotContents, nodes: 3,
+        name: "installed-store", rule: Rule::InstallSnapshot, cause: Cause::SnapshotContents, nodes: 3,
         claim: "an installed snapshot replaces the store",
         setup: &[N1_LEADS, N3_IS_AWAY, &[Ask(Put(502))], N3_INSTALLS, N3_TAKES_OVER],
         then: &[RunTimers, Ask(Read)],
     },
     Test {
-        name: "installed-sessions", rule: 7, cause: Cause::SessionsNotInSnapshot, nodes: 3,
+        name: "installed-sessions", rule: Rule::InstallSnapshot, cause: Cause::SessionsNotInSnapshot, nodes: 3,
         claim: "an installed snapshot replaces the sessions",
         setup: &[N1_LEADS, N3_IS_AWAY, OVERWRITTEN, N3_INSTALLS, N3_TAKES_OVER],
         then: &[RunTimers, RepeatUnanswered, Ask(Read)],
     },
     Test {
-        name: "installed-restarts", rule: 3, cause: Cause::SnapshotUnsaved, nodes: 3,
+        name: "installed-restarts", rule: Rule::SaveSnapshot, cause: Cause::SnapshotUnsaved, nodes: 3,
         claim: "an installed snapshot survives a kill",
         setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS],
         then: &[Connect(&[N1, N2]), SETTLE, Restart(&[N3]), SETTLE],
     },
     Test {
-        name: "installed-is-a-copy", rule: 2, cause: Cause::SnapshotShared, nodes: 3,
+        name: "installed-is-a-copy", rule: Rule::SnapshotIsCopy, cause: Cause::SnapshotShared, nodes: 3,
         claim: "later entries do not change an installed snapshot",
         setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS, NOT_REPEATABLE, &[Restart(&[N3])], N3_TAKES_OVER],
         then: &[Ask(Read)],
     },
     Test {
-        name: "snapshot-is-confirmed", rule: 6, cause: Cause::SnapshotUnanswered, nodes: 3,
+        name: "snapshot-is-confirmed", rule: Rule::OldSnapshot, cause: Cause::SnapshotUnanswered, nodes: 3,
         claim: "a snapshot is confirmed again if the first answer was lost",
         setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS],
         then: &[Block(N3, N1), SETTLE, Open(N3, N1), RunTimers, Ask(Put(502)), AwaitEqualLogs],
     },
     Test {
-        name: "late-snapshot", rule: 6, cause: Cause::OldSnapshotInstalled, nodes: 3,
+        name: "late-snapshot", rule: Rule::OldSnapshot, cause: Cause::OldSnapshotInstalled, nodes: 3,
         claim: "a late snapshot does not take a follower back",
         setup: &[
             N1_LEADS,
@@ -155,14 +154,14 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N1, N3), SETTLE, Connect(&[N2, N3]), elect(N3), Ask(Read)],
     },
     Test {
-        name: "old-snapshot", rule: 5, cause: Cause::OldMessageAccepted, nodes: 3,
+        name: "old-snapshot", rule: Rule::SendSnapshot, cause: Cause::OldMessageAccepted, nodes: 3,
         claim: "a snapshot from an earlier term is refused",
         setup: &[N1_LEADS, N3_IS_AWAY, &[Duplicate(N1, N3)], N3_INSTALLS, &[Open(N1, N3)], N3_TAKES_OVER],
         then: &[Deliver(N1, N3), SETTLE, Forbid(SteppedDown(N3))],
     },
     // n1 never hears that n3 has the entries, and so sends it a snapshot that ends within its log.
     Test {
-        name: "matching-suffix", rule: 8, cause: Cause::SuffixDropped, nodes: 3,
+        name: "matching-suffix", rule: Rule::LogAfterSnapshot, cause: Cause::SuffixDropped, nodes: 3,
         claim: "entries after a matching snapshot are kept",
         setup: &[
             N1_LEADS,
@@ -174,7 +173,7 @@ pub(super) const TESTS: &[Test] = &[
     },
     // The same for a leader that sends without waiting: n3 asks for a snapshot while the entries are still under way.
     Test {
-        name: "overtaken-snapshot", rule: 8, cause: Cause::SuffixDropped, nodes: 3,
+        name: "overtaken-snapshot", rule: Rule::LogAfterSnapshot, cause: Cause::SuffixDropped, nodes: 3,
         claim: "entries that arrive just before a snapshot are kept",
         setup: &[
             N1_LEADS,
@@ -185,7 +184,7 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Deliver(N1, N3), SETTLE],
     },
     Test {
-        name: "conflicting-suffix", rule: 8, cause: Cause::SuffixKept, nodes: 3,
+        name: "conflicting-suffix", rule: Rule::LogAfterSnapshot, cause: Cause::SuffixKept, nodes: 3,
         claim: "entries after a conflicting snapshot are discarded",
         setup: &[N1_LEADS, &[Connect(&[N2, N3]), Append(N1, LONG + 6), elect(N2), WriteUntilSnapshot(N2), SETTLE]],
         then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs, Ask(Read)],

@@ -3,9 +3,9 @@
 use raftarium_raft::rng::Pcg32;
 
 use super::{Cluster, judge, solution};
+use crate::data::run::{Lost, Outcome};
+use crate::data::stage::Stage;
 use crate::engine::manual::{Action, Field, Offence, Play, Replay, TimedAction, replay};
-use crate::run::{Lost, Outcome};
-use crate::stages::Stage;
 use crate::stages::named::Test;
 
 const SECOND_US: u64 = 1_000_000;

@@ -8,10 +8,10 @@ use replica::{Cluster, Design};
 
 use super::Stage;
 use super::Stage::{Clients, Disk, Elections, Repair, Replication, Snapshots, Store};
-
-use crate::evidence::Evidence;
-use crate::shrink::shrink;
-use crate::{Run, Settings, lock_step};
+use crate::data::evidence::Evidence;
+use crate::engine::lock_step;
+use crate::engine::shrink::shrink;
+use crate::{Run, Settings};
 
 /// Returns the design of a solution that is complete up to `stage` and has short timeouts, with these
 /// variations and bugs.
@@ -287,7 +287,7 @@ fn a_slow_repair_is_waited_for_and_then_undecided_in_every_mode() {
         assert_eq!(run.failure, None, "seed {seed}");
         doubts.extend(run.doubt);
     }
-    assert!(doubts.contains(&crate::failure::Doubt::SlowRepair));
+    assert!(doubts.contains(&crate::data::failure::Doubt::SlowRepair));
 }
 
 #[test]
@@ -295,5 +295,5 @@ fn a_replica_without_a_disk_hears_that_first() {
     let failure = judge(&Settings::strict(1), solution(Clients, "no-op never-saves"))
         .failure
         .unwrap();
-    assert_eq!(failure.causes[0], crate::failure::Cause::NothingSaved);
+    assert_eq!(failure.causes[0], crate::data::failure::Cause::NothingSaved);
 }

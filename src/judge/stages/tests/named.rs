@@ -3,18 +3,32 @@
 use std::collections::BTreeSet;
 
 use super::{CLEVER, SLOW, judge, solution};
-use crate::stages::Stage;
+use crate::data::stage::Stage;
 use crate::stages::named::{Status, Test};
 
 #[test]
 fn every_rule_has_a_test_and_every_test_has_a_rule_and_a_name_of_its_own() {
     for stage in Stage::ALL {
-        let tested: BTreeSet<usize> = stage.tests().iter().map(|test| test.rule).collect();
+        let rules = stage
+            .tests()
+            .iter()
+            .map(|test| test.rule.statement().expect(test.name));
+        let tested: BTreeSet<usize> = rules
+            .filter(|rule| rule.stage == stage)
+            .map(|rule| rule.number)
+            .collect();
         assert!(
             tested.into_iter().eq(1..=stage.rules().count()),
             "{stage:?}"
         );
-        assert!(stage.text().split_whitespace().count() <= 400, "{stage:?}");
+        let shown = stage
+            .text()
+            .lines()
+            .filter_map(|line| line.split("<!--").next());
+        assert!(
+            shown.flat_map(str::split_whitespace).count() <= 400,
+            "{stage:?}"
+        );
     }
     let names: BTreeSet<&str> = Test::all().map(|test| test.name).collect();
     assert_eq!(names.len(), Test::all().count());

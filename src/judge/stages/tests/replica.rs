@@ -6,8 +6,8 @@ use raftarium_raft::rng::Pcg32;
 use serde_json::{Value as Json, json};
 
 use crate::Said;
-use crate::lock_step::Nodes;
-use crate::stages::Stage;
+use crate::data::stage::Stage;
+use crate::engine::lock_step::Nodes;
 
 /// The choices of a solution.
 #[derive(Clone, Copy, Debug)]

@@ -31,7 +31,7 @@ export function faultsIn(saved: unknown): Settings["faults"] {
 
 /**
  * Statistics about a passing run, from which the findings are computed. Only the field that the
- * page reads is declared here. See `src/judge/evidence.rs` for the rest.
+ * page reads is declared here. See `src/judge/data/evidence.rs` for the rest.
  */
 export interface Evidence {
   readonly uses_services: boolean;

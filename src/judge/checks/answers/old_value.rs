@@ -1,0 +1,203 @@
+//! Turns the evidence about an answer that overlooks an earlier write into advice. If the evidence can't
+//! distinguish a stale read from a lost write, the advice names both.
+
+use raftarium_history::Operation;
+
+use super::cause::Diagnosis;
+use super::end_us;
+use super::leaders::{Change, Leaders, Position, hedged};
+use super::oversight::{Conclusion, Oversight};
+use super::trace::Delivery;
+use crate::data::failure::{Anomaly, AnswerClue, Cause, Leadership, Loss, Server};
+use crate::data::run::{Fault, FaultKind, Run};
+
+impl<'a> Oversight<'a> {
+    /// Returns the advice. `nearest` is the fault to name if the evidence points to no other.
+    pub(super) fn diagnose(&self, run: &'a Run, nearest: Option<&'a Fault>) -> Diagnosis<'a> {
+        let (old, new) = (self.earlier_service.node, self.service.node);
+        let (from_us, until_us) = (self.earlier.called_us, end_us(self.wrong));
+        let leaders = Leaders::of(run);
+        let is_cut_off = nearest.is_some_and(|fault| {
+            !matches!(fault.kind, FaultKind::Kill | FaultKind::Loss)
+                && fault.nodes.contains(&new)
+                && fault.from_us <= end_us(self.earlier)
+                && old != new
+        });
+        let conclusion = self.conclusion(is_cut_off);
+        let change = leaders.change(old, new, end_us(self.earlier), until_us);
+        // A kill counts only if the replica restarted before the wrong answer: a replica that stays down
+        // can't spread its loss of state to others.
+        let restarts = run.faults.iter().filter(|fault| {
+            fault.kind == FaultKind::Kill && from_us <= fault.from_us && fault.until_us < until_us
+        });
+        let restart = restarts.max_by_key(|fault| (fault.nodes.contains(&new), fault.nodes.len()));
+
+        let mut diagnosis = match conclusion {
+            Conclusion::StaleReplica => Diagnosis::new(&[Cause::ReadWithoutMajority], nearest),
+            Conclusion::NotYetApplied => Diagnosis::new(&[Cause::ReadBeforeApply], nearest),
+            Conclusion::Unreplicated => Diagnosis::new(&[Cause::AnswersWithoutMajority], nearest),
+            Conclusion::OldLeaderCommits => Diagnosis::new(&[Cause::OldLeaderCommits], nearest),
+            Conclusion::Undecided => Diagnosis::new(
+                &[
+                    Cause::ReadWithoutMajority,
+                    Cause::ReadBeforeApply,
+                    Cause::LostWrite,
+                ],
+                nearest,
+            ),
+            Conclusion::Lost => self.loss(restart, change.is_some()),
+        };
+        let is_stale = matches!(
+            conclusion,
+            Conclusion::StaleReplica | Conclusion::NotYetApplied
+        );
+        if let Some(rivals) = leaders.rivals(from_us, until_us).filter(|_| !is_stale) {
+            diagnosis.hints.push(rivals);
+            diagnosis.causes = &[Cause::VotesTwice, Cause::VotesMiscounted, Cause::Unsaved];
+            diagnosis.fault = diagnosis.fault.or(nearest);
+            return diagnosis;
+        }
+        diagnosis.hints.extend(self.observations(run, conclusion));
+        let is_about_change = !matches!(
+            conclusion,
+            Conclusion::StaleReplica | Conclusion::OldLeaderCommits
+        );
+        // Mention the change of leader only if the answering replica heard from a majority, or if the run
+        // shows leaders. Otherwise two different replicas may have answered without any election.
+        if let Some(Change { fault, clue, .. }) = change.filter(|change| {
+            is_about_change && (change.is_seen || !matches!(self.position, Position::Behind(_)))
+        }) && (self.service.has_majority == Some(true) || !run.states.is_empty())
+        {
+            diagnosis.hints.push(clue);
+            diagnosis.fault = restart.or(fault).or(diagnosis.fault);
+        }
+        if let Some(state) = self
+            .successor
+            .filter(|_| !is_stale && self.comeback.is_none())
+        {
+            let fact = Leadership::ReplacedBeforeWrite {
+                node: run.name(old).into(),
+            };
+            diagnosis.hints.push(hedged(state, fact));
+            if matches!(conclusion, Conclusion::Lost | Conclusion::Unreplicated) {
+                diagnosis.causes = &[
+                    Cause::AnswersByIndex,
+                    Cause::FollowerCommit,
+                    Cause::LogRules,
+                ];
+            }
+        }
+        diagnosis
+    }
+
+    fn loss(&self, restart: Option<&'a Fault>, has_new_leader: bool) -> Diagnosis<'a> {
+        let (causes, loss): (&[Cause], _) = match restart {
+            _ if self.delivery == Delivery::Never => (
+                &[
+                    Cause::VotesForOlderLog,
+                    Cause::TooFewCopies,
+                    Cause::ConfirmedEntryLost,
+                ],
+                Loss::NewLeader,
+            ),
+            Some(_) if has_new_leader => (
+                &[Cause::Unsaved, Cause::LogRules, Cause::Apply],
+                Loss::RestartAndNewLeader,
+            ),
+            Some(_) => (
+                &[Cause::Unsaved, Cause::LogRules, Cause::Apply],
+                Loss::Restart,
+            ),
+            None if has_new_leader => (&[Cause::LogRules, Cause::Apply], Loss::NewLeader),
+            // Both compare-and-sets may have been checked against the same old value. The first write was
+            // then overlooked, not undone.
+            None if matches!(self.wrong.request, Some(Operation::Cas { .. })) => {
+                (&[Cause::WriteUndone], Loss::Overlooked)
+            }
+            None => (&[Cause::WriteUndone], Loss::Undone),
+        };
+        let is_acknowledged = self.is_acknowledged;
+        Diagnosis {
+            anomaly: Some(Anomaly::Lost {
+                loss,
+                is_acknowledged,
+            }),
+            hints: vec![AnswerClue::Lost {
+                loss,
+                is_acknowledged,
+            }],
+            ..Diagnosis::new(causes, restart)
+        }
+    }
+
+    /// Returns the evidence that speaks for a cause.
+    fn observations(&self, run: &Run, conclusion: Conclusion) -> Vec<AnswerClue> {
+        let (node, value) = (run.name(self.service.node), self.value);
+        let mut hints = Vec::new();
+        if self.earlier_service.has_majority == Some(false) {
+            hints.push(AnswerClue::EarlierWithoutMajority {
+                node: run.name(self.earlier_service.node).into(),
+                value: value.clone(),
+                is_acknowledged: self.is_acknowledged,
+            });
+        }
+        match self.service.has_majority {
+            _ if run.nodes.len() == 1 => {}
+            Some(false) => hints.push(AnswerClue::WithoutMajority { node: node.into() }),
+            Some(true) => hints.push(AnswerClue::WithMajority {
+                node: node.into(),
+                is_replicated: self.service.is_replicated,
+            }),
+            None => {}
+        }
+        if let Position::Behind(state) = self.position {
+            let fact = Leadership::Behind {
+                node: node.into(),
+                leader: run.name(state.node).into(),
+                term: state.term,
+                at: run.at(state.at_us),
+            };
+            hints.push(hedged(state, fact));
+        }
+        if let Position::Leader(state) = self.position
+            && matches!(
+                conclusion,
+                Conclusion::NotYetApplied | Conclusion::Undecided
+            )
+            && self.later_write.is_none()
+            && state.at_us > self.earlier.called_us
+        {
+            let fact = Leadership::New { node: node.into() };
+            hints.push(hedged(state, fact));
+        }
+        if let Some(later) = self.comeback.map(|comeback| comeback.operation) {
+            hints.push(AnswerClue::CameBack {
+                value: value.clone(),
+                node: Server(later.answered_by.map(|it| run.name(it).into())),
+                at: run.at(end_us(later)),
+            });
+        }
+        if !self.is_acknowledged && matches!(conclusion, Conclusion::Lost | Conclusion::Undecided) {
+            hints.push(AnswerClue::Unacknowledged(value.clone()));
+        }
+        if conclusion == Conclusion::Lost {
+            hints.extend(self.later_write.map(|write| AnswerClue::LaterWrite {
+                node: node.into(),
+                at: run.at(end_us(write)),
+            }));
+            match self.delivery {
+                Delivery::Unknown => {}
+                Delivery::Never => hints.push(AnswerClue::NotDelivered {
+                    node: node.into(),
+                    value: value.clone(),
+                }),
+                Delivery::At(at_us) => hints.push(AnswerClue::Delivered {
+                    node: node.into(),
+                    value: value.clone(),
+                    at: run.at(at_us),
+                }),
+            }
+        }
+        hints
+    }
+}

@@ -1,0 +1,199 @@
+//! Finds the step of replication that failed.
+
+use super::Diagnosis;
+use super::timeline::{Moment, Timeline};
+use crate::data::failure::{Cause, Clue, Failure};
+use crate::data::run::Role;
+use crate::data::stage::Stage;
+
+/// Explains a failure of one replica. `usual` is the cause that the broken rule suggests.
+pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Option<Diagnosis> {
+    let (before, after) = timeline.steps(node).next_back()?;
+    let stage = timeline.run.stage;
+    let checks_logs = stage.is_none_or(|stage| stage >= Stage::Repair);
+    let is_about_log = matches!(
+        usual,
+        Cause::LogCut
+            | Cause::LogUnchecked
+            | Cause::FollowerCommit
+            | Cause::TooFewCopies
+            | Cause::IncompleteLeader
+            | Cause::LeaderChangesLog
+            | Cause::LogNotRepaired
+    );
+    if is_about_log && let Some(clue) = obeyed_old_message(timeline, node) {
+        return Some(Diagnosis::certain(Cause::OldMessageAccepted, clue));
+    }
+    let has_committed = after.commit > before.commit && after.role == Role::Leader;
+    let either = |other, is_possible| Diagnosis::among([(usual, true), (other, is_possible)], None);
+    match usual {
+        Cause::LogUnchecked if !checks_logs => {
+            Diagnosis::among([(Cause::EntryMisplaced, true)], None)
+        }
+        Cause::LogUnchecked
+            if after.snapshot > before.snapshot.max(before.commit) && after.end == before.end =>
+        {
+            Some(Diagnosis::certain(
+                Cause::SuffixKept,
+                Clue::KeptSuffix {
+                    node: timeline.name(node),
+                    index: after.snapshot,
+                },
+            ))
+        }
+        Cause::TooFewCopies if has_committed => early_commit(timeline, after),
+        Cause::AnswersEarly if has_committed && after.at_us == timeline.end_us => {
+            early_commit(timeline, after)
+        }
+        // In real time, the answer may or may not have followed that commit.
+        Cause::AnswersEarly => either(Cause::TooFewCopies, has_committed && !timeline.is_exact()),
+        Cause::TooFewCopies | Cause::FollowerCommit if after.role != Role::Leader => {
+            let is_from_disk =
+                timeline.is_exact() && timeline.trigger(after).is_none() && before.commit == 0;
+            Diagnosis::among(
+                [
+                    (Cause::ApplyAfterRestart, is_from_disk),
+                    (Cause::FollowerCommit, true),
+                    (Cause::LogUnchecked, checks_logs && !is_from_disk),
+                ],
+                None,
+            )
+        }
+        Cause::CommitLowered | Cause::LogCut
+            if after.snapshot > 0 && after.commit == after.snapshot =>
+        {
+            Diagnosis::among([(Cause::OldSnapshotInstalled, true), (usual, true)], None)
+        }
+        Cause::MatchIndex => either(Cause::LogUnchecked, checks_logs),
+        Cause::LogNotRepaired => Diagnosis::among(
+            [
+                (usual, true),
+                (Cause::MatchIndex, true),
+                (Cause::LogUnchecked, true),
+            ],
+            None,
+        ),
+        Cause::VotesForOlderLog if after.snapshot > 0 && after.snapshot == after.end.index => {
+            Diagnosis::among([(Cause::SnapshotLastTerm, true), (usual, true)], None)
+        }
+        Cause::LogNotCompacted => either(
+            Cause::Apply,
+            after.role != Role::Leader && timeline.all().any(|it| it.snapshot > 0),
+        ),
+        _ => None,
+    }
+}
+
+/// Returns the last step in which a message from an earlier term changed the log of a replica that then followed.
+fn obeyed_old_message(timeline: &Timeline, node: usize) -> Option<Clue> {
+    let changes = timeline.steps(node).filter(|(before, after)| {
+        after.role != Role::Leader
+            && (after.end.index != before.end.index || after.replaced_from.is_some())
+    });
+    changes.rev().find_map(|(before, after)| {
+        let message = timeline.trigger(after)?;
+        let old_term = timeline.older_term(message, before.term)?;
+        Some(Clue::ObeyedOldMessage {
+            node: timeline.name(node),
+            from: timeline.name(message.from),
+            old_term,
+            term: before.term,
+            at_us: after.at_us,
+        })
+    })
+}
+
+/// Explains why a leader has committed an entry that a majority lacks.
+fn early_commit(timeline: &Timeline, leader: Moment) -> Option<Diagnosis> {
+    let Moment {
+        node, term, commit, ..
+    } = leader;
+    let (name, trigger) = (timeline.name(node), timeline.trigger(leader));
+    if let Some(message) = trigger
+        && let Some(old_term) = timeline.older_term(message, term)
+    {
+        let from = timeline.name(message.from);
+        return Some(Diagnosis::certain(
+            Cause::OldReplyCounted,
+            Clue::CountedOldAnswer {
+                node: name,
+                from,
+                old_term,
+                term,
+            },
+        ));
+    }
+    let (logs, own) = (&timeline.logs, &timeline.logs[node]);
+    let has_entry = |other: usize| logs[other].get(&commit) == own.get(&commit);
+    let has_conflict = |other: usize| {
+        logs[other]
+            .iter()
+            .any(|(index, term)| own.get(index).is_some_and(|own| own != term))
+    };
+    // An answer from a follower without the entry adds no copy. It points to `matchIndex`, unless another follower's copy
+    // may have been taken for a majority.
+    let has_copy = (0..logs.len()).any(|other| other != node && has_entry(other));
+    let adds_copy = trigger.is_none_or(|message| has_entry(message.from));
+    let from =
+        trigger.map(|message| (timeline.name(message.from), timeline.last(message.from).end));
+    let has_faults = !timeline.run.faults.is_empty();
+    Diagnosis::among(
+        [
+            (Cause::MinorityCommits, adds_copy || has_copy),
+            (Cause::MatchIndex, true),
+            (
+                Cause::LogUnchecked,
+                has_faults && (!adds_copy || (0..logs.len()).any(has_conflict)),
+            ),
+        ],
+        Some(Clue::Committed {
+            node: name,
+            commit,
+            from,
+        }),
+    )
+}
+
+/// Explains a lasting leader that serves nothing, if its entries never reached a majority.
+pub(super) fn stalled(timeline: &Timeline, failure: &Failure) -> Option<Diagnosis> {
+    let (nodes, since_us) = timeline.connected();
+    let states = nodes.iter().map(|&node| timeline.last(node));
+    let leader = states
+        .clone()
+        .filter(|it| it.role == Role::Leader)
+        .max_by_key(|it| it.term)?;
+    // The newest entries may still be on their way.
+    let halfway = timeline.at(leader.node, u64::midpoint(since_us, timeline.end_us));
+    let lacks = |it: &Moment| {
+        it.snapshot < halfway.end.index
+            && timeline.logs[it.node].get(&halfway.end.index) != halfway.end.term.as_ref()
+    };
+    let behind = states.clone().find(lacks)?;
+    let holders = states.filter(|it| !lacks(it)).count();
+    if !failure.may_be(Cause::NotCommitted)
+        || (halfway.role, halfway.term) != (Role::Leader, leader.term)
+        || 2 * holders > timeline.logs.len()
+    {
+        return None;
+    }
+    let (has_faults, needs_snapshot) = (
+        !timeline.run.faults.is_empty(),
+        behind.commit < leader.snapshot,
+    );
+    Diagnosis::among(
+        [
+            (Cause::EntriesNotSent, !has_faults),
+            (Cause::EntryMisplaced, !has_faults),
+            (Cause::SnapshotNotSent, needs_snapshot),
+            (Cause::LogNotRepaired, has_faults),
+            (Cause::MatchIndex, has_faults),
+            (Cause::LogUnchecked, has_faults && !needs_snapshot),
+        ],
+        Some(Clue::LogBehind {
+            node: timeline.name(behind.node),
+            end: behind.end,
+            leader: timeline.name(leader.node),
+            leader_end: leader.end,
+        }),
+    )
+}

@@ -1,0 +1,148 @@
+//! Narrows the causes of a failure down, by the states that the replicas reported.
+//!
+//! A checker names the broken rule, and its usual cause. The step in which the rule broke often shows more: which
+//! message the replica was handling, and in which term that was sent. Nothing here changes a verdict.
+
+mod answers;
+mod elections;
+mod logs;
+#[cfg(test)]
+mod tests;
+mod timeline;
+
+use timeline::Timeline;
+
+use crate::data::failure::{Cause, Clue, Failure, Kind};
+use crate::data::run::{Clock, FaultKind, Run};
+use crate::data::stage::Stage;
+
+/// Causes and clues that replace those of a failure.
+struct Diagnosis {
+    causes: Vec<Cause>,
+    clues: Vec<Clue>,
+}
+
+impl Diagnosis {
+    fn certain(cause: Cause, clue: Clue) -> Self {
+        Self {
+            causes: vec![cause],
+            clues: vec![clue],
+        }
+    }
+
+    fn rests_on_last_message(&self) -> bool {
+        matches!(
+            self.clues[..],
+            [Clue::CountedOldAnswer { .. }
+                | Clue::CountedAgain { .. }
+                | Clue::CountedNonVoter { .. }
+                | Clue::ObeyedOldMessage { .. }]
+        )
+    }
+
+    /// Returns the causes that are marked as possible, or `None` if none is.
+    fn among<const N: usize>(causes: [(Cause, bool); N], clue: Option<Clue>) -> Option<Self> {
+        let possible = causes
+            .into_iter()
+            .filter_map(|(cause, is_possible)| is_possible.then_some(cause));
+        Some(Self {
+            causes: possible.collect(),
+            clues: clue.into_iter().collect(),
+        })
+        .filter(|it| !it.causes.is_empty())
+    }
+}
+
+/// Replaces the causes and clues of a run's failure, if the reported states show more.
+pub(crate) fn narrow(run: &mut Run) {
+    let diagnosis = run
+        .failure
+        .as_ref()
+        .and_then(|failure| diagnose(run, failure));
+    if let Some((failure, diagnosis)) = run.failure.as_mut().zip(diagnosis) {
+        // In real time, a slow replica may have been handling an earlier message than the last to arrive.
+        let is_guess = run.clock == Clock::Real && diagnosis.rests_on_last_message();
+        failure
+            .causes
+            .retain(|cause| is_guess && !diagnosis.causes.contains(cause));
+        failure.causes.splice(..0, diagnosis.causes);
+        failure.clues = diagnosis.clues;
+    }
+}
+
+fn diagnose(run: &Run, failure: &Failure) -> Option<Diagnosis> {
+    let node = run
+        .nodes
+        .iter()
+        .position(|name| Some(name) == failure.node.as_ref());
+    if run.stage == Some(Stage::Store) {
+        return Diagnosis::among(
+            [(
+                Cause::Store,
+                failure.kind == Kind::Linearizability || node.is_none(),
+            )],
+            None,
+        );
+    }
+    let timeline = Timeline::until(run, failure.at_us)?;
+    match (failure.kind, node) {
+        (Kind::Linearizability, _) => answers::wrong_answer(&timeline, failure),
+        (Kind::Form, Some(node)) if failure.may_be(Cause::MalformedAnswer) => {
+            answers::malformed(&timeline, node)
+        }
+        (Kind::Raft, Some(node)) if failure.may_be(Cause::VotesMiscounted) => {
+            elections::false_leader(&timeline, node)
+        }
+        (Kind::Raft | Kind::Silent, Some(node)) => {
+            logs::broken_rule(&timeline, node, *failure.causes.first()?)
+        }
+        (Kind::Silent | Kind::Failover, None) => {
+            elections::leaderless(&timeline).or_else(|| logs::stalled(&timeline, failure))
+        }
+        _ => None,
+    }
+}
+
+/// Adds the disk to the causes of a broken rule or a wrong answer, if a loss was excused before it. In real time the
+/// judge can't always see whether a message followed the lost change.
+pub(crate) fn mention_excused(run: &mut Run, excused: Option<Clue>) {
+    if let Some((failure, clue)) = run.failure.as_mut().zip(excused)
+        && run.clock == Clock::Real
+        && matches!(failure.kind, Kind::Raft | Kind::Linearizability)
+        && !failure.may_be(Cause::Unsaved)
+    {
+        failure.clues.insert(0, clue);
+        failure.causes.insert(0, Cause::Unsaved);
+    }
+}
+
+/// Names the disk first if a replica that never saved anything was restarted before the failure. Such a replica forgets its
+/// votes and its log, after which any rule may break. An outage often has another cause, which therefore remains.
+pub(crate) fn mention_unsaved(run: &mut Run, has_saved: impl Fn(usize) -> bool) {
+    let Some(failure) = run
+        .failure
+        .as_mut()
+        .filter(|failure| !matches!(failure.kind, Kind::Form | Kind::Ended))
+    else {
+        return;
+    };
+    let mut kills = run
+        .faults
+        .iter()
+        .filter(|fault| fault.kind == FaultKind::Kill && fault.until_us < failure.at_us);
+    let clue = kills.find_map(|kill| {
+        let &node = kill.nodes.iter().find(|&&node| !has_saved(node))?;
+        Some(Clue::SavedNothing {
+            node: run.nodes[node].clone(),
+            at_us: kill.from_us,
+        })
+    });
+    if let Some(clue) = clue {
+        if !failure.is_outage() {
+            failure.clues.clear();
+            failure.causes.clear();
+        }
+        failure.clues.insert(0, clue);
+        failure.causes.insert(0, Cause::NothingSaved);
+    }
+}

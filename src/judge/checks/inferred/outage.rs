@@ -1,0 +1,302 @@
+//! Explains why a cluster acknowledged no write for a while. The explanation is advice, and never changes a verdict.
+
+use std::collections::BTreeSet;
+
+use super::elections::Elections;
+use super::rpc::{Body, Rpc, RpcKind, classify};
+use super::{is_client_request, leaders};
+use crate::checks::recorder::MESSAGES_MAX;
+use crate::data::failure::{Cause, Clue, Incident, Kind, Length, OutageClue};
+use crate::data::run::{FaultKind, Message, Role, Run, Step};
+
+/// The shortest outage that is diagnosed. A shorter one may be one ordinary election.
+const OUTAGE_US_MIN: u64 = 500_000;
+/// A replica that remains the leader for this long has time to commit.
+const STEADY_US: u64 = 1_500_000;
+/// The minimum number of short reigns that show a problem. Fewer may occur by chance.
+const REIGNS_MIN: usize = 3;
+
+/// The likely cause of an outage.
+pub(super) struct Diagnosis {
+    pub(super) hints: Vec<OutageClue>,
+    pub(super) steps: Vec<Step>,
+    pub(super) causes: Vec<Cause>,
+}
+
+/// A period in which no write was acknowledged, although a majority of the replicas was unaffected by faults.
+/// No fault begins or ends within the period. Random message loss does not count as a fault here.
+pub(super) struct Outage<'a> {
+    pub(super) run: &'a Run,
+    pub(super) from_us: u64,
+    pub(super) until_us: u64,
+    /// The messages between unharmed replicas during this time, without clients' requests.
+    pub(super) messages: Vec<Classified<'a>>,
+    /// The replicas that a fault other than random message loss affects during the outage.
+    harmed: BTreeSet<usize>,
+    /// True if the replicas report their roles, which shows when any of them reports a role other than
+    /// follower.
+    pub(super) is_reported: bool,
+}
+
+/// A message, with the RPC that it seems to be.
+pub(super) struct Classified<'a> {
+    pub(super) message: &'a Message,
+    pub(super) rpc: Rpc,
+}
+
+/// The time in which a replica led, up to the end of the outage.
+pub(super) struct Reign {
+    pub(super) node: usize,
+    pub(super) term: u64,
+    pub(super) from_us: u64,
+    pub(super) until_us: u64,
+}
+
+/// Explains why no write was acknowledged between `from_us` and `until_us`, by adding hints, timeline steps
+/// and advice to the run's failure. Leaves the failure unchanged if the evidence is unclear.
+pub fn diagnose(run: &mut Run, from_us: u64, until_us: u64) {
+    let diagnosis = Outage::within(run, from_us, until_us).and_then(|outage| outage.diagnose());
+    let Some((mut diagnosis, failure)) = diagnosis.zip(run.failure.as_mut()) else {
+        return;
+    };
+    // Drop the failure's steps that precede the first step of the diagnosis, except for a failed failover,
+    // whose report must begin with its fault.
+    if failure.kind != Kind::Failover {
+        let first_us = diagnosis.steps.first().map_or(0, |step| step.at_us);
+        failure.steps.retain(|step| step.at_us >= first_us);
+    }
+    failure.causes = diagnosis.causes;
+    let last = failure.steps.pop();
+    failure.steps.append(&mut diagnosis.steps);
+    failure.steps.sort_by_key(|step| step.at_us);
+    failure.steps.extend(last);
+    failure
+        .clues
+        .extend(diagnosis.hints.into_iter().map(Clue::Outage));
+}
+
+impl<'a> Outage<'a> {
+    /// Splits the interval wherever a fault begins or ends, and returns the first part that is at least 3/4
+    /// as long as the longest. Returns `None` if that part is too short, or if faults affect half of the
+    /// replicas or more during it. Random message loss is ignored.
+    fn within(run: &'a Run, from_us: u64, until_us: u64) -> Option<Self> {
+        let recorded_us = run.messages.get(MESSAGES_MAX - 1).map(|last| last.sent_us);
+        let until_us = until_us.min(recorded_us.unwrap_or(u64::MAX));
+        let faults = run
+            .faults
+            .iter()
+            .filter(|fault| fault.kind != FaultKind::Loss);
+        let changes = faults
+            .clone()
+            .flat_map(|fault| [fault.from_us, fault.until_us]);
+        let mut times: Vec<u64> = changes.chain([from_us, until_us]).collect();
+        times.retain(|us| (from_us..=until_us).contains(us));
+        times.sort_unstable();
+        let parts = times.windows(2).map(|pair| (pair[0], pair[1]));
+        let longest_us = parts
+            .clone()
+            .map(|(from_us, until_us)| until_us - from_us)
+            .max()?;
+        let mut long =
+            parts.filter(|(from_us, until_us)| (until_us - from_us) * 4 >= longest_us * 3);
+        let (from_us, until_us) = long.next()?;
+        let active = faults.filter(|fault| fault.from_us < until_us && from_us < fault.until_us);
+        let harmed: BTreeSet<usize> = active.flat_map(|fault| fault.nodes.clone()).collect();
+        let replicas = run.nodes.len();
+        if replicas < 2 || harmed.len() * 2 >= replicas || until_us - from_us < OUTAGE_US_MIN {
+            return None;
+        }
+        let is_unharmed = |lane| lane < replicas && !harmed.contains(&lane);
+        let messages = run.messages.iter().filter(|message| {
+            (from_us..until_us).contains(&message.sent_us)
+                && is_unharmed(message.from)
+                && is_unharmed(message.to)
+                && !is_client_request(message)
+        });
+        let classified = messages.map(|message| Classified {
+            message,
+            rpc: classify(&message.kind, &message.text),
+        });
+        Some(Self {
+            run,
+            from_us,
+            until_us,
+            messages: classified.collect(),
+            harmed,
+            is_reported: run
+                .states
+                .iter()
+                .any(|state| !state.guessed && state.role != Role::Follower),
+        })
+    }
+
+    fn diagnose(&self) -> Option<Diagnosis> {
+        let all = self.reigns();
+        let has_ever_led = !all.is_empty();
+        let is_during = |reign: &Reign| {
+            reign.from_us < self.until_us
+                && self.from_us < reign.until_us
+                && !self.harmed.contains(&reign.node)
+        };
+        let reigns: Vec<Reign> = all.into_iter().filter(is_during).collect();
+        let length_us = |reign: &Reign| reign.until_us - reign.from_us.max(self.from_us);
+        let half_us = (self.until_us - self.from_us) / 2;
+        let steady = reigns
+            .iter()
+            .filter(|reign| length_us(reign) > half_us.min(STEADY_US) && self.was_asked(reign));
+        if let Some(reign) = steady.max_by_key(|reign| length_us(reign)) {
+            // A guessed reign lasts until the next election, even if the leader stepped down silently long before.
+            let was_replaced = reigns.len() > 1 && self.fell_silent(reign).is_some();
+            return Some(if was_replaced {
+                leaders::deposed(self, &reigns)
+            } else {
+                leaders::stalled(self, reign)
+            });
+        }
+        if reigns.len() >= REIGNS_MIN {
+            return Some(leaders::deposed(self, &reigns));
+        }
+        // Examine only the time after the last reign ended. Give no diagnosis if that time is less than half
+        // of the outage, or if a replica leads at the end, because it may have been elected just before.
+        let earlier = reigns.iter().filter(|reign| reign.until_us < self.until_us);
+        let from_us = earlier
+            .map(|reign| reign.until_us)
+            .max()
+            .unwrap_or(self.from_us);
+        if self.until_us - from_us < half_us
+            || reigns.iter().any(|reign| reign.until_us == self.until_us)
+        {
+            return None;
+        }
+        self.leaderless(from_us, has_ever_led)
+    }
+
+    /// Explains why no replica led from this time on.
+    fn leaderless(&self, from_us: u64, has_ever_led: bool) -> Option<Diagnosis> {
+        let (run, elections) = (self.run, Elections::of(self, from_us));
+        // Decide whether the messages are understood well enough to say that no replica led. One unrecognised
+        // greeting per pair of replicas is harmless, but more may come from a leader. Votes without any vote
+        // request show that the requests were not recognised.
+        let has_votes = self
+            .messages
+            .iter()
+            .any(|it| it.rpc.kind == RpcKind::VoteReply);
+        let is_readable =
+            elections.unexplained <= run.nodes.len().pow(2) && (elections.len() > 0 || !has_votes);
+        let never_named = self.never_named_a_leader();
+        if !is_readable && !self.is_reported {
+            return never_named.then(|| Diagnosis {
+                hints: vec![OutageClue::NoLeaderNamed],
+                steps: Vec::new(),
+                causes: vec![Cause::VotesNotRequested],
+            });
+        }
+        let is_guess = !self.is_reported;
+        let headline = if has_ever_led {
+            OutageClue::Leaderless {
+                has_faults: !self.harmed.is_empty(),
+                from: run.at(from_us),
+                until: run.at(self.until_us),
+                is_guess,
+                never_named,
+            }
+        } else {
+            OutageClue::NeverLed {
+                is_guess,
+                never_named,
+            }
+        };
+        let mut diagnosis = if elections.len() > 0 {
+            elections.diagnose()?
+        } else {
+            self.without_requests(from_us, is_readable)
+        };
+        diagnosis.hints.insert(0, headline);
+        Some(diagnosis)
+    }
+
+    /// Explains an outage in which no request for a vote was seen.
+    fn without_requests(&self, from_us: u64, is_readable: bool) -> Diagnosis {
+        let run = self.run;
+        let candidate = run.states.iter().find(|state| {
+            matches!(state.role, Role::Candidate | Role::PreCandidate)
+                && (from_us..self.until_us).contains(&state.at_us)
+                && !self.harmed.contains(&state.node)
+        });
+        let Some(state) = candidate.filter(|_| self.is_reported) else {
+            let length = Length(self.until_us - from_us);
+            return Diagnosis {
+                hints: vec![OutageClue::NoElection(length)],
+                steps: vec![Step::of(from_us, None, &Incident::NoElection { length })],
+                causes: vec![Cause::NoElection],
+            };
+        };
+        let (node, term) = (run.name(state.node).to_owned(), state.term);
+        let event = Incident::BecameCandidate {
+            node: node.clone(),
+            term,
+        };
+        Diagnosis {
+            hints: vec![OutageClue::LoneCandidate {
+                node,
+                term,
+                is_readable,
+            }],
+            steps: vec![Step::of(state.at_us, Some(state.node), &event)],
+            causes: vec![Cause::VotesNotRequested],
+        }
+    }
+
+    /// Returns all reigns of the run, each ending no later than the outage.
+    fn reigns(&self) -> Vec<Reign> {
+        // Some programs report their logs but not their roles.
+        let guessed = (!self.is_reported).then(|| Run {
+            states: super::states(self.run),
+            ..Run::default()
+        });
+        let reigns = guessed.as_ref().unwrap_or(self.run).reigns();
+        let reigns = reigns.into_iter().map(|reign| Reign {
+            node: reign.state.node,
+            term: reign.state.term,
+            from_us: reign.state.at_us,
+            until_us: reign.until_us.unwrap_or(u64::MAX).min(self.until_us),
+        });
+        reigns.collect()
+    }
+
+    /// Returns the time of a leader's last message to its followers, if that was in the first quarter of the
+    /// part of its reign that lies in the outage. If the leader sent nothing in that part, returns the part's
+    /// beginning.
+    pub(super) fn fell_silent(&self, reign: &Reign) -> Option<u64> {
+        let from_us = reign.from_us.max(self.from_us);
+        let last = self.messages.iter().rfind(|Classified { message, rpc }| {
+            message.from == reign.node
+                && (from_us..reign.until_us).contains(&message.sent_us)
+                && rpc.kind != RpcKind::VoteReply
+        });
+        let last_us = last.map_or(from_us, |it| it.message.sent_us);
+        ((last_us - from_us) * 4 < reign.until_us - from_us).then_some(last_us)
+    }
+
+    /// True if a client sent a write to any replica during both the reign and the outage, early enough for
+    /// the leader to have committed it.
+    fn was_asked(&self, reign: &Reign) -> bool {
+        self.run.messages.iter().any(|message| {
+            matches!(&*message.kind, "write" | "cas" | "put")
+                && message.sent_us >= reign.from_us.max(self.from_us)
+                && message.sent_us + OUTAGE_US_MIN <= reign.until_us
+        })
+    }
+
+    /// True if the replicas speak the networks course's protocol, and none of their messages names a leader.
+    fn never_named_a_leader(&self) -> bool {
+        let run = self.run;
+        let sent = run.messages.iter();
+        let sent =
+            sent.filter(|message| message.from < run.nodes.len() && !is_client_request(message));
+        let mut leaders = sent
+            .map(|message| Body::of(&message.text).leader())
+            .peekable();
+        leaders.peek().is_some() && leaders.all(|leader| leader == Some("FFFF"))
+    }
+}

@@ -1,0 +1,205 @@
+use super::read;
+use super::tests::run;
+use crate::data::failure::Kind;
+use crate::data::run::{Failure, FaultKind, Role, Run, State, Step};
+
+/// Returns a run that failed at 5 s for serving nothing. It has the messages `once`, and then the messages
+/// `round` four times, with `@` replaced by the round's number (1 to 4).
+fn silent(once: &str, round: &str) -> Run {
+    let rounds = (1..5).map(|number| round.replace('@', &number.to_string()));
+    let mut run = run(&rounds.fold(once.to_owned(), |all, round| all + "\n" + &round));
+    run.failure = Some(Failure {
+        at_us: 5_000_000,
+        steps: vec![Step::new(5_000_000, None, "silence".into())],
+        ..Failure::new(Kind::Silent, String::new(), String::new())
+    });
+    run
+}
+
+fn hints(mut run: Run) -> String {
+    read(&mut run);
+    run.failure.unwrap().hints().join(" ")
+}
+
+#[test]
+fn a_majority_of_votes_without_a_leader_is_shown_step_by_step() {
+    let mut run = silent(
+        "",
+        "@000 n1 n2 request_vote term: @\n@001 n2 n1 vote term: @, granted: true",
+    );
+    read(&mut run);
+    let failure = run.failure.unwrap();
+    assert_eq!(
+        failure.hints(),
+        [
+            "No replica ever led, as far as the messages show.",
+            "n1 asked for votes in term 1 and got 1 reply within 2 ms, then started another election. With its own vote it had 2 of 3, a majority. Are votes counted?",
+            "4 of 4 elections ended in this way.",
+        ]
+    );
+    let steps: Vec<&str> = failure.steps.iter().map(|step| &*step.text).collect();
+    assert_eq!(
+        steps,
+        [
+            "n1 asked for votes in term 1",
+            "n2 sent its vote to n1",
+            "n1 started another election",
+            "silence"
+        ]
+    );
+    assert!(failure.check().unwrap().starts_with("A candidate counts"));
+}
+
+#[test]
+fn failed_elections_are_distinguished() {
+    assert!(hints(silent("", "")).contains("No election started in 5.000 s"));
+    for (reply, hint) in [
+        ("", "reached 1 replica, but it got no reply"),
+        ("@001 n2 n3 vote term: @", "n2 sent its reply to n3"),
+        (
+            "@001 n2 n1 vote term: @, granted: false",
+            "1 refused the vote",
+        ),
+        (
+            "@001 n2 n1 vote term: @, granted: false",
+            "n2 started no election",
+        ),
+        ("@001 n2 n1 vote term: @", "do not show whether they grant"),
+        ("@001 n2 n1 ballot_paper", "do not show whether they grant"),
+        (
+            "@001 n2 n1 vote term: 0, granted: true",
+            "A reply had term 0",
+        ),
+        (
+            "@999 n2 n1 vote term: @, granted: true",
+            "before the replies arrived",
+        ),
+        ("@000 n2 n1 request_vote term: @", "split the vote"),
+        ("@000 n2 n1 request_vote term: @", "not even with a refusal"),
+        ("@300 n2 n1 request_vote term: @", "it got no reply"),
+        (
+            "@001 n2 n3 vote_ok\n@001 n2 n1 vote_ok",
+            "a majority. Are votes counted?",
+        ),
+    ] {
+        let hints = hints(silent(
+            "",
+            &format!("@000 n1 n2 request_vote term: @\n{reply}"),
+        ));
+        assert!(hints.contains(hint), "{reply}: {hints}");
+    }
+}
+
+#[test]
+fn deposed_leaders_are_distinguished() {
+    let election = "@000 n1 n2 request_vote term: @0\n@005 n1 n2 append term: @0";
+    for (then, hint) in [
+        (
+            "@300 n2 n1 request_vote term: @1",
+            "Does it send heartbeats often enough",
+        ),
+        (
+            "@290 n1 n2 append term: @0\n@300 n2 n1 request_vote term: @1",
+            "n2 started an election 9 ms after a message",
+        ),
+        (
+            "@290 n1 n2 append term: @0\n@300 n1 n2 request_vote term: @1",
+            "started another election itself",
+        ),
+    ] {
+        let hints = hints(silent("", &format!("{election}\n{then}")));
+        assert!(
+            hints.starts_with("Leaders are deposed at once") && hints.contains(hint),
+            "{hints}"
+        );
+    }
+}
+
+#[test]
+fn leaders_that_commit_nothing_are_distinguished() {
+    for (reply, hint) in [
+        ("", "sent 4 messages to its followers, and got no reply"),
+        (
+            "@001 n2 n1 append_res success: false",
+            "rejected AppendEntries in 4 of their 4",
+        ),
+        ("@001 n2 n1 ok term: 1", "accepted 4 AppendEntries"),
+    ] {
+        let hints = hints(silent(
+            "",
+            &format!("@000 n1 n2 append term: 1\n@000 c1 n1 write\n{reply}"),
+        ));
+        let led = "n1 led term 1 from 1.000 s to 5.000 s, but acknowledged no write";
+        assert!(hints.starts_with(led) && hints.contains(hint), "{hints}");
+    }
+}
+
+#[test]
+fn a_leader_that_is_cut_off_is_not_blamed_for_the_majority() {
+    let mut run = silent(
+        "5 n1 n2 append term: 1\n9 n1 c1 write_ok",
+        "@000 n1 n2 append term: 1\n@000 c1 n1 write",
+    );
+    run.fault(FaultKind::Cut, vec![0], 500_000..5_000_000, None);
+    let hints = hints(run);
+    let headline = "No replica of the connected majority led between 0.500 s and 5.000 s";
+    assert!(
+        hints.starts_with(headline) && hints.contains("No election started"),
+        "{hints}"
+    );
+}
+
+#[test]
+fn unreadable_messages_get_no_diagnosis_unless_roles_are_reported() {
+    let mut run = silent("", "@000 n1 n2 x\n@001 n1 n3 x\n@002 n2 n1 y");
+    assert_eq!(hints(run.clone()), "");
+    run.states.push(State {
+        term: 1,
+        role: Role::Candidate,
+        ..State::default()
+    });
+    assert_eq!(
+        hints(run),
+        "No replica ever led. n1 became a candidate in term 1, but did not win."
+    );
+}
+
+#[test]
+fn a_leader_that_falls_silent_is_not_blamed_for_its_commits() {
+    let first = "10 n1 n2 append term: 1\n12 n2 n1 append_ok term: 1";
+    let alone = hints(silent(first, "@000 c1 n1 write"));
+    assert!(
+        alone.contains("n1 sent nothing to its followers after 0.010 s"),
+        "{alone}"
+    );
+    let second = "2500 n2 n1 request_vote term: 2\n2510 n2 n1 append term: 2";
+    let replaced = hints(silent(&format!("{first}\n{second}"), "@000 c1 n1 write"));
+    assert!(
+        replaced.starts_with("Leaders are deposed at once"),
+        "{replaced}"
+    );
+}
+
+#[test]
+fn candidates_that_never_try_again_are_named() {
+    let split = "1000 n1 n2 request_vote term: 1\n1000 n2 n1 request_vote term: 1";
+    let hints = hints(silent(split, ""));
+    assert!(hints.contains("no election started for 4.000 s"), "{hints}");
+}
+
+#[test]
+fn a_few_won_elections_outweigh_many_later_ones_without_a_reply() {
+    let election = |term: u64| {
+        let request = format!("{} n1 n2 request_vote term: {term}", term * 200);
+        let vote = format!(
+            "\n{} n2 n1 vote term: {term}, granted: true",
+            term * 200 + 1
+        );
+        if term <= 3 { request + &vote } else { request }
+    };
+    let hints = hints(silent(
+        &(1..=22).map(election).collect::<Vec<_>>().join("\n"),
+        "",
+    ));
+    assert!(hints.contains("Are votes counted?"), "{hints}");
+}

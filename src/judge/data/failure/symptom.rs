@@ -1,0 +1,157 @@
+//! The observation that fails a run, and the events that led to it.
+
+#![expect(
+    missing_docs,
+    reason = "the sentences in `wording/symptom.rs` explain the variants and fields"
+)]
+
+use super::{
+    Absent, Act, Anomaly, Breach, Circumstance, Contradiction, Earlier, Exchange, LabAct, Length,
+    Names, Objection, Problem, Seconds, Stall, Time,
+};
+use crate::data::script::Step;
+
+/// The observation that fails a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(clippy::large_enum_variant, reason = "a failure keeps it in a box")]
+pub enum Symptom {
+    BrokenRule {
+        node: String,
+        breach: Breach,
+        did: Act,
+        at: Seconds,
+        though: Objection,
+    },
+    Lab {
+        node: String,
+        breach: Breach,
+        did: LabAct,
+        earlier: Option<Earlier<LabAct>>,
+    },
+    Replica {
+        node: String,
+        problem: Problem,
+    },
+    Stall(Stall),
+    /// A step `Expect` or `Forbid` of a named test is not met. `nodes` has the names of all replicas.
+    Unmet {
+        step: Step,
+        nodes: Names,
+        waited: Seconds,
+    },
+    WrongAnswer {
+        exchange: Exchange,
+        contradiction: Contradiction,
+        anomaly: Option<Anomaly>,
+        after: Option<Incident>,
+    },
+    MissedCriterion {
+        criterion: Criterion,
+        figures: String,
+    },
+    WrongGet {
+        node: String,
+        mismatch: Mismatch,
+        client: String,
+        key: String,
+        value: String,
+        at: Seconds,
+        last: String,
+        acknowledged: Seconds,
+        fault: Option<(Absent, Seconds)>,
+    },
+}
+
+/// A criterion of a test file of the networks course.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Criterion {
+    Stored,
+    Messages,
+    FirstPuts,
+    Answers,
+}
+
+/// The way in which a get differs from what the networks course expects.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Mismatch {
+    Unanswered,
+    Overwritten,
+    NeverPut,
+    Old,
+}
+
+/// An event that leads to a failure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Incident {
+    Fault(Circumstance),
+    Reported {
+        node: String,
+        done: Act,
+    },
+    SeenInLab {
+        node: String,
+        done: LabAct,
+    },
+    WrongAnswer {
+        exchange: Exchange,
+        contradiction: Contradiction,
+    },
+    Elected {
+        node: String,
+        term: u64,
+        is_guess: bool,
+    },
+    Duplicated {
+        client: String,
+        asked: String,
+        from: String,
+        to: String,
+    },
+    ForwardedTwice {
+        client: String,
+        asked: String,
+        from: String,
+    },
+    Resent {
+        client: String,
+        asked: String,
+        to: String,
+        at: Time,
+    },
+    NoElection {
+        length: Length,
+    },
+    BecameCandidate {
+        node: String,
+        term: u64,
+    },
+    StartedElection {
+        node: String,
+    },
+    RepeatedElection {
+        node: String,
+    },
+    Replied {
+        voter: String,
+        to: String,
+        is_granted: Option<bool>,
+    },
+    BeganToLead {
+        node: String,
+        term: u64,
+    },
+    CourseAnswer {
+        client: String,
+        key: String,
+        asked: String,
+        node: String,
+        answer: String,
+    },
+    CourseRequest {
+        client: String,
+        key: String,
+        asked: String,
+        node: Option<String>,
+        sendings: u64,
+    },
+}

@@ -1,0 +1,105 @@
+//! Turns the finished run of a named test into its result.
+
+use crate::data::failure::{Cause, Failure, Kind, Names, Seconds, Symptom};
+use crate::data::run::{self, Run};
+use crate::data::script::{Condition, Step};
+use crate::data::test::{Status, Test, TestResult};
+
+/// The course of a test's run.
+#[derive(Debug, Default)]
+pub(crate) struct Story {
+    /// The steps so far, each with the time at which it began.
+    pub(crate) begun: Vec<(u64, Step)>,
+    /// The step that waited in vain for its situation.
+    pub(crate) missed: Option<Step>,
+    /// True if an expectation of the test has failed the run.
+    pub(crate) is_unmet: bool,
+}
+
+/// A step that can be told in a story.
+pub(crate) trait Narrated {
+    /// Returns the sentence for a step, without its full stop, or `None` if the step is not worth telling.
+    fn told(self, run: &Run) -> Option<String>;
+    /// Returns the reason why a test was not reached, if it got no further than this step.
+    fn missed(self, run: &Run) -> String;
+}
+
+impl Test {
+    /// Returns the failure for a step `Expect` or `Forbid` that is not met.
+    pub(super) fn unmet(&self, step: Step, run: &Run, waited_us: u64) -> Failure {
+        let kind = match step {
+            Step::Expect(Condition::KeyIsMissing) => Kind::Test,
+            Step::Expect(_) => Kind::Silent,
+            _ => Kind::Raft,
+        };
+        let symptom = Symptom::Unmet {
+            step,
+            nodes: Names(run.nodes.clone()),
+            waited: Seconds(waited_us / 100_000 * 100_000),
+        };
+        Failure {
+            causes: vec![self.cause],
+            ..Failure::of(kind, symptom)
+        }
+    }
+
+    /// Adds the result to the test's finished run, and tells the story in the steps of its failure.
+    pub(crate) fn conclude(
+        &self,
+        run: &mut Run,
+        Story {
+            mut begun, missed, ..
+        }: Story,
+    ) {
+        let Some(mut failure) = run.failure.take() else {
+            let reason = missed
+                .map(|step| step.missed(run))
+                .or(run.why_undecided.clone());
+            let status = if reason.is_some() || run.undecided {
+                Status::NotReached
+            } else {
+                Status::Passed
+            };
+            run.test = Some(self.result(status, reason));
+            return;
+        };
+        let then = begun.get(self.halves()[0].len());
+        let is_in_setup =
+            then.is_none_or(|&(at_us, _)| failure.at_us < at_us) && failure.causes != [self.cause];
+        // The story was made to provoke this mistake, so it leads the causes that a wrong answer or a crash leaves open.
+        if !is_in_setup
+            && (failure.may_be(self.cause)
+                || matches!(failure.kind, Kind::Linearizability | Kind::Ended)
+                    && failure.causes.len() < 3)
+        {
+            let is_covered =
+                |cause| self.cause == Cause::SnapshotShared && cause == Cause::SnapshotContents;
+            failure
+                .causes
+                .retain(|&cause| cause != self.cause && !is_covered(cause));
+            failure.causes.insert(0, self.cause);
+        }
+        // The lab has a test that repeats one step many times.
+        begun.dedup_by(|(_, one), (_, other)| one == other && self.is_of_lab());
+        let earlier = begun
+            .into_iter()
+            .filter(|&(at_us, _)| at_us <= failure.at_us);
+        let told =
+            earlier.filter_map(|(at_us, step)| Some(run::Step::new(at_us, None, step.told(run)?)));
+        // The steps of a failure in the lab point to its RPCs, which the story does not.
+        let first_kept = if self.is_of_lab() {
+            0
+        } else {
+            failure.steps.len().saturating_sub(1)
+        };
+        failure.steps = told.chain(failure.steps.split_off(first_kept)).collect();
+        if let [before @ .., _] = &mut failure.steps[..] {
+            before.sort_by_key(|step| step.at_us);
+        }
+        run.failure = Some(failure);
+        run.test = Some(TestResult {
+            is_in_setup,
+            ..self.result(Status::Failed, None)
+        });
+    }
+}
