@@ -9,7 +9,8 @@ use serde_json::Value as Json;
 use super::faults::index;
 use super::node::Init;
 use super::resends::Attempts;
-use super::{Judge, Message, Moment, Phase, Settings, Status};
+use super::{Judge, Message, Phase, Settings, Status};
+use crate::checks::answers::Moment;
 use crate::data::failure::{Cause, Defect, Kind, Problem, Refusal, Seconds};
 use crate::{short, whole_number};
 
@@ -135,7 +136,7 @@ impl Judge {
     pub(super) fn wake_clients(&mut self) {
         for place in 0..self.clients.len() {
             let client = &self.clients[place];
-            if self.phase == Phase::Starting || client.wakes_at_us > self.now_us {
+            if self.phases.current == Phase::Starting || client.wakes_at_us > self.now_us {
                 continue;
             }
             match client.open {
@@ -159,7 +160,7 @@ impl Judge {
             mut node,
             mut key,
             mut operation,
-        } = client.draw(&self.settings, &self.known, reads);
+        } = client.draw(&self.settings, &self.ledger.known, reads);
         let (next, turn, writes) = (
             client.next.take(),
             client.requests,
@@ -210,19 +211,16 @@ impl Judge {
             ..Attempts::default()
         };
         client.wakes_at_us = self.now_us
-            + match (self.phase, resend_us) {
+            + match (self.phases.current, resend_us) {
                 (Phase::Deposed, _) => ELECTION_ANSWER_US_MAX,
                 (_, Some(resend_us)) => resend_us,
                 _ => (ANSWER_US_MAX * self.settings.stretch).max(10 * self.settings.latency_us),
             };
-        let called = self
-            .history
-            .invoke(client.number, i64::from(key).into(), operation);
-        called.expect("it had nothing open");
-        self.moments.push(Moment {
+        let moment = Moment {
             at_us: self.now_us,
             node: Some(node),
-        });
+        };
+        self.ledger.begin(client.number, key, operation, moment);
         if self.nodes[node].status == Status::Down || self.nodes[node].init.is_some() {
             // The node is down or still starting, so the request fails without being sent.
             return self.end(place, None, Completion::Fail);
@@ -275,10 +273,10 @@ impl Judge {
         else {
             self.note_refusal(from, message, false);
             let is_late = in_reply_to.is_some_and(|it| self.clients[place].given_up.remove(&it));
-            self.progress.late += u64::from(is_late && message.kind == "write_ok");
+            self.phases.progress.late += u64::from(is_late && message.kind == "write_ok");
             return Ok(());
         };
-        if let Some(field) = misnamed(&body, self.known[key as usize]) {
+        if let Some(field) = misnamed(&body, self.ledger.known[key as usize]) {
             let field = short(field);
             return Err(Defect::MisnamedValue {
                 client: asker.clone(),
@@ -293,8 +291,8 @@ impl Judge {
         let called_us = client.called_us;
         let has_written = matches!(completion, Completion::Ok(Answer::Done | Answer::Swapped));
         if let Completion::Ok(answer) = &completion {
-            self.progress.answered += 1;
-            self.progress.written += u64::from(has_written);
+            self.phases.progress.answered += 1;
+            self.phases.progress.written += u64::from(has_written);
             self.network.idle_messages = 0;
             self.requirements.note_answer(key, called_us);
             if let (
@@ -303,7 +301,7 @@ impl Judge {
             )
             | (_, Answer::Value(value)) = (&operation, answer)
             {
-                self.known[key as usize] = value.to_string().parse().ok();
+                self.ledger.known[key as usize] = value.to_string().parse().ok();
             }
         } else {
             self.note_refusal(from, message, true);
@@ -316,20 +314,20 @@ impl Judge {
         }
         self.end(place, Some(from), completion);
         if has_written {
-            self.roles.last_writer = from;
+            self.seen.roles.last_writer = from;
             self.staged.writes += 1;
             if self.is_connected(from) {
-                self.repairs.note_write(self.now_us);
+                self.seen.repairs.note_write(self.now_us);
             }
             self.check_replicated(from, place, called_us);
-            self.outages.note_write(from, called_us, self.now_us);
+            self.seen.outages.note_write(from, called_us, self.now_us);
             self.note_write_in_script(from, key, called_us);
         }
         Ok(())
     }
 
     fn note_refusal(&mut self, from: usize, message: &Message, is_awaited: bool) {
-        self.progress.refused = Some(Refusal {
+        self.phases.progress.refused = Some(Refusal {
             text: short(&message.body),
             node: self.name(from).into(),
             at: Seconds(self.now_us),
@@ -346,13 +344,12 @@ impl Judge {
             .given_up
             .extend(node.is_none().then_some(client.requests));
         client.served_by = node.filter(|_| matches!(completion, Completion::Ok(_)));
-        let ended = self.history.end(client.number, completion);
-        self.rest(place);
-        ended.expect("it answers what the client has open");
-        self.moments.push(Moment {
+        let moment = Moment {
             at_us: self.now_us,
             node,
-        });
+        };
+        self.ledger.end(client.number, completion, moment);
+        self.rest(place);
     }
 }
 

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use raftarium_raft::rng::Pcg32;
 
+use super::kill_voters::KillVoters;
 use super::scripts::Script;
 use super::{Judge, Order, Phase, Settings, Status, steps};
 use crate::data::run::{FaultKind, Lost};
@@ -16,6 +17,14 @@ pub(super) const BRIDGE: FaultKind = FaultKind::Other;
 /// The amount of [`Settings::time_us`] that a script counts for in the fault plan. The
 /// plan's clock stops while the script runs.
 const SCRIPT_SLOT_US: u64 = 1_500_000;
+
+/// The faults that are planned or in effect.
+#[derive(Debug)]
+pub(super) struct Faults {
+    pub(super) plan: VecDeque<Planned>,
+    pub(super) active: Vec<Active>,
+    pub(super) voter_kills: Option<KillVoters>,
+}
 
 /// A fault that is planned but has not begun.
 #[derive(Clone, Copy, Debug)]
@@ -163,6 +172,43 @@ fn plan_stage(stage: Stage, settings: &Settings) -> VecDeque<Planned> {
         .collect()
 }
 
+impl Faults {
+    pub(super) fn new(settings: &Settings) -> Self {
+        Self {
+            plan: plan(settings),
+            active: Vec::new(),
+            voter_kills: None,
+        }
+    }
+
+    /// Cancels the script that kills voters, and makes all active faults due to end now. The next call of `end_faults` removes
+    /// them.
+    pub(super) fn heal(&mut self, now_us: u64) {
+        self.voter_kills = None;
+        for fault in &mut self.active {
+            fault.until_us = now_us;
+        }
+    }
+
+    /// Ends the faults whose first node is this one.
+    pub(super) fn heal_node(&mut self, node: usize, now_us: u64) {
+        for fault in self
+            .active
+            .iter_mut()
+            .filter(|fault| fault.nodes[0] == node)
+        {
+            fault.until_us = fault.until_us.min(now_us);
+        }
+    }
+
+    /// True if a `Mute` fault drops the messages that this node sends. Other kinds of faults are not
+    /// considered.
+    pub(super) fn is_mute(&self, node: usize) -> bool {
+        let mutes = |fault: &Active| fault.kind == FaultKind::Mute && fault.nodes.contains(&node);
+        self.active.iter().any(mutes)
+    }
+}
+
 impl Active {
     /// Returns why this fault loses a message from one node to another, or `None` if it lets the message
     /// pass.
@@ -183,18 +229,20 @@ impl Active {
 impl Judge {
     /// Returns the time at which the next fault begins or ends.
     pub(super) fn next_fault_us(&self) -> Option<u64> {
-        let is_planned = self.phase == Phase::Faults && self.script.is_none();
-        let next = self.plan.front().filter(|_| is_planned);
-        let ends = self.faults.iter().map(|fault| fault.until_us);
-        ends.chain(next.map(|it| self.since_us + it.at_us)).min()
+        let is_planned = self.phases.current == Phase::Faults && self.script.is_none();
+        let next = self.faults.plan.front().filter(|_| is_planned);
+        let ends = self.faults.active.iter().map(|fault| fault.until_us);
+        ends.chain(next.map(|it| self.phases.since_us + it.at_us))
+            .min()
     }
 
     pub(super) fn begin_faults(&mut self) {
-        while self.phase == Phase::Faults
+        while self.phases.current == Phase::Faults
             && self.script.is_none()
             && let Some(next) = self
+                .faults
                 .plan
-                .pop_front_if(|it| self.since_us + it.at_us <= self.now_us)
+                .pop_front_if(|it| self.phases.since_us + it.at_us <= self.now_us)
         {
             let count = self.nodes.len();
             let first = next.first.unwrap_or(self.busiest());
@@ -235,7 +283,7 @@ impl Judge {
                     _ => (Status::Paused, Order::Pause(node)),
                 };
                 self.nodes[node].status = status;
-                self.orders.push(order);
+                self.processes.order(order);
                 if kind == FaultKind::Kill {
                     self.drop_held(node);
                 }
@@ -248,7 +296,7 @@ impl Judge {
         let text = (kind == BRIDGE)
             .then(|| format!("no link between {first} and {}", others.join(" or ")));
         let run = &mut self.recorder.run;
-        self.faults.push(Active {
+        self.faults.active.push(Active {
             kind,
             nodes: nodes.clone(),
             until_us,
@@ -265,15 +313,6 @@ impl Judge {
         });
     }
 
-    /// Cancels the script that kills voters, and makes all active faults due to end now. The next call of `end_faults` removes
-    /// them.
-    pub(super) fn heal(&mut self) {
-        self.voter_kills = None;
-        for fault in &mut self.faults {
-            fault.until_us = self.now_us;
-        }
-    }
-
     /// True if this node may be killed now: kills are allowed, the node is running, and it has persisted
     /// state or is required to.
     pub(super) fn may_kill(&self, node: usize) -> bool {
@@ -284,27 +323,14 @@ impl Judge {
         self.nodes[node].status == Status::Running && self.nodes[node].init.is_none()
     }
 
-    /// True if a `Mute` fault drops the messages that this node sends. Other kinds of faults are not
-    /// considered.
-    pub(super) fn is_mute(&self, node: usize) -> bool {
-        let mutes = |fault: &Active| fault.kind == FaultKind::Mute && fault.nodes.contains(&node);
-        self.faults.iter().any(mutes)
-    }
-
-    /// Ends the faults whose first node is this one.
-    pub(super) fn heal_node(&mut self, node: usize) {
-        for fault in self
-            .faults
-            .iter_mut()
-            .filter(|fault| fault.nodes[0] == node)
-        {
-            fault.until_us = fault.until_us.min(self.now_us);
-        }
-    }
-
     pub(super) fn end_faults(&mut self) {
-        while let Some(place) = self.faults.iter().position(|it| it.until_us <= self.now_us) {
-            let fault = self.faults.remove(place);
+        while let Some(place) = self
+            .faults
+            .active
+            .iter()
+            .position(|it| it.until_us <= self.now_us)
+        {
+            let fault = self.faults.active.remove(place);
             self.recorder.run.faults[fault.recorded].until_us = self.now_us;
             for node in fault.nodes {
                 if fault.kind == FaultKind::Kill {
@@ -312,7 +338,7 @@ impl Judge {
                 } else if fault.kind == FaultKind::Pause {
                     self.nodes[node].status = Status::Running;
                     self.network.release(node);
-                    self.orders.push(Order::Resume(node));
+                    self.processes.order(Order::Resume(node));
                 }
             }
         }

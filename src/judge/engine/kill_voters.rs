@@ -39,8 +39,8 @@ pub(super) struct KillVoters {
 impl Judge {
     /// Starts the script. With `expects_pre_vote`, a voter's second reply counts as its vote (thesis §9.6).
     pub(super) fn begin_voter_kills(&mut self, until_us: u64, expects_pre_vote: bool) {
-        self.heal();
-        self.voter_kills = Some(KillVoters {
+        self.faults.heal(self.now_us);
+        self.faults.voter_kills = Some(KillVoters {
             until_us,
             blackout_us: Some(self.now_us + CALM_US),
             candidate: None,
@@ -52,7 +52,12 @@ impl Judge {
     /// Performs the kills of the script that are due.
     pub(super) fn kill_voters(&mut self) {
         let now_us = self.now_us;
-        let Some(mut script) = self.voter_kills.take().filter(|it| now_us < it.until_us) else {
+        let Some(mut script) = self
+            .faults
+            .voter_kills
+            .take()
+            .filter(|it| now_us < it.until_us)
+        else {
             return;
         };
         if script
@@ -72,11 +77,16 @@ impl Judge {
                 std::mem::take(&mut script.doomed),
                 now_us + MOMENT_US,
             );
-            if self.faults.iter().all(|it| it.kind != FaultKind::Mute) {
+            if self
+                .faults
+                .active
+                .iter()
+                .all(|it| it.kind != FaultKind::Mute)
+            {
                 self.begin(FaultKind::Mute, vec![candidate], script.until_us);
             }
         }
-        self.voter_kills = Some(script);
+        self.faults.voter_kills = Some(script);
     }
 
     /// Advances the script when one node sends a message to another.
@@ -84,6 +94,7 @@ impl Judge {
         let count = self.nodes.len();
         let is_alive = self.nodes[from].status == super::Status::Running;
         let Some(script) = self
+            .faults
             .voter_kills
             .as_mut()
             .filter(|it| it.blackout_us.is_none() && is_alive)
@@ -107,6 +118,7 @@ impl Judge {
         } else if is_voter(from) && to != candidate {
             for fault in self
                 .faults
+                .active
                 .iter_mut()
                 .filter(|it| it.kind == FaultKind::Mute)
             {

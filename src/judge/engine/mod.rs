@@ -16,6 +16,7 @@ mod control;
 mod disk;
 mod faults;
 mod kill_voters;
+mod ledger;
 pub mod lock_step;
 pub mod manual;
 mod message;
@@ -24,6 +25,7 @@ mod node;
 mod observer;
 mod outages;
 mod phases;
+mod processes;
 mod repairs;
 mod requirements;
 mod resends;
@@ -36,29 +38,26 @@ mod steps;
 mod tests;
 mod workload;
 
-use std::collections::VecDeque;
-
 use clients::Client;
 use control::Control;
 
-use faults::{Active, Planned};
-use kill_voters::KillVoters;
+use faults::Faults;
+use ledger::Ledger;
 use message::{Lines, Message, Written};
 use network::Network;
 use node::{Busy, Init, Node, Status};
 use outages::Outages;
-use phases::{Phase, Progress};
-use raftarium_history::{History, Value};
+use phases::{Phase, Phases};
+pub use processes::Order;
+use processes::Processes;
 use raftarium_raft::rng::Pcg32;
 use repairs::Repairs;
 use requirements::Requirements;
 use roles::Roles;
 use scripts::Running;
 use serde_json::json;
-use services::Services;
 use steps::Staged;
 
-use crate::checks::answers::{self, Moment};
 use crate::checks::diagnosis;
 use crate::checks::recorder::GRACE_US;
 use crate::data::audience::Audience;
@@ -73,57 +72,38 @@ const JUDGE: &str = "c0";
 /// virtual time.
 const SLEEP_US_MIN: u64 = 1_000;
 
-/// A command that the caller must execute on a node. Nodes count from 0.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Order {
-    /// Start the node.
-    Start(usize),
-    /// Kill the node without warning.
-    Kill(usize),
-    /// Suspend the node.
-    Pause(usize),
-    /// Resume the suspended node.
-    Resume(usize),
-    /// Write a line to the node's standard input.
-    Send(usize, String),
-}
-
 /// The judge of one run.
 #[derive(Debug)]
 pub struct Judge {
     settings: Settings,
     now_us: u64,
-    phase: Phase,
-    /// The time at which the current phase began.
-    since_us: u64,
+    phases: Phases,
+
+    // The cluster and its surroundings.
     nodes: Vec<Node>,
-    inits: u64,
-    /// The last time at which any node was down, paused or starting.
-    unready_us: u64,
-    busy: Option<Busy>,
-    clients: Vec<Client>,
-    /// The last value of each key that a client knows of.
-    known: Vec<Option<i64>>,
+    processes: Processes,
     network: Network,
-    services: Services,
-    plan: VecDeque<Planned>,
-    faults: Vec<Active>,
-    voter_kills: Option<KillVoters>,
+    clients: Vec<Client>,
+
+    // The parts that decide what happens to the cluster.
+    faults: Faults,
     script: Option<Running>,
     requirements: Requirements,
+    control: Control,
+    staged: Staged,
+
+    // The parts that remember what has happened.
+    ledger: Ledger,
+    seen: Observations,
+    recorder: Recorder,
+}
+
+/// The conclusions that the engine draws from the traffic during a run.
+#[derive(Debug)]
+struct Observations {
     outages: Outages,
     roles: Roles,
     repairs: Repairs,
-    control: Control,
-    staged: Staged,
-    history: History,
-    /// The time and the replica of each event in the history.
-    moments: Vec<Moment>,
-    progress: Progress,
-    recorder: Recorder,
-    orders: Vec<Order>,
-    /// The lines that [`Judge::notify`] has yet to hand over, each with its node.
-    notices: VecDeque<(usize, String)>,
 }
 
 impl Judge {
@@ -148,37 +128,28 @@ impl Judge {
         recorder.checker.is_exact = clock == Clock::Virtual && settings.profile.reports_each_step;
         let mut judge = Self {
             now_us: 0,
-            phase: Phase::Starting,
-            since_us: 0,
+            phases: Phases::at(Phase::Starting, 0),
             nodes: (0..nodes).map(|_| Node::default()).collect(),
-            inits: 0,
-            unready_us: 0,
-            busy: None,
             clients: (1..=clients as u64)
                 .map(|it| Client::new(seed, it))
                 .collect(),
-            known: vec![None; settings.keys as usize],
             network: Network::new(seed, nodes),
-            services: Services::default(),
-            plan: faults::plan(&settings),
-            faults: Vec::new(),
-            voter_kills: None,
+            faults: Faults::new(&settings),
             script: None,
             requirements: Requirements::new(&settings),
-            outages: Outages::default(),
-            roles: Roles::new(nodes),
+            seen: Observations {
+                outages: Outages::default(),
+                roles: Roles::new(nodes),
+                repairs: Repairs::default(),
+            },
             staged: Staged::default(),
-            repairs: Repairs::default(),
             control: Control {
                 stops_clocks: settings.test.is_some(),
                 ..Control::default()
             },
-            history: History::new(Value::Null),
-            moments: Vec::new(),
-            progress: Progress::default(),
+            ledger: Ledger::new(settings.keys),
             recorder,
-            orders: Vec::new(),
-            notices: VecDeque::new(),
+            processes: Processes::default(),
             settings,
         };
         (0..nodes).for_each(|node| judge.start(node));
@@ -204,7 +175,7 @@ impl Judge {
             self.tick();
             self.change_phase();
         }
-        std::mem::take(&mut self.orders)
+        self.processes.take_orders()
     }
 
     /// Processes a node's output. Lines of standard error are recorded even after the run is over.
@@ -247,7 +218,7 @@ impl Judge {
 
     /// True if the run has ended.
     pub fn is_over(&self) -> bool {
-        self.phase == Phase::Over || self.recorder.run.failure.is_some()
+        self.phases.current == Phase::Over || self.recorder.run.failure.is_some()
     }
 
     /// Returns the latest time at which the caller must call `proceed` again.
@@ -257,7 +228,7 @@ impl Judge {
         let clients = self
             .clients
             .iter()
-            .filter(|_| self.phase != Phase::Starting);
+            .filter(|_| self.phases.current != Phase::Starting);
         let running = self
             .nodes
             .iter()
@@ -271,7 +242,7 @@ impl Judge {
             }))
             .chain(self.network.next_us())
             .chain(self.next_fault_us())
-            .chain(self.notices.front().map(|_| self.now_us))
+            .chain(self.processes.has_notice().then_some(self.now_us))
             .chain(self.script.as_ref().map(Running::wakes_at_us));
         // All other checks can wait for 50 ms.
         soon.fold(self.now_us + 50_000, u64::min)
@@ -292,7 +263,7 @@ impl Judge {
         let excused = self.recorder.checker.excused_loss();
         let mut run = self.recorder.finish(self.now_us);
         if let Some(failure) = &mut run.failure {
-            failure.is_at_start = matches!(self.phase, Phase::Starting | Phase::Waking);
+            failure.is_at_start = matches!(self.phases.current, Phase::Starting | Phase::Waking);
         }
         // A named test knows why its own expectation matters.
         let needs_diagnosis = !self.staged.story.is_unmet;
@@ -301,13 +272,7 @@ impl Judge {
         }
         let lane =
             |client| self.nodes.len() + self.clients.partition_point(|it| it.number < client);
-        answers::judge(
-            &mut run,
-            &self.history,
-            |place| self.moments[place - 1],
-            lane,
-            go_on,
-        );
+        self.ledger.judge(&mut run, lane, go_on);
         if run.stage.is_none() {
             phases::check_served(&mut run);
         }
@@ -327,7 +292,7 @@ impl Judge {
         run.prefer_failure();
 
         if run.failure.is_none() && !run.undecided {
-            let mut evidence = self.outages.evidence(&run, &self.settings);
+            let mut evidence = self.seen.outages.evidence(&run, &self.settings);
             evidence.measures = self.staged.measures;
             run.findings = evidence.findings();
             run.evidence = Some(evidence);
@@ -341,7 +306,8 @@ impl Judge {
 
     /// In lock-step, returns the node whose `done` the judge is waiting for.
     pub(super) fn busy(&self) -> Option<usize> {
-        self.busy
+        self.processes
+            .busy
             .as_ref()
             .map(|busy| busy.node)
             .filter(|_| !self.is_over())
@@ -349,7 +315,7 @@ impl Judge {
 
     /// Fails the run because the busy node has not written `done`.
     pub(super) fn give_up(&mut self) {
-        if let Some(Busy { node, input, .. }) = self.busy.take() {
+        if let Some(Busy { node, input, .. }) = self.processes.busy.take() {
             let problem = Problem::Hangs {
                 input: short(&input),
             };
@@ -364,8 +330,8 @@ impl Judge {
         self.now_us += passed_us;
         self.stop_clocks(passed_us);
         let waits = self.script.is_some() || self.nodes.iter().any(|it| it.init.is_some());
-        if self.phase == Phase::Faults && waits {
-            self.since_us += passed_us;
+        if self.phases.current == Phase::Faults && waits {
+            self.phases.since_us += passed_us;
         }
     }
 
@@ -410,16 +376,16 @@ impl Judge {
             // arrived.
             self.recorder.settle(self.now_us);
         } else if !self.is_ready() {
-            self.unready_us = self.now_us;
-        } else if self.now_us > self.unready_us + GRACE_US {
+            self.processes.unready_us = self.now_us;
+        } else if self.now_us > self.processes.unready_us + GRACE_US {
             self.recorder.settle(self.now_us - GRACE_US);
         }
     }
 
     fn start(&mut self, place: usize) {
-        self.inits += 1;
+        let init = self.processes.start(place);
         let mut body = json!({
-            "type": "init", "msg_id": self.inits, "node_id": self.name(place), "node_ids": self.recorder.run.nodes,
+            "type": "init", "msg_id": init, "node_id": self.name(place), "node_ids": self.recorder.run.nodes,
         }).to_string();
         if self.settings.stage == Some(Stage::Snapshots) {
             body.insert_str(body.len() - 1, &format!(r#","log_max":{LOG_MAX}"#));
@@ -427,22 +393,21 @@ impl Judge {
         if self.is_lock_step() {
             // Each start has its own random stream, so a restarted node does not draw the same timeouts
             // again.
-            let mut rng = Pcg32::fork(self.settings.seed, "judge: start", self.inits);
+            let mut rng = Pcg32::fork(self.settings.seed, "judge: start", init);
             let (seed, disk) = (rng.next_u32(), self.nodes[place].disk.recover(&mut rng));
             body.insert_str(body.len() - 1, &format!(r#","seed":{seed},"disk":{disk}"#));
         }
         let node = &mut self.nodes[place];
         node.status = Status::Running;
         node.init = Some(Init {
-            msg_id: self.inits,
+            msg_id: init,
             sent_us: self.now_us,
         });
         // A kill may have cut a line short, and the new process must not be blamed for that piece.
         node.lines = Lines::default();
         node.wake_us = None;
         self.recorder.restarted(place, self.now_us);
-        self.roles.restart(place);
-        self.orders.push(Order::Start(place));
+        self.seen.roles.restart(place);
         self.send(self.own_lane(), place, "init", body);
     }
 
@@ -453,7 +418,7 @@ impl Judge {
             it.status == Status::Running && it.wake_us.is_some_and(|us| us <= self.now_us)
         };
         // Only one node works at a time. Otherwise the system's scheduler would order their output, and no run would repeat.
-        if self.busy.is_none()
+        if self.processes.busy.is_none()
             && let Some(node) = self.nodes.iter().position(is_due)
         {
             let tick = Message::new(JUDGE, self.name(node), "tick", r#"{"type":"tick"}"#.into());
@@ -479,7 +444,7 @@ impl Judge {
                     }
                 };
                 node.wake_us = wake_us.map(|us| soonest(us.saturating_add(node.lag_us)));
-                self.busy = None;
+                self.processes.busy = None;
             }
             Written::Disk(order) => {
                 node.keeps = true;

@@ -53,6 +53,8 @@ pub(super) struct Network {
     delivered: u64,
     /// The number of messages that nodes have sent since a client request last succeeded.
     pub(super) idle_messages: u64,
+    /// The built-in services, which the nodes reach like other nodes.
+    services: services::Services,
 }
 
 /// A message in flight to a node.
@@ -80,6 +82,7 @@ impl Network {
             scheduled: 0,
             delivered: 0,
             idle_messages: 0,
+            services: services::Services::default(),
         }
     }
 
@@ -135,7 +138,7 @@ impl Judge {
                 self.answer(from, to, message);
             } else {
                 let asked = serde_json::from_str(&message.body).unwrap_or_default();
-                let body = self.services.serve(&message.dest, &asked);
+                let body = self.network.services.serve(&message.dest, &asked);
                 self.send(
                     to,
                     from,
@@ -150,7 +153,7 @@ impl Judge {
     /// Informs the checker that a node has sent a message, so that its reported changes must now survive a kill.
     fn note_sent(&mut self, node: usize) {
         // Reports and messages come through two pipes, so a report may overtake the messages of the step before it.
-        let unordered_us = match &self.busy {
+        let unordered_us = match &self.processes.busy {
             Some(busy) => u64::from(busy.is_double),
             None => OVERTAKING_US,
         };
@@ -179,7 +182,7 @@ impl Judge {
 
     /// Delivers the messages that are due. In lock-step, delivers at most one.
     pub(super) fn deliver(&mut self) {
-        while self.busy.is_none()
+        while self.processes.busy.is_none()
             && let Some(first) = self.network.in_flight.first_entry()
             && first.key().at_us <= self.now_us
         {
@@ -224,7 +227,7 @@ impl Judge {
         let line = if self.is_lock_step() {
             let input = text.into();
             let is_double = self.nodes[node].wake_us.is_some_and(|us| us <= self.now_us);
-            self.busy = Some(Busy {
+            self.processes.busy = Some(Busy {
                 node,
                 input,
                 is_double,
@@ -236,7 +239,7 @@ impl Judge {
         } else {
             format!(r#"{{"id":{id},{rest}"#)
         };
-        self.orders.push(Order::Send(node, line));
+        self.processes.order(Order::Send(node, line));
     }
 
     /// Returns the lane (the index among all nodes and clients) with this name. A service gets a lane when it
@@ -280,7 +283,7 @@ impl Judge {
         let is_stage = self.settings.stage.is_some();
         // A run of a stage has few elections, so duplicate the messages to a candidate more often: 7 in 20
         // instead of 1 in 20.
-        let twice_below = if is_stage && self.roles.of(to).role == Role::Candidate {
+        let twice_below = if is_stage && self.seen.roles.of(to).role == Role::Candidate {
             7
         } else {
             1
@@ -291,6 +294,7 @@ impl Judge {
         let (unlucky, twice, some_us) = (rng.below(4), rng.below(20), rng.between(500, 4_000));
         if let Some(lost) = self
             .faults
+            .active
             .iter()
             .find_map(|it| it.loses(from, to, unlucky == 0))
         {
@@ -299,7 +303,7 @@ impl Judge {
         }
         let packet = self.pack(from, to, message);
         let holds = |fault: &Active| fault.kind == FaultKind::Hold && fault.nodes.contains(&to);
-        if self.faults.iter().any(holds) && self.network.held.len() < WAITING_MAX {
+        if self.faults.active.iter().any(holds) && self.network.held.len() < WAITING_MAX {
             return self.network.held.push(packet);
         }
         let takes_us = self.settings.latency_us

@@ -30,13 +30,11 @@ impl Judge {
     /// Queues a JSON object as an input for a node in lock-step. It is no message: it is not recorded, and no fault
     /// affects it.
     pub(crate) fn notify(&mut self, node: usize, line: String) {
-        self.notices.push_back((node, line));
+        self.processes.notify(node, line);
     }
 
     pub(super) fn deliver_notice(&mut self) {
-        while self.busy.is_none()
-            && let Some((node, line)) = self.notices.pop_front()
-        {
+        while let Some((node, line)) = self.processes.next_notice() {
             if self.nodes[node].status == Status::Running {
                 self.hand_over(node, &line);
             }

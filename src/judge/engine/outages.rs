@@ -163,7 +163,7 @@ impl Judge {
     /// next.
     pub(super) fn watch_outages(&mut self) {
         let (condition, now_us) = (self.condition(), self.now_us);
-        let Outages { open, closed } = &mut self.outages;
+        let Outages { open, closed } = &mut self.seen.outages;
         if open.as_ref().map(|window| &window.condition) == condition.as_ref() {
             return;
         }
@@ -182,11 +182,11 @@ impl Judge {
 
     fn condition(&self) -> Option<Condition> {
         // The script that kills voters and the rounds of the script `figure-8` prevent service on purpose.
-        let is_prevented = self.voter_kills.is_some() || self.is_service_prevented();
-        if is_prevented || self.faults.is_empty() || self.phase == Phase::Deposed {
+        let is_prevented = self.faults.voter_kills.is_some() || self.is_service_prevented();
+        if is_prevented || self.faults.active.is_empty() || self.phases.current == Phase::Deposed {
             return None;
         }
-        if let [fault] = &self.faults[..]
+        if let [fault] = &self.faults.active[..]
             && matches!(fault.kind, FaultKind::Mute | FaultKind::Deaf | BRIDGE)
         {
             return Some(Condition::OneWay);
@@ -194,10 +194,19 @@ impl Judge {
         let is_two_way = |kind| matches!(kind, FaultKind::Cut | FaultKind::Pause | FaultKind::Kill);
         let is_out = |&node: &usize| {
             self.nodes[node].init.is_some()
-                || self.faults.iter().any(|fault| fault.nodes.contains(&node))
+                || self
+                    .faults
+                    .active
+                    .iter()
+                    .any(|fault| fault.nodes.contains(&node))
         };
         let out: Vec<usize> = (0..self.nodes.len()).filter(is_out).collect();
-        (self.faults.iter().all(|fault| is_two_way(fault.kind)) && 2 * out.len() < self.nodes.len())
-            .then_some(Condition::MinorityOut(out))
+        (self
+            .faults
+            .active
+            .iter()
+            .all(|fault| is_two_way(fault.kind))
+            && 2 * out.len() < self.nodes.len())
+        .then_some(Condition::MinorityOut(out))
     }
 }

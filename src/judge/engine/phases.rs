@@ -26,6 +26,25 @@ const WRITES_MIN: usize = 24;
 const ECHO_US: u64 = 120_000;
 const ELECTION_US_MAX: u64 = 2_000_000;
 
+/// The current phase, and the counts that begin anew with each phase.
+#[derive(Debug)]
+pub(super) struct Phases {
+    pub(super) current: Phase,
+    /// The time at which the current phase began.
+    pub(super) since_us: u64,
+    pub(super) progress: Progress,
+}
+
+impl Phases {
+    pub(super) fn at(current: Phase, since_us: u64) -> Self {
+        Self {
+            current,
+            since_us,
+            progress: Progress::default(),
+        }
+    }
+}
+
 /// The answers that clients have received in the current phase.
 #[derive(Debug, Default)]
 pub(super) struct Progress {
@@ -68,13 +87,13 @@ impl Judge {
             wait_us, time_us, ..
         } = self.settings;
         self.check_inits();
-        let passed_us = self.now_us - self.since_us;
-        let (is_late, writes) = (passed_us >= wait_us, self.progress.written > 0);
+        let passed_us = self.now_us - self.phases.since_us;
+        let (is_late, writes) = (passed_us >= wait_us, self.phases.progress.written > 0);
         self.judge_failover();
         if let Some(stage) = self.settings.stage {
             return self.change_stage_phase(stage);
         }
-        match self.phase {
+        match self.phases.current {
             Phase::Starting if self.is_ready() => self.enter(Phase::Waking),
             Phase::Waking if writes && time_us > 0 => self.enter(Phase::Faults),
             Phase::Waking if writes && self.nodes.len() > 2 && self.settings.allowed.partition => {
@@ -82,15 +101,15 @@ impl Judge {
                 self.enter(Phase::Deposed);
             }
             // The old leader may still acknowledge what it had committed before the cut.
-            Phase::Deposed if passed_us < ECHO_US => self.progress.written = 0,
+            Phase::Deposed if passed_us < ECHO_US => self.phases.progress.written = 0,
             Phase::Waking | Phase::Deposed if writes => self.enter(Phase::Over),
             Phase::Deposed if passed_us >= ELECTION_US_MAX => self.enter(Phase::Over),
             Phase::Faults if passed_us >= time_us && self.script.is_none() => {
-                self.heal();
+                self.faults.heal(self.now_us);
                 self.enter(Phase::Whole);
             }
             Phase::Failover if self.is_failover_done() => {
-                self.heal();
+                self.faults.heal(self.now_us);
                 self.enter(Phase::Recovering);
             }
             Phase::Recovering if self.has_recovered() => self.next_requirement(),
@@ -106,8 +125,10 @@ impl Judge {
                 let all_speak = self
                     .nodes
                     .iter()
-                    .all(|it| it.spoke_us > self.since_us + END_US / 2);
-                if all_speak && self.progress.answered >= END_ANSWERS * self.clients.len() as u64 {
+                    .all(|it| it.spoke_us > self.phases.since_us + END_US / 2);
+                if all_speak
+                    && self.phases.progress.answered >= END_ANSWERS * self.clients.len() as u64
+                {
                     self.next_requirement();
                 }
             }
@@ -116,9 +137,7 @@ impl Judge {
     }
 
     pub(super) fn enter(&mut self, phase: Phase) {
-        self.phase = phase;
-        self.since_us = self.now_us;
-        self.progress = Progress::default();
+        self.phases = Phases::at(phase, self.now_us);
     }
 
     /// Returns the replica that probably leads when the first write is acknowledged. The usual signs are
@@ -204,8 +223,8 @@ impl Judge {
     /// Ends a real-time run as undecided if several writes were acknowledged after their clients had given
     /// up, because a busy machine can cause that. Returns true if it ended the run.
     pub(super) fn excuse_late_writes(&mut self) -> bool {
-        let is_excused =
-            self.progress.late > 1 && !(self.is_lock_step() && self.settings.profile.never_blocks);
+        let is_excused = self.phases.progress.late > 1
+            && !(self.is_lock_step() && self.settings.profile.never_blocks);
         if is_excused {
             self.end_undecided(Doubt::LateAnswers);
         }
@@ -214,12 +233,12 @@ impl Judge {
 
     /// Fails the run because the phase has seen no write, unless the cluster is only slow.
     pub(super) fn fail_silent(&mut self) {
-        if !self.has_waited(self.since_us) || self.excuse_late_writes() {
+        if !self.has_waited(self.phases.since_us) || self.excuse_late_writes() {
             return;
         }
         let Progress {
             answered, refused, ..
-        } = &self.progress;
+        } = &self.phases.progress;
         let (sign, cause) = match (self.steady_leader(), refused) {
             (Some(leader), _) => (leader, Cause::NotCommitted),
             (None, Some(last)) if *answered > 0 => {
@@ -235,7 +254,7 @@ impl Judge {
             Goal::AnyRequest
         };
         let wait = Seconds(self.settings.wait_us);
-        let stall = match self.phase {
+        let stall = match self.phases.current {
             Phase::Waking => Stall::AfterStart { goal, wait, sign },
             _ => Stall::AfterFaults { goal, wait, sign },
         };

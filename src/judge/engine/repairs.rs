@@ -67,8 +67,8 @@ impl Repairs {
 impl Judge {
     /// Examines a message between replicas, if the cluster has served no write for a while.
     pub(super) fn watch_repair(&mut self, from: usize, to: usize, message: &Message) {
-        let is_stalled = self.now_us >= self.repairs.served_us + self.settings.wait_us / 4;
-        let leads = || self.roles.of(from).role == Role::Leader || from == self.leader();
+        let is_stalled = self.now_us >= self.seen.repairs.served_us + self.settings.wait_us / 4;
+        let leads = || self.seen.roles.of(from).role == Role::Leader || from == self.leader();
         if is_stalled
             && !self.clients.is_empty()
             && self.is_connected(from)
@@ -76,15 +76,17 @@ impl Judge {
             && leads()
         {
             let term = classify(&message.kind, &message.text).term;
-            let term = term.unwrap_or(self.roles.of(from).term);
-            self.repairs
+            let term = term.unwrap_or(self.seen.roles.of(from).term);
+            self.seen
+                .repairs
                 .note_message(from, term, to, &message.body, self.now_us);
         }
     }
 
     /// True if a leader has recently stepped back.
     pub(super) fn is_repairing(&self) -> bool {
-        self.repairs
+        self.seen
+            .repairs
             .stepped_us
             .is_some_and(|us| self.now_us < us + self.settings.wait_us / 2)
     }

@@ -79,7 +79,7 @@ impl Requirements {
 impl Judge {
     /// Goes on to the next test, or towards the end of the run if there is none.
     pub(super) fn next_requirement(&mut self) {
-        self.enter(match self.phase {
+        self.enter(match self.phases.current {
             _ if !self.requirements.spared.is_empty() || self.requirements.is_blackout_due => {
                 Phase::RequirementDue
             }
@@ -90,7 +90,7 @@ impl Judge {
 
     /// Begins the test that is due. This happens before any delivery, so that no replica is killed within a step.
     pub(super) fn begin_requirement(&mut self) {
-        if self.phase != Phase::RequirementDue {
+        if self.phases.current != Phase::RequirementDue {
             return;
         }
         if self.requirements.spared.is_empty() {
@@ -101,7 +101,8 @@ impl Judge {
                 self.requirements.is_hasty,
             ) = (false, true);
             self.requirements.blackout_us = self.now_us;
-            let written = (0..self.settings.keys).filter(|&key| self.known[key as usize].is_some());
+            let written =
+                (0..self.settings.keys).filter(|&key| self.ledger.known[key as usize].is_some());
             self.requirements.unread = written.take(KEYS_READ_MAX).collect();
             self.enter(Phase::Recovering);
         } else {
@@ -117,11 +118,11 @@ impl Judge {
         // Wait at most half of the timeout for all keys to be read back, because some leaders answer no read
         // until they have committed a write.
         let has_read = self.requirements.unread.is_empty()
-            || self.now_us >= self.since_us + self.settings.wait_us / 2;
+            || self.now_us >= self.phases.since_us + self.settings.wait_us / 2;
         has_read
-            && self.faults.is_empty()
+            && self.faults.active.is_empty()
             && self.is_ready()
-            && (self.requirements.is_hasty || self.progress.written > 0)
+            && (self.requirements.is_hasty || self.phases.progress.written > 0)
     }
 
     fn begin_failover(&mut self) {
@@ -161,7 +162,7 @@ impl Judge {
     /// majority in turn.
     pub(super) fn direct_in_requirement(&self, place: usize, turn: u64) -> Option<Directed> {
         let unread = &self.requirements.unread;
-        if self.phase == Phase::Recovering && !unread.is_empty() {
+        if self.phases.current == Phase::Recovering && !unread.is_empty() {
             return Some(Directed {
                 node: self.other_than(&[], turn),
                 key: Some(unread[place % unread.len()]),
@@ -185,7 +186,7 @@ impl Judge {
     pub(super) fn require_service(&mut self, mut out: Vec<usize>, is_leader_out: bool) {
         if self.settings.required.failover {
             out.sort_unstable();
-            self.progress.late = 0;
+            self.phases.progress.late = 0;
             self.requirements.current = Some(FailoverWait {
                 out,
                 since_us: self.now_us,
@@ -208,7 +209,7 @@ impl Judge {
             return;
         };
         let (since_us, passed_us) = (test.since_us, self.now_us - test.since_us);
-        if self.outages.is_served() {
+        if self.seen.outages.is_served() {
             self.requirements
                 .current
                 .take_if(|_| passed_us >= FAILOVER_US_MIN);
@@ -228,7 +229,7 @@ impl Judge {
         let names = |nodes: &[usize]| nodes.iter().map(|&node| self.name(node)).collect();
         let kinds = [FaultKind::Kill, FaultKind::Pause, FaultKind::Cut];
         let groups = kinds.into_iter().filter_map(|kind| {
-            let faults = self.faults.iter().filter(|fault| fault.kind == kind);
+            let faults = self.faults.active.iter().filter(|fault| fault.kind == kind);
             let mut nodes: Vec<usize> = faults.flat_map(|fault| fault.nodes.clone()).collect();
             nodes.sort_unstable();
             (!nodes.is_empty()).then(|| (kind, names(&nodes)))

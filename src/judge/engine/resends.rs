@@ -59,6 +59,7 @@ impl Judge {
     pub(super) fn is_connected(&self, node: usize) -> bool {
         let mut faults = self
             .faults
+            .active
             .iter()
             .filter(|fault| fault.nodes.contains(&node));
         self.nodes[node].status == Status::Running

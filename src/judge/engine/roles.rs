@@ -51,7 +51,7 @@ impl Roles {
 impl Judge {
     /// Updates the roles when a replica sends a message to another.
     pub(super) fn watch_role(&mut self, from: usize, message: &Message) {
-        let (roles, states) = (&mut self.roles, &self.recorder.run.states);
+        let (roles, states) = (&mut self.seen.roles, &self.recorder.run.states);
         for state in &states[roles.states_read..] {
             // Polled states are late and never show a candidate, so with them the roles are still inferred
             // from the messages too.
@@ -84,13 +84,14 @@ impl Judge {
     /// replica that sends most; and if none sends anything, the one that acknowledges writes.
     pub(super) fn leader(&self) -> usize {
         let leads = |&node: &usize| {
-            self.roles.of(node).role == Role::Leader && self.nodes[node].status == Status::Running
+            self.seen.roles.of(node).role == Role::Leader
+                && self.nodes[node].status == Status::Running
         };
         let leaders = (0..self.nodes.len()).filter(leads);
         leaders
-            .max_by_key(|&node| (self.roles.of(node).term, self.nodes[node].sent))
+            .max_by_key(|&node| (self.seen.roles.of(node).term, self.nodes[node].sent))
             .or(Some(self.busiest()).filter(|&node| self.nodes[node].sent > 0))
-            .unwrap_or(self.roles.last_writer)
+            .unwrap_or(self.seen.roles.last_writer)
     }
 
     /// True if a message between replicas certainly does not forward a client's request.
@@ -103,7 +104,7 @@ impl Judge {
             return false;
         }
         let is_reported_leader =
-            self.roles.reports[from] && self.roles.of(from).role == Role::Leader;
+            self.seen.roles.reports[from] && self.seen.roles.of(from).role == Role::Leader;
         let rpc = classify(&message.kind, &message.text);
         let is_raft = rpc.kind != RpcKind::Other && rpc.term.is_some();
         is_reported_leader || is_raft || body["in_reply_to"].as_u64().is_some_and(|id| id > 0)

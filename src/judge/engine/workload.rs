@@ -29,17 +29,17 @@ impl Judge {
     pub(super) fn check_workload(&mut self, from: usize, refusal: &Json) {
         let text = refusal["text"].as_str().unwrap_or_default().to_lowercase();
         let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
-        if self.phase != Phase::Waking
+        if self.phases.current != Phase::Waking
             || whole_number(&refusal["code"]) != Some(10)
             || !has(&UNKNOWN_WORDS)
             || has(&RAFT_WORDS)
         {
             return;
         }
-        self.progress.unsupporting.insert(from);
-        if self.progress.unsupporting.len() == self.nodes.len()
-            && self.progress.written == 0
-            && self.now_us >= self.since_us + ELECTION_US
+        self.phases.progress.unsupporting.insert(from);
+        if self.phases.progress.unsupporting.len() == self.nodes.len()
+            && self.phases.progress.written == 0
+            && self.now_us >= self.phases.since_us + ELECTION_US
         {
             let problem = Problem::OtherWorkload {
                 text: short(&refusal.to_string()),

@@ -92,7 +92,7 @@ pub struct Replay {
 pub fn replay(settings: &Settings, play: Option<&Play>, nodes: &mut impl Nodes) -> Replay {
     let (mut driver, mut replay) = (Driver::new(settings), Replay::default());
     let from_us = play.map_or(u64::MAX, |play| play.from_us);
-    let is_starting = |judge: &Judge| judge.phase == Phase::Starting && !judge.is_ready();
+    let is_starting = |judge: &Judge| judge.phases.current == Phase::Starting && !judge.is_ready();
     while !driver.judge.is_over() && (driver.next_us <= from_us || is_starting(&driver.judge)) {
         let orders = driver.judge.proceed(driver.next_us);
         replay.execute(&mut driver, orders, nodes);
@@ -158,6 +158,7 @@ impl Judge {
         let count = self.nodes.len();
         let loses = |from, to| {
             self.faults
+                .active
                 .iter()
                 .any(|fault| fault.loses(from, to, false).is_some())
         };
@@ -177,7 +178,7 @@ impl Judge {
             links,
             ..Control::default()
         };
-        self.heal();
+        self.faults.heal(self.now_us);
         for node in 0..count {
             self.end_fault_at(u64::MAX, |fault| stops(fault, node));
         }
@@ -188,7 +189,7 @@ impl Judge {
         }
         (0..count).for_each(|node| self.release_held(node, LATENCY_US));
         self.script = None;
-        self.plan.clear();
+        self.faults.plan.clear();
         (self.settings.test, self.settings.allowed) = (None, Allowed::default());
         self.settings.latency_us = LATENCY_US;
         self.enter(Phase::Faults);
@@ -216,7 +217,7 @@ impl Judge {
         }
         self.deliver();
         self.tick();
-        std::mem::take(&mut self.orders)
+        self.processes.take_orders()
     }
 
     /// Performs an action, and adds the messages that it loses to `removed`. Returns false if it is impossible.
@@ -269,7 +270,12 @@ impl Judge {
     }
 
     fn end_fault_at(&mut self, until_us: u64, is_meant: impl Fn(&Active) -> bool) {
-        for fault in self.faults.iter_mut().filter(|fault| is_meant(fault)) {
+        for fault in self
+            .faults
+            .active
+            .iter_mut()
+            .filter(|fault| is_meant(fault))
+        {
             fault.until_us = until_us;
             self.recorder.run.faults[fault.recorded].until_us = until_us;
         }
@@ -293,7 +299,12 @@ impl Judge {
 
     /// Cuts a link, and returns the indices of the messages that were on it.
     fn cut(&mut self, one: usize, other: usize) -> Vec<usize> {
-        if !self.faults.iter().any(|fault| separates(fault, one, other)) {
+        if !self
+            .faults
+            .active
+            .iter()
+            .any(|fault| separates(fault, one, other))
+        {
             self.begin(BRIDGE, vec![one, other], u64::MAX);
         }
         let lost = self.in_flight(|message| {
@@ -316,7 +327,7 @@ impl Judge {
 
     /// Sends a write of `value`, or else a read, and gives the user's previous request up.
     fn send_for_user(&mut self, node: usize, key: u32, value: Option<i64>) -> bool {
-        if node >= self.nodes.len() || key as usize >= self.known.len() {
+        if node >= self.nodes.len() || key as usize >= self.ledger.known.len() {
             return false;
         }
         if self.clients[USER].open.is_some() {

@@ -136,7 +136,7 @@ impl Figure8 {
     /// Advances the script when one replica sends a message to another. The message may reveal the round's
     /// new leader or candidate, or use up one of the messages that it may send before it is cut off.
     pub(super) fn watch(&mut self, judge: &mut Judge, from: usize, to: usize) {
-        let seen = judge.roles.of(from);
+        let seen = judge.seen.roles.of(from);
         let is_again = |then: &mut RoleInTerm| then.role == seen.role && then.term < seen.term;
         if self.held[from].take_if(is_again).is_some() {
             judge.release_held(from, 0);
@@ -150,7 +150,9 @@ impl Figure8 {
             match seen.role {
                 Role::Leader => self.narrow(judge, from),
                 Role::Candidate if self.round.takes_candidate => self.narrow(judge, from),
-                Role::Candidate if has_rival && spoiled < SPOILED_MAX && !judge.is_mute(from) => {
+                Role::Candidate
+                    if has_rival && spoiled < SPOILED_MAX && !judge.faults.is_mute(from) =>
+                {
                     judge.begin(FaultKind::Mute, vec![from], judge.now_us + REPLY_US);
                     self.stage = Stage::Watching {
                         spoiled: spoiled + 1,
@@ -209,7 +211,7 @@ impl Figure8 {
     /// Begins a round for this leader or candidate: limits the replicas that it can reach, perhaps holds back
     /// their replies, and sends a leader a few client requests.
     fn narrow(&mut self, judge: &mut Judge, node: usize) {
-        let (round, seen) = (self.round, judge.roles.of(node));
+        let (round, seen) = (self.round, judge.seen.roles.of(node));
         let is_candidate = seen.role == Role::Candidate;
         self.hit.push(Hit { node, seen });
         let mut peers: Vec<usize> = (0..judge.nodes.len())
@@ -218,7 +220,7 @@ impl Figure8 {
         self.reached.clear();
         if round.repairs_earlier_leader && !self.out.is_empty() {
             self.reached.push(self.out.remove(0));
-            judge.heal_node(self.reached[0]);
+            judge.faults.heal_node(self.reached[0], judge.now_us);
         }
         while (is_candidate || self.reached.len() < round.reach) && !peers.is_empty() {
             self.reached
@@ -263,7 +265,7 @@ impl Figure8 {
     /// reached. Reconnects the replicas that have been out longest, until at most `out_max` are out. Then
     /// begins the next round, or the aftermath if none is left.
     fn take_out(&mut self, judge: &mut Judge, node: usize, kind: FaultKind) {
-        judge.heal_node(node);
+        judge.faults.heal_node(node, judge.now_us);
         judge.begin(kind, vec![node], u64::MAX);
         self.out.push(node);
         if self.round.takes_followers_along && self.reached.len() < self.round.out_max {
@@ -273,7 +275,7 @@ impl Figure8 {
             }
         }
         while self.out.len() > self.round.out_max {
-            judge.heal_node(self.out.remove(0));
+            judge.faults.heal_node(self.out.remove(0), judge.now_us);
         }
         let for_us = if let Some(round) = self.later.pop_front() {
             (self.round, self.stage) = (round, Stage::Watching { spoiled: 0 });

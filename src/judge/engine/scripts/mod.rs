@@ -81,7 +81,7 @@ impl Running {
 
 impl Judge {
     pub(super) fn begin_script(&mut self, script: Script, number: usize) {
-        self.heal();
+        self.faults.heal(self.now_us);
         let rng = Pcg32::fork(self.settings.seed, "judge: episode", number as u64);
         self.script = Some(match script {
             Script::StaleLeader { holds } => {
@@ -110,7 +110,7 @@ impl Judge {
         if continues {
             self.script = Some(script);
         } else {
-            self.heal();
+            self.faults.heal(self.now_us);
             (0..self.nodes.len()).for_each(|node| self.release_held(node, 0));
         }
     }

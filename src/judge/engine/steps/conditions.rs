@@ -70,7 +70,8 @@ impl Steps {
             Condition::Answered => judge.clients[SENDER].open.is_none(),
             Condition::KeyIsMissing => {
                 let ended = judge
-                    .history
+                    .ledger
+                    .history()
                     .records()
                     .last()
                     .and_then(|record| record.ended.as_ref());

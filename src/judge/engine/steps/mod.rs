@@ -154,9 +154,9 @@ impl Steps {
                 self.kept_request = self.requests.last(judge);
             }
             Step::Heal => {
-                judge.heal();
+                judge.faults.heal(judge.now_us);
                 self.deposed_us = None;
-                return judge.faults.is_empty() && judge.is_ready();
+                return judge.faults.active.is_empty() && judge.is_ready();
             }
             Step::Release => (0..judge.nodes.len()).for_each(|node| judge.release_held(node, 0)),
             Step::PromoteRemembered => return self.promote_remembered(judge),
@@ -164,7 +164,7 @@ impl Steps {
                 if self.is_new {
                     judge.begin_voter_kills(now_us + KILL_VOTERS_US * stretch, expects_pre_vote);
                 }
-                return judge.voter_kills.is_none();
+                return judge.faults.voter_kills.is_none();
             }
             Step::Await(moment) => return self.await_moment(judge, moment),
             Step::AwaitLeader => return self.await_leader(judge),
@@ -173,7 +173,7 @@ impl Steps {
                 return self.await_equal_logs(judge, step == Step::MeasureRepair);
             }
             Step::SendWrite => self.send_write(judge),
-            Step::NewKey => self.requests.key = judge.new_key(),
+            Step::NewKey => self.requests.key = judge.ledger.new_key(),
             Step::Ask(request) => return self.ask(judge, request),
             Step::MeasureReads => return self.measure_reads(judge),
             Step::CommitEntries(count) => return self.commit_entries(judge, count),
@@ -253,7 +253,7 @@ impl Judge {
         self.check_reports(false);
         self.check_log_lengths();
         let is_idle = self.script.is_none();
-        match self.phase {
+        match self.phases.current {
             Phase::Starting if self.is_ready() => {
                 self.enter(Phase::Waking);
                 if stage == Stage::Elections {
@@ -261,14 +261,16 @@ impl Judge {
                 }
             }
             Phase::Waking
-                if is_idle && (stage == Stage::Elections || self.progress.written > 0) =>
+                if is_idle && (stage == Stage::Elections || self.phases.progress.written > 0) =>
             {
                 self.enter(Phase::Faults);
             }
-            Phase::Waking if is_idle && self.now_us >= self.since_us + self.settings.wait_us => {
+            Phase::Waking
+                if is_idle && self.now_us >= self.phases.since_us + self.settings.wait_us =>
+            {
                 self.fail_silent();
             }
-            Phase::Faults if is_idle && self.plan.is_empty() => {
+            Phase::Faults if is_idle && self.faults.plan.is_empty() => {
                 self.enter(Phase::Whole);
                 self.begin_script(Script::Steps(StageScript::Recovery), 0);
             }

@@ -55,7 +55,7 @@ impl Judge {
         if !self.control.stops_clocks {
             self.check_log_lengths();
         }
-        match self.phase {
+        match self.phases.current {
             Phase::Starting if self.is_ready() => {
                 self.enter(Phase::Faults);
                 self.begin_script(Script::Steps(StageScript::Named), 0);
@@ -77,7 +77,7 @@ impl Judge {
     fn connect(&mut self, group: &[usize]) {
         for node in 0..self.nodes.len() {
             if group.contains(&node) {
-                self.heal_node(node);
+                self.faults.heal_node(node, self.now_us);
             } else if self.is_connected(node) {
                 self.begin(FaultKind::Cut, vec![node], u64::MAX);
             }
@@ -249,7 +249,7 @@ impl Steps {
         {
             self.named.written = Some((judge.now_us, judge.recorder.checker.view(node).last));
             // Many unanswered writes to one key would make the linearizability check slow.
-            let key = judge.new_key();
+            let key = judge.ledger.new_key();
             judge.send_once(WRITER, node, key, Request::Write);
         }
     }

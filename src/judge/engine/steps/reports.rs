@@ -21,9 +21,11 @@ impl Judge {
         else {
             return;
         };
-        let waited_us = self.now_us - self.since_us;
-        let is_late = self.phase != Phase::Starting && waited_us >= self.settings.wait_us * 9 / 10;
-        let has_led = self.phase == Phase::Faults && self.now_us >= self.settings.wait_us / 3;
+        let waited_us = self.now_us - self.phases.since_us;
+        let is_late =
+            self.phases.current != Phase::Starting && waited_us >= self.settings.wait_us * 9 / 10;
+        let has_led =
+            self.phases.current == Phase::Faults && self.now_us >= self.settings.wait_us / 3;
         if self.staged.has_checked_reports || !(is_due || is_late || has_led) {
             return;
         }

@@ -63,11 +63,6 @@ impl Progress {
 }
 
 impl Judge {
-    pub(super) fn new_key(&mut self) -> u32 {
-        self.known.push(None);
-        u32::try_from(self.known.len() - 1).expect("there are few")
-    }
-
     /// Returns a client that has no open request, `preferred` if possible.
     fn free_client(&self, preferred: usize) -> Option<usize> {
         let count = self.clients.len();
@@ -87,7 +82,7 @@ impl Judge {
         let operation = match request {
             Request::Read => Operation::Read,
             Request::Write => Operation::Write(value.into()),
-            Request::Cas => cas(self.known[key as usize].unwrap_or(FOREIGN)),
+            Request::Cas => cas(self.ledger.known[key as usize].unwrap_or(FOREIGN)),
             Request::WrongCas => cas(FOREIGN),
             Request::Put(value) => Operation::Write(value.into()),
             Request::Swap(from, to) => Operation::Cas {
@@ -111,8 +106,8 @@ impl Steps {
                 messages: judge.staged.messages,
                 writes: judge.staged.writes,
             };
-            judge.progress.late = 0;
-            judge.progress.refused = None;
+            judge.phases.progress.late = 0;
+            judge.phases.progress.refused = None;
         }
     }
 
@@ -169,7 +164,7 @@ impl Steps {
                     ("cas", Cause::CasUnanswered)
                 }
             };
-            let sign = match &judge.progress.refused {
+            let sign = match &judge.phases.progress.refused {
                 Some(last) => Sign::LastRefusal(last.clone()),
                 None => Sign::RequestsUnanswered,
             };
@@ -231,7 +226,8 @@ impl Steps {
             (self.requests.count, self.requests.last_us) = (entries, judge.now_us);
         }
         self.requests.has_filled = entries >= count;
-        let is_measured = judge.faults.is_empty() && count >= 10 && now.term == before.leader.term;
+        let is_measured =
+            judge.faults.active.is_empty() && count >= 10 && now.term == before.leader.term;
         judge.staged.is_calm = is_measured;
         if self.requests.has_filled && is_measured {
             let followers = judge.nodes.len() as u64 - 1;
@@ -266,7 +262,7 @@ impl Steps {
             && judge.now_us >= self.requests.last_us + BURST_US
         {
             // Many unanswered writes to one key would make the linearizability check slow.
-            let key = judge.new_key();
+            let key = judge.ledger.new_key();
             judge.request(place, self.hit, key, Request::Write);
             judge.clients[place].attempts.is_single = true;
             judge.clients[place].wakes_at_us = judge.now_us + BURST_US - 1;
@@ -279,7 +275,7 @@ impl Steps {
     pub(super) fn ask_unanswered(&mut self, judge: &mut Judge, request: Request) -> bool {
         self.begin_requests(judge);
         if let Some(value) = self.try_request(judge, request) {
-            judge.known[self.requests.key as usize] = Some(value);
+            judge.ledger.known[self.requests.key as usize] = Some(value);
             let client = &mut judge.clients[self.requests.client];
             if client.open.is_some() {
                 (client.attempts.drops, client.wakes_at_us) = (u32::MAX, u64::MAX);

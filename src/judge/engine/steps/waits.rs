@@ -113,7 +113,7 @@ impl Steps {
         };
         let wait = Seconds((judge.now_us - self.since_us) / 100_000 * 100_000);
         let since = Seconds(self.since_us);
-        let mut failure = if let Some(fault) = judge.faults.first() {
+        let mut failure = if let Some(fault) = judge.faults.active.first() {
             let absent = Absent(vec![(fault.kind, names(false))]);
             let step = run::Step::of(self.since_us, fault.nodes.first().copied(), &absent);
             let stall = Stall::Majority {
