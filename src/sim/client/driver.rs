@@ -301,7 +301,10 @@ impl Clients {
                 self.settings.request_timeout_us
             }
         };
-        out.alarm(Alarm::Wake(id), Some(now_us + timeout_us));
+        out.alarm(
+            Alarm::Wake(id),
+            (timeout_us > 0).then_some(now_us + timeout_us),
+        );
     }
 
     fn send(&mut self, id: ClientId, out: &mut impl ClientOutput) {

@@ -303,7 +303,8 @@ pub struct StoreSettings {
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct ClientSettings {
     /// If a request gets no answer within this many microseconds, the client resends it to another replica;
-    /// 1,000 to 600,000,000.
+    /// 1,000 to 600,000,000. 0: the client waits without a limit, even for a lost message, and a deposed
+    /// leader keeps its request until that index of the log is committed.
     pub request_timeout_us: u64,
     /// If a client is told that there is no leader, it waits this many microseconds before it asks again; 1,000
     /// to 60,000,000.
@@ -311,6 +312,12 @@ pub struct ClientSettings {
     /// A client gives up on a request after sending it this many times, and then does not know whether the
     /// request took effect; at most 1,000,000. 0: the client never gives up.
     pub attempts_max: u32,
+}
+
+impl ClientSettings {
+    pub(crate) fn has_timeout(&self) -> bool {
+        self.request_timeout_us > 0
+    }
 }
 
 /// An endless stream of client operations. Each operation goes to the next free client in turn, and waits if

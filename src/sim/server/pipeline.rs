@@ -228,7 +228,7 @@ impl Server {
         }
         // Redirect the waiting clients only now, because applying the entries above may have answered some of
         // them.
-        if deposed {
+        if deposed || !self.scenario.clients.has_timeout() {
             self.disown(pending.term, out);
         }
         if restore.is_some() || !pending.effects.committed.is_empty() {

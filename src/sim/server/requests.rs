@@ -227,6 +227,9 @@ impl Server {
 
     /// Redirects the clients that wait for a deposed leader, which cannot know whether their entries will
     /// commit. The clients retry, and their sessions make the retries harmless.
+    ///
+    /// Clients without a timeout are redirected only once another entry has been committed in place of theirs. So
+    /// a leader that is elected again can still confirm an entry from its earlier term, as in Figure 8.
     pub(super) fn disown(&mut self, term: Term, out: &mut impl Output) {
         let id = self.id;
         let Some(volatile) = &mut self.volatile else {
@@ -236,7 +239,11 @@ impl Server {
         let leader = volatile.replica.leader().filter(|&leader| leader != id);
         let mut replies = Vec::new();
         volatile.owed.retain(|&client, owed| {
-            let disowned = owed.position.term < term || !leads;
+            let disowned = if self.scenario.clients.has_timeout() {
+                owed.position.term < term || !leads
+            } else {
+                owed.position.index <= volatile.last_applied
+            };
             if disowned {
                 replies.push(Reply {
                     client,

@@ -133,14 +133,16 @@ impl Batch {
 }
 
 impl ClientSettings {
-    /// Checks the client settings. Neither duration may be zero, or a client would retry forever without any
+    /// Checks the client settings. The durations have a minimum, or a client would retry forever with hardly any
     /// time passing.
     pub(super) fn validate(&self) -> Valid {
-        within(
-            "request_timeout_us",
-            self.request_timeout_us,
-            1_000..=600_000_000,
-        )?;
+        if self.has_timeout() {
+            within(
+                "request_timeout_us",
+                self.request_timeout_us,
+                1_000..=600_000_000,
+            )?;
+        }
         within("retry_delay_us", self.retry_delay_us, 1_000..=DELAY_US_MAX)?;
         within("attempts_max", self.attempts_max, 0..=1_000_000)
     }

@@ -31,6 +31,40 @@ fn a_request_that_arrives_twice_enters_the_log_once() {
 }
 
 #[test]
+fn a_client_without_a_timeout_waits_until_its_entry_is_committed_or_replaced() {
+    // R1 alone has the put when it is deposed. If R1 wins again it confirms that entry, and otherwise the client
+    // sends the put to the winner. Either way, the log has two no-ops and one put.
+    for winner in [R1, R2] {
+        let mut scenario = super::scenario();
+        scenario.clients.request_timeout_us = 0;
+        scenario.candidates_catch_up = false;
+        let mut world = World::new(scenario, 1);
+        time_out(&mut world, R1);
+        world.run_until(60_000);
+        let (client, replica) = (ClientId(1), R1.into());
+        world.apply(Action::Mislead { client, replica }).unwrap();
+        world.apply(Action::Isolate { replica }).unwrap();
+        world.apply(Action::Isolate { replica: R3.into() }).unwrap();
+        world.apply(put("x", "1")).unwrap();
+        time_out(&mut world, R2);
+        world.run_until(70_000);
+        let (from, to, both) = (R1.into(), R2.into(), true);
+        world.apply(Action::Heal { from, to, both }).unwrap();
+        time_out(&mut world, R2);
+        world.run_until(80_000);
+        assert_eq!(world.view().leader, None);
+        assert_eq!(world.replica_detail(R1, 0).unwrap().pending_requests, 1);
+
+        world.apply(Action::HealAll {}).unwrap();
+        time_out(&mut world, winner);
+        world.run_until(400_000);
+        assert_eq!(world.view().leader, Some(winner));
+        assert_eq!(answers(&mut world), [Answer::Written]);
+        assert_eq!(seen(&world, R1).log.last_index, LogIndex(3));
+    }
+}
+
+#[test]
 fn a_deposed_leader_sends_its_clients_away() {
     let mut world = led_by_r1();
     world.apply(put("x", "1")).unwrap();
