@@ -155,6 +155,10 @@ pub enum Pane {
     Terms,
     /// The timers.
     Timers,
+    /// The first leader's lease and its followers' promises, as bars on a time axis. They replace the logs.
+    Leases,
+    /// The time that each of the learner's last three reads took, as bars below the rows of logs.
+    ReadTimes,
 }
 
 /// A goal for the learner to reach. The task begins at its step.

@@ -80,7 +80,7 @@ export function guided(
     guide?.lesson.steps.some(
       ({ about = ["client"], may }) => about.includes("client") || may.includes("request"),
     ) ?? true;
-  const compares = guide && controller.guide.school.endingsAt(guide) !== undefined;
+  const compares = guide && controller.guide.school.hidesStageAt(guide);
   return html`<div class="cluster guided" ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${language.code} dir="ltr">
     ${unopened && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage

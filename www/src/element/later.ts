@@ -16,6 +16,7 @@ import { RaftSituation } from "../controls/situation.js";
 import { RaftSnippet } from "../controls/snippet.js";
 import { RaftTransport } from "../controls/transport.js";
 import { RaftExerciseDialog } from "../exercise/raft-exercise-dialog.js";
+import { RaftClockTrial } from "../guide/clock-trial/raft-clock-trial.js";
 import { RaftEndings } from "../guide/endings/raft-endings.js";
 import { RaftLessons } from "../guide/pages/raft-lessons.js";
 import { RaftLessonWhy } from "../guide/panel/raft-lesson-why.js";
@@ -54,6 +55,7 @@ export const LATER = {
   "raft-client-form": RaftClientForm,
   "raft-compare": RaftCompare,
   "raft-embed-dialog": RaftEmbedDialog,
+  "raft-clock-trial": RaftClockTrial,
   "raft-endings": RaftEndings,
   "raft-exercise-dialog": RaftExerciseDialog,
   "raft-export-dialog": RaftExportDialog,

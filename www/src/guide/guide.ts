@@ -210,7 +210,7 @@ export class Guide implements GuideListener {
     // In an exercise, jump straight to the start of a task, since a move made before it would not
     // count.
     const isGraded = this.#state?.exercise && this.#state.lesson.steps[at]?.task;
-    const hidesStage = this.#state && this.school.endingsAt(this.#state);
+    const hidesStage = this.#state && this.school.hidesStageAt(this.#state);
     if (isGraded || hidesStage || prefersStillness()) {
       this.#arrive(at);
     } else {

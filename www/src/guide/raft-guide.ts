@@ -98,10 +98,12 @@ export class RaftGuide extends Part {
       return nothing;
     }
     const endings = controller.guide.school.endingsAt(state);
-    this.toggleAttribute("compares", endings !== undefined);
+    const trial = controller.guide.school.clockTrialAt(state);
+    this.toggleAttribute("compares", controller.guide.school.hidesStageAt(state));
     return html`${whereabouts(controller, state)}
       <div class="words" aria-live="polite">${stepWords(controller, state)}${catchUpNote(controller.state)}</div>
       ${endings ? html`<raft-endings .controller=${controller} .endings=${endings}></raft-endings>` : nothing}
+      ${trial ? html`<raft-clock-trial .controller=${controller} .lesson=${trial}></raft-clock-trial>` : nothing}
       ${flawNote(controller, state)}
       <div class="act">
         ${this.hasMore ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}

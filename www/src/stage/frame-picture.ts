@@ -9,6 +9,7 @@ import type { RunningWorld } from "../core/world/running-world.js";
 import { harmIn, stallIn } from "./harm/find.js";
 import type { Harm } from "./harm/harm.js";
 import { factsOf, regionsOf } from "./scene/lesson-facts.js";
+import { withSubjects } from "./scene/lesson-subjects.js";
 import type { Look, StageParts } from "./scene/look.js";
 import type { LessonOptions } from "./scene/options.js";
 import type { Scene } from "./scene/scene.js";
@@ -33,15 +34,21 @@ export function framePicture(
   const { facts, notes } = guide ? factsOf(guide, run, view) : {};
   const lesson = step && { ...step, ...optionsOf(guide, playing), notes };
   const isFast = playing && !reducedMotion && !isFollowable(tempo);
+  const scene = sceneOf(frame, run.details, {
+    parts,
+    speed: tempo,
+    isFast,
+    watched: watchedIn(inspected),
+    lesson,
+  });
+  const moment = guide && {
+    show: guide.lesson.steps[guide.at]?.show ?? [],
+    actions: run.actionsUntil(view.now_us).length,
+    isMoving: playing && !reducedMotion,
+  };
   return {
     scene: {
-      ...sceneOf(frame, run.details, {
-        parts,
-        speed: tempo,
-        isFast,
-        watched: watchedIn(inspected),
-        lesson,
-      }),
+      ...(moment ? withSubjects(scene, frame, run.details, moment) : scene),
       facts,
       regions:
         parts?.layout === "regions"

@@ -11,6 +11,7 @@ import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { type Subject, sameSubject } from "../core/subject.js";
+import { majoritiesText } from "../text/majorities.js";
 import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -24,6 +25,7 @@ import { logTools, placeLogTools } from "./log-tools.js";
 import { LongPress } from "./long-press.js";
 import { StageMenu } from "./menu/stage-menu.js";
 import type { Disc, Layout, Rect } from "./paint/layout.js";
+import { leasesText } from "./paint/lesson/leases.js";
 import { Stage } from "./paint/stage.js";
 import { storeLines } from "./paint/world/store-box.js";
 import { PartitionPlace } from "./partition-place.js";
@@ -226,6 +228,7 @@ export class RaftStage extends Part {
 
   override render() {
     const { frame, playing, selected, run, guide } = this.controller.state;
+    const { majorities, leases } = this.drawing?.scene ?? {};
     const harm = frame && harmShown(run, frame.view, this.plain && guide);
     return html`
       <canvas class="back" aria-hidden="true"></canvas>
@@ -256,6 +259,8 @@ export class RaftStage extends Part {
         @keydown=${this.#keydown}
       ></raft-stage-a11y>
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
+      ${majorities ? html`<p class="unseen">${majoritiesText(majorities)}</p>` : nothing}
+      ${leases ? html`<p class="unseen">${leasesText(leases)}</p>` : nothing}
       ${this.#tooltip()} ${this.#menu.render(this.#stage)}
       ${this.bare || this.buttonless ? nothing : html`<raft-partition .controller=${this.controller} .changed=${this.#placePartition}></raft-partition>`}
       ${this.buttonless ? nothing : logTools(this.controller, this.#stage, this.bare)}

@@ -17,11 +17,15 @@ export function halvesOf({ voters, outgoing }: MembershipView): Half[] {
   const half = (name: Half["name"], voters: readonly number[]) => ({
     name,
     voters,
-    needed: Math.floor(voters.length / 2) + 1,
+    needed: majorityOf(voters.length),
   });
   return isJoint({ outgoing })
     ? [half("old", outgoing), half("new", voters)]
     : [half("new", voters)];
+}
+
+export function majorityOf(voters: number): number {
+  return Math.floor(voters / 2) + 1;
 }
 
 /** True if the cluster is in a joint configuration, between an old and a new set of voters. */

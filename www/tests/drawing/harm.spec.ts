@@ -1,42 +1,10 @@
 /** The picture of a harm, the two endings of a lesson, and the layouts outside the lessons. */
 import { call, choose, clickOnStage, expect, goTo, openPage, replica, test } from "../cluster.js";
-import { CHAPTERS } from "../lessons/lesson-files.js";
 import { openScreen, press } from "../lessons/lesson-screens.js";
 import { boxOf, textsOf } from "../looks.js";
 import { use } from "../menus.mjs";
 
 test.use({ everyFrame: true });
-
-const BAD_ENDINGS = [
-  "Replicas disagree. R3: applied x = 2; R2: applied x = 1. You were told that x = 1 was saved.",
-  "Two leaders. R2: leader of term 1; R1: leader of term 1; R3: voted for R1 and R2.",
-  "Saved value lost. R3: new leader has no x = 1; R1: committed x = 1. You were told that x = 1 was saved.",
-  "Replicas disagree. R1: applied x = 2; R2: applied x = 1. You were told that x = 1 was saved.",
-  "Committed, then lost. R5: new leader has no x = 1; R1: committed x = 1.",
-  "R3: Candidate, term 4. No leader",
-  "Leader deposed",
-  "Saved value lost. R2: new leader has no x = 1; R1: committed x = 1. You were told that x = 1 was saved.",
-  "Applied twice. R1: applied again x = 1; R1: applied x = 1. You were told that x = 2 was saved.",
-  "Stale read. R1: read returned x = 1; R2: already saved x = 2.",
-  "Replicas disagree. R2: applied x = 2; R1: applied x = 1. You were told that x = 1 was saved.",
-];
-
-test("each run without its rule ends in its harm, beside a run without any", async ({ page }) => {
-  const all = CHAPTERS.flatMap(({ endings = [] }, chapter) =>
-    endings.map((pair) => ({ ...pair, chapter })),
-  );
-  expect(all).toHaveLength(BAD_ENDINGS.length);
-  const cluster = await openScreen(page, "#learn.lesson-2");
-  for (const [at, { chapter, on, good }] of all.entries()) {
-    await page.goto(`./#learn.lesson-${chapter + 1}.${on}.64`);
-    await expect(cluster.locator("raft-endings canvas").first()).toHaveAccessibleName(
-      new RegExp(`^Rule off.*${BAD_ENDINGS[at]}$`),
-    );
-    await expect(cluster.locator("raft-endings canvas").last()).toHaveAccessibleName(
-      new RegExp(`^Rule on.*${good}$`),
-    );
-  }
-});
 
 test("one slider moves both endings, which stack on a phone and can be saved", async ({ page }) => {
   const cluster = await openScreen(page, "#learn.lesson-3.8.7");

@@ -7,9 +7,8 @@ import {
   type View,
   type Workload,
 } from "../../pkg/raftarium.js";
-import { DetailCache } from "../../src/core/world/detail-cache.js";
-import type { Scene } from "../../src/stage/scene/scene.js";
-import { sceneOf } from "../../src/stage/scene/simulated.js";
+
+export { sceneNow } from "../../src/stage/scene/simulated.js";
 
 /** Matches the texts with a key or a value that may be too long for its place: ours, and the workload's. */
 export const OVERLONG = /WWW|k\d+ ?= ?v\d/;
@@ -117,24 +116,23 @@ export function commitBeforeCrash(world: Simulation, replica: number): number {
   return beforeCrash.get(world)?.get(replica) ?? 0;
 }
 
-export function sceneNow(world: Simulation): Scene {
-  const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
-  return sceneOf(frame, new DetailCache((look) => look(world)));
-}
-
 function crash(world: Simulation, replica: number): void {
   const { commit_index } = world.replica(replica, 0).view;
   beforeCrash.set(world, new Map(beforeCrash.get(world)).set(replica, commit_index));
   world.apply({ crash: { replica } });
 }
 
-function started(scenario: Scenario): Simulation {
+export function loadCore(): void {
   initSync({ module: readFileSync(new URL("../../pkg/raftarium_bg.wasm", import.meta.url)) });
+}
+
+function started(scenario: Scenario): Simulation {
+  loadCore();
   return new Simulation(scenario, 1);
 }
 
 /** Returns a cluster in which every replica has applied three writes. */
-function withValues(scenario: Scenario): Simulation {
+export function withValues(scenario: Scenario): Simulation {
   const world = started(scenario);
   put(world, "x", "1");
   put(world, "y", "2");

@@ -39,7 +39,7 @@ function faultsOfStep(cluster: Locator, step: number): Promise<string[]> {
     const { controller, shadowRoot } = element as RaftCluster;
     controller.guide.show(step);
     const { guide } = controller.state;
-    if (guide && controller.guide.school.endingsAt(guide)) {
+    if (guide && controller.guide.school.hidesStageAt(guide)) {
       return [];
     }
     // The first frame lays out the page, which may resize the stage. The second frame draws at that size.

@@ -162,7 +162,7 @@ export class DetailCache {
   }
 
   /** Returns the result of `make`, which is called again only when the stamp has changed. */
-  kept<T>(name: string, stamp: string, make: () => T): T {
+  kept<T>(name: string, stamp: string, make: (world: Simulation) => T): T {
     return this.#detail(name, stamp, make);
   }
 

@@ -17,6 +17,8 @@ export interface Chapter {
   /** The steps that Next and Back pass over, such as "8.2" for part 8, step 2. Their addresses still open them. */
   readonly skipped?: readonly string[];
   readonly endings?: readonly Endings[];
+  /** The number of a part whose reader sets the rate in its action `set_clock` with a slider. */
+  readonly clock_trial?: number;
   /** The summary of Raft's rule that is shown as a card at the end of the lesson. */
   readonly rule?: Rule;
   /** For each theme of the exam, the number of the lesson that teaches it. */
@@ -48,6 +50,33 @@ export interface Endings {
   /** The heading of the good ending, and that of a bad one that no checker reports. */
   readonly good: string;
   readonly bad?: string;
+  readonly causes: Readonly<Record<"off" | "on", readonly Cause[]>>;
+  /** The replicas from left to right, if not in order of ID. */
+  readonly order?: readonly number[];
+  /** The indices whose puts are shown below the replicas. A story about who leads omits the field. */
+  readonly entries?: readonly number[];
+  /** The moment that ends a run, if it is not that of the part's last step. */
+  readonly until_us?: { readonly off?: number; readonly on?: number };
+}
+
+/** A note above neighbouring replicas that says why a run ends as it does. It is shown from `at_us` on. */
+export interface Cause {
+  readonly at_us: number;
+  readonly over: readonly number[];
+  readonly head: string;
+  readonly say: string;
+  /** True if the rule would have prevented it. */
+  readonly wrong?: boolean;
+  /** A goal that must hold at `at_us` for the note to be true. Only the tests read it. */
+  readonly so: unknown;
+  /** Arrows between neighbours. Each stands for a message that is in flight at `at_us`. */
+  readonly messages?: readonly {
+    readonly from: number;
+    readonly to: number;
+    readonly kind: string;
+    readonly say: string;
+    readonly wrong?: boolean;
+  }[];
 }
 
 export interface Rule {

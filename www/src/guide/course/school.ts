@@ -93,6 +93,17 @@ export class School {
     return all?.find(({ on }) => on - 1 === place?.part);
   }
 
+  /** Returns the part, if its reader tries the rates of a clock. */
+  clockTrialAt({ place }: Pick<GuideState, "place">) {
+    const chapter = place && this.chapters[place.chapter];
+    return place && chapter?.clock_trial === place.part + 1 ? chapter.parts[place.part] : undefined;
+  }
+
+  /** True if still pictures with a slider take the place of the stage. */
+  hidesStageAt(state: Pick<GuideState, "place" | "lesson" | "at">): boolean {
+    return (this.endingsAt(state) ?? this.clockTrialAt(state)) !== undefined;
+  }
+
   #stepsOfStory(name: string): readonly Screen[] {
     // Only the core knows these stories. Until it is loaded, each counts as one step.
     if (!stories.has(name) && this.#controller.state.shipped.length > 0) {

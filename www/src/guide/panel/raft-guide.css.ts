@@ -62,7 +62,7 @@ export const guideStyles = css`
   @container ${WIDE} {
     :host([compares]) {
       display: grid;
-      grid-template: auto minmax(22rem, 1fr) auto / min(21.5rem - 1px, 40%) minmax(0, 1fr);
+      grid-template: auto minmax(24rem, 1fr) auto / min(21.5rem - 1px, 40%) minmax(0, 1fr);
       column-gap: 2.75rem;
     }
     :host([compares]) .words {

@@ -1,5 +1,6 @@
 /** The positions of the things on the stage, in layout units. `layouts/plan.ts` computes them. */
 import type { StepLayout } from "../../../pkg/raftarium.js";
+import { TEXT_MIN } from "../../canvas/canvas-text.js";
 
 export interface Size {
   readonly width: number;
@@ -64,6 +65,10 @@ export interface Layout extends Size {
   readonly machines?: readonly { readonly memory: Rect; readonly disk: Rect }[];
   /** The area of each region, in the layout `regions`. */
   readonly regions?: readonly Rect[];
+  /** In the layout `rows`: the IDs from top to bottom, a board below the rows, and a time axis in place of the logs. */
+  readonly order?: readonly number[] | undefined;
+  readonly board?: Rect | undefined;
+  readonly axis?: Rect | undefined;
 }
 
 /** The rows of the table of logs. Its columns depend on the logs; see `logs/columns.ts`. */
@@ -120,6 +125,16 @@ export function discIn({ x, y, w, h }: Rect): Required<Disc> {
 
 export function contains(box: Rect, x: number, y: number): boolean {
   return x >= box.x && x < box.x + box.w && y >= box.y && y < box.y + box.h;
+}
+
+/** Returns the replicas' IDs in the order of their places. */
+export function orderOf({ order, count }: Pick<Layout, "order" | "count">): readonly number[] {
+  return order ?? Array.from({ length: count }, (_, at) => at + 1);
+}
+
+/** Returns a size of letters that is scaled by `factor`, but stays legible. */
+export function sized(size: number, factor: number): number {
+  return Math.max(TEXT_MIN, Math.round(size * factor));
 }
 
 export function clamp(least: number, value: number, most: number): number {

@@ -1,6 +1,6 @@
 /**
  * Paints a scene for lessons, the laboratory, embedded clusters, reports, the workbench and SVG
- * files. A lesson's two endings and a table of given logs have their own layouts, and share its cells.
+ * files. A lesson's two endings and a table of given logs have their own layouts, and share its marks.
  *
  * A frame has two steps. First everything that moves gets a place, in the order of its importance,
  * and keeps clear of what was placed before: pills, notes, the signs of a harm, and messages. Then
@@ -14,9 +14,12 @@ import { Backdrop } from "./backdrop.js";
 import type { Drawing, Picture } from "./drawing.js";
 import { drawHarm, placeHarm, signsOf } from "./harm/on-stage.js";
 import { discIn, gapBetween, type Size } from "./layout.js";
+import { needsOf } from "./layouts/needs.js";
 import { planStage } from "./layouts/plan.js";
 import { drawAskedCells, drawNamed, drawOutlines } from "./lesson/highlights.js";
+import { drawLeases } from "./lesson/leases.js";
 import { drawMachines, placeMachines } from "./lesson/machines.js";
+import { drawReadIndex, drawReadTimes } from "./lesson/reads.js";
 import { drawRegions, regionHeadings } from "./lesson/regions.js";
 import { drawVoteComparison } from "./lesson/rows.js";
 import { drawRequestNumbers, drawSlowLinks, drawTags, placeTags } from "./lesson/tags.js";
@@ -24,6 +27,8 @@ import { drawStoreTable } from "./logs/stores.js";
 import { LogTable } from "./logs/table.js";
 import { badgePlaces } from "./marks/badges.js";
 import { drawPill, placePills } from "./marks/pills.js";
+import { drawCounters, placeVoterLabels } from "./members/counters.js";
+import { drawVoterOutlines } from "./members/outlines.js";
 import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
 import { drawElections, drawFlashes } from "./world/flashes.js";
 import { placeMessages } from "./world/flight.js";
@@ -43,7 +48,13 @@ export function paintStill(
   scene: Scene,
   look: Look = {},
 ): Drawing {
-  const layout = planStage(size, scene.replicas.length, scene.clients.length, parts, scene.regions);
+  const layout = planStage(
+    size,
+    scene.replicas.length,
+    scene.clients.length,
+    parts,
+    needsOf(scene),
+  );
   return new Painter().paint(brush, brush, {
     scene,
     layout,
@@ -83,7 +94,25 @@ export class Painter {
     const signs = harm ? signsOf(harm) : [];
     const pills = allPills.filter((pill) => signs.every((sign) => gapBetween(pill, sign) >= 0));
     const tags = allTags.filter((tag) => signs.every((sign) => gapBetween(tag, sign) >= 0));
-    const taken = [...layout.replicas, ...cards, ...pills, ...tags, ...signs, ...marks];
+    const texts = [
+      ...layout.replicas,
+      ...cards,
+      ...pills,
+      ...tags,
+      ...signs,
+      ...outsideLabels(layout),
+      ...regionHeadings(layout),
+    ];
+    const counters = placeVoterLabels(brush, picture, texts);
+    const taken = [
+      ...layout.replicas,
+      ...cards,
+      ...pills,
+      ...tags,
+      ...signs,
+      ...marks,
+      ...counters,
+    ];
     const legend = placeRingLegend(brush, picture, taken);
     // In a lesson, a label may reach in between the rows of logs.
     const rows =
@@ -98,6 +127,8 @@ export class Painter {
     );
     const drawing = { ...picture, grid, plates, legend };
 
+    drawVoterOutlines(brush, picture);
+    drawLeases(brush, picture);
     drawSlowLinks(brush, picture);
     drawClientTies(brush, picture);
     drawElections(brush, picture);
@@ -114,6 +145,9 @@ export class Painter {
     drawVoteComparison(brush, drawing);
     drawOutlines(brush, drawing);
     drawRequestNumbers(brush, drawing);
+    drawReadIndex(brush, drawing);
+    drawReadTimes(brush, picture);
+    drawCounters(brush, picture, counters);
     drawSelected(brush, drawing);
     drawClients(brush, picture);
     drawReplicas(brush, picture, harm?.covered ?? []);

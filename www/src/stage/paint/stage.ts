@@ -15,6 +15,7 @@ import type { Scene } from "../scene/scene.js";
 import type { Drawing } from "./drawing.js";
 import { hit } from "./hit.js";
 import type { Layout, Rect } from "./layout.js";
+import { type Needs, needsOf } from "./layouts/needs.js";
 import { goodHeightFor, heightFor, planStage, SIZE_MIN } from "./layouts/plan.js";
 import { namesOf, outlinesNamed, outlinesOf } from "./lesson/highlights.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
@@ -57,7 +58,7 @@ export class Stage {
   #isCollapsed = true;
   #shown: StageParts = { ring: true, logs: true, stores: true };
   /** The part of the scene on which the layout depends. */
-  #cast: { count: number; clients: number; regions?: Scene["regions"] } = { count: 0, clients: 0 };
+  #cast: { count: number; clients: number; needs?: Needs } = { count: 0, clients: 0 };
 
   /**
    * Takes three canvases that are stacked at the same position. Throws if the browser provides no
@@ -143,7 +144,7 @@ export class Stage {
     const cast = {
       count: scene.replicas.length,
       clients: scene.clients.length,
-      regions: scene.regions,
+      needs: needsOf(scene),
     };
     if (JSON.stringify(cast) !== JSON.stringify(this.#cast)) {
       this.#cast = cast;
@@ -241,13 +242,13 @@ export class Stage {
   #plan(): Layout {
     const { clientWidth, clientHeight } = this.#canvas;
     this.#isCollapsed = clientWidth < SIDE_MIN || clientHeight < SIDE_MIN;
-    const { count, clients, regions } = this.#cast;
+    const { count, clients, needs } = this.#cast;
     return planStage(
       { width: clientWidth / this.#zoom, height: clientHeight / this.#zoom },
       count,
       clients,
       this.#shown,
-      regions,
+      needs,
     );
   }
 }

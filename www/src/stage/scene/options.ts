@@ -35,3 +35,8 @@ export interface MessageNotes {
   /** True if the message is held, or takes much longer than the maximum latency of its link. */
   isDelayed(message: MessageDetail): boolean;
 }
+
+/** Before a lesson has explained terms, all look like the first, because a change of colour would mean nothing. */
+export function termShown(term: number, lesson: Pick<LessonOptions, "terms"> | undefined): number {
+  return lesson?.terms === false ? Math.min(1, term) : term;
+}

@@ -12,6 +12,7 @@ import type {
   FigureFate,
   MemberKind,
   MessageKind,
+  Reads,
   RoleKind,
   Status,
 } from "../../../pkg/raftarium.js";
@@ -34,6 +35,10 @@ export interface Scene {
   readonly flashes?: readonly Flash[] | undefined;
   readonly facts?: Facts | undefined;
   readonly regions?: Regions | undefined;
+  readonly majorities?: Majorities | undefined;
+  readonly leases?: Leases | undefined;
+  readonly readIndex?: ReadIndex | undefined;
+  readonly readTimes?: readonly ReadTime[] | undefined;
 }
 
 export interface Link {
@@ -52,6 +57,7 @@ export interface Replica {
   readonly log?: Log | undefined;
   readonly store?: Store | undefined;
   readonly disk?: Disk | undefined;
+  readonly snapshot?: Snapshot | undefined;
 
   /** The name of the candidate that a follower voted for, until it hears from a leader. */
   readonly votedFor?: string | undefined;
@@ -63,8 +69,6 @@ export interface Replica {
   readonly clockRate?: number | undefined;
   /** The replica's kind of membership. The default is a voter. */
   readonly standing?: MemberKind | undefined;
-  /** The halves of a joint configuration in which the replica votes. */
-  readonly votesIn?: { readonly old: boolean; readonly new: boolean } | undefined;
   readonly leaseLeftUs?: number | undefined;
   /** The name of the replica to which a leader is handing over. */
   readonly successor?: string | undefined;
@@ -121,6 +125,8 @@ export interface Entry {
   /** The command in its short form, such as “x=1”. */
   readonly command?: string | undefined;
   readonly isConfiguration?: boolean | undefined;
+  /** The names of the learners that a configuration adds, if it leaves the voters as they were. */
+  readonly learners?: string | undefined;
   /** The entry's possible futures, in a table of given logs that shows its answers. */
   readonly fate?: FigureFate | undefined;
   /** True if such a table lacks this entry, although it has a later one. */
@@ -264,4 +270,70 @@ export interface Regions {
   readonly names: readonly string[];
   /** The latency from each region to the next, in words. */
   readonly distances: readonly string[];
+}
+
+/** A change of the voters, with the copies of its entry among the old voters and among the new ones. */
+export interface Majorities {
+  readonly index: number;
+  readonly leader: number | undefined;
+  readonly old: Voters;
+  readonly new: Voters;
+  /** The majorities that the entry needs: the old one while newcomers catch up, and the new one if only one voter changes. */
+  readonly needs: "old" | "both" | "new";
+  readonly isCommitted: boolean;
+  readonly isRuleOff: boolean;
+}
+
+export interface Voters {
+  readonly voters: readonly number[];
+  /** The voters whose logs have the entry. */
+  readonly holders: readonly number[];
+  readonly needed: number;
+}
+
+/** A span of real time at a replica. */
+export interface TimeBar {
+  readonly replica: number;
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+/** A leader's latest lease, and what has happened since it began. */
+export interface Leases {
+  readonly nowUs: number;
+  readonly term: number;
+  readonly lease: TimeBar;
+  /** The time at which the lease would end if its holder's clock were true. */
+  readonly trueEndUs: number;
+  readonly promises: readonly TimeBar[];
+  /** The time from which enough promises have ended for another leader to be elected. */
+  readonly freeUs: number;
+  readonly successors: readonly (TimeBar & { readonly term: number })[];
+  readonly replies: readonly {
+    readonly replica: number;
+    readonly atUs: number;
+    readonly kind: "write" | "read" | "stale";
+    readonly outcome: string;
+  }[];
+}
+
+/** The entry that a replica must have applied before it replies to the user's read. */
+export interface ReadIndex {
+  readonly replica: number;
+  readonly index: number;
+  readonly isApplied: boolean;
+}
+
+export interface ReadTime {
+  readonly way: Reads;
+  readonly us: number;
+}
+
+/** The contents of a small snapshot. */
+export interface Snapshot {
+  readonly values: string;
+  /** The entries that the replica has deleted for it, from index 1 on. */
+  readonly entries: readonly Slot[];
+  /** How far the entries have folded into the snapshot, from 0 to 1. */
+  readonly folded: number;
 }

@@ -13,7 +13,7 @@ import {
 import { IS_REPLY } from "../../text/messages.js";
 import { countMessages, type InFlight, readMessages } from "../../wasm/in-flight.js";
 import { LINKED_MAX } from "../paint/layout.js";
-import type { LessonOptions, SceneOptions } from "./options.js";
+import { type LessonOptions, type SceneOptions, termShown } from "./options.js";
 import type { Message } from "./scene.js";
 
 /** The greatest number of messages in a scene. A healthy cluster never has more in flight. */
@@ -43,7 +43,7 @@ export function messagesOf(
       from,
       to,
       kind,
-      term,
+      term: termShown(term, lesson),
       share,
       opacity,
       isReply: IS_REPLY[kind],
@@ -120,6 +120,10 @@ function lessonWords(
 /** True unless a lesson leaves the message out, because it would distract from the step. */
 function isTaught(message: InFlight, view: View, { messages, spotlight }: LessonOptions): boolean {
   if (messages === "all" || message.held || spotlight.lights(message)) {
+    return true;
+  }
+  // Entries that left the picture on their way would look lost, although they are only slow.
+  if (message.kind === "append_entries") {
     return true;
   }
   const leader = view.replicas[message.to - 1];

@@ -1,14 +1,15 @@
 /** Makes the replicas of a simulated scene, with their logs, stores and disks. */
-import type { MembershipView, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { MembershipView, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
 import type { Frame } from "../../core/session.js";
 import type { DetailCache } from "../../core/world/detail-cache.js";
 import { SLOW_US } from "../../core/world/latencies.js";
-import { replicaName } from "../../text/names.js";
+import { replicaName, replicaSpans } from "../../text/names.js";
 import { configurationOf, halvesOf, isJoint, standingIn } from "../../wasm/membership.js";
 import { LINKED_MAX } from "../paint/layout.js";
 import { CALM_MS } from "../paint/logs/window.js";
 import type { EntryReader } from "./look.js";
-import type { SceneOptions } from "./options.js";
+import { configurationBefore } from "./majorities.js";
+import { type SceneOptions, termShown } from "./options.js";
 import type { Disk, Log, Replica, Slot, Store, Tally } from "./scene.js";
 
 /** The longest logs that are copied into the scene. */
@@ -36,7 +37,7 @@ export function replicasOf(
       name: replicaName(id),
       status,
       role,
-      term: replica.term,
+      term: termShown(replica.term, lesson),
       log: logOf(view, replica, details, options),
       store: stores[id - 1],
       disk: showsDisks ? diskOf(view, replica, details) : undefined,
@@ -48,7 +49,6 @@ export function replicasOf(
       timer: lesson?.timers === false ? undefined : timerOf(replica, nowUs),
       clockRate: rate === 1 || status !== "running" ? undefined : rate,
       standing: standingIn(membership, id),
-      votesIn: isDown ? undefined : votesIn(membership, id),
       leaseLeftUs: leaseUs > nowUs ? leaseUs - nowUs : undefined,
       successor: nameOf(replica.handing_over_to),
       receiving: receiving && receiving.received / Math.max(1, receiving.total),
@@ -65,7 +65,17 @@ export function entryReader(view: View, details: DetailCache): EntryReader {
     const commands = withCommands ? details.commands(id, first, codes) : [];
     const slots: Slot[] = [];
     for (const code of codes) {
-      slots.push(slotOf(code, commands[slots.length]));
+      const [slot, index] = [slotOf(code, commands[slots.length]), first + slots.length];
+      slots.push(
+        withCommands && typeof slot === "object" && slot.isConfiguration
+          ? {
+              ...slot,
+              learners: details.kept(`learners ${id} ${index}`, `${code}`, (world) =>
+                learnersAdded(world, view, id, index),
+              ),
+            }
+          : slot,
+      );
     }
     return slots;
   };
@@ -77,6 +87,19 @@ export function slotOf(code: number, command: string | undefined): Slot {
     return code < 0 ? "snapshot" : undefined;
   }
   return { term: Math.floor(code / 2), command, isConfiguration: code % 2 === 1 };
+}
+
+function learnersAdded(
+  world: Simulation,
+  view: View,
+  id: number,
+  index: number,
+): string | undefined {
+  const { voters = [], learners = [] } = world.entry(id, index)?.membership ?? {};
+  const before = learners.length > 0 ? configurationBefore(world, view, id, index) : undefined;
+  const isSame = before && !isJoint(before) && before.voters.join() === voters.join();
+  const added = isSame ? learners.filter((learner) => !before.learners.includes(learner)) : [];
+  return added.length > 0 ? replicaSpans(added).join(", ") : undefined;
 }
 
 function logOf(
@@ -211,14 +234,6 @@ function talliesOf(membership: MembershipView, ids: readonly number[]): Tally[] 
     count: voters.filter((id) => ids.includes(id)).length,
     needed,
   }));
-}
-
-function votesIn(membership: MembershipView | undefined, id: number): Replica["votesIn"] {
-  if (!membership || !isJoint(membership)) {
-    return undefined;
-  }
-  const halves = { old: membership.outgoing.includes(id), new: membership.voters.includes(id) };
-  return halves.old || halves.new ? halves : undefined;
 }
 
 function nameOf(id: number | undefined): string | undefined {

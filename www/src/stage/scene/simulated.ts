@@ -1,14 +1,15 @@
 /** Makes the scene of a frame of the simulator. */
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
-import type { ClientView, Notice, View } from "../../../pkg/raftarium.js";
+import type { ClientView, Notice, Simulation, View } from "../../../pkg/raftarium.js";
 import type { Frame } from "../../core/session.js";
-import type { DetailCache } from "../../core/world/detail-cache.js";
+import { DetailCache } from "../../core/world/detail-cache.js";
 import { endingIn } from "../../core/world/details.js";
 import { commandText, outcomeText } from "../../text/message-words.js";
 import { clientName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
 import { isBroken } from "../harm/find.js";
+import { majoritiesIn } from "./majorities.js";
 import type { SceneOptions } from "./options.js";
 import type { Client, LogsSummary, Scene } from "./scene.js";
 import { flashesOf } from "./simulated-flashes.js";
@@ -39,9 +40,18 @@ export function sceneOf(frame: Frame, details: DetailCache, options: SceneOption
     cuts: view.cuts,
     clogs: view.clogs,
     logs: logsOf(view, details),
+    majorities: view.replicas.some(({ membership }) => membership.index > 0)
+      ? details.derived("majorities", view, majoritiesIn)
+      : undefined,
     isBroken: isBroken(view),
     flashes: flashesOf(frame, options),
   };
+}
+
+/** Returns the scene of a world that no page is running. */
+export function sceneNow(world: Simulation): Scene {
+  const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
+  return sceneOf(frame, new DetailCache((look) => look(world)));
 }
 
 function logsOf(view: View, details: DetailCache): LogsSummary {

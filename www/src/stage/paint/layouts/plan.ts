@@ -1,12 +1,12 @@
 /**
  * Chooses the stage's layout. It depends on the stage's size, the wanted parts, and the numbers of
- * replicas and clients, so events in the cluster never move a replica.
+ * replicas and clients, so events in the cluster move no replica. `needs.ts` has the exceptions.
  */
 import type { StageParts } from "../../scene/look.js";
-import type { Regions } from "../../scene/scene.js";
 import { type Layout, LINKED_MAX, type Size } from "../layout.js";
 import { DISK_HEIGHTS, fitsDisks, planDisks } from "./disks.js";
 import { planLessonRing } from "./lesson-ring.js";
+import type { Needs } from "./needs.js";
 import { planRegions, REGIONS_HEIGHTS, REGIONS_MAX } from "./regions.js";
 import { planRing, ringHeights } from "./ring.js";
 import { planRows, rowsHeights } from "./rows.js";
@@ -22,8 +22,9 @@ export function planStage(
   count: number,
   clients: number,
   parts: StageParts,
-  regions?: Regions,
+  needs: Needs = {},
 ): Layout {
+  const { regions } = needs;
   // Below these sizes, rows and cells would have less than no room.
   const size = {
     width: Math.max(SIZE_MIN.width, room.width),
@@ -38,14 +39,14 @@ export function planStage(
     return planDisks(size, count, isLesson);
   }
   if (kind === "rows") {
-    return planRows(size, count, parts);
+    return planRows(size, count, parts, needs);
   }
   if (!isLesson || !parts.ring || count > LINKED_MAX || count === 0) {
     return planRing(size, count, clients, parts);
   }
   const ring = planLessonRing(size, count, clients, parts);
   const isCramped = !ring.logs || (ring.replicas[0]?.r ?? 0) < LESSON_RADIUS_MIN;
-  return parts.logs && isCramped ? planRows(size, count, parts) : ring;
+  return parts.logs && isCramped ? planRows(size, count, parts, needs) : ring;
 }
 
 /** Returns the least height at which all wanted parts are shown. */

@@ -6,10 +6,12 @@ import {
   HEADER,
   type Layout,
   type LogsPlan,
+  orderOf,
   PHONE_WIDTH,
   type Size,
 } from "../layout.js";
 import { planBand } from "./clients.js";
+import type { Needs } from "./needs.js";
 import { STORE_RADIUS_MIN } from "./polygon.js";
 import { GUTTER } from "./ring.js";
 import { withStoreColumn } from "./tables.js";
@@ -21,10 +23,11 @@ const PHONE = {
   radiusMax: 24,
   cellMax: 50,
   gutter: 0.17,
-  afterDisc: 9,
+  afterDisc: 11,
   end: 2,
   bottom: 0,
   chipInset: 0,
+  board: 104,
 };
 const WIDE = {
   rowGood: 84,
@@ -36,6 +39,7 @@ const WIDE = {
   end: 12,
   bottom: 4,
   chipInset: 12,
+  board: 200,
 };
 const ROW_MIN = 36;
 /** The height of everything but the rows. */
@@ -43,9 +47,11 @@ const SURROUNDINGS = 92;
 const HEIGHT_MIN = 270;
 /** A disc's radius and a cell's height, as shares of the row. A lesson writes between its rows. */
 const SHARES = { lesson: { radius: 0.36, cell: 0.62 }, figure: { radius: 0.45, cell: 0.68 } };
+const BOARD = { least: 92, share: 0.3, bottom: 6 };
 const RADIUS_MIN = 12;
 /** The room for a timer around each disc. */
 const TIMER = 6;
+const AXIS_RADIUS = 30;
 const GUTTER_MAX = 170;
 /** From this width on, the role and the term stand between a disc and its log. */
 const ROLE = { from: 900, width: 104 };
@@ -63,17 +69,22 @@ export function planRows(
   size: Size,
   count: number,
   { isLesson = false, stores }: StageParts,
+  { order, hasBoard, hasAxis }: Needs,
 ): Layout {
   const { width, height } = size;
   const { band, margin, top } = planBand(size, isLesson);
   const measures = width < PHONE_WIDTH ? PHONE : WIDE;
   const shares = SHARES[isLesson ? "lesson" : "figure"];
-  const room = height - top - HEADER - FOOTER - measures.bottom;
+  const whole = height - top - HEADER - FOOTER - measures.bottom;
+  const spare = Math.min(measures.board, BOARD.share * height, whole - count * ROW_MIN);
+  const boardHeight = isLesson && hasBoard && spare >= BOARD.least ? Math.floor(spare) : 0;
+  const room = whole - boardHeight;
   const rowHeight = Math.floor(Math.min(measures.rowMax, room / count));
   const r = clamp(
     RADIUS_MIN,
     Math.min(shares.radius * rowHeight, rowHeight / 2 - TIMER),
-    measures.radiusMax,
+    // Beside a time axis, the discs hold the stores.
+    hasAxis ? Math.max(measures.radiusMax, AXIS_RADIUS) : measures.radiusMax,
   );
   // Menus open over the messages' gutter, so a large stage makes it wide enough for them.
   const hasMenus = !isLesson && width >= GUTTER.from;
@@ -96,7 +107,9 @@ export function planRows(
     storeWidth: 0,
     footer: { x: footerX, y: y + area.h, w: x + area.w - footerX, h: FOOTER },
   };
-  const middles = Array.from({ length: count }, (_, row) => y + HEADER + (row + 0.5) * rowHeight);
+  const middles = orderOf({ count }).map(
+    (id) => y + HEADER + (orderOf({ order, count }).indexOf(id) + 0.5) * rowHeight,
+  );
   const chip = {
     x: margin + measures.chipInset,
     w: Math.min(CHIP.width, gutter - measures.chipInset - TIMER),
@@ -111,10 +124,23 @@ export function planRows(
     spacing: rowHeight,
     field: { width: x - TIMER, height: y + area.h },
     logs,
+    order,
+    board:
+      boardHeight > 0
+        ? {
+            x: margin,
+            y: y + area.h + FOOTER,
+            w: width - 2 * margin,
+            h: boardHeight - BOARD.bottom,
+          }
+        : undefined,
     gutter: hasMenus ? { x: 0, y: top, w: GUTTER.width, h: height - top } : undefined,
     // The evidence is in the gutter, so that it neither hides a store nor looks like one.
     evidence: middles.map((y) => ({ ...chip, y: y - chip.h / 2 })),
   };
+  if (hasAxis) {
+    return { ...layout, logs: undefined, axis: area, hasStoresInDiscs: true };
+  }
   if (!stores) {
     return layout;
   }

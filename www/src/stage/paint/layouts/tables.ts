@@ -99,9 +99,9 @@ export function withStoreColumn(layout: Layout): Layout {
   return {
     ...layout,
     logs: { ...layout.logs, storeWidth: w + STORE_COLUMN.gap },
-    storeBoxes: Array.from({ length: rows }, (_, row) => ({
+    storeBoxes: Array.from({ length: rows }, (_, at) => ({
       x: area.x + area.w - w,
-      y: top + row * rowHeight,
+      y: top + (layout.order?.indexOf(at + 1) ?? at) * rowHeight,
       w,
       h,
     })),

@@ -8,7 +8,7 @@ import { say } from "../../../text/say.js";
 import { lastTermOf } from "../../scene/logs.js";
 import { type Drawing, groundsOf } from "../drawing.js";
 import type { Layout, Rect } from "../layout.js";
-import { PHONE_WIDTH } from "../layout.js";
+import { orderOf, PHONE_WIDTH } from "../layout.js";
 
 /** The middle of the text between two sides, as a share of the width. */
 const SPLIT_AT = 0.64;
@@ -25,12 +25,13 @@ export function drawRowGroups(
   const { ground, group } = groundsOf(brush.theme, layout);
   const isPhone = width < PHONE_WIDTH;
   const margin = isPhone ? 4 : 24;
-  const islandOf = (id: number) => islands.find((ids) => ids.includes(id));
-  const starts = replicas.map((_, at) => at + 1).filter((id) => islandOf(id) !== islandOf(id - 1));
+  const order = orderOf(layout);
+  const islandOf = (row: number) => islands.find((ids) => ids.includes(order[row] ?? 0));
+  const starts = [...order.keys()].filter((row) => islandOf(row) !== islandOf(row - 1));
   const inset = Math.min(14, 0.1 * spacing);
-  for (const [at, id] of starts.entries()) {
-    const top = (replicas[id - 1]?.y ?? 0) - spacing / 2;
-    const rows = (starts[at + 1] ?? replicas.length + 1) - id;
+  for (const [at, row] of starts.entries()) {
+    const top = (replicas[(order[row] ?? 0) - 1]?.y ?? 0) - spacing / 2;
+    const rows = (starts[at + 1] ?? replicas.length) - row;
     const [above, below] = [at > 0 ? inset : 2, at + 1 < starts.length ? inset : 2];
     brush
       .box(
@@ -42,7 +43,7 @@ export function drawRowGroups(
       )
       .fill(layout.isLesson ? group : ground);
     if (at > 0) {
-      const [alone] = [islandOf(id), islandOf(id - 1)].find((ids) => ids?.length === 1) ?? [];
+      const [alone] = [islandOf(row), islandOf(row - 1)].find((ids) => ids?.length === 1) ?? [];
       const sides = islands.map((ids) => ids.map(nameOf).join(" ")).join(" | ");
       brush.font("center", 700, isPhone ? TEXT_MIN : 14);
       const named =
@@ -57,8 +58,10 @@ export function drawRowGroups(
         brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),
       );
       if (alone || at === 1) {
-        brush.bar(SPLIT_AT * width - half, top - 2, 2 * half, 4, ground);
-        brush.text(text, SPLIT_AT * width, top, danger.edge);
+        // The margin of a lease runs through the middle of its axis.
+        const x = layout.axis ? layout.axis.x + half - 10 : SPLIT_AT * width;
+        brush.bar(x - half, top - 2, 2 * half, 4, ground);
+        brush.text(text, x, top, danger.edge);
       }
     }
   }

@@ -3,6 +3,7 @@
  * outline is dotted until it is on disk, and dashed until its replica knows that it is committed;
  * then it is filled. The entries that a snapshot has replaced form one block.
  */
+import members from "../../../../../src/text/en/majorities.json" with { type: "json" };
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
@@ -33,7 +34,7 @@ export interface Cell extends Entry {
 }
 
 export function cellOf(
-  { term, command, isConfiguration }: Entry,
+  { term, command, isConfiguration, learners }: Entry,
   index: number,
   { commit, last, durable = last }: Log,
 ): Cell {
@@ -42,6 +43,7 @@ export function cellOf(
     term,
     command,
     isConfiguration,
+    learners,
     state: commit === undefined ? "unknown" : index <= commit ? "committed" : pending,
   };
 }
@@ -121,7 +123,7 @@ function isBeside(brush: Brush, { w, h }: Rect, command: string): boolean {
 function writeCommand(
   brush: Brush,
   { x, y, w, h }: Rect,
-  { command = "", isConfiguration }: Cell,
+  { command = "", isConfiguration, learners }: Cell,
   ink: string,
 ): void {
   const isNoOp = command === "no-op";
@@ -130,7 +132,12 @@ function writeCommand(
   const weight = !isPlain && h >= TAB.height ? 700 : 400;
   brush.font("center", weight);
   const roomy = brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command;
-  const whole = isConfiguration && h >= 2 * TEXT_MIN ? command.split(/(?=→)/) : [roomy];
+  const hasTwoLines = isConfiguration && h >= 2 * TEXT_MIN;
+  const named =
+    hasTwoLines && brush.width(members.learners) <= room
+      ? [members.learners, `${learners}`]
+      : [`+${learners}`];
+  const whole = learners ? named : hasTwoLines ? command.split(/(?=→)/) : [roomy];
   const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
   const lines =
     isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;

@@ -27,6 +27,7 @@ import {
 } from "./cells.js";
 import { boxOf, type GridRow, type LogGrid } from "./grid.js";
 import { drawRowLabel, rowLabel } from "./row-label.js";
+import { drawSnapshotCard, SNAPSHOT_CARD_HEIGHT } from "./snapshot.js";
 
 /** The opacity of a crashed replica's entries. */
 const FROZEN = 0.8;
@@ -60,7 +61,15 @@ export function ownRow(
     cells: columns.map(({ index, isWorded }, at) => {
       const slot = slots[at];
       return typeof slot === "object"
-        ? cellOf(isWorded ? slot : { ...slot, command: undefined }, index, log)
+        ? cellOf(
+            {
+              ...slot,
+              command: isWorded ? slot.command : undefined,
+              term: look.hidesTerms ? 1 : slot.term,
+            },
+            index,
+            log,
+          )
         : undefined;
     }),
     folds: folds.filter(({ first }) => first <= log.last).map(({ x, w }) => ({ x, w })),
@@ -68,6 +77,7 @@ export function ownRow(
     replaced: columns[slots.lastIndexOf("snapshot")]?.index ?? 0,
     snapshot: log.snapshot ?? log.last - (log.entries?.length ?? log.last),
     snapshotValues: snapshotValues(replica),
+    card: replica.snapshot,
     ending: endingOf(replica, endsUnseen && slots.at(-1) === undefined),
     isCorrupt: replica.isCorrupt,
     termStyle,
@@ -101,7 +111,15 @@ export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: 
   const snapshot = boxOf(row, 1, content.replaced);
   let end = strip.x;
   if (snapshot) {
-    drawSnapshot(brush, snapshot, content.snapshot, content.snapshotValues);
+    if (
+      content.card &&
+      content.replaced === content.snapshot &&
+      snapshot.h >= SNAPSHOT_CARD_HEIGHT
+    ) {
+      drawSnapshotCard(brush, row, snapshot, content.snapshot, content.card);
+    } else {
+      drawSnapshot(brush, snapshot, content.snapshot, content.snapshotValues);
+    }
     end = snapshot.x + snapshot.w;
   }
   // The snapshot's block also stands for the omitted entries that it spans.

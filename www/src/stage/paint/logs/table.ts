@@ -10,7 +10,7 @@ import { lastIndexOf, lastTermOf, summaryOf } from "../../scene/logs.js";
 import type { LogsSummary, Scene } from "../../scene/scene.js";
 import type { Show } from "../backdrop.js";
 import { isLit, type Picture } from "../drawing.js";
-import { clamp, HEADER, type LogsPlan, type Rect } from "../layout.js";
+import { clamp, HEADER, type LogsPlan, orderOf, type Rect } from "../layout.js";
 import { planColumns } from "./columns.js";
 import { LogGrid } from "./grid.js";
 import { drawIndices, drawLogLegend, drawTitle } from "./headings.js";
@@ -118,7 +118,7 @@ export class LogTable {
     };
     const shared: SharedRow[] = plan.shared
       ? this.#sharing.rows({ ...crowd, nowMs: playing ? performance.now() : undefined })
-      : replicas.map(({ id }) => ({ sharing: "alone", ids: [id], head: id }));
+      : orderOf(layout).map((id) => ({ sharing: "alone", ids: [id], head: id }));
     const rows = shared.map((row, place) => {
       const box = rowBox(plan, place);
       const w = box.w - plan.labelWidth - plan.storeWidth;

@@ -103,3 +103,10 @@ export function drawDiskBadge(brush: Brush, x: number, y: number, size: number):
   brush.circle(x, y, size).fill(theme.surface).stroke(theme.muted, 1.5);
   brush.shape(DRUM, x, y, size).stroke(theme.ink, 1.25);
 }
+
+/** Draws a green tick or a red cross. */
+export function drawVerdictBadge(brush: Brush, { x, y, r }: Disc, isGood: boolean): void {
+  const paint = isGood ? brush.theme.success : brush.theme.danger;
+  brush.circle(x, y, r).fill(paint.fill);
+  brush.shape(isGood ? "M-1.2,0 L-.3,.95 1.3,-.9" : CROSS, x, y, 0.36 * r).stroke(paint.ink, r / 6);
+}

@@ -23,6 +23,7 @@ import {
   drawSnapshot,
 } from "../logs/cells.js";
 import { drawRoleSign } from "../logs/row-label.js";
+import { paintOfHalf } from "../members/outlines.js";
 import { drawTimerSample } from "../world/discs.js";
 import { drawLost } from "../world/flashes.js";
 import { measured, QUIET_DOT } from "../world/labels.js";
@@ -74,7 +75,10 @@ function drawMessage(
   y: number,
   state: Partial<Message> = {},
 ): void {
-  const paint = kind.startsWith("client_") ? brush.theme.client : termPaint(brush.theme, TERM);
+  const paint =
+    kind.startsWith("client_") || kind === "install_snapshot"
+      ? brush.theme.client
+      : termPaint(brush.theme, TERM);
   const { lines } = sampleWords(kind);
   const style = { ...state, isReply: IS_REPLY[kind] };
   if (lines.length === 0) {
@@ -95,7 +99,10 @@ const DRAWS = {
   follower: role("follower"),
   learner: role("follower", "learner"),
   outsider: role("follower", "outsider"),
-  joint: pill({ votesIn: { old: true, new: true } }),
+  joint: (brush, x, y) => {
+    brush.box(x - 27, y - 7, 34, 14, 7).stroke(paintOfHalf(brush.theme, "old").fill, 2);
+    brush.box(x - 30, y - 10, 60, 20, 10).stroke(paintOfHalf(brush.theme, "new").fill, 2);
+  },
   paused: (brush, x, y) => drawPauseBadge(brush, x, y, 9),
   clock_stalled: (brush, x, y) => drawStalledBadge(brush, x, y, 9),
   clock_rate: pill({ clockRate: 2 }),

@@ -24,8 +24,6 @@ interface Content {
   readonly texts: readonly string[];
   readonly glyph?: string;
   readonly isAlarm?: boolean;
-  /** The halves of a joint configuration, which are drawn instead of the text. */
-  readonly votesIn?: Replica["votesIn"];
   /** True if the pill prefers the place below its disc. */
   readonly isBelow?: boolean;
 }
@@ -42,7 +40,13 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
     const seat = layout.replicas[replica.id - 1];
     // Among small discs, only a faulty clock is rare enough for a pill.
     const isSmall = seat && seat.r < NAMED_INSIDE && !layout.kind;
-    for (const content of contentsOf(isSmall ? { clockRate: replica.clockRate } : replica)) {
+    for (const content of contentsOf(
+      isSmall
+        ? { clockRate: replica.clockRate }
+        : layout.axis
+          ? { ...replica, leaseLeftUs: undefined }
+          : replica,
+    )) {
       const cards = shownClients(picture).map(({ seat }) => seat);
       const taken = [
         ...layout.replicas.filter((other) => other !== seat),
@@ -85,7 +89,7 @@ export function measurePill(brush: Brush, content: Content, text: string): Pill 
     x: 0,
     y: 0,
     r: HALF_HEIGHT,
-    halfWidth: content.votesIn ? width : width / 2,
+    halfWidth: width / 2,
   };
 }
 
@@ -97,7 +101,6 @@ export function contentsOf({
   leaseLeftUs,
   clockRate,
   waiting,
-  votesIn,
 }: Partial<Replica>): Content[] {
   const contents: Content[] = [];
   if (votes?.[0]) {
@@ -114,13 +117,6 @@ export function contentsOf({
         ? `${Math.ceil(leaseLeftUs / 1e3)} ms`
         : `${(leaseLeftUs / 1e6).toFixed(1)} s`;
     contents.push({ glyph: CLOCK, texts: [say(words.pill_lease, { time }), time] });
-  }
-  if (votesIn) {
-    contents.push({
-      votesIn,
-      texts: [words.old.length > words.new.length ? words.old : words.new],
-      isBelow: true,
-    });
   }
   if (clockRate) {
     const factor = `×${Number(clockRate.toPrecision(3))}`;
@@ -141,34 +137,16 @@ export function contentsOf({
 }
 
 export function drawPill(brush: Brush, pill: Pill): void {
-  const { surface, ink, muted, danger, accent, client } = brush.theme;
-  const { glyph, text, votesIn, r } = pill;
+  const { surface, ink, danger } = brush.theme;
+  const { glyph, text, r } = pill;
   const { x, y, w, h } = boxAround(pill);
   brush
     .box(x, y, w, h, r)
     .fill(surface)
     .stroke(pill.isAlarm ? danger.edge : ink, 1.5);
   brush.font("center", 700);
-  if (!votesIn) {
-    brush.text(text, pill.x + (glyph ? GLYPH / 2 : 0), pill.y, ink);
-    if (glyph) {
-      brush.shape(glyph, x + PADDING + GLYPH / 3, pill.y).stroke(ink, 1.25);
-    }
-    return;
-  }
-  // A half in which the replica has no vote shows a dash.
-  for (const half of [
-    { votes: votesIn.old, name: words.old, left: x, corners: [r, 0, 0, r], paint: client },
-    { votes: votesIn.new, name: words.new, left: pill.x, corners: [0, r, r, 0], paint: accent },
-  ]) {
-    if (half.votes) {
-      brush.box(half.left, y, w / 2, h, half.corners).fill(half.paint.fill);
-    }
-    brush.text(
-      half.votes ? half.name : "–",
-      half.left + w / 4,
-      pill.y,
-      half.votes ? half.paint.ink : muted,
-    );
+  brush.text(text, pill.x + (glyph ? GLYPH / 2 : 0), pill.y, ink);
+  if (glyph) {
+    brush.shape(glyph, x + PADDING + GLYPH / 3, pill.y).stroke(ink, 1.25);
   }
 }

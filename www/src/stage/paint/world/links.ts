@@ -5,7 +5,7 @@ import type { Link } from "../../scene/scene.js";
 import { groundsOf, type Picture } from "../drawing.js";
 import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
 import { drawRowGroups } from "../lesson/rows.js";
-import { convexHull, cutsIn, groupsOf } from "./partitions.js";
+import { convexHull, cutsIn, islandsOf } from "./partitions.js";
 import { linkTrack, pathOf, sideTrack, spotOnTrack, trackBetween } from "./tracks.js";
 
 /**
@@ -35,9 +35,7 @@ export function drawNetwork(
   const ids = seats.map((_, at) => at + 1);
   const crowded = ids.length > LINKED_MAX;
   const isCut = cutsIn(cuts);
-  // Two replicas are on the same island (side of the partition) if a chain of links connects them,
-  // and each of those links works in at least one direction.
-  const islands = groupsOf(ids, (a, b) => !isCut(a, b) || !isCut(b, a));
+  const islands = islandsOf(ids.length, cuts);
   const isApart = ({ from, to }: Link) =>
     !islands.some((island) => island.includes(from) && island.includes(to));
   const each = (links: readonly Link[], draw: (a: Disc, b: Disc, link: Link) => void) => {

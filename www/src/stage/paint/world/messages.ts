@@ -173,11 +173,12 @@ export function drawPlate(
   }
 }
 
-function paintOf({ theme }: Brush, { isLost, term = 0, from, to }: Message): Paint {
+function paintOf({ theme }: Brush, { isLost, term = 0, from, to, kind }: Message): Paint {
   if (isLost) {
     return theme.danger;
   }
-  return from < 0 || to < 0 ? theme.client : termPaint(theme, term);
+  // A snapshot travels in the colour of its card.
+  return from < 0 || to < 0 || kind === "install_snapshot" ? theme.client : termPaint(theme, term);
 }
 
 /** Draws a tip on the front edge of a plate, so that a still picture shows the direction of travel. */

@@ -1,11 +1,20 @@
 /** The groups of replicas that can still reach one another, and the outline around a group. */
 import type { Link } from "../../scene/scene.js";
-import type { Disc } from "../layout.js";
+import { type Disc, orderOf } from "../layout.js";
 
 /** Returns a function that tests whether one direction of a link is cut. */
 export function cutsIn(cuts: readonly Link[]): (from: number, to: number) => boolean {
   const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
   return (from, to) => cut.has(`${from} ${to}`);
+}
+
+/**
+ * Returns the sides of a partition. Two replicas are on one side if a chain of links connects them, and
+ * each of those links works in at least one direction.
+ */
+export function islandsOf(count: number, cuts: readonly Link[]): number[][] {
+  const isCut = cutsIn(cuts);
+  return groupsOf(orderOf({ count }), (a, b) => !isCut(a, b) || !isCut(b, a));
 }
 
 /** Returns the groups of replicas that are connected, directly or through other replicas. */
