@@ -74,6 +74,9 @@ export abstract class SliderPictures extends Part {
         input {
           margin-block: -0.625rem -0.375rem;
         }
+        input:focus-visible {
+          outline-offset: -0.625rem;
+        }
       }
     `,
   ];

@@ -55,7 +55,6 @@ export function consequenceOf(majorities: Majorities) {
 
 /** Returns both counts, for screen readers. */
 export function majoritiesText(majorities: Majorities): string {
-  return HALVES.map((name) =>
-    say(words.has_entry, { tally: counterOf(majorities, name).tally, index: majorities.index }),
-  ).join("; ");
+  const counted = say(words.has_entry, { index: majorities.index });
+  return HALVES.map((name) => `${counterOf(majorities, name).tally} ${counted}`).join("; ");
 }

@@ -111,7 +111,10 @@ export function drawOutlines(
       (run) => grid?.cells(id, Math.min(...run), Math.max(...run)) ?? [],
     );
   });
-  const seats = layout.replicas.filter((_, place) => spotlight.names(place + 1));
+  // A further outline around a replica would look like a third set of voters.
+  const seats = scene.majorities
+    ? []
+    : layout.replicas.filter((_, place) => spotlight.names(place + 1));
   const reach = layout.kind === "rows" && layout.width >= PHONE_WIDTH ? 5 : 2;
   brush.faded(spotlight.strength, () => {
     for (const cell of cells) {

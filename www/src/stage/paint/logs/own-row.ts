@@ -41,7 +41,7 @@ export function ownRow(
   replica: Replica,
   { columns }: GridRow,
   { panes, folds }: LogGrid,
-  { look, layout }: Picture,
+  { scene, look, layout }: Picture,
 ) {
   const { id, log = { last: 0 } } = replica;
   const withCommands = columns.some(({ isWorded }) => isWorded);
@@ -57,7 +57,12 @@ export function ownRow(
   const storeBox = layout.storeBoxes?.[id - 1];
   const endsUnseen = folds.some(({ first, last }) => log.last >= first && log.last <= last);
   return {
-    label: rowLabel(replica),
+    // The counters of a change count stored copies. The leader's own count lags, and would seem to contradict them.
+    label: rowLabel(
+      scene.majorities && layout.replicas.length > 0
+        ? { ...replica, log: { ...log, copies: undefined } }
+        : replica,
+    ),
     cells: columns.map(({ index, isWorded }, at) => {
       const slot = slots[at];
       return typeof slot === "object"

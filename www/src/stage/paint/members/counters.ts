@@ -57,14 +57,16 @@ export function placeVoterLabels(
   const isFree = (label: Disc) =>
     [...taken, ...labels].every((other) => gapBetween(label, other) >= SEARCH.clearance);
   for (const half of HALVES) {
-    const { tally, verdict, isEnough } = counterOf(majorities, half);
+    const { tally, isEnough } = counterOf(majorities, half);
     const judged =
       look.explains === false || isEnough === undefined
-        ? []
-        : [[tally, verdict], [`${tally} ${isEnough ? "✓" : "✕"}`]];
+        ? tally
+        : `${tally} ${isEnough ? "✓" : "✕"}`;
+    const isRoomy = !layout.kind && layout.width >= PHONE_WIDTH;
+    const long = isRoomy ? [[judged, say(words.has_entry, { index: majorities.index })]] : [];
     const forms = layout.board
       ? [[words[`${half}_voters`]], [words[half]]]
-      : [...judged.slice(layout.kind || layout.width < PHONE_WIDTH ? 1 : 0), [tally]];
+      : [...long, [judged], [tally]];
     for (const lines of forms) {
       const label = { ...measured(brush, lines, layout.labelSize), half };
       const places = layout.board
