@@ -51,7 +51,8 @@ export function leaseHistory(recording: Recording, untilUs: number): LeaseHistor
       if (message) {
         noteMessage(history, world, view, message, heard);
       }
-      // A lease counts from the sending of the heartbeat whose reply has just renewed it.
+      // The bar begins with the heartbeat whose reply has just renewed the lease. The leader itself counts from
+      // the start of that heartbeat's round, which may be earlier, and widens the margin.
       noteLeaders(history, view, message && heard.get(endOf(message.view.from))?.view.sent_us);
     }
     return history;
