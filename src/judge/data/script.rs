@@ -95,10 +95,18 @@ pub enum Step {
     Restart(&'static [usize]),
     /// Sends a request to this replica. Its client waits for the answer, and the script goes on.
     Send(usize, Request),
+    /// Like `Send`, but the client takes no answer, not even a refusal, until the step `RepeatUnanswered`.
+    Try(usize, Request),
+    /// Sends this replica one more copy of the request of `Try` or `AskUnanswered`. Its result is dropped too.
+    Retry(usize),
+    /// Allows this replica to lose its term in a kill, because it has neither voted nor followed a leader in that term.
+    ExcuseTerm(usize),
     /// Sends writes to this leader until its log has grown by this many entries. Three will do if it is slow.
     Append(usize, u64),
     /// Makes one write after another, until this leader takes a snapshot that covers all earlier requests.
     WriteUntilSnapshot(usize),
+    /// Like `WriteUntilSnapshot` for the second replica. The first gets its held messages before each write, and so lacks only the last.
+    LagUntilSnapshot(usize, usize),
     /// Lets another client make the following requests.
     NextClient,
     /// Waits for a condition. If it does not come, the test is not reached.
@@ -176,6 +184,12 @@ pub enum Condition {
     Answered,
     /// The last request was answered with error 20.
     KeyIsMissing,
+    /// A request has got two different results.
+    AnswersDiffer,
+    /// The replica has sent a heartbeat in a term that it does not lead.
+    SendsHeartbeats(usize),
+    /// The follower has started an election while this leader's messages kept arriving.
+    TimedOutEarly(usize, usize),
 }
 
 /// A state of the cluster that a script waits for.

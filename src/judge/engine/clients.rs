@@ -10,7 +10,7 @@ use super::faults::index;
 use super::node::Init;
 use super::resends::Attempts;
 use super::{Judge, Message, Phase, Settings, Status};
-use crate::checks::answers::Moment;
+use crate::checks::answers::{Moment, Reply};
 use crate::data::failure::{Cause, Defect, Kind, Problem, Refusal, Seconds};
 use crate::{short, whole_number};
 
@@ -205,6 +205,7 @@ impl Judge {
         });
         client.attempts = Attempts {
             client: place,
+            msg_id,
             kind,
             body: body.clone(),
             count: 1,
@@ -221,12 +222,37 @@ impl Judge {
             node: Some(node),
         };
         self.ledger.begin(client.number, key, operation, moment);
+        self.ledger
+            .replies
+            .note_request(self.nodes.len() + place, msg_id, node);
         if self.nodes[node].status == Status::Down || self.nodes[node].init.is_some() {
             // The node is down or still starting, so the request fails without being sent.
             return self.end(place, None, Completion::Fail);
         }
         self.nodes[node].asked += 1;
         self.send(self.nodes.len() + place, node, kind, body);
+    }
+
+    /// Enters a message into the ledger if it answers a client's request, whether or not the client will take it.
+    pub(super) fn note_reply(&mut self, node: usize, lane: usize, message: &Message) {
+        // In MIT's lab, the answers are those of our own adapter.
+        if lane < self.nodes.len() || !self.settings.profile.reports_each_step {
+            return;
+        }
+        let body: Json = serde_json::from_str(&message.body).unwrap_or_default();
+        if let Some(msg_id) = whole_number(&body["in_reply_to"])
+            && let Some(place) = self.ledger.replies.place(lane, msg_id)
+            && matches!(&*message.kind, "read_ok" | "write_ok" | "cas_ok" | "error")
+        {
+            let reply = Reply {
+                node,
+                at_us: self.now_us,
+                after: self.ledger.events(),
+                completion: completion(&self.ledger.history().records()[place].operation, &body),
+                text: short(&message.body),
+            };
+            self.ledger.replies.note_reply(place, reply);
+        }
     }
 
     /// Handles a node's message to a client or to the judge.
@@ -265,7 +291,7 @@ impl Judge {
             }
             return Ok(());
         };
-        // A late, duplicate or unsolicited answer does not enter the history.
+        // A late, duplicate or unsolicited answer does not enter the history. The ledger has it.
         let Some(OpenRequest { key, operation }) = client
             .open
             .clone()
@@ -312,6 +338,7 @@ impl Judge {
                 return Ok(());
             }
         }
+        self.clients[place].attempts.code = whole_number(&body["code"]);
         self.end(place, Some(from), completion);
         if has_written {
             self.seen.roles.last_writer = from;

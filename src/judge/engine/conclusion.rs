@@ -37,8 +37,12 @@ impl Test {
             nodes: Names(run.nodes.clone()),
             waited: Seconds(waited_us / 100_000 * 100_000),
         };
+        let cause = match step {
+            Step::Forbid(Condition::SendsHeartbeats(_)) => Cause::HeartbeatsAfterStepDown,
+            _ => self.cause,
+        };
         Failure {
-            causes: vec![self.cause],
+            causes: vec![cause],
             ..Failure::of(kind, symptom)
         }
     }

@@ -3,7 +3,7 @@
 use raftarium_history::{Completion, History, Operation, Value};
 
 use crate::Run;
-use crate::checks::answers::{self, Moment};
+use crate::checks::answers::{self, Moment, Repeats, Replies};
 
 /// The clients' history, with the times and replicas that a [`History`] leaves out.
 #[derive(Debug)]
@@ -13,6 +13,8 @@ pub(super) struct Ledger {
     history: History,
     /// The time and the replica of each event in the history.
     moments: Vec<Moment>,
+    /// All answers, also those that no client took.
+    pub(super) replies: Replies,
 }
 
 impl Ledger {
@@ -21,11 +23,17 @@ impl Ledger {
             known: vec![None; keys as usize],
             history: History::new(Value::Null),
             moments: Vec::new(),
+            replies: Replies::default(),
         }
     }
 
     pub(super) fn history(&self) -> &History {
         &self.history
+    }
+
+    /// Returns the number of events in the history.
+    pub(super) fn events(&self) -> usize {
+        self.moments.len()
     }
 
     pub(super) fn new_key(&mut self) -> u32 {
@@ -54,14 +62,17 @@ impl Ledger {
         &self,
         run: &mut Run,
         lane: impl Fn(u64) -> usize,
-        go_on: impl FnMut() -> bool,
+        repeats: Repeats,
+        mut go_on: impl FnMut() -> bool,
     ) {
         answers::judge(
             run,
             &self.history,
             |place| self.moments[place - 1],
             lane,
-            go_on,
+            &mut go_on,
         );
+        self.replies
+            .judge(run, &self.history, &self.moments, repeats, go_on);
     }
 }

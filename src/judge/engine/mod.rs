@@ -58,6 +58,7 @@ use scripts::Running;
 use serde_json::json;
 use steps::Staged;
 
+use crate::checks::answers::Repeats;
 use crate::checks::diagnosis;
 use crate::checks::recorder::GRACE_US;
 use crate::data::audience::Audience;
@@ -260,6 +261,10 @@ impl Judge {
         go_on: impl FnMut() -> bool,
         review: impl FnOnce(&mut Run),
     ) -> Run {
+        let repeats = Repeats {
+            has_sessions: self.has_sessions(),
+            doubles_forwarded: self.settings.duplicates_requests && self.settings.allowed.duplicate,
+        };
         let excused = self.recorder.checker.excused_loss();
         let mut run = self.recorder.finish(self.now_us);
         if let Some(failure) = &mut run.failure {
@@ -272,7 +277,7 @@ impl Judge {
         }
         let lane =
             |client| self.nodes.len() + self.clients.partition_point(|it| it.number < client);
-        self.ledger.judge(&mut run, lane, go_on);
+        self.ledger.judge(&mut run, lane, repeats, go_on);
         if run.stage.is_none() {
             phases::check_served(&mut run);
         }

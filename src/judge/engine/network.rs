@@ -124,6 +124,7 @@ impl Judge {
             let problem = Problem::UnknownDestination { dest, text };
             return self.blame(Kind::Form, from, problem, Cause::UnknownDestination);
         };
+        self.note_reply(from, to, message);
         if to == from {
             self.send_after(from, to, message, NEAR_US);
         } else if to < self.nodes.len() {

@@ -25,9 +25,11 @@ const GIVE_UP_US: u64 = 2_000_000;
 
 /// The attempts of a client's last request.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Attempts {
     /// The index of the client.
     pub(super) client: usize,
+    pub(super) msg_id: u64,
     pub(super) kind: &'static str,
     pub(super) body: String,
     /// The number of copies that were sent.
@@ -38,6 +40,10 @@ pub(super) struct Attempts {
     pub(super) has_dropped: bool,
     /// True if the client got a definite answer.
     pub(super) is_answered: bool,
+    /// The error code of the answer that ended the request.
+    pub(super) code: Option<u64>,
+    /// True if a refusal leaves the request open, for a script to send it again.
+    pub(super) is_scripted: bool,
     /// True if the client gives up at its first timeout.
     pub(super) is_single: bool,
 }
@@ -136,6 +142,7 @@ impl Judge {
     ) {
         self.staged.measures.resent += 1;
         let lane = self.nodes.len() + place;
+        self.ledger.replies.note_copy(lane, attempts.msg_id);
         self.send_late(lane, node, attempts.kind, attempts.body.clone(), late_us);
     }
 
@@ -143,6 +150,9 @@ impl Judge {
     /// not definite concerns only one of them. Returns true if a retry was scheduled.
     pub(super) fn retry(&mut self, place: usize) -> bool {
         let client = &mut self.clients[place];
+        if client.attempts.is_scripted {
+            return true;
+        }
         let is_repeated = client.attempts.count > 1;
         if is_repeated {
             let soon_us = self.now_us + RETRY_US * self.settings.stretch;

@@ -49,7 +49,16 @@ impl Narrated for Step {
                 names(nodes),
                 if nodes.len() == 1 { "is" } else { "are" }
             ),
-            Step::Send(node, request) => {
+            Step::Retry(node) => format!(
+                "that client sends its request to {} again, and the answer is lost",
+                name(node)
+            ),
+            Step::LagUntilSnapshot(follower, node) => format!(
+                "{} gets writes until it takes a snapshot, and all but the last reach {}",
+                name(node),
+                name(follower)
+            ),
+            Step::Send(node, request) | Step::Try(node, request) => {
                 format!("a client sends {} to {}", asked(request), name(node))
             }
             Step::Ask(request) => format!(
@@ -90,7 +99,9 @@ impl Narrated for Step {
             Step::Append(node, _) => {
                 format!("{} did not append the writes that it got", run.name(node))
             }
-            Step::WriteUntilSnapshot(node) => format!("{} took no snapshot", run.name(node)),
+            Step::WriteUntilSnapshot(node) | Step::LagUntilSnapshot(_, node) => {
+                format!("{} took no snapshot", run.name(node))
+            }
             _ => "a request on the way was not served".into(),
         }
     }
@@ -160,6 +171,16 @@ fn state(condition: Condition, nodes: &[String]) -> String {
         Condition::HasSnapshot(node) => format!("{} has a snapshot", name(node)),
         Condition::Held(from, to) => format!("{} sends a message to {}", name(from), name(to)),
         Condition::Answered => "the request is answered".into(),
+        Condition::AnswersDiffer => "one request has two different results".into(),
+        Condition::SendsHeartbeats(node) => format!(
+            "{} sends heartbeats in a term that it does not lead",
+            name(node)
+        ),
+        Condition::TimedOutEarly(node, leader) => format!(
+            "{} starts an election although it keeps hearing the leader {}",
+            name(node),
+            name(leader)
+        ),
         Condition::KeyIsMissing => "the answer is error 20".into(),
     }
 }

@@ -7,14 +7,14 @@ use raftarium_judge::stages::named::Test;
 const UNCAUGHT: &[&str] = &["cas-ignores-batch", "session-expires-early"];
 
 #[test]
-fn the_correct_node_fails_no_test_and_reaches_nine_in_ten() {
+fn the_correct_node_fails_no_test_and_reaches_all() {
     let mut missed = Vec::new();
     for test in Test::all() {
         let run = bugs::run_test(Variant::default(), test);
         assert_eq!((run.failure, run.undecided), (None, false), "{}", test.name);
         missed.extend(run.test.unwrap().reason.map(|reason| (test.name, reason)));
     }
-    assert!(10 * missed.len() <= Test::all().count(), "{missed:?}");
+    assert_eq!(missed, []);
 }
 
 #[test]

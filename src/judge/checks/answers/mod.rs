@@ -2,9 +2,10 @@
 //!
 //! `reason` finds the operation that the answer contradicts. `cause` chooses the advice, with `repeats` and `resent` for doubled
 //! requests, and with `oversight` and `old_value` for stale reads and lost writes. `trace` and `leaders` take the
-//! evidence from the run. `symptom` assembles the [`Failure`](crate::run::Failure).
+//! evidence from the run. `symptom` assembles the [`Failure`](crate::run::Failure). `further` checks the answers that no client took.
 
 mod cause;
+mod further;
 mod leaders;
 mod old_value;
 mod oversight;
@@ -16,6 +17,7 @@ pub(crate) mod symptom;
 mod tests;
 mod trace;
 
+pub(crate) use further::{Repeats, Replies, Reply};
 use raftarium_history::{Completion, Explanation, FailingPart, History, Record, Verdict};
 
 use crate::data::failure::Kind;

@@ -54,7 +54,8 @@ impl Checker {
         let mut later = self.leaders.range(term + 1..);
         let may_be_unsaved =
             self.misses_steps && change.is_back && !later.any(|(_, first)| first.node == when.node);
-        if term < old.term && !may_be_unsaved {
+        let is_excused = change.is_back && self.replicas[when.node].excused_term == Some(old.term);
+        if term < old.term && !may_be_unsaved && !is_excused {
             let (rule, did) = if change.is_back {
                 (FORGETS_TERM, Act::RestartedInTerm(term))
             } else {

@@ -88,6 +88,8 @@ struct Replica {
     commit_max: u64,
     /// True if the replica has reported nothing since it was restarted.
     is_back: bool,
+    /// A term that a named test allows the replica to lose in a kill.
+    excused_term: Option<u64>,
     /// The time of the replica's last restart.
     restarted_us: u64,
     /// The time at which a message from each other replica last arrived.

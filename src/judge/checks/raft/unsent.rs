@@ -28,6 +28,12 @@ impl Checker {
         {}
     }
 
+    /// Allows a replica to lose its current term in a kill, unless it has voted in that term.
+    pub(crate) fn excuse_term(&mut self, node: usize) {
+        let view = self.view(node);
+        self.replicas[node].excused_term = view.vote.is_none().then_some(view.term);
+    }
+
     /// Returns the clue for the last loss that was excused.
     pub(crate) fn excused_loss(&self) -> Option<Clue> {
         self.excused.map(|When { node, at_us }| Clue::LostUnsent {

@@ -68,6 +68,8 @@ causes! {
     NoSecondElection,
     /// A deposed leader has no election timer.
     NoTimerAfterStepDown,
+    /// A deposed leader still sends heartbeats or entries.
+    HeartbeatsAfterStepDown,
     /// A refused request restarts or stops the election timer.
     TimerRestartedByRefusal,
     /// A voter that refuses starts no election itself.
@@ -142,6 +144,8 @@ causes! {
     MatchIndex,
     /// A leader's next index lies beyond its log.
     NextIndex,
+    /// A leader takes a late refusal for a current one.
+    LateRefusal,
     /// A leader uses a reply from an earlier term.
     OldReplyCounted,
     /// A leader does not commit and answer.
@@ -174,6 +178,8 @@ causes! {
     NothingSaved,
     /// A part of the state does not survive a kill.
     Unsaved,
+    /// A save leaves out a part of the state.
+    PartlySaved,
     /// The store is rebuilt wrongly after a restart.
     ApplyAfterRestart,
     /// The role survives a kill.
@@ -182,6 +188,8 @@ causes! {
     // The store and its clients.
     /// The state machine executes a request wrongly.
     Store,
+    /// The value 0 is taken for a missing one.
+    ZeroValue,
     /// Committed entries are not all applied in order.
     Apply,
     /// A write is answered before its commit.
@@ -192,6 +200,8 @@ causes! {
     AnswersBeforeApply,
     /// A client gets the result of another entry.
     AnswersByIndex,
+    /// A leader confuses the requests of two clients.
+    WaitingClientLost,
     /// A replica that does not lead executes a request.
     FollowerServes,
     /// A write that may still be committed is refused.
@@ -222,6 +232,10 @@ causes! {
     Sessions,
     /// A request that fails leaves its session unchanged.
     ErrorNotInSession,
+    /// A request counts as seen before it is applied.
+    RetryDropped,
+    /// A session ends while its client still retries.
+    SessionLost,
 
     // Snapshots.
     /// The log is not shortened.
@@ -230,6 +244,8 @@ causes! {
     SnapshotNotSent,
     /// A snapshot gets no reply.
     SnapshotUnanswered,
+    /// A confirmation counts for more than its snapshot.
+    SnapshotMatch,
     /// A snapshot does not survive a kill.
     SnapshotUnsaved,
     /// A snapshot has the wrong term.
@@ -254,6 +270,8 @@ causes! {
     SuffixKept,
     /// An index before the snapshot is looked up in the log.
     EntriesInSnapshot,
+    /// An index is used as a position in a shortened log.
+    SnapshotOffset,
 
     // MIT's lab.
     /// The vote is not persisted.

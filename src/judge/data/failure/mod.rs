@@ -21,7 +21,9 @@ pub use lab::{
     Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, RpcEvent, RpcStep, StartCall, Wait,
 };
 pub use outage::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
-pub use progress::{Defect, Flood, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall};
+pub use progress::{
+    Defect, Flood, Goal, Problem, Quote, Refusal, ReignEnd, RoleInTerm, Sign, Stall,
+};
 pub use rules::{Act, Breach, Earlier, EntryAt, Objection};
 use serde::Serialize;
 pub use symptom::{Criterion, Incident, Mismatch, Symptom};

@@ -23,6 +23,12 @@ pub enum Problem {
         defect: Defect,
         text: String,
     },
+    AnswersDiffer {
+        client: String,
+        kind: &'static str,
+        own: Quote,
+        other: Quote,
+    },
     MisusedDisk {
         error: String,
     },
@@ -184,6 +190,14 @@ pub enum Sign {
         count: usize,
         last: ReignEnd,
     },
+}
+
+/// An answer, as a replica sent it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Quote {
+    pub node: String,
+    pub at: Seconds,
+    pub text: String,
 }
 
 /// A refusal, or an answer that came too late.

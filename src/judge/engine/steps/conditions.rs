@@ -1,9 +1,7 @@
-//! The states of a cluster that a named test waits for. They rest on reports and answers, never on a message's contents.
+//! The states of a cluster that a named test waits for. They assume nothing about the form of a replica's messages.
 
-use raftarium_history::{Answer, Completion, Value};
-
-use super::Steps;
 use super::named::SENDER;
+use super::{Steps, heartbeats};
 use crate::data::run::Role;
 use crate::data::script::Condition;
 use crate::engine::Judge;
@@ -69,21 +67,14 @@ impl Steps {
             Condition::Held(from, to) => judge.has_held(from, to),
             Condition::Answered => judge.clients[SENDER].open.is_none(),
             Condition::KeyIsMissing => {
-                let ended = judge
-                    .ledger
-                    .history()
-                    .records()
-                    .last()
-                    .and_then(|record| record.ended.as_ref());
-                matches!(
-                    ended,
-                    Some((
-                        _,
-                        Completion::Ok(Answer::NotSwapped {
-                            found: Some(Value::Null)
-                        })
-                    ))
-                )
+                judge.clients[self.requests.client].attempts.code == Some(20)
+            }
+            Condition::AnswersDiffer => judge.ledger.replies.has_different_results(),
+            Condition::SendsHeartbeats(node) => {
+                heartbeats::has_sent_unelected(&judge.recorder.run, node)
+            }
+            Condition::TimedOutEarly(node, leader) => {
+                heartbeats::has_timed_out_early(&judge.recorder.run, node, leader)
             }
         }
     }

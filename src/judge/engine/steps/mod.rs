@@ -6,13 +6,14 @@
 //! | module | job |
 //! |---|---|
 //! | [`stage_scripts`] | the scripts of each stage, and the steps of each script |
-//! | [`named`], [`conditions`] | the steps of named tests, and the states that they wait for |
+//! | [`named`], [`conditions`], [`heartbeats`] | the steps of named tests, and the states that they wait for |
 //! | [`requests`] | the steps that make requests |
 //! | [`waits`] | the steps that wait for a leader or for equal logs |
 //! | [`moments`] | the steps that wait for the right moment for a fault, and require nothing |
 //! | [`reports`] | the requirements that hold all the time: state reports, and short logs |
 
 mod conditions;
+mod heartbeats;
 mod moments;
 mod named;
 mod reports;

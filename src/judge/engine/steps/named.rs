@@ -118,7 +118,9 @@ impl Steps {
                 judge.staged.story.is_unmet = true;
                 false
             }
-            Step::TimeOut(..) | Step::WriteUntilSnapshot(_) => passed_us >= 2 * wait_us,
+            Step::TimeOut(..) | Step::WriteUntilSnapshot(_) | Step::LagUntilSnapshot(..) => {
+                passed_us >= 2 * wait_us
+            }
             Step::Until(_) | Step::Deliver(..) | Step::Append(..) => passed_us >= wait_us,
             // While clocks are stopped, the cluster owes no progress. Give up before the step's own deadline.
             _ => judge.control.stops_clocks && passed_us >= wait_us * 9 / 10,
@@ -166,8 +168,28 @@ impl Steps {
             }
             Step::Restart(_) => return judge.is_ready(),
             Step::Send(node, request) => judge.send_once(SENDER, node, self.requests.key, request),
+            Step::Try(node, request) => {
+                judge.send_once(SENDER, node, self.requests.key, request);
+                let attempts = &mut judge.clients[SENDER].attempts;
+                (attempts.drops, attempts.is_scripted) = (u32::MAX, true);
+                self.requests.unanswered = Some(SENDER);
+            }
+            Step::Retry(node) => {
+                if let Some(place) = self
+                    .requests
+                    .unanswered
+                    .filter(|&place| judge.clients[place].open.is_some())
+                {
+                    judge.resend(place, node);
+                    judge.clients[place].wakes_at_us = u64::MAX;
+                }
+            }
+            Step::ExcuseTerm(node) => judge.recorder.checker.excuse_term(node),
+            Step::LagUntilSnapshot(follower, node) => {
+                return self.write_until_snapshot(judge, node, Some(follower));
+            }
             Step::Append(node, count) => return self.append(judge, node, count),
-            Step::WriteUntilSnapshot(node) => return self.write_until_snapshot(judge, node),
+            Step::WriteUntilSnapshot(node) => return self.write_until_snapshot(judge, node, None),
             Step::NextClient => self.requests.client = (self.requests.client + 1) % SENDER,
             Step::Expect(Condition::CaughtUp) => return self.catch_up(judge),
             Step::Until(condition) | Step::Expect(condition) => {
@@ -214,7 +236,12 @@ impl Steps {
         false
     }
 
-    fn write_until_snapshot(&mut self, judge: &mut Judge, node: usize) -> bool {
+    fn write_until_snapshot(
+        &mut self,
+        judge: &mut Judge,
+        node: usize,
+        lagging: Option<usize>,
+    ) -> bool {
         let (view, before) = (
             judge.recorder.checker.view(node),
             self.named.before[node].view,
@@ -222,8 +249,13 @@ impl Steps {
         if view.snapshot > before.snapshot && view.snapshot >= before.last {
             return true;
         }
-        if view.last < before.last + ENTRIES_MAX {
-            let is_answered = judge.clients[WRITER].attempts.is_answered;
+        let is_answered = judge.clients[WRITER].attempts.is_answered;
+        if let Some(follower) = lagging
+            && is_answered
+            && !judge.recorder.checker.has_end_of(follower, view)
+        {
+            judge.release_link(node, follower, 0);
+        } else if view.last < before.last + ENTRIES_MAX {
             self.write_if(judge, node, is_answered);
         }
         false

@@ -34,7 +34,7 @@ pub(super) struct Progress {
     /// True while the step waits for the answer to its last request.
     is_open: bool,
     /// The client that waits with a write whose answers are dropped.
-    unanswered: Option<usize>,
+    pub(super) unanswered: Option<usize>,
     /// The number of requests that the step has made. In the step `CommitEntries`, it is the number of entries
     /// committed so far.
     count: u64,

@@ -1,6 +1,22 @@
 //! The named tests of the stage `disk`.
 
 use super::prelude::*;
+use super::repair::{DIVERGED, N3_LAGS};
+
+/// n2 learns a higher term from n3, whose log is too short for a vote.
+pub(super) const N2_REFUSES_N3: &[Step] = &[
+    TimeOut(N3, HasAsked(N3, N2)),
+    Connect(&[]),
+    SETTLE,
+    ExcuseTerm(N2),
+];
+/// n2 is a candidate, and the vote of n3 never reaches it.
+pub(super) const N3_VOTES_FOR_N2: &[Step] = &[
+    Connect(&[N2, N3]),
+    TimeOut(N2, VotedFor(N3, N2)),
+    Connect(&[]),
+    SETTLE,
+];
 
 #[rustfmt::skip]
 pub(super) const TESTS: &[Test] = &[
@@ -75,9 +91,75 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "uncommitted-is-not-applied", rule: Rule::ApplyAfterRestart, cause: Cause::ApplyAfterRestart, nodes: 3,
-        claim: "a restarted replica applies only committed entries",
+        claim: "a restarted replica does not take its whole log as committed",
         setup: &[N1_LEADS, &[Connect(&[N2, N3]), Send(N1, Put(502)), Append(N1, 1), SETTLE]],
         then: &[Restart(&[N1]), elect(N2), CommitEntries(1), Connect(ALL_THREE), Until(InStep),
                 Connect(&[N1, N3]), elect(N1), Ask(Swap(501, 503))],
+    },
+    // Only one of the two cas requests from 501 can succeed, so n1's store shows which it has applied.
+    Test {
+        name: "loaded-is-not-applied", rule: Rule::ApplyAfterRestart, cause: Cause::ApplyAfterRestart, nodes: 3,
+        claim: "a restarted replica applies only committed entries",
+        setup: &[N1_LEADS, &[Connect(&[N2, N3]), Send(N1, Swap(501, 502)), Append(N1, 1), SETTLE]],
+        then: &[Restart(&[N1]), elect(N2), Ask(Swap(501, 503)), CommitEntries(1), Connect(ALL_THREE), Until(InStep),
+                Connect(&[N1, N3]), elect(N1), Ask(Swap(503, 504))],
+    },
+    Test {
+        name: "term-from-leader", rule: Rule::SaveVote, cause: Cause::Unsaved, nodes: 3,
+        claim: "a term that was learned from the leader survives a kill, with the log",
+        setup: &[
+            N1_LEADS,
+            N2_TAKES_OVER,
+            &[Block(N1, N2), Block(N1, N3), Connect(ALL_THREE), Until(Follows(N1, N2)), Connect(&[]), SETTLE],
+        ],
+        then: &[Restart(&[N1]), SETTLE],
+    },
+    Test {
+        name: "refuser-restarts", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
+        claim: "the log survives a kill just after a candidate was refused",
+        setup: &[N1_LEADS, N3_LAGS, N2_REFUSES_N3],
+        then: &[Restart(&[N2]), SETTLE],
+    },
+    Test {
+        name: "deposed-restarts", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
+        claim: "the log survives a kill just after an answer has deposed the leader",
+        setup: &[N1_LEADS, N2_TAKES_OVER, &[Connect(&[N1, N3]), Until(SteppedDown(N1)), Connect(&[]), SETTLE]],
+        then: &[ExcuseTerm(N1), Restart(&[N1]), SETTLE],
+    },
+    Test {
+        name: "election-keeps-log", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
+        claim: "the logs of a candidate and its voter survive a kill",
+        setup: &[N1_LEADS, N3_VOTES_FOR_N2],
+        then: &[Restart(&[N2, N3]), SETTLE],
+    },
+    Test {
+        name: "new-leader-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 3,
+        claim: "a leader's log survives a kill just after its election",
+        setup: &[N1_LEADS, N2_TAKES_OVER, &[Until(InStep), Connect(&[])]],
+        then: &[Restart(&[N2]), SETTLE],
+    },
+    Test {
+        name: "uncommitted-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 5,
+        claim: "a confirmed entry survives a kill before it is committed",
+        setup: &[N1_LEADS, &[Connect(&[N1, N2]), Append(N1, 1), Until(HasLogOf(N2, N1)), Connect(&[]), SETTLE]],
+        then: &[Restart(&[N2]), SETTLE],
+    },
+    Test {
+        name: "shortened-log-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 3,
+        claim: "entries that were removed do not come back after a kill",
+        setup: &[N1_LEADS, DIVERGED, &[Connect(ALL_THREE), Until(HasLogOf(N1, N2)), Connect(&[]), SETTLE]],
+        then: &[Restart(&[N1]), SETTLE],
+    },
+    Test {
+        name: "second-restart", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
+        claim: "a loaded log survives the next saves and kills",
+        setup: &[N1_LEADS, &[Restart(&[N2]), SETTLE]],
+        then: &[Restart(&[N2]), Ask(Put(502)), Until(InStep), SETTLE, Restart(&[N2]), SETTLE],
+    },
+    Test {
+        name: "single-replica-restarts", rule: Rule::ApplyAfterRestart, cause: Cause::ApplyAfterRestart, nodes: 1,
+        claim: "a single replica rebuilds its store after a kill",
+        setup: &[&[elect(N1), Ask(Put(501)), Ask(Swap(0, 503)), Ask(Swap(501, 0))]],
+        then: &[Restart(&[N1]), RunTimers, AwaitLeader, Ask(Swap(0, 504))],
     },
 ];

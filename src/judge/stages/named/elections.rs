@@ -189,8 +189,73 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "deposed-leader", rule: Rule::StepDown, cause: Cause::NoTimerAfterStepDown, nodes: 3,
-        claim: "a deposed leader has an election timer, and sends no heartbeats",
+        claim: "a deposed leader has an election timer, and sends no heartbeats in the new term",
         setup: &[DEPOSED],
-        then: &[Connect(&[]), SETTLE, RunTimers, Expect(SeeksVotes(N1)), Connect(&[N1, N3]), AwaitLeader],
+        then: &[Connect(&[]), SETTLE, RunTimers, Expect(SeeksVotes(N1)), Connect(&[N1, N3]), AwaitLeader,
+                Forbid(SendsHeartbeats(N1))],
+    },
+    Test {
+        name: "deposed-by-candidate", rule: Rule::StepDown, cause: Cause::NoTimerAfterStepDown, nodes: 3,
+        claim: "a leader that a candidate deposes has an election timer, and sends no heartbeats in the new term",
+        setup: &[&[elect(N1), SETTLE, Connect(&[N2, N3]), campaign(N2)], N2_DEPOSES_N1],
+        then: N1_ONLY_TIMES_OUT,
+    },
+    Test {
+        name: "deposed-by-leader", rule: Rule::StepDown, cause: Cause::NoTimerAfterStepDown, nodes: 3,
+        claim: "a leader that its successor deposes has an election timer, and sends no heartbeats in the new term",
+        setup: &[&[elect(N1), SETTLE], N2_TAKES_OVER, N2_DEPOSES_N1],
+        then: N1_ONLY_TIMES_OUT,
+    },
+    Test {
+        name: "candidate-steps-down", rule: Rule::HigherTerm, cause: Cause::DoesNotFollow, nodes: 3,
+        claim: "a candidate that sees a higher term becomes a follower",
+        setup: &[&[campaign(N1), Connect(&[N2, N3]), campaign(N2), campaign(N2)]],
+        then: &[Block(N1, N2), Connect(&[N1, N2]), Until(SameTerm(N1, N2)), Expect(Follows(N1, N2))],
+    },
+    Test {
+        name: "candidate-keeps-vote", rule: Rule::OneVote, cause: Cause::VotesTwice, nodes: 3,
+        claim: "a candidate grants no vote to a rival",
+        setup: &[
+            &[campaign(N1), Hold(N1, N2), Connect(&[N2, N3]), campaign(N2), Connect(&[]), Until(SameTerm(N1, N2))],
+        ],
+        then: &[Deliver(N1, N2), SETTLE],
+    },
+    Test {
+        name: "leader-keeps-vote", rule: Rule::OneVote, cause: Cause::VotesTwice, nodes: 3,
+        claim: "a leader grants no vote in its own term",
+        setup: &[&[campaign(N1), Hold(N1, N2)], N2_TAKES_OVER, &[Until(SameTerm(N1, N2))]],
+        then: &[Deliver(N1, N2), SETTLE],
+    },
+    Test {
+        name: "vote-after-step-down", rule: Rule::VoteCount, cause: Cause::OldVoteCounted, nodes: 3,
+        claim: "a late vote does not elect a replica that has become a follower",
+        setup: &[
+            &[TimeOut(N1, VotedFor(N2, N1)), Hold(N2, N1), Connect(&[N2, N3]), SETTLE, elect(N3)],
+            &[Connect(ALL_THREE), Until(Follows(N1, N3)), Connect(&[])],
+        ],
+        then: &[Deliver(N2, N1), SETTLE, Forbid(Leads(N1))],
+    },
+    Test {
+        name: "old-request-to-leader", rule: Rule::LowerTerm, cause: Cause::OldMessageAccepted, nodes: 3,
+        claim: "a candidate of an earlier term does not depose the leader",
+        setup: &[&[campaign(N1), Hold(N1, N2), Connect(&[N2, N3]), campaign(N2), campaign(N2), elect(N2), SETTLE]],
+        then: &[Deliver(N1, N2), SETTLE, Forbid(SteppedDown(N2))],
+    },
+    // n1 never hears of the term in which n2's election has failed.
+    Test {
+        name: "old-heartbeats-go-on", rule: Rule::LowerTerm, cause: Cause::OldMessageAccepted, nodes: 3,
+        claim: "heartbeats from an earlier term do not put off an election",
+        setup: &[&[elect(N1), SETTLE, Connect(&[N2, N3]), TimeOut(N2, VotedFor(N3, N2)), Connect(&[]), SETTLE]],
+        then: &[Block(N2, N1), Block(N3, N1), Connect(ALL_THREE), RunTimers, AwaitLeader],
+    },
+    Test {
+        name: "leads-again", rule: Rule::Heartbeats, cause: Cause::UnstableLeader, nodes: 3,
+        claim: "a leader that is elected again sends heartbeats again",
+        setup: &[
+            &[elect(N1), SETTLE],
+            N2_TAKES_OVER,
+            &[Connect(ALL_THREE), Until(Follows(N1, N2)), HEARTBEATS, Connect(&[N1, N3]), elect(N1), HEARTBEATS],
+        ],
+        then: &[Until(Follows(N3, N1)), Until(Leads(N1)), RunTimers, Wait(2_500_000), Forbid(SteppedDown(N1))],
     },
 ];

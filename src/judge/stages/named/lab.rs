@@ -119,7 +119,10 @@ fn part_a() -> Vec<Test> {
         shared("leader-steps-down"),
         shared("old-heartbeat"),
         shared("old-refusal"),
-        shared("deposed-leader"),
+        Test {
+            then: &[Connect(&[]), SETTLE, RunTimers, Expect(SeeksVotes(N1)), Connect(&[N1, N3]), AwaitLeader],
+            ..reworded("deposed-leader", "a deposed leader has an election timer")
+        },
     ]
 }
 
@@ -260,7 +263,7 @@ fn part_d() -> Vec<Test> {
             ],
             ..shared("append-before-snapshot")
         },
-        shared("snapshot-is-sent"),
+        reworded("snapshot-is-sent", "a follower that lacks discarded entries gets the snapshot"),
         Test {
             setup: &[
                 N1_LEADS,

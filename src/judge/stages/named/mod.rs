@@ -3,6 +3,7 @@
 //! To add a test, add it to the file of its stage. `setup` makes the situation, and `then` tests the rule. Raft's rules
 //! and the answers are checked throughout, so many tests need no expectation of their own. Until `RunTimers`, no
 //! follower times out unless the test lets it. A test comes after the tests of the rules that its setup relies on.
+//! Give it a planted bug in `tests/planted.rs`. Never change the run of an existing test, because `--test` repeats it.
 
 mod clients;
 mod disk;
@@ -51,6 +52,25 @@ mod prelude {
     pub(super) const N1_LEADS: &[Step] = &[elect(N1), Ask(Put(501)), Until(InStep)];
     /// n1 is cut off, and n2 replaces it.
     pub(super) const N2_TAKES_OVER: &[Step] = &[Connect(&[N2, N3]), elect(N2)];
+    /// The next message of n2 makes n1 step down.
+    pub(super) const N2_DEPOSES_N1: &[Step] =
+        &[Block(N1, N2), Connect(&[N1, N2]), Until(SteppedDown(N1))];
+    /// n1 catches up with the leader n2, and replaces it.
+    pub(super) const N1_TAKES_OVER_AGAIN: &[Step] = &[
+        Connect(ALL_THREE),
+        Until(InStep),
+        Connect(&[N1, N3]),
+        elect(N1),
+    ];
+    /// n1 is left alone, and must behave as a follower.
+    pub(super) const N1_ONLY_TIMES_OUT: &[Step] = &[
+        Connect(&[]),
+        SETTLE,
+        RunTimers,
+        Expect(SeeksVotes(N1)),
+        HEARTBEATS,
+        Forbid(SendsHeartbeats(N1)),
+    ];
 }
 
 /// The results of a stage's tests so far.

@@ -191,4 +191,136 @@ pub(super) const TESTS: &[Test] = &[
         ],
         then: &[Open(N2, N1), Open(N3, N1), Connect(ALL_THREE), Until(InStep), Ask(Swap(501, 503))],
     },
+    Test {
+        name: "removed-entry-returns", rule: Rule::AnswerByEntry, cause: Cause::RefusesLoggedWrite, nodes: 5,
+        claim: "a request is not refused when its entry is replaced in only one log",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Send(N1, Put(502)), Append(N1, 1), Until(HasLogOf(N2, N1))],
+            &[Connect(&[N3, N4, N5]), elect(N3), Connect(&[N1, N3]), Append(N3, 1)],
+        ],
+        then: &[Until(HasLogOf(N1, N3)), SETTLE, Connect(&[N2, N4, N5]), elect(N2), Ask(Swap(501, 503))],
+    },
+    Test {
+        name: "deposed-cas", rule: Rule::AnswerByEntry, cause: Cause::AnswersBeforeApply, nodes: 3,
+        claim: "a replaced leader does not fail a cas by its own store",
+        setup: &[N1_LEADS, N2_TAKES_OVER, &[Ask(Put(502))]],
+        then: &[Send(N1, Swap(502, 503)), HEARTBEATS],
+    },
+    Test {
+        name: "commit-jumps", rule: Rule::NewLeaderServes, cause: Cause::Apply, nodes: 3,
+        claim: "entries that are committed together are all applied",
+        setup: &[N1_LEADS, &[Block(N2, N1), Block(N3, N1), Append(N1, 4), Send(N1, Swap(501, 502)), SETTLE]],
+        then: &[Open(N2, N1), Open(N3, N1), Until(InStep), Expect(Answered)],
+    },
+    // The two cas requests change 501 to 502. Applied again, they change that to 503.
+    Test {
+        name: "follower-applies-once", rule: Rule::NewLeaderServes, cause: Cause::Apply, nodes: 3,
+        claim: "a follower applies each entry once, also if it arrives again",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N3]), Ask(Swap(502, 503)), Ask(Swap(501, 502)), Duplicate(N1, N2), Connect(ALL_THREE)],
+            &[Until(InStep), Open(N1, N2), Deliver(N1, N2), SETTLE],
+            N2_TAKES_OVER,
+        ],
+        then: &[Ask(Swap(502, 504))],
+    },
+    Test {
+        name: "replaced-is-not-applied", rule: Rule::NewLeaderServes, cause: Cause::Apply, nodes: 5,
+        claim: "a follower's store shows nothing of an entry that was replaced",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Send(N1, Swap(501, 502)), Append(N1, 1), Until(HasLogOf(N2, N1))],
+            &[Connect(&[N3, N4, N5]), elect(N3), Ask(Swap(501, 503)), Connect(&[N2, N3, N4, N5]), Until(InStep)],
+            &[Connect(&[N2, N4, N5]), elect(N2)],
+        ],
+        then: &[Ask(Swap(502, 504)), Ask(Swap(501, 505)), Ask(Swap(503, 506))],
+    },
+    Test {
+        name: "own-entry-is-not-applied", rule: Rule::NewLeaderServes, cause: Cause::Apply, nodes: 3,
+        claim: "a leader's store shows nothing of its own entry that was replaced",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N2, N3]), Send(N1, Swap(501, 502)), Append(N1, 1), elect(N2), Ask(Swap(501, 503))],
+            &[CommitEntries(1)],
+            N1_TAKES_OVER_AGAIN,
+        ],
+        then: &[Ask(Swap(503, 504))],
+    },
+    Test {
+        name: "new-term-keeps-log", rule: Rule::Conflict, cause: Cause::LogCut, nodes: 3,
+        claim: "a higher term alone removes no entry",
+        setup: &[N1_LEADS, &[Connect(&[N1, N2]), Ask(Put(502)), Connect(&[N2, N3])]],
+        then: &[TimeOut(N3, HasAsked(N3, N2)), Connect(&[]), SETTLE, Connect(&[N2, N3]), elect(N2), SETTLE],
+    },
+    Test {
+        name: "newer-conflict", rule: Rule::Conflict, cause: Cause::LogNotRepaired, nodes: 3,
+        claim: "a conflicting entry is replaced, also by one of an older term",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N2, N3]), Append(N1, 3), elect(N2), Connect(&[]), Append(N2, 1), SETTLE],
+            &[Connect(&[N1, N3]), elect(N1)],
+        ],
+        then: &[Connect(ALL_THREE), RunTimers, Ask(Put(502)), AwaitEqualLogs],
+    },
+    Test {
+        name: "empty-follower", rule: Rule::LogCheck, cause: Cause::LogNotRepaired, nodes: 3,
+        claim: "a new leader steps back to the very first entry",
+        setup: &[&[Connect(&[N1, N2])], N1_LEADS, &[CommitEntries(2), Until(InStep)], N2_TAKES_OVER],
+        then: &[RunTimers, Ask(Put(502)), AwaitEqualLogs],
+    },
+    Test {
+        name: "refusal-is-no-copy", rule: Rule::Confirmation, cause: Cause::MatchIndex, nodes: 3,
+        claim: "a refusal confirms no entry",
+        setup: &[N1_LEADS, N3_LAGS, &[elect(N2), Hold(N3, N2), Append(N2, 1), Until(Held(N3, N2)), Connect(&[])]],
+        then: &[Deliver(N3, N2), SETTLE],
+    },
+    Test {
+        name: "late-refusals", rule: Rule::LogCheck, cause: Cause::LateRefusal, nodes: 3,
+        claim: "many late refusals do not stop the leader's entries",
+        setup: &[
+            N1_LEADS,
+            N3_LAGS,
+            &[elect(N2), Connect(ALL_THREE), Hold(N3, N2), Wait(2_000_000), Open(N3, N2), Ask(Put(502)),
+              Until(InStep)],
+        ],
+        then: &[Deliver(N3, N2), SETTLE, RunTimers, Ask(Put(503)), AwaitEqualLogs],
+    },
+    Test {
+        name: "refusing-follower", rule: Rule::LogCheck, cause: Cause::TimerNotRestarted, nodes: 3,
+        claim: "a follower that refuses the leader's entries still restarts its timeout",
+        setup: &[N1_LEADS, N3_LAGS, &[elect(N2), Block(N3, N1), Block(N3, N2), Connect(ALL_THREE), HEARTBEATS]],
+        then: &[RunTimers, Wait(2_000_000), Forbid(TimedOutEarly(N3, N2))],
+    },
+    Test {
+        name: "refusing-leader", rule: Rule::UpToDate, cause: Cause::NoTimerAfterStepDown, nodes: 3,
+        claim: "a leader that steps down for a candidate with an older log has an election timer",
+        setup: &[N1_LEADS, &[Connect(&[N2, N3]), Append(N1, 1), campaign(N2)], N2_DEPOSES_N1],
+        then: N1_ONLY_TIMES_OUT,
+    },
+    Test {
+        name: "answer-after-step-down", rule: Rule::NewTerm, cause: Cause::OldReplyCounted, nodes: 5,
+        claim: "a deposed leader commits nothing on a late answer",
+        setup: &[
+            N1_LEADS,
+            &[Hold(N2, N1), Hold(N3, N1), Connect(&[N1, N2, N3]), Append(N1, 1), Until(HasLogOf(N2, N1)), SETTLE],
+            &[Connect(&[N3, N4, N5]), elect(N3), Connect(&[]), Append(N3, 1), Open(N3, N1), Connect(&[N1, N3])],
+            &[Until(HasLogOf(N1, N3)), Connect(&[])],
+        ],
+        then: &[Deliver(N2, N1), Deliver(N3, N1), SETTLE, Forbid(SendsHeartbeats(N1))],
+    },
+    // n3 refuses with its own term, which is the one that n1 now leads.
+    Test {
+        name: "refusal-of-old-append", rule: Rule::NewTerm, cause: Cause::LateRefusal, nodes: 3,
+        claim: "the refusal of a message from its earlier term does a leader no harm",
+        setup: &[
+            N1_LEADS,
+            &[Hold(N1, N3)],
+            DIVERGED,
+            &[Open(N1, N3)],
+            N1_TAKES_OVER_AGAIN,
+            &[Ask(Put(503)), Block(N1, N3), Append(N1, 1)],
+        ],
+        then: &[Deliver(N1, N3), SETTLE, Open(N1, N3), RunTimers, Ask(Put(504)), AwaitEqualLogs],
+    },
 ];

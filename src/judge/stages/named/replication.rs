@@ -97,4 +97,22 @@ pub(super) const TESTS: &[Test] = &[
         then: &[Send(N2, Put(502)), SETTLE, RunTimers, Ask(Swap(501, 503)), Send(N3, Swap(503, 504)), SETTLE,
                 Ask(Swap(503, 505)), AwaitEqualLogs],
     },
+    Test {
+        name: "applied-once", rule: Rule::Apply, cause: Cause::Apply, nodes: 3,
+        claim: "the leader applies each entry once",
+        setup: &[N1_LEADS],
+        then: &[Ask(Swap(502, 503)), Ask(Swap(501, 502)), HEARTBEATS, Ask(Swap(502, 504)), Forbid(AnswersDiffer)],
+    },
+    Test {
+        name: "two-clients", rule: Rule::Apply, cause: Cause::WaitingClientLost, nodes: 3,
+        claim: "two clients that use the same msg_id both get their answers",
+        setup: &[N1_LEADS, &[Hold(N2, N1), Hold(N3, N1), Send(N1, Swap(502, 503)), Append(N1, 1), SETTLE]],
+        then: &[Deliver(N2, N1), Deliver(N3, N1), Open(N2, N1), Open(N3, N1), Until(InStep), Expect(Answered)],
+    },
+    Test {
+        name: "zero-in-log", rule: Rule::LeaderAppends, cause: Cause::ZeroValue, nodes: 3,
+        claim: "an entry keeps the value 0",
+        setup: &[N1_LEADS, &[Ask(Swap(501, 502))]],
+        then: &[Ask(Put(0)), Ask(Swap(0, 503)), Ask(Swap(503, 0)), Ask(Swap(0, 504))],
+    },
 ];

@@ -1,7 +1,9 @@
 //! The named tests of the stage `snapshots`.
 
 use super::clients::OVERWRITTEN;
+use super::disk::{N2_REFUSES_N3, N3_VOTES_FOR_N2};
 use super::prelude::*;
+use super::repair::{DIVERGED, N3_LAGS};
 
 /// n3 is cut off.
 pub(super) const N3_IS_AWAY: &[Step] = &[Connect(&[N1, N2])];
@@ -90,14 +92,14 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "snapshot-is-sent", rule: Rule::SendSnapshot, cause: Cause::SnapshotNotSent, nodes: 3,
-        claim: "a follower that lacks discarded entries gets the snapshot",
+        claim: "a follower that lacks discarded entries gets the snapshot, also if the first is lost",
         setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1), CommitEntries(2), HEARTBEATS]],
         then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs],
     },
     // A leader that sends without waiting learns only from an answer that n3 needs the snapshot.
     Test {
         name: "lost-snapshot", rule: Rule::SendSnapshot, cause: Cause::SnapshotNotSent, nodes: 3,
-        claim: "a snapshot that was lost is sent again",
+        claim: "a follower catches up even if the leader's reaction to its answers is lost",
         setup: &[
             N1_LEADS,
             N3_IS_AWAY,
@@ -188,5 +190,139 @@ pub(super) const TESTS: &[Test] = &[
         claim: "entries after a conflicting snapshot are discarded",
         setup: &[N1_LEADS, &[Connect(&[N2, N3]), Append(N1, LONG + 6), elect(N2), WriteUntilSnapshot(N2), SETTLE]],
         then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs, Ask(Read)],
+    },
+    Test {
+        name: "one-entry-short", rule: Rule::SendSnapshot, cause: Cause::SnapshotNotSent, nodes: 3,
+        claim: "a follower that lacks only the snapshot's last entry catches up",
+        setup: &[N1_LEADS, &[Hold(N1, N3), LagUntilSnapshot(N3, N1), SETTLE]],
+        then: &[Open(N1, N3), RunTimers, AwaitEqualLogs, Ask(Read)],
+    },
+    Test {
+        name: "late-confirmation", rule: Rule::SendSnapshot, cause: Cause::SnapshotMatch, nodes: 3,
+        claim: "a confirmation does not count for the leader's next snapshot",
+        setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS, &[Hold(N3, N1), Block(N1, N3), WriteUntilSnapshot(N1), SETTLE]],
+        then: &[Deliver(N3, N1), SETTLE, Open(N1, N3), Open(N3, N1), RunTimers, AwaitEqualLogs],
+    },
+    Test {
+        name: "confirmation-is-no-copy", rule: Rule::SendSnapshot, cause: Cause::SnapshotMatch, nodes: 3,
+        claim: "a confirmation does not count for the entries after the snapshot",
+        setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS, &[Hold(N3, N1), Connect(&[]), Append(N1, 2)]],
+        then: &[Deliver(N3, N1), SETTLE],
+    },
+    Test {
+        name: "confirmation-after-step-down", rule: Rule::SendSnapshot, cause: Cause::HeartbeatsAfterStepDown, nodes: 3,
+        claim: "a late confirmation does not make a deposed leader send entries",
+        setup: &[
+            N1_LEADS,
+            N3_IS_AWAY,
+            N3_INSTALLS,
+            &[Hold(N3, N1), Connect(&[]), Append(N1, 1)],
+            N2_TAKES_OVER,
+            N2_DEPOSES_N1,
+        ],
+        then: &[Deliver(N3, N1), SETTLE, Forbid(SendsHeartbeats(N1))],
+    },
+    Test {
+        name: "refusal-after-snapshot", rule: Rule::SendSnapshot, cause: Cause::LateRefusal, nodes: 3,
+        claim: "a late refusal that points into the snapshot does no harm",
+        setup: &[
+            N1_LEADS,
+            N3_LAGS,
+            &[elect(N2), Duplicate(N3, N2), Ask(Put(502)), Open(N3, N2), WriteUntilSnapshot(N2), Until(InStep)],
+        ],
+        then: &[Deliver(N3, N2), SETTLE, RunTimers, Ask(Read), AwaitEqualLogs],
+    },
+    Test {
+        name: "candidate-installs", rule: Rule::SendSnapshot, cause: Cause::DoesNotFollow, nodes: 5,
+        claim: "a candidate that gets a snapshot of its own term becomes a follower",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N3, N4, N5]), campaign(N3), Connect(&[N2, N4, N5]), elect(N2), Until(SameTerm(N2, N3))],
+            &[WriteUntilSnapshot(N2), SETTLE],
+        ],
+        then: &[Connect(&[N2, N3, N4, N5]), Until(HasSnapshot(N3)), Connect(&[N2, N4, N5]), Expect(Follows(N3, N2))],
+    },
+    Test {
+        name: "second-snapshot", rule: Rule::TakeSnapshot, cause: Cause::SnapshotContents, nodes: 3,
+        claim: "a second snapshot still has the old values, also a 0",
+        setup: &[N1_LEADS, &[Ask(Put(0)), WriteUntilSnapshot(N1), WriteUntilSnapshot(N1), Until(InStep)]],
+        then: &[Restart(ALL_THREE), elect(N1), Ask(Read)],
+    },
+    Test {
+        name: "second-install", rule: Rule::InstallSnapshot, cause: Cause::SnapshotContents, nodes: 3,
+        claim: "a newer snapshot replaces a follower's own",
+        setup: &[
+            N1_LEADS,
+            &[WriteUntilSnapshot(N1), Until(InStep)],
+            N3_IS_AWAY,
+            &[Ask(Put(502)), WriteUntilSnapshot(N1), SETTLE],
+        ],
+        then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs, Connect(&[N2, N3]), elect(N3),
+                Ask(Read)],
+    },
+    Test {
+        name: "installed-is-sent", rule: Rule::SendSnapshot, cause: Cause::SnapshotNotSent, nodes: 5,
+        claim: "a leader sends the snapshot that it has installed",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N4, N5]), Ask(Put(502)), WriteUntilSnapshot(N1), SETTLE, Connect(&[N1, N3, N4, N5])],
+            &[Until(InStep), Connect(&[N2, N3, N4]), elect(N3)],
+        ],
+        then: &[RunTimers, AwaitEqualLogs, Connect(&[N2, N4, N5]), elect(N2), Ask(Read)],
+    },
+    Test {
+        name: "conflict-after-snapshot", rule: Rule::SnapshotInLog, cause: Cause::SnapshotOffset, nodes: 3,
+        claim: "conflicting entries after a snapshot are replaced",
+        setup: &[N1_LEADS, &[WriteUntilSnapshot(N1), Until(InStep)], DIVERGED],
+        then: &[Connect(ALL_THREE), RunTimers, AwaitEqualLogs, Ask(Read)],
+    },
+    Test {
+        name: "vote-after-load", rule: Rule::SnapshotInLog, cause: Cause::SnapshotLastTerm, nodes: 3,
+        claim: "a loaded snapshot's last entry counts in an election",
+        setup: &[
+            N1_LEADS,
+            N3_IS_AWAY,
+            &[WriteUntilSnapshot(N1), Until(InStep), Connect(&[N2, N3]), SETTLE, Restart(&[N2])],
+        ],
+        then: &[TimeOut(N3, HasAsked(N3, N2)), SETTLE],
+    },
+    Test {
+        name: "refuser-keeps-snapshot", rule: Rule::SaveSnapshot, cause: Cause::PartlySaved, nodes: 3,
+        claim: "a snapshot survives a kill just after a candidate was refused",
+        setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1), Until(InStep), Connect(&[N2, N3])], N2_REFUSES_N3],
+        then: &[Restart(&[N2]), SETTLE],
+    },
+    Test {
+        name: "election-keeps-snapshot", rule: Rule::SaveSnapshot, cause: Cause::PartlySaved, nodes: 3,
+        claim: "the snapshots of a candidate and its voter survive a kill",
+        setup: &[N1_LEADS, &[WriteUntilSnapshot(N1), Until(InStep)], N3_VOTES_FOR_N2],
+        then: &[Restart(&[N2, N3]), Connect(&[N2, N3]), elect(N2), Ask(Read)],
+    },
+    Test {
+        name: "suffix-restarts", rule: Rule::SaveSnapshot, cause: Cause::PartlySaved, nodes: 3,
+        claim: "the vote and the later entries survive a kill just after a snapshot",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Hold(N2, N1), Append(N1, LONG), SETTLE, Hold(N1, N2), Append(N1, 2)],
+            &[Deliver(N2, N1), Until(HasSnapshot(N1)), HEARTBEATS],
+        ],
+        then: &[Restart(&[N1]), SETTLE],
+    },
+    Test {
+        name: "retry-of-compacted", rule: Rule::TakeSnapshot, cause: Cause::SessionsNotInSnapshot, nodes: 3,
+        claim: "a request that a snapshot covers gets its first result, before and after a kill",
+        setup: &[N1_LEADS, &[AskUnanswered(Swap(502, 503)), Ask(Put(502)), WriteUntilSnapshot(N1), Until(InStep)]],
+        then: &[Retry(N1), HEARTBEATS, Restart(ALL_THREE), elect(N1), RunTimers, RepeatUnanswered, Ask(Read)],
+    },
+    Test {
+        name: "waiting-in-snapshot", rule: Rule::InstallSnapshot, cause: Cause::RefusesLoggedWrite, nodes: 3,
+        claim: "a waiting request that an installed snapshot covers is not refused",
+        setup: &[
+            N1_LEADS,
+            &[Block(N2, N1), Block(N3, N1), Send(N1, Put(502)), Append(N1, 1), Until(HasLogOf(N2, N1))],
+            N2_TAKES_OVER,
+            &[WriteUntilSnapshot(N2), SETTLE],
+        ],
+        then: &[Open(N2, N1), Open(N3, N1), Connect(ALL_THREE), Until(InStep), Ask(Read)],
     },
 ];

@@ -2,6 +2,7 @@
 
 mod manual;
 mod named;
+mod planted;
 mod replica;
 
 use replica::{Cluster, Design};

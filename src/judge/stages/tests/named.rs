@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{CLEVER, SLOW, judge, solution};
+use super::{CLEVER, Design, SLOW, judge, solution};
 use crate::data::stage::Stage;
 use crate::stages::named::{Status, Test};
 
@@ -48,22 +48,59 @@ fn a_solution_that_knows_no_later_stage_passes_every_test_of_its_own() {
     assert!(others.is_empty(), "{others:?}");
 }
 
+/// Runs all tests, which must not fail, and returns the names of those that are not reached.
+fn unreached(design: Design) -> Vec<&'static str> {
+    let is_unreached = |test: &&'static Test| {
+        let run = judge(&test.settings(), design);
+        assert_eq!(run.failure, None, "{}", test.name);
+        run.test.unwrap().status == Status::NotReached
+    };
+    Test::all()
+        .filter(is_unreached)
+        .map(|test| test.name)
+        .collect()
+}
+
 #[test]
-fn other_correct_designs_fail_no_test_and_reach_nine_in_ten() {
-    for design in [
-        SLOW,
-        CLEVER,
-        solution(Stage::Snapshots, "no-op group-commit"),
-    ] {
-        let mut missed = Vec::new();
-        for test in Test::all() {
-            let run = judge(&test.settings(), design);
-            assert_eq!(run.failure, None, "{}, {design:?}", test.name);
-            missed.extend(run.test.unwrap().reason.map(|reason| (test.name, reason)));
-        }
-        assert!(
-            10 * missed.len() <= Test::all().count(),
-            "{design:?}: {missed:?}"
-        );
-    }
+fn a_slow_design_fails_no_test() {
+    assert_eq!(
+        unreached(SLOW),
+        ["matching-suffix", "overtaken-snapshot", "suffix-restarts"]
+    );
+}
+
+#[test]
+fn a_design_with_the_extensions_of_the_thesis_fails_no_test() {
+    assert_eq!(
+        unreached(CLEVER),
+        ["one-vote", "refused-vote", "split-vote"]
+    );
+}
+
+#[test]
+fn a_design_with_late_saves_late_heartbeats_and_many_answers_fails_no_test() {
+    let traits = "no-op group-commit last-heartbeat-is-late all-answer times-out-waiting:deposed";
+    assert_eq!(
+        unreached(solution(Stage::Snapshots, traits)),
+        [
+            "one-vote",
+            "refused-vote",
+            "new-count",
+            "old-request",
+            "old-request-free-vote",
+            "deposed-by-candidate",
+            "candidate-steps-down",
+            "candidate-keeps-vote",
+            "leader-keeps-vote",
+            "old-request-to-leader",
+            "refusing-leader"
+        ]
+    );
+}
+
+#[test]
+fn a_term_may_be_lost_in_which_a_replica_has_only_refused() {
+    let settings = Test::named("refuser-restarts").unwrap().settings();
+    let run = judge(&settings, solution(Stage::Disk, "unsaved:term"));
+    assert_eq!(run.test.unwrap().status, Status::Passed);
 }
