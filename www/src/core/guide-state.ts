@@ -39,6 +39,8 @@ export type CoursePage =
   | { readonly kind: "lessons" | "rules" | "exam" }
   /** The single computer before lesson 1, which only Raftarium's own page has (`first-picture`). */
   | { readonly kind: "opening" }
+  /** A lesson's table of logs, or with `seed` a further table for practice. */
+  | { readonly kind: "quiz"; readonly chapter: number; readonly seed?: number | undefined }
   /** The last screen of a lesson, with its rule. */
   | { readonly kind: "end"; readonly chapter: number };
 
@@ -70,6 +72,10 @@ export interface GuideState {
   readonly phase: Phase;
   /** The wall time in milliseconds that it takes to play up to the step's moment. */
   readonly wholeMs: number;
+  /** While the step's text waits for the picture, the virtual time at which the text appears. */
+  readonly textUs?: number | undefined;
+  /** The kind of harm with which the stretch that is playing will end. No other kind is stamped on the way. */
+  readonly stamp?: string | undefined;
   /**
    * A description of the action with which the user left the story. While the solution is being
    * shown, it describes the solution's latest move instead.
@@ -81,6 +87,8 @@ export interface GuideState {
   readonly hints: number;
   /** The feedback on an attempt that did not reach the goal. */
   readonly notYet: string | undefined;
+  /** A description of what the goal still needs, after moves that may well lead to it. */
+  readonly missing?: string | undefined;
   /** A description of what the learner's latest move or answer led to, with the measured times. */
   readonly outcome: string | undefined;
   /**
@@ -109,8 +117,8 @@ export interface GuideState {
    */
   readonly reached: boolean;
   /**
-   * True if the task's time has run out, or the user has made more actions than the task allows.
-   * The user can continue only with “Start again”.
+   * True if the task can no longer be won: its time or its actions are used up, or the cluster is in
+   * a dead end. The user can continue only with “Undo” or “Start again”.
    */
   readonly ended: boolean;
   /**

@@ -319,6 +319,9 @@ export class RaftLogs extends anyDocument(LitElement) {
     this.#set({ guesses, choice: undefined });
     await this.updateComplete;
     this.renderRoot.querySelectorAll<HTMLElement>(".question p")[answered]?.focus();
+    this.renderRoot
+      .querySelectorAll(".question")
+      [answered + 1]?.scrollIntoView({ block: "nearest" });
   };
 
   readonly #play = (demo: Demo, opener?: HTMLElement) => {

@@ -2,15 +2,15 @@
 import { EXAM } from "../../src/guide/course/course.js";
 import { sectionsOf } from "../../src/guide/course/outline.js";
 import { expect, test } from "../cluster.js";
-import { CHAPTERS, storySteps } from "./lesson-files.js";
+import { CHAPTERS, storySteps, TASKS } from "./lesson-files.js";
 import { openScreen, press } from "./lesson-screens.js";
 
-/** Each lesson as a letter per screen: `A` if the learner acts or answers. The opening and the rule card count. */
+/** Each lesson as a letter per screen: `A` if the learner acts or answers. The opening, the quiz and the rule card count. */
 const RHYTHMS = CHAPTERS.slice(0, EXAM).map((chapter, at) => {
   const screens = sectionsOf(chapter, storySteps).flatMap(({ steps, shown }) =>
     shown.map((step) => (steps[step]?.task ? "A" : "-")),
   );
-  return `${at === 0 ? "A" : ""}${screens.join("")}-`;
+  return `${at === 0 ? "A" : ""}${screens.join("")}${chapter.quiz ? "A" : ""}-`;
 });
 
 test("lessons 1 to 4 have at most 65 screens", () => {
@@ -19,6 +19,23 @@ test("lessons 1 to 4 have at most 65 screens", () => {
 
 test("the learner acts on at least one of any four screens in a row", () => {
   expect(RHYTHMS.filter((rhythm) => rhythm.includes("----"))).toEqual([]);
+});
+
+test("lessons 3 and 4 begin with moves on the cluster, and Figure 8 is caused before it is named", () => {
+  for (const [at, chapter] of [...CHAPTERS.entries()].slice(2, 4)) {
+    const screens = sectionsOf(chapter, storySteps).flatMap(({ part, steps, shown }) =>
+      shown.map((step) => ({
+        say: steps[step]?.say,
+        task: TASKS.find(
+          (it) => it.place.chapter === at && it.place.part === part && it.step === step,
+        )?.task,
+      })),
+    );
+    const first = screens.findIndex(({ task }) => task?.solution.length);
+    expect([0, 1, 2, 3]).toContain(first);
+    const named = screens.findIndex((screen) => JSON.stringify(screen).includes("Figure 8"));
+    expect(named).toBe(at === 3 ? first : -1);
+  }
 });
 
 test("a skipped step and a repeat keep their addresses, and each card has its minutes", async ({

@@ -1,4 +1,5 @@
 /** The types and addresses of the ten lessons and the exam. */
+import type { Goal } from "../../../pkg/raftarium.js";
 import type { CoursePage, Place } from "../../core/guide-state.js";
 import type { GuidedController } from "../controller.js";
 import type { School } from "./school.js";
@@ -19,6 +20,10 @@ export interface Chapter {
   readonly endings?: readonly Endings[];
   /** The number of a part whose reader sets the rate in its action `set_clock` with a slider. */
   readonly clock_trial?: number;
+  /** The dead ends of the lesson's tasks. An imported file has wider types than `Goal`. */
+  readonly dead_ends?: readonly DeadEnd<object>[];
+  /** The rows of a table of logs, which is a quiz before the lesson's rule. */
+  readonly quiz?: readonly string[];
   /** The summary of Raft's rule that is shown as a card at the end of the lesson. */
   readonly rule?: Rule;
   /** For each theme of the exam, the number of the lesson that teaches it. */
@@ -77,6 +82,15 @@ export interface Cause {
     readonly say: string;
     readonly wrong?: boolean;
   }[];
+}
+
+/** A state from which no moves reach the goal of a task. */
+export interface DeadEnd<Condition = Goal> {
+  /** The task's step, such as "4.1" for part 4, step 1. */
+  readonly step: string;
+  readonly if: Condition;
+  /** The reason why the task is lost. */
+  readonly say: string;
 }
 
 export interface Rule {
@@ -139,10 +153,13 @@ export function destinationIn(text: string): Destination | undefined {
   };
 }
 
-/** Returns the address of a page: `lessons`, `rules`, `exam` or `lesson-3.rule`. */
+/** Returns the address of a page: `lessons`, `rules`, `exam`, `lesson-3.quiz.7` or `lesson-3.rule`. */
 export function pageText(page: CoursePage): string {
   if (page.kind === "opening") {
     return "lesson-1";
+  }
+  if (page.kind === "quiz") {
+    return `lesson-${page.chapter + 1}.quiz${page.seed === undefined ? "" : `.${page.seed}`}`;
   }
   return page.kind === "end" ? `lesson-${page.chapter + 1}.rule` : page.kind;
 }
@@ -152,6 +169,12 @@ export function pageIn(text: string): CoursePage | undefined {
   if (text === "lessons" || text === "rules" || text === "exam") {
     return { kind: text };
   }
-  const lesson = Number(/^lesson-(\d+)\.rule$/.exec(text)?.[1]);
-  return lesson >= 1 && lesson <= EXAM ? { kind: "end", chapter: lesson - 1 } : undefined;
+  const [, lesson, name, seed] = /^lesson-(\d+)\.(rule|quiz(?:\.(\d{1,15}))?)$/.exec(text) ?? [];
+  const chapter = Number(lesson ?? 0) - 1;
+  if (chapter < 0 || chapter >= EXAM) {
+    return undefined;
+  }
+  return name === "rule"
+    ? { kind: "end", chapter }
+    : { kind: "quiz", chapter, seed: seed === undefined ? undefined : Number(seed) };
 }

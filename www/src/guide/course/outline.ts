@@ -51,8 +51,8 @@ export function isSkipped(chapter: Chapter | undefined, part: number, step: numb
 /** The times that a learner is assumed to need for a screen, in seconds. */
 const SECONDS = { reading: 20, question: 35, task: 90 };
 
-/** Estimates the minutes that some sections take. */
-export function minutesOf(sections: readonly Section[]): number {
+/** Estimates the minutes that some sections and the pages after them take. */
+export function minutesOf(sections: readonly Section[], hasQuiz: boolean): number {
   const seconds = sections.flatMap(({ steps, shown }) =>
     shown.map((step) => {
       const task = steps[step]?.task;
@@ -65,7 +65,8 @@ export function minutesOf(sections: readonly Section[]): number {
       ];
     }),
   );
-  return Math.ceil(seconds.reduce((sum, each) => sum + each, SECONDS.reading) / 60);
+  const closing = SECONDS.reading + (hasQuiz ? SECONDS.task : 0);
+  return Math.ceil(seconds.reduce((sum, each) => sum + each, closing) / 60);
 }
 
 /** Returns the number of steps in some sections. */

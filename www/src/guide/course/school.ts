@@ -6,7 +6,7 @@ import type { CoursePage, GuideState, Place } from "../../core/guide-state.js";
 import type { State } from "../../core/state.js";
 import type { WorldSource } from "../../core/world/running-world.js";
 import { enterCore } from "../../wasm/load.js";
-import type { Endings } from "./course.js";
+import type { DeadEnd, Endings } from "./course.js";
 import { type Chapter, type Destination, EXAM, type Screen, type Stop } from "./course.js";
 import {
   isSkipped,
@@ -77,6 +77,17 @@ export class School {
     return chapter === 0 && this.hasOpening ? 1 : 0;
   }
 
+  /** Returns the number of screens that follow a lesson's last part: its quiz, if any, and its rule. */
+  screensAfter(chapter: number): number {
+    return this.chapters[chapter]?.quiz ? 2 : 1;
+  }
+
+  /** Returns the known dead ends of a step's task. */
+  deadEndsAt({ place, at }: Pick<GuideState, "place" | "at">): readonly DeadEnd[] {
+    const all = place && this.chapters[place.chapter]?.dead_ends;
+    return all?.filter(({ step }) => place && step === `${place.part + 1}.${at + 1}`) ?? [];
+  }
+
   /** True if the opening screen comes right before this part. */
   followsOpening({ chapter, part }: Place): boolean {
     return this.screensBefore(chapter) > 0 && part === this.startOf(chapter).part;
@@ -114,12 +125,14 @@ export class School {
 
   /**
    * Returns the position of the last task in each of a chapter's parts, in teaching order. Solving
-   * that task solves the part. Parts without a task are omitted.
+   * that task solves the part. A part is omitted if it has no task, or skips that one.
    */
   tasksOf(chapter: number): Stop[] {
     return this.sectionsOf(chapter)
       .map(({ part, steps }) => ({ place: { chapter, part }, step: lastTaskIn(steps) }))
-      .filter(({ step }) => step >= 0);
+      .filter(
+        ({ place, step }) => step >= 0 && !isSkipped(this.chapters[chapter], place.part, step),
+      );
   }
 
   /** True if solving the task of this step completes its lesson. */
@@ -223,18 +236,31 @@ export class School {
     this.#controller.set({ coursePage });
   }
 
-  /** Opens the next part. The last part leads to the lesson's rule, or to the exam's result. */
+  /** Opens the next part. The last part leads to the lesson's quiz or rule, or to the exam's result. */
   openAfter(place: Place): void {
     const { chapter } = place;
+    const file = this.chapters[chapter];
     const next = this.neighbour(place, 1);
     if (next) {
       this.open(next);
     } else if (chapter === EXAM) {
       this.openPage({ kind: "exam" });
+    } else if (file?.quiz && !file.practice?.includes(place.part + 1)) {
+      this.openPage({ kind: "quiz", chapter });
     } else {
-      progress.leave(chapter);
-      this.openPage({ kind: "end", chapter });
+      this.openRule(chapter);
     }
+  }
+
+  /** Opens the last screen of a lesson, which makes the next lesson the current one. */
+  openRule(chapter: number): void {
+    progress.leave(chapter);
+    this.openPage({ kind: "end", chapter });
+  }
+
+  /** Opens the last step of a lesson's last part. */
+  openLastStep(chapter: number): void {
+    this.openEndOf({ chapter, part: this.sectionsOf(chapter).at(-1)?.part ?? 0 });
   }
 
   /** Opens the last step of a part. */

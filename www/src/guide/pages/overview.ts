@@ -64,7 +64,10 @@ function positionIn(school: School, chapter: number): { screen: number; count: n
   const sections = school.sectionsOf(chapter);
   const { place, step } = school.stopIn(chapter);
   const steps = stepsIn(sections);
-  return { screen: Math.min(screenOf(sections, place.part, step), steps), count: steps + 1 };
+  return {
+    screen: Math.min(screenOf(sections, place.part, step), steps),
+    count: steps + school.screensAfter(chapter),
+  };
 }
 
 function segment(school: School, chapter: number) {
@@ -73,13 +76,13 @@ function segment(school: School, chapter: number) {
 }
 
 function lessonCard(school: School, chapter: number) {
-  const { title = "", about = "" } = school.chapters[chapter] ?? {};
+  const { title = "", about = "", quiz } = school.chapters[chapter] ?? {};
   return card({
     picture: chapter,
     number: chapter + 1,
     title,
     about,
-    status: html`${say(words.minutes, { minutes: minutesOf(school.sectionsOf(chapter)) })} · ${lessonStatus(school, chapter)}`,
+    status: html`${say(words.minutes, { minutes: minutesOf(school.sectionsOf(chapter), quiz !== undefined) })} · ${lessonStatus(school, chapter)}`,
     isCurrent: chapter === school.currentLesson,
     open: () => school.resume(chapter),
   });

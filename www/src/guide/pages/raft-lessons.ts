@@ -19,6 +19,7 @@ import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "../
 import { examPage } from "./exam.js";
 import { overview } from "./overview.js";
 import { pictureStyles } from "./pictures.js";
+import { practicePage, quizPage } from "./quiz.js";
 import { lessonsStyles } from "./raft-lessons.css.js";
 import { allRules, lessonEnd } from "./rules.js";
 import { type Sheet, sheet } from "./sheet.js";
@@ -101,6 +102,15 @@ export class RaftLessons extends Part {
         return examPage(school, this.#keeping());
       case "rules":
         return allRules(school, ownsPage);
+      case "quiz": {
+        const rows = school.chapters[page.chapter]?.quiz;
+        if (!rows) {
+          return overview(school, this.#keeping());
+        }
+        return page.seed === undefined
+          ? quizPage(school, page.chapter, rows)
+          : practicePage(school, page.chapter, rows.length, page.seed);
+      }
       case "end":
         return lessonEnd(school, page.chapter, ownsPage);
     }

@@ -5,13 +5,12 @@ import words from "../../../../src/text/en/lessons.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
 import { addressOf, STAGE_AFTER_LESSON, titleOf } from "../../own/stage-names.js";
 import { say, shown } from "../../text/say.js";
-import { backIcon } from "../../ui/icons.js";
 import { type Chapter, ESSENTIALS, EXAM } from "../course/course.js";
 import type { School } from "../course/school.js";
 import { type BigButton, bigButton } from "../panel/big-button.js";
 import { head, lessonHead } from "../panel/whereabouts.js";
 import { picture } from "./pictures.js";
-import type { Sheet } from "./sheet.js";
+import { backRow, type Sheet } from "./sheet.js";
 
 const PAPER = "https://raft.github.io/raft.pdf";
 const THESIS = "https://github.com/ongardie/dissertation";
@@ -27,7 +26,10 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
   const solved = tasks.filter(({ place }) => progress.has(place)).length;
   const isDone = progress.isDone(chapter);
   const lastTask = isDone ? undefined : tasks.at(-1);
-  const lastPart = school.sectionsOf(chapter).at(-1)?.part ?? 0;
+  const back = () =>
+    chapters[chapter]?.quiz
+      ? school.openPage({ kind: "quiz", chapter })
+      : school.openLastStep(chapter);
   const next = chapters[chapter + 1];
   const stage = ownsPage ? STAGE_AFTER_LESSON.get(chapter + 1) : undefined;
   const stageLink = stage && html`<a href=${addressOf(stage)}>${titleOf(stage)}</a>`;
@@ -37,12 +39,7 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
       <p>${say(words.you_solved, { solved, whole: tasks.length })} ${isDone ? nothing : words.to_complete}</p>
       ${chapter + 1 === ESSENTIALS ? html`<p>${words.essentials_over}</p>` : nothing}
       <p>${guideWords.next_story_is} <b>${next?.title}</b></p>`,
-    buttons: html`${bigButton(afterLesson(school, chapter))}
-      <div class="row">
-        <button class="plain back" aria-label=${guideWords.back} @click=${() => school.openEndOf({ chapter, part: lastPart })}>
-          ${backIcon} <span>${guideWords.back}</span>
-        </button>
-      </div>`,
+    buttons: html`${bigButton(afterLesson(school, chapter))}${backRow(back)}`,
     note: html`${practice(school, chapter)}
       ${stageLink ? html`<p>${shown(stageWords.after_lesson, { link: stageLink })}</p>` : nothing}
     <p class="links">
@@ -128,6 +125,11 @@ function practice(school: School, chapter: number) {
       ${typeof source === "string" ? source : source?.title}${school.progress.has({ chapter, part }) ? " ✓" : ""}
     </button>`;
   });
+  if (school.chapters[chapter]?.quiz) {
+    links.push(
+      html`<button class="link" @click=${() => school.openPage({ kind: "quiz", chapter, seed: 1 })}>${words.more_tables}</button>`,
+    );
+  }
   return links.length === 0
     ? nothing
     : html`<div><b>${words.more_practice}</b><p class="links">${links}</p></div>`;

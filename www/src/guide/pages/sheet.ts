@@ -1,4 +1,6 @@
 import { html } from "lit";
+import guideWords from "../../../../src/text/en/guide.json" with { type: "json" };
+import { backIcon } from "../../ui/icons.js";
 import { scrollable } from "../../ui/scrollable.js";
 
 /**
@@ -26,4 +28,13 @@ export function sheet({ head, words, buttons, note, main }: Sheet) {
       <div class="note">${note}</div>
     </div>
     <div class="main" ${scrollable()}>${main}</div>`;
+}
+
+/** Renders the button “Back”, for the place beside the big button. */
+export function backRow(press: () => void) {
+  return html`<div class="row">
+    <button class="plain back" aria-label=${guideWords.back} @click=${press}>
+      ${backIcon} <span>${guideWords.back}</span>
+    </button>
+  </div>`;
 }

@@ -32,8 +32,7 @@ export function whereabouts(controller: GuidedController, state: GuideState) {
   }
   const practice = school.practiceOf(place.chapter);
   if (practice.some(({ part }) => part === place.part)) {
-    const label = html`<b>${say(lessons.lesson, { number: place.chapter + 1 })}</b> ${lessons.more_practice}`;
-    return head(school, label, {
+    return head(school, practiceLabel(place.chapter), {
       at: screenOf(practice, place.part, at),
       count: stepsIn(practice),
     });
@@ -59,7 +58,12 @@ export function lessonHead(school: School, chapter: number, screen?: number) {
   const title = school.chapters[chapter]?.title ?? "";
   const label = html`<b>${say(lessons.lesson, { number: chapter + 1 })}</b> ${title}`;
   const before = school.screensBefore(chapter);
-  return head(school, label, { at: before + (screen ?? steps), count: before + steps + 1 });
+  const count = steps + school.screensAfter(chapter);
+  return head(school, label, { at: before + (screen ?? count - 1), count: before + count });
+}
+
+export function practiceLabel(chapter: number) {
+  return html`<b>${say(lessons.lesson, { number: chapter + 1 })}</b> ${lessons.more_practice}`;
 }
 
 /**

@@ -1,0 +1,53 @@
+/** The tables of logs that close lessons 3 and 4, and those of “More practice”. */
+import { practiceTable } from "../../src/logs/practice.js";
+import { questionsOf } from "../../src/logs/quiz.js";
+import { expect, test } from "../cluster.js";
+import { given } from "../logs/tables.js";
+import { CHAPTERS } from "./lesson-files.js";
+import { openScreen, press } from "./lesson-screens.js";
+
+test("the longest log loses in lesson 3's table, and a majority is not safe in lesson 4's", () => {
+  const answers = [2, 3].map((chapter) => {
+    const { occurs, ballots, safe_through } = given(
+      CHAPTERS[chapter]?.quiz?.join("\n") ?? "",
+    ).answers;
+    return [occurs, ballots.map(({ wins }) => wins), safe_through];
+  });
+  expect(answers).toEqual([
+    [true, [false, true, true], 3],
+    [true, [true, true, true, false, true], 2],
+  ]);
+});
+
+test("tables for practice differ, have all their answers, and some cannot occur", () => {
+  for (const replicas of [3, 5]) {
+    const tables = Array.from({ length: 40 }, (_, seed) =>
+      given(practiceTable(replicas, seed).join("\n")),
+    );
+    expect(new Set(tables.map(({ text }) => text)).size).toBeGreaterThan(35);
+    for (const table of tables) {
+      expect(questionsOf(table), table.text).toHaveLength(table.answers.occurs ? 3 : 1);
+    }
+    const impossible = tables.filter(({ answers }) => !answers.occurs).length;
+    expect(impossible).toBeGreaterThan(3);
+    expect(impossible).toBeLessThan(20);
+    expect(practiceTable(replicas, 7)).toEqual(practiceTable(replicas, 7));
+  }
+});
+
+test("the quiz comes between the last task and the rule, which leads to more tables", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, "#learn.lesson-4.6");
+  await press(cluster, "Skip");
+  await expect(page).toHaveURL(/lesson-4\.quiz$/);
+  await press(cluster, "Yes");
+  await expect(cluster.locator("raft-logs .finding")).toContainText("Correct");
+  await press(cluster, "Next");
+  await press(cluster, "More tables of logs");
+  await press(cluster, "Another table");
+  await expect(page).toHaveURL(/lesson-4\.quiz\.2$/);
+  await page.reload();
+  await expect(cluster.getByRole("heading", { name: "Table 2" })).toBeVisible();
+  await expect(cluster.locator("raft-logs")).toContainText(practiceTable(5, 2).join(" "));
+});
