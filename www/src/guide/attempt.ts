@@ -5,7 +5,6 @@ import {
   type Action,
   type AttemptSoFar,
   foresee,
-  type Goal,
   isCalled,
   needsFlaw,
   type Operation,
@@ -20,11 +19,14 @@ import { operationText } from "../text/names.js";
 import { say } from "../text/say.js";
 import { enterCore } from "../wasm/load.js";
 import { PERSON } from "../wasm/person.js";
+import type { School } from "./course/school.js";
 import { actAgainst, firstTime } from "./decide/consequence.js";
 import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";
 import { moveText } from "./moves.js";
 import { limitIn, outcomeOf } from "./outcome.js";
+import { stampAt } from "./outlook.js";
 import { type Playback, prefersStillness } from "./playback.js";
+import { goalsOf, lossAhead, lossIn, lossWithoutMoves, type Rest, verdictAt } from "./standing.js";
 import { changeGuide, questionOf } from "./state.js";
 
 /**
@@ -32,26 +34,29 @@ import { changeGuide, questionOf } from "./state.js";
  * After that, playback speeds up.
  */
 const DECIDED_MS = 2500;
+/** The same for an attempt that is certain to fail. */
+const LOST_MS = 1000;
+
+const NO_VERDICT = { rests: false, notYet: undefined, missing: undefined, outcome: undefined };
 
 export class Attempt {
+  /** The learner's moves in the task, with their times. */
+  moves: readonly TimedAction[] = [];
   readonly #controller: Controller;
   readonly #playback: Playback;
   readonly #homework: Homework;
+  readonly #school: School;
   /** The moves of the solution that are still to be shown. */
   #toShow: readonly TimedAction[] = [];
-  /**
-   * The next planned pause. `us` is the virtual time at which playback pauses for the learner's
-   * next move. `miss` is the index of the `not_yet` case (a known wrong outcome) that the
-   * look-ahead predicts, or -1.
-   */
-  #rest: { readonly us: number; readonly miss: number; readonly hasWaited?: boolean } | undefined;
+  #rest: Rest | undefined;
   /** The time at which the outcome of an answer has been shown. */
   #verdictUs = 0;
 
-  constructor(controller: Controller, playback: Playback, homework: Homework) {
+  constructor(controller: Controller, playback: Playback, homework: Homework, school: School) {
     this.#controller = controller;
     this.#playback = playback;
     this.#homework = homework;
+    this.#school = school;
   }
 
   get #state(): GuideState | undefined {
@@ -62,13 +67,15 @@ export class Attempt {
     return this.#state?.lesson.steps[this.#state.at];
   }
 
-  /**
-   * Asks the core to track the goal of the shown step's task, and the task's known wrong outcomes
-   * (`not_yet`).
-   */
+  get #deadEnds() {
+    return this.#state ? this.#school.deadEndsAt(this.#state) : [];
+  }
+
+  /** Asks the core to track the goal of the shown step's task, its `not_yet` cases and its dead ends. */
   begin(): void {
     const task = this.#step?.task?.guess ? undefined : this.#step?.task;
-    const goals = task ? goalsOf(task) : [];
+    const goals = task ? [...goalsOf(task), ...this.#deadEnds.map((it) => it.if)] : [];
+    this.moves = [];
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
     this.#playback.run?.look((world) => world.pursue(goals, fromUs));
   }
@@ -100,7 +107,7 @@ export class Attempt {
    */
   letRun(): void {
     this.stop();
-    this.#change({ phase: "trying", rests: false, notYet: undefined, outcome: undefined });
+    this.#change({ phase: "trying", ...NO_VERDICT });
     this.#goOn(true);
   }
 
@@ -108,34 +115,26 @@ export class Attempt {
   acted(did: Did): void {
     const state = this.#state;
     const step = this.#step;
-    if (!state || !step) {
+    if (!state || !step || state.ended) {
       return;
     }
     this.stop();
     const { task } = step;
     const counts = "acted" in did && !isCalled(did.acted.action, "request");
     const used = state.used + (counts ? 1 : 0);
-    this.#change({
-      made: [...state.made, ...actionsIn(did)],
-      rests: false,
-      outcome: undefined,
-    });
+    const at_us = this.#playback.run?.now.at_us ?? 0;
+    this.moves = [...this.moves, ...actionsIn(did).map((action) => ({ at_us, do: action }))];
+    this.#change({ made: [...state.made, ...actionsIn(did)], textUs: undefined, ...NO_VERDICT });
     if (!allows(step, did)) {
       this.#change({ phase: "left", did: didText(did) });
       this.#playback.runUntil(Number.POSITIVE_INFINITY);
-    } else if (task && (state.ended || used > (task.actions ?? used))) {
-      this.#controller.pause();
-      const notYet = state.ended ? words.time_is_over : words.one_too_many;
-      this.#change({ phase: "waiting", used, notYet, ended: true });
+    } else if (used > (task?.actions ?? used)) {
+      this.#change({ used });
+      this.#end(words.one_too_many);
     } else {
-      this.#change({
-        phase: task ? "trying" : "waiting",
-        used,
-        notYet: undefined,
-        corrected: false,
-      });
+      this.#change({ phase: task ? "trying" : "waiting", used, corrected: false });
       if (task?.reads !== undefined && counts) {
-        this.#controller.attemptQuietly({ request: { operation: { get: { key: task.reads } } } });
+        this.#read(task.reads);
         this.#goOn();
       } else if (task && counts) {
         this.looked(false);
@@ -145,9 +144,43 @@ export class Attempt {
     }
   }
 
+  /** Reads a key for the learner. A second read would still be waiting when the first earns the verdict. */
+  #read(key: string): void {
+    if (!this.#playback.run?.look((world) => world.view().clients[PERSON - 1]?.current)) {
+      this.#controller.attemptQuietly({ request: { operation: { get: { key } } } });
+    }
+  }
+
+  /** Repeats some moves from the beginning of the task, and pauses where the last one was made. */
+  repeatAllButLast(moves: readonly TimedAction[]): void {
+    const task = this.#step?.task;
+    const last = moves.at(-1);
+    if (!task || !last || moves.length === 1) {
+      return;
+    }
+    this.moves = moves.slice(0, -1);
+    for (const { at_us, do: action } of this.moves) {
+      this.#runTo(at_us);
+      this.#controller.attemptQuietly(action);
+      if (task.reads !== undefined) {
+        this.#read(task.reads);
+      }
+    }
+    this.#runTo(last.at_us);
+    const made = this.moves.map((move) => move.do);
+    this.#change({ made, used: made.filter((move) => !("request" in move)).length });
+    this.#pause(task, { us: last.at_us, miss: -1 });
+  }
+
+  #runTo(us: number): void {
+    if (us > (this.#playback.run?.now.at_us ?? us)) {
+      this.#controller.time.jumpTo(us);
+    }
+  }
+
   /**
-   * Resumes playback after a move. If the attempt will succeed or has no moves left, plays towards
-   * the task's deadline. Otherwise pauses for the next move once the cluster has settled, or sooner
+   * Resumes playback after a move. If the attempt will succeed or is lost, plays on until the picture
+   * shows that. Otherwise pauses for the next move once the cluster has settled, or sooner
    * if the solution needs a quick move.
    */
   #goOn(waitsForChange = false): void {
@@ -161,7 +194,13 @@ export class Attempt {
     }
     const { solves, settled_us, miss = -1 } = enterCore(() => foresee(soFar, waitsForChange));
     const soonUs = waitsForChange ? undefined : nextMoveInUs(task, state);
-    if (solves || isSpent(task, state)) {
+    const loss = solves ? undefined : lossWithoutMoves(soFar, task, state);
+    if (loss) {
+      // The reason speaks of what the move leads to, so let the cluster react first.
+      const reactedUs = enterCore(() => foresee(soFar, true)).settled_us ?? task.until_us;
+      this.#rest = { us: Math.max(loss.us, reactedUs), miss, loss: loss.reason };
+      playback.runUntil(this.#rest.us, LOST_MS);
+    } else if (solves || isSpent(task, state)) {
       playback.runUntil(task.until_us, DECIDED_MS);
     } else if (
       task.reads !== undefined ||
@@ -176,11 +215,13 @@ export class Attempt {
       );
       this.#rest = { us: answeredUs ?? settled_us ?? task.until_us, miss };
       playback.runUntil(Math.min(this.#rest.us, task.until_us), DECIDED_MS);
-    } else if (soonUs === 0) {
-      this.#controller.pause();
-      this.#change({ phase: "waiting", rests: true });
     } else {
-      const us = soonUs === undefined ? (settled_us ?? task.until_us) : soFar.now_us + soonUs;
+      // A quick move may still avert a dead end, so only a pause of a settled cluster waits for one.
+      const settledUs = settled_us ?? task.until_us;
+      const us =
+        soonUs === undefined
+          ? Math.max(settledUs, lossAhead(soFar, this.#deadEnds, settledUs)?.us ?? 0)
+          : soFar.now_us + soonUs;
       this.#rest = { us, miss, hasWaited: waitsForChange };
       playback.runUntil(Math.min(us, task.until_us));
     }
@@ -234,7 +275,8 @@ export class Attempt {
         const wrong =
           ruling && wrongIn(question, state.chosen) && actAgainst(this.#controller, ruling);
         this.#verdictUs = wrong?.endUs ?? task.until_us;
-        this.#change({ phase: "showing", outcome: wrong?.text });
+        const stamp = stampAt(this.#controller, this.#verdictUs);
+        this.#change({ phase: "showing", outcome: wrong?.text, stamp });
         this.#playback.follow(this.#playback.paceTo(this.#verdictUs));
         if (prefersStillness() || this.#verdictUs === at_us) {
           this.skipToVerdict();
@@ -265,14 +307,19 @@ export class Attempt {
       return false;
     }
     // The hints assume a fresh start, so first point out a wrong move that the learner has made.
-    const isCorrected = state.corrected || state.notYet !== undefined;
+    const isCorrected = state.corrected || (state.notYet ?? state.missing) !== undefined;
     const miss = state.used > 0 && !isCorrected ? earlyMiss(task, this.#miss, state) : undefined;
     if (miss !== undefined) {
       this.#change({ notYet: miss, corrected: true });
       return true;
     }
     if (state.hints < task.hints.length) {
-      this.#change({ hints: state.hints + 1, notYet: undefined, corrected: true });
+      this.#change({
+        hints: state.hints + 1,
+        notYet: undefined,
+        missing: undefined,
+        corrected: true,
+      });
       return true;
     }
     return false;
@@ -323,12 +370,12 @@ export class Attempt {
    */
   get #miss(): number {
     const [, ...cases] = this.#playback.run?.look((world) => world.goals()) ?? [];
-    return cases.findIndex(({ holds }) => holds);
+    return cases.slice(0, this.#step?.task?.not_yet.length).findIndex(({ holds }) => holds);
   }
 
   /**
    * Updates the attempt's state for the time `nowUs`. Pauses if the goal is reached, gives feedback
-   * if time has run out, and waits for the next move if a planned pause is reached.
+   * if the task is lost, and waits for the next move if a planned pause is reached.
    */
   judge(nowUs: number): void {
     const state = this.#state;
@@ -338,9 +385,11 @@ export class Attempt {
       return;
     }
     const { run } = this.#playback;
-    const [goal, ...misses] = run?.look((world) => world.goals()) ?? [];
-    const outcome = () =>
-      run?.look((world) => outcomeOf(world, task.goal, this.#playback.endUs(state.at)));
+    const [goal, ...cases] = run?.look((world) => world.goals()) ?? [];
+    const loss = lossIn(this.#deadEnds, cases.slice(task.not_yet.length));
+    const rest = this.#rest && nowUs >= this.#rest.us ? this.#rest : undefined;
+    const stop = this.#controller.frame?.view.violation && words.checker_stopped;
+    const reason = loss?.reason ?? rest?.loss ?? stop;
     const isMeasured = limitIn(task.goal) !== undefined;
     if (goal?.since) {
       this.stop();
@@ -351,29 +400,46 @@ export class Attempt {
         phase: "waiting",
         solved: !task.rule,
         reached: found ?? false,
-        outcome: isMeasured ? outcome() : undefined,
+        ended: found === false,
+        outcome: isMeasured ? this.#outcome(task) : undefined,
         notYet: found === false ? lessons.harm_anyway : undefined,
       });
       this.#handIn();
+    } else if (reason) {
+      this.#end(reason);
     } else if (nowUs >= task.until_us) {
-      this.#controller.pause();
-      const notYet = task.not_yet[this.#miss]?.say ?? task.hints[state.hints] ?? words.not_it;
-      this.#change({ phase: "waiting", notYet, outcome: outcome(), ended: true });
-    } else if (this.#rest && nowUs >= this.#rest.us) {
-      const { miss, hasWaited } = this.#rest;
-      // The try is complete if it has been measured, or if the learner has let a quick move's moment pass.
-      const isComplete =
-        task.reads !== undefined ||
-        (isMeasured && state.made.some((move) => "request" in move)) ||
-        (hasWaited && nextMoveInUs(task, state) !== undefined);
-      const reason = isComplete ? task.not_yet[miss]?.say : earlyMiss(task, miss, state);
+      const miss = task.not_yet[this.#miss]?.say ?? task.hints[state.hints] ?? words.not_it;
+      this.#end(`${miss} ${words.time_is_over}`, this.#outcome(task));
+    } else if (rest) {
+      this.#pause(task, rest);
+    }
+  }
+
+  /** Ends an attempt that can no longer be won. */
+  #end(notYet: string, outcome?: string): void {
+    this.stop();
+    this.#change({ phase: "waiting", notYet, outcome, ended: true });
+    this.#controller.pause();
+  }
+
+  /** Waits for the next move, and says what was wrong or what is still missing. */
+  #pause(task: Task, rest: Rest): void {
+    const state = this.#state;
+    // An outcome needs time to have passed since the move.
+    const outcome = rest.us > (this.moves.at(-1)?.at_us ?? 0) ? this.#outcome(task) : undefined;
+    if (state) {
       this.#change({
         phase: "waiting",
         rests: true,
-        notYet: misses[miss]?.holds ? reason : undefined,
-        outcome: outcome(),
+        outcome,
+        ...verdictAt(rest, this.#miss, task, state),
       });
     }
+  }
+
+  #outcome({ goal }: Task): string | undefined {
+    const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
+    return this.#playback.run?.look((world) => outcomeOf(world, goal, fromUs));
   }
 
   /**
@@ -392,11 +458,6 @@ export class Attempt {
   #change(change: Partial<GuideState>): void {
     changeGuide(this.#controller, change);
   }
-}
-
-/** Returns the goal of a task, followed by the conditions of its `not_yet` cases. */
-function goalsOf(task: Task): Goal[] {
-  return [task.goal, ...task.not_yet.map((it) => it.if)];
 }
 
 /**

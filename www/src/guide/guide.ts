@@ -1,6 +1,7 @@
 /**
- * Leads the learner through a lesson. Each step first shows its text; then playback runs to the
- * step's moment and pauses there. `playback.ts` advances time, and `attempt.ts` handles the tasks.
+ * Leads the learner through a lesson. Playback runs to each step's moment and pauses there. In the ten
+ * lessons, a step's text appears once the picture shows what it says. `playback.ts` advances time, and
+ * `attempt.ts` handles the tasks.
  * This file uses no element and no Lit.
  */
 import assigned from "../../../src/text/en/exercise.json" with { type: "json" };
@@ -13,6 +14,7 @@ import { Homework } from "../exercise/homework.js";
 import { Attempt } from "./attempt.js";
 import { School } from "./course/school.js";
 import { lessonOf } from "./lesson.js";
+import { lastChangeUs, stampAt } from "./outlook.js";
 import { type Haste, Playback, prefersStillness } from "./playback.js";
 import { answersAtOnce, changeGuide, FRESH } from "./state.js";
 
@@ -40,8 +42,8 @@ export class Guide implements GuideListener {
     this.#controller = controller;
     this.#playback = new Playback(controller);
     this.homework = new Homework(controller);
-    this.#attempt = new Attempt(controller, this.#playback, this.homework);
     this.school = new School(controller, (step, place) => this.beginAt(step, place));
+    this.#attempt = new Attempt(controller, this.#playback, this.homework, this.school);
   }
 
   get haste(): Haste {
@@ -165,10 +167,10 @@ export class Guide implements GuideListener {
     return this.school.stepFrom(this.#state?.place, at, by);
   }
 
-  /** Plays the shown step again. */
+  /** Plays the shown step again. Its text stays, since the learner has seen the outcome. */
   again(): void {
     if (this.#state) {
-      this.#playStep(this.#state.at);
+      this.#playStep(this.#state.at, this.#state.textUs === undefined);
     }
   }
 
@@ -197,8 +199,15 @@ export class Guide implements GuideListener {
     }
   }
 
-  /** Shows a step's text, and then plays to the step's moment. */
-  #playStep(at: number): void {
+  /** Takes back the learner's last move or answer. The earlier moves are made again, on a new branch. */
+  undo(): void {
+    const { moves } = this.#attempt;
+    this.resume();
+    this.#attempt.repeatAllButLast(moves);
+  }
+
+  /** Plays to a step's moment. */
+  #playStep(at: number, keepsText = false): void {
     const playback = this.#playback;
     this.#attempt.stop();
     playback.goTo(playback.beginUs(at, this.#stepFrom(at, -1)));
@@ -214,6 +223,11 @@ export class Guide implements GuideListener {
     if (isGraded || hidesStage || prefersStillness()) {
       this.#arrive(at);
     } else {
+      const holdsText = this.#state?.place && !keepsText;
+      this.#change({
+        textUs: holdsText ? lastChangeUs(this.#controller, pace.endUs) : undefined,
+        stamp: stampAt(this.#controller, pace.endUs),
+      });
       playback.later(() => playback.follow(pace), STILL_MS);
     }
   }
@@ -229,10 +243,15 @@ export class Guide implements GuideListener {
   }
 
   /**
-   * If the shown branch contains moves of the student, reopens the exercise at `step` without them.
-   * Returns true if it reopened the exercise.
+   * If the story's branch contains moves of the learner, reopens the exercise or the lesson at `step`
+   * without them. Returns true if it did.
    */
   #reopenAt(step: number): boolean {
+    // A move forks no branch if the story has no event ahead, as when all replicas are down.
+    const place = this.#state?.place;
+    if (place && this.#playback.run?.look((world) => world.recording().interventions?.length)) {
+      return this.school.open(place, step);
+    }
     const { isSpoiled } = this.homework;
     if (isSpoiled) {
       this.beginAt(step);
@@ -279,7 +298,7 @@ export class Guide implements GuideListener {
 
   paused(): void {
     if (this.#state?.phase === "moving" && !this.#playback.isWaiting) {
-      this.#change({ phase: "waiting" });
+      this.#change({ phase: "waiting", textUs: undefined });
       this.#attempt.begin();
     } else {
       this.#attempt.paused();
@@ -288,6 +307,9 @@ export class Guide implements GuideListener {
 
   drawn({ messages, nowUs }: Frame): void {
     this.#playback.adaptTo(messages);
+    if (nowUs >= (this.#state?.textUs ?? Number.POSITIVE_INFINITY)) {
+      this.#change({ textUs: undefined });
+    }
     if (this.#open) {
       this.#attempt.judge(nowUs);
     }

@@ -1,4 +1,4 @@
-/** Says what an attempt has led to so far: who leads, and what became of the learner's request. */
+/** Says what an attempt has led to so far: who was elected, and what became of the learner's request. */
 import guide from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Goal, Notice, Simulation, View } from "../../pkg/raftarium.js";
 import { endingIn } from "../core/world/details.js";
@@ -14,9 +14,7 @@ const NOTICES = 200;
 export function outcomeOf(world: Simulation, goal: Goal, fromUs: number): string {
   const notices = world.journal(NOTICES).filter(({ at_us }) => at_us >= fromUs);
   const view = world.view();
-  return [leaderText(notices, view, fromUs), requestText(notices, view, goal)]
-    .filter(Boolean)
-    .join(" ");
+  return [electionText(notices), requestText(notices, view, goal)].filter(Boolean).join(" ");
 }
 
 /** Returns the time within which a goal wants a request answered, if it sets one. */
@@ -25,13 +23,12 @@ export function limitIn(goal: Goal): number | undefined {
   return goal.within_us ?? parts.map(limitIn).find((us) => us !== undefined);
 }
 
-function leaderText(notices: readonly Notice[], view: View, fromUs: number): string {
+function electionText(notices: readonly Notice[]): string {
   const won = notices
     .flatMap(({ at_us, what }) =>
       "leader_elected" in what ? [{ at_us, ...what.leader_elected }] : [],
     )
     .at(-1);
-  const leader = view.replicas.find(({ id }) => id === view.leader);
   if (won) {
     const end = notices.find(
       ({ at_us, what }) =>
@@ -42,9 +39,7 @@ function leaderText(notices: readonly Notice[], view: View, fromUs: number): str
       ? say(words.led, { ...facts, time: duration(end.at_us - won.at_us) })
       : say(words.won, facts);
   }
-  return leader
-    ? say(words.leads, { replica: replicaName(leader.id) })
-    : say(words.no_leader, { time: duration(view.now_us - fromUs) });
+  return "";
 }
 
 function requestText(notices: readonly Notice[], view: View, goal: Goal): string {

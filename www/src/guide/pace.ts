@@ -70,6 +70,12 @@ export class Traffic {
   #flightsUs = 0;
   #flights = 0;
   readonly #known = new Set<number>();
+  readonly #important = new Set<number>();
+
+  /** The number of important messages that have been seen. */
+  get count(): number {
+    return this.#important.size;
+  }
 
   /** Records the next slot, given the messages in flight in it. */
   add(messages: Float64Array): void {
@@ -87,6 +93,7 @@ export class Traffic {
       const field = (place: MessageField) => messages[at + place] ?? 0;
       if (this.#isSeen(field)) {
         matters = true;
+        this.#important.add(field(MessageField.Id));
         this.#note(field);
       }
     }

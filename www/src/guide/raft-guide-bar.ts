@@ -2,7 +2,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
-import { isCalled, type Notice, type Operation } from "../../pkg/raftarium.js";
+import type { Notice, Operation } from "../../pkg/raftarium.js";
 import type { GuideState, Step, Task } from "../core/guide-state.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
@@ -14,19 +14,12 @@ import { say } from "../text/say.js";
 import { closeIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
-import { payloadOf } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
 import { placeBeside } from "./beside.js";
+import { offeredIn } from "./offered.js";
 import { offersWhy } from "./panel/offers-why.js";
 import { asksQuestion, hasForm } from "./state.js";
 
-/**
- * The actions that the bar offers in a step without a task. A task lists its own, and the
- * laboratory has them all.
- */
-const OFFERED = ["crash", "restart", "isolate", "rejoin", "cut", "heal", "drop"];
-/** The maximum number of actions that the bar shows outside a task. */
-const OFFERED_MAX = 2;
 const KEY = "x";
 /**
  * The number of recent journal entries that are searched for the answer to the learner's request.
@@ -197,30 +190,18 @@ export class RaftGuideBar extends Part {
 
   #about(title: string, items: readonly MenuItem[]) {
     const step = this.#step;
-    const offered = items.filter(
-      (item) =>
-        "action" in item &&
-        // A line with two actions would cost the learner two moves.
-        !item.reverse &&
-        (step?.task
-          ? step.may.some((name) => isCalled(item.action, name))
-          : OFFERED.includes(Object.keys(item.action)[0] ?? "")),
-    );
-    // Hide one-way link actions, so that a beginner always cuts and heals both directions at once.
-    const shown = offered.filter((item) => !isOneWay(item));
+    const isOver = this.controller.state.guide?.ended;
+    const shown = isOver ? [] : offeredIn(step, items);
+    const excuse = isOver ? words.try_is_over : say(words.nothing_to_do, { subject: title });
     const isStuck = step?.task && !step.task.guess && shown.length === 0;
     return html`<div class="about" role="group" aria-label=${title}>
-      <span class=${shown.length > 0 ? "unseen" : ""}>${isStuck ? say(words.nothing_to_do, { subject: title }) : title}</span>
-      ${(
-        step?.task
-          ? shown.filter(({ refused }) => refused === undefined)
-          : shown.slice(0, OFFERED_MAX)
-      ).map(
+      <span class=${shown.length > 0 ? "unseen" : ""}>${isStuck ? excuse : title}</span>
+      ${shown.map(
         (item) => html`<button
           title=${item.refused ?? item.what}
           ?disabled=${item.refused !== undefined}
           @click=${(event: MouseEvent) => {
-            if ("action" in item && this.controller.attempt(item.action)) {
+            if (this.controller.attempt(item.action)) {
               this.#close(event);
             }
           }}
@@ -259,12 +240,12 @@ export class RaftGuideBar extends Part {
       : html`<div class="offers" role="group" aria-label=${lessons.what_you_can_do}>
           ${offers.map(
             ({ say, do: action }) =>
-              html`<button @click=${() => this.controller.attempt(action)}>${say}</button>`,
+              html`<button ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${say}</button>`,
           )}
         </div>`;
   }
 
-  #form({ made, shown }: GuideState) {
+  #form({ made, shown, ended }: GuideState) {
     const { asked, said, done } = this.#latest();
     // Ignore requests from earlier steps. Show a request's value and result only if the learner has
     // made a request in this step, or the solution was shown.
@@ -288,7 +269,7 @@ export class RaftGuideBar extends Part {
           }}
         />
       </label>
-      <button>${words.save}</button>
+      <button ?disabled=${ended}>${words.save}</button>
       <output ?data-done=${done}>${hasAsked && this.#value === asked ? said : ""}</output>
     </form>`;
   }
@@ -323,11 +304,6 @@ export class RaftGuideBar extends Part {
     this.controller.ask({ put: { key: KEY, value: this.#value } }).catch(() => undefined);
     this.#typed = false;
   };
-}
-
-function isOneWay(item: MenuItem): boolean {
-  const way = "action" in item && payloadOf(item.action);
-  return typeof way === "object" && "both" in way && way.both === false;
 }
 
 function isMine({ what }: Notice): boolean {

@@ -126,7 +126,8 @@ export class RaftGuide extends Part {
     this.#rendered = state;
     this.toggleAttribute("asks", asksQuestion(state));
     const hasArrived = before?.lesson !== state.lesson || before.at !== state.at;
-    const isNewScreen = hasArrived || before.reached !== state.reached;
+    const isNewScreen =
+      hasArrived || before.reached !== state.reached || before.textUs !== state.textUs;
     if (isNewScreen) {
       this.scrollTop = 0;
     }

@@ -15,7 +15,7 @@ export function changeGuide(store: Store, change: Partial<GuideState>): void {
 export function questionOf(state: GuideState): Question | undefined {
   const task = state.lesson.steps[state.at]?.task;
   if (task?.guess) {
-    return state.guessed ? undefined : task.guess;
+    return state.guessed || state.textUs !== undefined ? undefined : task.guess;
   }
   return state.reached && !state.solved ? task?.rule : undefined;
 }
@@ -46,6 +46,9 @@ export function hasForm(state: GuideState): boolean {
 /** The fields that are reset when a step begins. */
 export const FRESH = {
   wholeMs: 0,
+  textUs: undefined,
+  stamp: undefined,
+  missing: undefined,
   did: undefined,
   solved: false,
   hints: 0,

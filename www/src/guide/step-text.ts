@@ -65,6 +65,13 @@ export function stepText(controller: Controller, text = "") {
   );
 }
 
+/** Returns a heading, a choice or a verdict in which no line ends inside a name such as “x = 1”. */
+export function unbroken(text = "") {
+  return piecesOf(text).map((piece) =>
+    piece.names.length === 0 ? piece.text : html`<span class="unbroken">${piece.text}</span>`,
+  );
+}
+
 function namesIn({ replica, value, term, entries }: Record<string, string | undefined>): Name[] {
   if (replica) {
     return [{ kind: "replica", number: Number(replica) }];
@@ -110,6 +117,9 @@ function nameSpan(controller: Controller, { text, names }: Piece) {
 /** The styles of names. */
 export const nameStyles = css`
   ${glossaryStyles}
+  .unbroken {
+    white-space: nowrap;
+  }
   .name {
     border-radius: 0.3em;
     white-space: nowrap;

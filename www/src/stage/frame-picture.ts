@@ -72,7 +72,10 @@ export function framePicture(
   };
 }
 
-/** Returns the harm at the shown moment, unless it would give away the answer to an open question. */
+/**
+ * Returns the harm at the shown moment, unless it would give away the answer to an open question, or
+ * the step that is playing ends with another harm.
+ */
 export function harmShown(
   run: RunningWorld | undefined,
   view: View,
@@ -81,6 +84,10 @@ export function harmShown(
   const harm = isAsking(guide)
     ? undefined
     : run?.look(() => run.details.derived("harm", view, harmIn));
+  const isOnTheWay = guide?.phase === "moving" || (guide?.phase === "showing" && guide.guessed);
+  if (isOnTheWay && harm?.kind !== guide.stamp) {
+    return undefined;
+  }
   // A task's goal may be a stall that is shorter than the checkers wait for.
   return harm ?? (guide?.reached && view.leader === undefined ? stallIn(view) : undefined);
 }

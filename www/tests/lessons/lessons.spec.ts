@@ -160,7 +160,7 @@ test("time waits after the first right move, and a detour is shown the shortest 
   const cluster = await openScreen(page, "#learn.agreement.5");
   await move(cluster, { crash: { replica: 2 } });
   await expect(verdict(cluster)).toHaveText(
-    /R3 still leads\.\s*Paused\. Make your next move, or press Continue\./,
+    /So far: Only one has crashed\. .*\s*Paused\. Make your next move, or press Continue\./,
   );
   await move(cluster, { restart: { replica: 2 } });
   await move(cluster, { crash: { replica: 2 } });

@@ -5,7 +5,7 @@ import type { Controller } from "../../core/controller.js";
 import { goOn } from "../../core/world/copies.js";
 import { harmIn } from "../../stage/harm/find.js";
 import type { HarmKind } from "../../stage/harm/harm.js";
-import { duration } from "../../text/names.js";
+import { duration, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { readMessages } from "../../wasm/in-flight.js";
 import { tagOf } from "../../wasm/match.js";
@@ -58,21 +58,41 @@ export function actAgainst(controller: Controller, ruling: Ruling): Consequence 
     return harmAhead(controller);
   }
   controller.attemptQuietly({ drop: { message: id } });
-  const endUs = firstTime(controller, isDone);
+  let vote: string | undefined;
+  const endUs = firstTime(controller, (world) => {
+    const hasEnded = isDone(world);
+    vote = hasEnded ? laterVote(world, ruling) : undefined;
+    return hasEnded;
+  });
+  const answer =
+    "commit" in ruling.case
+      ? words.you_waited
+      : say(words.you_refused, { sender: replicaName(incoming.from) });
+  const delay = delayText(ruling, sentUs, usualUs, endUs);
+  return { endUs, text: [answer, vote, delay].filter(Boolean).join(" ") };
+}
+
+/** Explains the vote that the learner's replica has given by itself, since the picture shows it. */
+function laterVote(world: Simulation, { case: facts, incoming }: Ruling): string | undefined {
+  const { leader, replicas } = world.view();
+  const hasVoted = leader !== incoming.to && replicas[incoming.to - 1]?.voted_for === leader;
+  return "vote" in facts && leader !== undefined && hasVoted
+    ? say(words.voted_later, { replica: replicaName(incoming.to), winner: replicaName(leader) })
+    : undefined;
+}
+
+function delayText(ruling: Ruling, sentUs: number, usualUs?: number, endUs?: number): string {
   const goal = words.goals[tagOf(ruling.case) as keyof typeof words.goals];
   if (endUs === undefined) {
-    return { text: say(words.still_waiting, { goal, time: duration(AHEAD_US) }) };
+    return say(words.still_waiting, { goal, time: duration(AHEAD_US) });
   }
   return usualUs !== undefined && endUs > usualUs
-    ? {
-        endUs,
-        text: say(words.delayed, {
-          goal,
-          time: duration(endUs - sentUs),
-          usual: duration(usualUs - sentUs),
-        }),
-      }
-    : { endUs, text: say(words.not_delayed, { goal }) };
+    ? say(words.delayed, {
+        goal,
+        time: duration(endUs - sentUs),
+        usual: duration(usualUs - sentUs),
+      })
+    : say(words.not_delayed, { goal });
 }
 
 /** Looks ahead for the first whole millisecond at which a condition holds. The shown moment stays. */

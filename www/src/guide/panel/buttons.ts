@@ -5,7 +5,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState } from "../../core/guide-state.js";
 import { exerciseButtons, numberForm } from "../../exercise/student.js";
-import { backIcon, exploreIcon, restartIcon, stepIcon } from "../../ui/icons.js";
+import { backIcon, exploreIcon, restartIcon, stepBackIcon, stepIcon } from "../../ui/icons.js";
 import type { GuidedController } from "../controller.js";
 import { EXAM } from "../course/course.js";
 import type { Guide } from "../guide.js";
@@ -46,7 +46,7 @@ function mainButton(controller: GuidedController, state: GuideState): BigButton 
   }
   if (isTrying(state)) {
     return state.ended
-      ? { label: words.start_again, icon: restartIcon, press: () => guide.resume() }
+      ? { label: lessons.undo, icon: stepBackIcon, press: () => guide.undo() }
       : { label: helpLabel(state), look: "line", press: () => guide.hint() };
   }
   return {
@@ -90,18 +90,15 @@ function smallButtons(guide: Guide, state: GuideState, explore: () => void) {
     school.stepFrom(place, at, -1) >= 0 ||
     phase === "over" ||
     (place && (school.neighbour(place, -1) || school.followsOpening(place)));
-  const other = state.ended
-    ? html`<button class="plain" @click=${() => guide.hint()}>${helpLabel(state)}</button>`
-    : html`<button class="plain" aria-label=${words.start_again} title=${words.start_again} @click=${() => guide.resume()}>
-        ${restartIcon} <span>${words.start_again}</span>
-      </button>`;
   return html`<div class="row">
     <button class="plain back" aria-label=${words.back} title=${words.back} ?disabled=${!canGoBack} @click=${() => guide.back()}>
       ${backIcon} <span>${words.back}</span>
     </button>
     ${
       isTrying(state)
-        ? html`${other}
+        ? html`<button class="plain" aria-label=${words.start_again} title=${words.start_again} @click=${() => guide.resume()}>
+              ${restartIcon} <span>${words.start_again}</span>
+            </button>
             <button class="plain" aria-label=${words.skip} title=${words.skip} @click=${() => guide.next()}>
               <span>${words.skip}</span> ${stepIcon}
             </button>`

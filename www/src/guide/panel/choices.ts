@@ -8,6 +8,7 @@ import type { GuideState, Question } from "../../core/guide-state.js";
 import { EXAM } from "../course/course.js";
 import type { Guide } from "../guide.js";
 import { questionOf } from "../state.js";
+import { unbroken } from "../step-text.js";
 import { shuffled } from "./shuffle.js";
 
 /** If a choice has more characters than this, each choice gets a row of its own. */
@@ -38,7 +39,7 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
       ?data-missed=${isMarked && right && !isChosen}
       @click=${() => guide.choose(index)}
     >
-      <span>${say}</span> ${mark}
+      <span>${unbroken(say)}</span> ${mark}
     </button>`;
   };
   return html`<p class=${question.several ? "muted" : "unseen"} id="how">${question.several ? lessons.choose_all : lessons.choose_one}</p>

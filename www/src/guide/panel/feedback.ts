@@ -8,12 +8,13 @@ import lessons from "../../../../src/text/en/lessons.json" with { type: "json" }
 import type { GuideState, Task } from "../../core/guide-state.js";
 import { codeField } from "../../exercise/student.js";
 import { say } from "../../text/say.js";
-import { playIcon, restartIcon } from "../../ui/icons.js";
+import { playIcon, stepBackIcon } from "../../ui/icons.js";
 import type { Guide } from "../guide.js";
 import { solutionText } from "../moves.js";
+import { unbroken } from "../step-text.js";
 
 export function feedback(guide: Guide, state: GuideState) {
-  return html`${verdict(state)}${codeField(state)}${undo(guide, state)}${turn(guide, state)}`;
+  return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${turn(guide, state)}`;
 }
 
 function verdict(state: GuideState) {
@@ -29,27 +30,34 @@ function verdict(state: GuideState) {
     return success(state, task);
   }
   if (phase === "showing" && did) {
-    return html`<p class="hint">${did}</p>`;
+    return html`<p class="hint">${sentences(did)}</p>`;
   }
   if (notYet !== undefined && task.reads !== undefined && !state.ended) {
-    return html`<p class="hint">${state.outcome} ${notYet}</p>`;
+    return html`<p class="hint">${sentences(state.outcome, notYet)}</p>`;
   }
   if (notYet !== undefined) {
-    return html`<p class="not"><b>${reached ? lessons.not_quite : words.not_yet}</b> ${state.outcome} ${notYet}</p>`;
+    const lead = reached ? lessons.not_quite : state.ended ? words.cannot_be_won : words.not_yet;
+    return html`<p class="not"><b>${lead}</b> ${sentences(state.outcome, notYet)}</p>`;
   }
   return hints === 0 || reached || phase === "showing"
     ? nothing
-    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b> ${task.hints[hints - 1]}</p>`;
+    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b> ${sentences(task.hints[hints - 1])}</p>`;
+}
+
+function soFar({ outcome, missing, phase }: GuideState) {
+  return missing === undefined || phase !== "waiting"
+    ? nothing
+    : html`<p class="so-far"><b>${words.so_far}</b> ${sentences(outcome, missing)}</p>`;
 }
 
 /** Renders whether a guess was correct, followed by the outcome and the lesson to draw from it. */
 function guessVerdict({ solved, notYet, outcome }: GuideState, { happened, learned }: Task) {
   const story = [happened, learned].filter(Boolean).join(" ");
   if (solved) {
-    return html`<p class="yes"><b>${lessons.right}</b> ${story}</p>`;
+    return html`<p class="yes"><b>${lessons.right}</b> ${sentences(story)}</p>`;
   }
-  return html`<p class="not"><b>${lessons.not_quite}</b> ${notYet ?? story} ${outcome}
-    ${notYet && story ? html`<span class="story">${story}</span>` : nothing}</p>`;
+  return html`<p class="not"><b>${lessons.not_quite}</b> ${sentences(notYet ?? story, outcome)}
+    ${notYet && story ? html`<span class="story">${sentences(story)}</span>` : nothing}</p>`;
 }
 
 /**
@@ -60,18 +68,19 @@ function guessVerdict({ solved, notYet, outcome }: GuideState, { happened, learn
 function success({ shown, reached, made, outcome }: GuideState, task: Task) {
   const praise = reached ? lessons.right : shown ? words.one_way : `✓ ${words.done}`;
   const isShorter = task.solution.length > 0 && task.solution.length < made.length;
-  return html`<p class="yes"><b>${praise}</b> ${outcome} ${reached ? nothing : task.happened} ${task.learned}</p>
-    ${isShorter && !shown ? html`<p class="way">${lessons.short_way} ${solutionText(task)}</p>` : nothing}`;
+  return html`<p class="yes"><b>${praise}</b> ${sentences(outcome, reached ? undefined : task.happened, task.learned)}</p>
+    ${isShorter && !shown ? html`<p class="way">${lessons.short_way} ${sentences(solutionText(task))}</p>` : nothing}`;
 }
 
 /** Renders a note that tells the learner either to watch the cluster or to make the next move. */
 function turn(
   guide: Guide,
-  { rests, phase, notYet, solved, guessed, outcome, lesson, at }: GuideState,
+  { rests, phase, notYet, solved, guessed, made, lesson, at }: GuideState,
 ) {
   if (rests && phase === "waiting" && !(notYet && lesson.steps[at]?.task?.reads)) {
-    return html`${outcome && notYet === undefined ? html`<p class="so-far">${outcome}</p>` : nothing}<div class="turn">
+    return html`<div class="turn">
       <span>${notYet === undefined ? words.paused : words.go_on_or_again}</span>
+      ${notYet !== undefined && made.length > 0 ? undoButton(guide) : nothing}
       <button @click=${() => guide.letRun()}>${playIcon} ${words.let_time_run}</button>
     </div>`;
   }
@@ -79,9 +88,18 @@ function turn(
   return runs ? html`<div class="turn">${words.watch}</div>` : nothing;
 }
 
-/** Renders the button that takes back an answer in “Be a replica”. */
-function undo(guide: Guide, { lesson, at, guessed, phase }: GuideState) {
-  return lesson.steps[at]?.ruling && guessed && phase === "waiting"
-    ? html`<div class="turn"><button @click=${() => guide.resume()}>${restartIcon} ${lessons.undo}</button></div>`
+/** Renders “Undo” after an answer in “Be a replica”, and in a lost exercise, whose big button has other uses. */
+function undo(guide: Guide, { lesson, at, guessed, phase, exercise, ended, made }: GuideState) {
+  const canUndo = lesson.steps[at]?.ruling ? guessed : exercise && ended && made.length > 0;
+  return canUndo && phase === "waiting"
+    ? html`<div class="turn">${undoButton(guide)}</div>`
     : nothing;
+}
+
+function undoButton(guide: Guide) {
+  return html`<button @click=${() => guide.undo()}>${stepBackIcon} ${lessons.undo}</button>`;
+}
+
+function sentences(...texts: (string | undefined)[]) {
+  return unbroken(texts.filter(Boolean).join(" "));
 }

@@ -25,7 +25,7 @@ export function flawNote(
     ${
       canSwitch
         ? html`<button class="switch" aria-label=${words.switch_on} title=${words.switch_on} @click=${() => school.openAfter(place)}></button>`
-        : html`<i class="switch"></i>`
+        : nothing
     }
     <span><b>${words.broken_on_purpose}</b> ${isSecret ? words.has_a_bug : say(words.here, { flaw: flawTitle(flaw) })}</span>
   </p>`;

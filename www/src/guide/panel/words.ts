@@ -10,7 +10,7 @@ import { counted, say } from "../../text/say.js";
 import { situationOf } from "../../text/situation.js";
 import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
-import { stepText } from "../step-text.js";
+import { stepText, unbroken } from "../step-text.js";
 import { storyAfter } from "../stories.js";
 import { choices } from "./choices.js";
 import { meansText } from "./means.js";
@@ -28,8 +28,12 @@ export function stepWords(controller: GuidedController, state: GuideState) {
   if (phase === "over") {
     const next = storyAfter(controller.state.shipped, controller.state.source);
     return html`<h2>${words.end_of_story}</h2>
-      <p>${lesson.learned ?? step?.task?.learned ?? step?.say}</p>
+      <p>${unbroken(lesson.learned ?? step?.task?.learned ?? step?.say)}</p>
       ${next ? html`<p>${words.next_story_is} <b>${next.title}</b></p>` : nothing}`;
+  }
+  if (state.textUs !== undefined) {
+    return html`<h2 class="muted">${unbroken(lesson.title)}</h2>
+      <p class="muted">${words.watch}</p>`;
   }
   if (state.reached) {
     return html`<h2>${state.shown ? lessons.what_happened : lessons.you_did_it}</h2>
@@ -37,7 +41,7 @@ export function stepWords(controller: GuidedController, state: GuideState) {
       <p><b>${lessons.which_rule}</b></p>
       ${choices(controller.guide, state, step?.task?.rule)}`;
   }
-  return html`<h2>${step?.title ?? lesson.title}</h2>
+  return html`<h2>${unbroken(step?.title ?? lesson.title)}</h2>
     <p>${stepText(controller, step?.say)}</p>
     ${step?.ruling && !state.guessed ? factsOf(step.ruling) : nothing}
     ${choices(controller.guide, state, step?.task?.guess)}

@@ -1,0 +1,96 @@
+/** Says how an attempt stands towards its goal: what is still missing, or why it can no longer be won. */
+import words from "../../../src/text/en/guide.json" with { type: "json" };
+import type { AttemptSoFar, Goal, GoalView } from "../../pkg/raftarium.js";
+import type { GuideState, Task } from "../core/guide-state.js";
+import { outcome } from "../core/world/copies.js";
+import type { DeadEnd } from "./course/course.js";
+import { earlyMiss, nextMoveInUs } from "./fairness.js";
+import { limitIn } from "./outcome.js";
+import { hasForm } from "./state.js";
+
+/** A dead end may have to hold for a while, until the last messages have arrived. A pause waits this long for it. */
+const CERTAIN_US = 100_000;
+
+/** A moment from which a task can no longer be won, and the reason. */
+export interface Loss {
+  readonly us: number;
+  readonly reason: string;
+}
+
+/** A planned pause. */
+export interface Rest {
+  /** The virtual time at which playback pauses. */
+  readonly us: number;
+  /** The index of the `not_yet` case (a known wrong outcome) that the look-ahead predicts, or -1. */
+  readonly miss: number;
+  readonly hasWaited?: boolean;
+  /** The reason why the task is lost by then, if it is. */
+  readonly loss?: string;
+}
+
+/** Returns the goal of a task, followed by the conditions of its `not_yet` cases. */
+export function goalsOf(task: Task): Goal[] {
+  return [task.goal, ...task.not_yet.map((it) => it.if)];
+}
+
+/**
+ * Returns the verdict at a pause, at which the `not_yet` case with the index `holding` is the first
+ * that holds. It is a reproach only if the try is complete or a known mistake, and waiting won't change it.
+ */
+export function verdictAt(
+  { miss, hasWaited }: Rest,
+  holding: number,
+  task: Task,
+  state: GuideState,
+): Partial<GuideState> {
+  // The try is complete if it has been measured, or if the learner has let a quick move's moment pass.
+  const isComplete =
+    task.reads !== undefined ||
+    (limitIn(task.goal) !== undefined && state.made.some((move) => "request" in move)) ||
+    (hasWaited && nextMoveInUs(task, state) !== undefined);
+  const text = task.not_yet[holding]?.say;
+  if (text !== undefined && holding === miss && (isComplete || earlyMiss(task, miss, state))) {
+    return { notYet: text };
+  }
+  // The cases of the ten lessons are true at any pause. A teacher's may describe only a finished try.
+  return { missing: (state.place && text) ?? words.not_reached };
+}
+
+/** Returns the first dead end that has been reached. `views` has the status of each. */
+export function lossIn(deadEnds: readonly DeadEnd[], views: readonly GoalView[]): Loss | undefined {
+  const losses = deadEnds.flatMap(({ say }, at) => {
+    const since = views[at]?.since;
+    return since ? [{ us: since.at_us, reason: say }] : [];
+  });
+  return losses.sort((a, b) => a.us - b.us)[0];
+}
+
+/** Returns the dead end that an attempt reaches by the time it has settled, if any. */
+export function lossAhead(
+  { recording, from_us }: AttemptSoFar,
+  deadEnds: readonly DeadEnd[],
+  settledUs: number,
+): Loss | undefined {
+  const goals = deadEnds.map((it) => it.if);
+  const span = { from_us, to_us: settledUs + CERTAIN_US };
+  return goals.length > 0 ? lossIn(deadEnds, outcome(recording, goals, span)) : undefined;
+}
+
+/**
+ * If the page offers no further move, the rest of the run is fixed. Returns the loss if that run misses
+ * the goal. Only the ten lessons are run ahead like this, since other tasks may last for any time.
+ */
+export function lossWithoutMoves(
+  { recording, goals, from_us, until_us }: AttemptSoFar,
+  task: Task,
+  state: GuideState,
+): Loss | undefined {
+  const mayAsk = hasForm(state) || task.offers.some((offer) => "request" in offer.do);
+  if (!state.place || state.used !== task.actions || mayAsk) {
+    return undefined;
+  }
+  const [goal, ...cases] = outcome(recording, goals, { from_us, to_us: until_us });
+  const miss = cases.findIndex(({ holds }) => holds);
+  const reason = `${task.not_yet[miss]?.say ?? words.not_it} ${words.no_action_left}`;
+  return goal?.since ? undefined : { us: cases[miss]?.since?.at_us ?? from_us, reason };
+}

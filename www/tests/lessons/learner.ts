@@ -1,0 +1,133 @@
+/** Plays the lessons in Node, with the page's own controller and guide. Frames and timers run on demand. */
+import { readFileSync } from "node:fs";
+import { type Action, initSync, shippedTitles } from "../../pkg/raftarium.js";
+import type { GuideState } from "../../src/core/guide-state.js";
+import type { State } from "../../src/core/state.js";
+import type { Subject } from "../../src/core/subject.js";
+import { GuidedController } from "../../src/guide/controller.js";
+import { destinationIn } from "../../src/guide/course/course.js";
+import { offeredIn } from "../../src/guide/offered.js";
+import { hasForm } from "../../src/guide/state.js";
+import { menuFor } from "../../src/stage/menu-items.js";
+import { readMessages } from "../../src/wasm/in-flight.js";
+import { PERSON } from "../../src/wasm/person.js";
+import { CHAPTERS } from "./lesson-files.js";
+
+const FRAME_MS = 100;
+const FRAMES_MAX = 600;
+
+export class Learner {
+  readonly controller = new GuidedController(new EventTarget(), false);
+  readonly guide = this.controller.guide;
+  readonly #due = new Set<(ms: number) => void>();
+  #ms = 0;
+  /** The globals that the controller needs. A timer runs at the next frame, whatever its delay. */
+  readonly browser = {
+    requestAnimationFrame: (call: () => void) => this.#due.add(call),
+    setTimeout: (call: () => void) => this.#due.add(call) && call,
+    clearTimeout: (call: () => void) => this.#due.delete(call),
+    matchMedia: () => ({ matches: false }),
+  };
+
+  get state(): GuideState {
+    return this.controller.state.guide as GuideState;
+  }
+
+  get digest() {
+    return this.controller.run?.simulation.digest();
+  }
+
+  /** Opens an address such as `lesson-3.4`, and waits at its step. */
+  open(address: string): void {
+    const destination = destinationIn(address.replace("#learn.", ""));
+    if (!destination || !this.guide.school.openAt(destination)) {
+      throw new Error(`There is no ${address}`);
+    }
+    this.watch();
+  }
+
+  /** Makes each move, and watches until the guide waits again. */
+  play(...moves: Action[]): GuideState {
+    for (const move of moves) {
+      if (!this.controller.attempt(move)) {
+        throw new Error(this.controller.state.status);
+      }
+      this.watch();
+    }
+    return this.state;
+  }
+
+  /** Draws frames until the guide waits, and calls `see` after each. */
+  watch(see?: () => void): void {
+    for (let frame = 0; frame === 0 || this.state.phase !== "waiting"; frame += 1) {
+      if (frame > FRAMES_MAX) {
+        throw new Error(
+          `The guide stays ${this.state.phase} after ${JSON.stringify(this.state.made)}`,
+        );
+      }
+      this.#ms += FRAME_MS;
+      for (const call of [...this.#due]) {
+        if (this.#due.delete(call)) {
+          call(this.#ms);
+        }
+      }
+      see?.();
+    }
+  }
+
+  /** Returns every move that the menus, the buttons and the form of the shown task offer in a world. */
+  offered(world = this.controller.session.world().simulation): Action[] {
+    const step = this.state.lesson.steps[this.state.at];
+    const frame = {
+      view: world.view(),
+      messages: world.messages(),
+      nowUs: world.nowUs,
+      recent: [],
+    };
+    const ids = frame.view.replicas.map(({ id }) => id);
+    const subjects: Subject[] = [
+      { kind: "client", id: PERSON },
+      ...ids.map((id) => ({ kind: "replica", id }) as const),
+      ...ids.flatMap((from) => ids.slice(from).map((to) => ({ kind: "link", from, to }) as const)),
+      ...readMessages(frame.messages, 100).map(({ id }) => ({ kind: "message", id }) as const),
+    ];
+    // Without a run, a menu does not ask the core about each of its many lines.
+    const state: State = { ...this.controller.state, run: undefined };
+    const items = subjects.flatMap((subject) => menuFor(subject, frame, state)?.items ?? []);
+    return [
+      ...offeredIn(step, items).map(({ action }) => action),
+      ...(step?.task?.offers ?? []).map((offer) => offer.do),
+      ...(hasForm(this.state) ? [put("1"), put("5")] : []),
+    ].filter((action) => world.refusal(action) === undefined);
+  }
+}
+
+export function put(value: string): Action {
+  return { request: { operation: { put: { key: "x", value } } } };
+}
+
+/** Makes the body of a test. It is synchronous, so that the test runner never meets the replaced timers. */
+export function withLearner(body: (learner: Learner) => void) {
+  return () => {
+    initSync({ module: readFileSync(new URL("../../pkg/raftarium_bg.wasm", import.meta.url)) });
+    const learner = new Learner();
+    const before = Object.keys(learner.browser).map((name) => [
+      name,
+      Reflect.get(globalThis, name),
+    ]);
+    Object.assign(globalThis, learner.browser);
+    const { guide, session } = learner.controller;
+    try {
+      guide.school.chapters = CHAPTERS;
+      guide.haste = "faster";
+      session.inSight = true;
+      learner.controller.set({ shipped: shippedTitles() });
+      session.open("agreement", undefined);
+      guide.open();
+      body(learner);
+    } finally {
+      session.detach();
+      Object.assign(globalThis, Object.fromEntries(before));
+    }
+  };
+}

@@ -1,0 +1,159 @@
+/** Every try gets a verdict about its goal, and a task is called lost only if it is. */
+import { expect, test } from "@playwright/test";
+import words from "../../../src/text/en/guide.json" with { type: "json" };
+import { goOn, inCopy } from "../../src/core/world/copies.js";
+import { EXAM } from "../../src/guide/course/course.js";
+import { isSameMove } from "../../src/guide/fairness.js";
+import { randomFrom } from "../../src/logs/practice.js";
+import { type Learner, put, withLearner } from "./learner.js";
+import { CHAPTERS, type CourseTask, TASKS } from "./lesson-files.js";
+
+const WITH_MOVES = TASKS.filter(
+  ({ place, task }) => place.chapter < EXAM && task.solution.length > 0,
+);
+const WAITS_US = [0, 0, 5000, 18_000, 35_000, 150_000, 150_000, 1_000_000];
+const WALKS = 80;
+
+const timeOut = (replica: number) => ({ time_out: { replica } });
+const rejoin = (replica: number) => ({ rejoin: { replica } });
+
+/** Expects success, or one of the sentences that were written for this task. */
+function expectVerdict({ state, guide }: Learner, { address, task }: CourseTask): void {
+  const { solved, reached, notYet, missing, made } = state;
+  const verdict = notYet ?? missing;
+  const cases = [...task.not_yet, ...guide.school.deadEndsAt(state)];
+  const isAboutGoal = solved || reached || cases.some(({ say }) => verdict?.includes(say));
+  expect.soft(isAboutGoal, `${address}, ${JSON.stringify(made)}: ${verdict}`).toBe(true);
+  expect.soft(verdict ?? "", address).not.toContain(words.time_is_over);
+}
+
+test(
+  "every first move of every task gets a verdict about the goal",
+  withLearner((learner) => {
+    let count = 0;
+    for (const task of WITH_MOVES) {
+      learner.open(task.address);
+      const { digest } = learner;
+      const moves = learner.offered();
+      expect(moves, task.address).not.toEqual([]);
+      for (const move of moves) {
+        learner.play(move);
+        expectVerdict(learner, task);
+        learner.guide.undo();
+        expect(learner.digest, task.address).toBe(digest);
+        count += 1;
+      }
+    }
+    expect(count).toBeGreaterThan(200);
+  }),
+);
+
+test(
+  "each move of a solution is told what is still missing",
+  withLearner((learner) => {
+    for (const task of WITH_MOVES) {
+      learner.open(task.address);
+      for (const move of task.task.solution) {
+        if (!learner.state.solved && !learner.state.reached) {
+          expect.soft(learner.play(move.do).ended, task.address).toBe(false);
+          expectVerdict(learner, task);
+        }
+      }
+    }
+  }),
+);
+
+test(
+  "a task is lost as soon as the entries that it wants deleted commit",
+  withLearner((learner) => {
+    learner.open("lesson-3.4");
+    expect(learner.play(rejoin(1))).toMatchObject({
+      ended: true,
+      notYet: expect.stringContaining("a committed entry is never deleted"),
+    });
+    expect(learner.controller.frame?.nowUs).toBeLessThan(800_000);
+    learner.guide.undo();
+    expect(learner.play(timeOut(2), rejoin(1)).solved).toBe(true);
+  }),
+);
+
+test(
+  "Figure 8 says what is missing, and Undo takes back only the last move",
+  withLearner((learner) => {
+    const said = () => learner.state.notYet ?? learner.state.missing;
+    learner.open("lesson-4.3");
+    learner.play({ restart: { replica: 5 } }, timeOut(5));
+    expect(said()).toContain("Term 3 already has a leader");
+    const before = learner.digest;
+    for (const mistake of [rejoin(1), rejoin(1), timeOut(3)]) {
+      learner.play(mistake);
+      learner.guide.undo();
+      expect([learner.digest, learner.state.used, learner.state.ended]).toEqual([before, 2, false]);
+    }
+    // The moves that were taken back must not happen again when time runs.
+    learner.guide.letRun();
+    learner.watch();
+    learner.play(timeOut(5), rejoin(1));
+    expect(said()).toContain("R2 still has x = 1");
+    expect(learner.play(rejoin(2)).solved).toBe(true);
+  }),
+);
+
+test(
+  "Undo gives back a task's only action, and keeps the put before it",
+  withLearner((learner) => {
+    learner.open("lesson-6.2");
+    expect(learner.play(put("1"), { crash: { replica: 2 } }).ended).toBe(true);
+    learner.guide.undo();
+    expect(learner.play({ crash: { replica: 3 } }).solved).toBe(true);
+  }),
+);
+
+test(
+  "every dead end can be reached, and no run wins after one @all",
+  withLearner((learner) => {
+    const unreached = new Set<object>(CHAPTERS.flatMap(({ dead_ends = [] }) => dead_ends));
+    for (const { address, task } of WITH_MOVES) {
+      learner.open(address);
+      const deadEnds = learner.guide.school.deadEndsAt(learner.state);
+      const start = learner.controller.session.world().simulation;
+      for (let seed = 0; seed < WALKS && deadEnds.length > 0; seed += 1) {
+        const below = randomFrom(seed);
+        const recording = start.recording();
+        inCopy({ ...recording, shown: undefined, end: undefined }, recording.seed, (world) => {
+          world.pursue([task.goal, ...deadEnds.map((it) => it.if)], start.nowUs);
+          goOn(world, start.nowUs);
+          // Half of the moves follow the solution, since a run that tries to win is the harder test.
+          let [next, left] = [0, task.actions ?? Number.POSITIVE_INFINITY];
+          for (let turn = 0; turn < 10 && world.nowUs < task.until_us; turn += 1) {
+            const moves = learner.offered(world).filter((move) => left > 0 || "request" in move);
+            const wanted =
+              below(2) === 0 ? task.solution[next++ % task.solution.length] : undefined;
+            const move =
+              moves.find((it) => wanted && isSameMove(it, wanted.do)) ?? moves[below(moves.length)];
+            if (move && !world.view().violation) {
+              world.apply(move);
+              left -= "request" in move ? 0 : 1;
+            }
+            goOn(
+              world,
+              Math.min(task.until_us, world.nowUs + (WAITS_US[below(WAITS_US.length)] ?? 0)),
+            );
+          }
+          goOn(world, task.until_us);
+          const [won, ...lost] = world.goals().map(({ since }) => since?.events);
+          for (const [at, deadEnd] of deadEnds.entries()) {
+            const lostAt = lost[at];
+            if (lostAt !== undefined && won === undefined) {
+              unreached.delete(deadEnd);
+            } else if (lostAt !== undefined) {
+              const moves = JSON.stringify(world.recording().interventions);
+              expect(won, `${address}: ${deadEnd.say} ${moves}`).toBeLessThanOrEqual(lostAt);
+            }
+          }
+        });
+      }
+    }
+    expect([...unreached]).toEqual([]);
+  }),
+);
