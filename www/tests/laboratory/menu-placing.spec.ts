@@ -26,10 +26,12 @@ function plan(width: number, height: number, count: number, parts: StageParts): 
   const ids = Array.from({ length: count }, (_, at) => at + 1);
   const groups = [0, 1, 2].map((region) => ids.filter((id) => id % 3 === region));
   return planStage({ width, height }, count, 1, parts, {
-    groups,
-    client: 0,
-    names: [],
-    distances: [],
+    regions: {
+      groups,
+      client: 0,
+      names: [],
+      distances: [],
+    },
   });
 }
 
