@@ -178,14 +178,25 @@ fn campaigns(world: &World, replica: &Replica, candidate: &Candidate, pre_vote: 
     }));
     needs.extend(sentences(clauses));
     let (elapsed, timeout) = replica.timer();
+    let left = timeout.saturating_sub(elapsed);
+    let wait = if is_far_off(world.server(id), left) {
+        "over a minute".to_owned()
+    } else {
+        ticks(left)
+    };
     needs.push(format!(
-        "If nothing changes for {}, its election timer runs out again.",
-        ticks(timeout.saturating_sub(elapsed))
+        "If nothing changes for {wait}, its election timer runs out again."
     ));
     Why::new(format!("{what} {}. {}", votes.count(), votes.majority()))
         .by(rule)
         .needs(needs)
         .from(Trail::Role(id))
+}
+
+/// True if a timer has over a minute left. Lessons use such timers so that only the learner starts elections, and
+/// a count of their ticks would explain nothing.
+fn is_far_off(server: &Server, ticks_left: u32) -> bool {
+    u64::from(ticks_left).saturating_mul(server.clock().period_us()) > 60_000_000
 }
 
 /// Explains whom a follower follows, and when it will start an election or why it cannot.
@@ -208,6 +219,17 @@ fn follows(world: &World, server: &Server, volatile: &Volatile) -> Why {
             "§6",
             "A membership change would have to give it a vote.".into(),
         ),
+        ElectionDecision::Waiting { elapsed, timeout }
+            if is_far_off(server, timeout.saturating_sub(elapsed)) =>
+        {
+            (
+                format!(
+                    "{follows}. It is not starting an election: its election timer has over a minute left."
+                ),
+                "§5.2",
+                "“Time out” makes that timer run out at once.".into(),
+            )
+        }
         ElectionDecision::Waiting { elapsed, timeout } => {
             let left = timeout.saturating_sub(elapsed);
             let due = server.clock().next_us.map(|next_us| {

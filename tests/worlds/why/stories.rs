@@ -10,7 +10,8 @@ use std::fmt::Write as _;
 
 use serde::{Deserialize, Serialize};
 
-use raftarium::sim::scenario::{Shipped, demonstrations, shipped};
+use raftarium::raft::ReplicaId;
+use raftarium::sim::scenario::{Scenario, Shipped, demonstrations, shipped};
 use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, World};
 
@@ -36,6 +37,27 @@ fn every_shipped_scenario_answers() {
                 assert!(why.answer.ends_with('.'), "{}: {why:?}", file.name);
             }
         }
+    }
+}
+
+/// Lessons use such timers, so that only the learner starts elections.
+#[test]
+fn a_timer_with_over_a_minute_left_is_not_counted_in_ticks() {
+    let json = r#"{
+        "replicas": 3,
+        "timing": {"election_timeout_ticks_min": 9000, "election_timeout_ticks_max": 10000},
+        "actions": [
+            {"at_us": 0, "do": {"isolate": {"replica": 1}}},
+            {"at_us": 0, "do": {"time_out": {"replica": 1}}}
+        ]
+    }"#;
+    let mut world = World::new(Scenario::from_json(json).expect("it is valid"), 1);
+    world.run_until(100_000);
+    for replica in [ReplicaId(1), ReplicaId(2)] {
+        let why = world.why(Question::Replica { replica });
+        let text = format!("{:?}", why.expect("it is there"));
+        assert!(text.contains("over a minute"), "{text}");
+        assert!(!text.contains("ticks"), "{text}");
     }
 }
 
