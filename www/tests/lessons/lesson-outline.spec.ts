@@ -7,8 +7,8 @@ import { openScreen, press } from "./lesson-screens.js";
 
 /** Each lesson as a letter per screen: `A` if the learner acts or answers. The opening, the quiz and the rule card count. */
 const RHYTHMS = CHAPTERS.slice(0, EXAM).map((chapter, at) => {
-  const screens = sectionsOf(chapter, storySteps).flatMap(({ steps, shown }) =>
-    shown.map((step) => (steps[step]?.task ? "A" : "-")),
+  const screens = sectionsOf(chapter, storySteps).flatMap(({ part, steps, shown }) =>
+    shown.map((step) => (steps[step]?.task || chapter.clock_trial === part + 1 ? "A" : "-")),
   );
   return `${at === 0 ? "A" : ""}${screens.join("")}${chapter.quiz ? "A" : ""}-`;
 });
