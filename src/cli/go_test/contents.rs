@@ -48,6 +48,14 @@ impl Contents {
         })
     }
 
+    /// True if a relative path exists from the package's folder, but neither did nor does from its copy.
+    pub(super) fn lacks(&self, path: &str, package: &Path, copy: &Path) -> bool {
+        let is_copied = self
+            .0
+            .contains_key(Path::new(path.trim_start_matches("./")));
+        !is_copied && package.join(path).exists() && !copy.join(path).exists()
+    }
+
     /// True if the copy in `top` has a new or changed file.
     pub(super) fn was_changed(&self, top: &Path) -> bool {
         let mut is_changed = false;

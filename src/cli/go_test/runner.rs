@@ -1,34 +1,34 @@
 //! Runs one test with one seed, in a process of its own, and decides the outcome.
 
-use std::collections::VecDeque;
 use std::error::Error;
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitStatus;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
 use serde::Serialize;
 
 use super::contents::Contents;
-use crate::cli::virtual_time::{Program, Report, Stop, temporary_folder};
+use super::excerpt::Excerpt;
+use super::paths::Paths;
+use super::selection::Selected;
+use crate::cli::virtual_time::{
+    Distortion, Event, Machine, Program, Report, Stop, temporary_folder,
+};
 
-/// The size of the excerpt from a run's output.
-const EXCERPT_LINES_MAX: usize = 6;
-const EXCERPT_LINE_BYTES_MAX: usize = 300;
-/// The number of lines of a panic that are searched for the program's own files.
-const PANIC_LINES_MAX: usize = 60;
+/// The flags of every run. Go would allow one parallel subtest for each real thread, but there are four virtual cores.
+const FLAGS: [&str; 3] = ["-test.v", "-test.paniconexit0", "-test.parallel=4"];
 
-/// The built tests of a package.
+/// The built tests of a package, and the limits of their runs.
 pub(super) struct Runner<'a> {
     pub(super) program: Program,
     /// The canonical path of the package.
     pub(super) folder: PathBuf,
     pub(super) contents: Contents,
-    /// The start of the paths that is left out of messages.
-    pub(super) path_prefix: String,
-    /// The value of `--run`.
-    pub(super) pattern: &'a str,
-    pub(super) timeout_seconds: u64,
+    pub(super) paths: Paths,
+    pub(super) machine: Machine,
+    pub(super) real_limit: Duration,
     pub(super) stop: &'a AtomicBool,
 }
 
@@ -49,68 +49,56 @@ pub(super) enum Obstacle {
     ProcessorTime,
     Outside,
     Skipped,
+    Unmatched,
 }
 
 pub(super) struct Run {
     pub(super) seed: u64,
+    pub(super) slowdown: u64,
     pub(super) report: Report,
     pub(super) status: ExitStatus,
     /// The panic, or else the last lines before the test failed or ended.
     pub(super) excerpt: Vec<String>,
+    /// True if the run has not passed, and the files that it wrote were removed.
+    pub(super) has_lost_files: bool,
     /// The run's working folder, if its output was shown and it wrote files.
     pub(super) kept: Option<PathBuf>,
 }
 
 impl Runner<'_> {
-    /// Returns the names of the tests that match the pattern.
-    pub(super) fn list(&self) -> Result<Vec<String>, Box<dyn Error>> {
-        let (tests, _) = split(self.pattern);
-        let argument = format!("-test.list={}", if tests.is_empty() { "." } else { tests });
-        let mut printed = Vec::new();
-        let run = self.execute(&argument, 1, &mut printed, false)?;
+    /// Returns the names of the tests that match a regular expression.
+    pub(super) fn list(&self, expression: &str) -> Result<Vec<String>, Box<dyn Error>> {
+        let run = self.execute(&format!("-test.list={expression}"), 1, None, || false)?;
         if !run.status.success() {
-            let lines = super::text::explanation(&run, &self.path_prefix);
+            let lines = super::explanation::of(&run, self);
             return Err(format!("the tests can't be listed:\n    {}", lines.join("\n    ")).into());
         }
-        let is_test = |line: &&str| {
-            ["Test", "Example", "Fuzz"]
-                .iter()
-                .any(|kind| line.starts_with(kind))
-                && line
-                    .chars()
-                    .all(|next| next.is_alphanumeric() || next == '_')
-        };
-        let names: Vec<_> = String::from_utf8_lossy(&printed)
-            .lines()
-            .filter(is_test)
-            .map(String::from)
-            .collect();
-        if names.is_empty() {
-            return Err(
-                format!("no test matches `{tests}`; `go test -list .` lists the tests").into(),
-            );
-        }
-        Ok(names)
+        Ok(run.report.tests)
     }
 
-    /// Returns the pattern that selects exactly this test, and the subtests that the user has selected.
-    pub(super) fn pattern_of(&self, test: &str) -> String {
-        let (_, subtests) = split(self.pattern);
-        format!("^{test}${subtests}")
-    }
-
-    /// Runs a test. With `shown`, it copies the output there and keeps the files that the test writes.
-    pub(super) fn run(
+    /// Runs a test, and kills it once its result `is_needless`.
+    pub(super) fn run_unless(
         &self,
-        test: &str,
+        test: &Selected,
         seed: u64,
-        shown: Option<&mut dyn Write>,
+        is_needless: impl Fn() -> bool + Sync,
     ) -> io::Result<Run> {
-        let argument = format!("-test.run={}", self.pattern_of(test));
-        match shown {
-            Some(out) => self.execute(&argument, seed, out, true),
-            None => self.execute(&argument, seed, &mut io::sink(), false),
-        }
+        self.execute(
+            &format!("-test.run={}", test.pattern),
+            seed,
+            None,
+            is_needless,
+        )
+    }
+
+    /// Runs a test, copies its output to `out`, and keeps the files that it writes.
+    pub(super) fn show(&self, test: &Selected, seed: u64, out: &mut dyn Write) -> io::Result<Run> {
+        self.execute(
+            &format!("-test.run={}", test.pattern),
+            seed,
+            Some(out),
+            || false,
+        )
     }
 
     pub(super) fn is_stopped(&self) -> bool {
@@ -121,45 +109,49 @@ impl Runner<'_> {
         &self,
         argument: &str,
         seed: u64,
-        out: &mut dyn Write,
-        keeps_files: bool,
+        mut shown: Option<&mut dyn Write>,
+        is_needless: impl Fn() -> bool + Sync,
     ) -> io::Result<Run> {
+        let keeps_files = shown.is_some();
         let mut folder = temporary_folder()?;
         // Some tests look for a name such as `src` in the path of their folder.
         let working = folder
             .path()
             .join(self.folder.strip_prefix("/").map_err(io::Error::other)?);
         self.contents.write(&working)?;
-        let mut command = self.program.command(seed, self.timeout_seconds);
-        command.args([argument, "-test.v", "-test.paniconexit0"]);
+        let mut command = self.program.command(seed, self.machine);
         command
+            .arg(argument)
+            .args(FLAGS)
             .current_dir(&working)
             .env("PWD", &working)
             .env("TMPDIR", &working);
         let mut excerpt = Excerpt::default();
-        let (report, status) = Report::of(
-            command,
-            || self.is_stopped(),
-            |line, report| {
-                excerpt.add(line, report);
-                out.write_all(line)
-            },
-        )?;
-        let mut excerpt = excerpt.lines(&self.path_prefix);
-        // The temporary folder has another name in each run.
-        for line in &mut excerpt {
-            *line = line
-                .replace(&*working.to_string_lossy(), "$TMPDIR")
-                .replace(&self.path_prefix, "");
+        let output = |line: &[u8], report: &Report| {
+            let resolved = self.paths.resolved(line);
+            let line = resolved.as_ref().map_or(line, String::as_bytes);
+            excerpt.add(line, report);
+            shown.as_mut().map_or(Ok(()), |out| out.write_all(line))
+        };
+        let is_cancelled = || self.is_stopped() || is_needless();
+        let (mut report, status) = Report::of(command, self.real_limit, is_cancelled, output)?;
+        let is_missing = |path: &&String| self.contents.lacks(path, &self.folder, &working);
+        if let Some(path) = report.files.iter().find(is_missing) {
+            report.distortion = Some(Distortion::MissingFile(path.clone()));
+        } else if self.machine.slowdown > 1 && report.work_us > 0 {
+            report.distortion = Some(Distortion::SlowMachine);
         }
-        let is_kept = keeps_files && self.contents.was_changed(&working);
-        folder.disable_cleanup(is_kept);
+        // Comparing the files takes time, and nobody hears about those of a run that passes unseen.
+        let has_written = (keeps_files || !status.success()) && self.contents.was_changed(&working);
+        folder.disable_cleanup(keeps_files && has_written);
         Ok(Run {
             seed,
+            slowdown: self.machine.slowdown,
             report,
             status,
-            excerpt,
-            kept: is_kept.then_some(working),
+            excerpt: excerpt.lines(&self.paths, &working.to_string_lossy()),
+            has_lost_files: has_written && !keeps_files,
+            kept: (keeps_files && has_written).then_some(working),
         })
     }
 }
@@ -167,77 +159,37 @@ impl Runner<'_> {
 impl Run {
     pub(super) fn outcome(&self) -> Outcome {
         let report = &self.report;
-        // A loop that was slowed down may be a long computation, which would have ended soon in real time.
-        let failed = if report.busy_loops.is_empty() {
-            Outcome::Failed
-        } else {
-            Outcome::Undecided
-        };
+        if self.has_failed() {
+            return self
+                .excuse()
+                .map_or(Outcome::Failed, |_| Outcome::Undecided);
+        }
         match report.stop {
-            _ if report.has_read_processor_time => Outcome::NotJudged(Obstacle::ProcessorTime),
-            _ if report.has_failed_test => failed,
             Some(Stop::Outside) => Outcome::NotJudged(Obstacle::Outside),
             Some(Stop::Benchmark) => Outcome::NotJudged(Obstacle::Speed),
-            Some(Stop::Deadlock | Stop::Timeout) => failed,
-            Some(Stop::Stuck | Stop::Processor | Stop::Memory) => Outcome::Undecided,
-            None if report.fingerprint.is_none() => Outcome::Undecided,
-            None if !self.status.success() => failed,
-            None if report.has_skipped_test => Outcome::NotJudged(Obstacle::Skipped),
-            None => Outcome::Passed,
-        }
-    }
-}
-
-/// The lines of output that probably explain a failure.
-#[derive(Default)]
-struct Excerpt {
-    last: VecDeque<Vec<u8>>,
-    /// The lines after the runtime has reported the end. Only a panic or a fatal error prints any.
-    panic: Vec<Vec<u8>>,
-}
-
-impl Excerpt {
-    fn add(&mut self, line: &[u8], report: &Report) {
-        let line = &line[..line.len().min(EXCERPT_LINE_BYTES_MAX)];
-        if report.fingerprint.is_some() {
-            if self.panic.len() < PANIC_LINES_MAX {
-                self.panic.push(line.into());
-            }
-        } else if !report.has_failed_test
-            && !line.starts_with(b"=== ")
-            && !line.trim_ascii().is_empty()
-        {
-            if self.last.len() == EXCERPT_LINES_MAX {
-                self.last.pop_front();
-            }
-            self.last.push_back(line.into());
+            _ if !self.status.success() => Outcome::Undecided,
+            _ if report.has(Event::Unmatched) => Outcome::NotJudged(Obstacle::Unmatched),
+            _ if report.has(Event::Skipped) => Outcome::NotJudged(Obstacle::Skipped),
+            _ if report.has(Event::Measured) => Outcome::NotJudged(Obstacle::ProcessorTime),
+            _ => Outcome::Passed,
         }
     }
 
-    fn lines(&self, path_prefix: &str) -> Vec<String> {
-        let text = |line: &Vec<u8>| String::from_utf8_lossy(line).trim().to_owned();
-        let Some(first) = self.panic.first().map(text) else {
-            return self.last.iter().map(text).collect();
-        };
-        // Go prints the message of a fatal error before the end is reported, and that of a panic afterwards.
-        let message = if first.is_empty() {
-            self.last.back().map(text)
-        } else {
-            Some(first)
-        };
-        let frames = self.panic.iter().map(text).filter_map(|line| {
-            let place = line.strip_prefix(path_prefix)?.split(" +0x").next()?;
-            Some(format!("  at {place}"))
-        });
-        message
-            .into_iter()
-            .chain(frames)
-            .take(EXCERPT_LINES_MAX)
-            .collect()
+    /// Returns the reason why the run's failure might not occur with `go test`.
+    pub(super) fn excuse(&self) -> Option<&Distortion> {
+        let report = &self.report;
+        // A failed check may be a missed deadline, but no timing justifies a crash or a deadlock.
+        let is_broken = report.has(Event::Panicked) || report.stop == Some(Stop::Deadlock);
+        let distortion = report.distortion.as_ref().filter(|_| self.has_failed())?;
+        (!is_broken || matches!(distortion, Distortion::MissingFile(_))).then_some(distortion)
     }
-}
 
-/// Splits a pattern before its first slash, which begins the pattern for subtests.
-fn split(pattern: &str) -> (&str, &str) {
-    pattern.split_at(pattern.find('/').unwrap_or(pattern.len()))
+    fn has_failed(&self) -> bool {
+        let has_ended_badly = match self.report.stop {
+            Some(stop) => matches!(stop, Stop::Deadlock | Stop::Timeout),
+            // Without a code, another process has killed this one.
+            None => self.status.code().is_some_and(|code| code != 0),
+        };
+        has_ended_badly || self.report.has(Event::Failed) || self.report.has(Event::Panicked)
+    }
 }

@@ -6,10 +6,11 @@ use std::ops::Range;
 use serde::{Serialize, Serializer};
 
 use super::runner::{Obstacle, Outcome, Run};
+use super::settings::Ignored;
 use crate::cli::Exit;
 use crate::cli::virtual_time::Stop;
 
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 pub(super) struct Summary {
     pub(super) package: String,
     pub(super) go: String,
@@ -19,6 +20,7 @@ pub(super) struct Summary {
     pub(super) real_us: u64,
     pub(super) tests: Vec<Row>,
     pub(super) busy_loops: BTreeSet<String>,
+    pub(super) ignored: Vec<Ignored>,
 }
 
 /// The results of one test.
@@ -29,6 +31,12 @@ pub(super) struct Row {
     pub(super) failures: u64,
     pub(super) undecided: u64,
     pub(super) not_judged: Option<Obstacle>,
+    /// The number of runs on a slower virtual machine, and its factor.
+    pub(super) slowed: u64,
+    pub(super) slowdown: Option<u64>,
+    /// This is left out of JSON, where a row must not depend on the real machine.
+    #[serde(skip)]
+    pub(super) processor_us: u64,
     pub(super) virtual_us: u64,
     /// The sum of the runs' fingerprints.
     #[serde(serialize_with = "hexadecimal")]
@@ -61,9 +69,17 @@ impl Summary {
             .any(|row| row.not_judged == Some(Obstacle::Outside))
     }
 
+    /// True if the pattern names subtests that no test has.
+    pub(super) fn is_unmatched(&self) -> bool {
+        self.tests
+            .iter()
+            .all(|row| row.runs == 0 && row.not_judged == Some(Obstacle::Unmatched))
+    }
+
     pub(super) fn exit(&self) -> Exit {
-        let is_incomplete =
-            self.interrupted || self.needs_outside() || self.total(|row| row.runs) == 0;
+        let is_incomplete = self.interrupted
+            || self.tests.iter().any(Row::is_cut_short)
+            || self.total(|row| row.runs) == 0;
         if self.total(|row| row.failures) > 0 {
             Exit::Violated
         } else if is_incomplete || self.total(|row| row.undecided) > 0 {
@@ -78,8 +94,6 @@ impl Row {
     pub(super) fn new(name: &str) -> Self {
         Self {
             name: name.into(),
-            // Every test of the lab reads the clock, so only the name shows that a test measures speed.
-            not_judged: name.starts_with("TestSpeed").then_some(Obstacle::Speed),
             ..Self::default()
         }
     }
@@ -100,18 +114,37 @@ impl Row {
             first.get_or_insert_with(example);
         }
         self.runs += 1;
+        if run.slowdown > 1 {
+            self.slowed += 1;
+            self.slowdown = Some(run.slowdown);
+        }
+        self.processor_us += run.report.processor_us;
         self.virtual_us += run.report.elapsed_us;
         self.fingerprint = self
             .fingerprint
             .wrapping_add(run.report.fingerprint.unwrap_or(0));
     }
 
-    /// True if further seeds are not worth their time: the test can't be judged, or its first run is undecided.
+    /// True if further seeds are not worth their time: the test can't end, or its first run has reached a limit.
     pub(super) fn is_closed(&self) -> bool {
-        let has_obstacle = self
-            .not_judged
-            .is_some_and(|obstacle| obstacle != Obstacle::Skipped);
-        has_obstacle || self.runs > 0 && self.undecided == self.runs
+        let stop = self.first_undecided.as_ref().and_then(|first| first.stop);
+        let is_costly = matches!(
+            stop,
+            Some(Stop::Stuck | Stop::Processor | Stop::Memory | Stop::RealTime)
+        );
+        self.is_cut_short() || self.runs == 1 && is_costly
+    }
+
+    /// True if the runs took long, and longer than waiting for their timers would have taken.
+    pub(super) fn is_slower_than_real_time(&self) -> bool {
+        // If the clock has hardly moved, the test only computes, which takes as long with `go test`.
+        let has_waited = self.virtual_us > self.runs * 10_000;
+        has_waited && self.processor_us >= self.virtual_us.max(self.runs * 1_000_000)
+    }
+
+    /// True if the test was stopped before checks that might have failed.
+    fn is_cut_short(&self) -> bool {
+        matches!(self.not_judged, Some(Obstacle::Outside | Obstacle::Speed))
     }
 }
 

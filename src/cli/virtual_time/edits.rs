@@ -1,4 +1,4 @@
-//! The edits that connect Go's standard library to the files in `runtime`.
+//! The edits that connect Go's standard library to the files in `runtime` and `library`.
 //!
 //! Each edit must match exactly once. They were checked against the source of Go 1.22 to 1.26.
 
@@ -14,12 +14,15 @@ use Edit::{Before, Begin, Guard, Replace};
 pub(super) const OLDEST: u32 = 22;
 const ALL: RangeInclusive<u32> = OLDEST..=u32::MAX;
 
-const ADDED: [(&str, &str); 5] = [
-    ("costs", include_str!("runtime/costs.go")),
-    ("lock_step", include_str!("runtime/lock_step.go")),
-    ("random", include_str!("runtime/random.go")),
-    ("reports", include_str!("runtime/reports.go")),
-    ("scheduler", include_str!("runtime/scheduler.go")),
+/// The files that are added, each with its package, its name and the minor versions of Go for which it is meant.
+#[rustfmt::skip]
+const ADDED: &[(&str, &str, RangeInclusive<u32>, &str)] = &[
+    ("runtime", "costs", ALL, include_str!("runtime/costs.go")),
+    ("runtime", "lock_step", ALL, include_str!("runtime/lock_step.go")),
+    ("runtime", "random", ALL, include_str!("runtime/random.go")),
+    ("runtime", "reports", ALL, include_str!("runtime/reports.go")),
+    ("runtime", "scheduler", ALL, include_str!("runtime/scheduler.go")),
+    ("testing", "examples", ALL, include_str!("library/examples.go")),
 ];
 
 /// A change to a file. Outside the runtime, its code calls the runtime `_vt`.
@@ -37,7 +40,8 @@ enum Edit {
 const STEP: &str = "VirtualTimeStep()";
 const PROGRESS: &str = "vtProgress()";
 const IN_RUNTIME: &str = "vtEnterRuntime(); defer vtLeaveRuntime()";
-const HOLD_TIMERS: &str = "if vt.isTurnTaken { return now, 0, false }";
+const OUTSIDE: &str = r#"_vt.VirtualTimeStop("outside")"#;
+const FILE: &str = "_vt.VirtualTimeReportFile(name)";
 const LINKED_RANDOM: &str = "//go:linkname runtime_rand runtime.rand\nfunc runtime_rand() uint64";
 const SEEDED_RANDOM: Edit = Replace(
     LINKED_RANDOM,
@@ -66,8 +70,9 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
         Begin("stopTheWorld", IN_RUNTIME),
         Begin("os_beforeExit", "vtReportEnd()"),
     ]),
-    ("runtime/proc.go", 22..=22, &[Begin("checkTimers", HOLD_TIMERS)]),
-    ("runtime/time.go", 23..=u32::MAX, &[Begin("(ts *timers) check", HOLD_TIMERS)]),
+    ("runtime/proc.go", 22..=22, &[Begin("checkTimers", "if vt.isTurnTaken { return now, 0, false }")]),
+    // A bubble of `testing/synctest` has a clock and timers of its own, which it runs within a turn.
+    ("runtime/time.go", 23..=u32::MAX, &[Begin("(ts *timers) check", "if vt.isTurnTaken && ts == &allp[0].timers { return now, 0, false }")]),
     ("runtime/debug.go", ALL, &[Begin("GOMAXPROCS", "n = 0"), Begin("NumCPU", "return vtCores")]),
     ("runtime/mgc.go", ALL, &[Begin("GC", IN_RUNTIME), Begin("gcStart", IN_RUNTIME)]),
     // Waiting for the collector's goroutine in this way would start a second thread.
@@ -122,15 +127,33 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
 
     // Limits and reports.
     ("runtime/signal_unix.go", ALL, &[Begin("sighandler", "if sig == _SIGVTALRM { vtTick(&sigctxt{info, ctxt}, gp); return }")]),
-    ("runtime/panic.go", ALL, &[Begin("startpanic_m", "vtReportEnd()")]),
+    ("runtime/panic.go", ALL, &[Begin("startpanic_m", r#"VirtualTimeReport("panicked"); vtReportEnd()"#)]),
     ("runtime/netpoll.go", ALL, &[Begin("poll_runtime_pollWait", r#"VirtualTimeStop("outside")"#)]),
-    ("syscall/syscall_unix.go", ALL, &[Begin("Socket", r#"_vt.VirtualTimeStop("outside")"#)]),
-    ("os/exec.go", ALL, &[Begin("StartProcess", r#"_vt.VirtualTimeStop("outside")"#)]),
+    ("syscall/syscall_unix.go", ALL, &[Begin("Socket", OUTSIDE)]),
+    ("syscall/exec_unix.go", ALL, &[Begin("forkExec", OUTSIDE)]),
+    ("syscall/zsyscall_linux_amd64.go", ALL, &[Begin("Kill", OUTSIDE)]),
+    ("syscall/zsyscall_linux_arm64.go", ALL, &[Begin("Kill", OUTSIDE)]),
+    ("os/exec.go", ALL, &[Begin("StartProcess", OUTSIDE), Begin("(p *Process) Signal", OUTSIDE)]),
     ("syscall/zsyscall_PLATFORM.go", ALL, &[Begin("Getrusage", r#"_vt.VirtualTimeReport("measured")"#)]),
+    ("internal/testlog/log.go", ALL, &[Begin("Open", FILE), Begin("Stat", FILE)]),
+
+    // Tests.
     ("testing/benchmark.go", ALL, &[Begin("Benchmark", r#"_vt.VirtualTimeStop("benchmark")"#)]),
     ("testing/testing.go", ALL, &[
-        Begin("(c *common) Fail", r#"_vt.VirtualTimeReport("failed")"#),
+        // Level 1 is a whole test, which also fails with its subtests. A `new(testing.T)` has level 0.
+        Begin("(c *common) Fail", r#"if c.level == 1 { _vt.VirtualTimeReport("failed") }"#),
         Begin("(c *common) SkipNow", r#"if c.level == 1 { _vt.VirtualTimeReport("skipped") }"#),
+        Before("if testingTesting && *match", r#"_vt.VirtualTimeReport("unmatched")"#),
+        // In the output, the list could not be distinguished from the package's own prints.
+        Replace("fmt.Println(test.Name)", r#"_vt.VirtualTimeReport("test\t" + test.Name)"#),
+        Replace("fmt.Println(fuzzTarget.Name)", r#"_vt.VirtualTimeReport("test\t" + fuzzTarget.Name)"#),
+        Replace("fmt.Println(example.Name)", r#"_vt.VirtualTimeReport("test\t" + example.Name)"#),
+    ]),
+    ("testing/example.go", ALL, &[Before("passed = false", r#"_vt.VirtualTimeReport("failed")"#)]),
+    ("testing/run_example.go", ALL, &[
+        Replace(":= os.Pipe()", ":= vtOpenOutput()"),
+        Before("var buf strings.Builder", "vtOutput.Lock(); vtOutput.Unlock()"),
+        Before("os.Stdout = stdout", "vtOutput.Unlock()"),
     ]),
 ];
 
@@ -163,11 +186,11 @@ pub(super) fn apply(
     for text in files.values_mut().filter(|text| text.contains("_vt.")) {
         *text = source::importing_runtime(text);
     }
-    for (name, text) in ADDED {
-        files.insert(
-            library.join(format!("runtime/virtual_time_{name}.go")),
-            text.into(),
-        );
+    for (package, name, versions, text) in ADDED {
+        if versions.contains(&minor) {
+            let path = library.join(format!("{package}/virtual_time_{name}.go"));
+            files.insert(path, (*text).into());
+        }
     }
     // Go's cache ignores where Go is installed, but keeps the paths of replaced files. The runtime recognises the
     // library by its path, so two installations must not share these files.

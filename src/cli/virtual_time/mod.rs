@@ -1,13 +1,14 @@
 //! Builds Go programs that run in virtual time and repeat exactly. Nothing here is specific to Raft.
 //!
 //! `go build -overlay` compiles edited copies of the installed Go's own source, so no file changes. The folder
-//! `runtime` has the files that are added to Go's runtime, and [`edits`] calls them from the standard library.
+//! `runtime` has the files that are added to Go's runtime, `library` those for other packages, and [`edits`] calls them.
 //! [`source`] makes the program's loops count their rounds. `testing/synctest` would not do: its clock stops while a
 //! goroutine waits for a mutex, and many programs sleep under a lock.
 //!
-//! [`Overlay::checked`] returns the overlay or the reason why there is none, [`Overlay::flags`] builds with it,
+//! [`Overlay::checked`] returns the overlay or the reason why there is none, [`Overlay::prepare`] builds with it,
 //! [`Program::command`] starts the result, and [`Report`] reads what the runtime reports.
 
+mod copies;
 mod edits;
 mod report;
 mod source;
@@ -18,18 +19,20 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
-use std::{fs, io};
+use std::{env, fs, io};
 
 use indicatif::ProgressBar;
-use serde_json::json;
 use tempfile::TempDir;
 
-pub(super) use report::{Report, Stop};
-
+pub(super) use copies::Copies;
+pub(super) use report::{Distortion, Event, Report, Stop};
 pub(super) use toolchain::{Toolchain, go, output_of};
 
 /// The real time after which the self-check counts as blocked. It needs a few milliseconds.
 const CHECK_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// The processor time that a program may use, unless the user allows more.
+pub(super) const PROCESSOR_SECONDS: u64 = 60;
 
 /// The reason why programs can't run in virtual time here.
 #[derive(Debug, thiserror::Error)]
@@ -50,6 +53,10 @@ pub(super) enum Unavailable {
     Source { minor: u32, file: String },
     #[error("virtual time does not compile with this Go: {0}")]
     Build(String),
+    #[error(
+        "virtual time can't edit a Go that lies in the module cache, as the `go` on the PATH does; install one from https://go.dev/dl"
+    )]
+    Downloaded,
     #[error("virtual time fails its self-check with this Go: a small program {0}")]
     Check(&'static str),
     #[error(
@@ -64,8 +71,9 @@ pub(super) enum Unavailable {
 
 /// The files that a build sees in place of the real ones.
 pub(super) struct Overlay {
-    /// The version of Go, such as `go1.26.3`.
-    pub(super) go_version: String,
+    pub(super) toolchain: Toolchain,
+    /// The build tags.
+    pub(super) tags: Vec<String>,
     folder: TempDir,
     /// The contents by path. `None` hides a file.
     pub(super) files: BTreeMap<PathBuf, Option<String>>,
@@ -76,6 +84,26 @@ pub(super) struct Program {
     pub(super) path: PathBuf,
     /// The folders of third-party packages. Their mutexes are free, so that a logger does not change a run.
     pub(super) libraries: Vec<PathBuf>,
+}
+
+/// The limits and the speed of the virtual machine on which a program runs.
+#[derive(Clone, Copy)]
+pub(super) struct Machine {
+    /// The virtual time after which the runtime stops the program.
+    pub(super) timeout_seconds: u64,
+    pub(super) processor_seconds: u64,
+    /// The factor by which work takes more virtual time than usual.
+    pub(super) slowdown: u64,
+}
+
+impl Machine {
+    fn with_timeout(timeout_seconds: u64) -> Self {
+        Self {
+            timeout_seconds,
+            processor_seconds: PROCESSOR_SECONDS,
+            slowdown: 1,
+        }
+    }
 }
 
 impl Unavailable {
@@ -110,7 +138,8 @@ impl Overlay {
             &format!("{system}_{architecture}"),
         )?;
         let overlay = Self {
-            go_version: toolchain.version,
+            toolchain,
+            tags: vec!["faketime".into()],
             folder,
             files: files
                 .into_iter()
@@ -130,26 +159,20 @@ impl Overlay {
     pub(super) fn add_source(&mut self, path: &Path, text: &str) {
         let text = text.trim_start_matches('\u{feff}');
         let counted = source::with_counted_loops(text);
-        let real = path.canonicalize().unwrap_or_else(|_| path.into());
-        // Without this directive, the compiler's errors would name the copy.
-        let text = format!(
-            "//line {}:1\n{}",
-            real.display(),
-            counted.as_deref().unwrap_or(text)
-        );
-        self.files.insert(path.into(), Some(text));
+        self.files
+            .insert(path.into(), Some(counted.unwrap_or_else(|| text.into())));
     }
 
-    /// Writes the copies, and returns the flags for `go build` or `go test -c`.
-    pub(super) fn flags(&self) -> io::Result<[OsString; 4]> {
-        let list = write_copies(self.folder(), &self.files)?;
+    /// Adds the flags of virtual time to `go build` or `go test -c`, and writes the copies with which it must compile.
+    pub(super) fn prepare(&self, go: &mut Command) -> io::Result<Copies> {
         // Tracebacks need no debug information, and linking it takes time.
-        Ok([
-            "-tags=faketime".into(),
-            "-ldflags=-w".into(),
-            "-overlay".into(),
-            list.into(),
-        ])
+        self.choose_files(go).arg("-ldflags=-w");
+        Copies::write(self.folder(), &self.files)
+    }
+
+    /// Adds the flags that decide which files belong to a package.
+    pub(super) fn choose_files<'a>(&self, go: &'a mut Command) -> &'a mut Command {
+        go.arg(format!("-tags={}", self.tags.join(",")))
     }
 
     fn check(&self) -> Result<(), Unavailable> {
@@ -157,8 +180,15 @@ impl Overlay {
         fs::create_dir(&folder)?;
         fs::write(folder.join("go.mod"), include_str!("check/go.mod"))?;
         fs::write(folder.join("main.go"), include_str!("check/main.go"))?;
-        output_of(go(&folder).arg("build").args(self.flags()?))
-            .map_err(|errors| Unavailable::build(&errors))?;
+        let mut command = go(&folder);
+        let copies = self.prepare(command.arg("build"))?;
+        copies.compile(&mut command, ".").map_err(|errors| {
+            if self.toolchain.is_downloaded() {
+                Unavailable::Downloaded
+            } else {
+                Unavailable::build(&errors)
+            }
+        })?;
         let program = Program {
             path: folder.join("check"),
             libraries: Vec::new(),
@@ -182,25 +212,34 @@ impl Program {
     /// Returns the command for one of several processes that share a clock in lock-step. They count from 1.
     pub(super) fn command_in_lock_step(&self, seed: u64, number: u64) -> Command {
         // The owner of the clock ends the run.
-        let mut command = self.command(seed, u32::MAX.into());
+        let mut command = self.command(seed, Machine::with_timeout(u32::MAX.into()));
         command.env("RAFTARIUM_PROCESS", number.to_string());
         command
     }
 
-    /// Returns the command for one run, which the runtime stops after `timeout_seconds` of virtual time.
-    pub(super) fn command(&self, seed: u64, timeout_seconds: u64) -> Command {
+    /// Returns the command for one run.
+    pub(super) fn command(&self, seed: u64, machine: Machine) -> Command {
         let mut libraries = OsString::new();
         for folder in &self.libraries {
             libraries.extend([folder.as_os_str(), "/\n".as_ref()]);
         }
+        let settings = env::var("GODEBUG").unwrap_or_default() + ",asyncpreemptoff=1";
         let mut command = Command::new(&self.path);
         command
             .env("RAFTARIUM_SEED", seed.to_string())
-            .env("RAFTARIUM_TIMEOUT_SECONDS", timeout_seconds.to_string())
+            .env(
+                "RAFTARIUM_TIMEOUT_SECONDS",
+                machine.timeout_seconds.to_string(),
+            )
+            .env(
+                "RAFTARIUM_PROCESSOR_SECONDS",
+                machine.processor_seconds.to_string(),
+            )
+            .env("RAFTARIUM_SLOWDOWN", machine.slowdown.to_string())
             .env("RAFTARIUM_MODULES", libraries)
             .envs([
                 ("GOMAXPROCS", "1"),
-                ("GODEBUG", "asyncpreemptoff=1"),
+                ("GODEBUG", settings.trim_start_matches(',')),
                 ("GOGC", "300"),
                 ("GOMEMLIMIT", "1500MiB"),
             ]);
@@ -218,25 +257,6 @@ pub(super) fn building() -> ProgressBar {
     progress
 }
 
-/// Writes copies of files into a folder, and returns the path of their list for `go build -overlay`.
-pub(super) fn write_copies(
-    folder: &Path,
-    files: &BTreeMap<PathBuf, Option<String>>,
-) -> io::Result<PathBuf> {
-    let mut replaced = BTreeMap::new();
-    for (number, (path, text)) in files.iter().enumerate() {
-        let mut copy = PathBuf::new();
-        if let Some(text) = text {
-            copy = folder.join(format!("{number}.go"));
-            fs::write(&copy, text)?;
-        }
-        replaced.insert(path.to_string_lossy(), copy.to_string_lossy().into_owned());
-    }
-    let list = folder.join("overlay.json");
-    fs::write(&list, json!({ "Replace": replaced }).to_string())?;
-    Ok(list)
-}
-
 /// Returns a folder that is removed when it is dropped.
 pub(super) fn temporary_folder() -> io::Result<TempDir> {
     TempDir::with_prefix("raftarium-go-")
@@ -244,17 +264,18 @@ pub(super) fn temporary_folder() -> io::Result<TempDir> {
 
 /// Runs the self-check's program, and returns its results and its fingerprint.
 fn results(program: &Program, seed: u64, arguments: &[&str]) -> Result<Vec<Vec<u8>>, Unavailable> {
-    let mut command = program.command(seed, 3_600);
+    let mut command = program.command(seed, Machine::with_timeout(3_600));
     command.args(arguments);
-    let (mut results, mut waited) = (Vec::new(), Duration::ZERO);
-    let is_blocked = || {
-        waited += report::CANCEL_INTERVAL;
-        waited > CHECK_TIMEOUT
-    };
-    let (report, status) = Report::of(command, is_blocked, |line, _| {
-        results.extend(line.strip_prefix(b"result").map(<[u8]>::to_vec));
-        Ok(())
-    })?;
+    let mut results = Vec::new();
+    let (report, status) = Report::of(
+        command,
+        CHECK_TIMEOUT,
+        || false,
+        |line, _| {
+            results.extend(line.strip_prefix(b"result").map(<[u8]>::to_vec));
+            Ok(())
+        },
+    )?;
     let fingerprint = report.fingerprint.filter(|_| status.success());
     let fingerprint = fingerprint.ok_or(Unavailable::Check("does not run to its end"))?;
     results.push(fingerprint.to_le_bytes().into());

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead, BufReader, Read};
-use std::process::{Command, ExitStatus, Stdio};
-use std::sync::mpsc::{self, RecvTimeoutError};
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
@@ -13,9 +14,11 @@ const MARKER: &[u8] = b"\x1eraftarium\t";
 /// Longer lines of output are read in pieces.
 const LINE_BYTES_MAX: u64 = 1 << 16;
 /// The interval at which a running program's caller is asked whether to cancel it.
-pub(super) const CANCEL_INTERVAL: Duration = Duration::from_millis(100);
+const CANCEL_INTERVAL: Duration = Duration::from_millis(100);
+/// The maximum number of paths that are remembered.
+const FILES_MAX: usize = 1_000;
 
-/// The reason for which the runtime ended a program.
+/// The reason for which a program was ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(in crate::cli) enum Stop {
@@ -25,20 +28,49 @@ pub(in crate::cli) enum Stop {
     Timeout,
     /// The virtual clock stood still for 3 s of processor time.
     Stuck,
-    /// The program has used 60 s of processor time.
+    /// The program has used up its processor time.
     Processor,
     /// The program keeps more than 1 GiB.
     Memory,
-    /// The program starts a process, opens a socket or waits for a pipe.
+    /// The program starts a process, opens a socket, sends a signal or waits for a pipe.
     Outside,
     /// The program calls `testing.Benchmark`.
     Benchmark,
+    /// The program was killed at its limit in real time. The runtime's own limits miss a blocked system call.
+    RealTime,
+}
+
+/// Something that has happened in a run.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::cli) enum Event {
+    /// A check of the test has failed.
+    Failed,
+    /// The program has ended with a panic or a fatal error.
+    Panicked,
+    Skipped,
+    /// The test has subtests, but none matches the pattern.
+    Unmatched,
+    /// The program has read its processor time.
+    Measured,
+}
+
+/// A difference from a real run that can make a correct test fail.
+#[derive(Clone, PartialEq, Eq)]
+pub(in crate::cli) enum Distortion {
+    /// A loop was slowed down. It may be a long computation, which would have ended soon in real time.
+    BusyLoop,
+    /// The program has read its processor time, which is unrelated to the virtual clock.
+    ProcessorTime,
+    /// The program has looked for this file, which is missing only in the copy of its folder.
+    MissingFile(String),
+    /// Work has taken longer than on a usual machine.
+    SlowMachine,
 }
 
 /// The state and the stack that several goroutines may share.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::cli) struct Place {
-    /// `running`, `spinning`, or Go's name of the reason to wait.
+    /// `running`, `runnable`, `spinning`, or Go's name of the reason to wait.
     pub(in crate::cli) state: String,
     /// The program's own lines, as `FILE:LINE`, the innermost first.
     pub(in crate::cli) lines: Vec<String>,
@@ -59,21 +91,32 @@ pub(in crate::cli) struct Report {
     pub(in crate::cli) goroutines: BTreeMap<Place, Group>,
     /// The lines of the loops that were slowed down because they spin.
     pub(in crate::cli) busy_loops: BTreeSet<String>,
-    pub(in crate::cli) has_failed_test: bool,
-    pub(in crate::cli) has_skipped_test: bool,
-    pub(in crate::cli) has_read_processor_time: bool,
+    /// The line in a third-party module that was running at the stop.
+    pub(in crate::cli) library: Option<String>,
+    events: BTreeSet<Event>,
+    /// The first difference from a real run, unless the test had failed before it.
+    pub(in crate::cli) distortion: Option<Distortion>,
+    /// The names that `-test.list` has found.
+    pub(in crate::cli) tests: Vec<String>,
+    /// The relative paths that the program has looked for, until the test failed.
+    pub(in crate::cli) files: BTreeSet<String>,
+    /// The real processor time, in steps of 100 ms.
+    pub(in crate::cli) processor_us: u64,
+    /// The virtual time that work has taken, in all goroutines together.
+    pub(in crate::cli) work_us: u64,
     pub(in crate::cli) elapsed_us: u64,
     /// A hash of the final clock and random streams. It is `None` if the process was killed.
     pub(in crate::cli) fingerprint: Option<u64>,
 }
 
 impl Report {
-    /// Runs a command to its end, or kills it once `is_cancelled`. `output` gets each line that the program prints,
-    /// with the report so far.
+    /// Runs a command to its end, or kills it once `is_cancelled` or after the real time `limit`. `output` gets each
+    /// line that the program prints, with the report so far.
     pub(in crate::cli) fn of(
         mut command: Command,
-        mut is_cancelled: impl FnMut() -> bool + Send,
-        output: impl FnMut(&[u8], &Self) -> io::Result<()>,
+        limit: Duration,
+        is_cancelled: impl Fn() -> bool + Send,
+        mut output: impl FnMut(&[u8], &Self) -> io::Result<()>,
     ) -> io::Result<(Self, ExitStatus)> {
         let (reader, writer) = io::pipe()?;
         command
@@ -84,23 +127,39 @@ impl Report {
         // The command holds the pipe open.
         drop(command);
         let (sender, is_complete) = mpsc::channel();
-        let report = thread::scope(|scope| {
+        let is_paused = &AtomicBool::new(false);
+        let (report, is_overdue) = thread::scope(|scope| {
             let child = &mut child;
-            scope.spawn(move || {
-                loop {
-                    match is_complete.recv_timeout(CANCEL_INTERVAL) {
-                        Ok(true) => break,
-                        Err(RecvTimeoutError::Timeout) if !is_cancelled() => {}
-                        _ => break drop(child.kill()),
-                    }
-                }
+            let watcher =
+                scope.spawn(move || watch(child, &is_complete, limit, is_paused, is_cancelled));
+            let report = Self::read(BufReader::new(reader), |line, report| {
+                // A pager may hold up the output for as long as its user reads.
+                is_paused.store(true, Ordering::Relaxed);
+                output(line, report)?;
+                is_paused.store(false, Ordering::Relaxed);
+                Ok(())
             });
-            let report = Self::read(BufReader::new(reader), output);
-            let _ = sender.send(report.is_ok());
-            report
+            // A program that has only closed its output must still be watched.
+            if !matches!(
+                &report,
+                Ok(Self {
+                    fingerprint: None,
+                    ..
+                })
+            ) {
+                let _ = sender.send(report.is_ok());
+            }
+            (report, watcher.join().expect("watching does not panic"))
         });
-        let status = child.wait()?;
-        Ok((report?, status))
+        let (status, mut report) = (child.wait()?, report?);
+        if is_overdue {
+            report.stop.get_or_insert(Stop::RealTime);
+        }
+        Ok((report, status))
+    }
+
+    pub(in crate::cli) fn has(&self, event: Event) -> bool {
+        self.events.contains(&event)
     }
 
     /// Records the report at the end of a line, if there is one. Returns the program's own part of the line.
@@ -138,14 +197,38 @@ impl Report {
         Ok(report)
     }
 
+    fn distort(&mut self, distortion: Distortion) {
+        if !self.has(Event::Failed) {
+            self.distortion.get_or_insert(distortion);
+        }
+    }
+
     fn record(&mut self, fields: &str) -> Option<()> {
         let microseconds = |nanoseconds: &str| Some(nanoseconds.parse::<u64>().ok()? / 1_000);
         match fields.split('\t').collect::<Vec<_>>()[..] {
-            ["failed"] => self.has_failed_test = true,
-            ["skipped"] => self.has_skipped_test = true,
-            ["measured"] => self.has_read_processor_time = true,
-            ["busy", line, ..] => _ = self.busy_loops.insert(line.into()),
-            ["goroutine", _, _] => {}
+            ["failed"] => _ = self.events.insert(Event::Failed),
+            ["panicked"] => _ = self.events.insert(Event::Panicked),
+            ["skipped"] => _ = self.events.insert(Event::Skipped),
+            ["unmatched"] => _ = self.events.insert(Event::Unmatched),
+            ["measured"] => {
+                self.events.insert(Event::Measured);
+                self.distort(Distortion::ProcessorTime);
+            }
+            ["busy", line, ..] => {
+                self.busy_loops.insert(line.into());
+                self.distort(Distortion::BusyLoop);
+            }
+            ["library", line] => self.library = Some(line.into()),
+            ["test", name] => self.tests.push(name.into()),
+            ["file", path] if self.files.len() < FILES_MAX && !self.has(Event::Failed) => {
+                _ = self.files.insert(path.into())
+            }
+            ["used", processor, work] => {
+                self.processor_us = microseconds(processor)?;
+                self.work_us = microseconds(work)?;
+            }
+            // A goroutine without lines belongs to a library.
+            ["goroutine", _, _] | ["file", ..] => {}
             ["goroutine", state, waited, ref lines @ ..] => {
                 let lines = lines.iter().map(|line| (*line).into()).collect();
                 let group = self
@@ -176,6 +259,10 @@ impl Report {
 }
 
 impl Place {
+    pub(in crate::cli) fn is_running(&self) -> bool {
+        self.state == "running"
+    }
+
     pub(in crate::cli) fn is_spinning(&self) -> bool {
         self.state == "spinning"
     }
@@ -183,6 +270,29 @@ impl Place {
     pub(in crate::cli) fn waits_for_mutex(&self) -> bool {
         self.state.contains("Mutex")
     }
+}
+
+/// Waits until a program ends, or kills it. Returns true if it has reached the limit.
+fn watch(
+    child: &mut Child,
+    is_complete: &Receiver<bool>,
+    limit: Duration,
+    is_paused: &AtomicBool,
+    is_cancelled: impl Fn() -> bool,
+) -> bool {
+    // Counting intervals leaves out the time for which the user has suspended the command.
+    let mut waited = Duration::ZERO;
+    while waited < limit && !is_cancelled() {
+        match is_complete.recv_timeout(CANCEL_INTERVAL) {
+            Ok(true) => return false,
+            Ok(false) | Err(RecvTimeoutError::Disconnected) => break,
+            Err(_) if matches!(child.try_wait(), Ok(Some(_))) => return false,
+            Err(_) if is_paused.load(Ordering::Relaxed) => {}
+            Err(_) => waited += CANCEL_INTERVAL,
+        }
+    }
+    let _ = child.kill();
+    waited >= limit
 }
 
 #[cfg(test)]

@@ -24,6 +24,9 @@ pub(in crate::cli) struct Toolchain {
     pub(in crate::cli) system: String,
     #[serde(rename = "GOARCH")]
     pub(in crate::cli) architecture: String,
+    /// The flags that the user has saved with `go env -w`.
+    #[serde(rename = "GOFLAGS", default)]
+    pub(in crate::cli) saved_flags: String,
 }
 
 impl Toolchain {
@@ -37,6 +40,7 @@ impl Toolchain {
             "GOMODCACHE",
             "GOOS",
             "GOARCH",
+            "GOFLAGS",
         ]);
         let output = command.output().map_err(|error| match error.kind() {
             ErrorKind::NotFound => Unavailable::NoGo,
@@ -45,6 +49,11 @@ impl Toolchain {
         serde_json::from_slice(&output.stdout).map_err(|_| {
             Unavailable::BrokenGo(String::from_utf8_lossy(&output.stderr).trim().into())
         })
+    }
+
+    /// True if another Go has downloaded this one into the module cache, for which recent versions refuse overlays.
+    pub(super) fn is_downloaded(&self) -> bool {
+        self.module_cache.is_absolute() && self.root.starts_with(&self.module_cache)
     }
 
     /// Returns 26 for Go 1.26.3. Before Go 1.16, `go env` prints no version, which counts as 1.15.

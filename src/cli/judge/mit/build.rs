@@ -1,7 +1,6 @@
 //! Runs Go's compiler on a solution, without the network.
 
 use std::env::consts::EXE_SUFFIX;
-use std::ffi::OsString;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -17,7 +16,7 @@ use super::overlay::Overlay;
 use super::peers;
 use crate::cli::judge::processes::system;
 use crate::cli::virtual_time::{
-    self, Program, Toolchain, Unavailable, go, output_of, temporary_folder, write_copies,
+    self, Copies, Program, Toolchain, Unavailable, go, output_of, temporary_folder,
 };
 
 const OLDEST_GO: Version = Version::new(1, 19);
@@ -92,8 +91,10 @@ impl<'a> Build<'a> {
     pub(super) fn for_real_time(&self) -> Result<Binary, String> {
         let binary = self.empty_binary().map_err(|error| unwritable(&error))?;
         let (folder, path) = (binary.folder.path(), &binary.program.path);
-        let list = write_copies(folder, &self.overlay.files).map_err(|error| unwritable(&error))?;
-        self.compile(&["-overlay".into(), list.into()], path)
+        let copies =
+            Copies::write(folder, &self.overlay.files).map_err(|error| unwritable(&error))?;
+        copies
+            .compile(&mut self.command(path), &self.overlay.main)
             .map_err(|words| explain(self.layout, &self.overlay, self.installed, &words))?;
         // Without input, the program only checks the types of `Make`, `Start` and `ApplyMsg`.
         output_of(Command::new(path).current_dir(folder)).map_err(|words| {
@@ -110,7 +111,10 @@ impl<'a> Build<'a> {
             overlay.add_source(path, text);
         }
         let binary = self.empty_binary()?;
-        self.compile(&overlay.flags()?, &binary.program.path)
+        let mut command = self.command(&binary.program.path);
+        overlay
+            .prepare(&mut command)?
+            .compile(&mut command, &self.overlay.main)
             .map_err(|errors| Unavailable::build(&errors))?;
         peers::try_out(&binary.program)?;
         Ok(binary)
@@ -131,20 +135,15 @@ impl<'a> Build<'a> {
         Ok(Binary { folder, program })
     }
 
-    fn compile(&self, flags: &[OsString], program: &Path) -> Result<(), String> {
+    fn command(&self, program: &Path) -> Command {
         let modules = if self.is_vendored {
             "-mod=vendor"
         } else {
             "-mod=readonly"
         };
         let mut command = go(&self.layout.root);
+        command.args(["build", modules, "-o"]).arg(program);
         command
-            .args(["build", modules])
-            .args(flags)
-            .arg("-o")
-            .arg(program)
-            .arg(&self.overlay.main);
-        output_of(&mut command).map(drop)
     }
 }
 

@@ -151,9 +151,7 @@ impl<'a> Overlay<'a> {
             text.replace_range(place, &redirected);
         }
         if text != source.text {
-            // Without this directive, the compiler would name the temporary copy.
-            let text = format!("//line {}:1:1\n{text}", with_slashes(&source.path));
-            self.files.insert(source.path.clone(), Some(text));
+            self.files.insert(source.path.clone(), Some(text.clone()));
         }
         self.sources.insert(source.path.clone(), text);
         Ok(())

@@ -108,6 +108,7 @@ impl<'a> Peers<'a> {
             .report
             .goroutines
             .keys()
+            .filter(|place| place.is_running())
             .find_map(|place| place.lines.first());
         let slowed = self.report.busy_loops.first();
         let is_late = failure.is_timeout();

@@ -39,7 +39,8 @@ func VirtualTimeStep() {
 		return
 	}
 	state := &getg().vt
-	work := state.work
+	work := state.work * vt.slowdown
+	vt.work += work
 	state.work = 0
 	state.steps++
 	// Work delays every goroutine by its share of the machine, which limits the work in a virtual second.
@@ -52,6 +53,11 @@ func VirtualTimeStep() {
 // VirtualTimeWork adds nanoseconds to the caller's next step.
 func VirtualTimeWork(duration int) {
 	getg().vt.work += int64(duration)
+}
+
+// VirtualTimePendingWork returns the nanoseconds that were added since the caller's last step.
+func VirtualTimePendingWork() int {
+	return int(getg().vt.work)
 }
 
 // VirtualTimeMutex is called by Lock with 1 and by Unlock with -1. If it returns true, they end with another step.

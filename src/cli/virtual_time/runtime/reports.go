@@ -14,7 +14,6 @@ const (
 	// Ticks measure the processor time of this process, so a busy machine does not bring these limits closer.
 	vtTicksPerSecond = 10
 	vtStuckTicksMax  = 3 * vtTicksPerSecond
-	vtTicksMax       = 60 * vtTicksPerSecond
 )
 
 type vtStack [48]uintptr
@@ -29,7 +28,7 @@ var (
 		pc        uintptr
 		isProgram bool
 	}
-	vtProcessor struct{ ticks, stuckTicks, lastClock int64 }
+	vtProcessor struct{ ticks, ticksMax, stuckTicks, lastClock int64 }
 )
 
 func vtFindLibrary() {
@@ -81,6 +80,14 @@ func VirtualTimeReport(event string) {
 	print(vtMarker, event, "\n")
 }
 
+// VirtualTimeReportFile reports that the program looks for a file, if the path depends on the working folder.
+func VirtualTimeReportFile(path string) {
+	isPlain := bytealg.IndexByteString(path, '\n') < 0 && bytealg.IndexByteString(path, '\t') < 0
+	if isPlain && path != "" && path[0] != '/' {
+		print(vtMarker, "file\t", path, "\n")
+	}
+}
+
 // VirtualTimeStop ends the run because of something that the caller does.
 func VirtualTimeStop(cause string) {
 	vtReportCaller("goroutine\trunning\t0")
@@ -89,12 +96,18 @@ func VirtualTimeStop(cause string) {
 
 // vtStopAll ends the run with a report of each goroutine.
 func vtStopAll(cause string) {
+	vtReportGoroutines(nil)
+	vtStop(cause)
+}
+
+// vtReportGoroutines reports all of the program's goroutines except the running one, whose stack is not saved.
+func vtReportGoroutines(running *g) {
 	forEachGRace(func(gp *g) {
 		status := readgstatus(gp)
-		if !gp.vt.isProgram || status == _Gdead {
+		if !gp.vt.isProgram || status == _Gdead || gp == running {
 			return
 		}
-		state := "running"
+		state := "runnable"
 		if gp.vt.isSpinning && faketime-gp.vt.since < vtSecond {
 			state = "spinning"
 		} else if status == _Gwaiting {
@@ -104,7 +117,6 @@ func vtStopAll(cause string) {
 		print(vtMarker, "goroutine\t", state, "\t", faketime-gp.vt.since)
 		vtPrintLines(stack[:gcallers(gp, 0, stack[:])])
 	})
-	vtStop(cause)
 }
 
 func vtStop(cause string) {
@@ -114,6 +126,7 @@ func vtStop(cause string) {
 }
 
 func vtReportEnd() {
+	print(vtMarker, "used\t", vtProcessor.ticks*vtSecond/vtTicksPerSecond, "\t", vt.work, "\n")
 	print(vtMarker, "end\t", faketime-vt.start, "\t", vtFingerprint(), "\n")
 }
 
@@ -134,6 +147,18 @@ func vtPrintLines(stack []uintptr) {
 	print("\n")
 }
 
+// vtReportModule reports the innermost line outside the standard library, if it is in somebody else's module.
+func vtReportModule(stack []uintptr) {
+	for _, pc := range stack {
+		if file, line := vtLine(pc - 1); !vtHasPrefix(file, vtLibrary) {
+			if !vtIsProgramFile(file) {
+				print(vtMarker, "library\t", file, ":", line, "\n")
+			}
+			return
+		}
+	}
+}
+
 func vtCheckMemory() {
 	if vtCanPause() && gcController.heapMarked+gcController.maxStackScan.Load() > vtBytesMax {
 		VirtualTimeStop("memory")
@@ -141,6 +166,7 @@ func vtCheckMemory() {
 }
 
 func vtWatchProcessor() {
+	vtProcessor.ticksMax = vtSetting("RAFTARIUM_PROCESSOR_SECONDS") * vtTicksPerSecond
 	var timer itimerval
 	timer.it_interval.set_usec(1000000 / vtTicksPerSecond)
 	timer.it_value = timer.it_interval
@@ -157,14 +183,18 @@ func vtTick(context *sigctxt, gp *g) {
 	}
 	cause, excess := "stuck", used.stuckTicks-vtStuckTicksMax
 	if excess < 0 {
-		cause, excess = "processor", used.ticks-vtTicksMax
+		cause, excess = "processor", used.ticks-used.ticksMax
 	}
 	if excess >= 0 && gp != nil && gp.vt.isProgram {
 		var frames unwinder
 		var stack vtStack
 		frames.initAt(context.sigpc(), context.sigsp(), context.siglr(), gp, unwindSilentErrors|unwindTrap)
 		print("\n", vtMarker, "goroutine\trunning\t0")
-		vtPrintLines(stack[:tracebackPCs(&frames, 0, stack[:])])
+		depth := tracebackPCs(&frames, 0, stack[:])
+		vtPrintLines(stack[:depth])
+		vtReportModule(stack[:depth])
+		// A test that hangs while its servers are busy reaches this limit before its timeout.
+		vtReportGoroutines(gp)
 		vtStop(cause)
 	}
 	// No tick has found the program's own code, so there is no line to report.

@@ -34,6 +34,8 @@ var vt struct {
 	start       int64
 	deadline    int64
 	pauseOdds   int64 // one step in this many lets other goroutines run
+	slowdown    int64 // the factor by which work takes longer
+	work        int64 // the nanoseconds that all work has taken
 
 	longDelays   int64 // the number of long delays in 4096
 	spinDelayMax int64 // the longest pause after a round of a loop that spins
@@ -48,6 +50,7 @@ func vtStart() {
 	seed := vtStream(vtSetting("RAFTARIUM_SEED"))
 	vt.schedule, vt.program, vt.names = vtStream(seed.next()), vtStream(seed.next()), vtStream(seed.next())
 	vt.pauseOdds = 8 << (2 * seed.below(3))
+	vt.slowdown = vtSetting("RAFTARIUM_SLOWDOWN")
 	vt.longDelays, vt.spinDelayMax = 1, vtMillisecond
 	// Programs seed their own generators from the clock.
 	faketime += seed.below(3600 * vtSecond)

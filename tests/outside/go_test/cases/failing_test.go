@@ -3,7 +3,10 @@
 package cases
 
 import (
+	"crypto/sha256"
+	"encoding/gob"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"os/exec"
@@ -11,6 +14,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"example.org/checker"
 )
 
 func TestRareLostUpdate(t *testing.T) {
@@ -60,6 +65,7 @@ func TestFailUnlock(t *testing.T) {
 }
 
 func TestFailExit(t *testing.T) {
+	os.WriteFile("history.html", nil, 0o600)
 	log.Fatal("apply out of order, see ", os.TempDir())
 }
 
@@ -91,12 +97,79 @@ func TestLimitMemory(t *testing.T) {
 	}
 }
 
-func TestSpeed(t *testing.T) {
-	t.Fatal("too slow")
+func TestLimitLibrary(t *testing.T) {
+	checker.Search(time.Second) // calls the library
+}
+
+func TestBlocked(t *testing.T) {
+	ends := make([]int, 2)
+	syscall.Pipe(ends)
+	syscall.Read(ends[0], make([]byte, 1))
+}
+
+func TestBlockedWithoutOutput(t *testing.T) {
+	os.Stdout.Close()
+	os.Stderr.Close()
+	TestBlocked(t)
+}
+
+// compute uses processor time, but no virtual time.
+func compute() {
+	sha256.Sum256(make([]byte, 1<<20))
+}
+
+func TestCostlyHang(t *testing.T) {
+	go func() {
+		for range time.Tick(100 * time.Microsecond) {
+			compute()
+		}
+	}()
+	select {} // waits forever
+}
+
+// A request takes 1 ms, or 10 ms on the slower machine. From the 50th on, each needs much processor time.
+func sendRequests() (count int) {
+	for start := time.Now(); time.Since(start) < 300*time.Millisecond; count++ {
+		gob.NewEncoder(io.Discard).Encode(make([]struct{ Term int }, 20000))
+		time.Sleep(time.Microsecond)
+		for round := 0; count >= 50 && round < 100; round++ {
+			compute()
+		}
+	}
+	return count
+}
+
+func TestCostlyClient(t *testing.T) {
+	sendRequests()
+}
+
+func TestCostlyClientWithADeadline(t *testing.T) {
+	if sendRequests() < 100 {
+		t.Fatal("too slow")
+	}
+}
+
+func TestDoubtProcessorTime(t *testing.T) {
+	t.Fatal(syscall.Getrusage(syscall.RUSAGE_SELF, new(syscall.Rusage)))
+}
+
+func TestDoubtFile(t *testing.T) {
+	if _, err := os.ReadFile("../both/go.mod"); err != nil {
+		panic(err)
+	}
+}
+
+func TestMarkedBenchmark(t *testing.T) {
+	t.Fatal(testing.Benchmark(func(*testing.B) {}))
 }
 
 func TestMarkedProcessorTime(t *testing.T) {
-	t.Fatal(syscall.Getrusage(syscall.RUSAGE_SELF, new(syscall.Rusage)))
+	syscall.Getrusage(syscall.RUSAGE_SELF, new(syscall.Rusage))
+}
+
+func TestMarkedSignal(t *testing.T) {
+	self, _ := os.FindProcess(os.Getpid())
+	t.Fatal(self.Signal(syscall.SIGUSR1))
 }
 
 func TestMarkedProcess(t *testing.T) {

@@ -1,5 +1,8 @@
 //! These tests use the `go` that `RAFTARIUM_RECENT_GO` names, or else the one on the PATH.
 
+mod agreement;
+mod limits;
+
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -158,6 +161,7 @@ fn deadlocks_and_crashes_fail_with_their_lines() {
         ("Panic", "index out of range".into()),
         ("Unlock", "unlock of unlocked mutex".into()),
         ("Exit", "apply out of order, see $TMPDIR".into()),
+        ("Exit", "`--seed` keeps them".into()),
     ] {
         let row = row(&summary, &format!("TestFail{test}"));
         assert!(
@@ -170,27 +174,37 @@ fn deadlocks_and_crashes_fail_with_their_lines() {
 
 #[test]
 #[ignore = "needs Go 1.22 or later"]
-fn spinning_and_leaking_end_undecided_with_their_lines_after_one_run() {
-    let summary = summary(&mut go_test("cases", "--run Limit --threads 1"), 3);
-    for (test, stop, comment) in [
-        ("Spin", Some("timeout"), "spins"),
-        ("CountedSpin", Some("stuck"), "counts forever"),
-        ("LongComputation", None, "computes"),
-        ("Memory", Some("memory"), "leaks"),
+fn spinning_and_leaking_end_undecided_with_their_lines_and_only_a_costly_run_cancels_seeds() {
+    let summary = summary(
+        &mut go_test("cases", "--run Limit --seeds 2 --threads 1"),
+        3,
+    );
+    for (test, stop, comment, runs) in [
+        ("Spin", Some("timeout"), "spins", 2),
+        ("CountedSpin", Some("stuck"), "counts forever", 1),
+        ("LongComputation", None, "computes", 2),
+        ("Memory", Some("memory"), "leaks", 1),
+        ("Library", Some("stuck"), "calls the library", 1),
     ] {
         let row = row(&summary, &format!("TestLimit{test}"));
         let run = &row["first_undecided"];
-        assert_eq!((run["stop"].as_str(), &row["runs"]), (stop, &json!(1)));
+        assert_eq!((run["stop"].as_str(), &row["runs"]), (stop, &json!(runs)));
         assert!(run.to_string().contains(&line_of(comment)), "{row}");
     }
+    let row = row(&summary, "TestLimitLibrary").to_string();
+    assert!(
+        row.contains("in a library, at cases/checker/checker.go:"),
+        "{row}"
+    );
 }
 
 #[test]
 #[ignore = "needs Go 1.22 or later"]
 fn tests_that_virtual_time_cannot_judge_are_marked() {
-    let summary = summary(&mut go_test("cases", "--run Marked|Speed|Timers"), 3);
+    let summary = summary(&mut go_test("cases", "--run Marked|Timers"), 3);
     for (test, obstacle) in [
-        ("TestSpeed", "speed"),
+        ("TestMarkedBenchmark", "speed"),
+        ("TestMarkedSignal", "outside"),
         ("TestMarkedProcessorTime", "processor_time"),
         ("TestMarkedProcess", "outside"),
         ("TestMarkedSkip", "skipped"),
