@@ -158,6 +158,7 @@ impl Pass<'_> {
         let summary = &mut *self.summary;
         let command =
             options.repeating_command(&summary.package, &self.tests[job.test].pattern, run);
+        summary.add_races(&self.tests[job.test].name, run, &command);
         let row = &mut summary.tests[job.test];
         row.add(run, || Example {
             seed: run.seed,
@@ -165,6 +166,7 @@ impl Pass<'_> {
             fingerprint: run.report.fingerprint.unwrap_or(0),
             explanation: explanation::of(run, runner),
             command,
+            has_only_races: run.has_only_races(),
         });
         let loops = run.report.busy_loops.iter();
         summary
@@ -192,5 +194,6 @@ fn needs_slower_machine(run: &Run) -> bool {
     run.slowdown == 1
         && report.stop == Some(Stop::Processor)
         && !report.has(Event::Failed)
+        && run.races.is_empty()
         && report.work_us * SLOWDOWN > report.elapsed_us
 }

@@ -14,6 +14,13 @@ const FRAMES_MAX: usize = 3;
 /// Returns the lines that explain a run.
 pub(super) fn of(run: &Run, runner: &Runner) -> Vec<String> {
     let (report, paths) = (&run.report, &runner.paths);
+    let races = format!(
+        "The run has {}.",
+        counted(run.races.len() as u64, "data race")
+    );
+    if run.has_only_races() {
+        return vec![races];
+    }
     let mut lines = ending(run, runner);
     if let (Some(Stop::Stuck), Some(line)) = (report.stop, &report.library) {
         lines.push(format!("It is in a library, at {}.", paths.shortened(line)));
@@ -30,6 +37,7 @@ pub(super) fn of(run: &Run, runner: &Runner) -> Vec<String> {
         Some(Distortion::SlowMachine) => lines.push(format!("The virtual machine was {} times slower than usual. That can explain a missed deadline, but not a wrong value.", run.slowdown)),
         None => {}
     }
+    lines.extend((!run.races.is_empty()).then_some(races));
     if run.has_lost_files {
         lines.push("The files that the test wrote were removed. Repeating the run with `--seed` keeps them.".into());
     }

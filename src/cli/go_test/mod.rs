@@ -12,6 +12,7 @@ mod excerpt;
 mod explanation;
 mod package;
 mod paths;
+mod races;
 mod runner;
 mod selection;
 mod settings;
@@ -58,6 +59,9 @@ pub(super) struct Options {
     /// Run each test with this one seed, and show its output.
     #[arg(long, value_name = "N", conflicts_with = "seeds", value_parser = number_in(0..=SEED_MAX))]
     seed: Option<u64>,
+    /// Also look for data races, as `go test -race` does. On Linux, this needs a C compiler.
+    #[arg(long)]
+    race: bool,
     /// Stop at the first run that fails or is undecided.
     #[arg(long)]
     fail_fast: bool,
@@ -127,13 +131,18 @@ fn prepare<'a>(
 ) -> Result<(Overlay, Campaign<'a>), Box<dyn Error>> {
     let _progress = virtual_time::building();
     let folder = package.canonicalize()?;
-    let mut overlay = Overlay::checked()?;
+    let mut overlay = if options.race {
+        Overlay::with_race_detector()?
+    } else {
+        Overlay::checked()?
+    };
     let built = package::build(&folder, &mut overlay)?;
     let runner = Runner {
         program: built.program,
         contents: Contents::read(&folder),
         paths: built.paths,
         folder,
+        detects_races: options.race,
         machine: options.machine(),
         real_limit: Duration::from_secs(options.real_limit),
         stop,
@@ -152,6 +161,7 @@ fn prepare<'a>(
             .seed
             .map_or(options.seeds.clone(), |seed| seed..seed + 1),
         tests: tests.iter().map(|test| Row::new(&test.name)).collect(),
+        races: options.race.then(Vec::new),
         ignored: built.ignored,
         ..Summary::default()
     };
@@ -174,6 +184,7 @@ impl Options {
     fn repeating_command(&self, package: &str, pattern: &str, run: &Run) -> String {
         let selection = quoted(&[package, "--run", pattern].map(Into::into));
         let mut command = format!("raftarium go-test {selection} --seed {}", run.seed);
+        command.extend(self.race.then_some(" --race"));
         for (flag, value, default) in [
             ("timeout", self.timeout, TIMEOUT_SECONDS),
             ("processor-limit", self.processor_limit, PROCESSOR_SECONDS),

@@ -12,6 +12,7 @@ use serde::Serialize;
 use super::contents::Contents;
 use super::excerpt::Excerpt;
 use super::paths::Paths;
+use super::races::{self, Race};
 use super::selection::Selected;
 use crate::cli::virtual_time::{
     Distortion, Event, Machine, Program, Report, Stop, temporary_folder,
@@ -27,6 +28,7 @@ pub(super) struct Runner<'a> {
     pub(super) folder: PathBuf,
     pub(super) contents: Contents,
     pub(super) paths: Paths,
+    pub(super) detects_races: bool,
     pub(super) machine: Machine,
     pub(super) real_limit: Duration,
     pub(super) stop: &'a AtomicBool,
@@ -57,6 +59,7 @@ pub(super) struct Run {
     pub(super) slowdown: u64,
     pub(super) report: Report,
     pub(super) status: ExitStatus,
+    pub(super) races: Vec<Race>,
     /// The panic, or else the last lines before the test failed or ended.
     pub(super) excerpt: Vec<String>,
     /// True if the run has not passed, and the files that it wrote were removed.
@@ -126,11 +129,13 @@ impl Runner<'_> {
             .current_dir(&working)
             .env("PWD", &working)
             .env("TMPDIR", &working);
-        let mut excerpt = Excerpt::default();
+        let (mut excerpt, mut reader) = (Excerpt::default(), races::Reader::default());
         let output = |line: &[u8], report: &Report| {
             let resolved = self.paths.resolved(line);
             let line = resolved.as_ref().map_or(line, String::as_bytes);
-            excerpt.add(line, report);
+            if !(self.detects_races && reader.take(line, &self.paths)) {
+                excerpt.add(line, report);
+            }
             shown.as_mut().map_or(Ok(()), |out| out.write_all(line))
         };
         let is_cancelled = || self.is_stopped() || is_needless();
@@ -149,6 +154,7 @@ impl Runner<'_> {
             slowdown: self.machine.slowdown,
             report,
             status,
+            races: reader.races,
             excerpt: excerpt.lines(&self.paths, &working.to_string_lossy()),
             has_lost_files: has_written && !keeps_files,
             kept: (keeps_files && has_written).then_some(working),
@@ -159,6 +165,9 @@ impl Runner<'_> {
 impl Run {
     pub(super) fn outcome(&self) -> Outcome {
         let report = &self.report;
+        if !self.races.is_empty() {
+            return Outcome::Failed;
+        }
         if self.has_failed() {
             return self
                 .excuse()
@@ -182,6 +191,16 @@ impl Run {
         let is_broken = report.has(Event::Panicked) || report.stop == Some(Stop::Deadlock);
         let distortion = report.distortion.as_ref().filter(|_| self.has_failed())?;
         (!is_broken || matches!(distortion, Distortion::MissingFile(_))).then_some(distortion)
+    }
+
+    /// True if the test has run to its end, and would have passed without its data races.
+    pub(super) fn has_only_races(&self) -> bool {
+        let report = &self.report;
+        !self.races.is_empty()
+            && report.has(Event::Raced)
+            && report.stop.is_none()
+            && !report.has(Event::Failed)
+            && !report.has(Event::Panicked)
     }
 
     fn has_failed(&self) -> bool {

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use serde::{Serialize, Serializer};
 
+use super::races::Race;
 use super::runner::{Obstacle, Outcome, Run};
 use super::settings::Ignored;
 use crate::cli::Exit;
@@ -21,6 +22,18 @@ pub(super) struct Summary {
     pub(super) tests: Vec<Row>,
     pub(super) busy_loops: BTreeSet<String>,
     pub(super) ignored: Vec<Ignored>,
+    /// The different data races, if the runs looked for them.
+    pub(super) races: Option<Vec<FoundRace>>,
+}
+
+/// A data race, with the first run that has it.
+#[derive(Serialize)]
+pub(super) struct FoundRace {
+    pub(super) accesses: Race,
+    pub(super) runs: u64,
+    pub(super) test: String,
+    pub(super) seed: u64,
+    pub(super) command: String,
 }
 
 /// The results of one test.
@@ -55,9 +68,31 @@ pub(super) struct Example {
     pub(super) explanation: Vec<String>,
     /// The command that repeats the run with its output.
     pub(super) command: String,
+    #[serde(skip)]
+    pub(super) has_only_races: bool,
 }
 
 impl Summary {
+    /// Counts the races of a run, which `command` repeats.
+    pub(super) fn add_races(&mut self, test: &str, run: &Run, command: &str) {
+        let Some(found) = &mut self.races else { return };
+        for race in &run.races {
+            match found
+                .iter_mut()
+                .find(|known| known.accesses.is_same_as(race))
+            {
+                Some(known) => known.runs += 1,
+                None => found.push(FoundRace {
+                    accesses: race.clone(),
+                    runs: 1,
+                    test: test.into(),
+                    seed: run.seed,
+                    command: command.into(),
+                }),
+            }
+        }
+    }
+
     pub(super) fn total(&self, count: impl Fn(&Row) -> u64) -> u64 {
         self.tests.iter().map(count).sum()
     }

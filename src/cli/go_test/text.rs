@@ -3,9 +3,10 @@
 use std::io::{self, Write};
 
 use super::campaign::SLOWDOWN;
+use super::races::Race;
 use super::runner::{Obstacle, Run};
 use super::settings::Ignored;
-use super::summary::Summary;
+use super::summary::{FoundRace, Summary};
 use crate::cli::Exit;
 
 /// The maximum number of runs that are explained. An unfinished solution fails every test.
@@ -49,6 +50,9 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
         .tests
         .iter()
         .filter_map(|row| Some((&row.name, "is undecided", row.first_undecided.as_ref()?)));
+    // One race often fails every test, so races are shown apart from the tests.
+    print_races(summary.races.as_deref().unwrap_or_default(), out)?;
+    let failures = failures.filter(|(_, _, example)| !example.has_only_races);
     let examples: Vec<_> = failures.chain(undecided).take(EXAMPLES_MAX).collect();
     for (name, verb, example) in &examples {
         let (seed, fingerprint) = (example.seed, example.fingerprint);
@@ -83,6 +87,26 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
+fn print_races(races: &[FoundRace], out: &mut impl Write) -> io::Result<()> {
+    for race in races.iter().take(EXAMPLES_MAX) {
+        writeln!(out, "Data race in {}:", counted(race.runs, "run"))?;
+        let Race(accesses) = &race.accesses;
+        for (goroutine, access) in ["one goroutine", "another"].iter().zip(accesses) {
+            let verb = if access.is_write { "writes" } else { "reads" };
+            let place = match &access.lines[..] {
+                [] => "a line that the detector has forgotten".into(),
+                lines => lines.join(", from "),
+            };
+            writeln!(out, "    {goroutine} {verb} at {place}")?;
+        }
+        writeln!(out, "    Repeat it: {}\n", race.command)?;
+    }
+    if races.len() > EXAMPLES_MAX {
+        writeln!(out, "`--json` lists all {} data races.\n", races.len())?;
+    }
+    Ok(())
+}
+
 /// Prints the limits of the result.
 fn print_remarks(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
     for ignored in &summary.ignored {
@@ -109,10 +133,11 @@ fn print_remarks(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
     }
     if summary.exit() == Exit::Clean {
         let more = ((summary.seeds.end - summary.seeds.start) * 10).clamp(100, super::SEEDS_MAX);
-        writeln!(
-            out,
-            "`--seeds {more}` looks for rarer failures. Only `go test -race` finds data races."
-        )?;
+        let races = match summary.races {
+            Some(_) => "No data race was found.",
+            None => "`--race` looks for data races.",
+        };
+        writeln!(out, "`--seeds {more}` looks for rarer failures. {races} Unlike `go test`, this has not run `go vet`.")?;
     }
     Ok(())
 }

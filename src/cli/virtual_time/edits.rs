@@ -137,6 +137,16 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
     ("syscall/zsyscall_PLATFORM.go", ALL, &[Begin("Getrusage", r#"_vt.VirtualTimeReport("measured")"#)]),
     ("internal/testlog/log.go", ALL, &[Begin("Open", FILE), Begin("Stat", FILE)]),
 
+    // The race detector. With one processor, a pool or the timers would order goroutines that have nothing in common.
+    ("sync/pool.go", ALL, &[Begin("(p *Pool) Put", "if race.Enabled { return }")]),
+    ("runtime/time.go", 22..=22, &[Before("if ppcur.timerRaceCtx == 0 {",
+        "if ppcur.timerRaceCtx != 0 { racectxend(ppcur.timerRaceCtx); ppcur.timerRaceCtx = 0 }")]),
+    ("runtime/time.go", 23..=u32::MAX, &[Before("if tsLocal.raceCtx == 0 {",
+        "if tsLocal.raceCtx != 0 { racectxend(tsLocal.raceCtx); tsLocal.raceCtx = 0 }")]),
+    ("testing/testing.go", ALL, &[Before(r#"c.Errorf("race detected during"#, r#"_vt.VirtualTimeReport("raced")"#)]),
+    // Only without the detector does the heap draw a random address, which shifts the keys that order maps.
+    ("runtime/malloc.go", 26..=26, &[Begin("mallocinit", "if raceenabled && goexperiment.RandomizedHeapBase64 { bootstrapRand() }")]),
+
     // Tests.
     ("testing/benchmark.go", ALL, &[Begin("Benchmark", r#"_vt.VirtualTimeStop("benchmark")"#)]),
     ("testing/testing.go", ALL, &[

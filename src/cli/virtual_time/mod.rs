@@ -57,6 +57,10 @@ pub(super) enum Unavailable {
         "virtual time can't edit a Go that lies in the module cache, as the `go` on the PATH does; install one from https://go.dev/dl"
     )]
     Downloaded,
+    #[error(
+        "Go's race detector needs a C compiler; install gcc or clang, on Debian or Ubuntu with `sudo apt install build-essential`"
+    )]
+    NoCompiler,
     #[error("virtual time fails its self-check with this Go: a small program {0}")]
     Check(&'static str),
     #[error(
@@ -74,6 +78,8 @@ pub(super) struct Overlay {
     pub(super) toolchain: Toolchain,
     /// The build tags.
     pub(super) tags: Vec<String>,
+    /// The variables for Go, if programs are built with its race detector.
+    race_environment: Option<Vec<(&'static str, String)>>,
     folder: TempDir,
     /// The contents by path. `None` hides a file.
     pub(super) files: BTreeMap<PathBuf, Option<String>>,
@@ -115,6 +121,15 @@ impl Unavailable {
 impl Overlay {
     /// Returns the overlay for the Go on the `PATH`, if every edit applies and a small program repeats exactly.
     pub(super) fn checked() -> Result<Self, Unavailable> {
+        Self::new(false)
+    }
+
+    /// Returns a checked overlay that builds with Go's race detector. The detector does not change a run.
+    pub(super) fn with_race_detector() -> Result<Self, Unavailable> {
+        Self::new(true)
+    }
+
+    fn new(detects_races: bool) -> Result<Self, Unavailable> {
         let folder = temporary_folder()?;
         let toolchain = Toolchain::find(folder.path())?;
         let Toolchain {
@@ -138,6 +153,9 @@ impl Overlay {
             &format!("{system}_{architecture}"),
         )?;
         let overlay = Self {
+            race_environment: detects_races
+                .then(|| toolchain.race_environment())
+                .transpose()?,
             toolchain,
             tags: vec!["faketime".into()],
             folder,
@@ -172,6 +190,9 @@ impl Overlay {
 
     /// Adds the flags that decide which files belong to a package.
     pub(super) fn choose_files<'a>(&self, go: &'a mut Command) -> &'a mut Command {
+        if let Some(variables) = &self.race_environment {
+            go.arg("-race").envs(variables.clone());
+        }
         go.arg(format!("-tags={}", self.tags.join(",")))
     }
 
@@ -242,6 +263,8 @@ impl Program {
                 ("GODEBUG", settings.trim_start_matches(',')),
                 ("GOGC", "300"),
                 ("GOMEMLIMIT", "1500MiB"),
+                // The race detector would wait for a real second at the end.
+                ("GORACE", "atexit_sleep_ms=0"),
             ]);
         command
     }

@@ -47,6 +47,8 @@ pub(in crate::cli) enum Event {
     Failed,
     /// The program has ended with a panic or a fatal error.
     Panicked,
+    /// The package `testing` has noticed a data race.
+    Raced,
     Skipped,
     /// The test has subtests, but none matches the pattern.
     Unmatched,
@@ -94,6 +96,8 @@ pub(in crate::cli) struct Report {
     /// The line in a third-party module that was running at the stop.
     pub(in crate::cli) library: Option<String>,
     events: BTreeSet<Event>,
+    /// True if the next failure only announces a data race, and is not one of the test's checks.
+    is_announcing_race: bool,
     /// The first difference from a real run, unless the test had failed before it.
     pub(in crate::cli) distortion: Option<Distortion>,
     /// The names that `-test.list` has found.
@@ -206,6 +210,11 @@ impl Report {
     fn record(&mut self, fields: &str) -> Option<()> {
         let microseconds = |nanoseconds: &str| Some(nanoseconds.parse::<u64>().ok()? / 1_000);
         match fields.split('\t').collect::<Vec<_>>()[..] {
+            ["raced"] => {
+                self.events.insert(Event::Raced);
+                self.is_announcing_race = true;
+            }
+            ["failed"] if self.is_announcing_race => self.is_announcing_race = false,
             ["failed"] => _ = self.events.insert(Event::Failed),
             ["panicked"] => _ = self.events.insert(Event::Panicked),
             ["skipped"] => _ = self.events.insert(Event::Skipped),

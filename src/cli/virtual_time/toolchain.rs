@@ -27,6 +27,8 @@ pub(in crate::cli) struct Toolchain {
     /// The flags that the user has saved with `go env -w`.
     #[serde(rename = "GOFLAGS", default)]
     pub(in crate::cli) saved_flags: String,
+    #[serde(rename = "CC", default)]
+    c_compiler: String,
 }
 
 impl Toolchain {
@@ -41,6 +43,7 @@ impl Toolchain {
             "GOOS",
             "GOARCH",
             "GOFLAGS",
+            "CC",
         ]);
         let output = command.output().map_err(|error| match error.kind() {
             ErrorKind::NotFound => Unavailable::NoGo,
@@ -54,6 +57,23 @@ impl Toolchain {
     /// True if another Go has downloaded this one into the module cache, for which recent versions refuse overlays.
     pub(super) fn is_downloaded(&self) -> bool {
         self.module_cache.is_absolute() && self.root.starts_with(&self.module_cache)
+    }
+
+    /// Returns the variables with which Go can link its race detector. Only on macOS does that work without C.
+    pub(super) fn race_environment(&self) -> Result<Vec<(&'static str, String)>, Unavailable> {
+        if self.system == "darwin" {
+            return Ok(Vec::new());
+        }
+        let works = |compiler: &&str| {
+            let mut words = compiler.split_whitespace();
+            words.next().is_some_and(|program| {
+                output_of(Command::new(program).args(words).arg("--version")).is_ok()
+            })
+        };
+        // Some distributions of Go name a compiler that is not installed.
+        let compiler = [&*self.c_compiler, "gcc", "clang"].into_iter().find(works);
+        let compiler = compiler.ok_or(Unavailable::NoCompiler)?;
+        Ok(vec![("CGO_ENABLED", "1".into()), ("CC", compiler.into())])
     }
 
     /// Returns 26 for Go 1.26.3. Before Go 1.16, `go env` prints no version, which counts as 1.15.

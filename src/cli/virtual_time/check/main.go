@@ -15,6 +15,9 @@ import (
 
 var garbage []byte
 
+// The race detector must not report the writes to garbage.
+//
+//go:norace
 func disturb() {
 	if len(os.Args) > 1 {
 		garbage = make([]byte, 1<<18)

@@ -2,6 +2,7 @@
 
 mod agreement;
 mod limits;
+mod races;
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -74,7 +75,11 @@ fn line_of(comment: &str) -> String {
             .position(|line| line.ends_with(&format!("// {comment}")))?;
         Some(format!("{file}:{}", index + 1))
     };
-    let files = ["cases/failing_test.go", "cases/passing_test.go"];
+    let files = [
+        "cases/failing_test.go",
+        "cases/passing_test.go",
+        "cases/racing_test.go",
+    ];
     files
         .into_iter()
         .find_map(find)
