@@ -13,6 +13,8 @@ use Edit::{Before, Begin, Guard, Replace};
 /// The minor version of the oldest Go that the edits fit.
 pub(super) const OLDEST: u32 = 22;
 const ALL: RangeInclusive<u32> = OLDEST..=u32::MAX;
+/// The versions whose gob has passed its own tests with our caches. A later Go runs without them, only more slowly.
+const CACHED: RangeInclusive<u32> = OLDEST..=26;
 
 /// The files that are added, each with its package, its name and the minor versions of Go for which it is meant.
 #[rustfmt::skip]
@@ -22,6 +24,8 @@ const ADDED: &[(&str, &str, RangeInclusive<u32>, &str)] = &[
     ("runtime", "random", ALL, include_str!("runtime/random.go")),
     ("runtime", "reports", ALL, include_str!("runtime/reports.go")),
     ("runtime", "scheduler", ALL, include_str!("runtime/scheduler.go")),
+    ("encoding/gob", "decoders", CACHED, include_str!("library/gob_decoders.go")),
+    ("encoding/gob", "interfaces", CACHED, include_str!("library/gob_interfaces.go")),
     ("testing", "examples", ALL, include_str!("library/examples.go")),
 ];
 
@@ -112,6 +116,24 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
         Begin("(dec *Decoder) compileDec", "_vt.VirtualTimeWork(1000)"),
         Begin("(dec *Decoder) decodeValue", "_vt.VirtualTimeWork(150)"),
         Begin("(dec *Decoder) decodeStruct", "_vt.VirtualTimeWork(50)"),
+    ]),
+
+    // Caches, which save real time in gob.
+    ("encoding/gob/decoder.go", CACHED, &[
+        Replace("type Decoder struct {", "type Decoder struct { vtState *vtState"),
+        Replace("dec := new(Decoder)", "dec := &Decoder{vtState: &vtRoot}"),
+        Begin("(dec *Decoder) recvType", "if dec.vtState != nil { dec.vtReceive(id); return }"),
+    ]),
+    ("encoding/gob/decode.go", CACHED, &[
+        // A shared engine must use the decoder that runs it, not the one that compiled it.
+        Replace("\tdec.decodeStruct(*enginePtr, value)", "\tstate.dec.decodeStruct(*enginePtr, value)"),
+        Begin("(dec *Decoder) getDecEnginePtr", "if dec.vtState != nil { return dec.vtEngine(remoteId, ut) }"),
+        Begin("(dec *Decoder) getIgnoreEnginePtr", "dec.vtLeave()"),
+    ]),
+    ("encoding/gob/encoder.go", CACHED, &[Replace("type Encoder struct {", "type Encoder struct { vtKnown []*vtConcrete")]),
+    ("encoding/gob/encode.go", CACHED, &[
+        Begin("(enc *Encoder) encodeInterface", "if enc.vtEncodeKnown(b, iv.Elem()) { return }"),
+        Before("encBufferPool.Put(data)", "enc.vtRemember(ut, name)"),
     ]),
 
     // Random numbers.

@@ -162,3 +162,22 @@ fn a_go_in_the_module_cache_is_refused_with_the_remedy() {
     let message = refusal(command.env("GOMODCACHE", root.trim()));
     assert!(message.contains("lies in the module cache"), "{message}");
 }
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn with_its_caches_gob_passes_its_own_tests_and_costs_the_same_virtual_time() {
+    let ours = summary(&mut go_test("cases", "--run Gob --seeds 1"), 0);
+    assert_eq!(verdicts(&ours).len(), 3);
+
+    let root = printed(real_go().args(["env", "GOROOT"]), 0);
+    let gob = Path::new(root.trim()).join("src/encoding/gob");
+    // `TestLargeSlice` takes seconds, and `TestCountDecodeMallocs` fails with an unedited Go 1.26 too.
+    let theirs = summary(
+        &mut go_test(
+            gob,
+            "--seeds 1 --run ^Example|^Test([^CL]|C[^o]|Co[^u]|CountEn|L[^a])",
+        ),
+        0,
+    );
+    assert!(verdicts(&theirs).len() > 90, "{theirs}");
+}

@@ -39,7 +39,7 @@ fn a_race_is_shown_once_with_both_lines_and_the_detector_changes_no_run() {
         assert_eq!(text.matches(part).count(), 1, "{part}: {text}");
     }
 
-    let options = "--run Prints|Timers|Gob --seeds 2";
+    let options = "--run Prints|Timers|GobEncodes --seeds 2";
     let watched = summary(&mut with_detector(options), 0);
     assert_eq!(watched["races"], json!([]));
     assert_eq!(
