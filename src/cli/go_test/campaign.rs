@@ -168,6 +168,9 @@ impl Pass<'_> {
             command,
             has_only_races: run.has_only_races(),
         });
+        if let Some(shared) = &mut summary.shared_variables {
+            shared.extend(run.report.variables.shared.iter().cloned());
+        }
         let loops = run.report.busy_loops.iter();
         summary
             .busy_loops

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use super::daemons::sharing;
 use super::paths::Paths;
 use super::runner::{Run, Runner};
 use super::text::{OUTSIDE, counted, seconds};
@@ -35,6 +36,7 @@ pub(super) fn of(run: &Run, runner: &Runner) -> Vec<String> {
         Some(Distortion::ProcessorTime) => lines.push("The test had read its processor time, which does not fit the virtual clock. Use `go test`.".into()),
         Some(Distortion::MissingFile(path)) => lines.push(format!("The test looked for {path}, which is not copied into a run's folder. Move it into testdata.")),
         Some(Distortion::SlowMachine) => lines.push(format!("The virtual machine was {} times slower than usual. That can explain a missed deadline, but not a wrong value.", run.slowdown)),
+        Some(Distortion::SharedVariable) => lines.push(sharing::excuse(&report.variables.shared)),
         None => {}
     }
     lines.extend((!run.races.is_empty()).then_some(races));

@@ -8,6 +8,7 @@
 
 mod campaign;
 mod contents;
+mod daemons;
 mod excerpt;
 mod explanation;
 mod package;
@@ -19,6 +20,7 @@ mod settings;
 mod summary;
 mod text;
 
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::io::{self, Write};
 use std::ops::Range;
@@ -137,7 +139,7 @@ fn prepare<'a>(
         Overlay::checked()?
     };
     let built = package::build(&folder, &mut overlay)?;
-    let runner = Runner {
+    let mut runner = Runner {
         program: built.program,
         contents: Contents::read(&folder),
         paths: built.paths,
@@ -145,8 +147,12 @@ fn prepare<'a>(
         detects_races: options.race,
         machine: options.machine(),
         real_limit: Duration::from_secs(options.real_limit),
+        random_variables: BTreeSet::new(),
         stop,
     };
+    if built.has_daemons {
+        runner.find_random_variables()?;
+    }
     let pattern = options.pattern();
     let tests = selection::select(pattern, |expression| runner.list(expression))?;
     if tests.is_empty() {
@@ -163,6 +169,7 @@ fn prepare<'a>(
         tests: tests.iter().map(|test| Row::new(&test.name)).collect(),
         races: options.race.then(Vec::new),
         ignored: built.ignored,
+        shared_variables: built.has_daemons.then(BTreeSet::new),
         ..Summary::default()
     };
     Ok((overlay, Campaign::new(options, runner, tests, summary)))

@@ -8,6 +8,7 @@ use std::{fs, io};
 
 use serde::Deserialize;
 
+use super::daemons::Lab;
 use super::paths::Paths;
 use super::settings::{Ignored, Settings};
 use crate::cli::files;
@@ -19,6 +20,8 @@ pub(super) struct Built {
     pub(super) program: Program,
     pub(super) paths: Paths,
     pub(super) ignored: Vec<Ignored>,
+    /// True if the tester would start its servers as processes.
+    pub(super) has_daemons: bool,
 }
 
 /// The way in which a package imports its neighbours. The lab had no module until 2020.
@@ -95,10 +98,12 @@ pub(super) fn build(folder: &Path, overlay: &mut Overlay) -> Result<Built, Box<d
         command
     };
     let packages = list(&mut go(), overlay)?;
-    let program = Program {
+    let mut program = Program {
         path: overlay.folder().join("tests"),
         libraries: add_sources(&packages, overlay),
     };
+    let tester = lab(&packages, overlay).adapt(folder)?;
+    program.libraries.extend(tester.iter().flatten().cloned());
     let link = match &imports {
         Imports::Linked(link) => Some(&**link),
         Imports::Module | Imports::Relative => None,
@@ -141,6 +146,7 @@ pub(super) fn build(folder: &Path, overlay: &mut Overlay) -> Result<Built, Box<d
         program,
         paths,
         ignored,
+        has_daemons: tester.is_some(),
     })
 }
 
@@ -161,6 +167,17 @@ fn add_sources(packages: &[Listed], overlay: &mut Overlay) -> Vec<PathBuf> {
         }
     }
     libraries
+}
+
+fn lab<'a>(packages: &'a [Listed], overlay: &'a mut Overlay) -> Lab<'a> {
+    let is_own = |package: &&Listed| package.module.as_ref().is_some_and(|module| module.main);
+    let own = packages.iter().filter(is_own);
+    Lab {
+        packages: own
+            .map(|package| (&*package.import_path, &*package.dir))
+            .collect(),
+        files: &mut overlay.files,
+    }
 }
 
 /// Returns the files of the packages that are left out only because cgo is off.

@@ -26,6 +26,8 @@ pub(super) struct Race(pub(super) [Access; 2]);
 #[derive(Default)]
 pub(super) struct Reader {
     pub(super) races: Vec<Race>,
+    /// The address of each reported access.
+    pub(super) addresses: Vec<u64>,
     /// The text of the report that has begun.
     report: Option<String>,
 }
@@ -78,10 +80,18 @@ impl Reader {
                 let is_new = |race: &Race| !self.races.iter().any(|known| known.is_same_as(race));
                 let race = Race::parse(report, paths).filter(is_new);
                 self.races.extend(race);
+                self.addresses.extend(address_in(report));
                 self.report = None;
             }
             Some(report) => report.push_str(&String::from_utf8_lossy(line)),
         }
         true
     }
+}
+
+fn address_in(report: &str) -> Option<u64> {
+    let digits = report
+        .split_whitespace()
+        .find_map(|word| word.strip_prefix("0x"))?;
+    u64::from_str_radix(digits, 16).ok()
 }

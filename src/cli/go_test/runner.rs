@@ -1,5 +1,6 @@
 //! Runs one test with one seed, in a process of its own, and decides the outcome.
 
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -10,6 +11,7 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::contents::Contents;
+use super::daemons::sharing;
 use super::excerpt::Excerpt;
 use super::paths::Paths;
 use super::races::{self, Race};
@@ -31,6 +33,8 @@ pub(super) struct Runner<'a> {
     pub(super) detects_races: bool,
     pub(super) machine: Machine,
     pub(super) real_limit: Duration,
+    /// The package variables that would begin with another value in each server's process.
+    pub(super) random_variables: BTreeSet<String>,
     pub(super) stop: &'a AtomicBool,
 }
 
@@ -77,6 +81,20 @@ impl Runner<'_> {
             return Err(format!("the tests can't be listed:\n    {}", lines.join("\n    ")).into());
         }
         Ok(run.report.tests)
+    }
+
+    /// Initialises the program with a few seeds, and compares its package variables.
+    pub(super) fn find_random_variables(&mut self) -> io::Result<()> {
+        let start = |seed| {
+            self.execute("-test.list=^$", seed, None, || false)
+                .map(|run| run.report.variables)
+        };
+        let (first, mut random) = (start(1)?, BTreeSet::new());
+        for seed in 2..=4 {
+            random.extend(start(seed)?.differing_from(&first));
+        }
+        self.random_variables = random;
+        Ok(())
     }
 
     /// Runs a test, and kills it once its result `is_needless`.
@@ -143,9 +161,13 @@ impl Runner<'_> {
         let is_missing = |path: &&String| self.contents.lacks(path, &self.folder, &working);
         if let Some(path) = report.files.iter().find(is_missing) {
             report.distortion = Some(Distortion::MissingFile(path.clone()));
-        } else if self.machine.slowdown > 1 && report.work_us > 0 {
+        } else if self.machine.slowdown > 1
+            && report.work_us > 0
+            && report.distortion != Some(Distortion::SharedVariable)
+        {
             report.distortion = Some(Distortion::SlowMachine);
         }
+        let races = sharing::settle(&mut report, &self.random_variables, reader);
         // Comparing the files takes time, and nobody hears about those of a run that passes unseen.
         let has_written = (keeps_files || !status.success()) && self.contents.was_changed(&working);
         folder.disable_cleanup(keeps_files && has_written);
@@ -154,7 +176,7 @@ impl Runner<'_> {
             slowdown: self.machine.slowdown,
             report,
             status,
-            races: reader.races,
+            races,
             excerpt: excerpt.lines(&self.paths, &working.to_string_lossy()),
             has_lost_files: has_written && !keeps_files,
             kept: (keeps_files && has_written).then_some(working),
@@ -190,7 +212,12 @@ impl Run {
         // A failed check may be a missed deadline, but no timing justifies a crash or a deadlock.
         let is_broken = report.has(Event::Panicked) || report.stop == Some(Stop::Deadlock);
         let distortion = report.distortion.as_ref().filter(|_| self.has_failed())?;
-        (!is_broken || matches!(distortion, Distortion::MissingFile(_))).then_some(distortion)
+        (!is_broken
+            || matches!(
+                distortion,
+                Distortion::MissingFile(_) | Distortion::SharedVariable
+            ))
+        .then_some(distortion)
     }
 
     /// True if the test has run to its end, and would have passed without its data races.

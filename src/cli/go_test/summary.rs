@@ -22,6 +22,8 @@ pub(super) struct Summary {
     pub(super) tests: Vec<Row>,
     pub(super) busy_loops: BTreeSet<String>,
     pub(super) ignored: Vec<Ignored>,
+    /// The package variables that make the results uncertain, if the servers would have been processes.
+    pub(super) shared_variables: Option<BTreeSet<String>>,
     /// The different data races, if the runs looked for them.
     pub(super) races: Option<Vec<FoundRace>>,
 }
@@ -113,6 +115,10 @@ impl Summary {
 
     pub(super) fn exit(&self) -> Exit {
         let is_incomplete = self.interrupted
+            || self
+                .shared_variables
+                .as_ref()
+                .is_some_and(|shared| !shared.is_empty())
             || self.tests.iter().any(Row::is_cut_short)
             || self.total(|row| row.runs) == 0;
         if self.total(|row| row.failures) > 0 {

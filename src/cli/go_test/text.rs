@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use super::campaign::SLOWDOWN;
+use super::daemons::sharing;
 use super::races::Race;
 use super::runner::{Obstacle, Run};
 use super::settings::Ignored;
@@ -12,7 +13,7 @@ use crate::cli::Exit;
 /// The maximum number of runs that are explained. An unfinished solution fails every test.
 const EXAMPLES_MAX: usize = 5;
 
-pub(super) const OUTSIDE: &str = "the tests use processes, sockets, pipes or signals, which virtual time does not cover, so they need `go test`; if this is MIT's lab of 2026 or later, `raftarium judge --protocol mit` tests its Raft";
+pub(super) const OUTSIDE: &str = "the tests use processes, sockets, pipes or signals, which virtual time does not cover, so they need `go test`";
 
 /// Prints the lines that follow a run's own output.
 pub(super) fn print_end(run: &Run, is_deferred: bool, out: &mut impl Write) -> io::Result<()> {
@@ -125,6 +126,21 @@ fn print_remarks(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
     if summary.needs_outside() {
         writeln!(out, "Some of {OUTSIDE}.")?;
     }
+    if let Some(shared) = &summary.shared_variables {
+        if !shared.is_empty() {
+            writeln!(out, "{}", sharing::remark(shared))?;
+        }
+        if summary
+            .races
+            .as_ref()
+            .is_some_and(|races| !races.is_empty())
+        {
+            writeln!(
+                out,
+                "The lab's own tester only prints a data race in a server, and may still pass the test."
+            )?;
+        }
+    }
     for line in &summary.busy_loops {
         writeln!(
             out,
@@ -137,7 +153,10 @@ fn print_remarks(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
             Some(_) => "No data race was found.",
             None => "`--race` looks for data races.",
         };
-        writeln!(out, "`--seeds {more}` looks for rarer failures. {races} Unlike `go test`, this has not run `go vet`.")?;
+        writeln!(
+            out,
+            "`--seeds {more}` looks for rarer failures. {races} Unlike `go test`, this has not run `go vet`."
+        )?;
     }
     Ok(())
 }

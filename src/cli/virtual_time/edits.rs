@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
 use super::{Unavailable, source};
-use Edit::{Before, Begin, Guard, Replace};
+use Edit::{After, Before, Begin, Guard, Replace};
 
 /// The minor version of the oldest Go that the edits fit.
 pub(super) const OLDEST: u32 = 22;
@@ -20,13 +20,16 @@ const CACHED: RangeInclusive<u32> = OLDEST..=26;
 #[rustfmt::skip]
 const ADDED: &[(&str, &str, RangeInclusive<u32>, &str)] = &[
     ("runtime", "costs", ALL, include_str!("runtime/costs.go")),
+    ("runtime", "groups", ALL, include_str!("runtime/groups.go")),
     ("runtime", "lock_step", ALL, include_str!("runtime/lock_step.go")),
     ("runtime", "random", ALL, include_str!("runtime/random.go")),
     ("runtime", "reports", ALL, include_str!("runtime/reports.go")),
+    ("runtime", "variables", ALL, include_str!("runtime/variables.go")),
     ("runtime", "scheduler", ALL, include_str!("runtime/scheduler.go")),
     ("encoding/gob", "decoders", CACHED, include_str!("library/gob_decoders.go")),
     ("encoding/gob", "interfaces", CACHED, include_str!("library/gob_interfaces.go")),
     ("testing", "examples", ALL, include_str!("library/examples.go")),
+    ("math/rand", "groups", ALL, include_str!("library/rand_groups.go")),
 ];
 
 /// A change to a file. Outside the runtime, its code calls the runtime `_vt`.
@@ -36,6 +39,8 @@ enum Edit {
     Begin(&'static str, &'static str),
     /// Inserts a statement before a text.
     Before(&'static str, &'static str),
+    /// Inserts a statement after a text.
+    After(&'static str, &'static str),
     Replace(&'static str, &'static str),
     /// Surrounds a mutex's method with steps. The number is the change in the count of held locks.
     Guard(&'static str, i8),
@@ -63,7 +68,7 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
         Replace("newm(sysmon, nil, -1)", ""),
         Before("// Try to schedule the trace reader.",
             "if vt.isOn && !vt.isTurnTaken { if gp := vtNext(pollUntil); gp != nil { return gp, false, false }; goto top }"),
-        Before("if isSystemGoroutine(newg, false) {", "vtCreated(newg)"),
+        Before("if isSystemGoroutine(newg, false) {", "vtCreated(newg, callergp)"),
         Begin("runqput", "if vtReady(gp) { return }"),
         Begin("execute", "vtBeginTurn(gp)"),
         Begin("park_m", "vtBlocked(gp)"),
@@ -146,6 +151,16 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
     ("os/tempfile.go", ALL, &[Replace(LINKED_RANDOM, "\nfunc runtime_rand() uint64 { return _vt.VirtualTimeName() }")]),
     ("crypto/rand/rand_unix.go", 22..=23, &[Begin("(r *reader) Read", "_vt.VirtualTimeFill(b); return len(b), nil")]),
     ("crypto/internal/sysrand/rand.go", 24..=u32::MAX, &[Begin("Read", "_vt.VirtualTimeFill(b); return")]),
+
+    // The state of the library that each group of goroutines has for itself, as a process would.
+    ("runtime/proc.go", ALL, &[Before("fn := main_main", "vtGroups.hasMainBegun = true")]),
+    ("time/sleep.go", ALL, &[Begin("AfterFunc",
+        "if group, inner := _vt.VirtualTimeOwnGroup(), f; group != nil { f = func() { group.Join(); inner() } }")]),
+    ("os/exec.go", ALL, &[Before("return syscall.Getpid()", "if group := _vt.VirtualTimeOwnGroup(); group != nil { return group.ID }")]),
+    ("math/rand/rand.go", ALL, &[Replace("var globalRandGenerator ", "var globalRandGenerator vtGenerators; var _ ")]),
+    ("encoding/gob/type.go", ALL, &[Begin("RegisterName", "_vt.VirtualTimeRegister(name)")]),
+    ("encoding/gob/encode.go", ALL, &[After("concreteTypeToName.Load(ut.base)", "ok = ok && _vt.VirtualTimeIsRegistered(namei.(string))")]),
+    ("encoding/gob/decode.go", ALL, &[After("nameToConcreteType.Load(string(name))", "ok = ok && _vt.VirtualTimeIsRegistered(string(name))")]),
 
     // Limits and reports.
     ("runtime/signal_unix.go", ALL, &[Begin("sighandler", "if sig == _SIGVTALRM { vtTick(&sigctxt{info, ctxt}, gp); return }")]),
@@ -245,6 +260,7 @@ impl Edit {
         match self {
             Begin(function, statement) => begin(function, "", statement),
             Before(old, statement) => replace(old, &format!("{statement}; {old}")),
+            After(old, statement) => replace(old, &format!("{old}; {statement}")),
             Replace(old, new) => replace(old, new),
             // The runtime finds the method's caller through the method's frame.
             Guard(method, change) => begin(

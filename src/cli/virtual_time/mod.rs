@@ -13,6 +13,7 @@ mod edits;
 mod report;
 mod source;
 mod toolchain;
+mod variables;
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;

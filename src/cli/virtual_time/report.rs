@@ -10,6 +10,8 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+use super::variables::Variables;
+
 const MARKER: &[u8] = b"\x1eraftarium\t";
 /// Longer lines of output are read in pieces.
 const LINE_BYTES_MAX: u64 = 1 << 16;
@@ -67,6 +69,8 @@ pub(in crate::cli) enum Distortion {
     MissingFile(String),
     /// Work has taken longer than on a usual machine.
     SlowMachine,
+    /// Servers have shared a package variable, of which processes would each have a copy.
+    SharedVariable,
 }
 
 /// The state and the stack that several goroutines may share.
@@ -100,6 +104,7 @@ pub(in crate::cli) struct Report {
     is_announcing_race: bool,
     /// The first difference from a real run, unless the test had failed before it.
     pub(in crate::cli) distortion: Option<Distortion>,
+    pub(in crate::cli) variables: Variables,
     /// The names that `-test.list` has found.
     pub(in crate::cli) tests: Vec<String>,
     /// The relative paths that the program has looked for, until the test failed.
@@ -227,6 +232,13 @@ impl Report {
                 self.busy_loops.insert(line.into());
                 self.distort(Distortion::BusyLoop);
             }
+            ["written", variable] => {
+                self.variables.shared.insert(variable.into());
+                // This replaces an earlier distortion, because it can also explain a crash.
+                if !self.has(Event::Failed) {
+                    self.distortion = Some(Distortion::SharedVariable);
+                }
+            }
             ["library", line] => self.library = Some(line.into()),
             ["test", name] => self.tests.push(name.into()),
             ["file", path] if self.files.len() < FILES_MAX && !self.has(Event::Failed) => {
@@ -261,7 +273,7 @@ impl Report {
                 self.elapsed_us = microseconds(elapsed)?;
                 self.fingerprint = fingerprint.parse().ok();
             }
-            _ => return None,
+            ref other => self.variables.record(other)?,
         }
         Some(())
     }

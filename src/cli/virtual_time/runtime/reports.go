@@ -104,7 +104,7 @@ func vtStopAll(cause string) {
 func vtReportGoroutines(running *g) {
 	forEachGRace(func(gp *g) {
 		status := readgstatus(gp)
-		if !gp.vt.isProgram || status == _Gdead || gp == running {
+		if !gp.vt.isProgram || status == _Gdead || gp == running || gp.vt.isKilled() {
 			return
 		}
 		state := "runnable"

@@ -23,6 +23,8 @@ type vtGoroutine struct {
 	work       int64  // nanoseconds of work that the clock does not show yet
 	since      int64  // the end of the last turn
 
+	group *VirtualTimeGroup
+
 	due         int64    // the start of the next turn
 	left, right guintptr // the children in vt.queue
 }
@@ -79,6 +81,7 @@ func vtNext(nextTimer int64) *g {
 	if vtIsIdle(nextTimer) {
 		return vtLockStep.driver.ptr()
 	}
+	vtDropKilled()
 	gp := vt.queue.ptr()
 	if gp == nil && nextTimer == 0 {
 		vtStopAll("deadlock")
@@ -95,9 +98,9 @@ func vtNext(nextTimer int64) *g {
 	return gp
 }
 
-func vtCreated(gp *g) {
+func vtCreated(gp, parent *g) {
 	isProgram := vt.isOn && !isSystemGoroutine(gp, false)
-	gp.vt = vtGoroutine{isProgram: isProgram, needsTurn: isProgram, since: faketime}
+	gp.vt = vtGoroutine{isProgram: isProgram, needsTurn: isProgram, since: faketime, group: parent.vt.group}
 }
 
 func vtBeginTurn(gp *g) {
@@ -109,6 +112,7 @@ func vtBeginTurn(gp *g) {
 func vtEndTurn(gp *g) {
 	if gp.vt.isProgram && gp.vt.inRuntime == 0 {
 		vt.isTurnTaken, gp.vt.needsTurn, gp.vt.since = false, true, faketime
+		vtCompareVariables()
 	}
 }
 

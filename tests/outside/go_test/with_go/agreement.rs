@@ -12,7 +12,7 @@ use super::{HERE, folder_with, go, go_test, printed, refusal, row, summary};
 const MANIFEST: &str = "module a\ngo 1.22";
 const PLAIN: &str = "package a\nimport \"testing\"\nfunc TestPlain(*testing.T) {}";
 
-fn real_go() -> Command {
+pub(super) fn real_go() -> Command {
     let mut command = Command::new(go());
     command.env_remove("GOROOT").env("CGO_ENABLED", "0");
     command

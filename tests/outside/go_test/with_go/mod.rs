@@ -1,6 +1,7 @@
 //! These tests use the `go` that `RAFTARIUM_RECENT_GO` names, or else the one on the PATH.
 
 mod agreement;
+mod daemons;
 mod limits;
 mod races;
 
@@ -68,17 +69,19 @@ fn row<'a>(summary: &'a Value, name: &str) -> &'a Value {
 
 /// Returns the file and the number of the line that ends with this comment.
 fn line_of(comment: &str) -> String {
-    let find = |file| {
+    let find = |file: &str| {
         let text = fs::read_to_string(format!("{HERE}/{file}")).ok()?;
         let index = text
             .lines()
             .position(|line| line.ends_with(&format!("// {comment}")))?;
-        Some(format!("{file}:{}", index + 1))
+        Some(format!("{}:{}", file.trim_start_matches("lab/"), index + 1))
     };
     let files = [
         "cases/failing_test.go",
         "cases/passing_test.go",
         "cases/racing_test.go",
+        "lab/service/service.go",
+        "lab/service/variables.go",
     ];
     files
         .into_iter()
@@ -217,10 +220,7 @@ fn tests_that_virtual_time_cannot_judge_are_marked() {
         assert_eq!(row(&summary, test)["not_judged"], obstacle);
     }
     let message = refusal(&mut go_test("cases", "--run Process$"));
-    assert!(
-        message.contains("`raftarium judge --protocol mit`"),
-        "{message}"
-    );
+    assert!(message.contains("so they need `go test`"), "{message}");
 }
 
 #[test]

@@ -8,12 +8,12 @@ use serde_json::json;
 use super::{go, go_test, line_of, printed, summary};
 
 /// Returns a command that finds the system's C compiler.
-fn with_detector(options: &str) -> Command {
+pub(super) fn with_detector(folder: &str, options: &str) -> Command {
     let path = env::var_os("PATH").unwrap_or_default();
     let folders = [go().with_file_name("")]
         .into_iter()
         .chain(env::split_paths(&path));
-    let mut command = go_test("cases", options);
+    let mut command = go_test(folder, options);
     command
         .arg("--race")
         .env("PATH", env::join_paths(folders).expect("they are folders"));
@@ -23,7 +23,7 @@ fn with_detector(options: &str) -> Command {
 #[test]
 #[ignore = "needs Go 1.22 or later, and a C compiler"]
 fn a_race_is_shown_once_with_both_lines_and_the_detector_changes_no_run() {
-    let text = printed(&mut with_detector("--run Race --seeds 5"), 1);
+    let text = printed(&mut with_detector("cases", "--run Race --seeds 5"), 1);
     for part in [
         "Data race",
         "Data race in 15 runs:",
@@ -40,7 +40,7 @@ fn a_race_is_shown_once_with_both_lines_and_the_detector_changes_no_run() {
     }
 
     let options = "--run Prints|Timers|GobEncodes --seeds 2";
-    let watched = summary(&mut with_detector(options), 0);
+    let watched = summary(&mut with_detector("cases", options), 0);
     assert_eq!(watched["races"], json!([]));
     assert_eq!(
         watched["tests"],

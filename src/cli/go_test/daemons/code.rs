@@ -1,0 +1,149 @@
+//! Reads the declarations of a Go file, and edits it. Comments and formatting make no difference.
+
+use std::ops::Range;
+
+use crate::cli::go::{is_of_name, tokens};
+
+/// A Go file with its tokens.
+pub(super) struct Code<'a> {
+    text: &'a str,
+    places: Vec<Range<usize>>,
+    words: Vec<&'a str>,
+}
+
+impl<'a> Code<'a> {
+    pub(super) fn new(text: &'a str) -> Self {
+        let places: Vec<_> = tokens(text).collect();
+        let words = places.iter().map(|place| &text[place.clone()]).collect();
+        Self {
+            text,
+            places,
+            words,
+        }
+    }
+
+    pub(super) fn package(&self) -> &'a str {
+        self.words.get(1).copied().unwrap_or_default()
+    }
+
+    /// Returns the paths of the imported packages.
+    pub(super) fn imports(&self) -> Vec<&'a str> {
+        let is_head = |word: &&&str| !matches!(**word, "const" | "func" | "type" | "var");
+        let head = self.words.iter().take_while(is_head);
+        head.filter_map(|word| word.strip_prefix(['"', '`'])?.strip_suffix(['"', '`']))
+            .collect()
+    }
+
+    /// Returns the names of the functions and methods.
+    pub(super) fn functions(&self) -> Vec<&'a str> {
+        let name = |index: usize| match self.words[index..] {
+            ["func", "(", ref rest @ ..] => {
+                rest.iter().skip_while(|word| **word != ")").nth(1).copied()
+            }
+            ["func", name, ..] => Some(name),
+            _ => None,
+        };
+        self.statements(0).into_iter().filter_map(name).collect()
+    }
+
+    /// Returns the name and the line of each package variable.
+    pub(super) fn variables(&self) -> Vec<(&'a str, usize)> {
+        let lists = |index: usize| match self.words[index..] {
+            ["var", "(", ..] => self.statements(index + 2),
+            ["var", _, ..] => vec![index + 1],
+            _ => Vec::new(),
+        };
+        let next_name =
+            |index: &usize| matches!(self.words[*index..], [_, ",", _, ..]).then_some(index + 2);
+        let line = |index: usize| self.text[..self.places[index].end].lines().count();
+        self.statements(0)
+            .into_iter()
+            .flat_map(lists)
+            .flat_map(|first| std::iter::successors(Some(first), next_name))
+            .filter(|index| self.words[*index] != "_")
+            .map(|index| (self.words[index], line(index)))
+            .collect()
+    }
+
+    /// Replaces each occurrence of the tokens of `old`, and keeps the line numbers. Returns `None` if there is none.
+    pub(super) fn replace(&self, old: &str, new: &str) -> Option<String> {
+        let old = Code::new(old).words;
+        let (mut edited, mut copied) = (String::new(), 0);
+        for (index, words) in self.words.windows(old.len()).enumerate() {
+            let (start, end) = (
+                self.places[index].start,
+                self.places[index + old.len() - 1].end,
+            );
+            // After a dot, the same name means a field.
+            if words == old && start >= copied && !self.words[..index].ends_with(&["."]) {
+                edited.push_str(&self.text[copied..start]);
+                edited.extend(self.text[start..end].matches('\n'));
+                edited.push_str(new);
+                copied = end;
+            }
+        }
+        (copied > 0).then(|| edited + &self.text[copied..])
+    }
+
+    /// Returns the first token of each statement, from the token `first` to the bracket that closes its block.
+    fn statements(&self, first: usize) -> Vec<usize> {
+        let (mut starts, mut depth) = (Vec::new(), 0);
+        for (index, word) in self.words.iter().enumerate().skip(first) {
+            match *word {
+                ")" | "]" | "}" if depth == 0 => break,
+                ")" | "]" | "}" => depth -= 1,
+                "(" | "[" | "{" => depth += 1,
+                _ if depth == 0 && (index == first || self.follows_semicolon(index)) => {
+                    starts.push(index);
+                }
+                _ => {}
+            }
+        }
+        starts
+    }
+
+    /// True if a semicolon precedes a token, or Go would insert one.
+    fn follows_semicolon(&self, index: usize) -> bool {
+        let can_end = match self.words[..index] {
+            [.., ";"] => return true,
+            [.., number, "."] => number.starts_with(|first: char| first.is_ascii_digit()),
+            [] | [.., "chan"] => false,
+            [.., word] => word.ends_with(|last| is_of_name(last) || ")]}\"'`".contains(last)),
+        };
+        can_end && self.text[self.places[index - 1].end..self.places[index].start].contains('\n')
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_declarations_of_the_package_are_found() {
+        let text = "package p; import (x \"a/b\"; `c`)\r\n\
+            var a, _, é = f(x, y), 1, \"d\" // var no\n\
+            var (\n b struct { no, never int }\n c,\n d = 1 +\n no, 2.\n e = no.\n never; f chan int\n)\n\
+            var ()\nvar g = func(int) No { var no int }\n\
+            func (t *T) Method() {\n var no int\n}\nfunc plain() {}\n";
+        let code = Code::new(text);
+        assert_eq!((code.package(), code.imports()), ("p", vec!["a/b", "c"]));
+        assert_eq!(code.functions(), ["Method", "plain"]);
+        let (names, lines): (String, Vec<_>) = code.variables().into_iter().unzip();
+        assert_eq!(
+            (&*names, lines),
+            ("aébcdefg", vec![2, 2, 4, 5, 6, 8, 9, 12])
+        );
+        for (end, _) in text.char_indices() {
+            let cut = Code::new(&text[..end]);
+            assert!(cut.variables().len() <= 8 && cut.functions().len() <= 2);
+        }
+    }
+
+    #[test]
+    fn a_replacement_ignores_formatting_comments_and_fields() {
+        let code = Code::new("a . b(\n); x.a.b(); aa.b() // a.b()\n");
+        let expected = "\nc(); x.a.b(); aa.b() // a.b()\n";
+        assert_eq!(code.replace("a.b()", "c()").as_deref(), Some(expected));
+        assert_eq!(code.replace("a.c()", ""), None);
+    }
+}

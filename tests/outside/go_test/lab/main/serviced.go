@@ -1,0 +1,12 @@
+package main
+
+import (
+	"os"
+
+	"lab/service"
+	"lab/tester"
+)
+
+func main() {
+	tester.InitDaemon(os.Args[len(os.Args)-1], &service.Service{})
+}

@@ -1,0 +1,77 @@
+package service
+
+import (
+	"errors"
+	"log"
+	"math/rand"
+	"os"
+	"regexp"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// These variables do no harm.
+var (
+	began    time.Time
+	logger   = log.New(os.Stdout, "", log.LstdFlags)
+	roles    = map[int]string{0: "follower", 1: "leader"}
+	errStale = errors.New("stale")
+	digits   = regexp.MustCompile(`\d+`)
+	buffers  = sync.Pool{New: func() any { return new([64]byte) }}
+)
+
+// Each of these is written in another way.
+var (
+	counter  atomic.Int32 // is shared
+	once     sync.Once
+	table    = map[int]int{0: 0}
+	nested   = &struct{ inner any }{[]*int{new(int)}}
+	queue    = make(chan int, 9)
+	closure  = func(count int) func() { return func() { count++ } }(0)
+	restored bool
+	same     int
+	nonce    int
+)
+
+func init() {
+	began = time.Now()
+	if os.Getenv("NONCE") != "" {
+		nonce = rand.Int()
+	}
+}
+
+func (*Service) Print(int) int {
+	for counter, role := range roles {
+		counter++
+		logger.Println(began, counter, digits.MatchString(role), errStale, table, same)
+	}
+	buffers.Put(buffers.Get())
+	return 0
+}
+
+func (*Service) Count(int) int { return int(counter.Add(1)) }
+
+func (*Service) Nonce(int) int { return nonce }
+
+func (service *Service) RegisterOnce(int) int {
+	once.Do(func() { service.Register(0) })
+	return 0
+}
+
+func (*Service) Write(int) int {
+	alias := table
+	alias[0]++
+	*nested.inner.([]*int)[0]++
+	queue <- 1
+	closure()
+	restored = true
+	time.Sleep(time.Millisecond)
+	restored = false
+	return 0
+}
+
+func (*Service) WriteSame(int) int {
+	time.AfterFunc(100*time.Millisecond, func() { same = 0 })
+	return 0
+}
