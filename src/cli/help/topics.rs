@@ -113,8 +113,8 @@ const TOPICS: &[Topic] = &[
             "Sleeping takes no time, and the seed decides all random numbers and the order of goroutines. A run \
              therefore repeats exactly, also after you add print statements. No file of yours is changed. It needs Go \
              1.22 or later, on Linux or macOS.",
-            "Virtual time finds no data races, so `go test -race` is still needed. Tests that measure speed or \
-             processor time are marked as not judged.",
+            "If virtual time may have caused a failure, the run is undecided, and the output gives the reason. Run \
+             `go test` once at the end, because it also runs `go vet` and measures speed on a real machine.",
             "Exit status: 0 if every run passed; 1 if a run failed; 2 if the tests do not compile or can't run in \
              virtual time; 3 if a run is undecided or the result is incomplete.",
         ],
