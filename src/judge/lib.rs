@@ -34,6 +34,8 @@
 mod checks;
 mod data;
 pub mod engine;
+#[cfg(test)]
+mod layers;
 pub mod mit;
 pub mod stages;
 pub mod wording;

@@ -57,7 +57,7 @@ pub(super) fn print_costs(costs: &[&Cost], text: &mut Text) {
 pub(super) fn gaps(findings: &[Finding]) -> String {
     let gap = |(status, label)| {
         let gaps = findings.iter().filter(|finding| finding.status == status);
-        let topics: Vec<&str> = gaps.map(|finding| finding.topic).collect();
+        let topics: Vec<String> = gaps.map(|finding| finding.topic.to_string()).collect();
         (!topics.is_empty()).then(|| format!(". {label}: {}", topics.join(", ")))
     };
     let labels = [

@@ -76,19 +76,39 @@ pub struct Reported {
 
 /// One row of the table that is printed after passing runs. It says whether the runs demonstrated an ability,
 /// such as failover.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// The subject: `answers`, `failover`, `one-way cuts`, `restarts`, `Raft's rules` or `messages`. A stage
-    /// may also have `logs`, `repeats` and `snapshots`, and MIT's lab has further subjects,
-    /// such as `commits`.
-    pub topic: &'static str,
+    /// The subject.
+    pub topic: Topic,
     /// The verdict on the topic: shown, not shown, not tested, or only measured.
     pub status: Status,
     /// The facts, in a sentence without its full stop.
     pub text: String,
     /// The next step for the user, in complete sentences.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub advice: Option<&'static str>,
+}
+
+/// The subject of a [`Finding`]. Those from `Votes` on belong to MIT's lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[expect(missing_docs, reason = "they are names")]
+pub enum Topic {
+    Answers,
+    Failover,
+    OneWayCuts,
+    Restarts,
+    Rules,
+    Messages,
+    Logs,
+    Repeats,
+    Snapshots,
+    Votes,
+    Applies,
+    Commits,
+    LostEntries,
+    InnerState,
+    BackingUp,
+    ElectionTimer,
 }
 
 /// The result of a [`Finding`].
@@ -143,7 +163,7 @@ impl Evidence {
 
 impl Finding {
     pub(crate) fn new(
-        topic: &'static str,
+        topic: Topic,
         status: Status,
         text: String,
         advice: Option<&'static str>,

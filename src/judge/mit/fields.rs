@@ -2,6 +2,10 @@
 
 use serde_json::Value as Json;
 
+/// The keys under which `render.go` gives the length of a slice of bytes, and of the middle of a long list.
+pub(super) const BYTES: &str = "bytes";
+pub(super) const OMITTED: &str = "omitted";
+
 /// A term with one of these words in its name belongs to an entry, not to the peer that sends it.
 const ENTRY_WORDS: [&str; 8] = [
     "pre", "last", "conflict", "log", "entry", "snap", "commit", "first",
@@ -59,7 +63,7 @@ impl<'a> Fields<'a> {
     fn add(&mut self, parents: &str, json: &'a Json) {
         for (spelling, value) in json.as_object().into_iter().flatten() {
             let name = spelling.replace('_', "").to_ascii_lowercase();
-            if value.is_object() {
+            if value.is_object() && value.get(BYTES).is_none() {
                 self.add(&format!("{parents}{name}"), value);
             } else {
                 self.0.push(Field {

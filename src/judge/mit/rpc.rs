@@ -3,7 +3,8 @@
 
 use serde_json::Value as Json;
 
-use super::fields::{Field, Fields, only};
+use super::fields::{BYTES, Field, Fields, OMITTED, only};
+use super::*;
 use crate::data::command::is_command;
 use crate::data::keys::EntryId;
 
@@ -91,7 +92,7 @@ impl Request {
                 term: fields.term(),
                 end: fields.index_named("last").or(fields.index_named("snap")),
                 end_term: fields.term_named("last").or(fields.term_named("snap")),
-                is_empty: fields.iter().any(|field| field.value == "0 bytes"),
+                is_empty: fields.iter().any(|field| field.value[BYTES] == 0),
             });
         }
         match append(&fields, sent_us) {
@@ -113,8 +114,21 @@ fn may_be_reply(fields: &Fields, method: &str) -> bool {
 }
 
 fn vote(fields: &Fields, method: &str) -> Option<Vote> {
-    let last = fields.term_named("last").zip(fields.index_named("last"));
-    let is_flag = |field: &Field| field.value.is_boolean() || field.mentions(&PRE_VOTE_WORDS);
+    let entry = |word| fields.term_named(word).zip(fields.index_named(word));
+    let last = entry("last").or_else(|| {
+        entry("prev").filter(|_| !fields.iter().any(|field| field.mentions(&["prevote"])))
+    });
+    // `PrevLogIndex` and `PreLogTerm` describe the candidate's log, whereas `PreVoteTerm` does not.
+    let is_position = |field: &Field| {
+        ["index", "idx", "term"]
+            .iter()
+            .any(|end| field.name.ends_with(end))
+            && field.mentions(&["log", "prev"])
+            && !field.mentions(&["prevote"])
+    };
+    let is_flag = |field: &Field| {
+        field.value.is_boolean() || field.mentions(&PRE_VOTE_WORDS) && !is_position(field)
+    };
     Some(Vote {
         term: fields.term()?,
         log_end: last.map(|(term, index)| EntryId { term, index }),
@@ -130,10 +144,8 @@ fn append(fields: &Fields, sent_us: u64) -> Result<Append, &'static str> {
     let list = only(fields.iter().filter_map(|field| field.value.as_array())).ok_or("Entries")?;
     let (mut end, mut entries) = (previous, Vec::new());
     for item in list {
-        if let Some(skipped) = item.as_str() {
-            let count = skipped
-                .strip_suffix(" more")
-                .and_then(|count| count.parse::<u32>().ok());
+        if let Some(skipped) = item.get(OMITTED) {
+            let count = skipped.as_u64().and_then(|count| u32::try_from(count).ok());
             end += i64::from(count.ok_or("Entries")?);
             continue;
         }
@@ -163,7 +175,31 @@ fn append(fields: &Fields, sent_us: u64) -> Result<Append, &'static str> {
 fn has_items(json: &Json) -> bool {
     match json {
         Json::Array(items) => !items.is_empty(),
-        Json::Object(fields) => fields.values().any(has_items),
+        Json::Object(fields) if !fields.contains_key(BYTES) => fields.values().any(has_items),
         other => other.as_i64().is_some_and(is_command),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    #[test]
+    fn a_previous_index_does_not_make_a_pre_vote() {
+        let read = |args| vote(&Fields::of(&args), "requestvote").unwrap();
+        let plain = read(json!({ "Term": 3, "PrevLogIndex": 7, "PrevLogTerm": 2 }));
+        assert!(plain.is_binding);
+        assert_eq!(plain.log_end, Some(EntryId { term: 2, index: 7 }));
+        for flag in ["PreVote", "PreVoteTerm", "IsPre", "Phase"] {
+            assert!(!read(json!({ "Term": 3, flag: 1 })).is_binding, "{flag}");
+        }
+    }
+
+    #[test]
+    fn omitted_entries_count_for_the_later_indices() {
+        let entries = json!([{ "Term": 1 }, { "omitted": 5 }, { "Term": 2 }]);
+        let args = json!({ "Term": 2, "PrevLogIndex": 10, "Entries": entries });
+        let read = append(&Fields::of(&args), 0).unwrap();
+        assert_eq!((read.end, read.entries[1].index), (17, 17));
     }
 }

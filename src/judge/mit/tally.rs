@@ -6,7 +6,7 @@ use super::applies::STATE_BYTES_MAX;
 use super::obstacles::Obstacles;
 use super::report::Sighting;
 use crate::counted;
-use crate::data::evidence::{Finding, Status};
+use crate::data::evidence::{Finding, Status, Topic};
 use crate::data::failure::Obstacle;
 use crate::data::stage::Stage;
 use crate::stages::named::lab::Fact;
@@ -36,7 +36,7 @@ pub struct Tally {
     pub(super) knows_campaigns: bool,
     pub(super) obstacles: Obstacles,
     /// By topic: the first run that has earned a warning.
-    pub(super) warnings: BTreeMap<&'static str, Sighting>,
+    pub(super) warnings: BTreeMap<Topic, Sighting>,
     /// The number of snapshots delivered on `applyCh` that raised a replica's applied index.
     pub(super) installs: usize,
     /// The number of snapshots that reached a peer whose log went beyond them.
@@ -64,7 +64,7 @@ impl Tally {
                 .get(topic)
                 .is_none_or(|own| sighting.place < own.place)
             {
-                self.warnings.insert(topic, sighting.clone());
+                self.warnings.insert(*topic, sighting.clone());
             }
         }
         self.installs += other.installs;
@@ -79,14 +79,14 @@ impl Tally {
         findings.retain(|finding| {
             !matches!(
                 finding.topic,
-                "Raft's rules" | "answers" | "logs" | "repeats" | "snapshots"
+                Topic::Rules | Topic::Answers | Topic::Logs | Topic::Repeats | Topic::Snapshots
             )
         });
         let mut rows = vec![self.votes_row()];
         if stage >= Stage::Repair {
             let applies = counted(self.applies, "command", "commands");
             let text = format!("{applies} on applyCh, in order, and equal at each index");
-            rows.extend([row("applies", Status::Shown, text), self.commits_row()]);
+            rows.extend([row(Topic::Applies, Status::Shown, text), self.commits_row()]);
             rows.extend(self.logs_row());
         }
         if stage == Stage::Snapshots {
@@ -97,7 +97,7 @@ impl Tally {
         } else {
             "Log Matching, Leader Append-Only, nextIndex and matchIndex are checked only by their effects; a reign that ends between two calls of GetState may be missed"
         };
-        rows.push(row("inner state", Status::NotTested, unchecked.into()));
+        rows.push(row(Topic::InnerState, Status::NotTested, unchecked.into()));
         let measurements = findings
             .iter()
             .position(|finding| finding.status == Status::Measured);
@@ -110,7 +110,7 @@ impl Tally {
     pub fn warnings(&self) -> impl Iterator<Item = Finding> {
         self.warnings
             .iter()
-            .map(|(topic, sighting)| sighting.row(topic))
+            .map(|(&topic, sighting)| sighting.row(topic))
     }
 
     /// Returns the reason why the RPCs did not show facts of this kind, with the cure.
@@ -136,7 +136,7 @@ impl Tally {
 
     fn votes_row(&self) -> Finding {
         if let Some(obstacle) = self.obstacle_to(Fact::Vote) {
-            return row("votes", Status::NotTested, obstacle);
+            return row(Topic::Votes, Status::NotTested, obstacle);
         }
         let (votes, leaders) = (
             counted(self.votes, "vote", "votes"),
@@ -144,24 +144,24 @@ impl Tally {
         );
         let text =
             format!("{votes} and {leaders}: one vote for each peer and one leader in a term");
-        row("votes", Status::Shown, text)
+        row(Topic::Votes, Status::Shown, text)
     }
 
     fn commits_row(&self) -> Finding {
         if let Some(obstacle) = self.obstacle_to(Fact::Copy) {
-            return row("commits", Status::NotTested, obstacle);
+            return row(Topic::Commits, Status::NotTested, obstacle);
         }
         let commits = counted(self.commits, "entry", "entries");
         let text = format!(
             "{commits} applied only after a majority had accepted an entry from the leader's term"
         );
-        row("commits", Status::Shown, text)
+        row(Topic::Commits, Status::Shown, text)
     }
 
     /// Returns a row if the rules for lost entries and for a voter's log could not be checked.
     fn logs_row(&self) -> Option<Finding> {
         Some(row(
-            "lost entries",
+            Topic::LostEntries,
             Status::NotTested,
             self.obstacle_to(Fact::LogEnd)?,
         ))
@@ -176,7 +176,7 @@ impl Tally {
         );
         let is_shown = self.installs > 0 && self.measured_index >= LONG_LOG;
         row(
-            "snapshots",
+            Topic::Snapshots,
             if is_shown {
                 Status::Shown
             } else {
@@ -187,7 +187,7 @@ impl Tally {
     }
 }
 
-fn row(topic: &'static str, status: Status, text: String) -> Finding {
+fn row(topic: Topic, status: Status, text: String) -> Finding {
     Finding {
         topic,
         status,

@@ -1,7 +1,8 @@
-//! The JSON of a failure, which has its clues and causes as sentences.
+//! The JSON of failures and findings, which has their sentences beside the ids that programs go by.
 
 use serde::{Serialize, Serializer};
 
+use crate::data::evidence::{Finding, Status, Topic};
 use crate::data::failure::{Failure, Kind};
 use crate::data::run::Step;
 
@@ -20,6 +21,9 @@ struct Worded<'a> {
     hints: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     check: Option<String>,
+    /// The ids of the causes that `check` describes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    causes: Vec<&'static str>,
     is_at_start: bool,
 }
 
@@ -36,8 +40,37 @@ impl Serialize for Failure {
             steps: &self.steps,
             hints: self.hints(),
             check: self.check(),
+            causes: self
+                .named_causes()
+                .iter()
+                .filter_map(|cause| cause.id())
+                .collect(),
             is_at_start: self.is_at_start,
         };
         worded.serialize(serializer)
+    }
+}
+
+/// A finding as reports and `--json` have it.
+#[derive(Serialize)]
+struct Row<'a> {
+    id: Topic,
+    topic: String,
+    status: Status,
+    text: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    advice: Option<&'a str>,
+}
+
+impl Serialize for Finding {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let row = Row {
+            id: self.topic,
+            topic: self.topic.to_string(),
+            status: self.status,
+            text: &self.text,
+            advice: self.advice,
+        };
+        row.serialize(serializer)
     }
 }

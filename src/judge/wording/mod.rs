@@ -24,9 +24,6 @@ pub use imported::surround;
 pub use crate::data::audience::{Audience, Language, Setup};
 use crate::data::failure::{Cause, Failure};
 
-/// The most causes that are named. A longer list would not narrow the search.
-const CAUSES_MAX: usize = 3;
-
 impl Audience {
     /// Returns the advice for a cause, with the source of its rule.
     pub fn advice(self, cause: Cause) -> &'static str {
@@ -55,10 +52,7 @@ impl Failure {
 
     /// Returns the advice for each possible cause. It is empty if the evidence fits no cause or too many.
     pub fn advice(&self) -> Vec<&'static str> {
-        if self.causes.len() > CAUSES_MAX {
-            return Vec::new();
-        }
-        self.causes
+        self.named_causes()
             .iter()
             .map(|&cause| self.audience.advice(cause))
             .collect()

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::data::evidence::Topic;
 use crate::data::failure::{Absent, Circumstance, Length, Minority, Names, Seconds, Time};
 use crate::data::run::{Clock, FaultKind};
 use crate::{listed, seconds, short};
@@ -91,5 +92,28 @@ impl fmt::Display for Absent {
             format!("{names} {verb} {harm}")
         });
         out.write_str(&clauses.collect::<Vec<_>>().join(" and "))
+    }
+}
+
+impl fmt::Display for Topic {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(match self {
+            Self::Answers => "answers",
+            Self::Failover => "failover",
+            Self::OneWayCuts => "one-way cuts",
+            Self::Restarts => "restarts",
+            Self::Rules => "Raft's rules",
+            Self::Messages => "messages",
+            Self::Logs => "logs",
+            Self::Repeats => "repeats",
+            Self::Snapshots => "snapshots",
+            Self::Votes => "votes",
+            Self::Applies => "applies",
+            Self::Commits => "commits",
+            Self::LostEntries => "lost entries",
+            Self::InnerState => "inner state",
+            Self::BackingUp => "backing up",
+            Self::ElectionTimer => "election timer",
+        })
     }
 }

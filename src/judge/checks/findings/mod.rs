@@ -2,7 +2,7 @@
 
 mod stage;
 
-use crate::data::evidence::{Evidence, Finding, Reported, Status};
+use crate::data::evidence::{Evidence, Finding, Reported, Status, Topic};
 use crate::data::run::{Run, State};
 use crate::{counted, listed, seconds};
 
@@ -46,7 +46,12 @@ impl Evidence {
             let outage = seconds(self.one_way_outage_us);
             let text =
                 format!("no write was served for up to {outage} under a one-way cut or a bridge");
-            Finding::new("one-way cuts", Status::Measured, text, Some(CHECK_QUORUM))
+            Finding::new(
+                Topic::OneWayCuts,
+                Status::Measured,
+                text,
+                Some(CHECK_QUORUM),
+            )
         });
         let tenths = 10 * self.messages / self.answered.max(1);
         let messages = format!(
@@ -55,19 +60,24 @@ impl Evidence {
             tenths % 10
         );
         let rows = [
-            Some(Finding::new("answers", Status::Shown, answers, None)),
+            Some(Finding::new(Topic::Answers, Status::Shown, answers, None)),
             Some(self.failover()),
             one_way,
             Some(self.durability()),
             Some(self.rules()),
-            Some(Finding::new("messages", Status::Measured, messages, None)),
+            Some(Finding::new(
+                Topic::Messages,
+                Status::Measured,
+                messages,
+                None,
+            )),
         ];
         rows.into_iter().flatten().collect()
     }
 
     fn failover(&self) -> Finding {
         let row =
-            |status, text: &str, advice| Finding::new("failover", status, text.into(), advice);
+            |status, text: &str, advice| Finding::new(Topic::Failover, status, text.into(), advice);
         if self.replicas < 3 {
             return row(
                 Status::NotTested,
@@ -126,7 +136,7 @@ impl Evidence {
 
     fn durability(&self) -> Finding {
         let row =
-            |status, text: &str, advice| Finding::new("restarts", status, text.into(), advice);
+            |status, text: &str, advice| Finding::new(Topic::Restarts, status, text.into(), advice);
         let restarts = counted(self.restarts, "restart", "restarts");
         if self.uses_services {
             let text = "the replicas use the judge's built-in services, which are never killed";
@@ -159,7 +169,7 @@ impl Evidence {
     }
 
     fn rules(&self) -> Finding {
-        let row = |status, text, advice| Finding::new("Raft's rules", status, text, advice);
+        let row = |status, text, advice| Finding::new(Topic::Rules, status, text, advice);
         let Reported {
             states,
             votes,

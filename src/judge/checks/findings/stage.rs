@@ -1,7 +1,7 @@
 //! The table of what the passing runs of a stage have shown.
 
 use crate::counted;
-use crate::data::evidence::{Evidence, Finding, Status};
+use crate::data::evidence::{Evidence, Finding, Status, Topic};
 use crate::data::stage::{LOG_MAX, Stage};
 
 /// Returns the rows for a stage. They name only what the stage has introduced.
@@ -32,7 +32,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
             format!("{requests} got correct answers")
         };
         row(
-            "answers",
+            Topic::Answers,
             evidence.answered as u64,
             text,
             "no request was answered",
@@ -44,7 +44,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
         let count = measures.leaderless_ms.count.max(evidence.failovers as u64);
         let text = format!("a majority replaced its leader {}", times(count));
         row(
-            "failover",
+            Topic::Failover,
             count,
             text,
             "no run waited for a majority to replace its leader",
@@ -53,7 +53,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
     if stage >= Stage::Replication {
         let text = "a majority had each write before its answer, and all logs became equal";
         row(
-            "logs",
+            Topic::Logs,
             u64::from(evidence.replicas > 1),
             text.into(),
             "there was only one replica",
@@ -65,7 +65,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
             times(measures.blackouts)
         );
         row(
-            "restarts",
+            Topic::Restarts,
             measures.blackouts,
             text,
             "no write was looked up after a kill of all replicas; only some seeds do that, so run more",
@@ -77,7 +77,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
             times(measures.resent)
         );
         row(
-            "repeats",
+            Topic::Repeats,
             measures.resent,
             text,
             "no request was sent again",
@@ -89,7 +89,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
             times(measures.catch_ups)
         );
         row(
-            "snapshots",
+            Topic::Snapshots,
             measures.catch_ups,
             text,
             "no replica fell far behind",
@@ -109,5 +109,5 @@ fn rules(stage: Stage, evidence: &Evidence) -> Finding {
         _ => "terms, votes, logs and commits",
     };
     let text = format!("the rules for {rules} held in {states}");
-    Finding::new("Raft's rules", Status::Shown, text, None)
+    Finding::new(Topic::Rules, Status::Shown, text, None)
 }

@@ -11,6 +11,16 @@ macro_rules! causes {
             Imported(&'static str),
         }
 
+        impl Cause {
+            /// Returns the name of the variant, unless the cause is an importer's.
+            pub fn id(self) -> Option<&'static str> {
+                match self {
+                    $(Self::$name => Some(stringify!($name)),)*
+                    Self::Imported(_) => None,
+                }
+            }
+        }
+
         #[cfg(test)]
         pub(crate) const ALL: &[Cause] = &[$(Cause::$name),*];
     };

@@ -33,6 +33,9 @@ use crate::data::audience::Audience;
 pub use crate::data::command::Command;
 use crate::data::events::Step;
 
+/// The most causes that are named. A longer list would not narrow the search.
+pub(crate) const CAUSES_MAX: usize = 3;
+
 /// The kind of a failure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -124,6 +127,15 @@ impl Failure {
         {
             *contradiction = Contradiction::NotRecentlyWritten(value.clone());
             self.set_symptom(symptom);
+        }
+    }
+
+    /// Returns the causes that the reader is told of. There are none if the evidence fits too many.
+    pub fn named_causes(&self) -> &[Cause] {
+        if self.causes.len() > CAUSES_MAX {
+            &[]
+        } else {
+            &self.causes
         }
     }
 

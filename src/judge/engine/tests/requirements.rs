@@ -3,7 +3,7 @@
 use serde_json::{Value as Json, json};
 
 use super::{Services, assert_fails_with, reply, run, store};
-use crate::data::evidence::Status;
+use crate::data::evidence::{Status, Topic};
 use crate::data::failure::Kind;
 use crate::data::run::FaultKind;
 use crate::{Required, Run, Settings};
@@ -33,7 +33,7 @@ fn one_server(server: usize) -> impl FnMut(usize, &Json) -> Vec<Json> {
     }
 }
 
-fn statuses(run: &Run) -> Vec<(&str, Status)> {
+fn statuses(run: &Run) -> Vec<(Topic, Status)> {
     let judged = run
         .findings
         .iter()
@@ -48,10 +48,10 @@ fn a_server_without_replication_passes_with_nothing_shown_but_its_answers() {
     let run = run(&Settings::new(1), one_server(0));
     assert_eq!(run.failure, None);
     let expected = [
-        ("answers", Status::Shown),
-        ("failover", Status::NotShown),
-        ("restarts", Status::NotTested),
-        ("Raft's rules", Status::NotTested),
+        (Topic::Answers, Status::Shown),
+        (Topic::Failover, Status::NotShown),
+        (Topic::Restarts, Status::NotTested),
+        (Topic::Rules, Status::NotTested),
     ];
     assert_eq!(statuses(&run), expected);
 }
@@ -108,7 +108,10 @@ fn a_store_that_meets_all_requirements_has_them_shown() {
     assert_eq!(run.failure, None);
     assert_eq!(
         statuses(&run)[1..3],
-        [("failover", Status::Shown), ("restarts", Status::Shown)]
+        [
+            (Topic::Failover, Status::Shown),
+            (Topic::Restarts, Status::Shown)
+        ]
     );
     let last = run.faults.last().expect("there are tests");
     assert_eq!((last.kind, last.nodes.len()), (FaultKind::Kill, 3));

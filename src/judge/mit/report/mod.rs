@@ -11,6 +11,7 @@ pub(super) use warnings::Sighting;
 
 use super::Watch;
 use crate::Run;
+use crate::data::evidence::Topic;
 use crate::data::failure::{Advised, Clue, LabClue};
 
 impl Watch {
@@ -26,8 +27,8 @@ impl Watch {
             run.implied_logs = self.implied_logs();
         }
         for (topic, warning) in [
-            ("election timer", self.postponed_election()),
-            ("backing up", self.slow_backup()),
+            (Topic::ElectionTimer, self.postponed_election()),
+            (Topic::BackingUp, self.slow_backup()),
         ] {
             let Some(warning) = warning else { continue };
             if let Some(failure) = &mut run.failure {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::Run;
-use crate::data::evidence::{Finding, Status};
+use crate::data::evidence::{Finding, Status, Topic};
 use crate::data::failure::{Advised, LabWarning, Seconds};
 use crate::data::test::Test;
 use crate::mit::Watch;
@@ -46,7 +46,7 @@ impl Sighting {
         Self { place, warning }
     }
 
-    pub(in crate::mit) fn row(&self, topic: &'static str) -> Finding {
+    pub(in crate::mit) fn row(&self, topic: Topic) -> Finding {
         let facts = self.warning.to_string();
         let facts = facts.trim_end_matches('.');
         let text = match self.place {

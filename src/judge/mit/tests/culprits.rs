@@ -182,7 +182,7 @@ fn an_empty_snapshot_is_blamed_on_its_restarted_sender() {
     let mut scene = Scene::with_commit();
     scene.boot(0, 1);
     let args =
-        json!({ "Term": 2, "LastIncludedIndex": 1, "LastIncludedTerm": 1, "Data": "0 bytes" });
+        json!({ "Term": 2, "LastIncludedIndex": 1, "LastIncludedTerm": 1, "Data": { "bytes": 0 } });
     scene.call((0, 2), "InstallSnapshot", &args, &json!({ "Term": 2 }));
     scene.event(2, "install", &json!({ "index": 1, "holds": -1 }));
     blames(scene, 4, "0 bytes of data. n0 restarted");

@@ -1,7 +1,7 @@
 //! RPCs whose fields are not named as in Figure 2.
 
 use super::*;
-use crate::data::evidence::Status;
+use crate::data::evidence::{Status, Topic};
 use crate::data::stage::Stage;
 
 /// Returns the forms of a reply, as its fields for yes and for no.
@@ -43,7 +43,7 @@ fn gaps(mut scene: Scene) -> String {
         .finish(&mut scene.run)
         .amend(Stage::Repair, &mut rows);
     assert_eq!(scene.run.failure, None);
-    rows.retain(|row| row.status == Status::NotTested && row.topic != "inner state");
+    rows.retain(|row| row.status == Status::NotTested && row.topic != Topic::InnerState);
     rows.into_iter().map(|row| row.text + "\n").collect()
 }
 

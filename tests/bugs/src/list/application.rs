@@ -1,6 +1,6 @@
 //! Bugs in applying entries and answering clients.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     // The source gives the symptom, a definite error for a write that was committed, and not the line that caused it.
@@ -13,7 +13,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The next leader commits a write that was refused.",
         project: "RedisRaft",
         source: "https://github.com/RedisLabs/redisraft/issues/23",
-        right: &["refuse a request only if", "write that was refused"],
+        right: &[Cause::RefusesLoggedWrite],
         seed: Some(5),
         stage_seed: Some(4),
     },
@@ -26,12 +26,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A deposed leader acknowledges a write that its successor has replaced.",
         project: "MIT 6.824 students",
         source: "https://thesquareplanet.com/blog/students-guide-to-raft/",
-        right: &[
-            "only when its entry is committed",
-            "write only when it is committed",
-            "entry at that index",
-            "entry at its index",
-        ],
+        right: &[Cause::AnswersByIndex],
         seed: Some(2),
         stage_seed: Some(5),
     },
@@ -45,12 +40,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "After a change of leader, all earlier writes are gone.",
         project: "RedisRaft",
         source: "https://github.com/RedisLabs/redisraft/issues/14",
-        right: &[
-            "apply all that is committed",
-            "applies all",
-            "apply every",
-            "applies every",
-        ],
+        right: &[Cause::Apply, Cause::WriteUndone],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -63,17 +53,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "Two `cas` requests from the same value are committed together, and both succeed.",
         project: "d-engine",
         source: "https://github.com/deventlab/d-engine/issues/371",
-        right: &[
-            "batch",
-            "one at a time",
-            "one after the other",
-            "in log order",
-            "in the order of the log",
-            "cas compares",
-            "cas must compare",
-            "when it is applied",
-            "when its entry is applied",
-        ],
+        right: &[Cause::Apply],
         seed: Some(1),
         stage_seed: Some(4),
     },

@@ -1,6 +1,6 @@
 //! Bugs that stop a connected majority from serving.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     Bug {
@@ -12,13 +12,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "One replica of three is down, one has the longer log and one the later term, so neither is ever elected.",
         project: "hashicorp/raft",
         source: "https://github.com/hashicorp/raft/issues/94",
-        right: &[
-            "compare the terms of the last entries",
-            "compare logs",
-            "comparison of logs",
-            "up to date",
-            "up-to-date",
-        ],
+        right: &[Cause::LogComparison],
         seed: Some(1),
         stage_seed: Some(8),
     },
@@ -31,14 +25,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "After a split vote or lost requests, all connected replicas stay candidates for ever.",
         project: "akka-raft",
         source: "https://github.com/ktoso/akka-raft/issues/31",
-        right: &[
-            "start another election",
-            "starts another election",
-            "start a new election",
-            "starts a new election",
-            "election timer",
-            "no election",
-        ],
+        right: &[Cause::NoSecondElection, Cause::NoElection],
         seed: Some(7),
         stage_seed: Some(11),
     },
@@ -51,12 +38,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A leader that inherits an uncommitted entry never commits anything.",
         project: "raftos",
         source: "https://github.com/zhebrak/raftos/pull/30",
-        right: &[
-            "commits an entry from its own term",
-            "commits nothing",
-            "committed nothing",
-            "committed along with",
-        ],
+        right: &[Cause::NotCommitted, Cause::CopiesNotCounted],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -70,17 +52,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The candidate dies before its first heartbeat, and its voters never start an election.",
         project: "RavenDB",
         source: "https://github.com/ravendb/ravendb/pull/3217",
-        right: &[
-            "election timer",
-            "election timeout",
-            "no election",
-            "start an election",
-            "starts an election",
-            "start a new election",
-            "starts a new election",
-            "start another election",
-            "starts another election",
-        ],
+        right: &[Cause::NoElection, Cause::IdleVoter],
         seed: Some(8),
         stage_seed: Some(7),
     },
@@ -94,17 +66,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A follower that has missed one message never catches up, so nothing is committed once the other follower is down.",
         project: "TemporalStore",
         source: "https://github.com/matrixarkai/TemporalStore/pull/114",
-        right: &[
-            "nextIndex",
-            "next index",
-            "catch up",
-            "catches up",
-            "caught up",
-            "back up",
-            "backs up",
-            "earlier entries",
-            "earlier index",
-        ],
+        right: &[Cause::LogNotRepaired, Cause::AppendRejected],
         seed: Some(1),
         stage_seed: Some(1),
     },

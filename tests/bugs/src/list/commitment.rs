@@ -1,6 +1,6 @@
 //! Bugs in the commit rules.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     Bug {
@@ -12,12 +12,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "As in Figure 8, the entry reaches a majority before the leader's no-op does, and a later leader overwrites it.",
         project: "LogCabin",
         source: "https://github.com/logcabin/logcabin/issues/44",
-        right: &[
-            "committed an entry from an older term",
-            "counts copies only",
-            "when a leader commits",
-            "Figure 8",
-        ],
+        right: &[Cause::OlderTermCommitted],
         seed: Some(19),
         stage_seed: Some(19),
     },
@@ -31,10 +26,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "Among five replicas, two have an entry and the other three lag by different amounts, so the entry is committed.",
         project: "akka-raft",
         source: "https://github.com/ktoso/akka-raft/issues/42",
-        right: &[
-            "committed too early",
-            "more than half of all replicas have stored",
-        ],
+        right: &[Cause::MinorityCommits, Cause::TooFewCopies],
         seed: Some(2),
         stage_seed: Some(6),
     },
@@ -47,10 +39,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A deposed leader applies its own uncommitted entries in place of the committed ones.",
         project: "Copycat",
         source: "https://github.com/atomix/copycat/issues/265",
-        right: &[
-            "follower commits only as far",
-            "not beyond the last entry that this message confirms",
-        ],
+        right: &[Cause::FollowerCommit],
         seed: Some(1),
         stage_seed: Some(1),
     },

@@ -1,6 +1,6 @@
 //! Bugs in terms and votes.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     Bug {
@@ -12,12 +12,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A voter that lags refuses the winner's first entries, votes for a rival in the same term, and both lead.",
         project: "Zeebe",
         source: "https://github.com/camunda/camunda/issues/5356",
-        right: &[
-            "voted twice",
-            "clear the vote only",
-            "took back its vote",
-            "vote back",
-        ],
+        right: &[Cause::VoteCleared, Cause::VotesTwice],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -30,11 +25,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A late vote elects the candidate in a term in which the voter has elected another replica.",
         project: "Xraft",
         source: "https://github.com/xnnyygn/xraft/issues/33",
-        right: &[
-            "only votes from this term",
-            "vote from an earlier term",
-            "votes from an earlier term",
-        ],
+        right: &[Cause::OldVoteCounted, Cause::VotesMiscounted],
         seed: Some(2),
         stage_seed: Some(8),
     },
@@ -47,7 +38,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "Among five replicas, a duplicated vote elects a candidate with two voters, and the other three elect a rival.",
         project: "Xraft",
         source: "https://github.com/xnnyygn/xraft/issues/27",
-        right: &["count each voter once"],
+        right: &[Cause::VoteCountedTwice, Cause::VotesMiscounted],
         seed: Some(28),
         stage_seed: Some(3),
     },
@@ -60,13 +51,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "Two candidates of one term vote for each other, and both lead.",
         project: "NebulaGraph",
         source: "https://github.com/vesoft-inc/nebula/pull/3415",
-        right: &[
-            "voted twice",
-            "one vote in each term",
-            "leads without a majority",
-            "vote for itself",
-            "own vote",
-        ],
+        right: &[Cause::OwnVoteUnrecorded],
         seed: Some(4),
         stage_seed: Some(6),
     },
@@ -79,11 +64,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A replica that was cut off wins, and overwrites committed entries.",
         project: "akka-raft",
         source: "https://github.com/ktoso/akka-raft/issues/51",
-        right: &[
-            "voted for an older log",
-            "compare the terms of the last entries",
-            "voters compare logs",
-        ],
+        right: &[Cause::VotesForOlderLog],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -96,11 +77,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A deposed leader with many uncommitted entries wins, and overwrites committed ones.",
         project: "noraft",
         source: "https://github.com/sile/noraft/pull/22",
-        right: &[
-            "voted for an older log",
-            "compare the terms of the last entries",
-            "voters compare logs",
-        ],
+        right: &[Cause::VotesForOlderLog],
         seed: Some(1),
         stage_seed: Some(2),
     },
@@ -113,12 +90,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A late refusal sets the term back and clears the vote, so the replica votes again or follows a deposed leader.",
         project: "eliben/raft",
         source: "https://github.com/eliben/raft/issues/14",
-        right: &[
-            "went back to an older term",
-            "only if that term is higher",
-            "clear the vote only",
-            "took back its vote",
-        ],
+        right: &[Cause::TermLowered],
         seed: Some(5),
         stage_seed: Some(4),
     },
@@ -132,17 +104,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "It appends a write under its successor's term, so two different entries have the same index and term.",
         project: "Zeebe",
         source: "https://github.com/camunda/camunda/pull/5361",
-        right: &[
-            "step down",
-            "steps down",
-            "stepped down",
-            "stepping down",
-            "become a follower",
-            "becomes a follower",
-            "leads without a majority",
-            "without an election",
-            "without being elected",
-        ],
+        right: &[Cause::KeepsLeading, Cause::DoesNotFollow],
         seed: Some(1),
         stage_seed: Some(1),
     },

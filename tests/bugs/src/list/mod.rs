@@ -13,7 +13,7 @@ mod replication;
 mod sessions;
 mod snapshots;
 
-use raftarium_judge::run::Failure;
+use raftarium_judge::failure::{Cause, Failure};
 use raftarium_judge::stages::Stage;
 
 /// A bug that a real Raft had.
@@ -34,8 +34,8 @@ pub struct Bug {
     pub project: &'static str,
     /// The address of the public issue or write-up.
     pub source: &'static str,
-    /// A verdict is right if its title, its check or one of its hints has one of these fragments, in any case.
-    pub right: &'static [&'static str],
+    /// The causes that describe the mistake. A verdict is right if it names one of them.
+    pub right: &'static [Cause],
     /// A seed whose run of `--strict` fails if the node reports its state, with a right verdict if any seed gives one.
     /// It is `None` if the bug needs retries or snapshots, which only stages have.
     pub seed: Option<u64>,
@@ -76,17 +76,12 @@ impl Bug {
         self.seed.is_none()
     }
 
-    /// True if the failure names the rule that this bug breaks, or gives advice that leads to the bug.
+    /// True if the failure names a cause that describes this bug.
     pub fn is_explained_by(&self, failure: &Failure) -> bool {
-        let mut texts = failure.hints().into_iter().chain(failure.check());
-        self.is_named_in(&failure.title) || texts.any(|text| self.is_named_in(&text))
-    }
-
-    /// True if the text has one of the fragments that count as right.
-    pub fn is_named_in(&self, text: &str) -> bool {
-        let text = text.to_lowercase();
-        let is_in_text = |fragment: &&str| text.contains(&fragment.to_lowercase());
-        self.right.iter().any(is_in_text)
+        failure
+            .named_causes()
+            .iter()
+            .any(|cause| self.right.contains(cause))
     }
 }
 

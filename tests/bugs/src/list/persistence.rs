@@ -1,6 +1,6 @@
 //! Bugs in saving and loading the state.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     Bug {
@@ -12,12 +12,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "After all replicas restart, new entries get low terms, and a replica with an older log wins and overwrites them.",
         project: "PySyncObj",
         source: "https://github.com/bakwc/PySyncObj/pull/202",
-        right: &[
-            "forgot its term",
-            "forgot its vote",
-            "forgets its vote",
-            "its term, its vote and its log",
-        ],
+        right: &[Cause::Unsaved],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -31,12 +26,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A voter is killed, forgets its vote, and elects a second leader in the same term.",
         project: "RobustMQ",
         source: "https://github.com/robustmq/robustmq/pull/2039",
-        right: &[
-            "forgot its term",
-            "forgot its vote",
-            "forgets its vote",
-            "its term, its vote and its log",
-        ],
+        right: &[Cause::Unsaved],
         seed: Some(3),
         stage_seed: Some(4),
     },
@@ -49,7 +39,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The follower is killed and loses a committed entry, and then helps to elect a leader without it.",
         project: "Zeebe",
         source: "https://github.com/camunda/camunda/issues/4160",
-        right: &["forgot a part of its log", "on the disk", "sync"],
+        right: &[Cause::Unsaved],
         seed: Some(2),
         stage_seed: Some(2),
     },
@@ -62,7 +52,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The leader is killed and loses a committed entry, and then forms a majority with a replica that never had it.",
         project: "d-engine",
         source: "https://github.com/deventlab/d-engine/issues/329",
-        right: &["forgot a part of its log", "on the disk", "sync"],
+        right: &[Cause::Unsaved],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -75,13 +65,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A replica whose log was repaired restarts without committed entries, and helps to elect a leader without them.",
         project: "Qdrant",
         source: "https://github.com/qdrant/wal/pull/38",
-        right: &[
-            "forgot a part of its log",
-            "lost a part of its log",
-            "its term, its vote and its log",
-            "on the disk",
-            "checksum",
-        ],
+        right: &[Cause::Unsaved],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -94,15 +78,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "It applies a write that the next leader replaces, skips the committed entries at those indices, and later serves that store.",
         project: "goraft",
         source: "https://github.com/goraft/raft/issues/69",
-        right: &[
-            "only committed entries",
-            "only entries that are committed",
-            "uncommitted entr",
-            "commit index after a restart",
-            "commit index starts at",
-            "committed too early",
-            "follower commits only as far",
-        ],
+        right: &[Cause::ApplyAfterRestart],
         seed: Some(2),
         stage_seed: Some(1),
     },

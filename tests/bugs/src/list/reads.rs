@@ -1,6 +1,6 @@
 //! Bugs that make reads stale.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     Bug {
@@ -12,7 +12,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A leader that is cut off returns a value that its successor has overwritten.",
         project: "akka-raft",
         source: "https://github.com/ktoso/akka-raft/issues/65",
-        right: &["hear from a majority", "still leads"],
+        right: &[Cause::ReadWithoutMajority],
         seed: Some(1),
         stage_seed: Some(1),
     },
@@ -25,11 +25,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A follower that lags confirms the leader without storing the no-op, and the read misses the last committed writes.",
         project: "etcd",
         source: "https://github.com/etcd-io/etcd/issues/7331",
-        right: &[
-            "entry from its own term before",
-            "apply all that is committed",
-            "no-op",
-        ],
+        right: &[Cause::ReadBeforeApply],
         seed: Some(2),
         stage_seed: Some(3),
     },
@@ -43,7 +39,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "Replies are delayed across an election, and the deposed leader returns an overwritten value.",
         project: "etcd",
         source: "https://github.com/etcd-io/etcd/issues/20418",
-        right: &["hear from a majority", "after the read"],
+        right: &[Cause::ReadWithoutMajority],
         seed: Some(7),
         stage_seed: Some(5),
     },
@@ -57,14 +53,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A leader is cut off, its successor commits a write before the next check, and a read returns the old value.",
         project: "Consul",
         source: "https://github.com/hashicorp/consul/issues/54",
-        right: &[
-            "hear from a majority",
-            "still leads",
-            "a lease",
-            "its lease",
-            "the lease",
-            "leases",
-        ],
+        right: &[Cause::ReadWithoutMajority],
         seed: Some(1),
         stage_seed: Some(2),
     },

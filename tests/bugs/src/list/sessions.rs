@@ -1,6 +1,6 @@
 //! Bugs in the handling of requests that are sent again.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     Bug {
@@ -12,14 +12,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "An answer is lost, and the repeated write undoes a later write of another client.",
         project: "akka-raft",
         source: "https://github.com/ktoso/akka-raft/issues/64",
-        right: &[
-            "applied twice",
-            "took effect twice",
-            "applied again",
-            "applied once",
-            "effect once",
-            "keep a session",
-        ],
+        right: &[Cause::Sessions, Cause::AppliedTwice],
         seed: None,
         stage_seed: Some(1),
     },
@@ -32,12 +25,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The leader fails before its answer arrives, and its successor applies the repeated request again.",
         project: "Curvine",
         source: "https://github.com/CurvineIO/curvine/issues/676",
-        right: &[
-            "on every replica",
-            "on all replicas",
-            "part of the state machine",
-            "followers too",
-        ],
+        right: &[Cause::Sessions, Cause::AppliedTwice],
         seed: None,
         stage_seed: Some(1),
     },
@@ -50,14 +38,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The client repeats a request at another replica, and the request is applied again.",
         project: "Verdi Raft",
         source: "https://github.com/uwplse/verdi-raft/pull/67",
-        right: &[
-            "applied twice",
-            "took effect twice",
-            "applied again",
-            "applied once",
-            "effect once",
-            "keep a session",
-        ],
+        right: &[Cause::Sessions, Cause::AppliedTwice],
         seed: None,
         stage_seed: Some(1),
     },
@@ -71,15 +52,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "An answer is lost, the session expires, and the repeated request is applied again.",
         project: "Apache Ratis",
         source: "https://github.com/apache/ratis/pull/915",
-        right: &[
-            "applied twice",
-            "took effect twice",
-            "applied again",
-            "applied once",
-            "effect once",
-            "keep a session",
-            "expire",
-        ],
+        right: &[Cause::Sessions, Cause::SessionLost],
         seed: None,
         stage_seed: Some(16),
     },

@@ -1,6 +1,6 @@
 //! Bugs in taking, sending and installing snapshots.
 
-use super::{Bug, Stage, Switch};
+use super::{Bug, Cause, Stage, Switch};
 
 pub(super) const BUGS: &[Bug] = &[
     // The source is the lab's hint against this mistake, and not a report of one program.
@@ -13,14 +13,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A replica restarts from its snapshot, becomes leader, and applies a repeated request again.",
         project: "MIT 6.824",
         source: "http://nil.csail.mit.edu/6.824/2022/labs/lab-kvraft.html",
-        right: &[
-            "store and the sessions",
-            "sessions in the snapshot",
-            "sessions into the snapshot",
-            "include the sessions",
-            "snapshot must hold the sessions",
-            "store, sessions",
-        ],
+        right: &[Cause::SessionsNotInSnapshot],
         seed: None,
         stage_seed: Some(1),
     },
@@ -33,14 +26,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "A late snapshot removes writes from the store of a follower, which then becomes leader.",
         project: "Openraft",
         source: "https://github.com/databendlabs/openraft/pull/543",
-        right: &[
-            "does not install a snapshot",
-            "ignore a snapshot",
-            "old snapshot",
-            "older snapshot",
-            "late snapshot",
-            "stale snapshot",
-        ],
+        right: &[Cause::OldSnapshotInstalled, Cause::SnapshotContents],
         seed: None,
         stage_seed: Some(2),
     },
@@ -53,12 +39,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "Just after a snapshot, the voter elects a candidate that lacks committed entries.",
         project: "NuRaft",
         source: "https://github.com/eBay/NuRaft/pull/668",
-        right: &[
-            "snapshot's term",
-            "snapshot's index and term",
-            "term of the snapshot",
-            "voted for an older log",
-        ],
+        right: &[Cause::SnapshotLastTerm],
         seed: None,
         stage_seed: Some(2),
     },
@@ -71,11 +52,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The leader has counted one of those entries, commits it, and the next leader lacks it.",
         project: "Zeebe",
         source: "https://github.com/camunda/camunda/issues/6092",
-        right: &[
-            "keeps the entries after",
-            "keep the entries after",
-            "dropped an entry that it must keep",
-        ],
+        right: &[Cause::SuffixDropped],
         seed: None,
         stage_seed: Some(22),
     },
@@ -89,12 +66,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The follower refuses all later entries, so nothing is committed while the other follower is down.",
         project: "hashicorp/raft",
         source: "https://github.com/hashicorp/raft/pull/704",
-        right: &[
-            "discards its whole log",
-            "discard the whole log",
-            "discard its whole log",
-            "snapshot's last entry",
-        ],
+        right: &[Cause::SuffixKept],
         seed: None,
         stage_seed: Some(12),
     },
@@ -108,13 +80,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "The snapshot is lost, the follower never catches up, and nothing is committed while the other follower is down.",
         project: "Dgraph",
         source: "https://github.com/dgraph-io/dgraph/pull/2707",
-        right: &[
-            "snapshot again",
-            "resend the snapshot",
-            "sends its snapshot",
-            "send its snapshot",
-            "send the snapshot",
-        ],
+        right: &[Cause::SnapshotNotSent],
         seed: None,
         stage_seed: Some(2),
     },

@@ -23,9 +23,8 @@ struct Summary {
 struct Verdict {
     seed: u64,
     title: String,
-    check: Option<String>,
     #[serde(default)]
-    hints: Vec<String>,
+    causes: Vec<String>,
 }
 
 /// The first failure of a bug.
@@ -114,10 +113,8 @@ fn search(arguments: &Arguments, bug: &Bug, quiet: bool) -> Result<Option<Find>,
         // The judge goes on after a failure, so the batch is timed again up to the failing seed.
         let (_, time_to_failure) = judge(arguments, bug, quiet, first..verdict.seed + 1)?;
         time += time_to_failure;
-        let texts = verdict.hints.iter().chain(&verdict.check);
-        let is_right = texts
-            .chain([&verdict.title])
-            .any(|text| bug.is_named_in(text));
+        let mut right = bug.right.iter().filter_map(|cause| cause.id());
+        let is_right = right.any(|id| verdict.causes.iter().any(|named| named == id));
         return Ok((time <= limit).then_some(Find {
             runs: verdict.seed,
             time,

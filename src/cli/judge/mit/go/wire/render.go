@@ -10,7 +10,8 @@ import (
 // The number of items that are shown at each end of a long list.
 const itemsAtEnd = 4
 
-// Render returns a value as JSON for people: exported fields in their order, and long lists without their middle.
+// Render returns a value as JSON, with its exported fields in their order. Bytes become {"bytes":N}, and the middle of
+// a long list becomes {"omitted":N}. These keys are in lowercase, so no exported field can be mistaken for them.
 func Render(value reflect.Value) json.RawMessage {
 	var out bytes.Buffer
 	render(&out, value)
@@ -50,7 +51,7 @@ func render(out *bytes.Buffer, value reflect.Value) {
 
 func renderList(out *bytes.Buffer, list reflect.Value) {
 	if list.Type().Elem().Kind() == reflect.Uint8 {
-		fmt.Fprintf(out, `"%d bytes"`, list.Len())
+		fmt.Fprintf(out, `{"bytes":%d}`, list.Len())
 		return
 	}
 	out.WriteByte('[')
@@ -59,7 +60,7 @@ func renderList(out *bytes.Buffer, list reflect.Value) {
 			out.WriteByte(',')
 		}
 		if skipped := list.Len() - 2*itemsAtEnd; place == itemsAtEnd && skipped > 1 {
-			fmt.Fprintf(out, `"%d more",`, skipped)
+			fmt.Fprintf(out, `{"omitted":%d},`, skipped)
 			place += skipped
 		}
 		render(out, list.Index(place))
