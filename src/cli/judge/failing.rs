@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use raftarium::judge::failure::{Cause, Failure, Kind};
 use raftarium::judge::run::Clock;
 use raftarium::judge::stages::named::Test;
-use raftarium::judge::wording::{Setup, possibilities};
+use raftarium::judge::wording::possibilities;
 use raftarium::judge::{Run, seconds, short, traceback};
 use serde::Serialize;
 
@@ -37,6 +37,8 @@ pub(super) struct Failing {
     /// The name of the test, if the run is that of a named test.
     #[serde(skip_serializing_if = "Option::is_none")]
     test: Option<&'static str>,
+    #[serde(skip)]
+    rule_broke: bool,
     #[serde(skip)]
     clock: Clock,
 }
@@ -104,6 +106,7 @@ impl Failing {
             seed: run.seed.unwrap_or_default(),
             stderr: stderr.filter(|(_, lines)| !lines.is_empty()).collect(),
             again: run.again.clone().unwrap_or_default(),
+            rule_broke: run.test.as_ref().is_some_and(|test| test.rule_broke),
             clock: run.clock,
             test: run.test.as_ref().map(|test| test.name),
             failure,
@@ -131,7 +134,7 @@ impl Failing {
         )
     }
 
-    /// Prints the failure of a named test, with its rule and its story.
+    /// Prints the failure of a named test, with its story, and with its rule if that broke.
     fn print_test(&self, name: &str, lines: usize, text: &mut Text) {
         let last_line = text.height() + lines;
         text.line("");
@@ -143,10 +146,9 @@ impl Failing {
                 self.failure.title
             ),
         );
-        let has_rules = self.failure.audience.setup != Setup::MitLab;
         if let Some(rule) = Test::named(name)
             .and_then(|test| test.rule.statement())
-            .filter(|_| has_rules && !self.failure.is_at_start)
+            .filter(|_| self.rule_broke)
         {
             text.wrap(
                 4,

@@ -31,6 +31,8 @@ pub struct TestResult {
     pub claim: &'static str,
     /// The rule, as the stage's text states it.
     pub rule: &'static str,
+    /// True if the failure shows that this rule broke. Otherwise the rule is not to be quoted.
+    pub rule_broke: bool,
     /// The result.
     pub status: Status,
     /// The reason why the test was not reached.
@@ -96,6 +98,7 @@ impl Test {
             rule,
             status,
             reason,
+            rule_broke: false,
             is_in_setup: false,
         }
     }

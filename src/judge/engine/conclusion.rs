@@ -1,5 +1,6 @@
 //! Turns the finished run of a named test into its result.
 
+use crate::checks::diagnosis::rules;
 use crate::data::failure::{Cause, Failure, Kind, Names, Seconds, Symptom};
 use crate::data::run::{self, Run};
 use crate::data::script::{Condition, Step};
@@ -68,20 +69,12 @@ impl Test {
             return;
         };
         let then = begun.get(self.halves()[0].len());
-        let is_in_setup =
-            then.is_none_or(|&(at_us, _)| failure.at_us < at_us) && failure.causes != [self.cause];
-        // The story was made to provoke this mistake, so it leads the causes that a wrong answer or a crash leaves open.
-        if !is_in_setup
-            && (failure.may_be(self.cause)
-                || matches!(failure.kind, Kind::Linearizability | Kind::Ended)
-                    && failure.causes.len() < 3)
-        {
-            let is_covered =
-                |cause| self.cause == Cause::SnapshotShared && cause == Cause::SnapshotContents;
-            failure
-                .causes
-                .retain(|&cause| cause != self.cause && !is_covered(cause));
-            failure.causes.insert(0, self.cause);
+        let is_early = then.is_none_or(|&(at_us, _)| failure.at_us < at_us);
+        let rule_broke = rules::is_broken(self, &failure, is_early);
+        // The test's own mistake counts even if it shows before the situation is complete.
+        let is_in_setup = is_early && failure.causes != [self.cause];
+        if !is_in_setup {
+            rules::favour(self, &mut failure);
         }
         // The lab has a test that repeats one step many times.
         begun.dedup_by(|(_, one), (_, other)| one == other && self.is_of_lab());
@@ -102,6 +95,7 @@ impl Test {
         }
         run.failure = Some(failure);
         run.test = Some(TestResult {
+            rule_broke,
             is_in_setup,
             ..self.result(Status::Failed, None)
         });

@@ -281,7 +281,7 @@ impl Judge {
         if run.stage.is_none() {
             phases::check_served(&mut run);
         }
-        if needs_diagnosis && self.settings.profile.reports_each_step {
+        if self.settings.profile.reports_each_step {
             diagnosis::narrow(&mut run);
         }
         diagnosis::mention_excused(&mut run, excused);

@@ -4,7 +4,6 @@
 use serde_json::Value as Json;
 
 use super::fields::{BYTES, Field, Fields, OMITTED, only};
-use super::*;
 use crate::data::command::is_command;
 use crate::data::keys::EntryId;
 
@@ -183,6 +182,8 @@ fn has_items(json: &Json) -> bool {
 #[cfg(test)]
 mod tests {
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn a_previous_index_does_not_make_a_pre_vote() {

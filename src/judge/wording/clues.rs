@@ -12,6 +12,36 @@ pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
         Clue::Answer(clue) => clue.to_string(),
         Clue::Outage(clue) => clue.to_string(),
         Clue::Lab(clue) => clue.to_string(),
+        Clue::StoredForeign {
+            node,
+            index,
+            term,
+            at_us,
+        } => format!(
+            "At {}, {node} stored an entry of term {term} at index {index}. No leader had that entry there.",
+            seconds(*at_us)
+        ),
+        Clue::KeptTail { node, index } => format!(
+            "{node} replaced a conflicting entry, but kept its old entries from index {index} on."
+        ),
+        Clue::ChangedLogAlone { node, index, at_us } => format!(
+            "At {}, {node} removed or changed its entries from index {index} on, without a message from a leader.",
+            seconds(*at_us)
+        ),
+        Clue::KeptSending { node, kind, count } => {
+            format!("{node} no longer led, but its timers sent `{kind}` {count} more times.")
+        }
+        Clue::LeaderProgress {
+            node,
+            last,
+            copied,
+            commit,
+        } => format!(
+            "The log of the leader {node} ended at index {last}. A majority had it up to index {copied}, and its commit index was {commit}."
+        ),
+        Clue::EndedOn { from, text } => format!(
+            "The replica was handling this message, so check also how {from} made it: {text}"
+        ),
         Clue::Traceback {
             node,
             at,

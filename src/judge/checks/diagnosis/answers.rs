@@ -73,7 +73,7 @@ pub(super) fn wrong_answer(timeline: &Timeline, failure: &Failure) -> Option<Dia
     Some(Diagnosis { causes, clues })
 }
 
-/// Explains an answer of the wrong type, if it may be the result of another request.
+/// Explains an answer of the wrong type, which may be the result of another request.
 pub(super) fn malformed(timeline: &Timeline, node: usize) -> Option<Diagnosis> {
     let run = timeline.run;
     let answer = run
@@ -84,13 +84,16 @@ pub(super) fn malformed(timeline: &Timeline, node: usize) -> Option<Diagnosis> {
         .operations
         .iter()
         .rfind(|operation| operation.client == answer.to)?;
-    let clue = replaced(timeline, operation, node, timeline.end_us)?;
+    let clue = replaced(timeline, operation, node, timeline.end_us);
+    let is_result = matches!(&*answer.kind, "read_ok" | "write_ok" | "cas_ok" | "error");
+    let may_be_stored = is_result && clue.is_none() && run.stage >= Some(Stage::Clients);
     Diagnosis::among(
         [
-            (Cause::AnswersByIndex, true),
-            (Cause::MalformedAnswer, true),
+            (Cause::AnswersByIndex, clue.is_some()),
+            (Cause::SessionMixedUp, may_be_stored),
+            (Cause::AnswerOfOtherType, !may_be_stored),
         ],
-        Some(clue),
+        clue,
     )
 }
 

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
+use crate::checks::inferred::{RpcKind, classify};
 use crate::data::failure::{Cause, Clue, LogEnd};
-use crate::data::run::Role;
+use crate::data::run::{Message, Role};
+use crate::short;
 
 /// A shorter time without a leader may be an ordinary election.
 const LEADERLESS_US_MIN: u64 = 3_000_000;
@@ -13,6 +15,8 @@ const LEADERLESS_US_MIN: u64 = 3_000_000;
 const REACTION_US: u64 = 50_000;
 /// The number of elections of each candidate that are examined.
 const ELECTIONS_MAX: usize = 50;
+/// A former leader may send a last heartbeat late, but not this many.
+const HEARTBEATS_MIN: usize = 20;
 
 /// Explains why a replica leads without a majority, or beside another leader.
 pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis> {
@@ -100,6 +104,35 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
     diagnosis.filter(|diagnosis| timeline.is_exact() && diagnosis.causes.len() <= 3)
 }
 
+/// Returns the diagnosis if a former leader's timer goes on sending heartbeats, which keep the others from timing out.
+pub(super) fn false_heartbeats(timeline: &Timeline) -> Option<Diagnosis> {
+    let count = timeline.moments.len();
+    (0..count).filter(|_| timeline.is_exact()).find_map(|node| {
+        let sent = timeline.run.messages.iter().filter(|message| {
+            message.from == node && message.to < count && timeline.is_by_timer(message)
+        });
+        let leads = |message: &&Message| timeline.at(node, message.sent_us).role == Role::Leader;
+        let heartbeat = sent.clone().rfind(leads).or_else(|| {
+            sent.clone()
+                .find(|message| classify(&message.kind, &message.text).kind == RpcKind::Append)
+        })?;
+        // A replica's first message asks for a vote. If it has the same type, the type does not distinguish the two.
+        sent.clone()
+            .next()
+            .filter(|first| first.kind != heartbeat.kind)?;
+        let later = sent.filter(|message| {
+            message.sent_us > heartbeat.sent_us && message.kind == heartbeat.kind
+        });
+        let count = later.count();
+        let clue = Clue::KeptSending {
+            node: timeline.name(node),
+            kind: short(&heartbeat.kind),
+            count,
+        };
+        (count >= HEARTBEATS_MIN).then(|| Diagnosis::certain(Cause::HeartbeatsAfterStepDown, clue))
+    })
+}
+
 /// Explains why the connected replicas have had no leader for a long time.
 pub(super) fn leaderless(timeline: &Timeline) -> Option<Diagnosis> {
     let (nodes, mut since_us) = timeline.connected();
@@ -181,6 +214,10 @@ fn wrong_refusal(timeline: &Timeline, start: Moment, voter: usize) -> Option<Dia
     let had_voted = before.vote.is_some_and(|vote| vote != start.node);
     Diagnosis::among(
         [
+            (
+                Cause::SnapshotLastTerm,
+                start.snapshot.max(last.snapshot) > 0,
+            ),
             (Cause::LogComparison, has_logs),
             (Cause::VoteRefused, !has_logs || had_voted),
         ],
@@ -285,8 +322,13 @@ fn idle(
             .filter(|moment| moment.role == Role::Leader)
             .map(|moment| moment.term);
         let has_refused = elections.iter().any(|start| start.at_us > from_us);
+        let is_restarted = timeline
+            .restarts(node)
+            .any(|us| role.is_none_or(|moment| moment.at_us < us));
+        let led_term = led_term.filter(|_| !is_restarted);
         Diagnosis::among(
             [
+                (Cause::NoTimerAfterRestart, is_restarted),
                 (Cause::NoTimerAfterStepDown, led_term.is_some()),
                 (Cause::TimerRestartedByRefusal, has_refused),
                 (Cause::NoElection, led_term.is_none() || !has_refused),

@@ -2,7 +2,7 @@
 
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
-use crate::data::failure::{Cause, Clue, Failure};
+use crate::data::failure::{Cause, Clue};
 use crate::data::run::Role;
 use crate::data::stage::Stage;
 
@@ -24,24 +24,51 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
     if is_about_log && let Some(clue) = obeyed_old_message(timeline, node) {
         return Some(Diagnosis::certain(Cause::OldMessageAccepted, clue));
     }
+    let is_suffix_kept =
+        after.snapshot > before.snapshot.max(before.commit) && after.end == before.end;
+    let may_follow_change = is_about_log
+        || matches!(
+            usual,
+            Cause::SuffixDropped | Cause::EntriesNotSent | Cause::AnswersEarly
+        );
+    if may_follow_change && let Some(diagnosis) = super::entries::first_wrong_change(timeline) {
+        return Some(diagnosis);
+    }
+    // A wrong entry that is older than the leader's term was either never compared, or compared and left in place.
+    let may_keep_conflict = stage.is_some() && checks_logs && before.end.term < Some(after.term);
     let has_committed = after.commit > before.commit && after.role == Role::Leader;
     let either = |other, is_possible| Diagnosis::among([(usual, true), (other, is_possible)], None);
     match usual {
         Cause::LogUnchecked if !checks_logs => {
             Diagnosis::among([(Cause::EntryMisplaced, true)], None)
         }
-        Cause::LogUnchecked
-            if after.snapshot > before.snapshot.max(before.commit) && after.end == before.end =>
-        {
-            Some(Diagnosis::certain(
-                Cause::SuffixKept,
-                Clue::KeptSuffix {
-                    node: timeline.name(node),
-                    index: after.snapshot,
-                },
-            ))
+        Cause::LogUnchecked if is_suffix_kept => Some(Diagnosis::certain(
+            Cause::SuffixKept,
+            Clue::KeptSuffix {
+                node: timeline.name(node),
+                index: after.snapshot,
+            },
+        )),
+        Cause::LogUnchecked if after.snapshot > 0 => {
+            Diagnosis::among([(Cause::SnapshotOffset, true), (usual, true)], None)
         }
-        Cause::TooFewCopies if has_committed => early_commit(timeline, after),
+        Cause::LogUnchecked => either(Cause::ConflictKept, may_keep_conflict),
+        Cause::VotesTwice
+            if timeline.is_exact()
+                && after.vote == Some(node)
+                && before.term == after.term
+                && timeline.trigger(after).is_none() =>
+        {
+            Diagnosis::among([(Cause::TermNotRaised, true)], None)
+        }
+        Cause::TooFewCopies
+            if has_committed && before.role != Role::Leader && timeline.is_exact() =>
+        {
+            Diagnosis::among([(Cause::CommitsOnElection, true)], None)
+        }
+        Cause::TooFewCopies | Cause::FollowerCommit if has_committed => {
+            early_commit(timeline, after)
+        }
         Cause::AnswersEarly if has_committed && after.at_us == timeline.end_us => {
             early_commit(timeline, after)
         }
@@ -53,8 +80,12 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
             Diagnosis::among(
                 [
                     (Cause::ApplyAfterRestart, is_from_disk),
-                    (Cause::FollowerCommit, true),
+                    (Cause::FollowerCommit, !is_from_disk),
                     (Cause::LogUnchecked, checks_logs && !is_from_disk),
+                    (
+                        Cause::ConflictKept,
+                        may_keep_conflict && !is_from_disk && after.commit <= after.end.index,
+                    ),
                 ],
                 None,
             )
@@ -150,50 +181,6 @@ fn early_commit(timeline: &Timeline, leader: Moment) -> Option<Diagnosis> {
             node: name,
             commit,
             from,
-        }),
-    )
-}
-
-/// Explains a lasting leader that serves nothing, if its entries never reached a majority.
-pub(super) fn stalled(timeline: &Timeline, failure: &Failure) -> Option<Diagnosis> {
-    let (nodes, since_us) = timeline.connected();
-    let states = nodes.iter().map(|&node| timeline.last(node));
-    let leader = states
-        .clone()
-        .filter(|it| it.role == Role::Leader)
-        .max_by_key(|it| it.term)?;
-    // The newest entries may still be on their way.
-    let halfway = timeline.at(leader.node, u64::midpoint(since_us, timeline.end_us));
-    let lacks = |it: &Moment| {
-        it.snapshot < halfway.end.index
-            && timeline.logs[it.node].get(&halfway.end.index) != halfway.end.term.as_ref()
-    };
-    let behind = states.clone().find(lacks)?;
-    let holders = states.filter(|it| !lacks(it)).count();
-    if !failure.may_be(Cause::NotCommitted)
-        || (halfway.role, halfway.term) != (Role::Leader, leader.term)
-        || 2 * holders > timeline.logs.len()
-    {
-        return None;
-    }
-    let (has_faults, needs_snapshot) = (
-        !timeline.run.faults.is_empty(),
-        behind.commit < leader.snapshot,
-    );
-    Diagnosis::among(
-        [
-            (Cause::EntriesNotSent, !has_faults),
-            (Cause::EntryMisplaced, !has_faults),
-            (Cause::SnapshotNotSent, needs_snapshot),
-            (Cause::LogNotRepaired, has_faults),
-            (Cause::MatchIndex, has_faults),
-            (Cause::LogUnchecked, has_faults && !needs_snapshot),
-        ],
-        Some(Clue::LogBehind {
-            node: timeline.name(behind.node),
-            end: behind.end,
-            leader: timeline.name(leader.node),
-            leader_end: leader.end,
         }),
     )
 }

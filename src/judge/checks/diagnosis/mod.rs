@@ -2,19 +2,36 @@
 //!
 //! A checker names the broken rule, and its usual cause. The step in which the rule broke often shows more: which
 //! message the replica was handling, and in which term that was sent. Nothing here changes a verdict.
+//!
+//! Advice that points at correct code is worse than none. So a diagnosis keeps every cause that the evidence leaves
+//! possible, drops those that it rules out, and gives the observation as a clue. It goes by states and by the times of
+//! messages, since each program has its own fields. In real time a step's input is uncertain, and less is concluded.
+//!
+//! | module | question |
+//! |---|---|
+//! | `timeline` | Which state had a replica at this time, and which message led to it? |
+//! | `elections` | Which vote made a false leader, or why was none elected? |
+//! | `entries`, `logs` | Which step first damaged a log, or committed too much? |
+//! | `stalls` | How far did an unanswered request get? |
+//! | `answers` | Which causes of a wrong answer remain, given that the logs were correct? |
+//! | `rules` | Did a named test fail on its own rule? |
 
 mod answers;
 mod elections;
+mod entries;
 mod logs;
+pub(crate) mod rules;
+mod stalls;
 #[cfg(test)]
 mod tests;
 mod timeline;
 
-use timeline::Timeline;
+use timeline::{Moment, Timeline};
 
-use crate::data::failure::{Cause, Clue, Failure, Kind};
+use crate::data::failure::{Cause, Clue, Defect, Failure, Kind, Problem, Symptom};
 use crate::data::run::{Clock, FaultKind, Run};
 use crate::data::stage::Stage;
+use crate::short;
 
 /// Causes and clues that replace those of a failure.
 struct Diagnosis {
@@ -75,7 +92,20 @@ fn diagnose(run: &Run, failure: &Failure) -> Option<Diagnosis> {
         .nodes
         .iter()
         .position(|name| Some(name) == failure.node.as_ref());
-    if run.stage == Some(Stage::Store) {
+    let symptom = failure.symptom.as_deref();
+    // A named test knows why its own expectation matters, but not where a request got stuck.
+    let is_unmet = matches!(symptom, Some(Symptom::Unmet { .. }));
+    let is_wrong_type = matches!(
+        symptom,
+        Some(Symptom::Replica {
+            problem: Problem::MalformedAnswer {
+                defect: Defect::WrongType { .. } | Defect::MisnamedValue { .. },
+                ..
+            },
+            ..
+        })
+    );
+    if run.stage == Some(Stage::Store) && !is_wrong_type && !is_unmet {
         return Diagnosis::among(
             [(
                 Cause::Store,
@@ -86,21 +116,39 @@ fn diagnose(run: &Run, failure: &Failure) -> Option<Diagnosis> {
     }
     let timeline = Timeline::until(run, failure.at_us)?;
     match (failure.kind, node) {
+        (Kind::Silent, _) if is_unmet => stalls::stalled(&timeline, failure),
+        _ if is_unmet => None,
+        // Two answers that differ have one certain cause.
+        (Kind::Linearizability, _) if matches!(symptom, Some(Symptom::Replica { .. })) => None,
+        (Kind::Ended, Some(node)) if run.stage.is_some() => ended(&timeline, node),
         (Kind::Linearizability, _) => answers::wrong_answer(&timeline, failure),
-        (Kind::Form, Some(node)) if failure.may_be(Cause::MalformedAnswer) => {
-            answers::malformed(&timeline, node)
-        }
+        (Kind::Form, Some(node)) if is_wrong_type => answers::malformed(&timeline, node),
         (Kind::Raft, Some(node)) if failure.may_be(Cause::VotesMiscounted) => {
             elections::false_leader(&timeline, node)
         }
         (Kind::Raft | Kind::Silent, Some(node)) => {
             logs::broken_rule(&timeline, node, *failure.causes.first()?)
         }
-        (Kind::Silent | Kind::Failover, None) => {
-            elections::leaderless(&timeline).or_else(|| logs::stalled(&timeline, failure))
-        }
+        (Kind::Silent | Kind::Failover, None) => elections::false_heartbeats(&timeline)
+            .or_else(|| elections::leaderless(&timeline))
+            .or_else(|| entries::first_wrong_change(&timeline))
+            .or_else(|| stalls::stalled(&timeline, failure)),
         _ => None,
     }
+}
+
+/// Quotes the message on which a replica crashed. The line that fails may be correct, and the message wrong.
+fn ended(timeline: &Timeline, node: usize) -> Option<Diagnosis> {
+    let message = timeline.trigger(Moment {
+        node,
+        at_us: timeline.end_us,
+        ..Moment::default()
+    })?;
+    let clue = Clue::EndedOn {
+        from: timeline.name(message.from),
+        text: short(&message.text),
+    };
+    Some(Diagnosis::certain(Cause::Ended, clue))
 }
 
 /// Adds the disk to the causes of a broken rule or a wrong answer, if a loss was excused before it. In real time the

@@ -73,6 +73,14 @@ impl<'a> Timeline<'a> {
             };
             if let Some(change) = &state.log {
                 let old = log.split_off(&change.from);
+                // The last entry of a snapshot keeps its term, unless it may have conflicted with that snapshot.
+                let covered = log
+                    .get(&(change.from - 1))
+                    .copied()
+                    .filter(|&term| term == state.term);
+                let covered = covered.or(moment.end.term.filter(|_| {
+                    moment.end.index + 1 == change.from && moment.snapshot == moment.end.index
+                }));
                 if change.snapshot {
                     moment.snapshot = change.from - 1;
                     log.clear();
@@ -84,7 +92,7 @@ impl<'a> Timeline<'a> {
                     .map(|(&index, _)| index);
                 let index = change.from - 1 + change.entries.len() as u64;
                 moment.end = LogEnd {
-                    term: log.get(&index).copied(),
+                    term: log.get(&index).copied().or(covered),
                     index,
                 };
             }
@@ -158,6 +166,24 @@ impl<'a> Timeline<'a> {
             }
             _ => None,
         }
+    }
+
+    /// True if a replica sent this message in a step without any input, which a timer must have caused.
+    pub(super) fn is_by_timer(&self, message: &Message) -> bool {
+        self.arrivals(message.from, message.sent_us, message.sent_us)
+            .is_empty()
+    }
+
+    /// Returns the times at which a replica was started again after a kill.
+    pub(super) fn restarts(&self, node: usize) -> impl Iterator<Item = u64> {
+        let kills = self
+            .run
+            .faults
+            .iter()
+            .filter(move |fault| fault.kind == FaultKind::Kill && fault.nodes.contains(&node));
+        kills
+            .map(|kill| kill.until_us)
+            .filter(|&us| us < self.end_us)
     }
 
     /// Returns the term in which a replica sent this message, if that is lower than `term`.

@@ -76,6 +76,10 @@ causes! {
     NoElection,
     /// A candidate waits for ever.
     NoSecondElection,
+    /// A restarted replica has no election timer.
+    NoTimerAfterRestart,
+    /// A candidate does not raise its term.
+    TermNotRaised,
     /// A deposed leader has no election timer.
     NoTimerAfterStepDown,
     /// A deposed leader still sends heartbeats or entries.
@@ -136,12 +140,20 @@ causes! {
     EntriesNotSent,
     /// An entry is stored at the wrong index.
     EntryMisplaced,
+    /// A leader does not append a request.
+    NotAppended,
+    /// The term of an entry is changed.
+    EntryRestamped,
     /// Entries get no reply.
     AppendUnanswered,
     /// Entries are always rejected.
     AppendRejected,
     /// A follower does not check the previous entry.
     LogUnchecked,
+    /// A new term or role changes the log.
+    LogChangedByElection,
+    /// A follower keeps an entry that conflicts, or those after it.
+    ConflictKept,
     /// A leader does not step back after a rejection.
     LogNotRepaired,
     /// A follower removes entries without a conflict.
@@ -162,6 +174,10 @@ causes! {
     NotCommitted,
     /// A leader needs more than a majority.
     WaitsForAll,
+    /// A new leader commits without any confirmation.
+    CommitsOnElection,
+    /// A leader does not commit an entry that a majority has.
+    CopiesNotCounted,
     /// A leader counts copies only when a reply arrives.
     OwnCopyNotCounted,
     /// A leader commits an entry that a majority lacks.
@@ -204,6 +220,10 @@ causes! {
     Apply,
     /// A write is answered before its commit.
     AnswersEarly,
+    /// An answer does not fit the type of its request.
+    AnswerOfOtherType,
+    /// A committed request is not applied, or not answered.
+    CommittedUnanswered,
     /// A write is answered without a message from a majority.
     AnswersWithoutMajority,
     /// A request is answered before its entry is applied.
@@ -238,6 +258,8 @@ causes! {
     ForwardedTwice,
     /// The judge's copy of a forwarded request takes effect.
     DuplicatedByJudge,
+    /// A request gets the stored result of another.
+    SessionMixedUp,
     /// The sessions do not stop a repeated request.
     Sessions,
     /// A request that fails leaves its session unchanged.

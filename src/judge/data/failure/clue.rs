@@ -94,6 +94,36 @@ pub enum Clue {
         leader: String,
         leader_end: LogEnd,
     },
+    /// A follower stored an entry that no leader had at its index.
+    StoredForeign {
+        node: String,
+        index: u64,
+        term: u64,
+        at_us: u64,
+    },
+    /// A follower replaced a conflicting entry, but kept its old entries from `index` on.
+    KeptTail { node: String, index: u64 },
+    /// A replica lost or changed its entries from `index` on, in a step that no leader had caused.
+    ChangedLogAlone {
+        node: String,
+        index: u64,
+        at_us: u64,
+    },
+    /// A former leader went on sending messages of this type by itself.
+    KeptSending {
+        node: String,
+        kind: String,
+        count: usize,
+    },
+    /// A leader that serves nothing had this log and commit index, and a majority had its entries up to `copied`.
+    LeaderProgress {
+        node: String,
+        last: u64,
+        copied: u64,
+        commit: u64,
+    },
+    /// A replica ended while it handled this message of another.
+    EndedOn { from: String, text: String },
     /// A follower kept entries after a snapshot that it installed.
     KeptSuffix { node: String, index: u64 },
     /// A former leader answered a request after its entries from `index` on had been replaced.

@@ -1,5 +1,6 @@
 //! The stages, over solutions that run in this process.
 
+mod advice;
 mod manual;
 mod named;
 mod planted;

@@ -115,7 +115,10 @@ impl Replica {
         for entry in texts(&body["entries"]) {
             index += 1;
             let (own, term) = (self.term_at(index), parts(entry).0);
-            if own.is_none() || self.has("appends-blindly") {
+            if own.is_none() && self.has("restamps") {
+                let (_, requests) = entry.split_once(' ').expect("it has a term");
+                self.log.push(format!("{} {requests}", self.term));
+            } else if own.is_none() || self.has("appends-blindly") {
                 self.log.push(entry.into());
                 if self.occasion != "replace" {
                     self.occasion = "append";

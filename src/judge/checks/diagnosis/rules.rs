@@ -1,0 +1,153 @@
+//! Decides whether a named test has failed for its own reason.
+//!
+//! Every check runs in every test, so a test often fails on a mistake that it was not written for. Its rule would then
+//! send the reader to correct code. The test's purpose may therefore order the causes that the evidence leaves, but
+//! only the evidence shows that a rule broke.
+
+#![allow(clippy::enum_glob_use, reason = "the tables consist of causes")]
+
+use crate::data::failure::Cause::{self, *};
+use crate::data::failure::{Breach, CAUSES_MAX, Failure, Kind, Symptom};
+use crate::data::rule::Rule;
+use crate::data::test::Test;
+
+/// The mistakes that give wrong answers while all logs are correct. No report shows them.
+#[rustfmt::skip]
+const IN_STORE: &[Cause] = &[
+    Store, ZeroValue, Apply, ApplyAfterRestart, AnswersByIndex, AnswersBeforeApply, FollowerServes, RefusesLoggedWrite,
+    WaitingClientLost, Sessions, ErrorNotInSession, SessionLost, RetryDropped, ReadWithoutMajority, ReadBeforeApply,
+    SnapshotContents, SnapshotShared, SessionsNotInSnapshot, OldSnapshotInstalled,
+];
+
+/// True if the failure shows that the test's rule broke. Call this before [`favour`].
+pub(crate) fn is_broken(test: &Test, failure: &Failure, is_in_setup: bool) -> bool {
+    if let Some(Symptom::BrokenRule { breach, .. }) = failure.symptom.as_deref()
+        && forbids(test.rule, *breach)
+    {
+        return true;
+    }
+    let is_against = |cause| mistakes_against(test.rule).contains(cause);
+    let mut causes = failure.causes.iter();
+    match failure.kind {
+        // The earlier tests got correct answers, so the situation of this one decides among the causes.
+        Kind::Linearizability => !is_in_setup && causes.any(is_against),
+        // The rules of the store share their causes.
+        _ if is_in_setup && failure.may_be(Store) => false,
+        _ => !failure.causes.is_empty() && causes.all(is_against),
+    }
+}
+
+/// Puts the causes first that the test was written to provoke, as far as they fit the evidence.
+pub(crate) fn favour(test: &Test, failure: &mut Failure) {
+    let is_possible = match failure.kind {
+        Kind::Linearizability => test.is_of_lab() || IN_STORE.contains(&test.cause),
+        // A crash has its own line to go by. Only a wrong index commonly ends in one.
+        Kind::Ended => {
+            matches!(test.cause, EntriesInSnapshot | LateRefusal | SnapshotOffset)
+                || failure.may_be(IndexOutOfRange)
+        }
+        _ => failure
+            .causes
+            .iter()
+            .any(|&cause| is_case_of(test.cause, cause)),
+    };
+    if is_possible && !failure.may_be(test.cause) && failure.causes.len() < CAUSES_MAX {
+        failure
+            .causes
+            .retain(|&cause| (test.cause, cause) != (SnapshotShared, SnapshotContents));
+        failure.causes.push(test.cause);
+    }
+    failure.causes.sort_by_key(|cause| {
+        (
+            *cause != test.cause,
+            !mistakes_against(test.rule).contains(cause),
+        )
+    });
+}
+
+/// True if the evidence can't distinguish the `special` mistake from the `general` one.
+fn is_case_of(special: Cause, general: Cause) -> bool {
+    matches!(
+        (special, general),
+        (PartlySaved, Unsaved | SnapshotUnsaved)
+            | (
+                SnapshotMatch,
+                MatchIndex | SnapshotNotSent | SnapshotUnanswered
+            )
+            | (
+                LateRefusal,
+                NextIndex | AppendRejected | LogNotRepaired | Flood
+            )
+            | (SnapshotOffset, ConflictKept | LogCut | SnapshotUnanswered)
+            | (
+                RetryDropped,
+                NotAppended | CommittedUnanswered | RepeatUnanswered
+            )
+            | (WaitingClientLost, NotAppended | CommittedUnanswered)
+            | (OldMessageAccepted, NoLeader | NoElection)
+            | (ZeroValue, Store)
+    )
+}
+
+/// True if a rule states the very thing that a checker has seen violated, whatever the mistake behind it.
+fn forbids(rule: Rule, breach: Breach) -> bool {
+    matches!(
+        (rule, breach),
+        (Rule::SaveVote, Breach::ForgetsTerm | Breach::ForgetsVote)
+            | (Rule::SaveLog, Breach::ForgetsEntry)
+            | (Rule::SaveSnapshot, Breach::ForgetsSnapshot)
+            | (Rule::MajorityOfCopies, Breach::TooFewCopies)
+            | (Rule::OldSnapshot, Breach::SnapshotFalls)
+    )
+}
+
+/// Returns the mistakes that the text of a rule warns against.
+#[rustfmt::skip]
+fn mistakes_against(rule: Rule) -> &'static [Cause] {
+    match rule {
+        Rule::Write | Rule::Read | Rule::Cas | Rule::MissingKey => &[Store, ZeroValue],
+        Rule::HigherTerm => &[KeepsLeading, DoesNotFollow, VoteKept],
+        Rule::LowerTerm => &[OldMessageAccepted, TermLowered],
+        Rule::Candidacy => &[NoElection, NoSecondElection, OwnVoteUnrecorded, VotesNotRequested, TermNotRaised],
+        Rule::ElectionTimeout => &[TimeoutRange, TimerNotRestarted, NoElection],
+        Rule::OneVote => &[VotesTwice, VoteCleared],
+        Rule::MajorityOfVotes => &[MinorityElects, VotesNotCounted, OwnVoteNotCounted],
+        Rule::VoteCount => &[OldVoteCounted, VoteCountedTwice, RefusalCounted, VotersKept],
+        Rule::Heartbeats => &[RareHeartbeats],
+        Rule::CandidateYields => &[DoesNotFollow],
+        Rule::StepDown => &[NoTimerAfterStepDown, HeartbeatsAfterStepDown],
+        Rule::OnlyLeaderServes => &[FollowerServes],
+        Rule::LeaderAppends => &[NotAppended, EntriesNotSent],
+        Rule::PeerIndices => &[MatchIndex, NextIndex, EntriesNotSent],
+        Rule::FollowerAppends => &[EntryMisplaced],
+        Rule::MajorityOfCopies => &[MinorityCommits, TooFewCopies, WaitsForAll, CopiesNotCounted, OwnCopyNotCounted],
+        Rule::FollowerCommit => &[FollowerCommit, CommitNotLearned],
+        Rule::Apply => &[Apply, AnswersEarly, CommittedUnanswered, WaitingClientLost],
+        Rule::LogCheck => &[LogUnchecked, AppendRejected, EntriesNotSent, LateRefusal, TimerNotRestarted],
+        Rule::Conflict => &[ConflictKept, LogCut, CommitLowered, LogChangedByElection],
+        Rule::CommitWithinMessage => &[FollowerCommit],
+        Rule::UpToDate => &[VotesForOlderLog, LogComparison],
+        Rule::OwnTermCommit => &[OlderTermCommitted, CommitsOnElection],
+        Rule::NewTerm => &[OldMessageAccepted, OldReplyCounted],
+        Rule::Confirmation => &[MatchIndex],
+        Rule::NewLeaderServes => &[Apply],
+        Rule::AnswerByEntry => &[AnswersByIndex, RefusesLoggedWrite, AnswersBeforeApply],
+        Rule::SaveVote | Rule::SaveLog => &[NothingSaved],
+        Rule::RestartAsFollower => &[RestartsAsLeader],
+        Rule::ApplyAfterRestart => &[ApplyAfterRestart, Apply],
+        Rule::Session => &[Sessions, SessionMixedUp, SessionLost, ErrorNotInSession],
+        Rule::SessionOnApply => &[Sessions, RetryDropped],
+        Rule::Repeat => &[Sessions, RepeatUnanswered, ErrorNotInSession],
+        Rule::NoLocalRead => &[ReadWithoutMajority],
+        Rule::ReadWithoutLog => &[ReadWithoutMajority, ReadBeforeApply],
+        Rule::TakeSnapshot => &[LogNotCompacted, SnapshotUncommitted, SnapshotTerm],
+        Rule::SnapshotIsCopy => &[SnapshotShared, SnapshotContents],
+        Rule::SaveSnapshot => &[SnapshotUnsaved, SnapshotContents, SessionsNotInSnapshot, CommitBehindSnapshot],
+        Rule::SnapshotInLog => &[SnapshotLastTerm, EntriesInSnapshot],
+        Rule::SendSnapshot => &[SnapshotNotSent, SnapshotMatch, OldMessageAccepted, DoesNotFollow],
+        Rule::OldSnapshot => &[OldSnapshotInstalled, SnapshotUnanswered],
+        Rule::InstallSnapshot => &[SnapshotContents, SessionsNotInSnapshot, CommitBehindSnapshot, RefusesLoggedWrite],
+        Rule::LogAfterSnapshot => &[SuffixDropped, SuffixKept],
+        Rule::OfLab => &[],
+    }
+}

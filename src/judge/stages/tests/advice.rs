@@ -1,0 +1,41 @@
+//! A failed test names the mistake that was made, and quotes its rule only if that rule broke.
+
+use super::{judge, solution};
+use crate::data::failure::Cause;
+use crate::stages::named::Test;
+
+/// Each case has a test, a planted bug, the causes, and whether the test's rule is quoted.
+#[rustfmt::skip]
+const CASES: &[(&str, &str, &[Cause], bool)] = &[
+    ("old-vote", "obeys-old:voted", &[Cause::OldVoteCounted], true),
+    ("old-heartbeat", "heartbeat-clears-vote", &[Cause::VoteCleared], false),
+    ("commit-within-log", "short-messages commits-unbounded", &[Cause::FollowerCommit], true),
+    ("commit-within-log", "answers-early", &[Cause::AnswersEarly], false),
+    ("write-is-served", "never-commits", &[Cause::CopiesNotCounted], false),
+    ("duplicate-answer", "commits-in-one-step applies-one-per-commit", &[Cause::CommittedUnanswered], false),
+    ("conflict-is-replaced", "keeps-after-conflict", &[Cause::ConflictKept], true),
+    ("leader-steps-back", "restamps", &[Cause::EntryRestamped], false),
+    ("shorter-log-loses", "new-term-cuts-log", &[Cause::LogChangedByElection], false),
+    ("refusal-of-old-append", "expects-hint", &[Cause::LateRefusal, Cause::Ended], false),
+    ("answer-after-restart", "assumes-it-leads", &[Cause::Ended], false),
+    ("leader-restarts", "unsaved:request", &[Cause::Unsaved], true),
+    ("later-vote", "saves-no-log:later-vote", &[Cause::Unsaved], false),
+    ("session-per-client", "one-session", &[Cause::SessionMixedUp], true),
+];
+
+#[test]
+fn a_failed_test_points_at_the_planted_bug() {
+    let mut wrong = Vec::new();
+    for &(name, bug, causes, rule_broke) in CASES {
+        let test = Test::named(name).expect("the test exists");
+        let run = judge(&test.settings(), solution(test.stage(), bug));
+        let seen = (
+            run.failure.unwrap_or_default().causes,
+            run.test.unwrap().rule_broke,
+        );
+        if seen != (causes.to_vec(), rule_broke) {
+            wrong.push(format!("{name}, {bug}: {seen:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
