@@ -157,6 +157,7 @@ pub(super) fn general(cause: Cause) -> &'static str {
         Cause::NotAppliedAgain => "After a restart the service is empty, so apply the log again from index 1. commitIndex and lastApplied are not persisted. Raft paper, Figure 2",
         Cause::NeverApplies => "Start accepts commands, but none arrives on applyCh. The leader must send the entries, advance commitIndex when a majority has one, and send each committed entry with CommandValid, Command and CommandIndex set. Raft paper, §5.3",
         Cause::SnapshotBytes => "Keep the bytes of a snapshot together with its index and term: update all three in Snapshot and in InstallSnapshot, pass the bytes to every save, and read them back after a restart.",
+        Cause::SnapshotIgnored => "The leader sends its snapshot, but the follower ignores it or still rejects the entries after it. Skip a snapshot only if it is not newer than commitIndex. Otherwise take its index and term, and discard a log that conflicts with it. The leader then sets nextIndex after the snapshot. Raft paper, Figure 13",
         Cause::SendUnderLock => "A goroutine waits to send on a channel, probably while it holds the lock. Release the lock before sending on applyCh or any other channel: the service calls Snapshot from the goroutine that reads applyCh.",
         Cause::CallUnderLock => "Release the lock before each Call, which may block for seconds. If no goroutine holds it across a Call, look for a return without Unlock, or a function that locks twice.",
         Cause::Panic => "Start with that line.",

@@ -328,6 +328,8 @@ causes! {
     NeverApplies,
     /// A snapshot's bytes do not belong to its index.
     SnapshotBytes,
+    /// A follower gets a snapshot, and still rejects the entries after it.
+    SnapshotIgnored,
     /// A goroutine sends on a channel while it holds the lock.
     SendUnderLock,
     /// A goroutine makes an RPC while it holds the lock.

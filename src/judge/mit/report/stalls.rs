@@ -7,6 +7,7 @@ use crate::data::failure::{Cause, RpcEvent};
 use crate::mit::Watch;
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
+use crate::mit::rpc::Request;
 
 /// A leader is stuck if it has heard this many rejections of one `PrevLogIndex`, and has tried it again after each.
 const ROUNDS_MIN: usize = 10;
@@ -50,12 +51,17 @@ impl Watch {
             repeats: calls.len() - 1,
         };
         let story = Story::of(self.reply_step(calls[0], event)?).about(previous);
-        Some(
-            story.because(if self.applies.may_be_compacted(previous.max(1)) {
-                Cause::SnapshotNotSent
-            } else {
-                Cause::LogNotRepaired
-            }),
-        )
+        // A leader that answers the rejections with snapshots has done its part.
+        let snapshots = self.calls.history.iter().filter(is_recent).filter(|call| {
+            matches!(call.request, Request::Snapshot(_))
+                && (call.caller, call.receiver) == (calls[0].caller, calls[0].receiver)
+        });
+        Some(story.because(if snapshots.count() >= ROUNDS_MIN / 2 {
+            Cause::SnapshotIgnored
+        } else if self.applies.may_be_compacted(previous.max(1)) {
+            Cause::SnapshotNotSent
+        } else {
+            Cause::LogNotRepaired
+        }))
     }
 }

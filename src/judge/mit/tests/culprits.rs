@@ -285,3 +285,21 @@ fn a_stall_is_blamed_on_a_repeated_rejection_only_if_the_logs_never_match() {
         assert_eq!(steps.iter().find_map(|step| step.message), expected);
     }
 }
+
+#[test]
+fn a_leader_that_sends_its_snapshot_is_not_told_to_step_back() {
+    let mut scene = Scene::with_commit();
+    let args = json!({ "Term": 1, "LastIncludedIndex": 20, "LastIncludedTerm": 1 });
+    for _ in 0..12 {
+        scene.append(0, 2, 1, (1, 20), &[], false);
+        scene.call((0, 2), "InstallSnapshot", &args, &json!({ "Term": 1 }));
+    }
+    scene.run.failure = Some(Failure {
+        at_us: scene.now_us,
+        ..Failure::new(Kind::Silent, "stall".into(), String::new())
+    });
+    assert_eq!(
+        scene.finish().expect("it fails").causes,
+        [Cause::SnapshotIgnored]
+    );
+}
