@@ -8,21 +8,18 @@
 //! commands. The command line does that with processes, and the page with JavaScript. This package does not depend
 //! on the simulator.
 //!
-//! | module | job |
+//! Its folders are layers, and each imports only those below it. `layers.rs` tests that.
+//!
+//! | folder | job |
 //! |---|---|
-//! | [`engine`] | the [`Judge`]: a faulty network and clients, for plain runs, the stages and MIT's lab |
-//! | [`lock_step`] | drives a judge in virtual time |
-//! | [`run`] | a run as data. A [`Recorder`] writes it, the importers produce it too, and a report shows it |
-//! | [`failure`], [`wording`] | a failure as data; its sentences for each audience |
-//! | `diagnosis` | narrows the causes of a failure down by the reported states |
-//! | [`answers`] | checks the answers, and describes the wrong one in a sentence |
-//! | [`raft`] | checks reported terms, votes and logs against the paper |
-//! | [`inferred`] | reads terms and leaders from the messages, and explains why a cluster serves nothing |
-//! | [`traceback`] | finds the traceback that a replica printed |
-//! | [`fields`] | finds the fields of a map that may be cut short, however a language prints it |
-//! | [`evidence`] | sums up what passing runs have shown, and what they have not |
-//! | [`stages`] | the seven stages in which a learner builds Raft, with their costs |
-//! | [`shrink`], [`compare`] | finds a smaller run that fails too; finds where two runs diverge |
+//! | [`wording`] | the sentences and the advice, for each audience |
+//! | [`mit`] | checks a solution of MIT's lab from its RPCs and its `applyCh` |
+//! | [`stages`] | the named tests of the seven stages, and those of MIT's lab |
+//! | [`engine`] | the [`Judge`]: a faulty network, clients and scripts. [`lock_step`] drives it in virtual time |
+//! | `checks` | decides whether a run is correct, and finds the likely cause if it is not |
+//! | `data` | [`Settings`], the steps of a [`script`], a [`Run`] and its [`failure`] |
+//!
+//! Start with `data/run.rs`, and then read [`Judge::proceed`] and [`Judge::finish`].
 //!
 //! Replicas that speak the networks course's protocol are judged by `raftarium::course::processes`, beside that
 //! course's test files.

@@ -1,5 +1,10 @@
 //! `raftarium judge`: runs the user's program as a cluster, and judges it. The judging itself is in
 //! `src/judge`.
+//!
+//! That package has no I/O, and this folder supplies it. `options` becomes a `campaign`, which spreads the seeds over
+//! threads. For each run, `processes` starts the replicas, and their lines and the judge's orders are passed back and
+//! forth. `summary` counts the verdicts, `failing` explains each kind of failure once, and `report` saves a run with its
+//! viewer. `stages`, `mit` and `course` are the variations for their protocols.
 
 #![expect(clippy::disallowed_types, reason = "processes live in real time")]
 

@@ -1,4 +1,19 @@
-//! Plain data.
+//! The plain data that all other layers share. Nothing here runs a replica or judges one.
+//!
+//! | before a run | |
+//! |---|---|
+//! | `settings`, `stage` | everything that determines a run, apart from the replicas. Equal settings repeat it |
+//! | [`script`], `test` | the steps and conditions of scripts; a named test, which is a list of them |
+//! | `rule` | the ids by which tests refer to the stages' texts |
+//!
+//! | after a run | |
+//! |---|---|
+//! | [`run`], `events` | the record that the checks read and a report shows |
+//! | [`failure`], `audience` | what went wrong, and the reader who is to be told |
+//! | [`evidence`], `costs` | what a passing run has exercised, and at which price |
+//!
+//! Scripts are data so that three layers can use them without importing each other: the stages write them, the engine
+//! executes them, and the wording tells them as a story. A run is data so that the importers can produce one too.
 
 pub(crate) mod audience;
 pub(crate) mod command;

@@ -9,6 +9,22 @@
 //! tests of any requirements follow. Every random choice comes from the seed, in separate streams for each
 //! link, each client, the faults, each script and the requirements. In a run of a stage, scripts take the place
 //! of the random faults and the tests of requirements.
+//!
+//! The state of a [`Judge`] is divided into parts, each in the file of its name. A method that needs one part belongs to
+//! that part. A method that connects several belongs to `Judge`, and lies in the file of its subject.
+//!
+//! | part | state |
+//! |---|---|
+//! | `phases` | the current phase, and the answers since it began |
+//! | `node`, `processes` | each node's status and disk; the orders for the caller |
+//! | `network` | the messages that are in flight or held back |
+//! | `clients`, `ledger` | the open requests; the history of all requests |
+//! | `faults`, `scripts`, `requirements` | the faults that are planned or active, and the scripts that cause more |
+//! | `control` | the links and clocks that a named test directs |
+//! | `roles`, `outages`, `repairs` | what the traffic has shown so far |
+//!
+//! Printed commands must repeat their runs in later versions. So the order of the calls in [`Judge::proceed`] and of
+//! the random draws is fixed, and a new kind of fault needs a stream of its own.
 
 mod clients;
 pub(crate) mod conclusion;

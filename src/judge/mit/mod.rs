@@ -4,6 +4,17 @@
 //! also reports events: the results of `GetState` and `Start`, and each message on `applyCh`. A [`Watch`]
 //! hears the replicas before the judge does. It checks those events and the RPCs across all replicas, and notifies a
 //! caller when its RPC is lost.
+//!
+//! The student's code is unchanged and reports no log, so the RPCs have to show it. Their structs are the student's
+//! own. An RPC that can't be read with certainty switches the checks off that need it, and the summary names the field.
+//!
+//! | step | modules |
+//! |---|---|
+//! | read the lines, the structs and the tracebacks | `event`, `fields`, `rpc`, `replies`, `goroutines` |
+//! | follow the calls, and the states that they imply | `calls`, `logs`, `views` |
+//! | check them | `votes`, `replication`, `applies`, `catch_up` |
+//! | explain a failure | `report`, `advice` |
+//! | say what was checked, and what was not | `tally`, `obstacles` |
 
 mod advice;
 mod applies;

@@ -1,4 +1,13 @@
 //! Turns a [failure](crate::failure) into sentences for its audience. No code reads these sentences.
+//!
+//! This is the top layer, and no other imports it. It implements `Display` and a few small traits for the data of the
+//! layers below, mostly in a file that is named like the data's. So a sentence can be changed without changing a verdict
+//! or the score.
+//!
+//! A symptom reads the same for everybody, but advice does not: the page has no flags, a starter has its own function
+//! names, and a student of MIT's lab has written no store. [`Audience::advice`] looks in `audiences` for the reader's
+//! setup, then for the stage, and otherwise takes the general text from `advice`. Clues and causes stay data until they
+//! are printed, or until `json` writes them into a report.
 
 mod advice;
 mod answers;

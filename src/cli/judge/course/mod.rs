@@ -1,5 +1,8 @@
 //! `raftarium judge --protocol course`: runs the user's program on the networks course's test files, and
 //! prints the table of grades.
+//!
+//! The course has its own protocol and criteria, so the judge's engine is not used. `raftarium::course::processes`
+//! judges each file, and gives a run of the same form as the engine's, for the same report.
 
 mod paths;
 mod sockets;

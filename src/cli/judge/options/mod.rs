@@ -1,4 +1,7 @@
 //! The options of `judge`, and the command line that repeats a run.
+//!
+//! Both directions belong together: an option that changes a run must also appear in the printed command, and commands
+//! that earlier versions printed must still give the same run.
 
 mod protocol;
 mod stage;

@@ -1,4 +1,9 @@
 //! Decides what passing runs have shown, and what they have not.
+//!
+//! A server without replication gives correct answers too, so a pass alone says little. Each run counts what it has
+//! exercised as [`Evidence`], and the counts of all seeds are added before any row is made. An ability counts as shown
+//! only if its situation occurred: a guessed change of leader does not show a failover. `stage` has the rows for a
+//! stage, which name only what the learner has built so far.
 
 mod stage;
 

@@ -1,6 +1,16 @@
-//! A failure as data: its [`Kind`], its [`Symptom`], its possible [`Cause`]s, and the [`Clue`]s that speak for them.
+//! A failure as data. Its parts differ in how certain they are.
 //!
-//! Code decides by these values only. [`wording`](crate::wording) makes the sentences last, for one audience.
+//! | part | example | certainty |
+//! |---|---|---|
+//! | [`Kind`], [`Symptom`] | n1 leads with two votes of five | a fact, which fails the run |
+//! | [`Clue`] | the last vote that it got was from an earlier term | an observation, which fails nothing |
+//! | [`Cause`] | old votes are counted | a guess about code that the judge never sees |
+//!
+//! A check creates the failure with the usual cause of its symptom. The diagnosis may then replace the clues and the
+//! causes. If more than three causes fit, none is named.
+//!
+//! Code decides by these values only. A failure also keeps its title and sentences, because an imported failure has
+//! nothing else. They come from [`wording`](crate::wording), through `Display` and the traits at the end of this file.
 
 mod answers;
 pub(crate) mod cause;

@@ -1,4 +1,9 @@
 //! Reads the RPCs of a finished run, to explain it. Nothing here changes a verdict.
+//!
+//! A failure shows long after its mistake: a lost entry is noticed only when its peer next asks for votes. `culprit`
+//! therefore starts from the broken rule and searches the calls for the one that did the damage, with the help of
+//! `elections`, `commits` and `stalls`. If it finds none, the failure stays as it is. `picture` labels the messages and
+//! adds the implied logs, and `warnings` finds habits that are safe but too slow for the lab's tests.
 
 mod commits;
 mod culprit;

@@ -1,4 +1,8 @@
 //! Follows each election through the messages, and explains why none produced a leader.
+//!
+//! Requests for votes are grouped into elections, and each reply is assigned to one. An election can stop at the request,
+//! the reply or the count, and each has another cause. `clues` describes one election as an example, since an outage
+//! usually repeats the same one many times.
 
 mod clues;
 
