@@ -36,10 +36,15 @@ pub(super) fn wrong_answer(timeline: &Timeline, failure: &Failure) -> Option<Dia
     }
     // Only a stage requires complete reports, and checks each acknowledgement against them.
     let stage = run.stage?;
+    let is_logged = failure
+        .contradicting
+        .last()
+        .is_some_and(|&place| went_through_log(timeline, &run.operations[place]));
     let is_possible = |cause: &Cause| match cause {
-        Cause::ReadWithoutMajority | Cause::ReadBeforeApply | Cause::AppliedTwice => {
-            stage >= Stage::Clients
+        Cause::ReadWithoutMajority | Cause::ReadBeforeApply => {
+            stage >= Stage::Clients && !is_logged
         }
+        Cause::AppliedTwice => stage >= Stage::Clients,
         Cause::Sessions
         | Cause::SessionsNotInSnapshot
         | Cause::RefusesLoggedWrite
@@ -90,6 +95,10 @@ pub(super) fn malformed(timeline: &Timeline, node: usize) -> Option<Diagnosis> {
     Diagnosis::among(
         [
             (Cause::AnswersByIndex, clue.is_some()),
+            (
+                Cause::SessionsNotInSnapshot,
+                may_be_stored && timeline.last(node).snapshot > 0,
+            ),
             (Cause::SessionMixedUp, may_be_stored),
             (Cause::AnswerOfOtherType, !may_be_stored),
         ],
@@ -124,5 +133,23 @@ fn replaced(
         node: timeline.name(node),
         client: timeline.name(operation.client),
         index,
+    })
+}
+
+/// True if the replica that answered had appended an entry when the request arrived, and had committed it since.
+fn went_through_log(timeline: &Timeline, operation: &Operation) -> bool {
+    let Some((node, ended_us)) = operation.answered_by.zip(operation.ended_us) else {
+        return false;
+    };
+    let answered = timeline.at(node, ended_us);
+    let mut arrivals = timeline
+        .arrivals(node, operation.called_us, ended_us)
+        .iter();
+    arrivals.any(|arrival| {
+        let [before, after] =
+            [arrival.at_us.saturating_sub(1), arrival.at_us].map(|us| timeline.at(node, us));
+        arrival.message.from == operation.client
+            && after.term == answered.term
+            && (before.end.index + 1..=answered.commit).contains(&after.end.index)
     })
 }

@@ -2,6 +2,7 @@
 
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
+use crate::checks::inferred::is_client_request;
 use crate::data::failure::{Cause, Clue};
 use crate::data::run::Role;
 use crate::data::stage::Stage;
@@ -35,7 +36,8 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
         return Some(diagnosis);
     }
     // A wrong entry that is older than the leader's term was either never compared, or compared and left in place.
-    let may_keep_conflict = stage.is_some() && checks_logs && before.end.term < Some(after.term);
+    let may_keep_conflict =
+        stage.is_some() && checks_logs && after.snapshot == 0 && before.end.term < Some(after.term);
     let has_committed = after.commit > before.commit && after.role == Role::Leader;
     let either = |other, is_possible| Diagnosis::among([(usual, true), (other, is_possible)], None);
     match usual {
@@ -72,6 +74,11 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
         Cause::AnswersEarly if has_committed && after.at_us == timeline.end_us => {
             early_commit(timeline, after)
         }
+        Cause::AnswersEarly
+            if stage.is_some() && timeline.is_exact() && answers_as_follower(timeline, after) =>
+        {
+            Diagnosis::among([(Cause::FollowerServes, true)], None)
+        }
         // In real time, the answer may or may not have followed that commit.
         Cause::AnswersEarly => either(Cause::TooFewCopies, has_committed && !timeline.is_exact()),
         Cause::TooFewCopies | Cause::FollowerCommit if after.role != Role::Leader => {
@@ -80,6 +87,7 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
             Diagnosis::among(
                 [
                     (Cause::ApplyAfterRestart, is_from_disk),
+                    (Cause::SnapshotOffset, after.snapshot > 0 && !is_from_disk),
                     (Cause::FollowerCommit, !is_from_disk),
                     (Cause::LogUnchecked, checks_logs && !is_from_disk),
                     (
@@ -90,11 +98,6 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
                 None,
             )
         }
-        Cause::CommitLowered | Cause::LogCut
-            if after.snapshot > 0 && after.commit == after.snapshot =>
-        {
-            Diagnosis::among([(Cause::OldSnapshotInstalled, true), (usual, true)], None)
-        }
         Cause::MatchIndex => either(Cause::LogUnchecked, checks_logs),
         Cause::LogNotRepaired => Diagnosis::among(
             [
@@ -104,6 +107,20 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
             ],
             None,
         ),
+        _ => with_snapshot(timeline, after, usual, is_suffix_kept),
+    }
+}
+
+/// Adds the causes that only snapshots make possible. `after` is the state of the replica that has failed.
+fn with_snapshot(
+    timeline: &Timeline,
+    after: Moment,
+    usual: Cause,
+    is_suffix_kept: bool,
+) -> Option<Diagnosis> {
+    let either = |other, is_possible| Diagnosis::among([(usual, true), (other, is_possible)], None);
+    let newest = timeline.all().map(|moment| moment.snapshot).max()?;
+    match usual {
         Cause::VotesForOlderLog if after.snapshot > 0 && after.snapshot == after.end.index => {
             Diagnosis::among([(Cause::SnapshotLastTerm, true), (usual, true)], None)
         }
@@ -111,6 +128,26 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
             Cause::Apply,
             after.role != Role::Leader && timeline.all().any(|it| it.snapshot > 0),
         ),
+        Cause::CommitLowered | Cause::LogCut
+            if after.snapshot > 0 && after.commit == after.snapshot =>
+        {
+            Diagnosis::among([(Cause::OldSnapshotInstalled, true), (usual, true)], None)
+        }
+        Cause::SnapshotTerm => either(
+            Cause::SuffixKept,
+            is_suffix_kept && after.role != Role::Leader,
+        ),
+        // This follower has all entries of the snapshot, so it is stuck at the first one after them.
+        Cause::SnapshotNotSent | Cause::SnapshotUnanswered if after.end.index == newest => {
+            Diagnosis::among(
+                [
+                    (usual, true),
+                    (Cause::SnapshotMatch, after.snapshot == newest),
+                    (Cause::SnapshotLastTerm, true),
+                ],
+                None,
+            )
+        }
         _ => None,
     }
 }
@@ -183,4 +220,13 @@ fn early_commit(timeline: &Timeline, leader: Moment) -> Option<Diagnosis> {
             from,
         }),
     )
+}
+
+/// True if a replica that does not lead has answered in the very step in which the request arrived.
+fn answers_as_follower(timeline: &Timeline, replica: Moment) -> bool {
+    let arrivals = timeline.arrivals(replica.node, timeline.end_us, timeline.end_us);
+    replica.role != Role::Leader
+        && arrivals
+            .iter()
+            .any(|arrival| is_client_request(arrival.message))
 }

@@ -31,6 +31,8 @@ pub(crate) fn is_broken(test: &Test, failure: &Failure, is_in_setup: bool) -> bo
     match failure.kind {
         // The earlier tests got correct answers, so the situation of this one decides among the causes.
         Kind::Linearizability => !is_in_setup && causes.any(is_against),
+        // The leader has committed without a majority, though its early answer was noticed first.
+        _ if test.rule == Rule::MajorityOfCopies && failure.may_be(MinorityCommits) => true,
         // The rules of the store share their causes.
         _ if is_in_setup && failure.may_be(Store) => false,
         _ => !failure.causes.is_empty() && causes.all(is_against),
@@ -57,12 +59,10 @@ pub(crate) fn favour(test: &Test, failure: &mut Failure) {
             .retain(|&cause| (test.cause, cause) != (SnapshotShared, SnapshotContents));
         failure.causes.push(test.cause);
     }
-    failure.causes.sort_by_key(|cause| {
-        (
-            *cause != test.cause,
-            !mistakes_against(test.rule).contains(cause),
-        )
-    });
+    // The tests of conflicts name the repair as a whole, but aim at this part of it.
+    let is_aim =
+        |cause| cause == test.cause || (test.rule, cause) == (Rule::Conflict, ConflictKept);
+    failure.causes.sort_by_key(|&cause| !is_aim(cause));
 }
 
 /// True if the evidence can't distinguish the `special` mistake from the `general` one.
@@ -85,6 +85,7 @@ fn is_case_of(special: Cause, general: Cause) -> bool {
             )
             | (WaitingClientLost, NotAppended | CommittedUnanswered)
             | (OldMessageAccepted, NoLeader | NoElection)
+            | (Sessions, AnswersEarly)
             | (ZeroValue, Store)
     )
 }
@@ -95,7 +96,13 @@ fn forbids(rule: Rule, breach: Breach) -> bool {
         (rule, breach),
         (Rule::SaveVote, Breach::ForgetsTerm | Breach::ForgetsVote)
             | (Rule::SaveLog, Breach::ForgetsEntry)
-            | (Rule::SaveSnapshot, Breach::ForgetsSnapshot)
+            | (
+                Rule::SaveSnapshot,
+                Breach::ForgetsSnapshot
+                    | Breach::ForgetsEntry
+                    | Breach::ForgetsTerm
+                    | Breach::ForgetsVote
+            )
             | (Rule::MajorityOfCopies, Breach::TooFewCopies)
             | (Rule::OldSnapshot, Breach::SnapshotFalls)
     )

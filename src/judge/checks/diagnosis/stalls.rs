@@ -122,8 +122,7 @@ fn after_copying(
         copied: copies[(count - 1) / 2],
         commit: leader.commit,
     });
-    // An entry of an earlier term may stay uncommitted for ever (§5.4.2).
-    if leader.commit < halfway.end.index && halfway.end.term == Some(leader.term) {
+    if is_mostly_uncommitted(timeline, node, asked_us) {
         let is_unanswered = failure.may_be(Cause::AppendUnanswered);
         return Diagnosis::among(
             [
@@ -169,4 +168,23 @@ fn after_copying(
         ],
         clue,
     )
+}
+
+/// True if the leader's last entry was uncommitted for most of the wait. Each retry may commit the one before it, so a
+/// rising commit index proves nothing.
+fn is_mostly_uncommitted(timeline: &Timeline, node: usize, asked_us: u64) -> bool {
+    let moments = &timeline.moments[node];
+    let ends = moments
+        .iter()
+        .skip(1)
+        .map(|next| next.at_us)
+        .chain([timeline.end_us]);
+    // An entry of an earlier term may stay uncommitted for ever (§5.4.2).
+    let waits = moments.iter().zip(ends).filter(|(moment, _)| {
+        moment.commit < moment.end.index && moment.end.term == Some(moment.term)
+    });
+    let waited_us: u64 = waits
+        .map(|(moment, until_us)| until_us.saturating_sub(moment.at_us.max(asked_us)))
+        .sum();
+    2 * waited_us > timeline.end_us - asked_us
 }

@@ -18,6 +18,8 @@ const CASES: &[(&str, &str, &[Cause], bool)] = &[
     ("shorter-log-loses", "new-term-cuts-log", &[Cause::LogChangedByElection], false),
     ("refusal-of-old-append", "expects-hint", &[Cause::LateRefusal, Cause::Ended], false),
     ("answer-after-restart", "assumes-it-leads", &[Cause::Ended], false),
+    ("follower-refuses", "follower-serves:write", &[Cause::FollowerServes], true),
+    ("installed-store", "ignores-store:installed", &[Cause::SnapshotContents, Cause::Apply], true),
     ("leader-restarts", "unsaved:request", &[Cause::Unsaved], true),
     ("later-vote", "saves-no-log:later-vote", &[Cause::Unsaved], false),
     ("session-per-client", "one-session", &[Cause::SessionMixedUp], true),

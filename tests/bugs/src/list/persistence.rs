@@ -12,7 +12,7 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "After all replicas restart, new entries get low terms, and a replica with an older log wins and overwrites them.",
         project: "PySyncObj",
         source: "https://github.com/bakwc/PySyncObj/pull/202",
-        right: &[Cause::Unsaved],
+        right: &[Cause::Unsaved, Cause::NothingSaved],
         seed: Some(1),
         stage_seed: Some(1),
     },
