@@ -46,7 +46,6 @@ export const lessonsStyles = css`
   /* A quiz grows with each answer, and its table must not move meanwhile. */
   .main > raft-logs:only-child {
     margin-block: 0;
-    font-size: clamp(1rem, 1.5cqi, 1.25rem);
   }
   .words .small {
     font-size: 0.875rem;
