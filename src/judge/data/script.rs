@@ -87,6 +87,9 @@ pub enum Step {
     Deliver(usize, usize),
     /// Delivers the held messages of a link one by one, at shorter intervals than any election timeout.
     DeliverSlowly(usize, usize),
+    /// Delivers the held messages of a link after the receiver's next timer has fired, but before the goroutines that
+    /// the timer starts. Only a peer of MIT's lab can take this step.
+    DeliverAtTimer(usize, usize),
     /// Lets only this replica's election timer expire, again and again, until the condition holds.
     TimeOut(usize, Condition),
     /// Lets all timers run. From here on, a step that waits in vain fails the test. Before, the test is not reached.

@@ -78,6 +78,12 @@ impl Test {
         }
         // The lab has a test that repeats one step many times.
         begun.dedup_by(|(_, one), (_, other)| one == other && self.is_of_lab());
+        // Of a race that is tried again and again, only the last round is told.
+        let is_race = |(_, step): &(u64, Step)| matches!(step, Step::DeliverAtTimer(..));
+        let races = begun.iter().enumerate().filter(|(_, step)| is_race(step));
+        if let Some((place, _)) = races.rev().nth(1) {
+            begun.drain(..=place);
+        }
         let earlier = begun
             .into_iter()
             .filter(|&(at_us, _)| at_us <= failure.at_us);

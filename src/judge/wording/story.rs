@@ -29,6 +29,9 @@ impl Narrated for Step {
             Step::Duplicate(from, to) => format!("copies of the {} are held back", link(from, to)),
             Step::Open(from, to) => format!("new {} pass", link(from, to)),
             Step::Deliver(from, to) => format!("the held {} arrive", link(from, to)),
+            Step::DeliverAtTimer(from, to) => {
+                format!("the held {} arrive just as a timer fires", link(from, to))
+            }
             Step::DeliverSlowly(from, to) => {
                 format!("the held {} arrive one by one", link(from, to))
             }

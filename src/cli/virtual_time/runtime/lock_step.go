@@ -10,6 +10,8 @@ var vtLockStep struct {
 	horizon int64
 	// The time of the first event after the horizon.
 	next int64
+	// The further delay of a goroutine that another one starts or wakes.
+	wakeDelay int64
 }
 
 // vtJoin gives a process its own random numbers, if it is one of several with the same seed.
@@ -35,6 +37,11 @@ func VirtualTimeDrive() {
 // VirtualTimeSet moves the clock forward, to this many nanoseconds after the start.
 func VirtualTimeSet(now int64) {
 	faketime = max(faketime, vt.start+now)
+}
+
+// VirtualTimeDelayWakes makes each goroutine that another one starts or wakes wait this many nanoseconds longer.
+func VirtualTimeDelayWakes(delay int64) {
+	vtLockStep.wakeDelay = delay
 }
 
 // VirtualTimeRun lets the other goroutines run until this time. It returns the time at which they next have work.

@@ -137,6 +137,9 @@ func vtReady(gp *g) bool {
 	if !vt.isTurnTaken && vtLockStep.driver == 0 {
 		delay += vt.schedule.below(vtTimerLatenessMax)
 	}
+	if vt.isTurnTaken {
+		delay += vtLockStep.wakeDelay
+	}
 	vtEnqueue(gp, faketime+delay)
 	return true
 }

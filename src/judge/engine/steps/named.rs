@@ -156,6 +156,15 @@ impl Steps {
             Step::Open(from, to) => _ = links.remove(&(from, to)),
             Step::Deliver(from, to) if judge.has_held(from, to) => judge.release_link(from, to, 0),
             Step::DeliverSlowly(from, to) => judge.release_link(from, to, SLOW_DELIVERY_US),
+            Step::DeliverAtTimer(from, to) => {
+                if judge.nodes[to].wake_us.is_some_and(|us| us > judge.now_us)
+                    && judge.now_us < self.since_us + RETRY_US
+                {
+                    return false;
+                }
+                judge.notify(to, r#"{"body":{"type":"slow_tick"}}"#.into());
+                judge.release_link(from, to, 0);
+            }
             Step::Deliver(..) => return false,
             Step::TimeOut(node, condition) => return self.time_out(judge, node, condition),
             Step::RunTimers => judge.control.stops_clocks = false,

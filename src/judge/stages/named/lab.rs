@@ -19,6 +19,14 @@ static PARTS: LazyLock<[(Stage, Vec<Test>); 4]> = LazyLock::new(|| {
     ]
 });
 
+/// A higher term reaches the leader n1 together with a timer, and so perhaps between a check of its role and the
+/// goroutine that fills in the arguments. Not every timer sends heartbeats, so a test needs many rounds.
+#[rustfmt::skip]
+const DEPOSED_AT_TIMER: [Step; 10] = [
+    Connect(ALL_THREE), HEARTBEATS, elect(N1), SETTLE, Connect(&[N2, N3]),
+    Hold(N2, N1), elect(N2), DeliverAtTimer(N2, N1), Open(N2, N1), SETTLE,
+];
+
 /// A fact that only the RPCs show.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Fact {
@@ -122,6 +130,13 @@ fn part_a() -> Vec<Test> {
         Test {
             then: &[Connect(&[]), SETTLE, RunTimers, Expect(SeeksVotes(N1)), Connect(&[N1, N3]), AwaitLeader],
             ..reworded("deposed-leader", "a deposed leader has an election timer")
+        },
+        Test {
+            name: "heartbeat-race",
+            claim: "a leader that is deposed as a timer fires sends no AppendEntries of the new term",
+            setup: &[],
+            then: const { [DEPOSED_AT_TIMER; 24].as_flattened() },
+            ..shared("leader-steps-down")
         },
     ]
 }

@@ -63,7 +63,7 @@ fn a_correct_solution_reaches_and_passes_every_test_and_its_folder_is_unchanged(
         .iter()
         .flat_map(|part| items(&part["tests"]))
         .collect();
-    assert_eq!(tests.len(), 60);
+    assert_eq!(tests.len(), 61);
     for test in tests {
         assert_eq!(test["status"], "passed", "{test}");
     }

@@ -52,6 +52,10 @@ const PART_A: &[Bug] = &[
     ("old-refusal", "had been in term 3", &[("if rf.Term != term {", "if rf.Term = reply.Term; rf.Term != term {")]),
     ("deposed-leader", "starts an election, in vain", &[("rf.postponeElection()\n\t\t\trf.broadcast()", "rf.deadline = rf.deadline.Add(time.Hour); rf.broadcast()"),
                               ("lead() {", "lead() { rf.deadline = rf.deadline.Add(time.Hour)")]),
+    ("heartbeat-race", "AppendEntries", &[
+        ("rf.postponeElection()\n\t\t\trf.broadcast()",
+         "rf.postponeElection(); go func() { rf.mu.Lock(); defer rf.mu.Unlock(); rf.broadcast() }()"),
+    ]),
 ];
 
 #[rustfmt::skip]

@@ -14,6 +14,9 @@ const (
 	samplingTime = 100000
 )
 
+// After a slow_tick, the goroutines that a timer has started wait this long, so that the next input overtakes them.
+const overtakingTime = 2000000
+
 var samples = make(chan struct{}, 1)
 
 // serve passes each of the judge's messages to handle, which must not block. When the peer is idle again, it reports
@@ -23,8 +26,13 @@ func serve(handle func(*message)) {
 	for next := read(); next != nil; next = read() {
 		now := next.NowUs * 1000
 		runtime.VirtualTimeSet(now)
-		handle(next)
+		if next.Body.Type == "slow_tick" {
+			runtime.VirtualTimeDelayWakes(overtakingTime)
+		} else {
+			handle(next)
+		}
 		runtime.VirtualTimeRun(now + handlingTime)
+		runtime.VirtualTimeDelayWakes(0)
 		if len(samples) == 0 {
 			samples <- struct{}{}
 		}
