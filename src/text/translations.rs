@@ -92,11 +92,14 @@ fn translations_say_what_the_english_files_say() {
     let folders = entries.map(|entry| entry.expect("it can be listed").path());
     for folder in folders.filter(|path| path.is_dir()) {
         for file in files(&folder) {
-            let english = words(
-                &texts
-                    .join("en")
-                    .join(file.file_name().expect("it is a file")),
-            );
+            let name = file.file_name().expect("it is a file");
+            // A translation may still use this file's former name.
+            let name = if name == "bench.json" {
+                "workbench.json".as_ref()
+            } else {
+                name
+            };
+            let english = words(&texts.join("en").join(name));
             let mistakes = mistakes(&english, &words(&file));
             assert!(mistakes.is_empty(), "{}: {mistakes:#?}", file.display());
         }

@@ -127,7 +127,7 @@ const TOPICS: &[Topic] = &[
                 command: "raftarium new python my-raft",
             },
             Example {
-                purpose: "Continue with code from the page's editor",
+                purpose: "Continue with code from the page's workbench",
                 command: "raftarium new javascript my-raft",
             },
         ],

@@ -19,7 +19,7 @@ pub enum Setup {
     Program,
     /// A starter of `raftarium new`, whose harness speaks the protocol.
     Starter(Language),
-    /// The editor in the page.
+    /// The workbench in the page.
     Page,
     /// MIT's Raft lab.
     MitLab,

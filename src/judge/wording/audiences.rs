@@ -4,7 +4,7 @@ use super::Language::{self, Go, JavaScript, Python};
 use crate::data::failure::Cause;
 use crate::data::stage::Stage;
 
-/// Returns advice without flags, files or threads, which the page's editor does not have.
+/// Returns advice without flags, files or threads, which the page's workbench does not have.
 #[rustfmt::skip]
 pub(super) fn page(cause: Cause) -> Option<&'static str> {
     Some(match cause {
