@@ -46,6 +46,8 @@ export interface TestResult {
   name: string;
   claim: string;
   rule: string;
+  /** True if the test has failed because its own rule broke. Older runs do not say. */
+  rule_broke?: boolean;
   status: (typeof TEST_STATUSES)[number];
   reason?: string;
 }
@@ -154,6 +156,8 @@ export interface Tried {
 }
 
 export interface Finding {
+  /** The name of the topic for code. Older runs have none. */
+  id?: string;
   topic: string;
   status: (typeof STATUSES)[number];
   text: string;

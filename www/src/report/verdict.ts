@@ -102,10 +102,12 @@ export function verdict({ run }: Lanes) {
 }
 
 /** States what a named test checks, and the rule that it is for. */
-export function testAndRule({ claim, rule }: TestResult) {
+export function testAndRule({ claim, rule, status, rule_broke }: TestResult) {
+  // The rule would point at correct code if the run has failed for another reason.
+  const isQuoted = rule !== claim && (status === "passed" || rule_broke !== false);
   return html`<div class="test">
     <p><b>${words.test}</b> ${stopped(claim)}</p>
-    <p ?hidden=${rule === claim}><b>${words.rule}</b> ${withCode(rule)}</p>
+    ${isQuoted ? html`<p><b>${words.rule}</b> ${withCode(rule)}</p>` : nothing}
   </div>`;
 }
 

@@ -13,22 +13,22 @@ export function findingInOwnWords(
   { nodes, faults, stage }: Settings,
   evidence: readonly Evidence[],
 ): Finding {
-  const { topic, status, advice } = finding;
+  const { id = "", status, advice } = finding;
   const advise = (advice: string) => ({ ...finding, advice });
   if (stage) {
     // A stage of the programming exercise has fixed settings, so don't advise changing them.
     return finding;
   }
-  if (topic === "failover" && nodes < 3) {
+  if (id === "failover" && nodes < 3) {
     return advise(words.choose_replicas);
   }
   if (advice === undefined) {
     return finding;
   }
-  if (["failover", "restarts"].includes(topic) && evidence.some((run) => run.uses_services)) {
+  if (["failover", "restarts"].includes(id) && evidence.some((run) => run.uses_services)) {
     return advise(words.keep_data);
   }
-  switch (topic) {
+  switch (id) {
     case "failover":
       if (status === "shown") {
         return advise(words.failover_slow);
@@ -39,7 +39,7 @@ export function findingInOwnWords(
         return advise(words.choose_kills);
       }
       return advise(status === "not_tested" ? words.save_state : words.choose_runs);
-    case "Raft's rules":
+    case "rules":
       return advise(words.report_state);
     default:
       return finding;

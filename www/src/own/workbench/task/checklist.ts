@@ -109,6 +109,7 @@ function moveFocus(event: KeyboardEvent): void {
 }
 
 function namedRows(workbench: Workbench): Row[] {
+  const { failure, recording, isOpening } = workbench.player;
   const results = workbench.campaign?.results.checklist?.rows ?? [];
   return workbench.tests.map((test, place) => {
     const { status = "waiting", reason } = results[place] ?? {};
@@ -121,8 +122,8 @@ function namedRows(workbench: Workbench): Row[] {
       status,
       isOld: !workbench.isCurrent,
       note: reason && !isRepeated ? say(stageWords.not_reached_because, { reason }) : undefined,
-      // Code that cannot start has broken no rule.
-      about: workbench.player.failure?.is_at_start ? undefined : test.rule,
+      // The rule would point at correct code if the run has failed for another reason.
+      about: isOpening || (failure && !recording?.run.test?.rule_broke) ? undefined : test.rule,
       show: () => workbench.showTest(test),
     };
   });
