@@ -35,6 +35,7 @@ impl Test {
         };
         let symptom = Symptom::Unmet {
             step,
+            cause: self.cause,
             nodes: Names(run.nodes.clone()),
             waited: Seconds(waited_us / 100_000 * 100_000),
         };

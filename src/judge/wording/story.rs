@@ -1,6 +1,6 @@
 //! The sentences for the steps of a named test.
 
-use crate::data::failure::Seconds;
+use crate::data::failure::{Cause, Seconds};
 use crate::data::script::{Condition, Request, Step};
 use crate::engine::conclusion::Narrated;
 use crate::{Run, counted, listed};
@@ -111,7 +111,12 @@ impl Narrated for Step {
 }
 
 /// Returns the title and the sentence for a step `Expect` or `Forbid` that is not met.
-pub(super) fn unmet(step: Step, nodes: &[String], waited: Seconds) -> (String, String) {
+pub(super) fn unmet(
+    step: Step,
+    cause: Cause,
+    nodes: &[String],
+    waited: Seconds,
+) -> (String, String) {
     match step {
         Step::Expect(Condition::KeyIsMissing) => (
             "The answer has the wrong code".into(),
@@ -124,13 +129,29 @@ pub(super) fn unmet(step: Step, nodes: &[String], waited: Seconds) -> (String, S
                 format!("the test waited for {waited} until {state}, in vain"),
             )
         }
-        Step::Forbid(condition) => {
-            let state = state(condition, nodes);
-            let what = format!("after these steps {state}, which the rule forbids");
-            (state, what)
-        }
+        Step::Forbid(condition) => forbidden(condition, cause, nodes),
         _ => unreachable!("no other step has an expectation"),
     }
+}
+
+/// Says what is wrong with a forbidden state. The test has made the situation, so its cause shows which one that is.
+#[rustfmt::skip]
+fn forbidden(condition: Condition, cause: Cause, nodes: &[String]) -> (String, String) {
+    let state = state(condition, nodes);
+    let (node, did, though) = match (condition, cause) {
+        (Condition::HasVoteFor(voter, _), Cause::OldMessageAccepted) =>
+            (voter, "voted for a candidate of an earlier term", "the request came from a term that it had already left"),
+        (Condition::HasVoteFor(voter, _), Cause::VoteKept) =>
+            (voter, "kept its vote in a new term", "it gave that vote in an earlier term"),
+        (Condition::SteppedDown(node), Cause::OldMessageAccepted) =>
+            (node, "stepped down after an old message", "the late message came from an earlier term than its own"),
+        (Condition::Leads(node), Cause::RestartsAsLeader) =>
+            (node, "leads after a restart", "it has started no election since its restart"),
+        (Condition::Leads(node), _) =>
+            (node, "leads without having won", "no majority has voted for it as a candidate of this term"),
+        _ => return (state.clone(), format!("after these steps {state}")),
+    };
+    (format!("{} {did}", nodes[node]), format!("{state}, though {though}"))
 }
 
 fn asked(request: Request) -> String {

@@ -1,7 +1,7 @@
 /** The red line is the one that made the offending change, or else there is none. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "../cluster.js";
-import { button, open, solution } from "./workbench.js";
+import { button, heading, open, solution } from "./workbench.js";
 
 /** Shows a named test of a stage's solution with one mistake. */
 async function show(
@@ -73,4 +73,39 @@ test("lost state is blamed on the save that lacks it, and not on one that has it
   await expect(button(page, "onInit")).toBeVisible();
   await expect(page.locator(".about")).toContainText("Compare its disk");
   await expect(red).toHaveCount(0);
+});
+
+test("a test that fails for another reason does not quote its rule", async ({ page }) => {
+  await show(page, "elections", /^A second candidate/, "votes.add(", "votes.push(");
+  await expect(page.locator(".cm-red")).toContainText("votes.push(");
+  await expect(page.locator(".verdict .test")).not.toContainText("Rule:");
+  await expect(page.locator(".checklist .chosen small")).toHaveCount(0);
+});
+
+test("of two answers in one step, the wrong one is red", { tag: "@all" }, async ({ page }) => {
+  const refusal = 'reply(from, body, { type: "error", code: 11 });';
+  await show(page, "store", /^A read returns/, "apply(body));", `$&\n${refusal}`);
+  await expect(page.locator(".cm-red")).toHaveText(refusal);
+});
+
+test("a forbidden vote or heartbeat is named, and has its line", { tag: "@all" }, async ({
+  page,
+}) => {
+  await show(
+    page,
+    "elections",
+    /^A candidate of an earlier term gets no vote$/,
+    "body.term === term && ",
+    "",
+  );
+  await expect(heading(page)).toHaveText("n5 voted for a candidate of an earlier term");
+  await expect(page.locator(".cm-red")).toHaveText("vote = from;");
+  await show(
+    page,
+    "elections",
+    /^A deposed leader has an election timer/,
+    /clearTimer\(timer\);\s+timer = (?=setTimer\(HEART)/,
+    'if (role === "leader") clearTimer(timer);',
+  );
+  await expect(page.locator(".cm-red")).toContainText('type: "append"');
 });

@@ -6,8 +6,8 @@
 )]
 
 use super::{
-    Absent, Act, Anomaly, Breach, Circumstance, Contradiction, Earlier, Exchange, LabAct, Length,
-    Names, Objection, Problem, Seconds, Stall, Time,
+    Absent, Act, Anomaly, Breach, Cause, Circumstance, Contradiction, Earlier, Exchange, LabAct,
+    Length, Names, Objection, Problem, Seconds, Stall, Time,
 };
 use crate::data::script::Step;
 
@@ -36,6 +36,8 @@ pub enum Symptom {
     /// A step `Expect` or `Forbid` of a named test is not met. `nodes` has the names of all replicas.
     Unmet {
         step: Step,
+        /// The mistake that the test provokes.
+        cause: Cause,
         nodes: Names,
         waited: Seconds,
     },

@@ -4,13 +4,14 @@ use serde::Serialize;
 
 use crate::Run;
 use crate::data::failure::{
-    Act, Anomaly, Breach, Contradiction, Failure, Kind, Objection, Problem, Symptom,
+    Act, Anomaly, Breach, Contradiction, Defect, Failure, Kind, Objection, Problem, Symptom,
 };
 use crate::data::script::{Condition, Step};
 use crate::engine::Judge;
+use crate::engine::steps::heartbeats;
 
 /// The place of a failure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Blame {
     /// The way in which the replica went wrong.
     pub offence: Offence,
@@ -24,6 +25,10 @@ pub struct Blame {
     pub field: Option<Field>,
     /// The index of the offending entry.
     pub index: Option<u64>,
+    /// The receiver of the offending answer or message.
+    pub receiver: Option<String>,
+    /// The index of that message in the run, if the failure quotes it.
+    pub message: Option<usize>,
     /// The picture for the failure. A crash or a malformed message has none.
     pub harm: Option<Harm>,
 }
@@ -36,6 +41,8 @@ pub enum Offence {
     Step,
     /// Its step at that time gave a client a wrong or early answer.
     Answer,
+    /// Its step at that time sent another message that it must not send.
+    Message,
     /// It was in a forbidden state, which an earlier step may have made.
     State,
     /// It restarted without the change of an earlier step.
@@ -110,6 +117,8 @@ impl Blame {
             other: None,
             field: None,
             index: None,
+            receiver: None,
+            message: None,
             harm: None,
         };
         match (failure.symptom.as_deref(), awaited.unmet) {
@@ -124,6 +133,13 @@ impl Blame {
             ) => {
                 (blame.offence, blame.field) = (offence_of(*breach), field_of(did));
                 (blame.index, blame.harm) = (index_of(did), Some(harm_of(*breach)));
+                if let Act::Acknowledged { client } = did {
+                    blame.receiver = Some(format!("c{client}"));
+                }
+                // The judge notices a lost snapshot by the entries that it covered.
+                if *breach == Breach::ForgetsSnapshot {
+                    (blame.field, blame.index) = (Some(Field::Snapshot), None);
+                }
                 if let Objection::Earlier(earlier) = though {
                     blame.other = place(&earlier.other);
                 }
@@ -138,6 +154,7 @@ impl Blame {
                 _,
             ) => {
                 (blame.offence, blame.node) = (Offence::Answer, place(&exchange.parties.node.0));
+                blame.receiver = Some(exchange.parties.client.clone());
                 blame.harm = Some(match (anomaly, contradiction) {
                     (Some(Anomaly::Resent), _) => Harm::AppliedTwice,
                     (
@@ -152,12 +169,12 @@ impl Blame {
                 });
             }
             (Some(Symptom::Unmet { .. }), Some(Step::Forbid(condition))) => {
-                (blame.node, blame.field) = subject_of(condition).unzip();
-                (blame.offence, blame.harm) = (Offence::State, Some(Harm::Broken));
+                blame.locate_forbidden(run, condition);
             }
             (Some(Symptom::Unmet { .. }), Some(Step::Expect(Condition::KeyIsMissing))) => {
                 let last = run.operations.last()?;
                 (blame.node, blame.at_us) = (last.answered_by, last.ended_us?);
+                blame.receiver = Some(run.name(last.client).into());
                 (blame.offence, blame.harm) = (Offence::Answer, Some(Harm::Broken));
             }
             (symptom, unmet) if matches!(failure.kind, Kind::Silent | Kind::Failover) => {
@@ -178,9 +195,46 @@ impl Blame {
                     blame.node = subject_of(condition).map(|(node, _)| node);
                 }
             }
+            (Some(Symptom::Replica { problem, .. }), _) => blame.locate_message(run, problem),
             _ => {}
         }
         Some(blame)
+    }
+
+    fn locate_forbidden(&mut self, run: &Run, condition: Condition) {
+        (self.node, self.field) = subject_of(condition).unzip();
+        (self.offence, self.harm) = (Offence::State, Some(Harm::Broken));
+        if let Condition::SendsHeartbeats(node) = condition
+            && let Some(sent) = heartbeats::sent_unelected(run, node)
+        {
+            (self.offence, self.node, self.at_us) = (Offence::Message, Some(node), sent.sent_us);
+            self.receiver = Some(run.name(sent.to).into());
+            self.message = run.messages.iter().position(|other| other == sent);
+        }
+    }
+
+    fn locate_message(&mut self, run: &Run, problem: &Problem) {
+        let (offence, receiver, text) = match problem {
+            Problem::MalformedAnswer {
+                defect:
+                    Defect::NoReplyId { client }
+                    | Defect::MisnamedValue { client, .. }
+                    | Defect::WrongType { client, .. },
+                text,
+            } => (Offence::Answer, client, text),
+            Problem::AnswersDiffer { client, own, .. } => {
+                self.harm = Some(Harm::Broken);
+                (Offence::Answer, client, &own.text)
+            }
+            Problem::UnknownDestination { dest, text } => (Offence::Message, dest, text),
+            _ => return,
+        };
+        (self.offence, self.receiver) = (offence, Some(receiver.clone()));
+        self.message = run.messages.iter().position(|sent| {
+            (Some(sent.from), sent.sent_us) == (self.node, self.at_us)
+                && run.name(sent.to) == receiver
+                && sent.text.contains(text)
+        });
     }
 }
 

@@ -71,7 +71,7 @@ impl Steps {
             }
             Condition::AnswersDiffer => judge.ledger.replies.has_different_results(),
             Condition::SendsHeartbeats(node) => {
-                heartbeats::has_sent_unelected(&judge.recorder.run, node)
+                heartbeats::sent_unelected(&judge.recorder.run, node).is_some()
             }
             Condition::TimedOutEarly(node, leader) => {
                 heartbeats::has_timed_out_early(&judge.recorder.run, node, leader)

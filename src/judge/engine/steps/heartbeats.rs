@@ -8,12 +8,12 @@ use crate::data::run::{Message, Role, Run};
 /// Messages keep arriving if each of the last two spans of this length had one.
 const RECENT_US: u64 = 100_000;
 
-/// True if a replica has sent a heartbeat with a term that it never led. One that leaves late, with a term that it did
+/// Returns the first heartbeat that a replica sent with a term that it never led. One that leaves late, with a term that it did
 /// lead, is legal.
 ///
 /// A heartbeat is the kind of message that the replica sent most often while it led. If replicas that had never led sent
-/// that kind too, or its term can't be read, the answer is false.
-pub(super) fn has_sent_unelected(run: &Run, node: usize) -> bool {
+/// that kind too, or its term can't be read, there is none.
+pub(crate) fn sent_unelected(run: &Run, node: usize) -> Option<&Message> {
     let states = |node| run.states.iter().filter(move |state| state.node == node);
     let reigns = |node| states(node).filter(|state| state.role == Role::Leader);
     let state_at =
@@ -39,12 +39,15 @@ pub(super) fn has_sent_unelected(run: &Run, node: usize) -> bool {
     let heartbeats = heartbeats.unwrap_or_default();
     let has_led =
         |message: &Message| reigns(message.from).any(|state| state.at_us <= message.sent_us);
-    heartbeats.iter().all(|(message, _)| has_led(message))
-        && heartbeats.iter().any(|&(message, term)| {
-            message.from == node
-                && term == state_at(message).map(|state| state.term)
-                && reigns(node).all(|state| Some(state.term) != term)
-        })
+    if !heartbeats.iter().all(|(message, _)| has_led(message)) {
+        return None;
+    }
+    let unelected = heartbeats.into_iter().find(|&(message, term)| {
+        message.from == node
+            && term == state_at(message).map(|state| state.term)
+            && reigns(node).all(|state| Some(state.term) != term)
+    });
+    unelected.map(|(message, _)| message)
 }
 
 /// True if a follower has started an election while the messages of its term's leader kept arriving.

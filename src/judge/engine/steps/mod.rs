@@ -13,7 +13,7 @@
 //! | [`reports`] | the requirements that hold all the time: state reports, and short logs |
 
 mod conditions;
-mod heartbeats;
+pub(super) mod heartbeats;
 mod moments;
 mod named;
 mod reports;

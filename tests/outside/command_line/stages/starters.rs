@@ -184,6 +184,19 @@ mod with_node {
 
     #[test]
     #[ignore = "needs Node.js"]
+    fn an_error_in_a_promise_that_nothing_awaits_fails_with_its_line() {
+        let folder = starter("javascript", "unawaited");
+        // The answer is correct, so only the error can fail the run.
+        edit(
+            &folder.join("replica.js"),
+            "apply(body));",
+            "apply(body));\n(async () => { await 0; store.push(1); })();",
+        );
+        assert_points_at(&folder, "node harness.cjs", "replica.js:6:");
+    }
+
+    #[test]
+    #[ignore = "needs Node.js"]
     fn each_solution_of_the_page_passes_its_stage_in_the_starter() {
         let folder = starter("javascript", "solutions");
         for stage in [

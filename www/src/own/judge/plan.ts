@@ -44,8 +44,9 @@ export interface Blame {
   readonly other: number | null;
   readonly field: Field | null;
   readonly index: number | null;
-  /** The receiver of the offending message. */
+  /** The receiver of the offending message, and that message's index in the run. */
   readonly receiver: string | null;
+  readonly message: number | null;
   readonly harm: HarmKind | null;
 }
 

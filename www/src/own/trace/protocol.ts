@@ -45,8 +45,7 @@ export interface Trace {
   readonly changes: readonly Change[];
   /** True if later changes may be missing. */
   readonly isPartial?: boolean;
-  /** The messages, each with its `in_reply_to`. */
-  readonly sends: readonly { stack: Stack; to: string; answers?: unknown }[];
+  readonly sends: readonly { stack: Stack; to: string }[];
   /** The last call of `disk.save`, and the number of changes before it. */
   readonly lastSave?: { readonly stack: Stack; readonly changeCount: number };
   readonly timersMs: readonly number[];

@@ -119,9 +119,9 @@
   const noteTimer = (...values) => trace.timersMs.push(values.find(Number.isFinite) ?? 0);
   for (const name of ["setTimer", "setTimeout", "setInterval"])
     observe(globalThis, name, noteTimer);
-  const noteSend = (to, answers) => trace.sends.push({ stack: current, to, answers });
-  observe(globalThis, "send", (to, body) => noteSend(to, body.in_reply_to));
-  observe(globalThis, "reply", (to, request) => noteSend(to, request.msg_id));
+  for (const name of ["send", "reply"]) {
+    observe(globalThis, name, (to) => trace.sends.push({ stack: current, to }));
+  }
   observe(disk, "save", () => {
     look(current);
     trace.lastSave = { stack: current, changeCount: trace.changes.length };

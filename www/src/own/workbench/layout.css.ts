@@ -226,6 +226,9 @@ export const layout = css`
       flex: 1 1 0;
       min-height: 10rem;
     }
+    :host([writing]) .code {
+      min-height: min(50%, 100% - var(--_step-height));
+    }
     .of-step {
       flex: none;
       margin-block-end: -5px;

@@ -463,7 +463,7 @@ export class RaftWorkbench extends LitElement {
     if (recording && recording !== before && mode === "test") {
       const { blame, crash } = recording.replay;
       // Without a line to blame, the judge's advice says more than the step.
-      const hasLine = crash || (blame?.harm && blame.offence !== "stall");
+      const hasLine = crash || (blame?.harm && blame.node !== null && blame.offence !== "stall");
       const isVerdict = failure ? !hasLine : this.#workbench.shownCampaign !== undefined;
       if (isVerdict && !failure) {
         player.goTo(recording.endUs);

@@ -67,7 +67,8 @@ export class Recording {
 
   /** The time from which the failure is a fact. */
   get failedUs(): number {
-    const sinceUs = this.replay.blame?.offence === "state" ? this.blamed?.us : undefined;
+    const offence = this.replay.blame?.offence;
+    const sinceUs = offence === "state" || offence === "message" ? this.blamed?.us : undefined;
     return sinceUs ?? this.run.failure?.at_us ?? Number.POSITIVE_INFINITY;
   }
 

@@ -6,7 +6,7 @@ import words from "../../../../../src/text/en/workbench.json" with { type: "json
 import { logAt } from "../../../report/model/log.js";
 import type { Blame } from "../../judge/plan.js";
 import type { Change, Stack, Trace } from "../../trace/protocol.js";
-import { bodyOf, type Recording, type Step } from "./recording.js";
+import type { Recording, Step } from "./recording.js";
 
 export interface RedLine {
   readonly stack: Stack;
@@ -64,17 +64,15 @@ function sendOf(
   { run, lanes }: Recording,
   step: Step,
   { sends }: Trace,
-  { receiver, offence }: Blame,
+  { receiver, message, offence }: Blame,
 ): RedLine | undefined {
-  const sent = sends.filter(({ to }) => (receiver ? to === receiver : run.clients.includes(to)));
-  // One step may also answer earlier requests of the same client.
-  const request = run.messages.findLast(
-    ({ from, sent_us }) => sent_us < step.us && lanes.name(from) === receiver,
-  );
-  const awaited = sent.filter(
-    ({ answers }) => request && (answers === undefined || answers === bodyOf(request).msg_id),
-  );
-  const send = ofOneStatement(awaited.length > 0 ? awaited : sent);
+  const sent = sends.filter(({ to }) => to === receiver);
+  const recorded = lanes
+    .of(step.node)
+    .sent.filter(({ to, sent_us }) => sent_us === step.us && lanes.name(to) === receiver);
+  // The order identifies the message, unless the network has added a copy.
+  const quoted = recorded.length === sent.length ? run.messages[message ?? -1] : undefined;
+  const send = quoted ? sent[recorded.indexOf(quoted)] : ofOneStatement(sent);
   return (
     send && {
       stack: send.stack,
