@@ -52,6 +52,8 @@ pub mod export;
 #[doc(hidden)]
 pub mod figure;
 #[doc(hidden)]
+pub mod grading;
+#[doc(hidden)]
 pub mod lab;
 pub mod lesson;
 pub mod link;

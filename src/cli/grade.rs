@@ -5,8 +5,8 @@ use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use raftarium::grading::{self, Grading, GradingOptions};
 use raftarium::lesson::Lesson;
-use raftarium::lesson::grading::{self, Grading, GradingOptions};
 use raftarium::sim::scenario::ScenarioError;
 
 use super::{CliError, Exit, files, open, read};

@@ -5,7 +5,7 @@ use crate::sim::Intervention;
 use crate::sim::scenario::ScenarioError;
 
 /// The reason why a task does not count although its goal was reached.
-pub(super) const BY_ITSELF: &str = "this cluster reaches the goal without any action";
+pub(crate) const BY_ITSELF: &str = "this cluster reaches the goal without any action";
 
 /// The result of grading the code (a link to a run) that a student handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]

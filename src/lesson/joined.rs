@@ -61,7 +61,7 @@ fn branch_name(number: usize) -> String {
 
 /// Returns the run that a hand-in code offers for task `number`, counted from 0. A code with one branch per
 /// task gives that task's branch, or `None` if it is missing. Any other code gives its shown branch.
-pub(super) fn run_of_task(code: &Recording, number: usize) -> Option<Recording> {
+pub(crate) fn run_of_task(code: &Recording, number: usize) -> Option<Recording> {
     // A solution's branch forks at the very start. A branch that a user happened to name “Task …” forks
     // later.
     let is_solution = |branch: &RecordedBranch| {

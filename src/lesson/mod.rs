@@ -30,8 +30,6 @@ mod exercise;
 #[doc(hidden)]
 pub mod foresight;
 mod grade;
-#[doc(hidden)]
-pub mod grading;
 mod joined;
 mod replay;
 mod shipped;
@@ -40,11 +38,14 @@ mod subject;
 pub use self::decide::{Incoming, RuleCase, Ruling};
 pub use self::exercise::{hand_in, is_exercise, seed_of_number};
 pub use self::grade::{Graded, Solved, grade};
-#[doc(inline)]
-pub use self::grading::{CODES_BYTES_MAX, Sheet};
 pub use self::joined::join_codes;
 pub use self::replay::{Replayed, Replayer, TaskResult};
 pub use self::subject::{Party, Subject};
+#[doc(inline)]
+pub use crate::grading::{CODES_BYTES_MAX, Sheet};
+
+pub(crate) use self::grade::BY_ITSELF;
+pub(crate) use self::joined::run_of_task;
 
 use serde::{Deserialize, Serialize};
 

@@ -1,9 +1,5 @@
 //! Lessons, and the goals that their tasks have.
 
-mod grading;
-
-pub use self::grading::{ClassGrading, ClassResults};
-
 use js_sys::{JSON, Reflect};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;

@@ -28,6 +28,7 @@ mod compare;
 mod course;
 mod error;
 mod export;
+mod grading;
 mod kind;
 mod lesson;
 mod link;
@@ -42,9 +43,9 @@ mod why;
 
 pub use course::{CourseFile, CourseTable, course_files, default_choice, is_test_file};
 pub use error::{SimulationError, SimulationErrorCode};
-pub use kind::is_document;
 #[doc(hidden)]
-pub use lesson::{ClassGrading, ClassResults};
+pub use grading::{ClassGrading, ClassResults};
+pub use kind::is_document;
 pub use lesson::{
     exercise_link, grade_codes, is_called, is_exercise, lesson_with_seed, read_lesson, rulings,
 };

@@ -9,7 +9,7 @@ mod platforms;
 mod random;
 mod tables;
 
-use raftarium::lesson::grading::{Grading, GradingOptions};
+use raftarium::grading::{Grading, GradingOptions};
 use raftarium::lesson::{Lesson, Sheet, hand_in};
 use raftarium::sim::action::Action;
 use raftarium::sim::{SeekRequest, SeekTo, Timeline};

@@ -1,6 +1,6 @@
 //! Tests fair grading: student numbers, identical codes, and clusters that need no action.
 
-use raftarium::lesson::grading::GradingOptions;
+use raftarium::grading::GradingOptions;
 use raftarium::lesson::{Lesson, Sheet, join_codes};
 
 use super::{

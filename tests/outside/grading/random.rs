@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use raftarium::grading::{Grading, GradingOptions};
 use raftarium::lesson::Sheet;
-use raftarium::lesson::grading::{Grading, GradingOptions};
 use serde_json::{Value, json};
 
 use super::{exercise, failure, questions, same_for_all, solution, students, ten_points};

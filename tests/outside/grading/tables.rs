@@ -1,6 +1,6 @@
 //! Tables as platforms, forms and spreadsheets write them.
 
-use raftarium::lesson::grading::GradingOptions;
+use raftarium::grading::GradingOptions;
 
 use super::{exercise, failure, grade, grade_case, points, solution, ten_points, try_grade};
 

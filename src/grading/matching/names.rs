@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::lesson::grading::lines;
+use crate::grading::lines;
 
 /// The maximum number of words in a name.
 const NAME_WORDS_MAX: usize = 8;

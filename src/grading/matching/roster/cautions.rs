@@ -1,12 +1,12 @@
 //! Details with two readings, of which only one contradicts a match. The submission then counts, and is marked.
 
 use super::{By, Detail, Doubt, Match, Roster, names};
-use crate::lesson::grading::entry::{Entry, Origin};
-use crate::lesson::grading::number::{Number, is_year};
+use crate::grading::entry::{Entry, Origin};
+use crate::grading::number::{Number, is_year};
 
 /// The reason why the teacher should check whose submission this is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::lesson::grading) enum Caution {
+pub(in crate::grading) enum Caution {
     /// A detail differs from the list's, but fits no other student either.
     Differs(Detail),
     /// The match depends on whether some digits are a date or a student number.

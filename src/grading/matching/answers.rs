@@ -4,12 +4,12 @@ use raftarium_input::by_hand;
 use serde_json::Value;
 
 use crate::course::formats::printed;
-use crate::lesson::grading::points::Points;
+use crate::grading::points::Points;
 use crate::sim::scenario::ScenarioError;
 
 /// The teacher's decisions, which take precedence over the rule and the replay.
 #[derive(Debug, Default)]
-pub(in crate::lesson::grading) struct Answers {
+pub(in crate::grading) struct Answers {
     /// The key of a submission, and its owners. A submission that names itself gets a row of its own.
     pub(super) owners: Vec<(String, Vec<String>)>,
     /// A student, and their points.
@@ -21,7 +21,7 @@ pub const ANSWERS_BYTES_MAX: usize = 1 << 18;
 
 impl Answers {
     /// Reads the answers for the exercise with this title.
-    pub(in crate::lesson::grading) fn read(text: &str, title: &str) -> Result<Self, ScenarioError> {
+    pub(in crate::grading) fn read(text: &str, title: &str) -> Result<Self, ScenarioError> {
         let invalid = |reason: String| ScenarioError::new("answers", printed(&reason));
         let strict = by_hand(text);
         let file = serde_json::from_str(

@@ -3,7 +3,7 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::lesson::grading::{self, Grading, GradingReport};
+use crate::grading::{self, Grading, GradingReport};
 use crate::lesson::{Lesson, Sheet};
 use crate::wasm::error::{argument_error, scenario_error};
 use crate::wasm::values::{give, take};

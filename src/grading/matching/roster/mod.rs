@@ -6,14 +6,14 @@
 
 mod cautions;
 
-pub(in crate::lesson::grading) use self::cautions::Caution;
+pub(in crate::grading) use self::cautions::Caution;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::names::{self, Phrase};
-use crate::lesson::grading::entry::{Entry, Origin};
-use crate::lesson::grading::files::without_extension;
-use crate::lesson::grading::number::Number;
+use crate::grading::entry::{Entry, Origin};
+use crate::grading::files::without_extension;
+use crate::grading::number::Number;
 
 /// The maximum number of students that a question suggests.
 const LIKELY_MAX: usize = 4;
@@ -36,7 +36,7 @@ enum By {
 
 /// The reason why a submission belongs to no student for certain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::lesson::grading) enum Doubt {
+pub(in crate::grading) enum Doubt {
     Unknown,
     SimilarName,
     Namesakes,
@@ -50,7 +50,7 @@ pub(in crate::lesson::grading) enum Doubt {
 
 /// A detail by which a student is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::lesson::grading) enum Detail {
+pub(in crate::grading) enum Detail {
     Name,
     Number,
     Email,

@@ -1,7 +1,6 @@
 //! Makes the link with which a teacher watches a solution.
 
-use crate::lesson::joined::run_of_task;
-use crate::lesson::{Lesson, TaskResult};
+use crate::lesson::{Lesson, TaskResult, run_of_task};
 use crate::link::{self, Shared, SharedView};
 use crate::sim::scenario::Story;
 use crate::sim::{SeekRequest, SeekTo, ShownMoment, Timeline};

@@ -39,7 +39,7 @@ use serde::Deserialize;
 
 use self::class::Class;
 use self::files::Documents;
-use super::{Lesson, Replayed, Replayer};
+use crate::lesson::{Lesson, Replayed, Replayer};
 use crate::sim::scenario::ScenarioError;
 
 /// The teacher's choices. A column is named by its heading, or by its position such as `#3`. A column that is not

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::student::GradedStudent;
-use crate::lesson::joined::run_of_task;
+use crate::lesson::run_of_task;
 use crate::lesson::{Replayed, TaskResult};
 use crate::link;
 use crate::sim::{Intervention, Seek, SeekRequest, SeekTo, Timeline};
