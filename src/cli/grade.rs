@@ -32,7 +32,7 @@ pub(super) struct Options {
     /// The points for the whole exercise.
     #[arg(long, value_name = "N")]
     points: Option<String>,
-    /// Print the table with the points in this column. A missing column is added.
+    /// Print the table with the points in the column that this text names. A missing column is added.
     #[arg(long, value_name = "COLUMN", requires = "points")]
     into: Option<String>,
     /// Print a Canvas quiz report as a file for Canvas's gradebook. `--into` names the assignment.
@@ -90,7 +90,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         review = sheet.review();
         sheet.gradebook()
     } else if options.csv {
-        review = sheet.questions();
+        review = sheet.remarks();
         sheet.csv()
     } else {
         sheet.text()
@@ -108,8 +108,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     ))
 }
 
-/// Adds a file, or the files in a folder and its subfolders in the order of their names. Hidden files and
-/// subfolders are skipped.
+/// Adds a file, or the files in a folder and its subfolders in the order of their names.
 fn add(grading: &mut Grading, path: &Path, in_folder: bool) -> Result<(), CliError> {
     let unread = |error: io::Error| CliError::file(path, files::unread(&error));
     if path.is_dir() {
@@ -122,6 +121,10 @@ fn add(grading: &mut Grading, path: &Path, in_folder: bool) -> Result<(), CliErr
             let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
             if !is_hidden && (is_directory || entry.path().is_file()) {
                 add(grading, &entry.path(), true)?;
+            } else {
+                // The results still name whatever is not read.
+                let added = grading.add(&entry.path().to_string_lossy(), &[], true);
+                added.map_err(|error| CliError::file(path, error.fault))?;
             }
         }
         return Ok(());

@@ -47,6 +47,8 @@ pub(super) struct Entry {
     pub(super) id: Option<u64>,
     pub(super) email: Option<String>,
     pub(super) login: String,
+    /// The values in the further columns that identify students.
+    pub(super) aliases: Vec<String>,
     pub(super) group: String,
     /// The submission's status on the platform, if it is unusual, such as that of a draft or of late work.
     pub(super) status: Option<String>,
@@ -124,12 +126,24 @@ impl Entry {
         format!("row-{:08x}", xxh64(content.as_bytes(), 0) >> 32)
     }
 
+    /// Returns whether two rows have the same login, or `None` if one has none. Some forms call the address a login.
+    pub(super) fn same_login(&self, other: &Self) -> Option<bool> {
+        let [own, others] = [&self.login, &other.login].map(|login| {
+            let is_login = login.contains(char::is_alphanumeric) && !login.contains('@');
+            is_login.then(|| login.trim_start_matches('#').to_lowercase())
+        });
+        Some(own? == others?)
+    }
+
     /// Takes the missing details from the same student's row in another class list.
     pub(super) fn complete_from(&mut self, other: &Self) {
         self.id = self.id.or(other.id);
         self.email = self.email.take().or_else(|| other.email.clone());
         self.status = self.status.take().or_else(|| other.status.clone());
-        if self.number.cell().is_empty() && !other.number.cell().is_empty() {
+        self.aliases.extend_from_slice(&other.aliases);
+        if self.number.cell().is_empty() && !other.number.cell().is_empty()
+            || self.number.likely().is_empty() && !other.number.likely().is_empty()
+        {
             self.number = other.number.clone();
         }
         for (own, others) in [

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use super::class::{Class, Source};
 use super::columns::TableKind;
+use super::entry::Entry;
 use super::points::Points;
 use super::student::GradedStudent;
-use super::table::Row;
+use super::table::{Row, Table};
 use super::{GradingOptions, moodle};
 use crate::course::formats::{no_formula, printed};
 use crate::lesson::Lesson;
@@ -130,10 +131,15 @@ impl Target {
                 "This assignment is graded on a scale, so Moodle will ignore the points. Set its grade type to \
                  “Point”, and download the worksheet again.".into(),
             ),
-(TableKind::CanvasGradebook, None) => warnings.push(format!(
+            (TableKind::CanvasGradebook, None) => warnings.push(format!(
                 "The gradebook has no column “{heading}”, so Canvas will offer to create that assignment."
             )),
             _ => {}
+        }
+        if self.column.is_none() && !self.converts_quiz {
+            let titled = main.table.columns_titled(heading);
+            warnings.extend(titled.clear.iter().chain(&titled.similar).take(1).map(|column| format!(
+ "The points are in a new column “{heading}”. If they belong in “{}”, choose that column (--into).", printed(&main.table.column_name(*column)))));
         }
         let had_other_value = |student: &&GradedStudent| {
             let old = student
@@ -171,14 +177,14 @@ impl Target {
     pub(super) fn write(&self, class: &Class, students: &[GradedStudent]) -> String {
         match class.main() {
             Some(main) if self.converts_quiz => self.for_canvas(main, students),
-            Some(main) => self.fill(main, students),
+            Some(main) => self.fill(class, main, students),
             None => self.new_table(students),
         }
     }
 
     /// Returns the teacher's table with the points filled in, and with only one row for each student. All
     /// other cells keep their exact text, unless a student has written a formula or a control character there.
-    fn fill(&self, main: &Source, students: &[GradedStudent]) -> String {
+    fn fill(&self, class: &Class, main: &Source, students: &[GradedStudent]) -> String {
         let Source {
             table,
             columns,
@@ -202,6 +208,9 @@ impl Target {
         } else {
             BYTE_ORDER_MARK
         });
+        // Brightspace ends each row with “#”, and a new column has to come before that mark.
+        let has_end_mark =
+            self.column.is_none() && table.students().all(|row| row.cell(column - 1) == "#");
         let mut add = |mut cells: Vec<String>, value: Option<String>| {
             // Moodle would ignore a new column.
             if let Some(value) = value
@@ -209,6 +218,9 @@ impl Target {
             {
                 cells.resize(cells.len().max(column + 1), String::new());
                 cells[column] = cell(&value, separator);
+                if has_end_mark {
+                    cells.swap(column - 1, column);
+                }
             }
             text.extend([&cells.join(&separator.to_string()), *line_end]);
         };
@@ -248,20 +260,12 @@ impl Target {
         // can't import a student without a platform id.
         let others = students
             .iter()
-            .filter(|student| student.row.is_none() && columns.kind == TableKind::Other);
-        for student in others {
-            let mut cells = vec![String::new(); table.width];
-            let number = columns.number.filter(|_| !student.number.is_empty());
-            let name = if number.is_some() {
-                &student.name
-            } else {
-                &student.label
-            };
-            cells[columns.name.first().copied().unwrap_or(0)] = cell(name, separator);
-            if let Some(number) = number {
-                cells[number] = cell(&student.number, separator);
-            }
-            add(cells, student.points.map(|points| points.text(mark)));
+            .zip(&class.matched.students)
+            .filter(|(student, _)| student.row.is_none() && columns.kind == TableKind::Other);
+        for (student, matched) in others {
+            let cells = new_row(main, student, &matched.entries[0]);
+            let points = student.points.map(|points| points.text(mark));
+            add(cells, Some(points.unwrap_or_default()));
         }
         text
     }
@@ -306,6 +310,44 @@ impl Target {
     }
 }
 
+/// Returns the cells for a student who is not in the main table. `entry` is their own row or first submission.
+fn new_row(main: &Source, student: &GradedStudent, entry: &Entry) -> Vec<String> {
+    let Source { table, columns, .. } = main;
+    let mut cells = vec![String::new(); table.width];
+    let numbers: Vec<String> = entry.number.likely().iter().map(u64::to_string).collect();
+    let number = match &numbers[..] {
+        [only] if student.number.is_empty() && !entry.is_submission() => only,
+        _ => &student.number,
+    };
+    let is_named = !entry.is_submission() || columns.number.is_some() && !number.is_empty();
+    let mut name = if is_named {
+        &student.name
+    } else {
+        &student.label
+    }
+    .clone();
+    for (column, value) in [
+        (columns.number, &**number),
+        (columns.email, entry.email.as_deref().unwrap_or_default()),
+        (columns.login, &entry.login),
+    ] {
+        match column {
+            _ if value.is_empty() => {}
+            Some(column) => cells[column] = cell(value, table.separator),
+            // An identifier without a column goes beside the name, until one distinguishes the student from namesakes.
+            None if cells.iter().all(String::is_empty)
+                && name == student.name
+                && !name.contains(value) =>
+            {
+                name.extend([", ", value]);
+            }
+            None => {}
+        }
+    }
+    cells[columns.name.first().copied().unwrap_or(0)] = cell(&name, table.separator);
+    cells
+}
+
 /// Returns the existing column for the points, or `None` if one has to be added. `is_chosen` is true if the
 /// teacher has named the column. It is then an error if the column holds names, numbers or codes, or is
 /// missing from a Moodle worksheet.
@@ -320,12 +362,14 @@ fn find_column(
     let column = match (is_chosen, columns.kind) {
         (false, TableKind::MoodleWorksheet) => moodle::grade_column(table),
         (false, TableKind::Other) => table.columns_among("points").next(),
+        (true, _) if table.column(heading).is_none() => titled_column(table, heading)?,
         _ => table.column(heading),
     };
     let is_taken = |column: usize| {
         columns.name.contains(&column)
             || columns.codes.contains(&column)
-            || [columns.number, columns.id].contains(&Some(column))
+            || columns.aliases.contains(&column)
+            || [columns.number, columns.id, columns.email, columns.login].contains(&Some(column))
     };
     match column {
         // Refuse to add a column to a Moodle worksheet, because Moodle would silently ignore it.
@@ -338,6 +382,26 @@ fn find_column(
             Err(ScenarioError::new("into", reason))
         }
         _ => Ok(column.filter(|column| !is_taken(*column))),
+    }
+}
+
+/// Returns the one column that the title of an assignment clearly names. It is an error if the title fits several.
+fn titled_column(table: &Table, title: &str) -> Result<Option<usize>, ScenarioError> {
+    let titled = table.columns_titled(title);
+    match (&titled.clear[..], &titled.similar[..]) {
+        ([column], _) => Ok(Some(*column)),
+        ([], [] | [_]) => Ok(None),
+        ([], several) | (several, _) => {
+            let names: Vec<String> = several
+                .iter()
+                .map(|column| table.column_name(*column))
+                .collect();
+            let reason = format!(
+                "“{title}” fits several columns; which one gets the points: “{}”?",
+                names.join("” or “")
+            );
+            Err(ScenarioError::new("into", printed(&reason)))
+        }
     }
 }
 

@@ -104,8 +104,8 @@ impl<'a> Marker<'a> {
     }
 
     /// Returns the result of a submission whose owner is not known, and whose number therefore can't be checked.
-    pub(super) fn on_its_own(&self, entry: &Entry) -> GradedStudent {
-        self.best(None, std::slice::from_ref(entry))
+    pub(super) fn on_its_own(&self, entries: &[Entry]) -> GradedStudent {
+        self.best(None, entries)
     }
 
     /// Returns the best result for each task among the entries of the student with this position.

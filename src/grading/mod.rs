@@ -6,6 +6,8 @@
 //! 4. [`Replayer`] replays each code, and `marker`, `number` and `copies` decide what each student gets.
 //! 5. `sheet`, `questions` and `gradebook` write the results.
 //!
+//! Every file, sheet and row is used, or is named in the results.
+//!
 //! Points are given only for a code that was replayed. In doubt, a student's points stay empty and the result says why.
 
 mod class;
@@ -43,7 +45,7 @@ use crate::lesson::{Lesson, Replayed, Replayer};
 use crate::sim::scenario::ScenarioError;
 
 /// The teacher's choices. A column is named by its heading, or by its position such as `#3`. A column that is not
-/// named is guessed from the headings.
+/// named is guessed from the headings and the values.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
@@ -116,7 +118,7 @@ impl Grading {
     /// # Errors
     /// If there is no code, or an option does not fit the files.
     pub fn prepare(&mut self, options: GradingOptions) -> Result<usize, ScenarioError> {
-        self.class = Class::read(&self.documents.list, self.replayer.exercise(), &options)?;
+        self.class = Class::read(&self.documents, self.replayer.exercise(), &options)?;
         gradebook::Target::new(&self.class, self.replayer.exercise(), &options)?;
         self.options = options;
         let new = self

@@ -64,7 +64,13 @@ impl Number {
     pub(super) fn unchosen<'a>(cells: impl Iterator<Item = &'a str>) -> Self {
         let is_number =
             |cell: &&str| matches!(digit_groups(cell)[..], [digits] if digits.len() >= LONG_DIGITS);
-        Self::Unchosen(cells.filter(is_number).filter_map(seed_of_number).collect())
+        Self::Unchosen(
+            cells
+                .map(without_empty_decimals)
+                .filter(is_number)
+                .filter_map(seed_of_number)
+                .collect(),
+        )
     }
 
     /// True if it is not known which column has the student numbers, and `seed` is one of the long numbers in
@@ -169,10 +175,15 @@ impl Number {
             .then_some(false)
     }
 
-    /// Returns the letters of a number such as “bk12”, in lower case. Other students may have the same digits.
+    /// Returns the letters of a number such as “bk12” or “21-CS-007”, in lower case. Other students may have the same digits.
     pub(super) fn letters(&self) -> Option<String> {
         let cell = self.cell();
-        let letters = cell.replace(char::is_numeric, "").to_lowercase();
+        let letters = cell
+            .replace(
+                |character: char| character.is_numeric() || "-/_#".contains(character),
+                "",
+            )
+            .to_lowercase();
         let is_mixed = !letters.is_empty() && letters.chars().all(char::is_alphabetic);
         in_cell(cell).filter(|_| is_mixed).map(|_| letters)
     }
@@ -193,11 +204,19 @@ fn digits(number: u64) -> usize {
 /// Returns the number in a cell. A spreadsheet may write 7100000 as “7100000.00”, lose digits as in “7.1E+06”, or
 /// show the error “#DIV/0!”.
 fn in_cell(cell: &str) -> Option<u64> {
-    let whole = cell
+    if let Some((digits, exponent)) = cell.to_ascii_uppercase().split_once("E+") {
+        let is_complete =
+            exponent.parse() == Ok(digit_groups(digits).concat().len().saturating_sub(1));
+        return seed_of_number(digits).filter(|_| is_complete);
+    }
+    seed_of_number(without_empty_decimals(cell)).filter(|number| *number > 0)
+}
+
+pub(super) fn without_empty_decimals(cell: &str) -> &str {
+    let parts = cell
         .rsplit_once(['.', ','])
         .filter(|(_, end)| ["0", "00"].contains(end));
-    let number = seed_of_number(whole.map_or(cell, |(whole, _)| whole));
-    number.filter(|number| *number > 0 && !cell.to_ascii_uppercase().contains("E+"))
+    parts.map_or(cell, |(whole, _)| whole)
 }
 
 fn check_cell(cell: &str, seed: u64) -> Check {

@@ -8,6 +8,7 @@ use serde::Serialize;
 use super::marker::Marker;
 use super::matching::{Caution, Detail, Doubt, Question};
 use super::student::GradedStudent;
+use crate::course::formats::printed;
 
 /// A submission whose owner the teacher decides.
 #[derive(Clone, Debug, Serialize)]
@@ -30,7 +31,11 @@ impl GradingQuestion {
         marker: &Marker,
         students: &mut [GradedStudent],
     ) -> Self {
-        let submission = marker.on_its_own(&question.entry);
+        let mut submission = marker.on_its_own(&question.entries);
+        question.key().clone_into(&mut submission.key);
+        if let Some(name) = question.folder_name() {
+            (submission.name, submission.label) = (printed(name), printed(name));
+        }
         for likely in question.likely.iter().filter(|_| question.answer.is_none()) {
             let student = &mut students[*likely];
             if student.points.is_none_or(|points| points < marker.total) {
@@ -87,6 +92,7 @@ impl Detail {
             Self::Name => "name",
             Self::Number => "student number",
             Self::Email => "email address",
+            Self::Login => "login",
             Self::Id => "id on the platform",
         }
     }
@@ -115,6 +121,14 @@ pub(super) fn text(open: &[&GradingQuestion]) -> String {
             quoted(&submission.key),
             submission.label
         );
+        if submission.handed_in.len() > 1 {
+            let files = submission.handed_in.iter().map(|file| {
+                file.path
+                    .strip_prefix(&submission.key)
+                    .unwrap_or(&file.path)
+            });
+            let _ = writeln!(text, "    files: {}", files.collect::<Vec<_>>().join(", "));
+        }
         let _ = write!(text, "    {}", submission.verdict());
         for note in &submission.notes {
             let _ = write!(text, "; {note}");

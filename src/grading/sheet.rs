@@ -28,7 +28,7 @@ pub struct Sheet {
     /// True if the teacher has set how many points the exercise is worth. The text output then shows the
     /// points awarded to each student.
     shows_points: bool,
-    /// The warnings about student numbers, class lists and answers, which are a part of those in the report.
+    /// The warnings about files, student numbers, class lists and answers, which are a part of those in the report.
     input_warnings: Vec<String>,
 }
 
@@ -97,6 +97,7 @@ impl Sheet {
             copies::mark_same_actions(&mut students, replayed);
         }
         for (result, student) in students.iter_mut().zip(&class.matched.students) {
+            result.note_doubts(student, &class.matched.students, target.total);
             target.keep_excused(&class, result);
             result.enter(&student.entered, target.total);
         }
@@ -105,7 +106,7 @@ impl Sheet {
             .map(|question| GradingQuestion::new(question, &marker, &mut students))
             .collect();
         let mut input_warnings = number_warnings(&class, &students, marker.doubts_numbers);
-        input_warnings.extend(class.list_warnings());
+        input_warnings.extend(class.warnings());
         input_warnings.extend(class.matched.unused.iter().map(|key| {
             format!(
                 "An answer was not used, because “{}” fits no single submission or student.",
@@ -141,11 +142,8 @@ impl Sheet {
 
     /// Returns a line for each student, and then the number of students who have solved the exercise.
     pub fn text(&self) -> String {
-        let mut text = self.lines(&self.report.students.iter().collect::<Vec<_>>());
-        for heading in &self.class.headings {
-            let _ = writeln!(text, "(treated as a heading: {heading})");
-        }
-        text + &self.questions() + &self.summary(&self.input_warnings)
+        let text = self.lines(&self.report.students.iter().collect::<Vec<_>>());
+        text + &self.remarks() + &self.summary()
     }
 
     /// Returns the results as comma-separated values. If every student has a row in the main input table,
@@ -164,6 +162,12 @@ impl Sheet {
     #[doc(hidden)]
     pub fn questions(&self) -> String {
         questions::text(&self.open())
+    }
+
+    /// Lists the unused rows, the open questions and the warnings, for which the [table](Self::csv) has no room.
+    #[doc(hidden)]
+    pub fn remarks(&self) -> String {
+        self.remarks_with(&self.input_warnings)
     }
 
     fn open(&self) -> Vec<&GradingQuestion> {
@@ -306,7 +310,7 @@ impl Sheet {
                 counted(empty, "student")
             ));
         }
-        text + &self.lines(&marked) + &self.questions() + &self.summary(&warnings)
+        text + &self.lines(&marked) + &self.remarks_with(&warnings) + &self.summary()
     }
 
     /// Returns the results as data.
@@ -349,14 +353,21 @@ impl Sheet {
         text
     }
 
-    fn summary(&self, warnings: &[String]) -> String {
+    fn remarks_with(&self, warnings: &[String]) -> String {
         let mut text = String::new();
+        for heading in &self.class.headings {
+            let _ = writeln!(text, "(treated as a heading: {heading})");
+        }
+        text.push_str(&self.questions());
         for warning in warnings {
             text.extend([warning, "\n"]);
         }
-        let (solved, all) = self.solved();
-        let _ = writeln!(text, "{solved} of {all} solved it");
         text
+    }
+
+    fn summary(&self) -> String {
+        let (solved, all) = self.solved();
+        format!("{solved} of {all} solved it\n")
     }
 }
 
@@ -404,6 +415,16 @@ fn number_warnings(class: &Class, students: &[GradedStudent], doubts_numbers: bo
         .iter()
         .any(|source| source.columns.number.is_some());
     let mut warnings = Vec::new();
+    let mut numbers = class
+        .matched
+        .students
+        .iter()
+        .map(|student| &student.entries[0].number);
+    if let Some(rounded) = numbers.find(|number| {
+        number.cell().to_ascii_uppercase().contains("E+") && number.likely().is_empty()
+    }) {
+        warnings.push(format!("A spreadsheet has rounded student numbers such as “{}”. Export the table again with all digits.", rounded.cell()));
+    }
     if doubts_numbers {
         warnings.push(
             "Hardly any code was made with its student's number, so these codes are not graded. Is this the number \

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::entry::Entry;
 use super::files::Unread;
+use super::matching::Student;
 use super::points::Points;
 use crate::course::formats::printed;
 use crate::lesson::is_exercise;
@@ -162,6 +163,20 @@ impl GradedStudent {
         if self.owners.len() > 1 {
             self.notes
                 .push(format!("handed in by a group of {}", self.owners.len()));
+        }
+    }
+
+    /// Marks a student who may be listed twice, or who may be missing the points of a partner.
+    pub(super) fn note_doubts(&mut self, student: &Student, class: &[Student], total: Points) {
+        let identity = |other: usize| class[other].entries[0].identity();
+        if let Some(other) = student.may_be {
+            self.review(format!(
+                "another list has “{}”: is this one student?",
+                identity(other)
+            ));
+        }
+        if let Some(sender) = student.named_by.filter(|_| self.points < Some(total)) {
+            self.review(format!("the submission of “{}” names this student: if they worked together, enter the points", identity(sender)));
         }
     }
 

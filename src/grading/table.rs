@@ -5,6 +5,7 @@ use csv_core::{ReadFieldResult, Reader, ReaderBuilder, Terminator};
 use super::codes::{self, is_intact};
 use super::files::COLUMNS_MAX;
 use super::lines::{Line, SEPARATORS, has_word, is_among, words};
+use super::number::{is_year, without_empty_decimals};
 
 /// Words that are common in a table's heading and rare in a student's row.
 const HEADING_WORDS: &str = "name id identifier number code answer response email timestamp link section grade \
@@ -149,6 +150,14 @@ impl Table {
                 !is_repeated_heading && (row.line.has_code() || !row.line.is_blank() && !is_remark);
         }
 
+        if let Some(heading) = heading {
+            let below = &mut rows[heading + 1..];
+            let count = rows_about_columns(below);
+            below[..count]
+                .iter_mut()
+                .for_each(|row| row.is_student = false);
+        }
+
         // Count the rows without a separator. Too many of them show that this is a plain list in which some
         // lines happen to have a comma.
         let students = || rows.iter().filter(|row| row.is_student);
@@ -186,6 +195,122 @@ impl Table {
         let even = rows().filter(|row| row.cells.len() == width && row.is_split_cleanly());
         even.count() + heading.map_or(0, |row| 2 * row.heading_cells())
     }
+}
+
+/// True for an address, or for a word with at least four digits, such as “7100000”, “#7100000” or “21CS001”.
+pub(super) fn is_identifier(cell: &str) -> bool {
+    // A spreadsheet may add empty decimals, or separate the thousands. Other decimals are points or dates.
+    let whole = without_empty_decimals(cell);
+    let is_whole = whole
+        .split(['.', ','])
+        .skip(1)
+        .all(|group| group.len() == 3)
+        || cell.contains("E+");
+    !cell.contains([' ', ':'])
+        && (cell.contains('@') || is_whole && whole.matches(char::is_numeric).count() > 3)
+}
+
+/// True for a login, an address or a long number, and false for a name, a date or some points.
+pub(super) fn is_account(value: &str) -> bool {
+    let is_word =
+        value.starts_with(char::is_uppercase) && value.chars().skip(1).all(char::is_lowercase);
+    let is_login = value.len() > 2
+        && value.contains(|letter: char| letter.is_ascii_alphabetic())
+        && !value.contains(' ')
+        && !is_word;
+    is_login || is_identifier(value) && matches!(&words(value)[..], [digits] if !is_year(digits))
+}
+
+/// Counts the rows below the heading that describe the columns, such as each assignment's date and maximum. They
+/// have only a label where the students have two parts of a name and an address.
+fn rows_about_columns(rows: &[Row]) -> usize {
+    let rows = &rows[..rows.len().min(HEAD_LINES)];
+    let has_address = |row: &&Row| row.line.words.contains('@');
+    let students: Vec<&Row> = rows.iter().filter(has_address).collect();
+    let width = students.first().map_or(0, |row| row.cells.len());
+    let columns = |is_of_kind: fn(&str) -> bool| -> Vec<usize> {
+        (0..width)
+            .filter(|column| {
+                2 * students
+                    .iter()
+                    .filter(|row| is_of_kind(row.cell(*column)))
+                    .count()
+                    > students.len()
+            })
+            .collect()
+    };
+    let personal = columns(|cell| cell.contains(char::is_alphabetic) || is_identifier(cell));
+    let of_words = columns(|cell| !cell.is_empty() && cell.chars().all(char::is_alphabetic));
+    let is_labelled = |row: &&Row| {
+        let mut filled = personal
+            .iter()
+            .filter(|column| !row.cell(**column).is_empty());
+        !row.is_student
+            || of_words.len() > 1
+                && !row.line.has_code()
+                && filled.next().is_none_or(|column| of_words.contains(column))
+                && filled.next().is_none()
+    };
+    let labelled = &rows[..rows.iter().take_while(is_labelled).count()];
+    let has_figure = |row: &Row| row.line.words.contains(char::is_numeric);
+    labelled
+        .iter()
+        .rposition(has_figure)
+        .map_or(0, |last| last + 1)
+}
+
+/// True if a row has the place of a class list's heading, in any language: it has a label in the first column in
+/// which the rows below have numbers, addresses or logins.
+fn heads_identifiers(rows: &[Row], index: usize) -> bool {
+    const LOGINS_MIN: usize = 3;
+    let row = &rows[index];
+    let below: Vec<&Row> = rows[index + 1..]
+        .iter()
+        .take(HEAD_LINES)
+        .filter(|row| row.filled_cells() > 1)
+        .collect();
+    let count = |column: usize, is_of_kind: fn(&str) -> bool| {
+        below
+            .iter()
+            .filter(|row| is_of_kind(row.cell(column)))
+            .count()
+    };
+    let of_numbers =
+        (0..row.cells.len()).find(|column| 2 * count(*column, is_identifier) > below.len());
+    let of_logins = || {
+        (0..row.cells.len())
+            .find(|column| count(*column, is_account) >= below.len().max(LOGINS_MIN))
+    };
+    let Some(column) = of_numbers.or_else(of_logins) else {
+        return false;
+    };
+    // A login is a word too, so the label above logins must not look like one, nor like a name in capitals.
+    let has_label = |row: &Row| {
+        let cell = row.cell(column);
+        let is_letter = |letter: char| {
+            letter.is_alphabetic() && (of_numbers.is_some() || !letter.is_uppercase())
+        };
+        (cell.contains(is_letter) || cell == "№")
+            && !cell.contains(char::is_numeric)
+            && !cell.contains('@')
+            && (of_numbers.is_some() || !is_account(cell))
+    };
+    // A title may be as wide as the heading, but has no value like the students', and is not right above them.
+    let is_title = |title: &Row| {
+        let cell = title.cell(column);
+        title.filled_cells() < row.filled_cells()
+            || !is_account(cell)
+            || of_numbers.is_some()
+                && !cell.contains('@')
+                && below.iter().all(|row| row.cell(column).len() != cell.len())
+    };
+    let is_above_heading = has_label(below[0]) && below[0].filled_cells() >= row.filled_cells();
+    has_label(row)
+        && !is_above_heading
+        && rows[..index].iter().all(is_title)
+        && below
+            .iter()
+            .any(|next| next.filled_cells() <= row.filled_cells())
 }
 
 /// True for a summary row such as “Total”. A row with an email address or a student number is no summary,
@@ -240,7 +365,9 @@ fn find_heading(rows: &[Row]) -> Option<usize> {
             cell.contains('@') || cell.len() > 3 && cell.bytes().all(|byte| byte.is_ascii_digit())
         };
         let has_values = row.line.has_code() || row.cells.iter().any(is_value);
+        let is_in_place = first.is_none() && !has_values && heads_identifiers(rows, index);
         let is_candidate = match known {
+            _ if is_in_place => true,
             // In a class list in any language, the rows below the heading have numbers or addresses.
             0 if first.is_none() => {
                 let is_above_values = |next: &Row| {
@@ -254,7 +381,7 @@ fn find_heading(rows: &[Row]) -> Option<usize> {
         };
         // Prefer the row with the most known heading words, and then the one with the most cells, because a
         // title has fewer.
-        let rank = (known, row.filled_cells());
+        let rank = (known.max(usize::from(is_in_place)), row.filled_cells());
         let is_best = best.is_none_or(|(best, _)| rank > best);
         if is_candidate && is_best && row.cells.len() > 1 && !row.line.raw.starts_with("# ") {
             best = Some((rank, index));
@@ -273,10 +400,24 @@ fn split_row(reader: &mut Reader, line: &Line) -> Row {
         } else {
             mended.texts
         },
-        cells: mended.values,
+        cells: mended.values.into_iter().map(with_plain_digits).collect(),
         is_student: false,
         path: String::new(),
     }
+}
+
+/// Replaces the full-width digits that Chinese and Japanese keyboards type, if a cell has an identifier.
+fn with_plain_digits(cell: String) -> String {
+    if cell.is_ascii() || !is_identifier(&cell) {
+        return cell;
+    }
+    let plain = |character| {
+        ('０'..='９')
+            .zip('0'..='9')
+            .find_map(|(wide, plain)| (wide == character).then_some(plain))
+            .unwrap_or(character)
+    };
+    cell.chars().map(plain).collect()
 }
 
 /// The cells of a line.

@@ -98,6 +98,11 @@ impl ClassResults {
         self.0.questions()
     }
 
+    /// Lists the unused rows, the open questions and the warnings, for which `csv` has no room.
+    pub fn remarks(&self) -> String {
+        self.0.remarks()
+    }
+
     /// Returns the teacher's table with the points filled in.
     pub fn gradebook(&self) -> String {
         self.0.gradebook()

@@ -92,11 +92,16 @@ function add(/** @type {ClassGrading} */ grading, /** @type {string} */ path, in
     }
     const entries = readdirSync(path, { withFileTypes: true });
     entries.sort((one, other) => Buffer.compare(Buffer.from(one.name), Buffer.from(other.name)));
-    for (const entry of entries.filter(({ name }) => !name.startsWith("."))) {
+    for (const entry of entries) {
       const inner = join(path, entry.name);
       // A symbolic link to a folder could lead in a circle.
-      if (entry.isDirectory() || statSync(inner, { throwIfNoEntry: false })?.isFile()) {
+      const isReadable = () =>
+        entry.isDirectory() || statSync(inner, { throwIfNoEntry: false })?.isFile();
+      if (!entry.name.startsWith(".") && isReadable()) {
         add(grading, inner, true);
+      } else {
+        // The results still name whatever is not read.
+        grading.add(inner, new Uint8Array(), true);
       }
     }
   });
@@ -169,7 +174,7 @@ async function grade(
     stderr.write(results.review());
   } else {
     write(csv ? results.csv() : results.text());
-    if (csv) stderr.write(results.questions());
+    if (csv) stderr.write(results.remarks());
   }
   process.exitCode = report.solved === report.students.length && results.questions() === "" ? 0 : 1;
 }

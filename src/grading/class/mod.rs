@@ -1,84 +1,22 @@
 //! Reads all files as one class: decides which are tables, lists or students' own files, and matches their entries.
 
+mod sheets;
+mod source;
+
+pub(super) use self::source::Source;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::columns::{Columns, TableKind};
+use super::columns::{Columns, Evidence, TableKind};
 use super::entry::Entry;
-use super::files::{Document, is_mail, is_table, without_extension};
+use super::files::{Document, Documents, is_mail, without_extension};
 use super::lines::{self, Line};
 use super::matching::{Answers, Doubt, Matched, Matcher};
 use super::table::Table;
-use super::{GradingOptions, codes, folders, list, moodle};
+use super::{GradingOptions, codes, folders, list};
 use crate::course::formats::printed;
 use crate::lesson::Lesson;
 use crate::sim::scenario::ScenarioError;
-
-/// An input table, with the meaning of its columns and the file format that is needed to write it back.
-#[derive(Clone, Debug)]
-pub(super) struct Source {
-    pub(super) table: Table,
-    pub(super) columns: Columns,
-    pub(super) line_end: &'static str,
-    pub(super) is_plain_utf_8: bool,
-    /// True if the table has students' answers, although none of them is a code.
-    is_form_without_codes: bool,
-}
-
-impl Source {
-    /// True if the table has a row for each student of the class, whether or not they have handed something in.
-    pub(super) fn is_class_list(&self) -> bool {
-        self.is_importable() || !self.has_answers()
-    }
-
-    fn has_answers(&self) -> bool {
-        self.is_form_without_codes || self.table.has_codes()
-    }
-
-    /// Returns the column with this heading if most of its cells have words, unlike points or identifiers.
-    fn answers_to(&self, question: &str) -> Option<usize> {
-        let Self { table, columns, .. } = self;
-        let column = table
-            .headings()
-            .iter()
-            .position(|heading| heading.eq_ignore_ascii_case(question))?;
-        let has_words = |cell: &str| {
-            lines::words(cell)
-                .iter()
-                .any(|word| !word.contains(char::is_numeric))
-        };
-        let answered = table.students().filter(|row| has_words(row.cell(column)));
-        let identifies = columns.name.contains(&column)
-            || [columns.number, columns.email].contains(&Some(column));
-        (!identifies && 2 * answered.count() > table.students().count()).then_some(column)
-    }
-
-    fn is_importable(&self) -> bool {
-        matches!(
-            self.columns.kind,
-            TableKind::MoodleWorksheet | TableKind::CanvasGradebook
-        )
-    }
-
-    fn entries(&self, is_main: bool, exercise: &Lesson) -> Vec<Entry> {
-        let Self { table, columns, .. } = self;
-        let is_moodle = columns.kind == TableKind::MoodleWorksheet;
-        let mut statuses = is_moodle
-            .then(|| moodle::unusual_statuses(table))
-            .into_iter()
-            .flatten();
-        let rows = table
-            .rows
-            .iter()
-            .enumerate()
-            .filter(|(_, row)| row.is_student);
-        let entries = rows.map(|(index, row)| Entry {
-            row: is_main.then_some(index),
-            status: statuses.next().flatten().map(printed),
-            ..columns.entry(table, row)
-        });
-        entries.map(|entry| completed(entry, exercise)).collect()
-    }
-}
 
 /// Everything that was handed in.
 #[derive(Clone, Debug, Default)]
@@ -89,11 +27,13 @@ pub(super) struct Class {
     pub(super) matched: Matched,
     /// The lines that were taken for titles and headings.
     pub(super) headings: Vec<String>,
+    /// The warnings about unused files and sheets, and about encodings.
+    file_warnings: Vec<String>,
 }
 
 impl Class {
     pub(super) fn read(
-        documents: &[Document],
+        files: &Documents,
         exercise: &Lesson,
         options: &GradingOptions,
     ) -> Result<Self, ScenarioError> {
@@ -102,20 +42,43 @@ impl Class {
             .as_ref()
             .map(|text| Answers::read(text, &exercise.title));
         let answers = answers.transpose()?.unwrap_or_default();
-        let mut class = Self::default();
+        let mut class = Self {
+            file_warnings: files.warnings(),
+            ..Self::default()
+        };
+        // A single file has no other with which its columns could be compared.
+        let evidence = Evidence::of_submissions(
+            if files.list.len() > 1 {
+                &files.list
+            } else {
+                &[]
+            },
+            exercise,
+            options,
+        );
+        let documents =
+            &sheets::select(&files.list, &evidence, options, &mut class.file_warnings)[..];
         let mut others = class.take_tables(documents, options);
         let paths: Vec<&str> = others
             .iter()
             .map(|document| without_extension(&document.path))
             .collect();
         // The tables help to distinguish a student's file from a list, which may turn out to be another table.
-        let (matcher, _) = class.match_tables(exercise, &paths);
+        let (matcher, _) = class.match_tables(exercise, &evidence, &paths);
         others.retain(|document| {
-            !is_exercise_file(document) || matcher.recognizes(without_extension(&document.path))
+            let is_kept = !is_exercise_file(document)
+                || matcher.recognizes(without_extension(&document.path));
+            if !is_kept {
+                class.file_warnings.push(format!(
+                    "{} was not used: it is an exercise.",
+                    document.title()
+                ));
+            }
+            is_kept
         });
         let (lines, files) = class.take_lists(&others, &matcher, documents.len(), options);
         class.check_columns(options)?;
-        let (matcher, mut submissions) = class.match_tables(exercise, &paths);
+        let (matcher, mut submissions) = class.match_tables(exercise, &evidence, &paths);
         let others = lines.into_iter().chain(folders::read(&files, &matcher));
         submissions.extend(others.map(|entry| completed(entry, exercise)));
         class.matched = matcher.finish(submissions, &answers);
@@ -135,6 +98,11 @@ impl Class {
                 (None, _) => "these files",
             };
             let reason = format!("there is no code in {place}: a code begins with “run.1.”");
+            // The codes may be on a sheet that was left out.
+            let reason = match &class.file_warnings[..] {
+                [] => reason,
+                warnings => format!("{reason} ({})", warnings.join(" ")),
+            };
             let option = if options.code.is_some() {
                 "code"
             } else {
@@ -156,7 +124,7 @@ impl Class {
             .matched
             .questions
             .iter()
-            .map(|question| &question.entry);
+            .flat_map(|question| &question.entries);
         counted.chain(asked).flat_map(|entry| &entry.codes)
     }
 
@@ -177,12 +145,12 @@ impl Class {
     /// Adds the documents that are certainly the teacher's tables, and returns the others.
     fn take_tables<'a>(
         &mut self,
-        documents: &'a [Document],
+        documents: &[&'a Document],
         options: &GradingOptions,
     ) -> Vec<&'a Document> {
         let is_alone = matches!(documents, [only] if !only.in_folder);
         let mut others = Vec::new();
-        for document in documents {
+        for &document in documents {
             let may_be_table =
                 (is_alone || !folders::is_submission(document)) && !is_exercise_file(document);
             match may_be_table
@@ -233,30 +201,60 @@ impl Class {
         }
     }
 
-    /// Names the tables that were taken for class lists only because they have no codes, if there is a reason for
-    /// doubt: there are several lists, or a student in another table is unknown.
-    pub(super) fn list_warnings(&self) -> Vec<String> {
+    /// Returns the warnings about the files. They name the tables that were taken for class lists only because they have
+    /// no codes, if there is a reason for doubt: there are several lists, or a student in another table is unknown.
+    pub(super) fn warnings(&self) -> Vec<String> {
         let lists = || self.tables.iter().filter(|source| source.is_class_list());
         let lacks_student = self.matched.questions.iter().any(|question| {
             question.doubt == Some(Doubt::Unknown)
                 && question.answer.is_none()
-                && !question.entry.is_file()
+                && !question.entries[0].is_file()
         });
         let is_doubtful = lists().count() > 1 || self.tables.len() > 1 && lacks_student;
         let warning = |source: &Source| {
-            let path = &source.table.rows[0].path;
+            let title = &source.title;
             format!(
-                "“{path}” has no codes, so it was read as a class list. If it is none, leave it out."
+                "{title} has no codes, so it was read as a class list. If it is none, leave it out."
             )
         };
         lists()
             .filter(|source| is_doubtful && !source.is_importable())
-            .map(warning)
+.map(warning).chain(self.matched.joined_by_name.iter().map(|title| format!(
+"{title} shares no identifier with the class lists before it, but has mostly the same names. Rows with the same name were taken for one student."
+))).chain(self.file_warnings.iter().cloned())
             .collect()
     }
 
+    /// Compares the columns of the class lists with the submissions, and then those of the forms with the lists.
+    fn find_columns_by_content(&mut self, submissions: &Evidence) {
+        let count = self
+            .tables
+            .iter()
+            .filter(|source| source.is_class_list())
+            .count();
+        let mut lists = Evidence::default();
+        // The lists are sorted first.
+        for source in &mut self.tables {
+            if !source.is_class_list() {
+                source.columns.complete_form(&source.table, &lists);
+                continue;
+            }
+            if !source.has_answers() {
+                source
+                    .columns
+                    .complete_list(&source.table, submissions, count);
+            }
+            lists.add_table(&source.table, &source.columns);
+        }
+    }
+
     /// Returns a matcher for the students in the tables, and the submissions in all tables but the main one.
-    fn match_tables(&mut self, exercise: &Lesson, paths: &[&str]) -> (Matcher, Vec<Entry>) {
+    fn match_tables(
+        &mut self,
+        exercise: &Lesson,
+        submissions: &Evidence,
+        paths: &[&str],
+    ) -> (Matcher, Vec<Entry>) {
         self.find_forms_without_codes();
         self.tables.sort_by_key(|source| {
             (
@@ -265,6 +263,7 @@ impl Class {
                 source.is_form_without_codes,
             )
         });
+        self.find_columns_by_content(submissions);
         let rows = self.main().map(|main| main.entries(true, exercise));
         let has_list = self.main().is_some_and(Source::is_class_list);
         let mut matcher = Matcher::new(rows.unwrap_or_default(), has_list, paths);
@@ -272,7 +271,7 @@ impl Class {
         for source in self.tables.iter().skip(1) {
             let mut rows = source.entries(false, exercise);
             if source.is_class_list() {
-                matcher.add_list(&rows, paths);
+                matcher.add_list(&rows, &source.title, paths);
                 rows.retain(Entry::is_submission);
             }
             submissions.append(&mut rows);
@@ -317,6 +316,7 @@ impl Class {
             let lines = lines::split(&document.text);
             let list = list::read(&lines);
             let has_names = class_table(document, &[], options).is_some()
+                || document.sheet.is_some() && !document.in_folder
                 || labels.len() >= names_min && uses[&labels.concat()] == 1
                 || !document.in_folder && labels.iter().all(|label| matcher.recognizes(label));
             let is_list = is_mail && !list.entries.is_empty()
@@ -332,6 +332,7 @@ impl Class {
                     ..entry
                 }));
                 self.headings.extend(list.headings);
+                self.file_warnings.extend(document.encoding_warning());
             }
         }
         (entries, files)
@@ -339,6 +340,7 @@ impl Class {
 
     /// Adds a table. One with the same headings as an earlier table continues that table.
     fn add_table(&mut self, document: &Document, mut table: Table, options: &GradingOptions) {
+        self.file_warnings.extend(document.encoding_warning());
         for (index, row) in table.rows.iter_mut().enumerate() {
             row.path = printed(&document.path);
             let is_plain_heading = table.heading == Some(index) && row.heading_cells() > 1;
@@ -349,9 +351,12 @@ impl Class {
         let is_same = |source: &&mut Source| {
             source.table.separator == table.separator
                 && source.table.headings() == table.headings()
+                && !source.is_repeated_in(&table)
                 && (table.heading.is_some() || source.table.has_codes() == table.has_codes())
         };
         if let Some(source) = self.tables.iter_mut().find(is_same) {
+            // Without a byte order mark, a spreadsheet would garble the names that were in another encoding.
+            source.is_plain_utf_8 &= document.is_plain_utf_8 || document.text.is_ascii();
             source.table.rows.extend(table.students().cloned());
             source.table.width = source.table.width.max(table.width);
             source.columns = Columns::new(&source.table, options);
@@ -368,6 +373,7 @@ impl Class {
             line_end: line_end.unwrap_or("\n"),
             is_plain_utf_8: document.is_plain_utf_8,
             is_form_without_codes: false,
+            title: document.title(),
         });
     }
 
@@ -429,10 +435,13 @@ fn completed(mut entry: Entry, exercise: &Lesson) -> Entry {
 
 /// Returns the document as a table if it is a class list, or a table with a heading and the codes of a class.
 /// Returns `None` if it may be one student's own file.
-fn class_table(document: &Document, all: &[Document], options: &GradingOptions) -> Option<Table> {
-    let is_table = is_table(&document.path);
+fn class_table(document: &Document, all: &[&Document], options: &GradingOptions) -> Option<Table> {
+    let is_table = document.is_table;
     let has_codes = codes::starts(&document.text).next().is_some();
-    if !is_table && (document.in_folder || has_codes) {
+    let folder = &document.path[..document.path.rfind('/').map_or(0, |at| at + 1)];
+    let is_on_top =
+        || !document.in_folder || all.iter().all(|other| other.path.starts_with(folder));
+    if !is_table && (has_codes || document.in_folder) {
         return None;
     }
     let lines = lines::split(&document.text);
@@ -446,10 +455,7 @@ fn class_table(document: &Document, all: &[Document], options: &GradingOptions) 
     let columns = Columns::new(&table, options);
     // Any other table without codes may be a student's own data, unless it lists students and is beside or above
     // all other files.
-    let folder = &document.path[..document.path.rfind('/').map_or(0, |at| at + 1)];
-    let is_list = columns.has_names
-        && columns.number.or(columns.email).is_some()
-        && (!document.in_folder || all.iter().all(|other| other.path.starts_with(folder)));
+    let is_list = columns.lists_students(&table) && is_on_top();
     let is_teachers = is_list
         || table.has_codes()
         || columns.kind != TableKind::Other

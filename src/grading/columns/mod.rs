@@ -1,12 +1,17 @@
 //! Decides which columns of a table hold the names, numbers and codes, and reads an entry from each row.
 
+mod content;
+mod points;
+
+pub(super) use self::content::Evidence;
+
 use std::collections::BTreeSet;
 
 use super::entry::{Entry, excerpt};
 use super::files::Unread;
 use super::lines::{OMISSION, has_word, is_among, without_markup, words};
 use super::number::Number;
-use super::table::{Row, Table};
+use super::table::{Row, Table, is_account};
 use super::{GradingOptions, codes, moodle};
 use crate::course::formats::printed;
 use crate::lesson::{is_exercise, seed_of_number};
@@ -62,7 +67,11 @@ pub(super) struct Columns {
     /// The column with the learning platform's internal id for each student.
     pub(super) id: Option<usize>,
     pub(super) email: Option<usize>,
-    login: Option<usize>,
+    pub(super) login: Option<usize>,
+    /// The further columns whose values identify students, such as their accounts on another platform.
+    pub(super) aliases: Vec<usize>,
+    /// The columns of a class list in which many students have the same value.
+    shared: Vec<usize>,
     group: Option<usize>,
     /// True if the teacher or a heading says that the columns in `name` have names.
     pub(super) has_names: bool,
@@ -115,6 +124,8 @@ impl Columns {
             has_names: named.is_some(),
             name: named.unwrap_or_else(|| label_column(table, &codes, email).into_iter().collect()),
             login: table.columns_among(LOGIN).next(),
+            aliases: Vec::new(),
+            shared: Vec::new(),
             group: table.columns_among(GROUP).next(),
             number,
             codes,
@@ -173,6 +184,14 @@ impl Columns {
         let email = self.email.map(|column| row.cell(column).to_lowercase());
         let id = self.id.and_then(|column| seed_of_number(row.cell(column)));
         let text = |column: Option<usize>| printed(column.and_then(value).unwrap_or_default());
+        let aliases: Vec<String> = self
+            .aliases
+            .iter()
+            .map(|column| text(Some(*column)))
+            .filter(|alias| {
+                is_account(alias) || alias.len() > 2 && alias.chars().all(char::is_alphabetic)
+            })
+            .collect();
         Entry {
             number: match self.number {
                 Some(_) if !is_shifted => Number::Cell(number),
@@ -180,9 +199,11 @@ impl Columns {
                 None if self.guesses_number && table.heading.is_none() => {
                     Number::Line(row.line.words.clone())
                 }
-                None if self.guesses_number => {
-                    Number::unchosen((0..row.cells.len()).filter_map(value))
-                }
+                None if self.guesses_number => Number::unchosen(
+                    (0..row.cells.len())
+                        .filter(|column| !self.shared.contains(column))
+                        .filter_map(value),
+                ),
                 None => Number::None,
             },
             id,
@@ -193,11 +214,13 @@ impl Columns {
             // Without a heading, any cell may have the name.
             clues: match table.heading {
                 Some(_) => format!(
-                    "{name}/{}",
-                    text(self.login.filter(|_| self.login != self.email))
+                    "{name}/{}/{}",
+                    text(self.login.filter(|_| self.login != self.email)),
+                    aliases.join("/")
                 ),
                 None => row.line.label().replace(", ", "/"),
             },
+            aliases,
             login: text(self.login),
             group: text(self.group),
             excerpt: excerpt(&answer),
@@ -346,16 +369,25 @@ fn name_columns(table: &Table) -> Option<Vec<usize>> {
     column.map(|column| vec![column])
 }
 
-/// Returns the column that describes the students best, if no heading names one.
-fn label_column(table: &Table, codes: &[usize], email: Option<usize>) -> Option<usize> {
-    let is_name = |cell: &str| {
-        (2..=5).contains(&cell.split_whitespace().count())
+/// True if a cell has the form of a full name. A Chinese or Korean name has no space.
+fn is_name(cell: &str) -> bool {
+    let is_one_word = cell.chars().count() > 1 && cell.chars().all(is_uncased);
+    is_one_word
+        || (2..=5).contains(&cell.split_whitespace().count())
             && !cell.contains(char::is_numeric)
             && cell
                 .rsplit(' ')
                 .next()
                 .is_some_and(|last| !last.starts_with(char::is_lowercase))
-    };
+}
+
+/// True for a letter of a script that has no capitals.
+fn is_uncased(letter: char) -> bool {
+    letter.is_alphabetic() && !letter.is_lowercase() && !letter.is_uppercase()
+}
+
+/// Returns the column that describes the students best, if no heading names one.
+fn label_column(table: &Table, codes: &[usize], email: Option<usize>) -> Option<usize> {
     let has_letters = |column: &usize| {
         let is_word = |row: &Row| row.cell(*column).starts_with(char::is_alphabetic);
         !codes.contains(column) && table.students().any(is_word)
@@ -367,6 +399,7 @@ fn label_column(table: &Table, codes: &[usize], email: Option<usize>) -> Option<
 
 /// Returns the first column in which more than half of the rows have different values of some kind.
 fn column_of(table: &Table, codes: &[usize], is_of_kind: fn(&str) -> bool) -> Option<usize> {
+    let rows: BTreeSet<_> = table.students().map(|row| &row.cells).collect();
     (0..table.width)
         .filter(|column| !codes.contains(column))
         .find(|column| {
@@ -375,7 +408,7 @@ fn column_of(table: &Table, codes: &[usize], is_of_kind: fn(&str) -> bool) -> Op
                 .filter(|cell| is_of_kind(cell))
                 .map(str::to_owned)
                 .collect();
-            2 * values.len() > table.students().count()
+            2 * values.len() > rows.len()
         })
 }
 

@@ -1,16 +1,25 @@
 //! Turns files into texts of a limited size: unpacks archives, documents and workbooks.
+//!
+//! A file's content decides how it is read. Its extension only says whether a text is meant as a table or a mail.
 
+mod archive;
 mod encoding;
+mod office;
 mod xlsx;
+mod xml;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
-use rawzip::{CompressionMethod, ZipArchive};
+use rawzip::CompressionMethod;
 
-use self::encoding::decode;
+use self::archive::{Archive, Member, is_archive};
+use self::encoding::{Encoding, decode};
+use self::xlsx::Worksheet;
 use super::codes;
-use super::lines::{self, LINE_BYTES_MAX, SEPARATORS, without_markup};
+use super::lines::{self, LINE_BYTES_MAX, SEPARATORS};
+use crate::course::formats::printed;
 
 /// The maximum size in bytes of a file that is not a zip archive, and of each file inside an archive.
 pub const CODES_BYTES_MAX: usize = 16 * 1024 * 1024;
@@ -28,6 +37,7 @@ const LINES_MAX: usize = 100_000;
 /// The maximum number of lines of a table in a folder, where it may be a student's.
 const FOLDER_TABLE_LINES_MAX: usize = 10_000;
 const CELLS_MAX: usize = 1_000_000;
+const SHEETS_MAX: usize = 250;
 /// The maximum number of cells in a row. The last cell holds the rest of a longer row.
 pub(super) const COLUMNS_MAX: usize = 2_000;
 /// The maximum number of different codes in one student's file.
@@ -56,6 +66,12 @@ pub(super) enum Unread {
     TooManyCodes,
     #[error("it holds too many files")]
     TooManyFiles,
+    #[error("it has more than {SHEETS_MAX} sheets")]
+    TooManySheets,
+    #[error("it is hidden")]
+    Hidden,
+    #[error("it is a chart or a dialog")]
+    NoCells,
     #[error("this row has more than {LINE_BYTES_MAX} bytes, and was shortened")]
     Shortened,
 }
@@ -70,8 +86,8 @@ pub fn bytes_max(path: &str) -> usize {
     }
 }
 
-/// A file after decoding.
-#[derive(Clone, Debug)]
+/// A file after decoding, or a sheet of a workbook.
+#[derive(Clone, Debug, Default)]
 pub(super) struct Document {
     /// The path, with `/` between its parts. An archive counts as a folder.
     pub(super) path: String,
@@ -82,12 +98,50 @@ pub(super) struct Document {
     pub(super) in_folder: bool,
     /// True if the file is in UTF-8 without a byte order mark.
     pub(super) is_plain_utf_8: bool,
+    /// True for a sheet, and for a text that is named as a table.
+    pub(super) is_table: bool,
+    /// The name of the sheet, if its workbook has several.
+    pub(super) sheet: Option<String>,
+    /// The encoding, if it was guessed.
+    encoding: Option<Encoding>,
+}
+
+impl Document {
+    /// Returns the name of the document in a warning, in quotes.
+    pub(super) fn title(&self) -> String {
+        printed(&match &self.sheet {
+            Some(sheet) => format!("“{}” (sheet “{sheet}”)", self.path),
+            None => format!("“{}”", self.path),
+        })
+    }
+
+    /// Returns the warning for a document from which names are taken, if its encoding was guessed.
+    pub(super) fn encoding_warning(&self) -> Option<String> {
+        Some(format!(
+            "{} is not in UTF-8. Its encoding seems to be {}. If a name looks wrong, save the file as xlsx or “CSV UTF-8”.",
+            self.title(),
+            printed(&self.encoding?.with_examples(&self.text))
+        ))
+    }
+}
+
+/// The kinds of files that can be read, except for archives.
+enum Content {
+    /// A text file, and its encoding if that was guessed.
+    Text(String, Option<Encoding>),
+    /// The text of a word processor's document.
+    Prose(String),
+    Sheets(Vec<Worksheet>),
 }
 
 /// All files that were handed in.
 #[derive(Debug, Default)]
 pub(super) struct Documents {
     pub(super) list: Vec<Document>,
+    /// The warnings about sheets and archives.
+    warnings: Vec<String>,
+    /// The paths of the hidden files and folders, by their names.
+    hidden: BTreeMap<String, Vec<String>>,
     /// The number of bytes that were read or unpacked from files that are not large.
     bytes: usize,
     large_bytes: usize,
@@ -114,6 +168,23 @@ impl Documents {
         )
     }
 
+    /// Names everything that was left out, and the archives whose encodings were guessed.
+    pub(super) fn warnings(&self) -> Vec<String> {
+        let hidden = self.hidden.iter().map(|(name, paths)| match &paths[..] {
+            [path] => format!("“{path}” was not used: it is hidden."),
+            _ => format!(
+                "“{name}” was not used in {} folders: it is hidden.",
+                paths.len()
+            ),
+        });
+        self.warnings
+            .iter()
+            .cloned()
+            .chain(hidden)
+            .map(|warning| printed(&warning))
+            .collect()
+    }
+
     /// Adds a file that is inside `depth` archives.
     fn add_nested(
         &mut self,
@@ -128,58 +199,122 @@ impl Documents {
         if in_folder && is_system_file(path) {
             return Ok(());
         }
+        let name = path.rsplit('/').next().unwrap_or_default();
+        if in_folder && name.starts_with('.') {
+            self.hidden
+                .entry(name.to_owned())
+                .or_default()
+                .push(path.to_owned());
+            return Ok(());
+        }
         if self.list.len() >= FILES_MAX {
             return Err(format!("there are more than {FILES_MAX} files"));
         }
-        let kind = extension(path);
-        let text = match (bytes, &*kind) {
-            (Err(unread), _) => Err(unread),
-            (_, "xls" | "ods" | "numbers") => Err(Unread::Spreadsheet),
-            (_, "pptx" | "pages") => Err(Unread::NoText),
-            (Ok(bytes), "docx" | "odt") => self.document_text(bytes, &kind),
-            (Ok(bytes), "xlsx") => xlsx::first_sheet(&mut |name| self.part(bytes, name)),
-            (Ok(bytes), _) if is_archive(bytes) && depth < DEPTH_MAX => {
-                match members(bytes).filter(|members| !members.is_empty()) {
-                    Some(members) if in_folder && members.len() > FILES_MAX / 4 => {
+        // An office file is a zip archive too, so that is tried first.
+        let content = match bytes
+            .map(|bytes| (bytes, is_archive(bytes).then(|| Archive::read(bytes))))
+        {
+            Err(unread) => Err(unread),
+            Ok((bytes, None)) => plain_content(path, bytes),
+            Ok((_, Some(None))) if !in_folder && extension(path) == "zip" => {
+                return Err("this zip archive is damaged or empty".into());
+            }
+            Ok((_, Some(None))) => Err(Unread::Damaged),
+            Ok((_, Some(Some(archive)))) => {
+                match office::read(&archive, &mut |name| self.part(&archive, name)).transpose() {
+                    Some(content) => content,
+                    None if depth >= DEPTH_MAX => Err(Unread::NoText),
+                    None if in_folder && archive.members.len() > FILES_MAX / 4 => {
                         Err(Unread::TooManyFiles)
                     }
-                    Some(members) => return self.add_archive(path, members, depth),
-                    None if in_folder => Err(Unread::Damaged),
-                    None => return Err("this zip archive is damaged or empty".into()),
+                    None => return self.add_archive(path, &archive, depth),
                 }
             }
-            (Ok(bytes), _) => decode(bytes).ok_or(Unread::NoText),
         };
-        let text = text.and_then(|text| limited(text, path, in_folder));
-        let unread = text.as_ref().err().copied();
-        if let Some(unread) = unread
-            && !in_folder
-            && (is_table(path) || kind == "zip" || unread == Unread::Spreadsheet)
-        {
-            return Err(unread.to_string());
-        }
-        let text = text.unwrap_or_default();
-        self.list.push(Document {
+        let mut document = Document {
             path: path.to_owned(),
-            is_plain_utf_8: Ok(text.as_bytes()) == bytes,
-            text,
-            unread,
             in_folder,
-        });
+            is_table: is_table(path),
+            ..Document::default()
+        };
+        let text = match content {
+            Ok(Content::Sheets(sheets)) => return self.add_workbook(document, sheets),
+            Ok(Content::Prose(text)) => {
+                document.is_table = false;
+                Ok(text)
+            }
+            Ok(Content::Text(text, encoding)) => {
+                (document.is_plain_utf_8, document.encoding) =
+                    (Ok(text.as_bytes()) == bytes, encoding);
+                Ok(text)
+            }
+            // Only the name shows which advice fits a format that we don't know.
+            Err(Unread::NoText) if document.is_table => Err(Unread::Spreadsheet),
+            Err(unread) => Err(unread),
+        };
+        self.add_text(document, text)
+    }
+
+    fn add_text(
+        &mut self,
+        mut document: Document,
+        text: Result<String, Unread>,
+    ) -> Result<(), String> {
+        match text.and_then(|text| limited(text, &document)) {
+            Ok(text) => document.text = text,
+            Err(unread)
+                if !document.in_folder
+                    && (document.is_table
+                        || extension(&document.path) == "zip"
+                        || unread == Unread::Spreadsheet) =>
+            {
+                return Err(unread.to_string());
+            }
+            Err(unread) => document.unread = Some(unread),
+        }
+        self.list.push(document);
         Ok(())
     }
 
-    /// Adds the files of an archive in the order of their names.
-    fn add_archive(
+    /// Adds each sheet that can be read, and names the others in warnings.
+    fn add_workbook(
         &mut self,
-        path: &str,
-        mut members: Vec<Member>,
-        depth: usize,
+        mut workbook: Document,
+        sheets: Vec<Worksheet>,
     ) -> Result<(), String> {
-        members.sort_by(|one, other| one.name.cmp(&other.name));
+        workbook.is_table = true;
+        let (before, mut cause) = (self.list.len(), Unread::Damaged);
+        for Worksheet { name, csv } in sheets {
+            let sheet = Document {
+                sheet: Some(name),
+                ..workbook.clone()
+            };
+            match csv.and_then(|csv| self.count(csv.len()).and_then(|()| limited(csv, &sheet))) {
+                Ok(text) => self.list.push(Document { text, ..sheet }),
+                Err(unread) => {
+                    self.warnings
+                        .push(format!("{} was not used: {unread}.", sheet.title()));
+                    if ![Unread::Hidden, Unread::NoCells].contains(&unread) {
+                        cause = unread;
+                    }
+                }
+            }
+        }
+        match &mut self.list[before..] {
+            [] => return self.add_text(workbook, Err(cause)),
+            [only] => only.sheet = None,
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn add_archive(&mut self, path: &str, archive: &Archive, depth: usize) -> Result<(), String> {
+        self.warnings.extend(archive.guess.iter().map(|guess| format!(
+            "The file names in “{path}” are not in UTF-8. Their encoding seems to be {guess}. If a name looks wrong, unpack the archive first."
+        )));
         let folder = without_extension(path);
-        for member in members {
-            let bytes = self.unpack(&member);
+        for member in &archive.members {
+            let bytes = self.unpack(member);
             let path = format!("{folder}/{}", member.name);
             self.add_nested(
                 &path,
@@ -191,25 +326,10 @@ impl Documents {
         Ok(())
     }
 
-    /// Returns the text of a `.docx` or `.odt` file.
-    fn document_text(&mut self, bytes: &[u8], kind: &str) -> Result<String, Unread> {
-        let xml = self.part(
-            bytes,
-            if kind == "odt" {
-                "content.xml"
-            } else {
-                "word/document.xml"
-            },
-        )?;
-        let lines = xml.replace("</w:p>", "\n").replace("</text:p>", "\n");
-        Ok(without_markup(&lines, ""))
-    }
-
     /// Returns the text of one file in an archive.
-    fn part(&mut self, archive: &[u8], name: &str) -> Result<String, Unread> {
-        let mut members = members(archive).into_iter().flatten();
-        let member = members.find(|member| member.name.eq_ignore_ascii_case(name));
-        decode(&self.unpack(&member.ok_or(Unread::Damaged)?)?).ok_or(Unread::Damaged)
+    fn part(&mut self, archive: &Archive, name: &str) -> Result<String, Unread> {
+        let bytes = self.unpack(archive.find(name).ok_or(Unread::Damaged)?)?;
+        decode(&bytes).map(|(text, _)| text).ok_or(Unread::NoText)
     }
 
     fn unpack<'a>(&mut self, member: &Member<'a>) -> Result<Cow<'a, [u8]>, Unread> {
@@ -242,22 +362,46 @@ impl Documents {
     }
 }
 
+/// Reads a file that is no zip archive.
+fn plain_content(path: &str, bytes: &[u8]) -> Result<Content, Unread> {
+    // Office puts a file with a password into its older container, under this name in UTF-16.
+    const ENCRYPTED: &[u8] = b"E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e\0";
+    if bytes.starts_with(b"\xd0\xcf\x11\xe0")
+        && bytes.windows(ENCRYPTED.len()).any(|name| name == ENCRYPTED)
+    {
+        return Err(Unread::Damaged);
+    }
+    let (text, encoding) = decode(bytes).ok_or(Unread::NoText)?;
+    // Some systems export a table in HTML or XML under a spreadsheet's name. Its lines are not its rows.
+    if is_table(path)
+        && text.trim_start().starts_with('<')
+        && text.to_ascii_lowercase().contains("table>")
+    {
+        return Err(Unread::Spreadsheet);
+    }
+    Ok(Content::Text(text, encoding))
+}
+
 /// Returns a text that can be split into lines and cells in little memory. A larger text is reduced to its codes,
 /// unless it may hold the codes of several students.
-fn limited(text: String, path: &str, in_folder: bool) -> Result<String, Unread> {
+fn limited(text: String, document: &Document) -> Result<String, Unread> {
+    let Document {
+        in_folder,
+        is_table,
+        ..
+    } = *document;
     let starts = codes::starts(&text).take(LINES_MAX + 1).count();
     if starts > LINES_MAX {
         return Err(Unread::TooManyCodes);
     }
-    let may_be_class = is_mail(path)
-        || starts > 1 && is_table(path)
-        || !in_folder && (starts > 1 || is_table(path));
+    let may_be_class =
+        is_mail(&document.path) || starts > 1 && is_table || !in_folder && (starts > 1 || is_table);
     let text = if may_be_class {
         lines::shortened(&text)
     } else {
         text
     };
-    let lines_max = if in_folder && is_table(path) {
+    let lines_max = if in_folder && is_table {
         FOLDER_TABLE_LINES_MAX
     } else {
         LINES_MAX
@@ -284,58 +428,24 @@ fn limited(text: String, path: &str, in_folder: bool) -> Result<String, Unread> 
     }
 }
 
-fn is_archive(bytes: &[u8]) -> bool {
-    bytes.starts_with(b"PK\x03\x04")
-}
-
 /// True if the extension of a path is that of a table.
-pub(super) fn is_table(path: &str) -> bool {
-    ["csv", "tsv", "xlsx"].contains(&&*extension(path))
+fn is_table(path: &str) -> bool {
+    [
+        "csv", "tsv", "xls", "xlsb", "xlsx", "ods", "fods", "numbers",
+    ]
+    .contains(&&*extension(path))
 }
 
 pub(super) fn is_mail(path: &str) -> bool {
     ["eml", "mbox"].contains(&&*extension(path))
 }
 
-/// A file in a zip archive.
-struct Member<'a> {
-    name: String,
-    method: CompressionMethod,
-    packed: &'a [u8],
-    /// The number of bytes after unpacking.
-    size: usize,
-}
-
-/// Returns the files of a zip archive, or `None` if it is damaged.
-fn members(bytes: &[u8]) -> Option<Vec<Member<'_>>> {
-    let archive = ZipArchive::from_slice(bytes).ok()?;
-    let mut entries = archive.entries();
-    let mut members = Vec::new();
-    while let Some(entry) = entries.next_entry().ok()? {
-        if entry.is_dir() {
-            continue;
-        }
-        let (start, end) = archive
-            .get_entry(entry.wayfinder())
-            .ok()?
-            .compressed_data_range();
-        members.push(Member {
-            name: encoding::file_name(entry.file_path().as_bytes()).replace('\\', "/"),
-            method: entry.compression_method(),
-            packed: bytes.get(usize::try_from(start).ok()?..usize::try_from(end).ok()?)?,
-            size: usize::try_from(entry.uncompressed_size_hint()).unwrap_or(usize::MAX),
-        });
-    }
-    Some(members)
-}
-
-/// True for hidden files (whose names begin with a dot), and for the other files that macOS and Windows put
-/// into folders and archives.
+/// True for the files that macOS, Windows and Office put into folders and archives by themselves.
 fn is_system_file(path: &str) -> bool {
     let name = path.rsplit('/').next().unwrap_or_default();
-    name.starts_with('.')
+    name.starts_with("._")
         || name.starts_with("~$")
-        || ["Thumbs.db", "desktop.ini"].contains(&name)
+        || [".DS_Store", "Thumbs.db", "desktop.ini"].contains(&name)
         || path.contains("__MACOSX/")
 }
 

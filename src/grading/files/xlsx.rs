@@ -1,76 +1,92 @@
-//! Converts the first sheet of an Excel workbook to CSV.
+//! Converts the worksheets of an Excel workbook to CSV (ECMA-376, part 1, §18).
 
 use std::collections::BTreeMap;
 
-use quick_xml::Reader;
-use quick_xml::escape::resolve_xml_entity;
-use quick_xml::events::{BytesStart, Event};
+use quick_xml::events::BytesStart;
 
-use super::{CELLS_MAX, CODES_BYTES_MAX, COLUMNS_MAX, Unread};
+use super::office::{Parts, relationships};
+use super::xml::{attribute, visit};
+use super::{CELLS_MAX, CODES_BYTES_MAX, COLUMNS_MAX, SHEETS_MAX, Unread};
 
-/// The day 1 January 2000 in Excel's count.
-const DAY_2000: u64 = 36_526;
+/// The day 1 January 1901 in Excel's count, which takes 1900 for a leap year.
+const DAY_1901: u64 = 367;
 /// The number of days by which the count is lower in a workbook whose dates start in 1904.
 const DAYS_1904: f64 = 1_462.0;
+/// The maximum length of a number format, as in Excel.
+const FORMAT_BYTES_MAX: usize = 255;
 
-/// Returns the first visible sheet. `part` returns the text of a file in the workbook's archive.
-pub(super) fn first_sheet(
-    part: &mut dyn FnMut(&str) -> Result<String, Unread>,
-) -> Result<String, Unread> {
-    let (mut id, mut first_day) = (None, 0.0);
-    visit(&part("xl/workbook.xml")?, &mut |name, tag, _| match name {
-        b"sheet" if id.is_none() && ["", "visible"].contains(&&*attribute(tag, "state")) => {
-            id = Some(attribute(tag, "id"));
+/// A sheet that is not empty.
+pub(super) struct Worksheet {
+    pub(super) name: String,
+    pub(super) csv: Result<String, Unread>,
+}
+
+/// Returns the sheets in the order of their tabs. `main` is the name of the part with the text `workbook`.
+pub(super) fn sheets(
+    main: &str,
+    workbook: &str,
+    part: &mut Parts,
+) -> Result<Vec<Worksheet>, Unread> {
+    let (mut tabs, mut first_day) = (Vec::new(), 0.0);
+    visit(workbook, &mut |name, tag, _| match name {
+        b"sheet" if tabs.len() <= SHEETS_MAX => {
+            tabs.push(["name", "id", "state"].map(|name| attribute(tag, name)));
         }
         b"workbookPr" if ["1", "true"].contains(&&*attribute(tag, "date1904")) => {
             first_day = DAYS_1904;
         }
         _ => {}
     })?;
-    let (mut sheet, mut strings, mut styles) = (None, None, None);
-    visit(&part("xl/_rels/workbook.xml.rels")?, &mut |_, tag, _| {
-        let target = attribute(tag, "Target");
-        let path = Some(
-            target
-                .strip_prefix('/')
-                .map_or_else(|| format!("xl/{target}"), str::to_owned),
-        );
-        match attribute(tag, "Type").rsplit('/').next() {
-            Some("sharedStrings") => strings = path,
-            Some("styles") => styles = path,
-            _ if Some(attribute(tag, "Id")) == id => sheet = path,
-            _ => {}
-        }
-    })?;
+    if tabs.len() > SHEETS_MAX {
+        return Err(Unread::TooManySheets);
+    }
+    let related = relationships(main, part);
     // Some programs refer to these two parts without writing them.
-    let mut optional =
-        |path: Option<String>| path.and_then(|path| part(&path).ok()).unwrap_or_default();
+    let mut optional = |kind: &str| {
+        let found = related.iter().find(|related| related.kind == kind);
+        found
+            .and_then(|found| part(&found.target).ok())
+            .unwrap_or_default()
+    };
     let mut shared = Vec::new();
-    visit(&optional(strings), &mut |name, _, text| {
+    visit(&optional("sharedStrings"), &mut |name, _, text| {
         if name == b"si" {
             shared.push(std::mem::take(text));
         }
     })?;
-    let is_date = date_styles(&optional(styles))?;
-    let value = |tag: &BytesStart, text: String| match &*attribute(tag, "t") {
-        "s" if !text.is_empty() => shared.get(text.parse::<usize>().ok()?).cloned(),
-        "" | "n" => {
-            let style = attribute(tag, "s").parse().unwrap_or(0_usize);
-            let first_day = (is_date.get(style) == Some(&true)).then_some(first_day);
-            Some(number(&text, first_day).unwrap_or(text))
-        }
+    let styles = Styles::read(&optional("styles"))?;
+    let value = |tag: &BytesStart, text: String| match (&*attribute(tag, "t"), text.trim()) {
+        (_, "") => Some(String::new()),
+        ("s", index) => shared.get(index.parse::<usize>().ok()?).cloned(),
+        ("b", value) => Some(if value == "0" { "FALSE" } else { "TRUE" }.to_owned()),
+        ("" | "n", digits) => Some(number(digits, styles.format(tag), first_day).unwrap_or(text)),
         _ => Some(text),
     };
-    csv(&part(&sheet.ok_or(Unread::Damaged)?)?, &value)
+    // The sheets share one limit, because a small file can repeat a long text in each of them.
+    let (mut sheets, mut bytes) = (Vec::new(), 0);
+    for [name, id, state] in tabs {
+        let csv = match related.iter().find(|related| related.id == id) {
+            _ if !["", "visible"].contains(&&*state) => Err(Unread::Hidden),
+            Some(related) if !["", "worksheet"].contains(&&*related.kind) => Err(Unread::NoCells),
+            Some(related) => part(&related.target).and_then(|xml| csv(&xml, &value, &mut bytes)),
+            None => Err(Unread::Damaged),
+        };
+        if csv.as_deref() != Ok("") {
+            sheets.push(Worksheet { name, csv });
+        }
+    }
+    Ok(sheets)
 }
 
-/// Writes the rows of a sheet. `value` returns the value of a cell, given its tag and its text.
+/// Writes the rows of a sheet. `value` returns the value of a cell, given its tag and its text. `bytes` counts
+/// the size of the workbook.
 fn csv(
     sheet: &str,
     value: &dyn Fn(&BytesStart, String) -> Option<String>,
+    bytes: &mut usize,
 ) -> Result<String, Unread> {
     let (mut rows, mut row) = (Vec::new(), Vec::<String>::new());
-    let (mut column, mut width, mut bytes, mut outcome) = (0, 0, 0, Ok(()));
+    let (mut column, mut width, mut outcome) = (0, 0, Ok(()));
     visit(sheet, &mut |name, tag, text| match name {
         b"c" if outcome.is_ok() => {
             // A cell without a reference such as “AB7” follows the previous cell.
@@ -83,8 +99,8 @@ fn csv(
                 None => outcome = Err(Unread::Damaged),
                 Some(value) if value.is_empty() => {}
                 Some(value) => {
-                    (bytes, width) = (bytes + value.len(), width.max(column));
-                    if bytes > CODES_BYTES_MAX
+                    (*bytes, width) = (*bytes + value.len(), width.max(column));
+                    if *bytes > CODES_BYTES_MAX
                         || width > COLUMNS_MAX
                         || width * rows.len() > CELLS_MAX
                     {
@@ -102,15 +118,13 @@ fn csv(
         _ => {}
     })?;
     outcome?;
+    *bytes += width * rows.len();
     let line = |row: &Vec<String>| row.join(",") + &",".repeat(width - row.len()) + "\r\n";
     Ok(rows.iter().map(line).collect())
 }
 
 fn quoted(value: &str) -> String {
-    let value = value
-        .replace("_x000D_", "")
-        .replace("_x000d_", "")
-        .replace("_x005F_", "_");
+    let value = unescaped(value).replace("\r\n", "\n");
     if value.contains([',', ';', '"', '\t', '\r', '\n']) {
         format!("\"{}\"", value.replace('"', "\"\""))
     } else {
@@ -118,42 +132,122 @@ fn quoted(value: &str) -> String {
     }
 }
 
-/// Returns, for each style of a cell, whether it shows a number as a date.
-fn date_styles(styles: &str) -> Result<Vec<bool>, Unread> {
-    let (mut formats, mut is_date) = (BTreeMap::new(), Vec::new());
-    visit(styles, &mut |name, tag, _| {
-        let id = attribute(tag, "numFmtId");
-        match name {
-            b"numFmt" => drop(formats.insert(id, attribute(tag, "formatCode").to_lowercase())),
-            b"xf" => is_date.push(match formats.get(&id) {
-                Some(format) => format.contains("yy"),
-                None => matches!(id.parse(), Ok(14..=17 | 22_u32)),
-            }),
-            // The styles up to here are templates, to which no cell refers.
-            b"cellStyleXfs" => is_date.clear(),
-            _ => {}
+/// Replaces each `_xHHHH_` by that UTF-16 code unit (§22.9.2.19).
+fn unescaped(mut text: &str) -> String {
+    let mut units = Vec::new();
+    while let Some((before, after)) = text.split_once("_x") {
+        units.extend(before.encode_utf16());
+        let escape = after.split_at_checked(4).and_then(|(digits, rest)| {
+            let unit = u16::from_str_radix(digits, 16)
+                .ok()
+                .filter(|_| !digits.starts_with('+'));
+            unit.zip(rest.strip_prefix('_'))
+        });
+        if let Some((unit, rest)) = escape {
+            units.push(unit);
+            text = rest;
+        } else {
+            units.extend("_x".encode_utf16());
+            text = after;
         }
-    })?;
-    Ok(is_date)
+    }
+    String::from_utf16_lossy(&units) + text
 }
 
-/// Writes a whole number such as “7.1E6” with all its digits, or a date of this century if `first_day` is given.
+/// The number formats of a workbook.
+#[derive(Default)]
+struct Styles {
+    /// The id of each style's format.
+    ids: Vec<u32>,
+    /// The formats that are not built in, by their ids.
+    formats: BTreeMap<u32, String>,
+}
+
+impl Styles {
+    fn read(xml: &str) -> Result<Self, Unread> {
+        let mut styles = Self::default();
+        visit(xml, &mut |name, tag, _| {
+            let (id, format) = (
+                attribute(tag, "numFmtId").parse().unwrap_or(0),
+                attribute(tag, "formatCode"),
+            );
+            match name {
+                // The formats after the styles are conditional, and may use the same ids.
+                b"numFmt" if styles.ids.is_empty() && format.len() <= FORMAT_BYTES_MAX => {
+                    styles.formats.insert(id, format);
+                }
+                b"xf" => styles.ids.push(id),
+                // The styles up to here are templates, to which no cell refers.
+                b"cellStyleXfs" => styles.ids.clear(),
+                _ => {}
+            }
+        })?;
+        Ok(styles)
+    }
+
+    /// Returns the format of a cell. The built-in formats (§18.8.30) matter only if they show dates.
+    fn format(&self, cell: &BytesStart) -> &str {
+        let id = self
+            .ids
+            .get(attribute(cell, "s").parse().unwrap_or(0_usize));
+        match (id.and_then(|id| self.formats.get(id)), id) {
+            (Some(format), _) => format,
+            (None, Some(14..=17 | 22 | 27..=31)) => "yyyy-mm-dd",
+            _ => "",
+        }
+    }
+}
+
+/// Writes digits in a format for identifiers, such as `0000000` or `"S"00\-000`. Returns `None` for any other format,
+/// so that amounts keep their exact values.
+fn padded(digits: &str, format: &str) -> Option<String> {
+    let mut symbols = format.chars();
+    // The literal texts before, between and after the zeros.
+    let mut texts = vec![String::new()];
+    while let Some(symbol) = symbols.next() {
+        let text = texts.last_mut()?;
+        match symbol {
+            '0' => texts.push(String::new()),
+            '"' => text.extend(symbols.by_ref().take_while(|symbol| *symbol != '"')),
+            '\\' => text.extend(symbols.next()),
+            '-' | ' ' | '(' | ')' => text.push(symbol),
+            // A colour, a language and padding change no character.
+            '[' => drop(symbols.find(|symbol| *symbol == ']')),
+            '_' | '*' => drop(symbols.next()),
+            '#' => {}
+            ';' => break,
+            _ => return None,
+        }
+    }
+    let zeros = texts.len() - 1;
+    let digits = format!("{digits:0>zeros$}");
+    let (surplus, placed) = digits.split_at(digits.len() - zeros);
+    let mut shown = texts.remove(0) + surplus;
+    for (digit, text) in placed.chars().zip(&texts) {
+        shown.push(digit);
+        shown.push_str(text);
+    }
+    (zeros > 1).then_some(shown)
+}
+
+/// Writes a date, or a whole number such as “7.1E6” with all its digits and leading zeros.
 #[expect(
     clippy::cast_possible_truncation,
     clippy::cast_sign_loss,
     reason = "the range is checked"
 )]
-fn number(text: &str, first_day: Option<f64>) -> Option<String> {
+fn number(text: &str, format: &str, first_day: f64) -> Option<String> {
     let number = serde_json::from_str::<serde_json::Value>(text)
         .ok()?
         .as_f64();
     let number = number.filter(|number| (0.0..1e15).contains(number))?;
-    let Some(first_day) = first_day else {
-        return (number.fract() == 0.0).then(|| (number as u64).to_string());
-    };
+    if !format.to_ascii_lowercase().contains("yy") {
+        let digits = (number.fract() == 0.0).then(|| (number as u64).to_string())?;
+        return padded(&digits, format).or(Some(digits));
+    }
     let seconds = ((number + first_day) * 86_400.0 + 0.5) as u64;
-    let mut day = (seconds / 86_400).checked_sub(DAY_2000)?;
-    for year in 2000..2100 {
+    let mut day = (seconds / 86_400).checked_sub(DAY_1901)?;
+    for year in 1901..2100 {
         let february = if year % 4 == 0 { 29 } else { 28 };
         for (month, days) in (1..).zip([31, february, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]) {
             if day < days {
@@ -167,46 +261,4 @@ fn number(text: &str, first_day: Option<f64>) -> Option<String> {
         }
     }
     None
-}
-
-/// Gets an element's name, its tag, and the text of the values that it has not taken yet.
-type Visitor<'a> = dyn FnMut(&[u8], &BytesStart, &mut String) + 'a;
-
-/// Calls `visitor` at the end of each element.
-fn visit(xml: &str, visitor: &mut Visitor) -> Result<(), Unread> {
-    const DEPTH_MAX: usize = 32;
-    let mut reader = Reader::from_str(xml);
-    let (mut open, mut text) = (Vec::<BytesStart>::new(), String::new());
-    loop {
-        // A formula is no value, and neither is the pronunciation (`rPh`) of a Japanese text.
-        let is_value = matches!(&open[..], [.., outer, inner]
-            if matches!(inner.local_name().as_ref(), b"t" | b"v") && outer.local_name().as_ref() != b"rPh");
-        match reader.read_event().map_err(|_| Unread::Damaged)? {
-            Event::Start(tag) if open.len() < DEPTH_MAX => open.push(tag),
-            Event::Empty(tag) => visitor(tag.local_name().as_ref(), &tag, &mut text),
-            Event::End(_) => {
-                let tag = open.pop().ok_or(Unread::Damaged)?;
-                visitor(tag.local_name().as_ref(), &tag, &mut text);
-            }
-            Event::Text(part) if is_value => text.push_str(&String::from_utf8_lossy(&part)),
-            Event::CData(part) if is_value => text.push_str(&String::from_utf8_lossy(&part)),
-            Event::GeneralRef(entity) if is_value => {
-                text.extend(entity.resolve_char_ref().ok().flatten());
-                text.extend(resolve_xml_entity(&String::from_utf8_lossy(&entity)));
-            }
-            Event::Eof if open.is_empty() => return Ok(()),
-            Event::Eof | Event::Start(_) => return Err(Unread::Damaged),
-            _ => {}
-        }
-    }
-}
-
-/// Returns the value of an attribute in any namespace, or an empty text.
-fn attribute(tag: &BytesStart, name: &str) -> String {
-    let mut attributes = tag.attributes();
-    let mut attributes = attributes.with_checks(false).flatten();
-    let found = attributes.find(|attribute| attribute.key.local_name().as_ref() == name.as_bytes());
-    found.map_or_else(String::new, |found| {
-        String::from_utf8_lossy(&found.value).into_owned()
-    })
 }

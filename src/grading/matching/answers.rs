@@ -1,9 +1,14 @@
 //! The teacher's answers: the owners of submissions, and points.
 
+use std::collections::BTreeSet;
+
 use raftarium_input::by_hand;
 use serde_json::Value;
 
+use super::roster::{Doubt, Match};
+use super::{Matched, Matcher, Student};
 use crate::course::formats::printed;
+use crate::grading::entry::Entry;
 use crate::grading::points::Points;
 use crate::sim::scenario::ScenarioError;
 
@@ -68,6 +73,143 @@ impl Answers {
         }
         Ok(answers)
     }
+}
+
+impl Matcher {
+    /// Returns the owners that the teacher has chosen for each submission, and gives it the key that the answer uses. An
+    /// answer about a file takes the file out of its folder's question.
+    pub(super) fn answered<'a>(
+        &mut self,
+        submissions: &mut [Entry],
+        found: &[Result<Match, Doubt>],
+        folders: &mut [Option<String>],
+        answers: &'a Answers,
+    ) -> Vec<Option<&'a [String]>> {
+        let mut answered = vec![None; submissions.len()];
+        let paths: Vec<String> = submissions.iter().map(|entry| entry.key.clone()).collect();
+        let above = paths
+            .iter()
+            .flat_map(|path| path.match_indices('/').map(|(at, _)| &path[..=at]));
+        let above = Vec::from_iter(above.collect::<BTreeSet<&str>>());
+        let keys: Vec<&str> = paths.iter().map(String::as_str).collect();
+        for (key, owners) in &answers.owners {
+            if let Some(position) = position_of(key, &keys) {
+                submissions[position].key.clone_from(key);
+                (answered[position], folders[position]) = (Some(&**owners), None);
+                continue;
+            }
+            // A file that the rule matches was not in the question, but has been added since.
+            let folder = position_of(&format!("{}/", key.trim_end_matches('/')), &above);
+            let is_meant = |file: &usize| {
+                found[*file].is_err()
+                    && folder.is_some_and(|folder| keys[*file].starts_with(above[folder]))
+            };
+            let files: Vec<usize> = (0..keys.len()).filter(is_meant).collect();
+            if files.is_empty() {
+                self.matched.unused.push(key.clone());
+            }
+            for file in files {
+                if answered[file].is_none() || folders[file].is_some() {
+                    (answered[file], folders[file]) = (Some(&**owners), Some(key.clone()));
+                }
+            }
+        }
+        answered
+    }
+
+    /// Finds the likely students for each question, and applies the owners that the teacher has chosen for it.
+    pub(super) fn settle(&mut self, chosen: &[Option<&[String]>]) {
+        let mut to_give = Vec::new();
+        for (position, owners) in chosen.iter().enumerate() {
+            let question = &mut self.matched.questions[position];
+            question.entries.sort_by_key(|entry| entry.codes.is_empty());
+            question.likely = self.roster.likely(&question.entries);
+            match owners {
+                Some([own]) if own == question.key() => {
+                    let mut entries = question.entries.clone();
+                    if let Some(name) = question.folder_name() {
+                        for entry in &mut entries {
+                            (entry.name, entry.label) = (name.to_owned(), name.to_owned());
+                        }
+                    }
+                    question.answer = Some(vec![self.matched.students.len()]);
+                    self.matched.students.push(Student {
+                        entries,
+                        key: own.clone(),
+                        ..Student::default()
+                    });
+                }
+                Some(owners) => to_give.push((position, owners)),
+                None => {}
+            }
+        }
+        // These answers come last, because they may name a student whom another answer has added.
+        for (question, owners) in to_give {
+            let students: Option<BTreeSet<usize>> =
+                owners.iter().map(|key| self.student(key)).collect();
+            if let Some(students) = students.map(Vec::from_iter) {
+                for entry in self.matched.questions[question].entries.clone() {
+                    self.give(&entry, &students);
+                }
+                self.matched.questions[question].answer = Some(students);
+            }
+        }
+    }
+
+    /// Returns the student whom an answer names: by their key, by one of their submissions, or by the rule. Records
+    /// the key as unused if there is none.
+    pub(super) fn student(&mut self, key: &str) -> Option<usize> {
+        let Matched {
+            students,
+            questions,
+            ..
+        } = &self.matched;
+        let (mut keys, mut owners) = (Vec::new(), Vec::new());
+        for (position, student) in students.iter().enumerate() {
+            if student.key == key {
+                return Some(position);
+            }
+            for entry in &student.entries {
+                keys.push(&*entry.key);
+                owners.push((entry.owners.len() < 2).then_some(position));
+            }
+        }
+        let without_owner = questions
+            .iter()
+            .filter(|question| question.answer.as_ref().is_none_or(Vec::is_empty));
+        keys.extend(
+            without_owner
+                .flat_map(|question| &question.entries)
+                .map(|entry| &*entry.key),
+        );
+        owners.resize(keys.len(), None);
+        let found = match position_of(key, &keys) {
+            Some(position) => owners[position],
+            None => self
+                .roster
+                .find(&Entry::named(key))
+                .ok()
+                .map(|found| found.students[0]),
+        };
+        if found.is_none() {
+            self.matched.unused.push(key.to_owned());
+        }
+        found
+    }
+}
+
+/// Returns the position of the only key that an answer means. The page and the command may know different numbers
+/// of the folders above a file, so the end of a path is enough.
+fn position_of(wanted: &str, keys: &[&str]) -> Option<usize> {
+    let ends_in = |path: &str, end: &str| {
+        path.strip_suffix(end)
+            .is_some_and(|rest| rest.ends_with('/'))
+    };
+    keys.iter().position(|key| *key == wanted).or_else(|| {
+        let mut fitting =
+            (0..keys.len()).filter(|at| ends_in(keys[*at], wanted) || ends_in(wanted, keys[*at]));
+        fitting.next().filter(|_| fitting.next().is_none())
+    })
 }
 
 fn plain(value: &Value) -> Option<String> {

@@ -1,22 +1,24 @@
 //! Gives each submission to its students, or makes it a question for the teacher. `roster` has the rule.
 
 mod answers;
-mod names;
+mod folders;
+mod lists;
+pub(super) mod names;
 mod roster;
 
 pub use self::answers::ANSWERS_BYTES_MAX;
 pub(super) use self::answers::Answers;
 pub(super) use self::roster::{Caution, Detail, Doubt};
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use self::roster::{Match, Roster};
+use self::roster::Roster;
 use super::entry::{Entry, Origin};
 use super::number::Number;
 use super::points::Points;
 
 /// A student, and everything that counts for them.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Student {
     /// The student's row in a class list, or else their first submission, and then their other submissions.
     pub(super) entries: Vec<Entry>,
@@ -25,16 +27,38 @@ pub(super) struct Student {
     /// The points that the teacher has entered, with the keys under which they were entered. There are several if
     /// rows that had points have become one.
     pub(super) entered: Vec<(String, Points)>,
+    /// A namesake in another class list who may be the same student.
+    pub(super) may_be: Option<usize>,
+    /// Another student whose submission names this one, perhaps as a partner.
+    pub(super) named_by: Option<usize>,
 }
 
 /// A submission that the rule could not match, or about which the teacher has decided.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Question {
-    pub(super) entry: Entry,
+    /// The submission, or the files of a folder.
+    pub(super) entries: Vec<Entry>,
+    /// The path of that folder, which names the question in a file of answers.
+    pub(super) folder: Option<String>,
     pub(super) doubt: Option<Doubt>,
     pub(super) likely: Vec<usize>,
     /// The students that the teacher has chosen, or `None` while the question is open.
     pub(super) answer: Option<Vec<usize>>,
+}
+
+impl Question {
+    pub(super) fn key(&self) -> &str {
+        self.folder.as_ref().unwrap_or(&self.entries[0].key)
+    }
+
+    /// Returns the folder's own name, if the question is about a folder that no platform has named.
+    pub(super) fn folder_name(&self) -> Option<&str> {
+        self.folder
+            .as_ref()
+            .filter(|_| self.entries[0].origin == Origin::File)?
+            .rsplit('/')
+            .find(|name| !name.is_empty())
+    }
 }
 
 /// The students and the questions of a class.
@@ -44,6 +68,8 @@ pub(super) struct Matched {
     pub(super) questions: Vec<Question>,
     /// The keys in the teacher's answers that fit no submission or student.
     pub(super) unused: Vec<String>,
+    /// The titles of the class lists whose rows were found in earlier lists by their names.
+    pub(super) joined_by_name: Vec<String>,
 }
 
 /// Matches the submissions of one class.
@@ -69,26 +95,14 @@ impl Matcher {
         };
         for mut row in rows {
             row.key = matcher.unique(&row.key);
-            matcher.add_under_own_name(row, has_list);
+            if has_list {
+                matcher.add_listed(row);
+            } else {
+                matcher.add_under_own_name(row);
+            }
         }
         matcher.index(paths);
         matcher
-    }
-
-    /// Adds another class list, which may have further students, or further details of the same students.
-    pub(super) fn add_list(&mut self, rows: &[Entry], paths: &[&str]) {
-        for row in rows {
-            match self.roster.find(row) {
-                Ok(Match { students, .. }) => {
-                    self.matched.students[students[0]].entries[0].complete_from(row);
-                }
-                Err(Doubt::Unknown | Doubt::SimilarName | Doubt::Differs(_)) if !row.has_answer => {
-                    self.add_student(row.clone(), true);
-                }
-                Err(_) => {}
-            }
-        }
-        self.index(paths);
     }
 
     /// True if a text has the name or an identifier of a student.
@@ -110,18 +124,6 @@ impl Matcher {
         for entry in &mut submissions {
             entry.key = self.unique(&entry.key);
         }
-        let mut answered = vec![None; submissions.len()];
-        for (key, owners) in &answers.owners {
-            let keys: Vec<&str> = submissions.iter().map(|entry| &*entry.key).collect();
-            match position_of(key, &keys) {
-                Some(position) => {
-                    submissions[position].key.clone_from(key);
-                    answered[position] = Some(owners);
-                }
-                None => self.matched.unused.push(key.clone()),
-            }
-        }
-        let mut to_give = Vec::new();
         let same_source =
             |one: &Entry, other: &Entry| one.path == other.path || one.is_file() && other.is_file();
         for entries in submissions
@@ -131,48 +133,49 @@ impl Matcher {
             self.roster.drop_other_numbers(entries);
         }
         let found = self.roster.find_all(&submissions);
-        for ((entry, found), owners) in submissions.into_iter().zip(found).zip(answered) {
+        let mut folders = folders::of_one_sender(&submissions, &found, &self.roster);
+        let answered = self.answered(&mut submissions, &found, &mut folders, answers);
+        let (mut owners_of_questions, mut of_folder) = (Vec::new(), BTreeMap::new());
+        for (((entry, found), owners), folder) in submissions
+            .into_iter()
+            .zip(found)
+            .zip(answered)
+            .zip(folders)
+        {
             match (found, owners) {
                 // Only a class list can show that a name fits exactly one student.
                 (Ok(found), None) if found.is_by_name && !self.has_list => {
                     let caution = Some(Caution::SameName);
-                    self.add_under_own_name(Entry { caution, ..entry }, false);
+                    self.add_under_own_name(Entry { caution, ..entry });
                 }
-                (
-                    Ok(Match {
-                        students, caution, ..
-                    }),
-                    None,
-                ) => self.give(&Entry { caution, ..entry }, &students),
-                (Err(_), None) if !self.has_list => self.add_under_own_name(entry, false),
+                (Ok(found), None) => self.give(
+                    &Entry {
+                        caution: found.caution,
+                        ..entry
+                    },
+                    &found.students,
+                ),
+                (Err(_), None) if !self.has_list => self.add_under_own_name(entry),
                 (found, _) => {
-                    let mut answer = None;
-                    match owners.map(Vec::as_slice) {
-                        Some([own]) if *own == entry.key => {
-                            answer = Some(vec![self.add_student(entry.clone(), false)]);
-                        }
-                        Some(owners) => to_give.push((self.matched.questions.len(), owners)),
-                        None => {}
-                    }
-                    let (doubt, likely) = (found.err(), self.roster.likely(&entry));
-                    self.matched.questions.push(Question {
-                        entry,
-                        doubt,
-                        likely,
-                        answer,
+                    let questions = &mut self.matched.questions;
+                    // The first file of a folder starts its question, and the others join it.
+                    let position = folder.clone().map_or(questions.len(), |folder| {
+                        *of_folder.entry(folder).or_insert(questions.len())
                     });
+                    if position == questions.len() {
+                        questions.push(Question {
+                            folder,
+                            doubt: found.err(),
+                            ..Question::default()
+                        });
+                        owners_of_questions.push(owners);
+                    }
+                    questions[position].entries.push(entry);
                 }
             }
         }
-        // These answers come last, because they may name a student whom another answer has added.
-        for (question, owners) in to_give {
-            let students: Option<BTreeSet<usize>> =
-                owners.iter().map(|key| self.student(key)).collect();
-            if let Some(students) = students.map(Vec::from_iter) {
-                self.give(&self.matched.questions[question].entry.clone(), &students);
-                self.matched.questions[question].answer = Some(students);
-            }
-        }
+        self.settle(&owners_of_questions);
+        self.find_partners();
         for (key, points) in &answers.points {
             if let Some(student) = self.student(key) {
                 self.matched.students[student]
@@ -183,41 +186,26 @@ impl Matcher {
         self.matched
     }
 
-    /// Returns the student whom an answer names: by their key, by one of their submissions, or by the rule. Records
-    /// the key as unused if there is none.
-    fn student(&mut self, key: &str) -> Option<usize> {
-        let Matched {
-            students,
-            questions,
-            ..
-        } = &self.matched;
-        let (mut keys, mut owners) = (Vec::new(), Vec::new());
-        for (position, student) in students.iter().enumerate() {
-            if student.key == key {
-                return Some(position);
-            }
-            for entry in &student.entries {
-                keys.push(&*entry.key);
-                owners.push((entry.owners.len() < 2).then_some(position));
+    /// Finds the students whom another student's submission names, although it does not count for them.
+    fn find_partners(&mut self) {
+        let mut pairs = Vec::new();
+        for (sender, student) in self.matched.students.iter().enumerate() {
+            for entry in student
+                .entries
+                .iter()
+                .filter(|entry| !entry.codes.is_empty())
+            {
+                let others = self.roster.others_in(entry, sender).into_iter();
+                pairs.extend(
+                    others
+                        .filter(|other| !entry.owners.contains(other))
+                        .map(|other| (other, sender)),
+                );
             }
         }
-        let without_owner = questions
-            .iter()
-            .filter(|question| question.answer.as_ref().is_none_or(Vec::is_empty));
-        keys.extend(without_owner.map(|question| &*question.entry.key));
-        owners.resize(keys.len(), None);
-        let found = match position_of(key, &keys) {
-            Some(position) => owners[position],
-            None => self
-                .roster
-                .find(&Entry::named(key))
-                .ok()
-                .map(|found| found.students[0]),
-        };
-        if found.is_none() {
-            self.matched.unused.push(key.to_owned());
+        for (partner, sender) in pairs {
+            self.matched.students[partner].named_by = Some(sender);
         }
-        found
     }
 
     /// Counts a submission for some students, under their own names and numbers.
@@ -258,18 +246,8 @@ impl Matcher {
     }
 
     /// Adds an entry as a new student, unless it is certainly a further attempt of an earlier one.
-    fn add_under_own_name(&mut self, entry: Entry, is_listed: bool) {
-        let mut keys = Vec::new();
-        keys.extend(entry.id.map(|id| format!("id {id}")));
-        keys.extend(entry.email.clone());
-        keys.extend(
-            entry
-                .number
-                .candidates()
-                .iter()
-                .chain(&entry.seeds)
-                .map(u64::to_string),
-        );
+    fn add_under_own_name(&mut self, entry: Entry) {
+        let keys = lists::keys(&entry);
         let is_same = |student: &usize| {
             let mut entries = self.matched.students[*student].entries.iter();
             entries.any(|earlier| is_same_student(earlier, &entry))
@@ -280,12 +258,19 @@ impl Matcher {
                 let entries = &mut self.matched.students[student].entries;
                 entries.push(Entry {
                     row: entry.row.or(entries[0].row),
+                    caution: entry
+                        .caution
+                        .or(differing(&entries[0], &entry).map(Caution::Differs)),
                     ..entry
                 });
                 student
             }
-            None => self.add_student(entry, is_listed),
+            None => self.add_student(entry, false),
         };
+        self.remember(keys, student);
+    }
+
+    fn remember(&mut self, keys: Vec<String>, student: usize) {
         for key in keys {
             self.earlier.entry(key).or_default().push(student);
         }
@@ -301,7 +286,7 @@ impl Matcher {
         students.push(Student {
             entries: vec![entry],
             key,
-            entered: Vec::new(),
+            ..Student::default()
         });
         students.len() - 1
     }
@@ -349,16 +334,14 @@ fn is_same_student(one: &Entry, other: &Entry) -> bool {
     }
 }
 
-/// Returns the position of the only key that an answer means. The page and the command may know different numbers
-/// of the folders above a file, so the end of a path is enough.
-fn position_of(wanted: &str, keys: &[&str]) -> Option<usize> {
-    let ends_in = |path: &str, end: &str| {
-        path.strip_suffix(end)
-            .is_some_and(|rest| rest.ends_with('/'))
-    };
-    keys.iter().position(|key| *key == wanted).or_else(|| {
-        let mut fitting =
-            (0..keys.len()).filter(|at| ends_in(keys[*at], wanted) || ends_in(wanted, keys[*at]));
-        fitting.next().filter(|_| fitting.next().is_none())
-    })
+/// Returns an identifier that differs between two attempts. The student may have corrected it, or may be a namesake.
+fn differing(one: &Entry, other: &Entry) -> Option<Detail> {
+    if one.email.is_some() && other.email.is_some() && one.email != other.email {
+        Some(Detail::Email)
+    } else if one.same_login(other) == Some(false) {
+        Some(Detail::Login)
+    } else {
+        let are_rows = !one.is_file() && !other.is_file();
+        (are_rows && one.number.agrees_with(&other.number) == Some(false)).then_some(Detail::Number)
+    }
 }

@@ -29,7 +29,7 @@ fn normalized(text: &str, is_composed: bool) -> String {
 }
 
 /// Returns the words of a text, normalised and in lower case.
-pub(super) fn words(text: &str) -> Vec<String> {
+pub(in crate::grading) fn words(text: &str) -> Vec<String> {
     lines::words(&normalized(text, true))
 }
 
@@ -56,7 +56,8 @@ pub(super) fn simplified(name: &str) -> String {
             // Unicode does not decompose these letters.
             'ß' => simple.push_str("ss"),
             'æ' => simple.push('a'),
-            'đ' => simple.push('d'),
+            'þ' => simple.push_str("th"),
+            'đ' | 'ð' => simple.push('d'),
             'ı' => simple.push('i'),
             'ł' => simple.push('l'),
             'ø' | 'œ' => simple.push('o'),

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::matching::outcome;
-use super::{exercise, grade, grade_answered, points, solution};
+use super::{exercise, grade, grade_answered, points, questions, same_for_all, solution};
 
 const LIST: &str = "Name,Student number\nAnn Lee,7100000\nBob Kim,7100001\n";
 
@@ -111,5 +111,108 @@ fn notes_beside_a_code_are_a_row_until_a_list_or_an_answer_settles_them() {
         grade_answered(&exercise(), &files[..2], &ignored),
     ] {
         assert_eq!((sheet.solved(), &*sheet.questions()), ((1, 1), ""));
+    }
+}
+
+#[test]
+fn a_partner_who_is_named_in_a_submission_is_marked() {
+    let code = solution(1);
+    let form =
+        |partner| format!("Name,Student number,Con,Code\nAnn Lee,7100000,{partner},{code}\n");
+    for (path, text, expected) in [
+        ("form.csv", form("bob kim"), "Bob Kim -!"),
+        ("form.csv", form("7100001"), "Bob Kim -!"),
+        (
+            "c/Ann Lee.txt",
+            format!("With Bob Kim.\n\n{code}"),
+            "Bob Kim -!",
+        ),
+        ("form.csv", form("Dr Kim"), "Bob Kim -"),
+    ] {
+        assert_eq!(
+            outcome(&[("list.csv", LIST), (path, &text)]).0,
+            ["Ann Lee 10", expected],
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_shorter_or_longer_name_counts_only_with_the_students_own_code() {
+    let list = "Name,Student number\nMaría José García Pérez,7100000\nÞóra Guðmundsdóttir,7100001\nJosé Luis Pérez,7100002\n";
+    for (name, number, solved) in [
+        ("Maria Garcia", 7_100_000, 1),
+        ("Thora Gudmundsdottir", 7_100_001, 1),
+        ("Þóra Lind Guðmundsdóttir", 7_100_001, 1),
+        ("Maria Garcia", 7_100_001, 0),
+        ("Maria", 7_100_000, 0),
+        ("Maria Garcia Lopez", 7_100_000, 0),
+        ("Jose Perez", 7_100_000, 0),
+    ] {
+        let sheet = grade(&[
+            ("list.csv", list),
+            (
+                "form.csv",
+                &format!("Name,Code\n{name},{}\n", solution(number)),
+            ),
+        ]);
+        assert_eq!(
+            (sheet.solved().0, questions(&sheet).len()),
+            (solved, 1 - solved),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_folder_is_one_question_unless_it_may_have_several_senders() {
+    let code = solution(1);
+    let files = [
+        ("list.csv", LIST),
+        ("c/owl/README.md", "Hello"),
+        ("c/owl/src/answer.txt", &*code),
+        ("c/fox/a.txt", &code),
+        ("c/fox/b.txt", &code),
+        ("c/elk/a.txt", &code),
+        ("c/elk/b.txt", &code),
+        ("c/late/Gus.txt", &code),
+        ("c/late/Eva.txt", &code),
+    ];
+    let graded =
+        |answers| grade_answered(&same_for_all(), &files, &json!({ "submissions": answers }));
+    let open = graded(json!({}));
+    let keys: Vec<_> = questions(&open)
+        .iter()
+        .map(|question| question["submission"]["key"].clone())
+        .collect();
+    assert_eq!(
+        keys,
+        [
+            "c/owl/",
+            "c/fox/",
+            "c/elk/",
+            "c/late/Gus.txt",
+            "c/late/Eva.txt"
+        ]
+    );
+    assert!(
+        open.questions()
+            .contains("files: src/answer.txt, README.md\n")
+    );
+    for (answers, expected) in [
+        (
+            json!({ "owl": ["Bob Kim"] }),
+            &["Ann Lee -", "Bob Kim 10"][..],
+        ),
+        (
+            json!({ "c/owl/": ["c/owl/"] }),
+            &["Ann Lee -", "Bob Kim -", "owl 10!"],
+        ),
+        (
+            json!({ "c/owl/": ["Bob Kim"], "c/owl/src/answer.txt": ["Ann Lee"] }),
+            &["Ann Lee 10", "Bob Kim -!"],
+        ),
+    ] {
+        assert_eq!(points(&graded(answers)), expected);
     }
 }

@@ -184,7 +184,7 @@ fn a_file_that_can_not_be_read_is_refused_with_its_cause() {
     };
     let archive = zip(&[("a.txt", b"Ann")]);
     assert_eq!(
-        error("a.ods", &archive),
+        error("a.ods", include_bytes!("cases/libreoffice.ods")),
         "codes: this kind of spreadsheet can't be read; save it as xlsx or CSV"
     );
     assert_eq!(
@@ -213,6 +213,37 @@ fn a_folder_of_late_files_is_not_one_student() {
         ("c/late/Cem.txt", &solution(7_100_002)),
     ]);
     assert_eq!(points(&sheet), ["Ann 10", "late/Bob 0", "late/Cem 10"]);
+}
+
+#[test]
+fn hidden_files_and_the_exercise_are_named_as_unused() {
+    let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/unused-files");
+    std::fs::create_dir_all(format!("{folder}/.late")).expect("it can be made");
+    let code = solution(7_100_000);
+    for (name, text) in [
+        ("Ann.txt", &*code),
+        (".Bob.txt", &code),
+        (".DS_Store", ""),
+        ("exercise.json", EXERCISE),
+    ] {
+        std::fs::write(format!("{folder}/{name}"), text).expect("it can be written");
+    }
+    let output = crate::program::raftarium_in(
+        folder,
+        &["grade", ".", "--exercise", "exercise.json", "--csv"],
+    );
+    let unused: Vec<_> = crate::program::stderr(&output)
+        .lines()
+        .filter(|line| line.contains("not used"))
+        .collect();
+    assert_eq!(
+        unused,
+        [
+            "“.Bob.txt” was not used: it is hidden.",
+            "“.late” was not used: it is hidden.",
+            "“exercise.json” was not used: it is an exercise."
+        ]
+    );
 }
 
 #[cfg(target_os = "linux")]

@@ -72,6 +72,11 @@ fn every_part_of_a_path_may_name_the_student() {
         ("c/Ann Lee/Wei Li.txt", None),
         ("c/Ann Lee & Zoë.txt", None),
         ("c/Ann Lee (ann2@example.edu).txt", None),
+        ("c/Ann Lee (joann@example.edu).txt", None),
+        ("c/Ann Lee (jo_ann@example.edu).txt", None),
+        ("c/Ann Lee jo-ann@example.edu.txt", None),
+        ("c/Ann Lee ann@example.edu.cn.txt", None),
+        ("c/hw1-ann@example.edu-v2.txt", Some(0)),
         ("c/late/code.txt", None),
     ] {
         assert_eq!(owner(path, &code), expected, "{path}");
@@ -162,6 +167,9 @@ fn a_match_is_marked_if_its_name_or_number_may_be_a_strangers() {
     let form = format!("Name,Student number,Code\n{}", rows.concat());
     for (path, text, expected) in [
         ("c/Gus Ortiz 7100000.txt", &code, "Ann Lee 10!"),
+        ("c/jo_ann@example.edu.txt", &code, "Ann Lee 10!"),
+        ("c/Ann Lee (ann@cs.example.edu).txt", &code, "Ann Lee 10!"),
+        ("c/Ann Lee_ann@example.edu.txt", &code, "Ann Lee 10"),
         ("codes.txt", &lines, "Ann Lee 10!"),
         ("form.csv", &form, "Ann Lee 10!"),
         ("c/on time/Lee hw1 final 7100000.txt", &code, "Ann Lee 10"),

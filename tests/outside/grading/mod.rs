@@ -1,10 +1,14 @@
 //! Grading a class: the files that come back from students, and the table that goes into the gradebook.
 
 mod cautions;
+mod columns;
+mod encodings;
 mod exports;
 mod files;
+mod lists;
 mod matching;
 mod numbers;
+mod office;
 mod platforms;
 mod random;
 mod tables;

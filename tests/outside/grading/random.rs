@@ -1,4 +1,4 @@
-//! Generated classes with namesakes, resubmissions, late folders, groups and strangers.
+//! Generated classes with namesakes, resubmissions, late folders, groups, strangers, and several lists and sheets.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -7,6 +7,7 @@ use raftarium::grading::{Grading, GradingOptions};
 use raftarium::lesson::Sheet;
 use serde_json::{Value, json};
 
+use super::office::workbook;
 use super::{exercise, failure, questions, same_for_all, solution, students, ten_points};
 
 /// The number of students on the list. The other people are strangers.
@@ -192,6 +193,120 @@ fn no_submission_disappears_and_no_student_gets_anothers_points() {
                 );
             }
             assert!(answers.is_empty(), "seed {seed}: {answers:?}");
+        }
+    }
+}
+
+/// Returns three tables with the rows of some people. Each has its own headings and order of columns, and a person may
+/// be in two of them. `answer` returns a person's last cell.
+fn spread(
+    random: &mut Random,
+    people: &[(usize, &str)],
+    last: &str,
+    answer: &dyn Fn(usize) -> String,
+) -> Vec<String> {
+    const HEADINGS: [[&str; 3]; 3] = [
+        ["Name", "Student number", "Email"],
+        ["Full name", "ID number", "Mail"],
+        ["Nimi", "Tunnus", "Posti"],
+    ];
+    let mut tables = [(); 3].map(|()| {
+        vec![
+            HEADINGS[random.below(3)]
+                .map(str::to_owned)
+                .into_iter()
+                .chain([last.to_owned()])
+                .collect::<Vec<_>>(),
+        ]
+    });
+    for (person, name) in people {
+        // Each address is the end of the next one.
+        let row = vec![
+            (*name).to_owned(),
+            number(*person).to_string(),
+            format!("{}@example.edu", "a".repeat(person + 1)),
+            answer(*person),
+        ];
+        for _ in 0..=random.below(4) / 3 {
+            tables[random.below(3)].push(row.clone());
+        }
+    }
+    let text = |rows: Vec<Vec<String>>| {
+        let turn = random.below(3);
+        let line = |mut row: Vec<String>| {
+            row[..3].rotate_left(turn);
+            row.join(",") + "\n"
+        };
+        rows.into_iter().map(line).collect()
+    };
+    tables
+        .into_iter()
+        .filter(|rows| rows.len() > 1)
+        .map(text)
+        .collect()
+}
+
+#[test]
+fn each_student_of_several_lists_and_sheets_has_one_row_with_their_own_points() {
+    for exercise in [exercise(), same_for_all()] {
+        let seeds = (0..LISTED).map(|person| if exercise.own_seed { number(person) } else { 1 });
+        let codes: Vec<_> = seeds.map(|seed| [failure(seed), solution(seed)]).collect();
+        let mut grading = Grading::new(&exercise).expect("it can be graded");
+        for seed in 0..30 {
+            let random = &mut Random(seed);
+            let people: Vec<_> = (0..LISTED)
+                .map(|person| {
+                    (
+                        person,
+                        ["Wei Wang", "Ann Lee", "Ann Marie Lee", "Li Wei", "Bob Kim"]
+                            [random.below(5)],
+                    )
+                })
+                .collect();
+            // A student fails, solves it, or hands in nothing.
+            let outcomes: Vec<usize> = people.iter().map(|_| random.below(3)).collect();
+            let senders: Vec<_> = people
+                .iter()
+                .copied()
+                .filter(|(person, _)| outcomes[*person] < 2)
+                .collect();
+            let lists = spread(random, &people, "Kurssi", &|_| "60824".into());
+            let forms = spread(random, &senders, "Vastaus", &|person| {
+                codes[person][outcomes[person]].clone()
+            });
+            grading.clear();
+            for (name, tables) in [("list", &lists), ("form", &forms)] {
+                let tables: Vec<&str> = tables.iter().map(String::as_str).collect();
+                let (sheets, files) = tables.split_at(random.below(tables.len() + 1));
+                let book = (!sheets.is_empty()).then(|| (format!("{name}.xlsx"), workbook(sheets)));
+                let files = (1..)
+                    .zip(files)
+                    .map(|(id, text)| (format!("{name} {id}.csv"), text.as_bytes().to_vec()));
+                for (path, bytes) in files.chain(book) {
+                    grading.add(&path, &bytes, false).expect("it is small");
+                }
+            }
+            grading.prepare(ten_points()).expect("it has codes");
+            let sheet = grading.finish().expect("it is prepared");
+            let (table, review) = (sheet.gradebook(), sheet.review());
+            for (person, outcome) in outcomes.into_iter().enumerate() {
+                let number = number(person).to_string();
+                let rows = table.lines().filter(|row| row.contains(&number));
+                let written: Vec<_> = rows.filter_map(|row| row.rsplit(',').next()).collect();
+                let is_named = |(id, list): (usize, &String)| {
+                    list.contains(&number)
+                        && review.contains(&format!("“list.xlsx” (sheet “S{id}”) was not used"))
+                };
+                // Only a sheet without any sender may be left out.
+                let is_left_out =
+                    written.is_empty() && outcome == 2 && (1..).zip(&lists).any(is_named);
+                assert!(
+                    written == [["0", "10", ""][outcome]] || is_left_out,
+                    "seed {seed}, {number}:\n{}\n{table}{review}",
+                    lists.join("\n")
+                );
+            }
+            assert_eq!(sheet.questions(), "", "seed {seed}");
         }
     }
 }

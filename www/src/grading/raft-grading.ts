@@ -233,7 +233,7 @@ export class RaftGrading extends LitElement {
    * hyphen. Returns an empty string unless there is exactly one table.
    */
   #fileName(): string {
-    const tables = this.#files().filter(({ name }) => /^[^/]*\.([ct]sv|xlsx)$/i.test(name));
+    const tables = this.#files().filter(({ name }) => /^[^/]*\.([ct]sv|xlsx?)$/i.test(name));
     return tables.length === 1 ? `${tables[0]?.name.replace(/\.\w+$/, "")}-` : "";
   }
 

@@ -141,6 +141,22 @@ test("the teacher answers a question and enters points, which survive new files"
   await expect(page.getByLabel("Points of Cem Ay")).toHaveValue("2.5");
 });
 
+test("the browser decodes a list in GBK, and a folder is one question", async ({ page }) => {
+  await page.goto("./#teachers");
+  const [code = ""] = sample("canvas-quiz.csv").match(/run\.1\.[\w.-]+/) ?? [];
+  const name = Buffer.from("cdf5b7bcc4c8", "hex");
+  await drop(page, {
+    "exercise.json": EXERCISE,
+    "list.csv": Buffer.concat([strToU8("ID number,Name\n7100000,"), name]),
+    "class.zip": zipSync({ "owl/code.txt": strToU8(code), "owl/README.md": strToU8("Hello") }),
+  });
+  await expect(page.getByText("Its encoding seems to be GBK, which gives “王芳娜”")).toBeVisible();
+  const question = page.getByRole("group", { name: /^Whose is/ });
+  await expect(question).toContainText("README.md");
+  await question.getByRole("checkbox", { name: "王芳娜" }).check();
+  expect(await savedTable(page)).toBe("\uFEFFID number,Name,Points\n7100000,王芳娜,1\n");
+});
+
 test("a ready exercise opens for a student, and can be chosen for grading", async ({ page }) => {
   await page.goto("./#teachers.ready");
   await expect(page.getByRole("link", { name: "Try it" })).toHaveCount(8);

@@ -4,19 +4,21 @@
 //! in both cases nothing contradicts it. The number that a code was made with can confirm a name, but never decides
 //! alone, because the code may be a copy.
 
+mod addresses;
 mod cautions;
+mod hints;
+mod mentions;
 
 pub(in crate::grading) use self::cautions::Caution;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::names::{self, Phrase};
+use self::mentions::Mention;
+use super::names;
 use crate::grading::entry::{Entry, Origin};
 use crate::grading::files::without_extension;
 use crate::grading::number::Number;
 
-/// The maximum number of students that a question suggests.
-const LIKELY_MAX: usize = 4;
 /// The minimum number of students whose numbers must differ to show that a file has another kind of number.
 const OTHER_KIND_MIN: usize = 3;
 
@@ -55,6 +57,7 @@ pub(in crate::grading) enum Detail {
     Number,
     Email,
     Id,
+    Login,
 }
 
 /// The owners of a submission: one student, or the members of a group.
@@ -63,14 +66,6 @@ pub(super) struct Match {
     pub(super) caution: Option<Caution>,
     /// True if no identifier and no code confirms the match.
     pub(super) is_by_name: bool,
-}
-
-/// A place in a submission's name or path that fits the name or login of some students.
-struct Mention<'a> {
-    phrase: Phrase,
-    students: &'a [usize],
-    /// False if the spelling differs, or if the phrase may be a part of a longer name.
-    is_exact: bool,
 }
 
 /// The students that submissions are matched with, by their positions.
@@ -199,7 +194,19 @@ impl Roster {
             });
         }
         let identifiers = self.identifiers(entry);
-        let mentions = self.mentions(&entry.clues);
+        let mut mentions = self.mentions(&entry.clues);
+        let similar;
+        if identifiers.is_empty()
+            && mentions.is_empty()
+            && let Some((phrase, students)) = self.similar_name(&entry.clues)
+        {
+            similar = students;
+            mentions.push(Mention {
+                phrase,
+                students: &similar,
+                is_exact: false,
+            });
+        }
         let first = identifiers.first().copied();
         let first = first.or(mentions.first().map(|mention| mention.students));
         let mut fitting = first.ok_or(Doubt::Unknown)?.to_vec();
@@ -241,10 +248,16 @@ impl Roster {
                 return Err(Doubt::Namesakes);
             }
         }
-        let student = &self.students[student];
-        if is_by_name && has_other_address(entry, student) {
+        if is_by_name && self.has_other_address(entry, student) {
             return Err(Doubt::Differs(Detail::Email));
         }
+        let has_number = makers.contains(&student)
+            || entry.number.agrees_with(&self.students[student].number) == Some(true);
+        let other_address =
+            (!has_number && self.may_have_other_address(entry, student)).then_some(Detail::Email);
+        let student = &self.students[student];
+        let other_login =
+            (is_by_name && entry.same_login(student) == Some(false)).then_some(Detail::Login);
         let differs = match compare(entry, student, is_confirmed) {
             Err(Detail::Name) if is_identified && self.may_be_nickname(entry, student) => {
                 Some(Detail::Name)
@@ -261,6 +274,8 @@ impl Roster {
             is_by_name,
             caution: differs
                 .or(other_name)
+                .or(other_address)
+                .or(other_login)
                 .map(Caution::Differs)
                 .or(entry.caution),
         })
@@ -271,36 +286,12 @@ impl Roster {
         !matches!(self.find(entry), Err(Doubt::Unknown))
     }
 
-    /// Returns the students to whom a submission may belong, the likeliest first.
-    pub(super) fn likely(&self, entry: &Entry) -> Vec<usize> {
-        let mut scores = vec![0; self.students.len()];
-        let mut add = |students: &[usize], score: usize| {
-            for student in students {
-                scores[*student] += score;
-            }
-        };
-        add(&self.makers(entry), 4);
-        add(&self.file_owners(entry), 4);
-        let content = Entry::named(&entry.excerpt);
-        for source in [entry, &content] {
-            add(&self.identifiers(source).concat(), 4);
-            for mention in self.mentions(&source.clues) {
-                add(mention.students, 4);
-            }
+    /// Returns the students who have the same name as a row.
+    pub(super) fn named(&self, row: &Entry) -> &[usize] {
+        match self.get(By::Name, names::as_written(&row.name)) {
+            [] => self.get(By::NameInAnyOrder, names::in_any_order(&row.name)),
+            students => students,
         }
-        for phrase in names::phrases(&entry.clues, &self.template) {
-            add(self.get(By::Word, names::simplified(&phrase.text)), 1);
-            add(self.get(By::Group, group_key(&phrase.text)), 1);
-        }
-        let best = scores.iter().copied().max().unwrap_or(0);
-        let least = if best >= 4 { 2 } else { 1 };
-        let scores = &scores;
-        let with_score = |score| (0..scores.len()).filter(move |student| scores[*student] == score);
-        (least..=best)
-            .rev()
-            .flat_map(with_score)
-            .take(LIKELY_MAX)
-            .collect()
     }
 
     /// Returns the student or the group under whose id a platform has stored a file. The rest of the path is then
@@ -332,14 +323,11 @@ impl Roster {
         let mut found = Vec::new();
         found.extend(entry.id.map(|id| self.get(By::Id, id.to_string())));
         found.extend(entry.email.clone().map(|email| self.get(By::Email, email)));
-        for word in entry
-            .clues
-            .split(|character| " /<>()[],;:".contains(character))
-        {
-            let forms = [word].into_iter().chain(word.split('_'));
-            let mut owners = forms.map(|form| self.get(By::Email, form.to_lowercase()));
-            found.extend(owners.find(|students| !students.is_empty()));
-        }
+        found.extend(
+            self.addresses(&entry.clues)
+                .iter()
+                .map(|address| address.students),
+        );
         for number in entry.number.candidates() {
             found.push(self.get(By::Number, number.to_string()));
         }
@@ -351,55 +339,6 @@ impl Roster {
     fn makers(&self, entry: &Entry) -> Vec<usize> {
         let owners = |seed: &u64| self.get(By::Number, seed.to_string());
         entry.seeds.iter().flat_map(owners).copied().collect()
-    }
-
-    /// Returns the names and logins in a text, except those that are a part of a longer one.
-    fn mentions(&self, text: &str) -> Vec<Mention<'_>> {
-        let mut mentions: Vec<Mention> = Vec::new();
-        for phrase in names::phrases(text, &self.template) {
-            let covers = |longer: &Mention| {
-                let longer = &longer.phrase.words;
-                longer.start <= phrase.words.start && phrase.words.end <= longer.end
-            };
-            if mentions.iter().any(covers) {
-                continue;
-            }
-            let written = names::as_written(&phrase.text);
-            // A file “Ann” may be any Ann's, even if one of them has that login.
-            let login = if self.is_in_a_name(&written) || phrase.text.contains(' ') {
-                ""
-            } else {
-                &written
-            };
-            let ways = [
-                (self.get(By::Name, written.clone()), true),
-                (
-                    self.get(By::NameInAnyOrder, names::in_any_order(&phrase.text)),
-                    true,
-                ),
-                (self.get(By::Login, login.to_owned()), true),
-                (
-                    self.get(By::SimplifiedName, names::simplified(&phrase.text)),
-                    false,
-                ),
-            ];
-            if let Some((students, is_exact)) =
-                ways.into_iter().find(|(found, _)| !found.is_empty())
-            {
-                // Platforms put a login between underscores, and it is no part of a longer name.
-                let is_login_field = !login.is_empty()
-                    && !phrase.text.contains('_')
-                    && students == self.get(By::Login, login.to_owned())
-                    && text.contains(&format!("_{}_", phrase.text));
-                let is_exact = is_exact && phrase.is_set_apart || is_login_field;
-                mentions.push(Mention {
-                    phrase,
-                    students,
-                    is_exact,
-                });
-            }
-        }
-        mentions
     }
 
     /// True if an entry is a row, a line or a mail in another student's file.
@@ -466,16 +405,6 @@ fn compare(entry: &Entry, student: &Entry, is_confirmed: bool) -> Result<Option<
     }
 }
 
-/// True if a path or a line has an address in the student's domain, but not the student's own.
-fn has_other_address(entry: &Entry, student: &Entry) -> bool {
-    let (clues, own) = (
-        entry.clues.to_lowercase(),
-        student.email.as_deref().unwrap_or_default(),
-    );
-    own.find('@')
-        .is_some_and(|at| clues.contains(&own[at..]) && !clues.contains(own))
-}
-
 /// Returns the keys under which a student is found.
 fn keys(student: &Entry) -> Vec<(By, String)> {
     let mut keys = vec![
@@ -491,6 +420,23 @@ fn keys(student: &Entry) -> Vec<(By, String)> {
     }
     let numbers = student.number.likely().into_iter();
     keys.extend(numbers.map(|number| (By::Number, number.to_string())));
+    for alias in &student.aliases {
+        keys.push(if alias.contains('@') {
+            (By::Email, alias.to_lowercase())
+        } else {
+            (By::Login, names::as_written(alias))
+        });
+    }
+    // A row without a name is called by its identifiers, which are no words of a name.
+    if !student.has_name
+        && student
+            .aliases
+            .iter()
+            .chain([&student.login])
+            .any(|login| student.name.split(", ").any(|cell| cell == login))
+    {
+        return keys;
+    }
     let mut words = names::words(&student.name);
     for word in names::simplified_words(&student.name) {
         keys.push((By::Word, word));

@@ -1,0 +1,61 @@
+//! Finds the columns that the teacher may mean by the title of an assignment.
+
+use crate::grading::lines::{has_word, is_among, words};
+use crate::grading::table::Table;
+
+/// The characters with which a platform begins its own part of a heading, such as the maximum or an id.
+const BRACKETS: [char; 5] = ['(', '[', '<', '|', '（'];
+
+/// The columns whose headings have a title.
+#[derive(Default)]
+pub(in crate::grading) struct Titled {
+    /// The title is set apart, as in “Homework 1: Raft (907)” or “Assignment: Homework 1 (Real)”.
+    pub(in crate::grading) clear: Vec<usize>,
+    /// The heading goes on with other words, as in “Homework 1 Bonus”, so it may be another assignment's.
+    pub(in crate::grading) similar: Vec<usize>,
+}
+
+impl Table {
+    /// Compares whole words, so that “Homework 1” is not found in “Homework 10”.
+    pub(in crate::grading) fn columns_titled(&self, title: &str) -> Titled {
+        let (title, mut titled) = (words(title), Titled::default());
+        for (column, heading) in self
+            .headings()
+            .iter()
+            .enumerate()
+            .filter(|_| !title.is_empty())
+        {
+            // Moodle's gradebook puts the kind of activity first.
+            let after_kind = heading
+                .split_once(": ")
+                .map(|(_, rest)| rest)
+                .filter(|rest| rest.ends_with(')'));
+            let mut readings = [&**heading].into_iter().chain(after_kind);
+            let Some(rest) = readings.find_map(|heading| after_title(heading, &title)) else {
+                continue;
+            };
+            let own = rest.split(BRACKETS).next().unwrap_or_default();
+            let is_set_apart = [":", " - ", " – "].iter().any(|mark| own.starts_with(mark))
+                || words(own)
+                    .iter()
+                    .all(|word| is_among(word, "points grade score"));
+            if is_set_apart && !has_word(rest, "feedback comment comments") {
+                titled.clear.push(column);
+            } else {
+                titled.similar.push(column);
+            }
+        }
+        titled
+    }
+}
+
+/// Returns the rest of a heading that begins with these words.
+fn after_title<'a>(mut heading: &'a str, title: &[String]) -> Option<&'a str> {
+    let is_gap = |character: char| !character.is_alphanumeric();
+    for word in title {
+        let start = heading.trim_start_matches(is_gap);
+        let (first, rest) = start.split_at(start.find(is_gap).unwrap_or(start.len()));
+        heading = (first.to_lowercase() == *word).then_some(rest)?;
+    }
+    Some(heading)
+}
