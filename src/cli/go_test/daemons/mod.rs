@@ -35,13 +35,13 @@ pub(super) struct Lab<'a> {
 }
 
 impl Lab<'_> {
-    /// Adapts the tests in the folder `tested`. Returns `None` if their servers are not processes.
+    /// Adapts the tests in the folder `target`. Returns `None` if their servers are not processes.
     ///
     /// The returned folders must count as libraries. Then no server is killed while it holds one of their mutexes,
     /// which all servers share, and reports show the solution's lines instead of the tester's.
     pub(super) fn adapt(
         mut self,
-        tested: &Path,
+        target: &Path,
     ) -> Result<Option<Vec<PathBuf>>, UnknownTesterError> {
         let Some((&tester, &folder)) = self
             .packages
@@ -73,7 +73,7 @@ impl Lab<'_> {
         let own = self
             .files
             .iter()
-            .filter(|(path, _)| path.parent() == Some(tested));
+            .filter(|(path, _)| path.parent() == Some(target));
         let name = own
             .filter_map(|(_, text)| Some(Code::new(text.as_ref()?).package()))
             .min();
@@ -82,8 +82,8 @@ impl Lab<'_> {
             "package {name}_test\n{import}\n{imports}func init() {{ _lab.WatchVariables() }}\n"
         );
         self.files
-            .insert(tested.join(format!("{PREFIX}servers_test.go")), Some(text));
-        libraries.retain(|library| !tested.starts_with(library));
+            .insert(target.join(format!("{PREFIX}servers_test.go")), Some(text));
+        libraries.retain(|library| !target.starts_with(library));
         Ok(Some(libraries))
     }
 
