@@ -47,7 +47,7 @@ test("an early answer is blamed on the commit, unless nothing was committed", {
 });
 
 test("a malformed or misdirected answer has its line, and no tick", async ({ page }) => {
-  const claim = /^A read returns/;
+  const claim = /^A read returns the/;
   await show(page, "store", claim, '"read_ok"', '"write_ok"');
   await expect(page.locator(".cm-red")).toContainText("reply(from");
   await expect(page.locator("raft-workbench-cluster .card")).toContainText('✕ "write_ok"');
@@ -84,7 +84,7 @@ test("a test that fails for another reason does not quote its rule", async ({ pa
 
 test("of two answers in one step, the wrong one is red", { tag: "@all" }, async ({ page }) => {
   const refusal = 'reply(from, body, { type: "error", code: 11 });';
-  await show(page, "store", /^A read returns/, "apply(body));", `$&\n${refusal}`);
+  await show(page, "store", /^A read returns the/, "apply(body));", `$&\n${refusal}`);
   await expect(page.locator(".cm-red")).toHaveText(refusal);
 });
 
