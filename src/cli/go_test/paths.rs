@@ -28,9 +28,9 @@ impl Paths {
 
     /// Returns a line of output with the real folder in place of the link, if it names the link.
     pub(super) fn resolved(&self, line: &[u8]) -> Option<String> {
-        let (link, line) = (self.link.as_ref()?, str::from_utf8(line).ok()?);
-        line.contains(link)
-            .then(|| line.replace(link, &self.parent))
+        let (link, text) = (self.link.as_ref()?, str::from_utf8(line).ok()?);
+        text.contains(link)
+            .then(|| text.replace(link, &self.parent))
     }
 
     /// Returns a text in which paths begin with the name of their package's folder, as `raft/raft.go` does.

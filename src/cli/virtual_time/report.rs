@@ -242,7 +242,7 @@ impl Report {
             ["library", line] => self.library = Some(line.into()),
             ["test", name] => self.tests.push(name.into()),
             ["file", path] if self.files.len() < FILES_MAX && !self.has(Event::Failed) => {
-                _ = self.files.insert(path.into())
+                _ = self.files.insert(path.into());
             }
             ["used", processor, work] => {
                 self.processor_us = microseconds(processor)?;
