@@ -65,7 +65,14 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
                 },
             ));
         } else if !has_voted(last.from) {
-            let causes = [(Cause::RefusalCounted, true), (Cause::VoteUnreported, true)];
+            // A voter that reports its vote for a rival does record its votes.
+            let is_reported = in_term
+                .clone()
+                .any(|it| it.node == last.from && it.vote.is_some_and(|vote| vote != it.node));
+            let causes = [
+                (Cause::RefusalCounted, true),
+                (Cause::VoteUnreported, !is_reported),
+            ];
             return Diagnosis::among(causes, Some(Clue::CountedNonVoter { node: name, from }));
         } else if is_repeated(last.from) {
             return Some(Diagnosis::certain(

@@ -8,6 +8,7 @@ use crate::stages::named::Test;
 #[rustfmt::skip]
 const CASES: &[(&str, &str, &[Cause], bool)] = &[
     ("old-vote", "obeys-old:voted", &[Cause::OldVoteCounted], true),
+    ("refused-vote", "counts-refusals", &[Cause::RefusalCounted], true),
     ("old-heartbeat", "heartbeat-clears-vote", &[Cause::VoteCleared], false),
     ("commit-within-log", "short-messages commits-unbounded", &[Cause::FollowerCommit], true),
     ("commit-within-log", "answers-early", &[Cause::AnswersEarly], false),

@@ -12,7 +12,11 @@ pub(super) const BUGS: &[Bug] = &[
         harm: "As in Figure 8, the entry reaches a majority before the leader's no-op does, and a later leader overwrites it.",
         project: "LogCabin",
         source: "https://github.com/logcabin/logcabin/issues/44",
-        right: &[Cause::OlderTermCommitted],
+        right: &[
+            Cause::OlderTermCommitted,
+            Cause::IncompleteLeader,
+            Cause::LogRules,
+        ],
         seed: Some(19),
         stage_seed: Some(19),
     },
