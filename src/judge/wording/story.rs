@@ -98,6 +98,9 @@ impl Narrated for Step {
         match self {
             Step::TimeOut(_, condition) | Step::Until(condition) => never(condition),
             Step::Deliver(from, to) => never(Condition::Held(from, to)),
+            Step::Forbid(Condition::SendsHeartbeats(_)) => {
+                "the heartbeats could not be distinguished from other messages".into()
+            }
             Step::Expect(_) | Step::Forbid(_) => "an election came in between".into(),
             Step::Append(node, _) => {
                 format!("{} did not append the writes that it got", run.name(node))

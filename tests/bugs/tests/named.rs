@@ -4,7 +4,7 @@ use bugs::{Bug, Variant};
 use raftarium_judge::stages::named::Test;
 
 /// Only the random runs of their stages find these bugs.
-const UNCAUGHT: &[&str] = &["cas-ignores-batch", "session-expires-early"];
+const UNCAUGHT: &[&str] = &["cas-ignores-batch"];
 
 #[test]
 fn the_correct_node_fails_no_test_and_reaches_all() {

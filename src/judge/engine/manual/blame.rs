@@ -205,7 +205,7 @@ impl Blame {
         (self.node, self.field) = subject_of(condition).unzip();
         (self.offence, self.harm) = (Offence::State, Some(Harm::Broken));
         if let Condition::SendsHeartbeats(node) = condition
-            && let Some(sent) = heartbeats::sent_unelected(run, node)
+            && let Some(&[sent, ..]) = heartbeats::sent_unelected(run, node).as_deref()
         {
             (self.offence, self.node, self.at_us) = (Offence::Message, Some(node), sent.sent_us);
             self.receiver = Some(run.name(sent.to).into());

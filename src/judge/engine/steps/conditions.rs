@@ -71,7 +71,8 @@ impl Steps {
             }
             Condition::AnswersDiffer => judge.ledger.replies.has_different_results(),
             Condition::SendsHeartbeats(node) => {
-                heartbeats::sent_unelected(&judge.recorder.run, node).is_some()
+                heartbeats::sent_unelected(&judge.recorder.run, node)
+                    .is_none_or(|sent| !sent.is_empty())
             }
             Condition::TimedOutEarly(node, leader) => {
                 heartbeats::has_timed_out_early(&judge.recorder.run, node, leader)

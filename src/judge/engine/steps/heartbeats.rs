@@ -1,53 +1,46 @@
 //! The conditions about a leader's heartbeats. Each author designs their own, so the run has to show what they look like.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::checks::fields::Fields;
 use crate::checks::inferred::classify;
-use crate::data::run::{Message, Role, Run};
+use crate::data::run::{Message, Role, Run, State};
 
 /// Messages keep arriving if each of the last two spans of this length had one.
 const RECENT_US: u64 = 100_000;
 
-/// Returns the first heartbeat that a replica sent with a term that it never led. One that leaves late, with a term that it did
-/// lead, is legal.
+/// Returns the heartbeats that a replica has sent with a term that it never led. One that leaves late, with a term that it
+/// did lead, is legal.
 ///
-/// A heartbeat is the kind of message that the replica sent most often while it led. If replicas that had never led sent
-/// that kind too, or its term can't be read, there is none.
-pub(crate) fn sent_unelected(run: &Run, node: usize) -> Option<&Message> {
-    let states = |node| run.states.iter().filter(move |state| state.node == node);
-    let reigns = |node| states(node).filter(|state| state.role == Role::Leader);
-    let state_at =
-        |message: &Message| states(message.from).rfind(|state| state.at_us <= message.sent_us);
-    let mut kinds: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for message in &run.messages {
-        if message.from.max(message.to) < run.nodes.len() && message.from != message.to {
-            let rpc = classify(&message.kind, &message.text);
-            kinds
-                .entry((&message.kind, rpc.kind))
-                .or_default()
-                .push((message, rpc.term));
-        }
-    }
-    let is_as_leader = |message: &Message| {
-        message.from == node && state_at(message).is_some_and(|state| state.role == Role::Leader)
+/// A heartbeat is the kind of message that the replica sent most often while it led. Returns `None` if replicas that had
+/// never led sent that kind too, or if its term can't be read.
+pub(crate) fn sent_unelected(run: &Run, node: usize) -> Option<Vec<&Message>> {
+    let reigns = |node| {
+        run.states
+            .iter()
+            .filter(move |state| state.node == node && state.role == Role::Leader)
     };
+    let mut kinds: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (message, state) in sent(run) {
+        let kind = (&message.kind, classify(&message.kind, &message.text).kind);
+        kinds.entry(kind).or_default().push((message, state));
+    }
     let heartbeats = kinds.into_values().max_by_key(|sent| {
         sent.iter()
-            .filter(|(message, _)| is_as_leader(message))
+            .filter(|(_, state)| (state.node, state.role) == (node, Role::Leader))
             .count()
-    });
-    let heartbeats = heartbeats.unwrap_or_default();
-    let has_led =
-        |message: &Message| reigns(message.from).any(|state| state.at_us <= message.sent_us);
-    if !heartbeats.iter().all(|(message, _)| has_led(message)) {
-        return None;
+    })?;
+    let (field, mut unelected) = (term_field(run), Vec::new());
+    for (message, state) in heartbeats {
+        reigns(message.from).find(|reign| reign.at_us <= message.sent_us)?;
+        let term = classify(&message.kind, &message.text).term;
+        let term = term.or_else(|| Fields::of(&message.text).number(field?))?;
+        if state.node == node && term == state.term && reigns(node).all(|reign| reign.term != term)
+        {
+            unelected.push(message);
+        }
     }
-    let unelected = heartbeats.into_iter().find(|&(message, term)| {
-        message.from == node
-            && term == state_at(message).map(|state| state.term)
-            && reigns(node).all(|state| Some(state.term) != term)
-    });
-    unelected.map(|(message, _)| message)
+    Some(unelected)
 }
 
 /// True if a follower has started an election while the messages of its term's leader kept arriving.
@@ -78,4 +71,34 @@ pub(super) fn has_timed_out_early(run: &Run, node: usize, leader: usize) -> bool
     });
     others.all(|state| state.role == Role::Leader)
         && (0..2).all(|span| ages.iter().any(|age| age / RECENT_US == span))
+}
+
+/// Returns the messages between replicas, each with the state of its sender.
+fn sent(run: &Run) -> impl Iterator<Item = (&Message, &State)> {
+    let messages = run
+        .messages
+        .iter()
+        .filter(|message| message.to < run.nodes.len() && message.from != message.to);
+    messages.filter_map(|message| {
+        let mut own = run.states.iter().filter(|state| state.node == message.from);
+        Some((message, own.rfind(|state| state.at_us <= message.sent_us)?))
+    })
+}
+
+/// Returns the name of the field that has the sender's term in the first message of each candidate and each leader.
+fn term_field(run: &Run) -> Option<&str> {
+    let samples =
+        sent(run).filter(|(_, state)| matches!(state.role, Role::Candidate | Role::Leader));
+    let mut seen = BTreeSet::new();
+    let samples: Vec<_> = samples
+        .filter(|(_, state)| seen.insert((state.node, state.term, state.role == Role::Leader)))
+        .map(|(message, state)| (&message.text, state.term))
+        .collect();
+    let (first, _) = samples.first()?;
+    let mut names = Fields::of(first).all().map(|field| field.name);
+    names.find(|name| {
+        samples
+            .iter()
+            .all(|(text, term)| Fields::of(text).number(name) == Some(*term))
+    })
 }

@@ -3,6 +3,7 @@
 use raftarium_history::Completion;
 
 use super::Steps;
+use super::heartbeats::sent_unelected;
 use crate::checks::raft::View;
 use crate::data::run::{FaultKind, Lost, Role};
 use crate::data::script::{Condition, Request, StageScript, Step};
@@ -111,6 +112,11 @@ impl Steps {
             Step::Expect(_) if self.has_term_risen(judge) => true,
             // Requests for votes may leave one by one, so the cut may have come too late. The RPCs show who had a majority.
             Step::Forbid(Condition::Leads(_)) if !judge.settings.profile.reports_each_step => true,
+            Step::Forbid(Condition::SendsHeartbeats(node))
+                if sent_unelected(&judge.recorder.run, node).is_none() =>
+            {
+                true
+            }
             Step::Expect(_) | Step::Forbid(_) => {
                 judge.check_reports(true);
                 let failure = test.unmet(step, &judge.recorder.run, passed_us);

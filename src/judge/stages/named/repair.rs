@@ -213,6 +213,15 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[N1_LEADS, &[Block(N2, N1), Block(N3, N1), Append(N1, 4), Send(N1, Swap(501, 502)), SETTLE]],
         then: &[Open(N2, N1), Open(N3, N1), Until(InStep), Expect(Answered)],
     },
+    Test {
+        name: "cas-in-one-commit", rule: Rule::NewLeaderServes, cause: Cause::Apply, nodes: 3,
+        claim: "entries that are committed together are applied one after another",
+        setup: &[
+            N1_LEADS,
+            &[Block(N2, N1), Block(N3, N1), Send(N1, Swap(501, 502)), Send(N1, Swap(501, 503)), SETTLE],
+        ],
+        then: &[Open(N2, N1), Open(N3, N1), Until(InStep), Ask(Swap(502, 504))],
+    },
     // The two cas requests change 501 to 502. Applied again, they change that to 503.
     Test {
         name: "follower-applies-once", rule: Rule::NewLeaderServes, cause: Cause::Apply, nodes: 3,

@@ -99,6 +99,20 @@ fn a_design_with_late_saves_late_heartbeats_and_many_answers_fails_no_test() {
 }
 
 #[test]
+fn heartbeats_are_judged_only_if_they_can_be_read() {
+    let settings = Test::named("deposed-by-leader").unwrap().settings();
+    for (traits, status) in [
+        ("epochs deposed-beats:append", Status::Failed),
+        ("epochs last-heartbeat-is-late", Status::Passed),
+        ("one-type deposed-beats:append", Status::NotReached),
+        ("one-type pre-vote", Status::NotReached),
+    ] {
+        let run = judge(&settings, solution(Stage::Elections, traits));
+        assert_eq!(run.test.unwrap().status, status, "{traits}");
+    }
+}
+
+#[test]
 fn a_term_may_be_lost_in_which_a_replica_has_only_refused() {
     let settings = Test::named("refuser-restarts").unwrap().settings();
     let run = judge(&settings, solution(Stage::Disk, "unsaved:term"));

@@ -95,6 +95,7 @@ const PLANTED: &[(&str, &str, &[&str])] = &[
     ("removed-entry-returns", "", &["refuses-waiting:replace"]),
     ("deposed-cas", "", &["cas-fails-locally"]),
     ("commit-jumps", "commits-in-one-step", &["applies-one-per-commit"]),
+    ("cas-in-one-commit", "", &["compares-on-arrival"]),
     ("follower-applies-once", "", &["applies-twice:follower"]),
     ("replaced-is-not-applied", "", &["follower-applies-at-once"]),
     ("own-entry-is-not-applied", "", &["deposed-applies-log"]),

@@ -18,7 +18,7 @@ fn with_own_node(name: &str) -> PathBuf {
 }
 
 #[test]
-fn the_library_fails_no_test_and_reaches_nine_in_ten() {
+fn the_library_fails_no_test_and_reaches_all_but_two() {
     let ladder = judge_json(
         &with_own_node("named"),
         "--stage all --lock-step --seeds 1 -- ./node",
@@ -28,11 +28,13 @@ fn the_library_fails_no_test_and_reaches_nine_in_ten() {
     let tests: Vec<_> = stages
         .flat_map(|stage| stage["tests"].as_array().unwrap())
         .collect();
-    let missed = tests
+    let missed: Vec<_> = tests
         .iter()
         .filter(|test| test["status"] != "passed")
-        .count();
-    assert!(tests.len() >= 100 && 10 * missed <= tests.len(), "{ladder}");
+        .map(|test| &test["name"])
+        .collect();
+    assert!(tests.len() >= 100, "{ladder}");
+    assert_eq!(missed, ["minority-read", "matching-suffix"]);
 }
 
 #[test]

@@ -112,6 +112,19 @@ fn parts(entry: &str) -> (u64, &str) {
     (term.parse().expect("it is a term"), requests)
 }
 
+/// Parses a line, and undoes the variations `one-type` and `epochs`.
+fn decode(line: &str) -> Json {
+    let mut message: Json = serde_json::from_str(line).expect("it is a message");
+    let body = &mut message["body"];
+    if let Some(bytes) = body.get_mut("bytes").map(Json::take) {
+        let bytes: Vec<u8> = serde_json::from_value(bytes).expect("they are bytes");
+        *body = serde_json::from_slice(&bytes).expect("it is a body");
+    } else if let Some(epoch) = body.get_mut("epoch").map(Json::take) {
+        body["term"] = epoch;
+    }
+    message
+}
+
 fn place(index: u64) -> usize {
     usize::try_from(index).expect("logs are short")
 }
@@ -134,7 +147,7 @@ impl Nodes for Cluster {
 
     fn send(&mut self, node: usize, line: &str) {
         self.inputs += 1;
-        let message: Json = serde_json::from_str(line).expect("it is a message");
+        let message = decode(line);
         let kind = text(&message["body"]["type"]);
         if kind == "init" {
             let rng = Pcg32::fork(number(&message["body"]["seed"]), "timeouts", 0);
@@ -234,6 +247,11 @@ impl Replica {
         body["type"] = kind.into();
         if body["term"].is_null() {
             body["term"] = self.term.into();
+        }
+        if self.has("one-type") {
+            body = json!({"type": "wrapped", "bytes": body.to_string().into_bytes()});
+        } else if self.has("epochs") {
+            body["epoch"] = body["term"].take();
         }
         self.out.push(format!(r#"{{"dest":"{to}","body":{body}}}"#));
     }
