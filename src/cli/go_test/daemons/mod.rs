@@ -6,7 +6,6 @@
 //! Processes would each have their own package variables, but groups share them. So the solution's variables are
 //! watched, and a run in which one matters has no verdict.
 
-mod code;
 pub(super) mod sharing;
 mod tester;
 
@@ -14,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use code::Code;
+use crate::cli::go::Code;
 
 /// The start of the names of the files that are added to the user's packages.
 const PREFIX: &str = "raftarium_";

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use super::code::Code;
 use super::{Lab, UnknownTesterError};
+use crate::cli::go::Code;
 
 /// The files that take the place of the package `sockrpc`.
 const REPLACEMENTS: [(&str, &str); 3] = [

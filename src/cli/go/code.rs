@@ -2,17 +2,17 @@
 
 use std::ops::Range;
 
-use crate::cli::go::{is_of_name, tokens};
+use super::{is_of_name, tokens};
 
 /// A Go file with its tokens.
-pub(super) struct Code<'a> {
+pub(in crate::cli) struct Code<'a> {
     text: &'a str,
     places: Vec<Range<usize>>,
     words: Vec<&'a str>,
 }
 
 impl<'a> Code<'a> {
-    pub(super) fn new(text: &'a str) -> Self {
+    pub(in crate::cli) fn new(text: &'a str) -> Self {
         let places: Vec<_> = tokens(text).collect();
         let words = places.iter().map(|place| &text[place.clone()]).collect();
         Self {
@@ -22,12 +22,12 @@ impl<'a> Code<'a> {
         }
     }
 
-    pub(super) fn package(&self) -> &'a str {
+    pub(in crate::cli) fn package(&self) -> &'a str {
         self.words.get(1).copied().unwrap_or_default()
     }
 
     /// Returns the paths of the imported packages.
-    pub(super) fn imports(&self) -> Vec<&'a str> {
+    pub(in crate::cli) fn imports(&self) -> Vec<&'a str> {
         let is_head = |word: &&&str| !matches!(**word, "const" | "func" | "type" | "var");
         let head = self.words.iter().take_while(is_head);
         head.filter_map(|word| word.strip_prefix(['"', '`'])?.strip_suffix(['"', '`']))
@@ -35,7 +35,7 @@ impl<'a> Code<'a> {
     }
 
     /// Returns the names of the functions and methods.
-    pub(super) fn functions(&self) -> Vec<&'a str> {
+    pub(in crate::cli) fn functions(&self) -> Vec<&'a str> {
         let name = |index: usize| match self.words[index..] {
             ["func", "(", ref rest @ ..] => {
                 rest.iter().skip_while(|word| **word != ")").nth(1).copied()
@@ -47,7 +47,7 @@ impl<'a> Code<'a> {
     }
 
     /// Returns the name and the line of each package variable.
-    pub(super) fn variables(&self) -> Vec<(&'a str, usize)> {
+    pub(in crate::cli) fn variables(&self) -> Vec<(&'a str, usize)> {
         let lists = |index: usize| match self.words[index..] {
             ["var", "(", ..] => self.statements(index + 2),
             ["var", _, ..] => vec![index + 1],
@@ -66,7 +66,7 @@ impl<'a> Code<'a> {
     }
 
     /// Replaces each occurrence of the tokens of `old`, and keeps the line numbers. Returns `None` if there is none.
-    pub(super) fn replace(&self, old: &str, new: &str) -> Option<String> {
+    pub(in crate::cli) fn replace(&self, old: &str, new: &str) -> Option<String> {
         let old = Code::new(old).words;
         let (mut edited, mut copied) = (String::new(), 0);
         for (index, words) in self.words.windows(old.len()).enumerate() {
