@@ -11,6 +11,25 @@ pub(in crate::cli) struct Code<'a> {
     words: Vec<&'a str>,
 }
 
+/// The declaration of a function, by the indices of its tokens.
+struct Function<'a> {
+    start: usize,
+    name: usize,
+    /// The brace that opens the body.
+    body: usize,
+    /// The name of the receiver, which is empty if there is none, and those of the parameters.
+    variables: Vec<&'a str>,
+}
+
+impl Function<'_> {
+    fn fill(&self, template: &str) -> String {
+        let variables = self.variables.iter().enumerate();
+        variables.fold(template.into(), |text, (number, name)| {
+            text.replace(&format!("${number}"), name)
+        })
+    }
+}
+
 impl<'a> Code<'a> {
     pub(in crate::cli) fn new(text: &'a str) -> Self {
         let places: Vec<_> = tokens(text).collect();
@@ -85,6 +104,76 @@ impl<'a> Code<'a> {
         (copied > 0).then(|| edited + &self.text[copied..])
     }
 
+    /// True if the file has the tokens of `code`.
+    pub(in crate::cli) fn contains(&self, code: &str) -> bool {
+        let wanted = Code::new(code).words;
+        self.words
+            .windows(wanted.len())
+            .any(|words| words == wanted)
+    }
+
+    /// Inserts statements at the start of a method of the type `receiver`, or of a function if that is empty. In
+    /// them, `$0` is the receiver and `$1` the first parameter. Returns `None` if the file has no such function.
+    pub(in crate::cli) fn prepend(
+        &self,
+        receiver: &str,
+        name: &str,
+        statements: &str,
+    ) -> Option<String> {
+        let function = self.function(receiver, name)?;
+        let (before, after) = self.text.split_at(self.places[function.body].end);
+        Some([before, &function.fill(statements), after].concat())
+    }
+
+    /// Gives a function a new body, in which `$call` calls the old one. The rest is as for [`Self::prepend`].
+    pub(in crate::cli) fn wrap(&self, receiver: &str, name: &str, body: &str) -> Option<String> {
+        let function = self.function(receiver, name)?;
+        let (before, after) = self.text.split_at(self.places[function.name].start);
+        let signature =
+            &self.text[self.places[function.start].start..self.places[function.body].end];
+        let owner = if receiver.is_empty() { "" } else { "$0." };
+        let call = format!(
+            "{owner}_wrapped{name}({})",
+            function.variables[1..].join(", ")
+        );
+        let body = function.fill(&body.replace("$call", &call));
+        Some(format!("{before}_wrapped{after}\n{signature} {body} }}\n"))
+    }
+
+    fn function(&self, receiver: &str, wanted: &str) -> Option<Function<'a>> {
+        let (start, name, variable) = self.statements(0).into_iter().find_map(|start| {
+            let (owner, name, variable) = match self.words[start..] {
+                ["func", "(", variable, "*", owner, ")", _, "(", ..] => {
+                    (owner, start + 6, variable)
+                }
+                ["func", _, "(", ..] => ("", start + 1, ""),
+                _ => return None,
+            };
+            (owner == receiver && self.words[name] == wanted).then_some((start, name, variable))
+        })?;
+        let (mut variables, mut depth, mut is_in_results) = (vec![variable], 0, false);
+        for index in name + 1..self.words.len() {
+            match (self.words[index - 1], self.words[index]) {
+                (before, "{") if depth == 0 && !matches!(before, "interface" | "struct") => {
+                    return Some(Function {
+                        start,
+                        name,
+                        body: index,
+                        variables,
+                    });
+                }
+                (_, "(" | "[" | "{") => depth += 1,
+                (_, ")" | "]" | "}") => {
+                    depth -= 1;
+                    is_in_results |= depth == 0;
+                }
+                ("(" | ",", parameter) if depth == 1 && !is_in_results => variables.push(parameter),
+                _ => {}
+            }
+        }
+        None
+    }
+
     /// Returns the first token of each statement, from the token `first` to the bracket that closes its block.
     fn statements(&self, first: usize) -> Vec<usize> {
         let (mut starts, mut depth) = (Vec::new(), 0);
@@ -137,6 +226,23 @@ mod tests {
             let cut = Code::new(&text[..end]);
             assert!(cut.variables().len() <= 8 && cut.functions().len() <= 2);
         }
+    }
+
+    #[test]
+    fn a_wrapper_has_the_signature_and_the_names_of_its_function() {
+        let signature = "F(a, b int,\n c func(x, y int), // d\n) (e interface{}, f int) {";
+        let text = format!("func F() {{}}\nfunc (t *T) {signature} old }}");
+        let code = Code::new(&text);
+        let expected = format!(
+            "func F() {{}}\nfunc (t *T) _wrapped{signature} old }}\nfunc (t *T) {signature} c; t._wrappedF(a, b, c) }}\n"
+        );
+        assert_eq!(code.wrap("T", "F", "$3; $call"), Some(expected));
+        assert!(
+            code.prepend("", "F", "new;")
+                .unwrap()
+                .starts_with("func F() {new;}")
+        );
+        assert_eq!(code.wrap("U", "F", ""), None);
     }
 
     #[test]

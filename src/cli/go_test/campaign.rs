@@ -9,7 +9,7 @@ use std::io::{self, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
-use super::runner::{Run, Runner};
+use super::runner::{Outcome, Run, Runner};
 use super::selection::Selected;
 use super::summary::{Example, Summary};
 use super::{Options, explanation, text};
@@ -22,8 +22,8 @@ pub(super) const SLOWDOWN: u64 = 10;
 /// The runs of one command.
 pub(super) struct Campaign<'a> {
     options: &'a Options,
-    runner: Runner<'a>,
-    tests: Vec<Selected>,
+    pub(super) runner: Runner<'a>,
+    pub(super) tests: Vec<Selected>,
     summary: Summary,
 }
 
@@ -60,7 +60,7 @@ impl<'a> Campaign<'a> {
     }
 
     /// Runs every test with every seed. With `--seed`, their output goes to `out`.
-    pub(super) fn run(mut self, out: &mut dyn Write) -> io::Result<Summary> {
+    pub(super) fn run(&mut self, out: &mut dyn Write) -> io::Result<Summary> {
         let (seeds, tests) = (self.summary.seeds.clone(), self.tests.len());
         let count = (seeds.end - seeds.start) * tests as u64;
         let jobs = seeds.flat_map(|seed| (0..tests).map(move |test| Job { seed, test }));
@@ -69,7 +69,7 @@ impl<'a> Campaign<'a> {
             self.runner.machine.slowdown = SLOWDOWN;
             self.pass(deferred.iter().copied(), deferred.len() as u64, out)?;
         }
-        Ok(self.summary)
+        Ok(std::mem::take(&mut self.summary))
     }
 
     /// Runs `count` jobs, and returns those that need the slower machine.
@@ -160,11 +160,16 @@ impl Pass<'_> {
             options.repeating_command(&summary.package, &self.tests[job.test].pattern, run);
         summary.add_races(&self.tests[job.test].name, run, &command);
         let row = &mut summary.tests[job.test];
-        row.add(run, || Example {
+        row.add(run, options.report.is_some(), || Example {
             seed: run.seed,
             stop: run.report.stop,
             fingerprint: run.report.fingerprint.unwrap_or(0),
-            explanation: explanation::of(run, runner),
+            explanation: match run.outcome() {
+                Outcome::Passed => Vec::new(),
+                _ => explanation::of(run, runner),
+            },
+            diagnosis: None,
+            slowdown: run.slowdown,
             command,
             has_only_races: run.has_only_races(),
         });

@@ -2,6 +2,7 @@
 //!
 //! [`package`] builds the tests with the user's [`settings`], and [`selection`] picks some. [`campaign`] gives each test
 //! and seed to [`runner`], which decides the outcome. [`summary`] holds the results, and [`text`] prints them.
+//! [`recording`] repeats a failed run to find its cause.
 //!
 //! The verdict must be that of `go test`. Wherever virtual time may have caused a failure, or has kept a check from
 //! running, the result names that reason, and the status is neither 0 nor 1.
@@ -14,6 +15,7 @@ mod explanation;
 mod package;
 mod paths;
 mod races;
+mod recording;
 mod runner;
 mod selection;
 mod settings;
@@ -32,9 +34,10 @@ use clap::Args;
 
 use super::judge::quoted;
 use super::virtual_time::{self, Machine, Overlay, PROCESSOR_SECONDS};
-use super::{CliError, Exit, SEED_MAX, number_in, seeds, signals, write_json};
+use super::{CliError, Exit, SEED_MAX, files, number_in, seeds, signals, write_json};
 use campaign::Campaign;
 use contents::Contents;
+use package::Builder;
 use runner::{Run, Runner};
 use summary::{Row, Summary};
 
@@ -83,6 +86,10 @@ pub(super) struct Options {
     /// The number of runs at a time. The results do not depend on it [default: one per core].
     #[arg(long, value_name = "N", value_parser = number_in(1..=THREADS_MAX))]
     threads: Option<usize>,
+    /// Record one run of each Raft test, even if it passes, and save the most telling one as HTML [default: only failed
+    /// runs, in raftarium-report.html].
+    #[arg(long, value_name = "FILE")]
+    report: Option<PathBuf>,
     /// Print the results as one JSON object. With --seed, the tests' output goes to the standard error.
     #[arg(long)]
     json: bool,
@@ -92,8 +99,8 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let folder =
         package::find(&options.folder).map_err(|cause| CliError::file(&options.folder, cause))?;
     let stop = signals::interrupt()?;
-    // The built program lasts as long as the overlay.
-    let (_overlay, campaign) = match prepare(options, &folder, &stop) {
+    options.report.as_deref().map(files::try_out).transpose()?;
+    let (builder, mut campaign) = match prepare(options, &folder, &stop) {
         Err(_) if signals::was_interrupted() => return Ok(Exit::Cut),
         prepared => prepared.map_err(|cause| CliError::file(&folder, cause))?,
     };
@@ -117,6 +124,19 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         let cause = format!("no subtest matches `{}`", options.pattern());
         return Err(CliError::file(&folder, cause));
     }
+    let report = options.report.as_deref();
+    recording::explain(
+        &mut summary,
+        builder,
+        campaign.runner,
+        &campaign.tests,
+        report,
+    );
+    if report.is_some() && summary.report.is_none() {
+        eprintln!(
+            "raftarium: no report was written; a report needs a recorded test of the lab's Raft"
+        );
+    }
     if options.json {
         write_json(&summary, out)?;
     } else {
@@ -130,7 +150,7 @@ fn prepare<'a>(
     options: &'a Options,
     package: &Path,
     stop: &'a AtomicBool,
-) -> Result<(Overlay, Campaign<'a>), Box<dyn Error>> {
+) -> Result<(Builder, Campaign<'a>), Box<dyn Error>> {
     let _progress = virtual_time::building();
     let folder = package.canonicalize()?;
     let mut overlay = if options.race {
@@ -172,7 +192,11 @@ fn prepare<'a>(
         shared_variables: built.has_daemons.then(BTreeSet::new),
         ..Summary::default()
     };
-    Ok((overlay, Campaign::new(options, runner, tests, summary)))
+    let builder = Builder {
+        overlay,
+        command: built.again,
+    };
+    Ok((builder, Campaign::new(options, runner, tests, summary)))
 }
 
 impl Options {

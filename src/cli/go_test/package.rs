@@ -22,6 +22,25 @@ pub(super) struct Built {
     pub(super) ignored: Vec<Ignored>,
     /// True if the tester would start its servers as processes.
     pub(super) has_daemons: bool,
+    /// A command that compiles the tests into the same place again.
+    pub(super) again: Command,
+}
+
+/// The means to build the tests a second time. The built program lasts as long as the overlay.
+pub(super) struct Builder {
+    pub(super) overlay: Overlay,
+    pub(super) command: Command,
+}
+
+impl Builder {
+    /// Replaces the program with one from the overlay's current files, or returns Go's errors.
+    pub(super) fn rebuild(&mut self) -> Result<(), String> {
+        let copies = self
+            .overlay
+            .prepare(&mut self.command)
+            .map_err(|error| error.to_string())?;
+        copies.compile(&mut self.command, ".")
+    }
 }
 
 /// The way in which a package imports its neighbours. The lab had no module until 2020.
@@ -124,11 +143,13 @@ pub(super) fn build(folder: &Path, overlay: &mut Overlay) -> Result<Built, Box<d
         .iter()
         .map(|file| paths.shortened(&file.to_string_lossy()))
         .collect();
-    let mut command = go();
-    // Vet would analyse the whole edited library first.
-    command
-        .args(["test", "-c", "-vet=off", "-o"])
-        .arg(&program.path);
+    let [mut command, again] = [go(), go()].map(|mut command| {
+        // Vet would analyse the whole edited library first.
+        command
+            .args(["test", "-c", "-vet=off", "-o"])
+            .arg(&program.path);
+        command
+    });
     if let Err(errors) = overlay.prepare(&mut command)?.compile(&mut command, ".") {
         let missing = packages
             .iter()
@@ -147,6 +168,7 @@ pub(super) fn build(folder: &Path, overlay: &mut Overlay) -> Result<Built, Box<d
         paths,
         ignored,
         has_daemons: tester.is_some(),
+        again,
     })
 }
 

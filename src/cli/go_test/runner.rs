@@ -72,10 +72,24 @@ pub(super) struct Run {
     pub(super) kept: Option<PathBuf>,
 }
 
+/// The destination of a run's output.
+enum Output<'a> {
+    Dropped,
+    Shown(&'a mut dyn Write),
+    Overheard(Listener<'a>),
+}
+
+type Listener<'a> = &'a mut dyn FnMut(&[u8], &Report);
+
 impl Runner<'_> {
     /// Returns the names of the tests that match a regular expression.
     pub(super) fn list(&self, expression: &str) -> Result<Vec<String>, Box<dyn Error>> {
-        let run = self.execute(&format!("-test.list={expression}"), 1, None, || false)?;
+        let run = self.execute(
+            &format!("-test.list={expression}"),
+            1,
+            Output::Dropped,
+            || false,
+        )?;
         if !run.status.success() {
             let lines = super::explanation::of(&run, self);
             return Err(format!("the tests can't be listed:\n    {}", lines.join("\n    ")).into());
@@ -86,7 +100,7 @@ impl Runner<'_> {
     /// Initialises the program with a few seeds, and compares its package variables.
     pub(super) fn find_random_variables(&mut self) -> io::Result<()> {
         let start = |seed| {
-            self.execute("-test.list=^$", seed, None, || false)
+            self.execute("-test.list=^$", seed, Output::Dropped, || false)
                 .map(|run| run.report.variables)
         };
         let (first, mut random) = (start(1)?, BTreeSet::new());
@@ -107,7 +121,7 @@ impl Runner<'_> {
         self.execute(
             &format!("-test.run={}", test.pattern),
             seed,
-            None,
+            Output::Dropped,
             is_needless,
         )
     }
@@ -117,7 +131,17 @@ impl Runner<'_> {
         self.execute(
             &format!("-test.run={}", test.pattern),
             seed,
-            Some(out),
+            Output::Shown(out),
+            || false,
+        )
+    }
+
+    /// Runs a test, and gives each line of its output to `listen`, with the report so far.
+    pub(super) fn overhear(&self, test: &Selected, seed: u64, listen: Listener) -> io::Result<Run> {
+        self.execute(
+            &format!("-test.run={}", test.pattern),
+            seed,
+            Output::Overheard(listen),
             || false,
         )
     }
@@ -130,10 +154,10 @@ impl Runner<'_> {
         &self,
         argument: &str,
         seed: u64,
-        mut shown: Option<&mut dyn Write>,
+        mut destination: Output,
         is_needless: impl Fn() -> bool + Sync,
     ) -> io::Result<Run> {
-        let keeps_files = shown.is_some();
+        let keeps_files = matches!(destination, Output::Shown(_));
         let mut folder = temporary_folder()?;
         // Some tests look for a name such as `src` in the path of their folder.
         let working = folder
@@ -154,7 +178,12 @@ impl Runner<'_> {
             if !(self.detects_races && reader.take(line, &self.paths)) {
                 excerpt.add(line, report);
             }
-            shown.as_mut().map_or(Ok(()), |out| out.write_all(line))
+            match &mut destination {
+                Output::Dropped => {}
+                Output::Shown(out) => out.write_all(line)?,
+                Output::Overheard(listen) => listen(line, report),
+            }
+            Ok(())
         };
         let is_cancelled = || self.is_stopped() || is_needless();
         let (mut report, status) = Report::of(command, self.real_limit, is_cancelled, output)?;

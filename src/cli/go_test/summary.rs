@@ -6,6 +6,7 @@ use std::ops::Range;
 use serde::{Serialize, Serializer};
 
 use super::races::Race;
+use super::recording::{Diagnosis, Written};
 use super::runner::{Obstacle, Outcome, Run};
 use super::settings::Ignored;
 use crate::cli::Exit;
@@ -26,6 +27,7 @@ pub(super) struct Summary {
     pub(super) shared_variables: Option<BTreeSet<String>>,
     /// The different data races, if the runs looked for them.
     pub(super) races: Option<Vec<FoundRace>>,
+    pub(super) report: Option<Written>,
 }
 
 /// A data race, with the first run that has it.
@@ -58,16 +60,23 @@ pub(super) struct Row {
     pub(super) fingerprint: u64,
     pub(super) first_failure: Option<Example>,
     pub(super) first_undecided: Option<Example>,
+    /// This is kept only for `--report`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) first_passed: Option<Example>,
 }
 
-/// A run that did not pass.
+/// The first run of a test with some outcome.
 #[derive(Serialize)]
 pub(super) struct Example {
     pub(super) seed: u64,
     pub(super) stop: Option<Stop>,
     #[serde(serialize_with = "hexadecimal")]
     pub(super) fingerprint: u64,
+    /// The reason why the run did not pass. It is empty if the run passed.
     pub(super) explanation: Vec<String>,
+    pub(super) diagnosis: Option<Diagnosis>,
+    #[serde(skip)]
+    pub(super) slowdown: u64,
     /// The command that repeats the run with its output.
     pub(super) command: String,
     #[serde(skip)]
@@ -140,7 +149,7 @@ impl Row {
     }
 
     /// Counts a run. `example` describes it, and is called if it is the first of its kind.
-    pub(super) fn add(&mut self, run: &Run, example: impl FnOnce() -> Example) {
+    pub(super) fn add(&mut self, run: &Run, keeps_passed: bool, example: impl FnOnce() -> Example) {
         let kind = match run.outcome() {
             Outcome::NotJudged(obstacle) => {
                 self.not_judged = Some(obstacle);
@@ -153,6 +162,8 @@ impl Row {
         if let Some((count, first)) = kind {
             *count += 1;
             first.get_or_insert_with(example);
+        } else if keeps_passed {
+            self.first_passed.get_or_insert_with(example);
         }
         self.runs += 1;
         if run.slowdown > 1 {

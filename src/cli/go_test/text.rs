@@ -5,13 +5,14 @@ use std::io::{self, Write};
 use super::campaign::SLOWDOWN;
 use super::daemons::sharing;
 use super::races::Race;
+use super::recording::{self, Diagnosis, Written};
 use super::runner::{Obstacle, Run};
 use super::settings::Ignored;
 use super::summary::{FoundRace, Summary};
 use crate::cli::Exit;
 
 /// The maximum number of runs that are explained. An unfinished solution fails every test.
-const EXAMPLES_MAX: usize = 5;
+pub(super) const EXAMPLES_MAX: usize = 5;
 
 pub(super) const OUTSIDE: &str = "the tests use processes, sockets, pipes or signals, which virtual time does not cover, so they need `go test`";
 
@@ -54,14 +55,29 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
     // One race often fails every test, so races are shown apart from the tests.
     print_races(summary.races.as_deref().unwrap_or_default(), out)?;
     let failures = failures.filter(|(_, _, example)| !example.has_only_races);
-    let examples: Vec<_> = failures.chain(undecided).take(EXAMPLES_MAX).collect();
+    let passed = summary.tests.iter().filter_map(|row| {
+        let example = row.first_passed.as_ref()?;
+        let is_plain = matches!(example.diagnosis.as_ref()?, Diagnosis::Unbroken { .. });
+        (!is_plain).then_some((&row.name, "passes", example))
+    });
+    let examples: Vec<_> = failures
+        .chain(undecided)
+        .chain(passed)
+        .take(EXAMPLES_MAX)
+        .collect();
     for (name, verb, example) in &examples {
         let (seed, fingerprint) = (example.seed, example.fingerprint);
         writeln!(
             out,
             "{name} {verb} with seed {seed} (run {fingerprint:016x}):"
         )?;
-        writeln!(out, "    {}\n", example.explanation.join("\n    "))?;
+        for line in &example.explanation {
+            writeln!(out, "    {line}")?;
+        }
+        if let Some(diagnosis) = &example.diagnosis {
+            recording::text::print(diagnosis, out)?;
+        }
+        writeln!(out)?;
     }
     print_table(summary, out)?;
     writeln!(
@@ -74,6 +90,12 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
         seconds(summary.real_us),
     )?;
     print_remarks(summary, out)?;
+    if let Some(Written { file, test }) = &summary.report {
+        writeln!(
+            out,
+            "Open {file} in a browser to see the RPCs and the logs of {test}."
+        )?;
+    }
     let commands: Vec<_> = examples
         .iter()
         .map(|(_, _, example)| &*example.command)

@@ -169,6 +169,11 @@ impl Overlay {
         Ok(overlay)
     }
 
+    /// Makes further builds leave out the race detector.
+    pub(super) fn drop_race_detector(&mut self) {
+        self.race_environment = None;
+    }
+
     /// Returns a temporary folder, which is removed with the overlay.
     pub(super) fn folder(&self) -> &Path {
         self.folder.path()

@@ -15,6 +15,25 @@ pub enum Command {
     Number(i64),
     /// A value that the solution has added, as Go prints it.
     Other(String),
+    /// A value that the lab's own tester has given to `Start`.
+    #[serde(skip)]
+    Given {
+        /// The number that distinguishes this command from others with the same value.
+        id: i64,
+        /// The value.
+        text: String,
+    },
+}
+
+impl Command {
+    /// Returns the number that identifies a client's command, or `None` for a value that the solution has added.
+    pub(crate) fn id(&self) -> Option<i64> {
+        match *self {
+            Self::Number(number) => is_command(number).then_some(number),
+            Self::Given { id, .. } => Some(id),
+            Self::Other(_) => None,
+        }
+    }
 }
 
 /// True if a number's absolute value is large enough for a client's command, so that it can't be a term or an

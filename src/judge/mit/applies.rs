@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::rpc::Request;
 use super::{Verdict, Watch, When};
-use crate::data::command::{Command, is_command};
+use crate::data::command::Command;
 use crate::data::failure::{
     Breach, Cause, Clue, Doubt, LabAct, LabClue, LabWarning, Predecessor, Seconds, StartCall,
 };
@@ -128,12 +128,9 @@ impl Applies {
         Some(self.origin(&self.log.get(&index)?.command)?.when.at_us)
     }
 
-    /// Returns the number that was applied at this index.
+    /// Returns the identity of the command that was applied at this index.
     pub(super) fn command_at(&self, index: i64) -> Option<i64> {
-        match self.log.get(&index)?.command {
-            Command::Number(number) => Some(number),
-            Command::Other(_) => None,
-        }
+        self.log.get(&index)?.command.id()
     }
 
     /// Returns the term of the command that was applied at this index.
@@ -142,10 +139,7 @@ impl Applies {
     }
 
     fn origin(&self, command: &Command) -> Option<Started> {
-        match command {
-            Command::Number(number) => self.started.get(number).copied(),
-            Command::Other(_) => None,
-        }
+        self.started.get(&command.id()?).copied()
     }
 }
 
@@ -171,13 +165,13 @@ impl Watch {
     pub(super) fn check_start(
         &mut self,
         when: When,
-        command: i64,
+        command: &Command,
         index: i64,
         term: i64,
     ) -> Verdict {
         self.applies
             .started
-            .insert(command, Started { index, term, when });
+            .extend(command.id().map(|id| (id, Started { index, term, when })));
         self.applies.started_max = index.max(self.applies.started_max);
         if index < 1 {
             let did = LabAct::StartedAt { index };
@@ -189,8 +183,7 @@ impl Watch {
     pub(super) fn check_apply(&mut self, when: When, index: i64, command: &Command) -> Verdict {
         let replica = &self.applies.replicas[when.node];
         // The lab's tester lets a solution apply a placeholder entry at index 0, so ignore such an entry.
-        let is_placeholder =
-            index == 0 && !matches!(command, Command::Number(number) if is_command(*number));
+        let is_placeholder = index == 0 && command.id().is_none();
         let is_overtaken =
             self.lab.ignores_old_commands && replica.compacted > 0 && index <= replica.index;
         if is_placeholder || is_overtaken {
@@ -237,11 +230,9 @@ impl Watch {
             },
         );
         self.catch_up.note_commit(index, when.at_us);
-        if let Command::Number(number) = *command
-            && is_command(number)
-        {
+        if let Some(id) = command.id() {
             let place = Place { index, when };
-            let first = *self.applies.places.entry(number).or_insert(place);
+            let first = *self.applies.places.entry(id).or_insert(place);
             if first.index != index {
                 let did = LabAct::Applied {
                     command: command.clone(),
@@ -251,7 +242,7 @@ impl Watch {
                 let done = LabAct::AppliedSameAt(first.index);
                 return Err(self.though(failure, first.when, done));
             }
-            self.check_place(when, number)?;
+            self.check_place(when, command)?;
         }
         self.calibrate(command, index);
         self.check_committed(when, index)
@@ -342,19 +333,18 @@ impl Watch {
 
     /// Checks that a command is applied at the index that `Start` returned for it. The two events may be
     /// reported in either order.
-    fn check_place(&self, when: When, command: i64) -> Verdict {
+    fn check_place(&self, when: When, command: &Command) -> Verdict {
         let both = self
             .applies
-            .started
-            .get(&command)
-            .zip(self.applies.places.get(&command));
+            .origin(command)
+            .zip(command.id().and_then(|id| self.applies.places.get(&id)));
         let Some((started, place)) = both.filter(|(started, place)| started.index != place.index)
         else {
             return Ok(());
         };
         let did = LabAct::Promised {
             index: started.index,
-            command: Command::Number(command),
+            command: command.clone(),
             applier: self.names[place.when.node].clone(),
             applied: place.index,
         };

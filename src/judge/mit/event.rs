@@ -46,7 +46,11 @@ pub(super) enum Event {
     /// `GetState` has a new result.
     State { term: i64, is_leader: bool },
     /// `Start` has accepted a command.
-    Start { command: i64, index: i64, term: i64 },
+    Start {
+        command: Command,
+        index: i64,
+        term: i64,
+    },
     /// A command arrived on `applyCh`.
     Apply { index: i64, command: Command },
     /// After a restart, the solution continues applying after this index, instead of applying its log again
@@ -110,7 +114,6 @@ impl Event {
                 index,
                 term,
             } => {
-                let command = Command::Number(*command);
                 format!("Start returns index {index} and term {term} for {command}")
             }
             Self::Apply { index, command } => format!("applies index {index}: {command}"),

@@ -15,6 +15,7 @@
 //! | check them | `votes`, `replication`, `applies`, `catch_up` |
 //! | explain a failure | `report`, `advice` |
 //! | say what was checked, and what was not | `tally`, `obstacles` |
+//! | do all this for a run of the lab's own tester | `recorded` |
 
 mod advice;
 mod applies;
@@ -26,6 +27,7 @@ mod goroutines;
 pub mod lock_step;
 mod logs;
 mod obstacles;
+pub mod recorded;
 mod replication;
 mod replies;
 mod report;
@@ -125,6 +127,8 @@ pub struct Watch {
     boots_us: Vec<Vec<u64>>,
     /// By replica: the size of the Raft state that it found at its last start.
     boot_bytes: Vec<usize>,
+    /// The commands, if they come from the lab's own tester.
+    given: Option<recorded::Commands>,
     applies: Applies,
     calls: Calls,
     catch_up: CatchUp,
@@ -155,6 +159,7 @@ impl Watch {
             wait_us: settings.wait_us,
             boots_us: vec![Vec::new(); nodes],
             boot_bytes: vec![0; nodes],
+            given: None,
             applies: Applies::new(nodes),
             calls: Calls::default(),
             catch_up: CatchUp::default(),
@@ -303,7 +308,7 @@ impl Watch {
                 term,
             } => {
                 self.logs.note_start(when, EntryId { term, index });
-                return self.check_start(when, command, index, term);
+                return self.check_start(when, &command, index, term);
             }
             Event::Apply { index, command } => return self.check_apply(when, index, &command),
             Event::Snapshot { index, state_bytes } => {
@@ -328,7 +333,10 @@ impl Watch {
         };
         let body = &message.body;
         if let Some(id) = body.msg_id {
-            let request = Request::read(&body.r#type, &body.args, when.at_us);
+            let mut request = Request::read(&body.r#type, &body.args, when.at_us);
+            if let Some(commands) = &self.given {
+                commands.identify(&mut request, &body.args);
+            }
             self.logs.note_request(when, &request);
             self.views.note_request(when.node, &request);
             self.calls.open(when, id, peer, request.clone());

@@ -125,8 +125,8 @@ impl Watch {
     /// Verifies that the RPCs are read correctly, by comparing the index at which a command is applied with
     /// its index in an `AppendEntries`. A mismatch marks the RPCs as not understood.
     pub(super) fn calibrate(&mut self, command: &Command, applied: i64) {
-        if let Command::Number(number) = command
-            && let Some(&EntryId { index: sent, .. }) = self.replication.places.get(number)
+        if let Some(id) = command.id()
+            && let Some(&EntryId { index: sent, .. }) = self.replication.places.get(&id)
         {
             self.replication.is_confirmed = true;
             self.replication.replies.confirm(sent);

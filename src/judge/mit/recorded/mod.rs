@@ -1,0 +1,155 @@
+//! Checks a run of the lab's own tester, which `go-test` has recorded, with the same [`Watch`] as a run of the judge.
+//!
+//! The tester has already given its verdict. The result here only explains it.
+
+mod commands;
+mod replay;
+
+pub(super) use commands::Commands;
+use replay::Replay;
+use serde::Deserialize;
+use serde_json::Value as Json;
+
+use super::{Lab, Watch};
+use crate::{Run, Settings};
+
+/// The limits of a recording. With fewer lines than this, a run has room for all its messages.
+const LINES_MAX: usize = crate::checks::recorder::MESSAGES_MAX;
+const BYTES_MAX: usize = 128 << 20;
+const NODES_MAX: usize = 64;
+/// The lab's network holds a call for up to 7 s, and its tester waits 10 s for an agreement.
+const WAIT_US: u64 = 8_000_000;
+
+/// The lines that the hooks in a tester have printed.
+#[derive(Debug, Default)]
+pub struct Recording {
+    lines: Vec<String>,
+    bytes: usize,
+    nodes: usize,
+    commands: Commands,
+    /// The time of the first line that was left out.
+    end_us: Option<u64>,
+    is_full: bool,
+}
+
+/// The way in which a recorded test ended.
+#[derive(Debug)]
+pub enum Ending {
+    /// The test passed.
+    Passed,
+    /// The test failed with this message.
+    Failed(String),
+    /// The program panicked with this message, so a lack of progress explains nothing.
+    Panicked(String),
+}
+
+/// One line of a recording.
+#[derive(Deserialize)]
+struct Record {
+    at_us: u64,
+    node: usize,
+    fact: Fact,
+}
+
+/// An observation about one peer. `peers.go` and `calls.go` print these.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Fact {
+    Boot {
+        peers: usize,
+        state_bytes: usize,
+        snapshot: i64,
+    },
+    Killed {},
+    Connected {
+        is_on: bool,
+    },
+    Reliable {
+        is_on: bool,
+    },
+    Start {
+        command: Json,
+        index: i64,
+        term: i64,
+    },
+    Apply {
+        command: Json,
+        index: i64,
+    },
+    /// An event that needs no translation.
+    Event(super::Event),
+    Request {
+        id: u64,
+        to: usize,
+        method: String,
+        args: Json,
+    },
+    Arrived {
+        id: u64,
+    },
+    Reply {
+        id: u64,
+        reply: Json,
+    },
+    Returned {
+        id: u64,
+        is_answered: bool,
+    },
+}
+
+impl Recording {
+    /// Adds a line. Once the test `has_failed`, the tester only cleans up, and a line just marks the end.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the line is damaged. The recording is then useless, because a missing reply would look like a bug.
+    pub fn add(&mut self, line: &str, has_failed: bool) -> serde_json::Result<()> {
+        if self.end_us.is_some() {
+            return Ok(());
+        }
+        let record: Record = serde_json::from_str(line)?;
+        self.is_full = self.lines.len() == LINES_MAX || self.bytes > BYTES_MAX;
+        if has_failed || self.is_full {
+            self.end_us = Some(record.at_us);
+            return Ok(());
+        }
+        // An RPC may carry a command before `Start` has returned, so the checks need all commands in advance.
+        let mut highest = record.node;
+        match record.fact {
+            Fact::Start { command, index, .. } => self.commands.add(&command, index),
+            Fact::Boot { peers, .. } if self.nodes == 0 && peers <= NODES_MAX => self.nodes = peers,
+            Fact::Request { to, .. } => highest = highest.max(to),
+            _ => {}
+        }
+        if highest >= self.nodes {
+            return Err(serde::de::Error::custom("the peer is unknown"));
+        }
+        self.bytes += line.len();
+        self.lines.push(line.into());
+        Ok(())
+    }
+
+    /// Returns the run up to its first broken rule, or `None` if no peer was started. If no rule is broken, the
+    /// run's failure is that of the test, with any clues.
+    pub fn check(self, lab: Lab, ending: Ending, elapsed_us: u64) -> Option<Run> {
+        if self.nodes == 0 {
+            return None;
+        }
+        let settings = Settings {
+            first_node: 0,
+            nodes: self.nodes,
+            wait_us: WAIT_US,
+            ..Settings::new(0)
+        };
+        let mut watch = Watch::new(&settings, lab);
+        watch.given = Some(self.commands);
+        let mut replay = Replay::new(watch);
+        for line in &self.lines {
+            replay.take(serde_json::from_str(line).ok()?);
+            if replay.is_over() {
+                break;
+            }
+        }
+        Some(replay.finish(ending, self.end_us.unwrap_or(elapsed_us), self.is_full))
+    }
+}
