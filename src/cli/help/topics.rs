@@ -113,6 +113,8 @@ const TOPICS: &[Topic] = &[
             "Sleeping takes no time, and the seed decides all random numbers and the order of goroutines. A run \
              therefore repeats exactly, also after you add print statements. No file of yours is changed. It needs Go \
              1.22 or later, on Linux or macOS.",
+            "A failed Raft test is repeated with its RPCs recorded. The output then names the first broken rule, and \
+             raftarium-report.html shows the run. A history that is not linearizable is cut down to its contradiction.",
             "If virtual time may have caused a failure, the run is undecided, and the output gives the reason. Run \
              `go test` once at the end, because it also runs `go vet` and measures speed on a real machine.",
             "Exit status: 0 if every run passed; 1 if a run failed; 2 if the tests do not compile or can't run in \

@@ -4,6 +4,7 @@ mod agreement;
 mod daemons;
 mod limits;
 mod races;
+mod recording;
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};

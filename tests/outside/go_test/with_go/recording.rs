@@ -1,0 +1,116 @@
+//! Explanations from recorded runs. The folder `recorded` is our stand-in for the lab's tester.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+
+use super::{folder_with, go_test, printed, summary};
+
+#[rustfmt::skip]
+const LAB: [(&str, &str); 7] = [
+    ("go.mod", "module 6.5840\ngo 1.15\n"),
+    ("labgob/labgob.go", "package labgob\nimport \"encoding/gob\"\nvar NewEncoder, NewDecoder = gob.NewEncoder, gob.NewDecoder\n"),
+    ("labrpc/labrpc.go", include_str!("../recorded/labrpc.go")),
+    ("raft/raft.go", include_str!("../../../mit/raft.go")),
+    ("raft/raft_test.go", include_str!("../recorded/raft_test.go")),
+    ("raftapi/api.go", include_str!("../../../mit/api.go")),
+    ("tester1/persister.go", include_str!("../../../../src/cli/judge/mit/go/tester1/persister.go")),
+];
+const ANY_LOG: (&str, &str) = ("&& isUpToDate", "&& (isUpToDate || true)");
+
+fn lab_with(name: &str, edits: &[(&str, &str)]) -> PathBuf {
+    let edit = |text: &str| edits.iter().fold(text.to_owned(), |text, (old, new)| text.replace(old, new));
+    let files = LAB.map(|(name, text)| (name, edit(text)));
+    folder_with(name, &files.each_ref().map(|(name, text)| (*name, &**text)))
+}
+
+/// Returns the diagnosis of a test's first failure.
+fn diagnosis(lab: &Path, test: &str) -> Value {
+    let summary = summary(go_test(lab, &format!("--fail-fast --threads 1 --run {test}")).current_dir(lab), 1);
+    summary["tests"][0]["first_failure"]["diagnosis"].clone()
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn equal_commands_and_killed_peers_draw_no_accusation() {
+    let lab = lab_with("recorded correct", &[]);
+    let summary = summary(go_test(&lab, "--seeds 1 --report run.html").current_dir(&lab), 0);
+    for test in 0..2 {
+        assert_eq!(summary["tests"][test]["first_passed"]["diagnosis"], json!({ "result": "unbroken", "failure": null, "notes": [] }));
+    }
+    let report = fs::read_to_string(lab.join("run.html")).unwrap();
+    for part in [r#""kind":"kill""#, r#""lost":"cut""#, r#""label":"ok to 12""#, r#""implied_logs":["#] {
+        assert!(report.contains(part), "{part}");
+    }
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_failure_is_shown_with_its_rule_its_rpc_and_its_report() {
+    let lab = lab_with("recorded vote", &[ANY_LOG]);
+    let text = printed(go_test(&lab, "--fail-fast --run Restarts").current_dir(&lab), 1);
+    for part in ["no agreement", "the first broken rule, at", "the RPC to look at, at", "Open raftarium-report.html"] {
+        assert!(text.contains(part), "{text}");
+    }
+    let report = fs::read_to_string(lab.join("raftarium-report.html")).unwrap();
+    assert!(report.contains(r#""causes":["VotesForOlderLog"]"#));
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn one_message_of_the_tester_has_different_causes() {
+    for (old, new, test, cause) in [
+        ("rf.next[peer] = reply.Retry", "", "Restarts", "LogNotRepaired"),
+        ("rf.persister.Save(state.Bytes(), rf.snapshot)", "", "Restarts", "Unsaved"),
+        ("rf.commitTo(args.LastIndex)", "rf.GetState()", "Snapshots", "Deadlock"),
+    ] {
+        let edits = [(old, new), ("if c.isConnected[me] {", "if c.isConnected[me] && raft.(*Raft).isLeader {")];
+        let found = diagnosis(&lab_with("recorded causes", &edits), test);
+        assert_eq!(found["failure"]["causes"][0], cause, "{found}");
+    }
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_run_that_cannot_be_recorded_keeps_its_verdict_and_says_so() {
+    // The second build has a longer program, so its run differs.
+    let sized = "file, _ := os.Stat(os.Args[0]); time.Sleep(time.Duration(file.Size())); c.network =";
+    for (edits, reason) in [
+        (&[("DeleteServer", "Remove")][..], "`DeleteServer` was not found"),
+        (&[("endname", "name")], "does not compile with the recorder"),
+        (&[("c.network =", sized), ("\"testing\"", "\"testing\"; \"os\"")], "did not repeat exactly"),
+    ] {
+        let lab = lab_with("unrecorded", &[edits, &[ANY_LOG]].concat());
+        let found = diagnosis(&lab, "Restarts");
+        assert!(found["reason"].as_str().is_some_and(|text| text.contains(reason)), "{found}");
+        assert!(!lab.join("raftarium-report.html").exists());
+    }
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_long_history_is_cut_down_to_its_contradiction() {
+    let checker = "package porcupine
+        type Operation struct { ClientId, Call, Return int; Input, Output interface{} }
+        type Model struct { Partition func([]Operation) [][]Operation }";
+    let model = r#"package models; import "lab/porcupine"
+        var KvModel = porcupine.Model{Partition: func(history []porcupine.Operation) [][]porcupine.Operation { return nil }}"#;
+    let test = r#"package kv; import ("fmt"; "testing"; "lab/models"; "lab/porcupine")
+        type fields struct { Op int; Key, Value string }
+        func TestStale(t *testing.T) {
+            all := []porcupine.Operation{{7, 3e9, 4e9, fields{0, "k", ""}, fields{Value: "1998"}}}
+            for i := 0; i < 2000; i++ {
+                all = append(all, porcupine.Operation{1, i * 1e6, i*1e6 + 1e3, fields{1, "k", fmt.Sprint(i)}, fields{}})
+            }
+            models.KvModel.Partition(all)
+            t.Fatal("history is not linearizable")
+        }"#;
+    let files = [("go.mod", "module lab\ngo 1.15\n"), ("porcupine/model.go", checker), ("models/kv.go", model), ("kv/kv_test.go", test)];
+    let expected = [
+        r#"1.998000 to 1.998001 s, client 1: Put("k", "1998")"#,
+        r#"1.999000 to 1.999001 s, client 1: Put("k", "1999")"#,
+        r#"3.000000 to 4.000000 s, client 7: Get("k") returns "1998""#,
+    ];
+    assert_eq!(diagnosis(&folder_with("recorded history", &files), "Stale")["operations"], json!(expected));
+}
