@@ -97,6 +97,7 @@ impl fmt::Display for LabWarning {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Resumes => write!(out, "After a restart, a peer did not apply its log again from index 1. The lab's tester allows that, but a real service has lost those commands: lastApplied is volatile in Figure 2."),
+            Self::OwnCommand(index) => write!(out, "Index {index} has a command that the tester never gave to Start. A new leader's no-op is safe, but several of the lab's tests expect their commands at exact indices."),
             Self::OldSnapshot => write!(out, "A snapshot on applyCh moved a service back to an earlier index. The lab's tester allows that, but its handout does not."),
             Self::PostponedElection { node, refusals, since, wait } => write!(out, "{node} heard from no leader and granted no vote for {wait} from {since} on, yet started no election. It refused {refusals} votes in that time, which seems to reset its timer."),
             Self::SlowBackup { leader, follower, rejections, from, to, since, took } => write!(out, "{leader} needed {rejections} rejections and {took} to back up from index {from} to {to} for {follower}, from {since} on."),

@@ -238,7 +238,8 @@ function opening(run: Run): Pick<Look, "span" | "cursorUs" | "step"> {
  *
  * - The log lines, if the run has nothing else, or if the failure is an exit or a protocol violation.
  * - The operations, if the run has no replicas and fewer than ten clients.
- * - The stage, if states were reported, and either a Raft rule was broken or the window is tall.
+ * - The stage, if states were reported or logs are implied, and either a Raft rule was broken or
+ *   the window is tall.
  */
 function firstDrawer({ run, reported }: Lanes): Drawer | undefined {
   const kind = run.failure?.kind;
@@ -250,7 +251,7 @@ function firstDrawer({ run, reported }: Lanes): Drawer | undefined {
     return "operation";
   }
   return hasStage(run) &&
-    reported.length > 0 &&
+    (reported.length > 0 || run.implied_logs) &&
     (kind === "raft" || viewOfCulprit(run) || innerHeight >= ROOMY)
     ? "stage"
     : undefined;

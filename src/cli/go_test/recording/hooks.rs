@@ -18,7 +18,7 @@ type Files = BTreeMap<PathBuf, Option<String>>;
 const NETWORK: [(&str, &str, &str); 4] = [
     // The record of a call travels in place of its arguments, and `UNPACK` restores them.
     ("ClientEnd", "Call", "_call := recordCall($0, $1, $2); $2 = _call; return _call.returned($call)"),
-    ("Network", "Enable", "$call; recordEnable($1, $2)"),
+    ("Network", "Enable", "$call; recordEnable($0, $1, $2)"),
     ("Network", "Reliable", "$call; recordReliable($1)"),
     ("Network", "DeleteServer", "$call; recordDelete($0, $1)"),
 ];

@@ -66,8 +66,10 @@ enum RecordingError {
     Start(String),
     #[error("the run did not repeat exactly when it was recorded")]
     Differs,
-    #[error("the recording is empty, damaged or too large")]
+    #[error("the recording is damaged or too large")]
     Unreadable,
+    #[error("the test does not run exactly one cluster on the lab's network")]
+    NoCluster,
     #[error("Raftarium's checker found no contradicting operations; see the lab's visualization")]
     NoContradiction,
 }
@@ -245,7 +247,7 @@ impl Repeat<'_> {
         };
         let run = recording
             .check(lab.clone(), ending, report.elapsed_us)
-            .ok_or(RecordingError::Unreadable)?;
+            .ok_or(RecordingError::NoCluster)?;
         Ok(Run {
             source: self.test.name.clone(),
             seed: Some(self.example.seed),

@@ -24,7 +24,7 @@ pub(in crate::cli::go_test) fn print(
             add_evidence(text, Some(failure), notes);
         }
         Diagnosis::Unbroken { failure, notes } => {
-            text.line("  The recorded RPCs show no broken rule of Raft.");
+            text.line("  The recorded RPCs show no broken safety rule.");
             add_evidence(text, failure.as_deref(), notes);
         }
         Diagnosis::Contradiction { operations } => {

@@ -159,6 +159,7 @@ pub enum LabClue {
 pub enum LabWarning {
     Resumes,
     OldSnapshot,
+    OwnCommand(i64),
     Quoted(String),
     PostponedElection {
         node: String,

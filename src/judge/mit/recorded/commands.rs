@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde_json::Value as Json;
 
 use crate::data::command::Command;
-use crate::mit::fields::{Fields, OMITTED, only};
+use crate::mit::fields::{Field, Fields, OMITTED, only};
 use crate::mit::rpc::Request;
 
 #[derive(Debug, Default)]
@@ -53,12 +53,20 @@ impl Commands {
             .zip(items.filter(|item| item.get(OMITTED).is_none()))
         {
             let fields = Fields::of(item);
-            // The tester's values can be as small as a term or an index.
-            let values = fields
+            // The tester's values can be as small as a term, an index or the kind of an entry.
+            let mut values: Vec<_> = fields
                 .iter()
-                .filter(|field| !field.mentions(&["term", "index", "idx"]));
-            entry.command =
-                only(values.filter_map(|field| self.id(&field.value.to_string(), entry.index)));
+                .filter(|field| !field.mentions(&["term", "index", "idx", "type", "kind"]))
+                .collect();
+            let is_named = |field: &&Field| field.mentions(&["command", "cmd"]);
+            if values.iter().any(is_named) {
+                values.retain(is_named);
+            }
+            entry.command = only(
+                values
+                    .iter()
+                    .filter_map(|field| self.id(&field.value.to_string(), entry.index)),
+            );
         }
     }
 
@@ -68,5 +76,37 @@ impl Commands {
         places
             .min_by_key(|(started, _)| started.abs_diff(index))
             .map(|(_, &id)| id)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_command_is_its_value_at_its_index_whatever_the_other_fields_hold() {
+        let mut commands = Commands::default();
+        for (value, index) in [(1, 2), (1, 3), (2, 9)] {
+            commands.add(&json!(value), index);
+        }
+        let entry = |command| json!({ "Term": 1, "Leader": 2, "Command": command });
+        let entries = [
+            entry(None),
+            entry(Some(1)),
+            entry(Some(1)),
+            json!({ "omitted": 5 }),
+            entry(Some(2)),
+        ];
+        let args = json!({ "Term": 1, "PrevLogIndex": 0, "Entries": entries });
+        let mut request = Request::read("AppendEntries", &args, 0);
+        commands.identify(&mut request, &args);
+        let Request::Append(append) = request else {
+            panic!("{request:?}")
+        };
+        let ids: Vec<_> = append.entries.iter().map(|entry| entry.command).collect();
+        assert_eq!(ids, [None, Some(1), Some(2), Some(3)]);
+        assert_eq!(commands.at(&json!(2), 8).id(), Some(3));
     }
 }

@@ -26,6 +26,7 @@ pub struct Recording {
     lines: Vec<String>,
     bytes: usize,
     nodes: usize,
+    networks: usize,
     commands: Commands,
     /// The time of the first line that was left out.
     end_us: Option<u64>,
@@ -60,6 +61,8 @@ enum Fact {
         state_bytes: usize,
         snapshot: i64,
     },
+    /// The tester has begun to use another network.
+    Network {},
     Killed {},
     Connected {
         is_on: bool,
@@ -119,6 +122,7 @@ impl Recording {
             Fact::Start { command, index, .. } => self.commands.add(&command, index),
             Fact::Boot { peers, .. } if self.nodes == 0 && peers <= NODES_MAX => self.nodes = peers,
             Fact::Request { to, .. } => highest = highest.max(to),
+            Fact::Network {} => self.networks += 1,
             _ => {}
         }
         if highest >= self.nodes {
@@ -129,10 +133,11 @@ impl Recording {
         Ok(())
     }
 
-    /// Returns the run up to its first broken rule, or `None` if no peer was started. If no rule is broken, the
+    /// Returns the run up to its first broken rule, or `None` unless it has one cluster. If no rule is broken, the
     /// run's failure is that of the test, with any clues.
     pub fn check(self, lab: Lab, ending: Ending, elapsed_us: u64) -> Option<Run> {
-        if self.nodes == 0 {
+        // A student's own test may set a peer's state by hand, or start a second cluster with empty logs.
+        if self.networks != 1 {
             return None;
         }
         let settings = Settings {

@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 use super::{Ending, Fact, Record};
 use crate::checks::inferred;
 use crate::data::command::Command;
-use crate::data::failure::{Breach, Cause, Failure, Kind, LabAct, Seconds};
+use crate::data::failure::{Breach, Cause, Failure, Kind, LabAct, LabWarning, Seconds};
 use crate::data::run::{Clock, FaultKind, Lost, Message};
 use crate::mit::event::Event;
 use crate::mit::{Watch, When};
@@ -75,6 +75,7 @@ impl Replay {
                     },
                 );
             }
+            Fact::Network {} => {}
             Fact::Killed {} => {
                 self.set_fault(FaultKind::Cut, vec![node], false);
                 self.set_fault(FaultKind::Kill, vec![node], true);
@@ -157,11 +158,14 @@ impl Replay {
         if may_stall && self.watch.failure.as_ref().is_none_or(Failure::is_outage) {
             self.watch.failure = self.hang().or(self.watch.failure.take());
         }
+        if may_stall && self.watch.failure.is_none() {
+            self.warn_of_own_command();
+        }
         if let Some((kind, text)) = failure {
             self.recorder.fail(
                 None,
                 self.now_us,
-                Failure::new(kind, "the test fails".into(), text),
+                Failure::new(kind, "The test failed".into(), text),
             );
         }
         let leaderless_us = self.leaderless_since().filter(|_| may_stall);
@@ -253,6 +257,22 @@ impl Replay {
             Some(fault) if !is_on => fault.until_us = self.now_us,
             None if is_on => run.fault(kind, nodes, self.now_us..OPEN, None),
             _ => {}
+        }
+    }
+
+    /// Notes a no-op. The tests that kill peers expect no exact indices, and a kill can hide a call of `Start`.
+    fn warn_of_own_command(&mut self) {
+        let applies = &self.watch.applies;
+        if self
+            .recorder
+            .run
+            .faults
+            .iter()
+            .all(|fault| fault.kind != FaultKind::Kill)
+            && let Some(index) =
+                (1..=applies.highest()).find(|&index| applies.command_at(index).is_none())
+        {
+            self.watch.warn(LabWarning::OwnCommand(index));
         }
     }
 

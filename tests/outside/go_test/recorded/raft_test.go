@@ -33,14 +33,15 @@ func exercise(c *config) {
 	c.network = labrpc.MakeNetwork()
 	c.restartAll()
 	for round := 0; round < 2; round++ {
-		// The old leader returns with a short log when the new one has gone.
+		// The old leader returns with a high term and a short log when the new one has gone.
 		old := c.agree()
+		c.start(old)
 		c.connect(old, false)
 		c.agree()
 		c.agree()
 		next := c.agree()
 		c.connect(next, false)
-		c.start(old)
+		c.connect(old, true)
 		c.agree()
 		c.connect(next, true)
 		c.agree()

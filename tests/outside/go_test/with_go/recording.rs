@@ -20,14 +20,21 @@ const LAB: [(&str, &str); 7] = [
 const ANY_LOG: (&str, &str) = ("&& isUpToDate", "&& (isUpToDate || true)");
 
 fn lab_with(name: &str, edits: &[(&str, &str)]) -> PathBuf {
-    let edit = |text: &str| edits.iter().fold(text.to_owned(), |text, (old, new)| text.replace(old, new));
+    let edit = |text: &str| {
+        edits
+            .iter()
+            .fold(text.to_owned(), |text, (old, new)| text.replace(old, new))
+    };
     let files = LAB.map(|(name, text)| (name, edit(text)));
     folder_with(name, &files.each_ref().map(|(name, text)| (*name, &**text)))
 }
 
 /// Returns the diagnosis of a test's first failure.
 fn diagnosis(lab: &Path, test: &str) -> Value {
-    let summary = summary(go_test(lab, &format!("--fail-fast --threads 1 --run {test}")).current_dir(lab), 1);
+    let summary = summary(
+        go_test(lab, &format!("--fail-fast --threads 1 --run {test}")).current_dir(lab),
+        1,
+    );
     summary["tests"][0]["first_failure"]["diagnosis"].clone()
 }
 
@@ -35,12 +42,23 @@ fn diagnosis(lab: &Path, test: &str) -> Value {
 #[ignore = "needs Go 1.22 or later"]
 fn equal_commands_and_killed_peers_draw_no_accusation() {
     let lab = lab_with("recorded correct", &[]);
-    let summary = summary(go_test(&lab, "--seeds 1 --report run.html").current_dir(&lab), 0);
+    let summary = summary(
+        go_test(&lab, "--seeds 1 --report run.html").current_dir(&lab),
+        0,
+    );
     for test in 0..2 {
-        assert_eq!(summary["tests"][test]["first_passed"]["diagnosis"], json!({ "result": "unbroken", "failure": null, "notes": [] }));
+        assert_eq!(
+            summary["tests"][test]["first_passed"]["diagnosis"],
+            json!({ "result": "unbroken", "failure": null, "notes": [] })
+        );
     }
     let report = fs::read_to_string(lab.join("run.html")).unwrap();
-    for part in [r#""kind":"kill""#, r#""lost":"cut""#, r#""label":"ok to 12""#, r#""implied_logs":["#] {
+    for part in [
+        r#""kind":"kill""#,
+        r#""lost":"cut""#,
+        r#""label":"ok to 12""#,
+        r#""implied_logs":["#,
+    ] {
         assert!(report.contains(part), "{part}");
     }
 }
@@ -49,8 +67,16 @@ fn equal_commands_and_killed_peers_draw_no_accusation() {
 #[ignore = "needs Go 1.22 or later"]
 fn a_failure_is_shown_with_its_rule_its_rpc_and_its_report() {
     let lab = lab_with("recorded vote", &[ANY_LOG]);
-    let text = printed(go_test(&lab, "--fail-fast --run Restarts").current_dir(&lab), 1);
-    for part in ["no agreement", "the first broken rule, at", "the RPC to look at, at", "Open raftarium-report.html"] {
+    let text = printed(
+        go_test(&lab, "--fail-fast --run Restarts").current_dir(&lab),
+        1,
+    );
+    for part in [
+        "TestRestarts fails with seed",
+        "the first broken rule, at",
+        "the RPC to look at, at",
+        "Open raftarium-report.html",
+    ] {
         assert!(text.contains(part), "{text}");
     }
     let report = fs::read_to_string(lab.join("raftarium-report.html")).unwrap();
@@ -61,11 +87,32 @@ fn a_failure_is_shown_with_its_rule_its_rpc_and_its_report() {
 #[ignore = "needs Go 1.22 or later"]
 fn one_message_of_the_tester_has_different_causes() {
     for (old, new, test, cause) in [
-        ("rf.next[peer] = reply.Retry", "", "Restarts", "LogNotRepaired"),
-        ("rf.persister.Save(state.Bytes(), rf.snapshot)", "", "Restarts", "Unsaved"),
-        ("rf.commitTo(args.LastIndex)", "rf.GetState()", "Snapshots", "Deadlock"),
+        (
+            "rf.next[peer] = reply.Retry",
+            "",
+            "Restarts",
+            "LogNotRepaired",
+        ),
+        (
+            "rf.persister.Save(state.Bytes(), rf.snapshot)",
+            "",
+            "Restarts",
+            "Unsaved",
+        ),
+        (
+            "rf.commitTo(args.LastIndex)",
+            "rf.GetState()",
+            "Snapshots",
+            "Deadlock",
+        ),
     ] {
-        let edits = [(old, new), ("if c.isConnected[me] {", "if c.isConnected[me] && raft.(*Raft).isLeader {")];
+        let edits = [
+            (old, new),
+            (
+                "if c.isConnected[me] {",
+                "if c.isConnected[me] && raft.(*Raft).isLeader {",
+            ),
+        ];
         let found = diagnosis(&lab_with("recorded causes", &edits), test);
         assert_eq!(found["failure"]["causes"][0], cause, "{found}");
     }
@@ -75,17 +122,66 @@ fn one_message_of_the_tester_has_different_causes() {
 #[ignore = "needs Go 1.22 or later"]
 fn a_run_that_cannot_be_recorded_keeps_its_verdict_and_says_so() {
     // The second build has a longer program, so its run differs.
-    let sized = "file, _ := os.Stat(os.Args[0]); time.Sleep(time.Duration(file.Size())); c.network =";
+    let sized =
+        "file, _ := os.Stat(os.Args[0]); time.Sleep(time.Duration(file.Size())); c.network =";
     for (edits, reason) in [
-        (&[("DeleteServer", "Remove")][..], "`DeleteServer` was not found"),
+        (
+            &[("DeleteServer", "Remove")][..],
+            "`DeleteServer` was not found",
+        ),
         (&[("endname", "name")], "does not compile with the recorder"),
-        (&[("c.network =", sized), ("\"testing\"", "\"testing\"; \"os\"")], "did not repeat exactly"),
+        (
+            &[
+                ("c.network =", sized),
+                ("\"testing\"", "\"testing\"; \"os\""),
+            ],
+            "did not repeat exactly",
+        ),
     ] {
         let lab = lab_with("unrecorded", &[edits, &[ANY_LOG]].concat());
         let found = diagnosis(&lab, "Restarts");
-        assert!(found["reason"].as_str().is_some_and(|text| text.contains(reason)), "{found}");
+        assert!(
+            found["reason"]
+                .as_str()
+                .is_some_and(|text| text.contains(reason)),
+            "{found}"
+        );
         assert!(!lab.join("raftarium-report.html").exists());
     }
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_second_cluster_is_not_taken_for_a_restart() {
+    let twice = "exercise(&config{T: t}); exercise(&config{T: t}); t.Fail()";
+    let lab = lab_with(
+        "recorded twice",
+        &[
+            ("exercise(&config{T: t})", twice),
+            ("round < 2", "round < 1"),
+        ],
+    );
+    assert_eq!(
+        diagnosis(&lab, "Restarts")["reason"],
+        "the test does not run exactly one cluster on the lab's network"
+    );
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_no_op_is_noted_but_breaks_no_rule() {
+    let edit = (
+        "lead() {",
+        "lead() { rf.Log = append(rf.Log, Entry{Term: rf.Term})",
+    );
+    let found = diagnosis(&lab_with("recorded no-op", &[edit]), "Restarts");
+    assert_eq!(found["result"], "unbroken");
+    assert!(
+        found["failure"]["hints"]
+            .to_string()
+            .contains("Index 1 has a command that the tester never gave"),
+        "{found}"
+    );
 }
 
 #[test]
@@ -106,11 +202,19 @@ fn a_long_history_is_cut_down_to_its_contradiction() {
             models.KvModel.Partition(all)
             t.Fatal("history is not linearizable")
         }"#;
-    let files = [("go.mod", "module lab\ngo 1.15\n"), ("porcupine/model.go", checker), ("models/kv.go", model), ("kv/kv_test.go", test)];
+    let files = [
+        ("go.mod", "module lab\ngo 1.15\n"),
+        ("porcupine/model.go", checker),
+        ("models/kv.go", model),
+        ("kv/kv_test.go", test),
+    ];
     let expected = [
         r#"1.998000 to 1.998001 s, client 1: Put("k", "1998")"#,
         r#"1.999000 to 1.999001 s, client 1: Put("k", "1999")"#,
         r#"3.000000 to 4.000000 s, client 7: Get("k") returns "1998""#,
     ];
-    assert_eq!(diagnosis(&folder_with("recorded history", &files), "Stale")["operations"], json!(expected));
+    assert_eq!(
+        diagnosis(&folder_with("recorded history", &files), "Stale")["operations"],
+        json!(expected)
+    );
 }

@@ -32,6 +32,9 @@ var (
 	// The calls by the address of their encoded request, which the network passes on without copying it.
 	recordedCalls = map[*byte]*recordedCall{}
 	recordedCount int
+
+	recordedNetwork    *Network
+	recordedUnreliable bool
 )
 
 func recordCall(end *ClientEnd, method string, args interface{}) *recordedCall {
@@ -92,8 +95,12 @@ func recordHandler(encoded []byte, handler reflect.Value, values []reflect.Value
 }
 
 // recordEnable watches only a peer's link to itself. Raft's tests switch all links of a peer together.
-func recordEnable(name interface{}, isOn bool) {
+func recordEnable(network *Network, name interface{}, isOn bool) {
 	if link := recordedLinks[name]; link != nil && link.to == link.from.me {
+		if network != recordedNetwork {
+			recordedNetwork = network
+			recordFact(0, `"network":{}`)
+		}
 		link.from.record(`"connected":{"is_on":%t}`, isOn)
 	}
 }
@@ -107,8 +114,6 @@ func recordDelete(network *Network, server interface{}) {
 		}
 	}
 }
-
-var recordedUnreliable bool
 
 func recordReliable(isOn bool) {
 	recordedUnreliable = !isOn
