@@ -192,7 +192,7 @@ export class RaftReport extends LitElement {
           @click=${() => this.#lookAt({ allClients: !allClients })}>${words.all_clients}</button>
       </p>
       <p>
-        ${tab("stage", lanes.reported.length > 0 ? words.stage : words.stage_of_guesses, hasStage(run))}
+        ${tab("stage", lanes.reported.length > 0 || run.implied_logs ? words.stage : words.stage_of_guesses, hasStage(run))}
         ${tab("line", run.again ? words.stderr : words.lines, run.lines.length > 0)}
         ${tab("message", words.messages, run.messages.length > 0)}
         ${tab("operation", words.operations, run.operations.length > 0)}
