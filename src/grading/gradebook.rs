@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::class::{Class, Source};
 use super::columns::TableKind;
 use super::entry::Entry;
+use super::number::letters;
 use super::points::Points;
 use super::student::GradedStudent;
 use super::table::{Row, Table};
@@ -138,8 +139,16 @@ impl Target {
         }
         if self.column.is_none() && !self.converts_quiz {
             let titled = main.table.columns_titled(heading);
-            warnings.extend(titled.clear.iter().chain(&titled.similar).take(1).map(|column| format!(
- "The points are in a new column “{heading}”. If they belong in “{}”, choose that column (--into).", printed(&main.table.column_name(*column)))));
+            let fitting = titled.clear.iter().chain(&titled.similar);
+            let names: Vec<String> = fitting
+                .map(|column| main.table.column_name(*column))
+                .collect();
+            if !names.is_empty() {
+                let names = printed(&names.join("” or “"));
+                warnings.push(format!(
+                    "The points are in a new column “{heading}”. If they belong in “{names}”, choose that column (--into)."
+                ));
+            }
         }
         let had_other_value = |student: &&GradedStudent| {
             let old = student
@@ -209,8 +218,8 @@ impl Target {
             BYTE_ORDER_MARK
         });
         // Brightspace ends each row with “#”, and a new column has to come before that mark.
-        let has_end_mark =
-            self.column.is_none() && table.students().all(|row| row.cell(column - 1) == "#");
+        let has_end_mark = table.students().next().is_some()
+            && table.students().all(|row| row.cell(table.width - 1) == "#");
         let mut add = |mut cells: Vec<String>, value: Option<String>| {
             // Moodle would ignore a new column.
             if let Some(value) = value
@@ -218,7 +227,7 @@ impl Target {
             {
                 cells.resize(cells.len().max(column + 1), String::new());
                 cells[column] = cell(&value, separator);
-                if has_end_mark {
+                if has_end_mark && self.column.is_none() {
                     cells.swap(column - 1, column);
                 }
             }
@@ -263,7 +272,10 @@ impl Target {
             .zip(&class.matched.students)
             .filter(|(student, _)| student.row.is_none() && columns.kind == TableKind::Other);
         for (student, matched) in others {
-            let cells = new_row(main, student, &matched.entries[0]);
+            let mut cells = new_row(main, student, &matched.entries[0]);
+            if has_end_mark {
+                cells[table.width - 1] = "#".into();
+            }
             let points = student.points.map(|points| points.text(mark));
             add(cells, Some(points.unwrap_or_default()));
         }
@@ -314,7 +326,12 @@ impl Target {
 fn new_row(main: &Source, student: &GradedStudent, entry: &Entry) -> Vec<String> {
     let Source { table, columns, .. } = main;
     let mut cells = vec![String::new(); table.width];
-    let numbers: Vec<String> = entry.number.likely().iter().map(u64::to_string).collect();
+    let mut numbers: Vec<String> = entry.number.likely().iter().map(u64::to_string).collect();
+    if let ([only], [(_, written)]) = (&mut numbers[..], &entry.number.written()[..])
+        && letters(written).is_some()
+    {
+        *only = printed(written);
+    }
     let number = match &numbers[..] {
         [only] if student.number.is_empty() && !entry.is_submission() => only,
         _ => &student.number,
@@ -385,13 +402,20 @@ fn find_column(
     }
 }
 
-/// Returns the one column that the title of an assignment clearly names. It is an error if the title fits several.
+/// Returns the one column that the title of an assignment clearly names. It is an error if it clearly names several.
 fn titled_column(table: &Table, title: &str) -> Result<Option<usize>, ScenarioError> {
     let titled = table.columns_titled(title);
-    match (&titled.clear[..], &titled.similar[..]) {
-        ([column], _) => Ok(Some(*column)),
-        ([], [] | [_]) => Ok(None),
-        ([], several) | (several, _) => {
+    let has_values = |column: usize| {
+        table
+            .students()
+            .any(|row| row.cell(column).contains(char::is_alphanumeric))
+    };
+    match &titled.clear[..] {
+        // A guess must not cost the teacher the values of another column.
+        [column] if titled.qualified.contains(column) && has_values(*column) => Ok(None),
+        [column] => Ok(Some(*column)),
+        [] => Ok(None),
+        several => {
             let names: Vec<String> = several
                 .iter()
                 .map(|column| table.column_name(*column))

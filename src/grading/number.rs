@@ -25,7 +25,7 @@ pub(super) enum Number {
     /// The long numbers in the student's row, if it is not known which column has the student numbers. They
     /// can't confirm a code's number. But if two students hand in codes with the same number, they suggest
     /// whose number it is.
-    Unchosen(Vec<u64>),
+    Unchosen(Vec<String>),
     #[default]
     None,
 }
@@ -68,7 +68,7 @@ impl Number {
             cells
                 .map(without_empty_decimals)
                 .filter(is_number)
-                .filter_map(seed_of_number)
+                .map(str::to_owned)
                 .collect(),
         )
     }
@@ -76,7 +76,7 @@ impl Number {
     /// True if it is not known which column has the student numbers, and `seed` is one of the long numbers in
     /// the student's row.
     pub(super) fn is_in_row(&self, seed: u64) -> bool {
-        matches!(self, Self::Unchosen(numbers) if numbers.contains(&seed))
+        matches!(self, Self::Unchosen(cells) if cells.iter().any(|cell| seed_of_number(cell) == Some(seed)))
     }
 
     /// Returns the numbers by which a submission is looked up in the class list.
@@ -135,9 +135,9 @@ impl Number {
                     .filter(|group| group.len() > LONG_DIGITS);
                 long.take(GROUPS_MAX).filter_map(seed_of_number).collect()
             }
-            Self::Unchosen(numbers) => numbers
+            Self::Unchosen(cells) => cells
                 .iter()
-                .copied()
+                .filter_map(|cell| seed_of_number(cell))
                 .filter(|number| digits(*number) > LONG_DIGITS)
                 .collect(),
             Self::None => Vec::new(),
@@ -147,11 +147,15 @@ impl Number {
     /// Returns whether this is the same number as a student's, or `None` if that is not known. Digits outside a
     /// column of student numbers disagree only if they are as many as the student's.
     pub(super) fn agrees_with(&self, student: &Self) -> Option<bool> {
-        if self
-            .letters()
-            .zip(student.letters())
-            .is_some_and(|(own, other)| own != other)
-        {
+        // A student may type words such as “No.” before a number. Letters that stand apart therefore count only if
+        // both numbers are written in the same way.
+        let cells = [self.cell(), student.cell()];
+        let is_one_word = |cell: &&str| {
+            cell.chars()
+                .all(|character| character.is_alphanumeric() || "-/_#".contains(character))
+        };
+        let [own, other] = cells.map(|cell| cell.replace(char::is_alphabetic, ""));
+        if (own == other || cells.iter().all(is_one_word)) && letters_differ(cells[0], cells[1]) {
             return Some(false);
         }
         let students = student.likely();
@@ -175,17 +179,35 @@ impl Number {
             .then_some(false)
     }
 
-    /// Returns the letters of a number such as “bk12” or “21-CS-007”, in lower case. Other students may have the same digits.
-    pub(super) fn letters(&self) -> Option<String> {
-        let cell = self.cell();
-        let letters = cell
-            .replace(
-                |character: char| character.is_numeric() || "-/_#".contains(character),
-                "",
-            )
-            .to_lowercase();
-        let is_mixed = !letters.is_empty() && letters.chars().all(char::is_alphabetic);
-        in_cell(cell).filter(|_| is_mixed).map(|_| letters)
+    /// True if two rows have the same digits, but only with different letters, as in “CS 21007” and “EE21007”.
+    pub(super) fn has_other_letters(&self, other: &Self) -> bool {
+        let (mut differs, others) = (false, other.written());
+        for (number, own) in self.written() {
+            for (_, other) in others.iter().filter(|(other, _)| *other == number) {
+                if !letters_differ(own, other) {
+                    return false;
+                }
+                differs = true;
+            }
+        }
+        differs
+    }
+
+    /// Returns the likely numbers in a row, each with the text of its cell.
+    pub(super) fn written(&self) -> Vec<(u64, &str)> {
+        let cells: Vec<&str> = match self {
+            Self::Cell(cell) => vec![cell],
+            Self::Unchosen(cells) => cells.iter().map(String::as_str).collect(),
+            Self::Line(words) => words.split(SEPARATORS).map(str::trim).collect(),
+            Self::Hint(_) | Self::None => Vec::new(),
+        };
+        let likely = self.likely();
+        cells
+            .into_iter()
+            .filter_map(|cell| Some((in_cell(cell)?, cell)))
+            .filter(|(number, _)| likely.contains(number))
+            .take(GROUPS_MAX)
+            .collect()
     }
 
     /// Returns the student's cell, or an empty text if there is no column of numbers.
@@ -195,6 +217,20 @@ impl Number {
             _ => "",
         }
     }
+}
+
+/// Returns the letters of a number such as “bk12” or “21.CS.007”, in lower case. Other students may have the same digits.
+pub(super) fn letters(cell: &str) -> Option<String> {
+    let letters: String = cell.matches(char::is_alphabetic).collect();
+    // The letters of an address, or of an exponent as in “7.100001E+06”, are no part of the number.
+    let is_mixed = !letters.is_empty() && !cell.contains(['@', '+']) && in_cell(cell).is_some();
+    is_mixed.then(|| letters.to_lowercase())
+}
+
+fn letters_differ(one: &str, other: &str) -> bool {
+    letters(one)
+        .zip(letters(other))
+        .is_some_and(|(one, other)| one != other)
 }
 
 fn digits(number: u64) -> usize {

@@ -6,6 +6,7 @@ use super::codes::{self, is_intact};
 use super::files::COLUMNS_MAX;
 use super::lines::{Line, SEPARATORS, has_word, is_among, words};
 use super::number::{is_year, without_empty_decimals};
+use super::points::Points;
 
 /// Words that are common in a table's heading and rare in a student's row.
 const HEADING_WORDS: &str = "name id identifier number code answer response email timestamp link section grade \
@@ -253,10 +254,36 @@ fn rows_about_columns(rows: &[Row]) -> usize {
     };
     let labelled = &rows[..rows.iter().take_while(is_labelled).count()];
     let has_figure = |row: &Row| row.line.words.contains(char::is_numeric);
-    labelled
+    let count = labelled
         .iter()
         .rposition(has_figure)
-        .map_or(0, |last| last + 1)
+        .map_or(0, |last| last + 1);
+    // A further column, such as the section, may be filled in these rows too. They still lack the address and a part
+    // of the name, but so may a student, and it takes a row of maximums to be sure.
+    let is_incomplete = |row: &&Row| {
+        let empty = personal
+            .iter()
+            .filter(|column| row.cell(**column).is_empty());
+        !has_address(row) && !row.line.has_code() && empty.count() > 1
+    };
+    let incomplete = rows.iter().take_while(is_incomplete).count();
+    let maximums = (0..incomplete).find(|index| has_maximums(&rows[*index], &rows[..*index]));
+    count.max(maximums.map_or(0, |last| last + 1))
+}
+
+/// True if a row has Google Classroom's label for the maximums or, in any language, has points below a date.
+fn has_maximums(row: &Row, above: &[Row]) -> bool {
+    let is_date = |cell: &str| {
+        let parts = words(cell);
+        let numbers = parts.iter().filter(|part| part.parse::<u16>().is_ok());
+        parts.len() > 2 && numbers.count() > 1
+    };
+    row.cells.iter().enumerate().any(|(column, cell)| {
+        cell.eq_ignore_ascii_case("points")
+            || Points::parse(cell).is_some()
+                && !is_identifier(cell)
+                && above.iter().any(|row| is_date(row.cell(column)))
+    })
 }
 
 /// True if a row has the place of a class list's heading, in any language: it has a label in the first column in

@@ -5,7 +5,16 @@ use crate::grading::files::Document;
 use crate::grading::table::Table;
 use crate::grading::{GradingOptions, codes, lines};
 
-/// Returns the documents without the sheets that are not used, and adds a warning for each of those.
+/// Whether a sheet is used, and why.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Used {
+    ByContent,
+    /// It may be a section without submissions, or list those who have left the course.
+    ByHeadings,
+    No,
+}
+
+/// Returns the documents without the sheets that are not used. Adds a warning for each unused or doubtful sheet.
 pub(super) fn select<'a>(
     documents: &'a [Document],
     submissions: &Evidence,
@@ -18,15 +27,21 @@ pub(super) fn select<'a>(
             selected.push(only);
             continue;
         }
-        for (position, is_used) in used(sheets, submissions, options).into_iter().enumerate() {
+        for (position, used) in used(sheets, submissions, options).into_iter().enumerate() {
             let sheet = &sheets[position];
-            match (is_used, position) {
-                (true, 0) => selected.push(sheet),
-                (true, _) => further.push(sheet),
-                (false, _) => warnings.push(format!(
+            if used == Used::ByHeadings {
+                warnings.push(format!(
+                    "{} was added to the class only because it has the headings of another sheet. If its students do not belong, hide that sheet.",
+                    sheet.title()
+                ));
+            }
+            match used {
+                Used::No => warnings.push(format!(
                     "{} was not used: it has no codes, and does not seem to list this class. If it does, save it as a file of its own.",
                     sheet.title()
                 )),
+                _ if position == 0 => selected.push(sheet),
+                _ => further.push(sheet),
             }
         }
     }
@@ -36,7 +51,7 @@ pub(super) fn select<'a>(
 }
 
 /// Returns, for each sheet of a workbook, whether it is used.
-fn used(sheets: &[Document], submissions: &Evidence, options: &GradingOptions) -> Vec<bool> {
+fn used(sheets: &[Document], submissions: &Evidence, options: &GradingOptions) -> Vec<Used> {
     let has_codes = |sheet: &Document| codes::starts(&sheet.text).next().is_some();
     let table_of = |sheet: &Document| {
         let lines = lines::split(&sheet.text);
@@ -82,6 +97,14 @@ fn used(sheets: &[Document], submissions: &Evidence, options: &GradingOptions) -
             && (0..sheets.len()).any(|other| used[other] && headings[other] == headings[sheet])
     };
     (0..sheets.len())
-        .map(|sheet| used[sheet] || continues(sheet))
+        .map(|sheet| {
+            if used[sheet] {
+                Used::ByContent
+            } else if continues(sheet) {
+                Used::ByHeadings
+            } else {
+                Used::No
+            }
+        })
         .collect()
 }

@@ -11,6 +11,8 @@ const BRACKETS: [char; 5] = ['(', '[', '<', '|', '（'];
 pub(in crate::grading) struct Titled {
     /// The title is set apart, as in “Homework 1: Raft (907)” or “Assignment: Homework 1 (Real)”.
     pub(in crate::grading) clear: Vec<usize>,
+    /// The clear columns with further words of the teacher's, which may be a subtitle, or else “Bonus” or “late days”.
+    pub(in crate::grading) qualified: Vec<usize>,
     /// The heading goes on with other words, as in “Homework 1 Bonus”, so it may be another assignment's.
     pub(in crate::grading) similar: Vec<usize>,
 }
@@ -41,12 +43,30 @@ impl Table {
                     .all(|word| is_among(word, "points grade score"));
             if is_set_apart && !has_word(rest, "feedback comment comments") {
                 titled.clear.push(column);
+                // Moodle ends such a heading with the form of the grade, in the teacher's language.
+                let is_moodle = after_title(heading, &title).is_none();
+                let without_form = rest.rsplit_once('(').filter(|_| is_moodle);
+                if has_teachers_words(without_form.map_or(rest, |(before, _)| before)) {
+                    titled.qualified.push(column);
+                }
             } else {
                 titled.similar.push(column);
             }
         }
         titled
     }
+}
+
+/// True if the rest of a heading has more than a maximum, an id, or a platform's settings such as “[Total Pts: 10]”.
+fn has_teachers_words(rest: &str) -> bool {
+    let is_settings = |part: &str| part.contains(':') && part.contains([']', '>']);
+    rest.split(BRACKETS)
+        .filter(|part| !is_settings(part))
+        .flat_map(words)
+        .any(|word| {
+            let unit = word.trim_matches(char::is_numeric);
+            !unit.is_empty() && !is_among(unit, "points pts marks grade score total max out of")
+        })
 }
 
 /// Returns the rest of a heading that begins with these words.

@@ -117,10 +117,14 @@ fn comparisons(one: &Entry, other: &Entry) -> [Option<bool>; 4] {
     let login = one.same_login(other).or(shares_account.then_some(true));
     // For the same reason, digits under an unknown heading do not outweigh an account.
     let are_cells = !one.number.cell().is_empty() && !other.number.cell().is_empty();
-    let number = one
-        .number
-        .agrees_with(&other.number)
-        .filter(|_| are_cells || ![id, email, login].contains(&Some(true)));
+    let number = if one.number.has_other_letters(&other.number) {
+        // Under an unknown heading, one of the two may be a login that is made from the number.
+        are_cells.then_some(false)
+    } else {
+        one.number
+            .agrees_with(&other.number)
+            .filter(|_| are_cells || ![id, email, login].contains(&Some(true)))
+    };
     [id, email, login, number]
 }
 

@@ -342,6 +342,9 @@ fn differing(one: &Entry, other: &Entry) -> Option<Detail> {
         Some(Detail::Login)
     } else {
         let are_rows = !one.is_file() && !other.is_file();
-        (are_rows && one.number.agrees_with(&other.number) == Some(false)).then_some(Detail::Number)
+        let is_line = matches!(one.number, Number::Line(_));
+        let differs = one.number.agrees_with(&other.number) == Some(false)
+            || !is_line && one.number.has_other_letters(&other.number);
+        (are_rows && differs).then_some(Detail::Number)
     }
 }

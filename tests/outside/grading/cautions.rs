@@ -216,3 +216,18 @@ fn a_folder_is_one_question_unless_it_may_have_several_senders() {
         assert_eq!(points(&graded(answers)), expected);
     }
 }
+
+#[test]
+fn the_question_about_a_folder_names_its_unreadable_files_too() {
+    let sheet = grade(&[
+        ("list.csv", LIST),
+        ("late/xyz.txt", &solution(1)),
+        ("late/scan.pdf", "%PDF-1.7\n\0"),
+    ]);
+    let text = sheet.questions();
+    assert!(text.contains("files: xyz.txt, scan.pdf\n"), "{text}");
+    assert_eq!(
+        questions(&sheet)[0]["submission"]["handed_in"][1]["path"],
+        "late/scan.pdf"
+    );
+}

@@ -154,6 +154,7 @@ fn the_points_go_into_the_one_column_that_the_title_clearly_names() {
         ("Homework 1.2,Homework 1: Raft (907)", ",,10"),
         ("Homework 1 (old),Homework 1", ",,10"),
         ("Homework 1 Bonus,Homework 11", ",,,10"),
+        ("Homework 1 Quiz,Homework 1 Lab", ",,,10"),
     ] {
         let sheet = graded(headings).expect("the title is clear");
         assert!(
@@ -168,8 +169,8 @@ fn the_points_go_into_the_one_column_that_the_title_clearly_names() {
             "“Homework 1 (907)” or “Homework 1 (908)”?",
         ),
         (
-            "Homework 1 A,Homework 1 B",
-            "“Homework 1 A” or “Homework 1 B”?",
+            "Homework 1: A,Homework 1: B",
+            "“Homework 1: A” or “Homework 1: B”?",
         ),
         ("Homework 1,Homework 1", "“#3” or “#4”?"),
     ] {
@@ -178,5 +179,67 @@ fn the_points_go_into_the_one_column_that_the_title_clearly_names() {
             error.starts_with("into: ") && error.ends_with(choice),
             "{error}"
         );
+    }
+}
+
+#[test]
+fn values_are_kept_in_a_column_whose_heading_says_more_than_the_title() {
+    let code = solution(7_100_000);
+    for (heading, cells) in [
+        ("Homework 1 - Bonus", "2,10"),
+        ("Homework 1 (late days)", "2,10"),
+        ("Homework 1 [attempt 2]", "2,10"),
+        ("Homework 1: Bonus (907)", "2,10"),
+        ("Assignment: Homework 1 (resit) (Real)", "2,10"),
+        ("Assignment: Homework 1 (Real)", "10"),
+        ("Homework 1 (10 pts)", "10"),
+        ("Homework 1 [Total Pts: 10 Score] |1", "10"),
+        ("Homework 1 Points Grade <Numeric MaxPoints:10>", "10"),
+    ] {
+        let table = format!("Name,Code,{heading}\nAnn,{code},2\n");
+        let options = GradingOptions {
+            into: Some("Homework 1".into()),
+            ..ten_points()
+        };
+        let sheet =
+            try_grade(&exercise(), &[("a.csv", table.as_bytes())], options).expect("it has a code");
+        assert!(
+            sheet.gradebook().ends_with(&format!("{code},{cells}\n")),
+            "{heading}"
+        );
+        assert_eq!(sheet.review().contains("new column"), cells == "2,10");
+    }
+}
+
+#[test]
+fn a_further_column_does_not_make_students_of_the_dates_and_maximums() {
+    let code = solution(7_100_000);
+    for [dates, maximums] in [
+        ["Date,,,7 Dec 2026", "Points,,,10"],
+        ["Date,,,", "Points,,,10"],
+        ["Datum,,,07.12.26", "Punkte,,,10"],
+    ] {
+        let rows = [
+            "Last Name,First Name,Email Address,Quiz",
+            dates,
+            maximums,
+            "Cem,,,",
+            "Lee,Ann,ann@example.edu,",
+        ];
+        for position in 0..=4 {
+            let with_column = |(row, cell): (&str, &str)| {
+                let mut cells: Vec<&str> = row.split(',').collect();
+                cells.insert(position, cell);
+                cells.join(",") + "\n"
+            };
+            let list: String = rows
+                .into_iter()
+                .zip(["Room", "east", "west", "north", "south"])
+                .map(with_column)
+                .collect();
+            let sheet = grade(&[("list.csv", &list), ("c/Ann Lee.txt", &code)]);
+            assert_eq!(points(&sheet), ["Cem -", "Ann Lee 10"], "{list}");
+            assert_eq!(sheet.review().matches("treated as a heading").count(), 2);
+        }
     }
 }

@@ -100,3 +100,64 @@ fn a_further_attempt_with_another_identifier_is_marked() {
         assert_eq!(outcome(&[("form.csv", &form)]).0, ["Ann 10!"]);
     }
 }
+
+#[test]
+fn numbers_with_the_same_digits_and_other_letters_are_two_students() {
+    let code = solution(1);
+    for [first, second] in [
+        ["Name,Student number", "Full name,ID number"],
+        ["Name,Tunnus", "Full name,Numero X"],
+        ["Name,Student number", "Full name,Tunnus"],
+    ] {
+        for [one, other] in [
+            ["21.CS.007", "21.EE.007"],
+            ["CS 21007", "ECE 21007"],
+            ["CS21007", "EE21007"],
+            ["CS21007", "EE 21007"],
+        ] {
+            let (points, _) = outcome(&[
+                ("a.csv", &format!("{first}\nAmit Kumar,{one}\n")),
+                ("b.csv", &format!("{second}\nRavi Kumar,{other}\n")),
+                ("c/Amit Kumar.txt", &code),
+            ]);
+            assert_eq!(
+                points,
+                ["Amit Kumar 10", "Ravi Kumar -!"],
+                "{second}: {other}"
+            );
+        }
+    }
+}
+
+#[test]
+fn punctuation_and_a_students_remark_do_not_change_a_number() {
+    let code = solution(1);
+    for typed in ["cs.21007", "Roll no. CS 21007", "No. 21007"] {
+        let (points, open) = outcome(&[
+            ("a.csv", "Name,Student number\nAmit Kumar,CS 21007\n"),
+            ("b.csv", "Full name,ID number\nAmit Kumar,cs-21007\n"),
+            (
+                "form.csv",
+                &format!("Name,ID number,Code\nAmit Kumar,{typed},{code}\n"),
+            ),
+        ]);
+        assert_eq!((&*points.join("; "), open), ("Amit Kumar 10", 0), "{typed}");
+    }
+}
+
+#[test]
+fn an_added_row_has_its_whole_number_and_the_end_mark() {
+    for (heading, cell) in [("", ""), ("Points,", ",")] {
+        let list =
+            format!("Name,ID number,{heading}End-of-Line Indicator\nAnn Lee,7100000,{cell}#\n");
+        let sheet = grade(&[
+            ("a.csv", &list),
+            ("b.csv", "Full name,Tunnus\nBob Kim,EE21007\n"),
+            ("c/Ann Lee.txt", &solution(7_100_000)),
+        ]);
+        assert_eq!(
+            sheet.gradebook(),
+            "Name,ID number,Points,End-of-Line Indicator\nAnn Lee,7100000,10,#\nBob Kim,EE21007,,#\n"
+        );
+    }
+}

@@ -192,3 +192,21 @@ fn a_text_is_read_under_a_spreadsheets_name_and_other_spreadsheets_are_refused_u
         assert!(error.ends_with("save it as xlsx or CSV"), "{error}");
     }
 }
+
+#[test]
+fn a_sheet_that_joins_the_class_only_by_its_headings_is_named() {
+    let (code, dropped) = (solution(7_100_000), "Name,ID number\nCem Ay,7100002");
+    for (tables, named, other) in [([LIST, dropped], "S2", "S1"), ([dropped, LIST], "S1", "S2")] {
+        let sheet = grade(&[
+            ("list.xlsx", &workbook(&tables)),
+            ("c/Ann Lee.txt", code.as_bytes()),
+        ]);
+        let review = sheet.review();
+        assert_eq!(sheet.solved(), (1, 3));
+        assert!(
+            review.contains(&format!("“{named}”) was added to the class"))
+                && !review.contains(other),
+            "{review}"
+        );
+    }
+}

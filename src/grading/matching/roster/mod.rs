@@ -17,7 +17,7 @@ use self::mentions::Mention;
 use super::names;
 use crate::grading::entry::{Entry, Origin};
 use crate::grading::files::without_extension;
-use crate::grading::number::Number;
+use crate::grading::number::{Number, letters};
 
 /// The minimum number of students whose numbers must differ to show that a file has another kind of number.
 const OTHER_KIND_MIN: usize = 3;
@@ -415,7 +415,7 @@ fn keys(student: &Entry) -> Vec<(By, String)> {
     ];
     keys.extend(student.id.map(|id| (By::Id, id.to_string())));
     keys.extend(student.email.clone().map(|email| (By::Email, email)));
-    if student.number.letters().is_some() {
+    if letters(student.number.cell()).is_some() {
         keys.push((By::Login, names::as_written(student.number.cell())));
     }
     let numbers = student.number.likely().into_iter();
