@@ -109,3 +109,12 @@ test("a forbidden vote or heartbeat is named, and has its line", { tag: "@all" }
   );
   await expect(page.locator(".cm-red")).toContainText('type: "append"');
 });
+
+test("an error in an async helper that nobody awaits has its line", { tag: "@all" }, async ({
+  page,
+}) => {
+  const broken = "async function onVoted(from, body) {\nvotes.push(from);";
+  await show(page, "elections", /^A single replica/, "function onVoted(from, body) {", broken);
+  await expect(page.locator(".verdict")).toContainText("TypeError");
+  await expect(page.locator(".cm-red")).toContainText("votes.push(");
+});

@@ -1,21 +1,29 @@
 /** Unhandled rejections and unclosed braces. These tests use the page's interpreter, without a page. */
 import { expect, test } from "@playwright/test";
-import { newQuickJSWASMModuleFromVariant } from "quickjs-emscripten-core";
+import { newQuickJSWASMModuleFromVariant, type QuickJSHandle } from "quickjs-emscripten-core";
 import { unclosedLine, withoutWrappers, withWatchedAsync } from "../../src/own/judge/syntax.js";
 import { read, solution } from "./workbench.js";
 
 const interpreter = newQuickJSWASMModuleFromVariant(import("@jitl/quickjs-wasmfile-release-sync"));
 
-/** Runs code to its end. Returns what it has logged, and the lines of an unhandled error. */
+/** Runs code for 10 s. Returns what it has logged, and the lines of an unhandled error. */
 async function outcome(code: string, isWatched = true) {
   const context = (await interpreter).newContext();
   const run = (code: string, file = "test.js") =>
     context.evalCode(code, file, { type: "global", strict: true }).unwrap();
-  run("const logged = [], log = (...values) => void logged.push(values.map(String))");
-  const check = run(isWatched ? read("../../src/own/judge/rejections.js") : "() => {}");
+  const script = (name: string) => read(`../../src/own/judge/${name}.js`);
+  run(`const runtime = ${script("runtime")}`);
+  run("const logged = []; log = (...values) => void logged.push(values.map(String))");
+  if (isWatched) {
+    run(`const watch = ${script("rejections")} watch(runtime)`);
+  }
   run(isWatched ? withWatchedAsync(code) : code, "replica.js");
-  context.runtime.executePendingJobs().unwrap();
-  const { error } = context.callFunction(check, context.undefined);
+  let error: QuickJSHandle | undefined;
+  for (let now_us = 0; !error && now_us <= 10_000_000; now_us += 250_000) {
+    context.runtime.executePendingJobs().unwrap();
+    const tick = JSON.stringify({ src: "c0", body: { type: "tick" }, now_us });
+    error = context.evalCode(`runtime.finish(); runtime.take('${tick}')`).error;
+  }
   const places = error && withoutWrappers(context.dump(error).stack).matchAll(/replica\.js:(\d+)/g);
   return {
     logged: context.dump(run("logged")),
@@ -33,12 +41,15 @@ test("an error in a promise that nothing awaits has its line, however the promis
     "(async function* () { BUG })().next()",
     "Promise.resolve().then(() => BUG).finally(log)",
     "new Promise(() => BUG)",
+    "setInterval(() => void (async () => BUG)(), 500)",
     "Promise.all([1].map(async () => BUG))",
     "Promise.reject(1).catch(() => BUG)",
     "try { BUG } catch (error) { Promise.withResolvers().reject(error) }",
   ]) {
     expect((await outcome(code.replace("BUG", "\nnull.push(1)\n"))).lines?.[0], code).toBe(2);
   }
+  const thrown = "setInterval(log, 500); (async () => {\nthrow Error() })()";
+  expect((await outcome(thrown)).lines?.[0]).toBe(2);
   expect((await outcome("async function f() {\nnull.push(1);\n}\nf();")).lines).toEqual([2, 4]);
 });
 
@@ -49,6 +60,9 @@ test("watching promises changes neither results nor their order, and a handled e
     "(async () => fail())().then(log, log); Promise.allSettled([fail()]).then(log)",
     "Promise.race([1, fail()]).then(log); Promise.all([fail(), fail()]).catch(log)",
     "const p = new Promise((done) => done(1)); log(Promise.resolve(p) === p, p instanceof Promise)",
+    "log(new Promise(() => {}).constructor === Promise, (async () => new Promise(log))().constructor === Promise)",
+    "(async () => { for (const p of [call(3000), fail(), call(250)]) try { await p } catch { log(1) } })()",
+    "(async () => { for (const p of [1, call(250)]) if (await p) return log(1) })()",
     "class P extends Promise {} P.reject(1).catch(log)",
     "(async () => { try { for await (const n of (async function* () { yield 1; await fail() })()) log(n) } catch { log(2) } })()",
     "const f = async (n) => { await n; log(n); return n }; f(f(1)); f(2).then(f); Promise.resolve(3).then(log).then(log)",
@@ -56,7 +70,8 @@ test("watching promises changes neither results nor their order, and a handled e
     "const f = async a => async b => ({ a, b }), g = async () => {}\nf(1).then((h) => h(2)).then(({ a, b }) => log(a, b, g.name))",
     "const o = { async: 1, a: { async(n) { return n } } }; log(o.async, o.a.async(2), 'async () => 1')",
   ]) {
-    const whole = `${code}\nasync function fail() { throw Error("no") }`;
+    const whole = `${code}\nasync function fail() { throw Error("no") }
+      function call(ms) { return new Promise((_, reject) => setTimeout(reject, ms, Error("late"))) }`;
     const plain = await outcome(whole, false);
     expect(plain.logged, code).not.toEqual([]);
     expect(await outcome(whole), code).toEqual(plain);

@@ -175,6 +175,10 @@ function fail(error) {
   process.exit(1);
 }
 
-process.on("unhandledRejection", fail);
+const handledLate = new WeakSet();
+process.on("rejectionHandled", (promise) => handledLate.add(promise));
+process.on("unhandledRejection", (error, promise) =>
+  runtime.noteRejection(error, () => handledLate.has(promise)),
+);
 const input = readline.createInterface({ input: process.stdin });
 input.on("line", queueStep).on("close", () => steps.then(() => process.exit(0)));

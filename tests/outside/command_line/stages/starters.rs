@@ -197,6 +197,18 @@ mod with_node {
 
     #[test]
     #[ignore = "needs Node.js"]
+    fn a_rejected_promise_may_be_awaited_later() {
+        let folder = starter("javascript", "awaited-later");
+        edit(
+            &folder.join("replica.js"),
+            "apply(body));",
+            "apply(body)); const p = Promise.reject(1); setTimer(20, () => p.catch(() => {}));",
+        );
+        assert_passes_store(&folder, "node harness.cjs");
+    }
+
+    #[test]
+    #[ignore = "needs Node.js"]
     fn each_solution_of_the_page_passes_its_stage_in_the_starter() {
         let folder = starter("javascript", "solutions");
         for stage in [

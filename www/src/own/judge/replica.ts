@@ -14,6 +14,7 @@ import { unclosedLine, withoutWrappers, withWatchedAsync } from "./syntax.js";
 import type { CallCounter } from "./watchdog.js";
 
 const FILE = "replica.js";
+const USES_PROMISES = /async|Promise/;
 /** The interpreter's error for code that ends in the middle of a block or an expression. */
 const ENDS_EARLY = "SyntaxError: unexpected token in expression: ''";
 /**
@@ -70,9 +71,11 @@ class Replica {
 
   begin(code: string, init: string, kept: string): void {
     this.call("begin", `{"init":${init}${kept && `,"kept":${kept}`}}`);
-    if (/async|Promise/.test(code)) {
-      const check = this.#context.evalCode(rejections, "rejections.js", { type: "global" });
-      this.#functions.set("throwUnhandled", check.unwrap());
+    if (USES_PROMISES.test(code)) {
+      const context = this.#context;
+      const watch = context.evalCode(rejections, "rejections.js", { type: "global" }).unwrap();
+      context.callFunction(watch, context.undefined, this.#door).unwrap().dispose();
+      watch.dispose();
     }
     const read = this.#context.evalCode(code, FILE, { type: "global", strict: true });
     if (read.error) {
@@ -95,13 +98,10 @@ class Replica {
     if (this.#asked > ASKED_MAX) {
       throw new Crashed({ kind: "endless", message: "", lines: [] });
     }
-    if (this.#functions.has("throwUnhandled")) {
-      this.call("throwUnhandled");
-    }
     return this.call("finish");
   }
 
-  /** Calls a function of `runtime.js` or `rejections.js`. */
+  /** Calls a function of `runtime.js`. */
   call(name: string, text?: string): string {
     const context = this.#context;
     const called = this.#functions.get(name) ?? context.getProp(this.#door, name);
@@ -168,7 +168,7 @@ export class Replicas {
   constructor(interpreter: QuickJSWASMModule, code: string, calls: CallCounter) {
     this.#interpreter = interpreter;
     this.#calls = calls;
-    this.#code = code.includes("async") ? withWatchedAsync(code) : code;
+    this.#code = USES_PROMISES.test(code) ? withWatchedAsync(code) : code;
   }
 
   /** Discards the replicas, disks and crash of the previous run. */

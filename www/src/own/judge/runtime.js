@@ -104,6 +104,31 @@
     return ((bits ^ (bits >>> 16)) >>> 0) / 2 ** 32;
   };
 
+  // Rejected promises
+
+  /** Code may await a rejected promise this much later, as it does with several calls in turn. */
+  const UNHANDLED_US_MAX = 4_000_000;
+  /** A gap between two inputs counts at most this much, since the replica may have been paused. */
+  const GAP_US_MAX = 1_000_000;
+  const SLIPS = [TypeError, ReferenceError, RangeError, SyntaxError];
+  const rejections = [];
+  let awakeUs = 0;
+  let isTick = false;
+
+  function noteRejection(error, isHandled) {
+    // A timer that rejects on purpose is a call's timeout. With a majority, nobody needs that call.
+    if (isTick && !SLIPS.some((kind) => error instanceof kind)) return;
+    rejections.push({ error, isHandled, dueUs: awakeUs + UNHANDLED_US_MAX });
+  }
+
+  function throwUnhandled() {
+    // Without a timer, no call is waiting for its timeout, and there may be no further input.
+    while (rejections.length > 0 && (rejections[0].dueUs <= awakeUs || timers.size === 0)) {
+      const { error, isHandled } = rejections.shift();
+      if (!isHandled()) throw error;
+    }
+  }
+
   // The disk
 
   let saved;
@@ -276,10 +301,12 @@
     },
     take(line) {
       const { src, body, now_us } = parse(line);
+      awakeUs += Math.min(now_us - nowUs, GAP_US_MAX);
       nowUs = now_us;
+      isTick = src === "c0" && body.type === "tick";
       if (src !== "c0") {
         watch(onMessage(src, body));
-      } else if (body.type === "tick") {
+      } else if (isTick) {
         ring();
       } else {
         need(typeof onMessage === "function", "there is no function onMessage(from, body)");
@@ -290,6 +317,7 @@
     /** Returns all output for the current input. Called after pending promises have run. */
     finish() {
       if (rejected) throw rejected.error;
+      throwUnhandled();
       if (typeof onShow === "function") show();
       let wakeUs = Infinity;
       for (const { atUs } of timers.values()) if (atUs < wakeUs) wakeUs = atUs;
@@ -298,6 +326,7 @@
       said = [];
       return text;
     },
+    noteRejection,
     lastWords: () => said.filter((line) => line[0] === "#").join("\n"),
     keeps: () => (saved === undefined ? "" : "yes"),
     /** Returns "yes" if the replica has saved since the last call. */

@@ -8,7 +8,8 @@ const CLOSING = "); }";
 
 /**
  * Wraps each async function in an ordinary one, which shows its promise to `rejections.js`. The
- * body becomes an arrow function, so it keeps `this`, `arguments` and `super`. Lines keep their numbers.
+ * body becomes an arrow function, so it keeps `this`, `arguments` and `super`. `new Promise` shows
+ * its promise too. Lines keep their numbers.
  */
 export function withWatchedAsync(code: string): string {
   const edits: { from: number; to: number; text: string }[] = [];
@@ -17,6 +18,9 @@ export function withWatchedAsync(code: string): string {
     enter({ node }) {
       if (node.parent?.type.isTop && hasError(node)) {
         return false;
+      }
+      if (node.prevSibling?.name === "new" && code.slice(node.from, node.to) === "Promise") {
+        edits.push({ from: node.from, to: node.to, text: "(__watched(Promise))" });
       }
       const [keyword, parameters] = [node.getChild("async"), node.getChild("ParamList")];
       if (keyword && parameters && !node.getChild("Star")) {
