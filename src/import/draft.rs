@@ -145,7 +145,7 @@ impl Draft {
     pub(super) fn line(&mut self, lane: Option<usize>, at_us: u64, text: &str) {
         let text = short(text);
         if !text.is_empty() {
-            self.run.lines.push(Line { lane, at_us, text });
+            self.run.lines.push(Line::new(lane, at_us, text));
         }
     }
 

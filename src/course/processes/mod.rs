@@ -167,7 +167,7 @@ impl Simulator {
         match input {
             // The course's starter code logs to standard output. A process's last lines may arrive after the
             // run has ended.
-            Input::Said(node, Said::Out(line) | Said::Log(line)) => {
+            Input::Said(node, Said::Out(line) | Said::Log(line) | Said::Note(line)) => {
                 self.recorder.line(node, self.now_us, line);
             }
             _ if is_over => {}

@@ -286,7 +286,7 @@ fn add_lines(log: Log, failure: Option<TestFailure>, draft: &mut Draft) {
                 draft.node(name);
             }
             let (at_us, text) = (line.at_us, line.text.into_owned());
-            draft.run.lines.push(run::Line { lane, at_us, text });
+            draft.run.lines.push(run::Line::new(lane, at_us, text));
         } else {
             draft.line(lane, line.at_us, time::past_wall(text));
         }

@@ -213,7 +213,7 @@ impl<'a> Network<'a> {
                 draft
                     .run
                     .lines
-                    .push(raftarium_judge::run::Line { lane, at_us, text });
+                    .push(raftarium_judge::run::Line::new(lane, at_us, text));
             } else if !messages.contains(&place) {
                 draft.line(Some(node), at_us, time::past_wall(line));
                 let said = Said::by(node, log.name, at_us, line);

@@ -85,7 +85,7 @@ impl Recorder {
     /// fails the run.
     pub fn line(&mut self, node: usize, at_us: u64, text: &str) {
         match raft::read(text, &self.run.nodes) {
-            Ok(None) => self.log(node, at_us, text),
+            Ok(None) => self.log(node, at_us, text, false),
             Ok(Some(_)) if self.checker.is_full() => self.run.note(
                 "The replicas reported more states than the judge keeps. The rest are neither shown nor checked.",
             ),
@@ -97,7 +97,7 @@ impl Recorder {
                 }
             }
             Err(error) => {
-                self.log(node, at_us, text);
+                self.log(node, at_us, text, false);
                 let problem = Problem::MalformedReport { error, text: short(text) };
                 let symptom = Symptom::Replica { node: self.run.name(node).into(), problem };
                 self.fail(Some(node), at_us, Failure::of(Kind::Form, symptom));
@@ -151,13 +151,15 @@ impl Recorder {
         run
     }
 
-    fn log(&mut self, node: usize, at_us: u64, text: &str) {
+    /// Adds a line to a replica's log.
+    pub(crate) fn log(&mut self, node: usize, at_us: u64, text: &str, by_judge: bool) {
         let size = |line: &Line| line.text.len() + 2 * size_of::<Line>();
         let text = without_colours(&cut(text, TEXT_BYTES_MAX));
         let line = Line {
             lane: Some(node),
             at_us,
             text,
+            by_judge,
         };
         let log = &mut self.logs[node];
         log.bytes += size(&line);

@@ -240,6 +240,7 @@ mod tests {
             lane: Some(0),
             at_us: 7,
             text: text.into(),
+            by_judge: false,
         };
         let run = Run {
             lines: log.lines().map(line).collect(),

@@ -1,7 +1,8 @@
 //! The items of a [run](crate::run): messages, operations, faults, lines and states.
 
 use raftarium_history::Operation as Request;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
+use serde_json::json;
 
 /// The meaning of the times in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -102,12 +103,22 @@ pub struct Operation {
     /// The request in a few words: `read`, `write 5`, `cas [4, 5]`.
     pub asked: String,
     /// The request as data, unless only an imported description of it is known.
-    #[serde(skip)]
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "outline")]
     pub request: Option<Request>,
     /// The outcome of the request.
     pub outcome: Outcome,
     /// The answer in a few words: `4`, `done`, `not swapped`, `refused`, `no answer`.
     pub answer: String,
+}
+
+/// Writes the parts of a request that a diagram needs: its type, and the value of a write as a short text.
+#[allow(clippy::ref_option, reason = "serde passes a reference to the field")]
+fn outline<S: Serializer>(request: &Option<Request>, serializer: S) -> Result<S::Ok, S::Error> {
+    let parts = request.as_ref().map(|request| match request {
+        Request::Write(value) => json!({"type": request.name(), "value": format!("{value:#}")}),
+        _ => json!({"type": request.name()}),
+    });
+    parts.serialize(serializer)
 }
 
 impl Operation {
@@ -202,6 +213,21 @@ pub struct Line {
     pub at_us: u64,
     /// The text of the line.
     pub text: String,
+    /// True if the judge wrote the line about its lane.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub by_judge: bool,
+}
+
+impl Line {
+    /// Returns a line that a program wrote.
+    pub fn new(lane: Option<usize>, at_us: u64, text: String) -> Self {
+        Self {
+            lane,
+            at_us,
+            text,
+            by_judge: false,
+        }
+    }
 }
 
 /// A replica's Raft state from a given time on. The log is given as a change, and all other fields in full.

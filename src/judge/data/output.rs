@@ -10,6 +10,8 @@ pub enum Said {
     Out(String),
     /// A line on the replica's standard error.
     Log(String),
+    /// A line that the judge adds to the replica's log.
+    Note(String),
     /// The process exited by itself. The text says how: “ended with exit status: 3”.
     Ended(String),
 }
@@ -17,7 +19,7 @@ pub enum Said {
 impl Said {
     /// Returns the approximate memory use of this value, in bytes.
     pub fn bytes(&self) -> usize {
-        let (Self::Out(text) | Self::Log(text) | Self::Ended(text)) = self;
+        let (Self::Out(text) | Self::Log(text) | Self::Note(text) | Self::Ended(text)) = self;
         text.len() + 2 * size_of::<Self>()
     }
 }

@@ -159,7 +159,8 @@ pub enum Condition {
     Campaigns(usize),
     /// Any replica is a candidate or a leader.
     AnyCampaigns,
-    /// The replica has started an election during this step, or has sent a message, which may ask for a pre-vote.
+    /// The replica has started an election during this step, or has sent a message other than a heartbeat, which may ask
+    /// for a pre-vote.
     SeeksVotes(usize),
     /// The candidate's request has reached the voter, whatever the voter decided.
     HasAsked(usize, usize),

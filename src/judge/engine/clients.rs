@@ -234,9 +234,15 @@ impl Judge {
     }
 
     /// Enters a message into the ledger if it answers a client's request, whether or not the client will take it.
-    pub(super) fn note_reply(&mut self, node: usize, lane: usize, message: &Message) {
+    pub(super) fn note_reply(
+        &mut self,
+        node: usize,
+        lane: usize,
+        message: &Message,
+        recorded: Option<usize>,
+    ) {
         // In MIT's lab, the answers are those of our own adapter.
-        if lane < self.nodes.len() || !self.settings.profile.reports_each_step {
+        if !self.settings.profile.reports_each_step {
             return;
         }
         let body: Json = serde_json::from_str(&message.body).unwrap_or_default();
@@ -250,17 +256,28 @@ impl Judge {
                 after: self.ledger.events(),
                 completion: completion(&self.ledger.history().records()[place].operation, &body),
                 text: short(&message.body),
+                message: recorded,
             };
             self.ledger.replies.note_reply(place, reply);
         }
     }
 
     /// Handles a node's message to a client or to the judge.
-    pub(super) fn answer(&mut self, from: usize, lane: usize, message: &Message) {
+    pub(super) fn answer(
+        &mut self,
+        from: usize,
+        lane: usize,
+        message: &Message,
+        recorded: Option<usize>,
+    ) {
         if let Err(defect) = self.take_answer(from, lane, message) {
             let text = short(&message.text);
             let problem = Problem::MalformedAnswer { defect, text };
+            let is_first = self.recorder.run.failure.is_none();
             self.blame(Kind::Form, from, problem, Cause::MalformedAnswer);
+            if is_first && let Some(failure) = &mut self.recorder.run.failure {
+                failure.message = recorded;
+            }
         }
     }
 

@@ -71,7 +71,8 @@ impl Test {
         };
         let then = begun.get(self.halves()[0].len());
         let is_early = then.is_none_or(|&(at_us, _)| failure.at_us < at_us);
-        let rule_broke = rules::is_broken(self, &failure, is_early);
+        let then_us = then.filter(|_| !is_early).map(|&(at_us, _)| at_us);
+        let rule_broke = rules::is_broken(self, run, &failure, then_us);
         // The test's own mistake counts even if it shows before the situation is complete.
         let is_in_setup = is_early && failure.causes != [self.cause];
         if !is_in_setup {

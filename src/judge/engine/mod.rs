@@ -199,6 +199,7 @@ impl Judge {
     pub fn hear(&mut self, now_us: u64, node: usize, said: &Said) {
         self.advance(now_us);
         match said {
+            Said::Note(text) => self.recorder.log(node, self.now_us, text, true),
             Said::Log(text) => self.recorder.line(node, self.now_us, text),
             _ if self.is_over() => {}
             Said::Out(text) => match self.nodes[node]

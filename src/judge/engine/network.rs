@@ -124,19 +124,20 @@ impl Judge {
             let problem = Problem::UnknownDestination { dest, text };
             return self.blame(Kind::Form, from, problem, Cause::UnknownDestination);
         };
-        self.note_reply(from, to, message);
         if to == from {
             self.send_after(from, to, message, NEAR_US);
         } else if to < self.nodes.len() {
             self.transmit(from, to, message);
         } else if self.drops_answer(to, message) {
             let recorded = self.record(from, to, message);
+            self.note_reply(from, to, message, recorded);
             self.arrive(recorded, Some(Lost::Dropped));
         } else {
             let recorded = self.record(from, to, message);
+            self.note_reply(from, to, message, recorded);
             self.arrive(recorded, None);
             if to <= self.own_lane() {
-                self.answer(from, to, message);
+                self.answer(from, to, message, recorded);
             } else {
                 let asked = serde_json::from_str(&message.body).unwrap_or_default();
                 let body = self.network.services.serve(&message.dest, &asked);

@@ -187,7 +187,7 @@ impl Watch {
         let (verdict, passed_on) = match event::read(line) {
             Some(Written::Message(message)) => (self.take_message(when, &message), Some(said)),
             Some(Written::Event(event)) => {
-                let shown = self.show(node, &event).map(Said::Log);
+                let shown = self.show(node, &event);
                 let verdict = self.take_event(when, event);
                 self.logs.note_applied(when, self.applies.index_of(node));
                 (verdict, shown)
@@ -272,16 +272,19 @@ impl Watch {
 
     /// Returns the log line for an event, if it has one: a state report, or a sentence for the replica's log
     /// in the report.
-    fn show(&self, node: usize, event: &Event) -> Option<String> {
+    fn show(&self, node: usize, event: &Event) -> Option<Said> {
         match *event {
             // Hide a term that is lower than before the restart. A term that no peer has heard of need not
             // survive a kill, but the judge would report it as forgotten.
             Event::State { term, .. } if self.votes.is_below_earlier_life(node, term) => None,
             Event::State { term, is_leader } => {
                 let role = if is_leader { "leader" } else { "follower" };
-                (term >= 0).then(|| format!(r#"{{"raft":{{"term":{term},"role":"{role}"}}}}"#))
+                (term >= 0)
+                    .then(|| Said::Log(format!(r#"{{"raft":{{"term":{term},"role":"{role}"}}}}"#)))
             }
-            _ => event.sentence().map(|text| format!("[judge] {text}")),
+            _ => event
+                .sentence()
+                .map(|text| Said::Note(format!("[judge] {text}"))),
         }
     }
 

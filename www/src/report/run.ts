@@ -72,6 +72,8 @@ export interface Operation {
   ended_us?: number;
   key: string;
   asked: string;
+  /** Old files and operations that are only listed lack this. Only a write has a `value`. */
+  request?: { type: string; value?: string };
   outcome: (typeof OUTCOMES)[number];
   answer: string;
 }
@@ -98,6 +100,7 @@ export interface Line {
   lane?: number;
   at_us: number;
   text: string;
+  by_judge?: boolean;
 }
 
 export interface State {
@@ -292,6 +295,7 @@ function checked(run: Partial<Run>): Run {
     ended_us: maybe(whole),
     key: text,
     asked: text,
+    request: maybe(fields({ type: text, value: maybe(text) })),
     outcome: oneOf(OUTCOMES),
     answer: text,
   });

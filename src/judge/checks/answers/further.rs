@@ -50,6 +50,8 @@ pub(crate) struct Reply {
     /// The meaning of the answer, or `None` if it is the result of another type of request.
     pub(crate) completion: Option<Completion>,
     pub(crate) text: String,
+    /// The index of the answer in the run's `messages`, if it was recorded.
+    pub(crate) message: Option<usize>,
 }
 
 #[derive(Debug)]
@@ -147,9 +149,14 @@ impl Replies {
         }
         let (full, moments) = full_history(history, moments, &executions);
         // The run keeps the operations that its clients saw, unless the others are needed to explain a failure.
-        if let Verdict::NotLinearizable(_) = full.explain(STEPS_MAX, &mut go_on).verdict {
-            let lane = |process| executions[usize::try_from(process).expect("it is an index")].lane;
-            super::judge(run, &full, |place| moments[place - 1], lane, go_on);
+        match full.explain(STEPS_MAX, &mut go_on).verdict {
+            Verdict::Linearizable => {}
+            Verdict::Undecided { .. } => run.undecided = true,
+            Verdict::NotLinearizable(_) => {
+                let lane =
+                    |process| executions[usize::try_from(process).expect("it is an index")].lane;
+                super::judge(run, &full, |place| moments[place - 1], lane, go_on);
+            }
         }
     }
 }
@@ -263,6 +270,7 @@ impl Reply {
             at_us: self.at_us,
             node: Some(node),
             causes: vec![cause],
+            message: self.message,
             ..failure
         }
     }
@@ -343,6 +351,11 @@ mod tests {
     /// Returns true if this run passes. `w1`, `c12` and `r` are requests, each with the answer that its client takes, and
     /// `2:ok` is a further answer to the second request. `2:again` sends that request again.
     fn passes(repeats: Repeats, script: &str) -> bool {
+        let run = judged(repeats, script, true);
+        run.failure.is_none() && !run.undecided
+    }
+
+    fn judged(repeats: Repeats, script: &str, has_time: bool) -> Run {
         let (mut replies, mut history, mut moments) =
             (Replies::default(), History::default(), Vec::new());
         for (at_us, word) in (1..).zip(script.split(' ')) {
@@ -387,6 +400,7 @@ mod tests {
                 after: moments.len(),
                 completion: Some(end.clone()),
                 text: answer.into(),
+                message: None,
             };
             replies.note_reply(replies.place(1, msg_id).unwrap(), reply);
             if earlier.is_none() {
@@ -396,8 +410,14 @@ mod tests {
         }
         assert_eq!(history.check(STEPS_MAX), Verdict::Linearizable, "{script}");
         let mut run = crate::Recorder::new(vec!["n1".into()], vec!["c1".into()]).finish(100);
-        replies.judge(&mut run, &history, &moments, repeats, || true);
-        run.failure.is_none()
+        replies.judge(&mut run, &history, &moments, repeats, || has_time);
+        run
+    }
+
+    #[test]
+    fn a_search_that_is_cut_short_is_no_pass() {
+        let script = format!("w1:ok r:1 {}2:2", "w2:ok w1:ok ".repeat(5_000));
+        assert!(judged(PLAIN, &script, false).undecided);
     }
 
     #[test]

@@ -6,9 +6,12 @@
 
 #![allow(clippy::enum_glob_use, reason = "the tables consist of causes")]
 
+use raftarium_history::Operation as Request;
+
 use crate::data::failure::Cause::{self, *};
 use crate::data::failure::{Breach, CAUSES_MAX, Failure, Kind, Symptom};
 use crate::data::rule::Rule;
+use crate::data::run::{Operation, Role, Run};
 use crate::data::test::Test;
 
 /// The mistakes that give wrong answers while all logs are correct. No report shows them.
@@ -19,12 +22,17 @@ const IN_STORE: &[Cause] = &[
     SnapshotContents, SnapshotShared, SessionsNotInSnapshot, OldSnapshotInstalled,
 ];
 
-/// True if the failure shows that the test's rule broke. Call this before [`favour`].
-pub(crate) fn is_broken(test: &Test, failure: &Failure, is_in_setup: bool) -> bool {
+/// True if the failure shows that the test's rule broke. `then_us` is the time at which the test's situation was
+/// complete, if that was before the failure. Call this before [`favour`].
+pub(crate) fn is_broken(test: &Test, run: &Run, failure: &Failure, then_us: Option<u64>) -> bool {
     if let Some(Symptom::BrokenRule { breach, .. }) = failure.symptom.as_deref()
         && forbids(test.rule, *breach)
     {
         return true;
+    }
+    let is_in_setup = then_us.is_none();
+    if !singles_out(test.rule, run, failure) {
+        return false;
     }
     let is_against = |cause| mistakes_against(test.rule).contains(cause);
     let mut causes = failure.causes.iter();
@@ -33,10 +41,67 @@ pub(crate) fn is_broken(test: &Test, failure: &Failure, is_in_setup: bool) -> bo
         Kind::Linearizability => !is_in_setup && causes.any(is_against),
         // The leader has committed without a majority, though its early answer was noticed first.
         _ if test.rule == Rule::MajorityOfCopies && failure.may_be(MinorityCommits) => true,
+        // Followers that ignore heartbeats unseat a leader too.
+        _ if test.rule == Rule::Heartbeats && failure.causes == [UnstableLeader] => {
+            then_us.and_then(|us| has_given_up(run, us, failure.at_us)) == Some(true)
+        }
         // The rules of the store share their causes.
         _ if is_in_setup && failure.may_be(Store) => false,
         _ => !failure.causes.is_empty() && causes.all(is_against),
     }
+}
+
+/// False for a rule of the store, if the code for another type of request could have caused the failure.
+fn singles_out(rule: Rule, run: &Run, failure: &Failure) -> bool {
+    if !matches!(
+        rule,
+        Rule::Write | Rule::Read | Rule::Cas | Rule::MissingKey
+    ) {
+        return true;
+    }
+    let end = failure
+        .contradicting
+        .last()
+        .map_or(run.operations.len(), |place| place + 1);
+    let Some((last, earlier)) = run.operations[..end].split_last() else {
+        return false;
+    };
+    let mut earlier = earlier.iter().filter(|other| other.key == last.key);
+    let is_write = |operation: &Operation| matches!(operation.request, Some(Request::Write(_)));
+    let is_cas = matches!(last.request, Some(Request::Cas { .. }));
+    match (rule, failure.kind) {
+        (Rule::MissingKey, _) => !earlier.any(is_write),
+        // Earlier answers must have shown that the last write took effect, and that reads work.
+        (Rule::Cas, Kind::Linearizability) => {
+            !earlier.clone().next_back().is_some_and(is_write)
+                && (is_cas || earlier.any(Operation::is_read))
+        }
+        // A wrong value may have been stored wrongly or fetched wrongly.
+        (_, Kind::Linearizability) => false,
+        (Rule::Write, _) => is_write(last),
+        (Rule::Read, _) => last.is_read(),
+        _ => is_cas,
+    }
+}
+
+/// Tells whether the leader at `at_us` started an election itself, or was silent for the second half of its reign.
+fn has_given_up(run: &Run, at_us: u64, failed_us: u64) -> Option<bool> {
+    let mut leaders = run
+        .states
+        .iter()
+        .filter(|state| state.role == Role::Leader && state.at_us <= at_us);
+    let term = leaders.clone().map(|state| state.term).max()?;
+    let won = leaders.find(|state| state.term == term)?;
+    let end = run.states.iter().find(|state| {
+        state.node == won.node && state.at_us > won.at_us && state.role != Role::Leader
+    });
+    let end_us = end.map_or(failed_us, |state| state.at_us);
+    let half = won.at_us.midpoint(end_us)..end_us;
+    let has_sent = run
+        .messages
+        .iter()
+        .any(|message| message.from == won.node && half.contains(&message.sent_us));
+    Some(!has_sent || end.is_some_and(|state| state.role == Role::Candidate))
 }
 
 /// Puts the causes first that the test was written to provoke, as far as they fit the evidence.
@@ -133,7 +198,7 @@ fn mistakes_against(rule: Rule) -> &'static [Cause] {
         Rule::LogCheck => &[LogUnchecked, AppendRejected, EntriesNotSent, LateRefusal, TimerNotRestarted],
         Rule::Conflict => &[ConflictKept, LogCut, CommitLowered, LogChangedByElection],
         Rule::CommitWithinMessage => &[FollowerCommit],
-        Rule::UpToDate => &[VotesForOlderLog, LogComparison],
+        Rule::UpToDate => &[VotesForOlderLog, LogComparison, NoTimerAfterStepDown],
         Rule::OwnTermCommit => &[OlderTermCommitted, CommitsOnElection],
         Rule::NewTerm => &[OldMessageAccepted, OldReplyCounted],
         Rule::Confirmation => &[MatchIndex],

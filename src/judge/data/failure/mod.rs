@@ -88,6 +88,8 @@ pub struct Failure {
     pub operations: Vec<String>,
     /// The indices of the contradicting operations in the run's `operations`. The wrong answer is the last.
     pub contradicting: Vec<usize>,
+    /// The index in the run's `messages` of the answer that the failure quotes.
+    pub message: Option<usize>,
     /// The few events that lead to the failure, in order. The last is the failure itself.
     pub steps: Vec<Step>,
     /// Further evidence, most telling first. It is not part of the verdict.

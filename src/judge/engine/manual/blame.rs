@@ -118,7 +118,7 @@ impl Blame {
             field: None,
             index: None,
             receiver: None,
-            message: None,
+            message: failure.message,
             harm: None,
         };
         match (failure.symptom.as_deref(), awaited.unmet) {
@@ -195,7 +195,7 @@ impl Blame {
                     blame.node = subject_of(condition).map(|(node, _)| node);
                 }
             }
-            (Some(Symptom::Replica { problem, .. }), _) => blame.locate_message(run, problem),
+            (Some(Symptom::Replica { problem, .. }), _) => blame.locate_message(problem),
             _ => {}
         }
         Some(blame)
@@ -213,28 +213,23 @@ impl Blame {
         }
     }
 
-    fn locate_message(&mut self, run: &Run, problem: &Problem) {
-        let (offence, receiver, text) = match problem {
+    fn locate_message(&mut self, problem: &Problem) {
+        let (offence, receiver) = match problem {
             Problem::MalformedAnswer {
                 defect:
                     Defect::NoReplyId { client }
                     | Defect::MisnamedValue { client, .. }
                     | Defect::WrongType { client, .. },
-                text,
-            } => (Offence::Answer, client, text),
-            Problem::AnswersDiffer { client, own, .. } => {
+                ..
+            } => (Offence::Answer, client),
+            Problem::AnswersDiffer { client, .. } => {
                 self.harm = Some(Harm::Broken);
-                (Offence::Answer, client, &own.text)
+                (Offence::Answer, client)
             }
-            Problem::UnknownDestination { dest, text } => (Offence::Message, dest, text),
+            Problem::UnknownDestination { dest, .. } => (Offence::Message, dest),
             _ => return,
         };
         (self.offence, self.receiver) = (offence, Some(receiver.clone()));
-        self.message = run.messages.iter().position(|sent| {
-            (Some(sent.from), sent.sent_us) == (self.node, self.at_us)
-                && run.name(sent.to) == receiver
-                && sent.text.contains(text)
-        });
     }
 }
 

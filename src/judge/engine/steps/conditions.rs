@@ -24,7 +24,12 @@ impl Steps {
                 .connected()
                 .any(|node| view(node).role != Role::Follower),
             Condition::SeeksVotes(node) => {
-                has_new_term(node) || judge.nodes[node].sent_total > before[node].sent
+                let count = judge.nodes[node]
+                    .sent_total
+                    .saturating_sub(before[node].sent);
+                has_new_term(node)
+                    || count > 0
+                        && !heartbeats::only_beats(&judge.recorder.run, node, self.since_us, count)
             }
             Condition::HasAsked(node, voter) => {
                 self.holds(judge, Condition::Campaigns(node))

@@ -12,35 +12,67 @@ const RECENT_US: u64 = 100_000;
 /// Returns the heartbeats that a replica has sent with a term that it never led. One that leaves late, with a term that it
 /// did lead, is legal.
 ///
-/// A heartbeat is the kind of message that the replica sent most often while it led. Returns `None` if replicas that had
-/// never led sent that kind too, or if its term can't be read.
+/// Returns `None` if heartbeats can't be recognised, or if their term can't be read.
 pub(crate) fn sent_unelected(run: &Run, node: usize) -> Option<Vec<&Message>> {
-    let reigns = |node| {
-        run.states
-            .iter()
-            .filter(move |state| state.node == node && state.role == Role::Leader)
-    };
-    let mut kinds: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for (message, state) in sent(run) {
-        let kind = (&message.kind, classify(&message.kind, &message.text).kind);
-        kinds.entry(kind).or_default().push((message, state));
-    }
-    let heartbeats = kinds.into_values().max_by_key(|sent| {
-        sent.iter()
-            .filter(|(_, state)| (state.node, state.role) == (node, Role::Leader))
-            .count()
-    })?;
     let (field, mut unelected) = (term_field(run), Vec::new());
-    for (message, state) in heartbeats {
-        reigns(message.from).find(|reign| reign.at_us <= message.sent_us)?;
+    for (message, state) in heartbeats(run, node, u64::MAX)? {
         let term = classify(&message.kind, &message.text).term;
         let term = term.or_else(|| Fields::of(&message.text).number(field?))?;
-        if state.node == node && term == state.term && reigns(node).all(|reign| reign.term != term)
+        if state.node == node
+            && term == state.term
+            && reigns(run, node).all(|reign| reign.term != term)
         {
             unelected.push(message);
         }
     }
     Some(unelected)
+}
+
+/// True if the latest of the `count` messages that a former leader has sent since this time are all heartbeats.
+pub(super) fn only_beats(run: &Run, node: usize, since_us: u64, count: u64) -> bool {
+    let known = heartbeats(run, node, since_us).unwrap_or_default();
+    let Some((heartbeat, _)) = known.iter().find(|(_, state)| leads(state, node)) else {
+        return false;
+    };
+    let own = run
+        .messages
+        .iter()
+        .rev()
+        .filter(|message| message.from == node && message.to < run.nodes.len());
+    // The judge asks after each step, so it has seen all but the last two broadcasts.
+    (0..count)
+        .zip(own.take(2 * run.nodes.len()))
+        .all(|(_, message)| kind_of(message) == kind_of(heartbeat))
+}
+
+/// Returns all messages up to a time that are of the kind which the replica sent most often while it led. Returns `None`
+/// if replicas that had never led sent that kind too.
+fn heartbeats(run: &Run, node: usize, until_us: u64) -> Option<Vec<(&Message, &State)>> {
+    let mut kinds: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (message, state) in sent(run).take_while(|(message, _)| message.sent_us <= until_us) {
+        kinds
+            .entry(kind_of(message))
+            .or_default()
+            .push((message, state));
+    }
+    let has_led =
+        |message: &Message| reigns(run, message.from).any(|reign| reign.at_us <= message.sent_us);
+    kinds
+        .into_values()
+        .max_by_key(|sent| sent.iter().filter(|(_, state)| leads(state, node)).count())
+        .filter(|sent| sent.iter().all(|(message, _)| has_led(message)))
+}
+
+fn kind_of(message: &Message) -> impl Ord {
+    (&message.kind, classify(&message.kind, &message.text).kind)
+}
+
+fn leads(state: &State, node: usize) -> bool {
+    (state.node, state.role) == (node, Role::Leader)
+}
+
+fn reigns(run: &Run, node: usize) -> impl Iterator<Item = &State> {
+    run.states.iter().filter(move |state| leads(state, node))
 }
 
 /// True if a follower has started an election while the messages of its term's leader kept arriving.

@@ -288,7 +288,7 @@ impl Steps {
             || judge.now_us >= self.since_us + STALL_US * judge.settings.stretch
     }
 
-    /// Resends the write whose answers the step `AskUnanswered` dropped, until it is answered. Fails the run if no
+    /// Resends the request whose answers the step `AskUnanswered` dropped, until it is answered. Fails the run if no
     /// answer arrives in time. Returns true once the step is complete.
     pub(super) fn repeat_unanswered(&mut self, judge: &mut Judge) -> bool {
         self.begin_requests(judge);
@@ -310,6 +310,7 @@ impl Steps {
         judge.clients[place].wakes_at_us = u64::MAX;
         if judge.has_waited(self.since_us) {
             let client = &judge.clients[place];
+            let kind = client.attempts.kind;
             let sign = Sign::Repeated {
                 client: client.number,
                 at: Seconds(client.called_us),
@@ -317,7 +318,7 @@ impl Steps {
             };
             let node = self.target(judge);
             // Blame the handling of repeated requests only if the leader has committed its whole log.
-            // Otherwise the cluster may be unable to serve any write.
+            // Otherwise the cluster may be unable to serve any request.
             if judge.connected_leader().is_some_and(|leader| {
                 let view = judge.recorder.checker.view(leader);
                 view.commit == view.last
@@ -326,7 +327,7 @@ impl Steps {
                 let problem = Problem::RepeatUnanswered { wait, sign };
                 judge.blame(Kind::Silent, node, problem, Cause::RepeatUnanswered);
             } else {
-                self.fail_waiting(judge, Goal::Request("write"), sign, Cause::NotCommitted);
+                self.fail_waiting(judge, Goal::Request(kind), sign, Cause::NotCommitted);
             }
         }
         false

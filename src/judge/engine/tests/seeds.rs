@@ -8,7 +8,7 @@ use crate::Settings;
 /// Returns a checksum of everything that the judge decided in a run with kills and traffic between replicas.
 fn checksum(settings: &Settings) -> u64 {
     let mut store = store();
-    let run = run(settings, |node, message| {
+    let mut run = run(settings, |node, message| {
         if message["body"]["key"].is_null() {
             return vec![json!({ "disk": "sync" })];
         }
@@ -17,6 +17,10 @@ fn checksum(settings: &Settings) -> u64 {
         lines.push(json!({ "dest": peer, "body": { "type": "append", "term": 1 } }));
         lines
     });
+    // The checksums are older than this field's JSON, and `asked` has the same facts.
+    for operation in &mut run.operations {
+        operation.request = None;
+    }
     let faults = run
         .faults
         .iter()

@@ -480,6 +480,7 @@ fn a_panic_names_the_students_line() {
         lane: Some(1),
         at_us: 9_000,
         text: text.into(),
+        by_judge: false,
     };
     scene.run.lines = ["panic: no entry"]
         .into_iter()

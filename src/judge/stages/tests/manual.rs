@@ -176,3 +176,13 @@ fn no_actions_fail_a_correct_solution_wherever_the_user_takes_over() {
         );
     }
 }
+
+#[test]
+fn a_wrong_answer_is_located_though_its_quotation_is_cut_short() {
+    let settings = Test::named("repeated-error").unwrap().settings();
+    let design = solution(Stage::Clients, "repeat-succeeds long-answers");
+    let Replay { run, blame, .. } = replay(&settings, None, &mut Cluster::new(design));
+    let blame = blame.unwrap();
+    let message = &run.messages[blame.message.unwrap()];
+    assert_eq!((&*message.kind, message.sent_us), ("cas_ok", blame.at_us));
+}

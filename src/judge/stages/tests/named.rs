@@ -105,6 +105,7 @@ fn heartbeats_are_judged_only_if_they_can_be_read() {
         ("epochs deposed-beats:append", Status::Failed),
         ("epochs last-heartbeat-is-late", Status::Passed),
         ("one-type deposed-beats:append", Status::NotReached),
+        ("pre-vote last-heartbeat-is-late", Status::Passed),
         ("one-type pre-vote", Status::NotReached),
     ] {
         let run = judge(&settings, solution(Stage::Elections, traits));
@@ -117,4 +118,13 @@ fn a_term_may_be_lost_in_which_a_replica_has_only_refused() {
     let settings = Test::named("refuser-restarts").unwrap().settings();
     let run = judge(&settings, solution(Stage::Disk, "unsaved:term"));
     assert_eq!(run.test.unwrap().status, Status::Passed);
+}
+
+#[test]
+fn a_saved_run_has_its_requests_as_data() {
+    let settings = Test::named("read").unwrap().settings();
+    let run = judge(&settings, solution(Stage::Store, ""));
+    let saved = serde_json::to_value(&run.operations).unwrap();
+    assert_eq!(saved[0]["request"]["value"], "501");
+    assert_eq!(saved[1]["request"]["type"], "read");
 }

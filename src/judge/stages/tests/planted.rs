@@ -13,7 +13,7 @@ const PLANTED: &[(&str, &str, &[&str])] = &[
     ("cas-refuses", "", &["ignores-from"]),
     ("read-missing-key", "", &["no-error-20:read", "missing-is-zero:read"]),
     ("cas-missing-key", "", &["no-error-20:cas"]),
-    ("zero-value", "", &["zero-is-missing:read"]),
+    ("zero-value", "", &["zero-is-missing:read", "zero-is-not-written"]),
     ("cas-with-zero", "", &["zero-is-missing:cas"]),
     ("missing-is-not-zero", "", &["zero-matches-missing"]),
     ("cas-to-same-value", "", &["accepts-present-value"]),

@@ -52,7 +52,7 @@ fn serve(mut node: Node) -> Result<(), Box<dyn Error>> {
             match said {
                 Said::Out(line) => out.extend([&line, "\n"]),
                 Said::Ended(line) => return Err(line.into()),
-                Said::Log(line) => {
+                Said::Log(line) | Said::Note(line) => {
                     io::stderr().write_all((line + "\n").as_bytes())?;
                 }
             }

@@ -8,6 +8,7 @@ import type { Rect } from "../../stage/paint/layout.js";
 import { duration } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { keyName } from "../model/descriptions.js";
+import { gistOf } from "../model/old-files.js";
 import { contradicting, keyInFocus, overlooked } from "../model/spans.js";
 import type { Operation } from "../run.js";
 import type { Pen } from "./pen.js";
@@ -76,9 +77,10 @@ export function drawOperations(pen: Pen, row: Row): void {
  * to `r→1`. If the rows are grouped by key, the prefix is the client's name instead of the key.
  */
 function textsOf({ look, lanes }: Pen, it: Operation) {
-  const whole = it.answer === "done" ? it.asked : `${it.asked} → ${it.answer}`;
-  const hasRead = ["read", "get"].includes(it.asked) && it.outcome === "ok";
-  const terse = (hasRead ? `r→${it.answer}` : it.asked).replace(/^write /, "w ");
+  const { isRead, written, isDone } = gistOf(it);
+  const whole = isDone ? it.asked : `${it.asked} → ${it.answer}`;
+  const asked = written === undefined ? it.asked : `w ${written}`;
+  const terse = isRead && it.outcome === "ok" ? `r→${it.answer}` : asked;
   const bare = (text: string) => text.replaceAll(/"(\w+)"/g, "$1");
   const owner = look.byKey ? lanes.name(it.client) : bare(keyName(it.key));
   const owned = (text: string) => (owner ? `${owner}: ${text}` : text);

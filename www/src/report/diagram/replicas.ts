@@ -7,6 +7,7 @@ import { bandPaint } from "../../canvas/palette.js";
 import { say } from "../../text/say.js";
 import { roleText, signed } from "../model/descriptions.js";
 import type { Band, Lanes } from "../model/lanes.js";
+import { judgeLineTest } from "../model/old-files.js";
 import { countUntil } from "../model/sorted.js";
 import { wholeSpan } from "../model/spans.js";
 import type { Pen } from "./pen.js";
@@ -20,9 +21,6 @@ const CHARACTERS_MAX = 44;
  * shows the time.
  */
 const STAMP = /^(\d[\d:.,/TZ-]{5,} +){1,2}/;
-
-/** The tag of the lines that the judge adds in MIT's lab. They get a tick, and text only if selected. */
-const JUDGE_TAG = "[judge] ";
 
 export function drawBands(pen: Pen, row: Row, node: number): void {
   const { theme, lanes } = pen;
@@ -110,6 +108,7 @@ export function drawLines(pen: Pen, row: Row, lane: number): void {
   pen.font(12, 400, MONO);
   const characterWidth = pen.width("m");
   const edge = pen.x(wholeSpan(lanes.run).to_us);
+  const isByJudge = judgeLineTest(lanes.run);
   let tick = pen.left - 3;
   ctx.fillStyle = theme.muted;
   // Lay out from the start of the run, so that a line keeps its position during panning.
@@ -128,7 +127,8 @@ export function drawLines(pen: Pen, row: Row, lane: number): void {
     // The user cannot pan beyond the end, so put the last texts to the left of their ticks.
     const isBefore = x + width > edge && x - width > pen.left;
     const start = isBefore ? x - width : x;
-    let level = lanes.run.part && line.text.startsWith(JUDGE_TAG) ? levels : 0;
+    // The judge's own lines get a tick, and text only if selected.
+    let level = isByJudge(line) ? levels : 0;
     while (level < levels && (ends[level] ?? 0) > start) {
       level += 1;
     }

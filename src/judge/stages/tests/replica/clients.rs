@@ -260,6 +260,9 @@ impl Replica {
             || self.has("ignores-from")
             || self.has("accepts-present-value") && value == body["to"];
         let new = match kind {
+            "write" if body["value"] == 0 && self.has("zero-is-not-written") => {
+                return success(body);
+            }
             "write" => &body["value"],
             _ if value.is_null() && !self.has_for("no-error-20", kind) => return error(20),
             "read" => return json!({"type": "read_ok", "value": value}),

@@ -21,7 +21,7 @@ impl Replica {
             self.occasion = "deposed";
             if self.has_for("deposed-beats", kind) {
                 self.stray = Some((self.wake_us, term));
-            } else if self.has("last-heartbeat-is-late") {
+            } else if self.has("last-heartbeat-is-late") || self.has("old-beats") {
                 self.stray = Some((self.wake_us, self.term));
             }
             self.wait("deposed");
@@ -46,6 +46,9 @@ impl Replica {
 
     pub(super) fn send_stray(&mut self) {
         if let Some((_, term)) = self.stray.take_if(|(at_us, _)| *at_us <= self.now_us) {
+            if self.has("old-beats") {
+                self.stray = Some((self.now_us + self.heartbeat_us, term));
+            }
             for other in self.others.clone() {
                 self.send(
                     &other,

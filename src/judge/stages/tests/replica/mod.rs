@@ -258,6 +258,9 @@ impl Replica {
 
     fn reply(&mut self, request: &Json, mut body: Json) {
         body["in_reply_to"] = request["body"]["msg_id"].clone();
+        if self.has("long-answers") {
+            body["text"] = "long ".repeat(100).into();
+        }
         self.out
             .push(format!(r#"{{"dest":{},"body":{body}}}"#, request["src"]));
     }
