@@ -55,3 +55,11 @@ fn a_failed_test_points_at_the_planted_bug() {
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
+
+#[test]
+fn a_stalled_repeat_of_a_read_is_called_a_read() {
+    let test = Test::named("repeated-read").unwrap();
+    let design = solution(test.stage(), "repeat-stops-commits");
+    let what = judge(&test.settings(), design).failure.unwrap().what;
+    assert!(what.contains("served no `read`"), "{what}");
+}

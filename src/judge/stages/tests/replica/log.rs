@@ -239,7 +239,10 @@ impl Replica {
                 self.is_majority(copies) || copies == 2 && self.has("commits-early")
             };
             let is_own = self.term_at(index) == Some(self.term) || self.has("commits-older-term");
-            if is_own && is_enough && !self.has("never-commits") {
+            let is_stuck = self.has("never-commits")
+                || self.has("repeat-stops-commits")
+                    && self.log.windows(2).any(|two| two[0] == two[1]);
+            if is_own && is_enough && !is_stuck {
                 self.commit_up_to(index);
             }
         }
