@@ -328,7 +328,24 @@ impl Watch {
             after,
             due: last + 1,
         };
-        Err(self.blame(when, Breach::AppliesOutOfOrder, did, causes))
+        let mut failure = self.blame(when, Breach::AppliesOutOfOrder, did, causes);
+        // A gap right after a start may also come from a new snapshot that has not reached `applyCh`.
+        if replica.source == Source::Boot && index > last && self.was_sent_snapshot(when.node) {
+            failure
+                .causes
+                .insert(usize::from(has_lost_snapshot), Cause::SnapshotOrder);
+        }
+        Err(failure)
+    }
+
+    /// True if a peer has answered an `InstallSnapshot` since its last start.
+    fn was_sent_snapshot(&self, node: usize) -> bool {
+        let boot_us = self.boots_us[node].last().copied();
+        self.calls.history.iter().any(|call| {
+            call.receiver == node
+                && matches!(call.request, Request::Snapshot(_))
+                && call.handled_us() > boot_us
+        })
     }
 
     /// Checks that a command is applied at the index that `Start` returned for it. The two events may be

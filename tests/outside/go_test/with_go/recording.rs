@@ -218,3 +218,18 @@ fn a_long_history_is_cut_down_to_its_contradiction() {
         json!(expected)
     );
 }
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn an_undelivered_snapshot_is_not_blamed_on_the_restart_before_it() {
+    let edits = [
+        ("SnapshotValid: true,", ""),
+        ("takesSnapshots: true})", "takesSnapshots: true}); t.Fail()"),
+    ];
+    let found = diagnosis(&lab_with("recorded gap", &edits), "Snapshots");
+    assert_eq!(
+        found["failure"]["causes"],
+        json!(["SnapshotOrder", "NotAppliedAgain"]),
+        "{found}"
+    );
+}
