@@ -158,6 +158,8 @@ pub enum Pane {
     Timers,
     /// The first leader's lease and its followers' promises, as bars on a time axis. They replace the logs.
     Leases,
+    /// A mark on the entry that the learner's read waits for, in the rows of logs.
+    ReadIndex,
     /// The time that each of the learner's last three reads took, as bars below the rows of logs.
     ReadTimes,
 }

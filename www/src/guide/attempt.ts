@@ -308,7 +308,11 @@ export class Attempt {
     }
     // The hints assume a fresh start, so first point out a wrong move that the learner has made.
     const isCorrected = state.corrected || (state.notYet ?? state.missing) !== undefined;
-    const miss = state.used > 0 && !isCorrected ? earlyMiss(task, this.#miss, state) : undefined;
+    // While the cluster still reacts to a move, a right one may look like a wrong one.
+    const miss =
+      state.used > 0 && state.phase === "waiting" && !isCorrected
+        ? earlyMiss(task, this.#miss, state)
+        : undefined;
     if (miss !== undefined) {
       this.#change({ notYet: miss, corrected: true });
       return true;

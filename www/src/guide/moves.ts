@@ -10,6 +10,8 @@ import { PERSON } from "../wasm/person.js";
 import { isSameMove } from "./fairness.js";
 
 const MOVES: Record<string, string | undefined> = words.moves;
+/** After a longer gap between two moves, the learner may have to press Continue first. */
+const WAIT_US = 500_000;
 
 /** Returns a move as an instruction, such as “Crash R2.” */
 export function moveText(action: Action, task: Task): string {
@@ -19,7 +21,10 @@ export function moveText(action: Action, task: Task): string {
 /** Returns all moves of a task's solution, such as “Time out R2 twice. Save x = 1.” */
 export function solutionText(task: Task): string {
   const runs: { move: string; count: number }[] = [];
-  for (const { do: action } of task.solution) {
+  for (const [at, { at_us, do: action }] of task.solution.entries()) {
+    if (at_us - (task.solution[at - 1]?.at_us ?? at_us) > WAIT_US) {
+      runs.push({ move: words.move_wait, count: 1 });
+    }
     const move = moveName(action, task);
     const last = runs.at(-1);
     if (last?.move === move) {

@@ -2,7 +2,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../src/text/en/lessons.json" with { type: "json" };
-import type { Notice, Operation } from "../../pkg/raftarium.js";
+import type { Action, Notice, Operation } from "../../pkg/raftarium.js";
 import type { GuideState, Step, Task } from "../core/guide-state.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
@@ -16,6 +16,7 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { PERSON } from "../wasm/person.js";
 import { placeBeside } from "./beside.js";
+import { isSameMove } from "./fairness.js";
 import { offeredIn } from "./offered.js";
 import { offersWhy } from "./panel/offers-why.js";
 import { asksQuestion, hasForm } from "./state.js";
@@ -240,9 +241,21 @@ export class RaftGuideBar extends Part {
       : html`<div class="offers" role="group" aria-label=${lessons.what_you_can_do}>
           ${offers.map(
             ({ say, do: action }) =>
-              html`<button ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${say}</button>`,
+              html`<button aria-pressed=${this.#isInForce(action, guide) ?? nothing} ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${say}</button>`,
           )}
         </div>`;
+  }
+
+  /** Returns whether an offer that chooses a state is the current choice, or `undefined` for any other offer. */
+  #isInForce(action: Action, { made }: GuideState): boolean | undefined {
+    if ("mislead" in action) {
+      const { client, replica } = action.mislead;
+      return this.controller.frame?.view.clients[client - 1]?.believed_leader === replica;
+    }
+    const last = made.findLast((move) => "set_client_network" in move);
+    return "set_client_network" in action
+      ? last !== undefined && isSameMove(last, action)
+      : undefined;
   }
 
   #form({ made, shown, ended }: GuideState) {

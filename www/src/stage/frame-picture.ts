@@ -116,7 +116,7 @@ function optionsOf(guide: GuideState | undefined, playing: boolean) {
         : "notable";
   return {
     playsReplica: step?.ruling !== undefined,
-    links: may("links", "cut", "heal", "hold_next"),
+    links: !guide?.reached && may("links", "cut", "heal", "hold_next"),
     client: about.includes("client") || may("leave", "return", "mislead"),
     messages,
   };

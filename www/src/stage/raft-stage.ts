@@ -142,6 +142,9 @@ export class RaftStage extends Part {
   override updated(changed: PropertyValues): void {
     if (changed.has("shown") && this.shown && this.#stage) {
       this.#stage.shown = this.shown;
+      // The neighbours may not be rendered yet. If they restore the old size, only a new observation reports it.
+      this.#resized.unobserve(this);
+      this.#resized.observe(this);
       this.#fit();
       this.controller.redraw();
     }

@@ -193,7 +193,9 @@ export function outcomeText(
   const succeeded = ["written", "swapped", "deleted"].includes(tagOf(answer));
   const text = succeeded
     ? say(words.saved, { command: commandText(operation) })
-    : answerText(answer);
+    : answer === "expired"
+      ? words.session_expired
+      : answerText(answer);
   return { text, succeeded };
 }
 
@@ -344,7 +346,9 @@ function appendWords(
   if (sender?.role === "leader" && sender.waiting_reads > 0) {
     return words.do_i_lead;
   }
-  if (receiver?.term === term && Math.min(commit, before.index) > receiver.commit_index) {
+  // Without the logs, a committed no-op is no news.
+  const isNews = taught.logs || (sender?.keys ?? 0) > 0;
+  if (isNews && receiver?.term === term && Math.min(commit, before.index) > receiver.commit_index) {
     return taught.logs ? say(words.committed_up_to, { index: commit }) : words.it_is_saved;
   }
   return taught.terms ? say(words.i_lead_term, { term }) : words.i_lead;

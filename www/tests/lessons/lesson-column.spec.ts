@@ -70,3 +70,26 @@ test("on a phone, nothing covers the controls of two endings", async ({ page }) 
     }
   }
 });
+
+test("on a phone, the next task's picture keeps its shape, and a hint leaves Continue in sight", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const cluster = await openScreen(page, "#learn.lesson-7.2");
+  await press(cluster, "Skip");
+  await press(cluster, "Change x from 0 to 1");
+  for (let hints = 0; hints < 3; hints += 1) {
+    await press(cluster, "Hint");
+  }
+  await press(cluster, "Lose client messages");
+  await expect(cluster.getByRole("button", { pressed: true })).toHaveText("Lose client messages");
+  const { y, height } = await boxOf(cluster.getByRole("button", { name: "Continue" }));
+  expect(y + height).toBeLessThan((await boxOf(cluster.locator(".act"))).y - 24);
+  const stretch = await cluster
+    .locator("canvas.front")
+    .evaluate(
+      (canvas: HTMLCanvasElement) =>
+        canvas.height / canvas.clientHeight - canvas.width / canvas.clientWidth,
+    );
+  expect(stretch).toBeCloseTo(0);
+});

@@ -157,3 +157,29 @@ test(
     expect([...unreached]).toEqual([]);
   }),
 );
+
+test(
+  "a hint does not reproach a right move that is still playing",
+  withLearner((learner) => {
+    learner.open("lesson-5.2");
+    for (const move of learner.state.lesson.steps[0]?.task?.solution ?? []) {
+      learner.controller.attempt(move.do);
+    }
+    learner.guide.hint();
+    expect(learner.state).toMatchObject({ hints: 1, notYet: undefined });
+  }),
+);
+
+test(
+  "“Show me how” wins every task",
+  withLearner((learner) => {
+    for (const { address, task } of WITH_MOVES) {
+      learner.open(address);
+      for (let hints = 0; hints <= task.hints.length; hints += 1) {
+        learner.guide.hint();
+      }
+      learner.watch();
+      expect.soft(learner.state.solved || learner.state.reached, address).toBe(true);
+    }
+  }),
+);

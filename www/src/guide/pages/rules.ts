@@ -40,12 +40,12 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
       ${chapter + 1 === ESSENTIALS ? html`<p>${words.essentials_over}</p>` : nothing}
       <p>${guideWords.next_story_is} <b>${next?.title}</b></p>`,
     buttons: html`${bigButton(afterLesson(school, chapter))}${backRow(back)}`,
-    note: html`${practice(school, chapter)}
-      ${stageLink ? html`<p>${shown(stageWords.after_lesson, { link: stageLink })}</p>` : nothing}
-    <p class="links">
+    note: html`<p class="links">
       ${lastTask ? html`<button class="link" @click=${() => school.open(lastTask.place, lastTask.step)}>${words.try_last_task}</button>` : nothing}
       <button class="link" @click=${() => school.openPage({ kind: "rules" })}>${words.all_rules}</button>
-    </p>`,
+    </p>
+      ${practice(school, chapter)}
+      ${stageLink ? html`<p>${shown(stageWords.after_lesson, { link: stageLink })}</p>` : nothing}`,
     main: html`<div class="single">
       ${ruleCard(chapters[chapter], chapter)}
       <p class="muted source">${sources()}</p>

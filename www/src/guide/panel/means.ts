@@ -37,9 +37,14 @@ const THINGS = [
 ];
 const either = new Intl.ListFormat(language.code, { type: "disjunction" });
 
-export function meansText({ may }: Step): string {
+export function meansText({ may, task }: Step): string {
   const things = THINGS.filter(({ actions }) => actions.some((action) => may.includes(action))).map(
     ({ name }) => name,
   );
+  if (task?.offers.length) {
+    return things.length > 0
+      ? say(words.buttons_or_things, { things: either.format(things) })
+      : words.use_buttons;
+  }
   return things.length > 0 ? say(words.select_things, { things: either.format(things) }) : "";
 }

@@ -258,7 +258,13 @@ export const guideStyles = css`
       font-size: 0.9375rem;
     }
     .answer {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
       padding: 0;
+    }
+    /* A hint and a verdict may be longer than the room, and must not push “Continue” out of sight. */
+    .answer:has(.hint) .turn {
+      order: -1;
     }
     .answer p {
       margin-block-start: 0.375rem;

@@ -89,7 +89,11 @@ function sessionWords(sequence: number, idleUs: number, expiryUs: number): Omit<
   const limit = { time: `${Number((expiryUs / 1e6).toFixed(2))}` };
   if (expiryUs > 0 && idleUs > expiryUs) {
     // The replica deletes the expired session when it applies its next entry.
-    return { lines: [words.session_timed_out, say(words.session_idle, limit)], isAlarm: true };
+    return {
+      lines: [words.session_timed_out, say(words.session_idle, limit)],
+      brief: [words.session_short, words.session_expired],
+      isAlarm: true,
+    };
   }
   const kept = expiryUs > 0 ? [say(words.session_kept, limit)] : [];
   return {

@@ -56,7 +56,9 @@ export function withSubjects(
     ...scene,
     replicas: scene.replicas.map((replica, at) => ({ ...replica, snapshot: snapshots[at] })),
     messages: scene.messages.map(carrying),
-    readIndex: details.derived("read index", view, readIndexIn),
+    readIndex: show.includes("read_index")
+      ? details.derived("read index", view, readIndexIn)
+      : undefined,
     readTimes: show.includes("read_times")
       ? details.derived("read times", view, readTimesIn)
       : undefined,

@@ -122,8 +122,8 @@ function isTaught(message: InFlight, view: View, { messages, spotlight }: Lesson
   if (messages === "all" || message.held || spotlight.lights(message)) {
     return true;
   }
-  // Entries that left the picture on their way would look lost, although they are only slow.
-  if (message.kind === "append_entries") {
+  // A write that left the picture on its way would look lost, although it is only slow.
+  if (message.kind === "append_entries" || message.kind === "client_request") {
     return true;
   }
   const leader = view.replicas[message.to - 1];

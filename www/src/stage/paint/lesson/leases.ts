@@ -17,6 +17,8 @@ const SPAN = { leases: 2.1, afterEvents: 1.3 };
 const BAR = { ofRow: 0.34, most: 52, corner: 8, padding: 6 };
 /** The distance from a bar to the middle of a note above or below it, in sizes of the letters. */
 const NOTE_REACH = 1.35;
+/** The possible distances between the numbers on the axis, and the room for one in sizes of the letters. */
+const TICKS = { stepsUs: [2e4, 5e4, 1e5, 2e5, 5e5, 1e6, 2e6, 5e6], room: 4.5 };
 
 /** The measures that all parts of the chart share. */
 interface Chart {
@@ -108,30 +110,22 @@ function drawAxis(
   if (xOf(nowUs) < right) {
     brush.shape("M0,0 L6,-9 H-6 z", xOf(nowUs), bottom).fill(accent.fill);
   }
-  // Each label keeps to its side of its line, and gives way if the lines are close together.
-  const label = (
-    align: CanvasTextAlign,
-    texts: string[],
-    x: number,
-    room: number,
-    y = bottom + small,
-  ) => brush.text(brush.font(align, 400, small).firstFitting(texts, room) ?? "", x, y, muted);
-  const timeWidth = brush.font("left", 400, small).width(rounded(trueEndUs - lease.fromUs)) + small;
-  label("left", [words.origin, "0"], area.x, trueEnd - area.x - timeWidth);
-  label("right", [rounded(trueEndUs - lease.fromUs)], trueEnd, trueEnd - area.x);
   if (free < right && free > trueEnd) {
     brush.line(free, top, free, bottom).stroke(ink, 2);
-    label("left", [rounded(freeUs - lease.fromUs)], free, right - free);
-    label("right", [words.real_time], right, right - free - timeWidth);
   }
-  if (xOf(lease.toUs) > trueEnd + 1) {
-    label(
-      "right",
-      [words.true_end],
-      trueEnd - BAR.padding,
-      trueEnd - area.x,
-      yOf(lease.replica) + barHeight / 2 + small,
-    );
+  const note = brush.font("right", 400, small).firstFitting([words.true_end], trueEnd - area.x);
+  if (note && xOf(lease.toUs) > trueEnd + 1) {
+    brush.text(note, trueEnd - BAR.padding, yOf(lease.replica) + barHeight / 2 + small, muted);
+  }
+  const xAfter = (us: number) => xOf(lease.fromUs + us);
+  const stepUs =
+    TICKS.stepsUs.find((us) => xAfter(us) - area.x >= TICKS.room * small) ??
+    Number.POSITIVE_INFINITY;
+  brush.text(words.real_time, area.x - small, bottom + small, muted);
+  brush.font("center", 400, small);
+  for (let us = 0; xAfter(us) < right - (TICKS.room * small) / 2; us += stepUs) {
+    brush.line(xAfter(us), bottom, xAfter(us), bottom + 4).stroke(muted, 1.5);
+    brush.text(us === 0 ? "0" : duration(us), xAfter(us), bottom + small + 2, muted);
   }
 }
 

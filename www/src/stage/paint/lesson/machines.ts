@@ -207,7 +207,9 @@ function drawMemory(brush: Brush, machine: Machine): void {
     room,
   );
   brush.font("left", 700, size + 1);
-  const texts = replica.store ? storeTexts(replica.store) : [];
+  // Without its label, “empty” would seem to describe the whole memory.
+  const isBare = label === "" && replica.store?.keys === 0;
+  const texts = isBare ? [words.no_values] : replica.store ? storeTexts(replica.store) : [];
   brush.squeezed(
     brush.firstFitting(texts, 1.25 * (room - indent)) ?? texts.at(-1) ?? "",
     left + indent,

@@ -50,6 +50,8 @@ export function labelMessages(
   const isLit = (message: Message) => look.spotlight?.lights(message) ?? false;
   const rank = ({ message }: PlacedMessage) =>
     (speeches.has(message) ? 0 : isLit(message) ? 1 : 2) * 2 + Number(isRoutine(message));
+  // The evidence of a harm fills the gutter of a phone.
+  const isGutterFull = picture.scene.harm && layout.kind === "rows" && layout.width < PHONE_WIDTH;
   let labelled = 0;
   return flight
     .toSorted((a, b) => rank(a) - rank(b))
@@ -60,7 +62,7 @@ export function labelMessages(
           ids.length > 1
             ? lines.map((line, at) => (at === 0 ? `${line} ×${ids.length}` : line))
             : lines;
-        return lines.length > 0 && labelled < LABELS_MAX
+        return lines.length > 0 && labelled < LABELS_MAX && (isLit(message) || !isGutterFull)
           ? [{ ...labelOf(brush, layout, counted), asks }]
           : [];
       };
@@ -88,8 +90,9 @@ function speechesOf({ scene, look, layout }: Picture, messages: readonly Message
     : few;
   const isPhone = layout.width < PHONE_WIDTH;
   const isRoomy = layout.kind === "rows" ? !isPhone : layout.spacing >= SPACING.roomy;
-  // The gutter of a phone is too narrow for a sentence.
-  const isCramped = layout.kind === "rows" && isPhone && !hasRoomBetweenRows(layout);
+  // On a phone, the gutter and the gaps between machines are too narrow for a sentence.
+  const isCramped =
+    isPhone && (layout.kind === "disk" || (layout.kind === "rows" && !hasRoomBetweenRows(layout)));
   const mayRepeat = chosen.length <= FEW && layout.spacing >= SPACING.tight;
   const speeches = new Map<Message, readonly string[]>();
   const spoken = new Set<string>();

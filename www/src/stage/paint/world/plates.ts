@@ -115,7 +115,9 @@ function bestPlace(
   asides: readonly number[],
 ) {
   const { start, end } = freeStretch(track, r, halfWidth);
-  const usual = start + (end - start) * message.share;
+  // A label beyond the mark of a cut would seem to have got through.
+  const limit = track.isCut ? 0.5 : 1;
+  const usual = Math.min(limit, start + (end - start) * message.share);
   const home = spotAt(track, usual);
   const trial = (part: number, aside: number) => {
     const place = spotAt(track, part, aside);
@@ -146,7 +148,10 @@ function bestPlace(
     const { start: first, end: last } = freeStretch(track, 0, 0);
     for (const aside of asides) {
       for (let step = 0; step <= STEPS && (aside === 0 || best.cost > COSTS.aside); step += 1) {
-        const next = trial(first + ((last - first) * step) / STEPS, aside * across);
+        const next = trial(
+          first + ((Math.min(limit, last) - first) * step) / STEPS,
+          aside * across,
+        );
         best = next.cost < best.cost ? next : best;
       }
     }
