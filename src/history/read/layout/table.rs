@@ -7,7 +7,8 @@ use serde_json::value::RawValue;
 
 use super::malformed;
 use super::wrapper::is_operation;
-use crate::read::rows::is_value_field;
+use crate::Value;
+use crate::read::rows::{is_key_field, is_value_field};
 use crate::read::{HistoryError, Rows, offset};
 
 /// The maximum number of lines before the header, such as a title, a comment or Excel's `sep=;`.
@@ -128,7 +129,9 @@ pub(super) fn to_json(text: &str) -> Result<String, HistoryError> {
             .iter()
             .zip(&record)
             .filter(|(name, _)| !name.is_empty());
-        let fields = fields.map(|(name, cell)| field(name, &typed(name, cell, values_are_texts)));
+        let fields = fields.map(|(name, cell)| {
+            field(name, &typed(name, cell, header.delimiter, values_are_texts))
+        });
         json.push_str(&object(fields));
     }
     Ok(json)
@@ -144,21 +147,32 @@ fn is_json(cell: &str) -> bool {
 
 /// Returns a cell as JSON, with its type guessed from its content. An empty cell, `null` and `nil` all become
 /// null.
-fn typed(name: &str, cell: &str, values_are_texts: bool) -> String {
+fn typed(name: &str, cell: &str, delimiter: u8, values_are_texts: bool) -> String {
     let lower = cell.to_ascii_lowercase();
-    // Keep a key or value with a fraction or an exponent as a text. As numbers, `1.1` and `1.10` would be
-    // equal.
-    let is_exact = is_value_field(name) || name == "key";
-    let number = cell.replacen(',', ".", 1);
-    let is_number = is_json(&number) && number.parse::<f64>().is_ok();
     match &*lower {
         "" | "null" | "nil" => "null".into(),
         _ if values_are_texts && is_value_field(name) => Json::from(cell).to_string(),
         "true" | "false" => lower,
-        _ if is_number && (!is_exact || !cell.contains(['.', ',', 'e', 'E'])) => number,
         _ if is_list(cell) => cell.into(),
-        _ => Json::from(cell).to_string(),
+        _ => number(name, cell, delimiter).unwrap_or_else(|| Json::from(cell).to_string()),
     }
+}
+
+/// Returns a cell as a JSON number, if it is a number in the column `name`.
+fn number(name: &str, cell: &str, delimiter: u8) -> Option<String> {
+    let is_key = is_key_field(name);
+    // Spreadsheets with decimal commas use another delimiter, so here `1,000` does not mean 1.
+    if delimiter == b',' && cell.contains(',') && (is_key || is_value_field(name)) {
+        return None;
+    }
+    let number = cell.replacen(',', ".", 1);
+    // A key is a name, so `1.1` and `1.10` differ. But `1.0` is how a column of floats spells the key 1.
+    let (whole, fraction) = number.split_once('.').unwrap_or((&number, ""));
+    if is_key && (whole.contains(['e', 'E']) || fraction.bytes().any(|digit| digit != b'0')) {
+        return None;
+    }
+    (is_json(&number) && matches!(Value::from_json(&number), Ok(Value::Number(_))))
+        .then_some(number)
 }
 
 /// Returns a field of a JSON object, such as `"key":1`.

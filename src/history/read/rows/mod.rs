@@ -11,8 +11,8 @@ use raftarium_input::time;
 use super::scan::{Found, Syntax};
 use super::{HistoryError, Place, ReadError, Text, check_limits};
 use crate::{Answer, Completion, History, Initial, Operation, Record, Value};
-pub(super) use row::is_value_field;
 use row::{Call, Row};
+pub(super) use row::{is_key_field, is_value_field};
 
 /// The rows of one or more files. They may be in any order, so all are held until the last is read.
 #[derive(Default)]

@@ -400,6 +400,11 @@ fn time_name(name: &str) -> Option<&str> {
     stems.find(|it| is_among(it, START) || is_among(it, END))
 }
 
+/// True if a field of this name holds the key.
+pub(in crate::read) fn is_key_field(name: &str) -> bool {
+    is_among(&plain(name), KEY)
+}
+
 /// True if a field of this name may hold a value that was written, expected or read.
 pub(in crate::read) fn is_value_field(name: &str) -> bool {
     [WRITTEN, EXPECTED, READ]

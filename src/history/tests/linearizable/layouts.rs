@@ -69,11 +69,60 @@ fn cells_keep_the_differences_between_values() {
         None
     );
     assert_eq!(
-        wrong_line(&table("a,put,x,1.1,1,2\na,get,x,1.10,5,6")),
+        wrong_line(&table("a,put,x,1,1,2\na,get,x,\"1,000\",5,6")),
         Some(3)
     );
     let events = "process,type,f,value\n0,invoke,write,1\n0,ok,write,1\n0,invoke,read,\n0,ok,read,";
     assert_eq!(wrong_line(&read(events)), Some(5));
+}
+
+#[test]
+fn numbers_in_a_table_are_equal_if_they_are_equal_in_json() {
+    for (written, seen, is_equal) in [
+        ("1", "1.0", true),
+        ("2.50", "2.5", true),
+        ("1000", "1.00E+03", true),
+        ("0", "-0.0", true),
+        ("1", "1.01", false),
+        ("9007199254740993", "9007199254740992.0", false),
+    ] {
+        let json = format!(
+            r#"{{"client": 0, "op": "put", "key": "x", "value": {written}, "start": 1, "end": 2}}
+{{"client": 0, "op": "get", "key": "x", "value": {seen}, "start": 3, "end": 4}}"#
+        );
+        let rows =
+            format!("client,op,key,value,start,end\n0,put,x,{written},1,2\n0,get,x,{seen},3,4");
+        let german = rows.replace(',', ";").replace('.', ",");
+        let events = format!(
+            "process,type,f,value\n0,invoke,write,{written}\n0,ok,write,{written}\n0,invoke,read,\n0,ok,read,{seen}"
+        );
+        let list = format!(
+            "client,op,key,value,start,end\n0,append,x,{written},1,2\n0,get,x,[{seen}],3,4"
+        );
+        for text in [json, rows, german, events, list] {
+            assert_eq!(wrong_line(&read(&text)).is_none(), is_equal, "{text}");
+        }
+        let mut history = read(format!("client,op,key,value,start,end\n0,get,x,{seen},3,4"));
+        history.set_initial(&written.parse().expect("it is a value"));
+        assert_eq!(wrong_line(&history).is_none(), is_equal, "{seen}");
+    }
+}
+
+#[test]
+fn names_that_look_like_numbers_stay_apart() {
+    let hash = "12e45678901234567890123456789012";
+    for column in ["key", "k"] {
+        for (one, other, line) in [
+            ("1", "1.0", None),
+            ("1.1", "1.10", Some(3)),
+            ("1e1", "10", Some(3)),
+        ] {
+            let text = format!(
+                "client,op,{column},value,start,end\na,put,{one},{hash},1,2\na,get,{other},{hash},3,4"
+            );
+            assert_eq!(wrong_line(&read(&text)), line, "{text}");
+        }
+    }
 }
 
 #[test]
