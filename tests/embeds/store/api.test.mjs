@@ -152,6 +152,7 @@ test("the status has each follower's lag, and bytes may come from another realm"
   assert.deepEqual(node.status(), {
     ...{ id: 1, role: "leader", term: 1, leader: 1, commit: 2, store_bytes: 0, answer_bytes: 0, snapshot_error: null },
     members: { voters: [1], outgoing: [], learners: [2] },
+    must_repeat_change: false,
     followers: [{ id: 2, lag: 2, silent_ticks: 50, needs_snapshot: false, stranded: false }],
   });
   assert.equal(describe(runInNewContext("Uint8Array.from(bytes)", { bytes: sent[0] })).to, 2);

@@ -127,6 +127,9 @@ impl Node {
     /// change waits until the new nodes have caught up. Until then, another change can replace it, and the replaced
     /// change ends as [`Outcome::Unknown`]. Stop a node once it is removed, because it may never learn of that.
     ///
+    /// An election may interrupt the change. Repeat the call on each new leader until it ends as
+    /// [`Outcome::MembersChanged`].
+    ///
     /// # Errors
     /// Returns an error if the voters are invalid, or if the leader cannot take the request yet.
     pub fn change_members(

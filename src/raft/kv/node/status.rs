@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{Node, SnapshotError};
-use crate::{LogIndex, Membership, ProgressState, ReplicaId, Role, Term};
+use crate::{ChangeDecision, LogIndex, Membership, ProgressState, ReplicaId, Role, Term};
 
 /// A summary of a node's state. It may be ahead of the disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -21,6 +21,9 @@ pub struct Status {
     pub commit: LogIndex,
     /// The latest configuration in the node's log. A removed node may never learn of its removal.
     pub members: Membership,
+    /// True if the node leads, and an election has interrupted a change of members while its new nodes were
+    /// learners. They get no vote until the driver calls [`Node::change_members`] again.
+    pub must_repeat_change: bool,
     /// The other members, in the order of their ids. The list is empty unless the node leads.
     pub followers: Vec<FollowerStatus>,
     /// The size of all keys and values, which `store_bytes_max` limits.
@@ -80,6 +83,11 @@ impl Node {
                 stranded: stranded_at.is_some(),
             }
         });
+        // Only a change adds learners. The log does not hold the voters that it asked for, so a later leader
+        // can't finish it: the change may also have removed some.
+        let members = replica.membership();
+        let must_repeat_change = !members.learners.is_empty()
+            && replica.change_decision(members) == ChangeDecision::Unchanged;
         Status {
             id: replica.id(),
             role: match replica.role() {
@@ -91,7 +99,8 @@ impl Node {
             term: replica.term(),
             leader: replica.leader(),
             commit: replica.commit_index(),
-            members: Membership::clone(replica.membership()),
+            members: Membership::clone(members),
+            must_repeat_change,
             followers: followers.collect(),
             store_bytes: self.store().bytes,
             answer_bytes: self.store().sessions.answer_bytes(),

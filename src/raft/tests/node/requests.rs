@@ -1,8 +1,8 @@
 //! Tests of requests, replies and limits.
 
-use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::node::{NodeConfig, NodeError, Outcome};
 use raftarium_raft::kv::{Answer, Node, Operation};
+use raftarium_raft::{Membership, ReplicaId};
 
 use crate::cluster::{Cluster, command, config, put};
 
@@ -113,6 +113,45 @@ fn a_change_that_waits_for_a_missing_node_can_be_replaced() {
         .collect();
     let expected = [(first, Outcome::Unknown), (second, Outcome::MembersChanged)];
     assert_eq!(outcomes, expected);
+}
+
+#[test]
+fn a_new_leader_asks_for_an_interrupted_change_until_it_is_repeated_or_withdrawn() {
+    let asking = |cluster: &Cluster| {
+        let mut nodes = cluster.nodes.iter();
+        nodes.position(|node| node.status().must_repeat_change)
+    };
+    for (asked, then) in [(0..4, 0..4), (1..4, 1..4), (0..4, 0..3)] {
+        let (mut cluster, leader) = Cluster::start(|_| {});
+        cluster.nodes[leader]
+            .change_members(asked.map(ReplicaId))
+            .unwrap();
+        cluster.run(100);
+        assert_eq!(asking(&cluster), None);
+
+        cluster.isolated = Some(leader);
+        cluster.run(100);
+        assert_eq!(cluster.replies.pop().unwrap().outcome, Outcome::Unknown);
+        cluster.isolated = None;
+        cluster.nodes.push(Node::start(&config(3), 1, &[]).unwrap());
+        cluster.disks.push(Vec::new());
+        cluster.run(100);
+        let successor = cluster.leader();
+        assert_eq!(asking(&cluster), Some(successor));
+
+        let voters = then.map(ReplicaId);
+        cluster.nodes[successor]
+            .change_members(voters.clone())
+            .unwrap();
+        assert_eq!(asking(&cluster), None);
+        cluster.run(100);
+        assert_eq!(cluster.replies[0].outcome, Outcome::MembersChanged);
+        assert_eq!(
+            cluster.nodes[1].status().members,
+            Membership::of_voters(voters)
+        );
+        assert_eq!(asking(&cluster), None);
+    }
 }
 
 #[test]

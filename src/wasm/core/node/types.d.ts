@@ -124,6 +124,11 @@ export interface NodeStatus {
      * voters during a joint configuration.
      */
     members: { voters: number[]; outgoing: number[]; learners: number[] };
+    /**
+     * True if the node leads, and an election has interrupted a change of members while its new nodes
+     * were learners. They get no vote until you call `changeMembers` again.
+     */
+    must_repeat_change: boolean;
     /** The other members. The list is empty unless the node leads. */
     followers: NodeFollower[];
     /** The bytes that count against `store_bytes_max`. */
