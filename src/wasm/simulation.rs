@@ -284,12 +284,11 @@ impl Simulation {
     }
 
     /// The messages in flight, `MessageField.Stride` numbers each.
-    pub fn messages(&mut self) -> Float64Array {
-        self.numbers.clear();
-        for message in self.timeline.world().messages() {
-            self.numbers.extend(numbers(&message));
-        }
-        Float64Array::from(self.numbers.as_slice())
+    // The `Result` avoids a bug in V8, which `core/lib.rs` describes.
+    #[doc(hidden)]
+    #[wasm_bindgen(js_name = messages)]
+    pub fn exported_messages(&mut self) -> Result<Float64Array, JsValue> {
+        Ok(self.messages())
     }
 
     /// Returns the event notices that were produced since the last call, for at most the newest 1,000 events.
@@ -365,6 +364,17 @@ impl Simulation {
         } else {
             Err(argument("id", &format!("there is no replica {}", id.0)))
         }
+    }
+}
+
+impl Simulation {
+    /// Returns the messages in flight, as [`MessageField::Stride`] numbers each.
+    pub fn messages(&mut self) -> Float64Array {
+        self.numbers.clear();
+        for message in self.timeline.world().messages() {
+            self.numbers.extend(numbers(&message));
+        }
+        Float64Array::from(self.numbers.as_slice())
     }
 }
 

@@ -31,13 +31,21 @@ impl Experiment {
 
     /// Returns the results of the seeds run so far.
     #[wasm_bindgen(unchecked_return_type = "CompareReport")]
-    pub fn report(&self) -> JsValue {
-        give(&self.0.report())
+    #[expect(
+        clippy::missing_errors_doc,
+        reason = "the `Result` only avoids a bug in V8"
+    )]
+    pub fn report(&self) -> Result<JsValue, JsValue> {
+        Ok(give(&self.0.report()))
     }
 
     /// Returns the recordings of a seed's runs with A and with B.
     #[wasm_bindgen(unchecked_return_type = "[Recording, Recording]")]
-    pub fn recordings(&self, seed: u32) -> JsValue {
-        give(&self.0.recordings(seed.into()))
+    #[expect(
+        clippy::missing_errors_doc,
+        reason = "the `Result` only avoids a bug in V8"
+    )]
+    pub fn recordings(&self, seed: u32) -> Result<JsValue, JsValue> {
+        Ok(give(&self.0.recordings(seed.into())))
     }
 }

@@ -10,11 +10,15 @@ use crate::json::{give, take};
 
 /// Reads a table. A mistake is returned as data, because it is usual while a reader types.
 #[wasm_bindgen(js_name = readFigure, unchecked_return_type = "{ table: FigureTable; error?: undefined } | { table?: undefined; error: FigureError }")]
-pub fn read_figure(text: &str) -> JsValue {
-    give(&match text.parse::<Table>() {
+#[expect(
+    clippy::missing_errors_doc,
+    reason = "the `Result` only avoids a bug in V8"
+)]
+pub fn read_figure(text: &str) -> Result<JsValue, JsValue> {
+    Ok(give(&match text.parse::<Table>() {
         Ok(table) => json!({ "table": table }),
         Err(error) => json!({ "error": error }),
-    })
+    }))
 }
 
 /// Returns the text of a table. Only `readFigure` checks the limits.

@@ -57,7 +57,7 @@ impl Node {
 
     /// Requests a membership change to exactly these voters, and returns the request number that its reply
     /// will carry. The change waits until the new nodes have caught up. Each new node needs an id that was
-    /// never used.
+    /// never used. Repeat the call on each new leader until the reply is `ok`.
     #[wasm_bindgen(js_name = changeMembers)]
     pub fn change_members(
         &mut self,
@@ -70,9 +70,9 @@ impl Node {
     /// Returns the next write. Returns `undefined` if there is nothing to write, send or reply, or if the previous
     /// write is not confirmed yet. If a write fails, drop the node, and start it again from the disk.
     #[wasm_bindgen(js_name = takeWrite, unchecked_return_type = "NodeWrite | undefined")]
-    pub fn take_write(&mut self) -> JsValue {
+    pub fn take_write(&mut self) -> Result<JsValue, JsValue> {
         let write = self.node.take_write();
-        write.as_ref().map_or(JsValue::UNDEFINED, output::write)
+        Ok(write.as_ref().map_or(JsValue::UNDEFINED, output::write))
     }
 
     /// Confirms that the write from `takeWrite` is durable. Returns the messages and replies that waited for it.
@@ -83,8 +83,8 @@ impl Node {
 
     /// The leader of the current term, as far as this node knows, or `null`.
     #[wasm_bindgen(getter, unchecked_return_type = "number | null")]
-    pub fn leader(&self) -> JsValue {
-        output::id(self.node.leader())
+    pub fn leader(&self) -> Result<JsValue, JsValue> {
+        Ok(output::id(self.node.leader()))
     }
 
     /// Returns a summary of the node's state. The cost depends only on the number of members.
