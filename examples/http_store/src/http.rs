@@ -5,19 +5,28 @@ use std::sync::Arc;
 use std::sync::mpsc::Sender;
 use std::time::Duration;
 
-use axum::body::{self, Body};
-use axum::extract::{Path, State};
+use axum::body::{Body, Bytes};
+use axum::extract::{Path, Request, State};
 use axum::http::{Method, StatusCode, Uri, header};
-use axum::response::IntoResponse;
-use axum::{Router, routing};
+use axum::response::{IntoResponse, Response};
+use axum::serve::Listener;
+use axum::{Router, middleware, routing};
+use http_body_util::{BodyExt, LengthLimitError, Limited};
+use hyper::server::conn::http1;
+use hyper_util::rt::{TokioIo, TokioTimer};
+use hyper_util::service::TowerToHyperService;
 use raftarium_raft::kv::node::NodeConfig;
 use raftarium_raft::kv::{Answer, Operation};
+use tokio::net::TcpStream;
 use tokio::sync::oneshot;
+use tokio_io_timeout::TimeoutWriter;
 
 use crate::driver::Input;
 
 /// A request waits this long for its answer, which is enough for several elections.
 const TIMEOUT: Duration = Duration::from_secs(5);
+/// A client has this long to send a request's head, to send its body, and to make room for a response.
+const CLIENT_TIMEOUT: Duration = Duration::from_secs(10);
 const USAGE: &str = "use PUT, GET or DELETE on /kv/KEY, or GET on /status";
 
 struct Server {
@@ -44,9 +53,46 @@ pub(crate) async fn serve(
                 &format!("wrong method; {USAGE}"),
             )
         })
+        .layer(middleware::map_request(refuse_conditions))
+        .layer(middleware::map_response(async |response: Response| {
+            // A read from a cache would not be linearizable.
+            ([(header::CACHE_CONTROL, "no-store")], response)
+        }))
         .with_state(Arc::new(Server { config, driver }));
     listener.set_nonblocking(true)?;
-    Ok(axum::serve(tokio::net::TcpListener::from_std(listener)?, routes).await?)
+    let mut listener = tokio::net::TcpListener::from_std(listener)?;
+    loop {
+        // Unlike Tokio's method, this one tries again after an error, such as too many open files.
+        let (stream, _) = Listener::accept(&mut listener).await;
+        tokio::spawn(serve_connection(stream, routes.clone()));
+    }
+}
+
+/// Answers requests until the client leaves or stalls. `axum::serve` would wait for ever.
+async fn serve_connection(stream: TcpStream, routes: Router) -> hyper::Result<()> {
+    let mut stream = TimeoutWriter::new(stream);
+    stream.set_timeout(Some(CLIENT_TIMEOUT));
+    http1::Builder::new()
+        .timer(TokioTimer::new())
+        .header_read_timeout(CLIENT_TIMEOUT)
+        .serve_connection(
+            TokioIo::new(Box::pin(stream)),
+            TowerToHyperService::new(routes),
+        )
+        .await
+}
+
+/// Refuses preconditions and partial writes (RFC 9110, §13.1 and §14.5). To ignore such a header would overwrite
+/// a value that the client wants to keep.
+async fn refuse_conditions(request: Request) -> Result<Request, HttpError> {
+    for name in request.headers().keys() {
+        if name == "if" || name.as_str().starts_with("if-") || name == header::CONTENT_RANGE {
+            let cause =
+                format!("there are no conditional or partial requests; remove the header {name}");
+            return Err(error(StatusCode::BAD_REQUEST, &cause));
+        }
+    }
+    Ok(request)
 }
 
 async fn kv(
@@ -65,9 +111,12 @@ async fn kv(
         let cause = "there are no parameters; send a value as the body, and write a key's ? as %3F";
         return Err(error(StatusCode::BAD_REQUEST, cause));
     }
+    // Only a PUT needs its body, but no request may take effect unless it has arrived intact.
+    let body = read_body(body, server.config.value_bytes_max).await?;
     let operation = match method {
         Method::PUT => {
-            let value = read_value(body, server.config.value_bytes_max).await?;
+            let value = String::from_utf8(body.into())
+                .map_err(|_| error(StatusCode::BAD_REQUEST, "a value must be UTF-8 text"))?;
             Operation::Put { key, value }
         }
         Method::DELETE => Operation::Delete { key },
@@ -111,15 +160,24 @@ impl Server {
     }
 }
 
-async fn read_value(body: Body, bytes_max: u32) -> Result<String, HttpError> {
-    let bytes = body::to_bytes(body, bytes_max as usize)
-        .await
-        .map_err(|cause| {
-            let cause = format!("{cause}; a value has at most {bytes_max} bytes");
-            error(StatusCode::PAYLOAD_TOO_LARGE, &cause)
-        })?;
-    String::from_utf8(bytes.into())
-        .map_err(|_| error(StatusCode::BAD_REQUEST, "a value must be UTF-8 text"))
+async fn read_body(body: Body, bytes_max: u32) -> Result<Bytes, HttpError> {
+    let reading = Limited::new(body, bytes_max as usize).collect();
+    let (status, cause) = match tokio::time::timeout(CLIENT_TIMEOUT, reading).await {
+        Ok(Ok(body)) => return Ok(body.to_bytes()),
+        Ok(Err(cause)) if cause.is::<LengthLimitError>() => (
+            StatusCode::PAYLOAD_TOO_LARGE,
+            format!("a value has at most {bytes_max} bytes"),
+        ),
+        Ok(Err(_)) => (
+            StatusCode::BAD_REQUEST,
+            "the body is cut short, or its chunks are malformed".into(),
+        ),
+        Err(_) => (
+            StatusCode::REQUEST_TIMEOUT,
+            format!("the body did not arrive within {CLIENT_TIMEOUT:?}"),
+        ),
+    };
+    Err(error(status, &cause))
 }
 
 fn error(status: StatusCode, cause: &str) -> HttpError {

@@ -1,6 +1,7 @@
 //! The example's commands, its errors, and its answers while nodes are killed.
 
-use std::net::TcpStream;
+use std::io::{ErrorKind, Read, Write};
+use std::net::{Shutdown, TcpStream};
 use std::process::Command;
 use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
@@ -19,6 +20,31 @@ fn expect(cluster: &Cluster, place: usize, request: &str, body: &[u8], status: u
     let response = cluster.send(place, request, body).expect("it answers");
     assert_eq!(response.status, status, "{request}: {}", response.body);
     response.body
+}
+
+/// Opens a connection to the first node, and sends exactly this text.
+fn begin(cluster: &Cluster, text: &str) -> TcpStream {
+    let mut stream = TcpStream::connect(cluster.addresses[0]).unwrap();
+    let timeout = Some(Duration::from_mins(1));
+    stream.set_read_timeout(timeout).unwrap();
+    stream.set_write_timeout(timeout).unwrap();
+    stream.write_all(text.as_bytes()).unwrap();
+    stream
+}
+
+/// Waits until the node closes the connection, and checks the response, if one is expected.
+#[track_caller]
+fn expect_end(mut stream: TcpStream, status: Option<&str>) {
+    let mut response = String::new();
+    stream
+        .read_to_string(&mut response)
+        .expect("the node closes it");
+    assert_eq!(response.split(' ').nth(1), status, "{response}");
+    assert_eq!(
+        response.contains("\r\ncache-control: no-store\r\n"),
+        status.is_some(),
+        "{response}"
+    );
 }
 
 fn signal(name: &str, process: &str) {
@@ -115,6 +141,82 @@ fn bad_requests_and_bad_options_get_their_cause() {
         &["--cluster", "new"],
         r#"cluster: "http_store" in the record, but "new" now"#,
     );
+}
+
+#[test]
+#[ignore = "depends on real time"]
+fn a_precondition_or_a_broken_body_changes_nothing_and_no_response_is_cached() {
+    let cluster = Cluster::new(18_700);
+    let _all = cluster.start_all();
+    expect(&cluster, cluster.leader(), "PUT /kv/x", b"kept", 200);
+    let send = |request: &str, rest: &str| {
+        begin(
+            &cluster,
+            &format!("{request} HTTP/1.1\r\nConnection: close\r\n{rest}"),
+        )
+    };
+    for request in ["PUT /kv/x", "DELETE /kv/x", "GET /kv/x"] {
+        for rest in [
+            "If-None-Match: *\r\n\r\n",
+            "if-match: \"1\"\r\n\r\n",
+            "If-Unmodified-Since: Sat, 29 Oct 1994 19:43:31 GMT\r\n\r\n",
+            "Content-Range: bytes 0-0/4\r\nContent-Length: 1\r\n\r\nw",
+            "Transfer-Encoding: chunked\r\n\r\n1\r\na\r\nzz\r\n",
+        ] {
+            expect_end(send(request, rest), Some("400"));
+        }
+        let cut_short = send(request, "Content-Length: 9\r\n\r\nabc");
+        cut_short.shutdown(Shutdown::Write).unwrap();
+        expect_end(cut_short, Some("400"));
+    }
+    for (request, status) in [
+        ("GET /kv/x", "200"),
+        ("GET /status", "200"),
+        ("GET /kv/y", "404"),
+        ("GET /", "404"),
+        ("POST /kv/x", "405"),
+    ] {
+        expect_end(send(request, "\r\n"), Some(status));
+    }
+    assert_eq!(expect(&cluster, 0, "GET /kv/x", b"", 200), "kept");
+}
+
+#[test]
+#[ignore = "depends on real time"]
+fn a_connection_is_closed_wherever_it_stalls() {
+    let cluster = Cluster::new(18_800);
+    let _node = cluster.start(0);
+    let stalled = [
+        ("", None),
+        ("PUT /kv/x HTTP/1.1\r\nContent-", None),
+        (
+            "PUT /kv/x HTTP/1.1\r\nContent-Length: 9\r\n\r\nabc",
+            Some("408"),
+        ),
+        (
+            "GET /status HTTP/1.1\r\nContent-Length: 9\r\n\r\nabc",
+            Some("200"),
+        ),
+        ("GET /status HTTP/1.1\r\n\r\n", Some("200")),
+    ]
+    .map(|(text, status)| (begin(&cluster, text), status));
+
+    // This client never reads. Each response quotes the long header, so the buffers are soon full.
+    let request = format!(
+        "GET /status HTTP/1.1\r\nIf-{}: 1\r\n\r\n",
+        "x".repeat(8_000)
+    );
+    let mut deaf = begin(&cluster, "");
+    let error = (0..20_000).find_map(|_| deaf.write_all(request.as_bytes()).err());
+    let kind = error.expect("the buffers are limited").kind();
+    assert!(
+        matches!(kind, ErrorKind::ConnectionReset | ErrorKind::BrokenPipe),
+        "{kind}"
+    );
+
+    for (stream, status) in stalled {
+        expect_end(stream, status);
+    }
 }
 
 #[test]
