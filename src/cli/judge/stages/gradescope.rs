@@ -5,22 +5,35 @@ use serde_json::{Value, json};
 use super::ladder::{Ladder, Rung, Status};
 use crate::cli::judge::options::Options;
 use crate::cli::terminal::Text;
-use crate::cli::{CliError, files};
+use crate::cli::{CliError, files, signals};
 
-/// Writes the file that `--gradescope` names, if any.
+const STOPPED: &str = "The judge was stopped before it had finished, perhaps by a limit on time or memory. \
+                       The stages that had passed keep their points.";
+
+/// Writes the final results to the file that `--gradescope` names, if any.
 pub(super) fn write(ladder: &Ladder, options: &Options) -> Result<(), CliError> {
+    let output = match &ladder.error {
+        Some(error) => format!("The judge could not run the program: {error}"),
+        None if signals::was_interrupted() => format!("{STOPPED}\n{}", ladder.verdict()),
+        None => ladder.verdict(),
+    };
+    save(ladder, options, &output)
+}
+
+/// Writes the results so far, which Gradescope shows if the judge is killed.
+pub(super) fn write_unfinished(ladder: &Ladder, options: &Options) -> Result<(), CliError> {
+    save(ladder, options, STOPPED)
+}
+
+fn save(ladder: &Ladder, options: &Options, output: &str) -> Result<(), CliError> {
     let Some(file) = &options.gradescope else {
         return Ok(());
     };
-    files::write(file, &format!("{:#}\n", results(ladder)))
+    files::write(file, &format!("{:#}\n", results(ladder, output)))
 }
 
-fn results(ladder: &Ladder) -> Value {
-    let output = match &ladder.error {
-        Some(error) => format!("The judge could not run the program: {error}"),
-        None => ladder.verdict(),
-    };
-    let tests = ladder.stages.iter().map(|rung| test(rung, &output));
+fn results(ladder: &Ladder, output: &str) -> Value {
+    let tests = ladder.stages.iter().map(|rung| test(rung, output));
     // The output quotes text from the replicas, so Gradescope must not interpret it as HTML or Markdown.
     json!({
         "score": ladder.passed(),
@@ -76,7 +89,7 @@ mod tests {
         for (place, summary) in [passed, undecided, interrupted].into_iter().enumerate() {
             ladder.record(place, summary, false);
         }
-        let results = results(&ladder);
+        let results = results(&ladder, "");
         let tests = results["tests"].as_array().expect("it is a list");
         let rows = tests
             .iter()

@@ -52,6 +52,11 @@ pub(super) enum Status {
 }
 
 impl Status {
+    /// True if the later stages are not judged. An undecided stage is no evidence against the program.
+    pub(super) fn ends_judging(self) -> bool {
+        matches!(self, Self::Failed | Self::Interrupted)
+    }
+
     fn style(self) -> anstyle::Style {
         match self {
             Self::Passed => GOOD,

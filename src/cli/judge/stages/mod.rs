@@ -8,11 +8,12 @@ mod gradescope;
 mod ladder;
 
 use std::io::{self, Write};
+use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use raftarium::judge::evidence;
 use raftarium::judge::stages::Stage;
+use raftarium::judge::{Run, evidence};
 
 use super::adapter::{Adapter, Timing};
 use super::campaign::{Judged, judge};
@@ -21,7 +22,7 @@ use super::options::{Choice, Options};
 use crate::cli::terminal::Text;
 use crate::cli::{CliError, Exit, write_json};
 use checklist::Tested;
-use ladder::{Ladder, Rung, Status};
+use ladder::{Ladder, Rung};
 
 /// Judges the user's program in the chosen stages.
 pub(super) fn run(
@@ -43,7 +44,7 @@ pub(super) fn run_with(
 ) -> Result<Exit, CliError> {
     let mut ladder = Ladder::new(&chosen(options, offered)?);
     // A result of an earlier submission must not survive, however this process ends.
-    gradescope::write(&ladder, options)?;
+    gradescope::write_unfinished(&ladder, options)?;
     let mut options = options.clone();
     let mut printed = Ok(());
     let climbed = prepare().and_then(|adapter| {
@@ -84,25 +85,70 @@ pub(super) fn run_with(
     )
 }
 
-/// Runs the named tests of one stage after another until one fails, and then the random runs of the stages before it.
-/// Passes each result to `show` as soon as it is known. Returns true if a report was written.
+/// Judges the stages until one fails. Passes each result to `show` as soon as it is known. Returns true if a report
+/// was written.
 fn climb(
     ladder: &mut Ladder,
     options: &Options,
     stop: &Arc<AtomicBool>,
     mut show: impl FnMut(&dyn Fn(&mut Text)),
 ) -> Result<bool, CliError> {
+    if let Some(reason) = &ladder.real_time_because {
+        show(&|text| text.wrap(2, &format!("the runs are in real time, because {reason}")));
+    }
+    // A learner wants the first failure soon, so the quick named tests of all stages come first. An autograder may
+    // be stopped at any time, so it finishes and saves each stage before it begins the next.
+    let count = ladder.stages.len();
+    let at_once = if options.gradescope.is_some() {
+        1
+    } else {
+        count
+    };
+    let mut last_shown = None;
+    for first in (0..count).step_by(at_once) {
+        last_shown =
+            judge_stages(ladder, first..first + at_once, options, stop, &mut show)?.or(last_shown);
+        gradescope::write_unfinished(ladder, options)?;
+        if ladder.stages[first].status.ends_judging() {
+            break;
+        }
+    }
+    // The report of a named test gives way only to a failure in an earlier stage.
+    let mut summaries = ladder.stages.iter().flat_map(|rung| &rung.summary);
+    let mut has_report = summaries.any(|summary| summary.report.is_some());
+    if let Some(Shown { place, run }) = last_shown
+        && (!has_report || run.failure.is_some())
+        && let Some(summary) = &mut ladder.stages[place].summary
+    {
+        summary.report = write_report(&run, options);
+        has_report = summary.report.is_some();
+    }
+    Ok(has_report)
+}
+
+/// A random run for the report, with the index of its stage.
+struct Shown {
+    place: usize,
+    run: Run,
+}
+
+/// Runs the named tests of the stages at `places` until one fails, and then the random runs of the stages before it.
+/// Returns a run of the last stage that had random runs.
+fn judge_stages(
+    ladder: &mut Ladder,
+    places: Range<usize>,
+    options: &Options,
+    stop: &Arc<AtomicBool>,
+    mut show: impl FnMut(&dyn Fn(&mut Text)),
+) -> Result<Option<Shown>, CliError> {
     let for_stage = |rung: &Rung| {
         let mut options = options.clone();
         options.stage = Some(rung.stage);
         options.check().map(|()| options)
     };
-    if let Some(reason) = &ladder.real_time_because {
-        show(&|text| text.wrap(2, &format!("the runs are in real time, because {reason}")));
-    }
-    let (mut has_report, mut doubtful) = (false, Vec::new());
-    let mut end = ladder.stages.len();
-    for place in 0..ladder.stages.len() {
+    let mut doubtful = Vec::new();
+    let mut end = places.end;
+    for place in places.clone() {
         let Tested {
             checklist,
             judged: Judged { mut summary, shown },
@@ -110,6 +156,7 @@ fn climb(
         ladder.stages[place].tests = checklist;
         doubtful.push(!summary.clean);
         let is_last = !summary.failures.is_empty() || summary.interrupted || options.test.is_some();
+        // This stage gets no random runs, so the summary of its tests is its result.
         if is_last {
             if let Some(adapter) = options.adapter.as_ref().filter(|_| summary.clean) {
                 adapter.amend(ladder.stages[place].stage, &mut summary.findings);
@@ -124,7 +171,6 @@ fn climb(
                 );
             }
             summary.report = shown.and_then(|run| write_report(&run, options));
-            has_report = summary.report.is_some();
             ladder.record(place, summary, options.test.is_some());
         }
         show(&|text| ladder.print_tests(place, text));
@@ -134,7 +180,7 @@ fn climb(
         }
     }
     let mut last_shown = None;
-    for (place, is_doubtful) in doubtful.into_iter().enumerate().take(end) {
+    for (place, is_doubtful) in (places.start..end).zip(doubtful) {
         let Judged { mut summary, shown } = judge(&for_stage(&ladder.stages[place])?, stop)?;
         if options.wants_tests() && !options.lock_step {
             let clock = if options.adapter.is_some() {
@@ -146,31 +192,19 @@ fn climb(
                 "the named tests were left out, because they need {clock}"
             ));
         }
+        // An undecided named test leaves its stage undecided.
         summary.clean &= !is_doubtful;
         ladder.record(place, summary, options.change_to_stage().is_some());
-        last_shown = shown
-            .filter(|run| !has_report || run.failure.is_some())
-            .map(|run| (place, run))
-            .or(last_shown);
+        last_shown = shown.map(|run| Shown { place, run }).or(last_shown);
         show(&|text| ladder.print_row(place, text));
-        // An undecided stage is no evidence against the program, so the later stages are still judged.
-        if matches!(
-            ladder.stages[place].status,
-            Status::Failed | Status::Interrupted
-        ) {
+        if ladder.stages[place].status.ends_judging() {
             break;
         }
     }
-    if end < ladder.stages.len() {
+    if end < places.end {
         show(&|text| ladder.print_row(end, text));
     }
-    if let Some((place, run)) = last_shown
-        && let Some(summary) = &mut ladder.stages[place].summary
-    {
-        summary.report = write_report(&run, options);
-        has_report = summary.report.is_some();
-    }
-    Ok(has_report)
+    Ok(last_shown)
 }
 
 /// After a pass of MIT's lab, prints the command for ten times as many seeds.

@@ -1,5 +1,6 @@
 //! `raftarium judge --stage`: the ladder, the results for graders, and options that contradict a stage.
 
+mod gradescope;
 mod named;
 mod starters;
 
