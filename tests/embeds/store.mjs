@@ -20,6 +20,7 @@ export function checkStore(site, run) {
   assert.ok(lines.length <= 200, "the page's script has at most 200 lines");
   run(site, execPath, "api.test.mjs");
   run(site, execPath, "isolation.test.mjs");
+  run(site, execPath, "--allow-natives-syntax", "--no-concurrent-recompilation", "deoptimise.test.mjs");
 
   const [, program = ""] = /```js\n(.*?)```/s.exec(readFileSync(inCheckout("docs/src/library.md"), "utf8")) ?? [];
   assert.ok(program.trimEnd().split("\n").length <= 30, "the manual's store has at most 30 lines");

@@ -7,7 +7,7 @@
 //! The lessons' [`foresight`] and the tables of [`figure`] are not stable either, and run in the page itself.
 //!
 //! An export that returns a JavaScript object returns it in a `Result`, even if it can't fail. The V8 of
-//! Node.js 20 inlines a call that returns a single object, and aborts the process if the caller is deoptimised
+//! Node.js 20 and 22 inlines a call that returns a single object, and aborts the process if the caller is deoptimised
 //! during that call. A `Result` becomes several return values, and V8 does not inline such a call.
 
 #![cfg(target_family = "wasm")]
