@@ -83,6 +83,11 @@ export class RaftGuideBar extends Part {
       .offers button {
         flex: 1 1 auto;
       }
+      .offers [aria-pressed="true"] {
+        border-color: var(--_accent);
+        background: var(--_tint);
+        box-shadow: inset 0 0 0 1px var(--_accent);
+      }
       .offers + form {
         margin-block-start: 0.5rem;
       }
