@@ -15,7 +15,8 @@ pub(super) struct Timeouts {
     pub(super) elect_us: u64,
     /// The time allowed for a commit, or for progress in a membership change.
     pub(super) commit_us: u64,
-    /// The time allowed for answering a client, or `None` if a client link loses too many messages.
+    /// The time allowed for answering a client, or `None` if a client link loses too many messages, or if
+    /// clients have no timeout and so never repeat a lost request.
     pub(super) answer_us: Option<u64>,
 }
 
@@ -39,7 +40,9 @@ impl Timeouts {
         let tries = reach.tries();
         let is_usable = clients().all(|it| it.loss.at_most(LOSS_MAX));
         let client_tries = clients().map(|it| it.loss.tries_there_and_back());
-        let client_tries = client_tries.max().filter(|_| is_usable);
+        let client_tries = client_tries
+            .max()
+            .filter(|_| is_usable && world.scenario.clients.has_timeout());
         Self {
             election_us,
             elect_us: TIMEOUTS * election_us * tries,

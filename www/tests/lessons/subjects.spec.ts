@@ -93,6 +93,22 @@ test("each phase of a change needs its own majorities, and they go when it is ov
   expect(outlined(pictureAt(partOf(9, 7), 560), THEME.accent.fill)).toEqual([[1, 2], [4]]);
 });
 
+test("a removed replica's old configuration does not bring a finished change back", () => {
+  const world = withValues({ replicas: 5 });
+  const { leader, replicas } = world.view();
+  const removed = replicas
+    .map(({ id }) => id)
+    .filter((id) => id !== leader)
+    .slice(0, 2);
+  world.apply({
+    change_membership: { voters: [1, 2, 3, 4, 5].filter((id) => !removed.includes(id)) },
+  });
+  runFor(world, 100_000).apply({ crash: { replica: "leader" } });
+  expect(world.view().replicas.some(({ membership }) => membership.outgoing.length > 0)).toBe(true);
+  expect(sceneNow(world).majorities).toBeUndefined();
+  world.free();
+});
+
 test("an entry that adds learners names them", () => {
   expect(textsOf(pictureAt(partOf(9, 2), 338))).toEqual(including("+ learners", "R4, R5"));
 });

@@ -9,10 +9,16 @@ const ENTRIES_BACK = 200;
 export function majoritiesIn(world: Simulation, view: View): Majorities | undefined {
   const running = view.replicas.filter(({ status }) => status !== "crashed");
   const leaders = running.filter(({ role }) => role === "leader");
+  // A removed replica may never learn that its change is over.
+  const isOutdated = ({ membership: own }: ReplicaView) =>
+    running.some(
+      ({ id, membership: { index } }) => index > own.index && world.isCommitted(id, index),
+    );
   // A leader that is cut off goes on with its change, even if the others have elected another.
-  for (const replica of (leaders.length > 0 ? leaders : running).toSorted(
-    (a, b) => b.term - a.term,
-  )) {
+  for (const replica of (leaders.length > 0
+    ? leaders
+    : running.filter((replica) => !isOutdated(replica))
+  ).toSorted((a, b) => b.term - a.term)) {
     const change = changeAt(world, view, replica);
     if (change) {
       return change;
