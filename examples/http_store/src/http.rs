@@ -85,7 +85,14 @@ async fn serve_connection(stream: TcpStream, routes: Router) -> hyper::Result<()
 /// Refuses preconditions and partial writes (RFC 9110, §13.1 and §14.5). To ignore such a header would overwrite
 /// a value that the client wants to keep.
 async fn refuse_conditions(request: Request) -> Result<Request, HttpError> {
-    for name in request.headers().keys() {
+    for (name, value) in request.headers() {
+        // A value has neither a date nor a tag, so the whole value is the right answer to these reads.
+        let asks_for_news = name == header::IF_MODIFIED_SINCE
+            || name == header::IF_RANGE
+            || (name == header::IF_NONE_MATCH && value != "*");
+        if asks_for_news && request.method().is_safe() {
+            continue;
+        }
         if name == "if" || name.as_str().starts_with("if-") || name == header::CONTENT_RANGE {
             let cause =
                 format!("there are no conditional or partial requests; remove the header {name}");

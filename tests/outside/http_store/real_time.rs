@@ -169,6 +169,8 @@ fn a_precondition_or_a_broken_body_changes_nothing_and_no_response_is_cached() {
         cut_short.shutdown(Shutdown::Write).unwrap();
         expect_end(cut_short, Some("400"));
     }
+    let cached = "If-None-Match: \"1\"\r\nConnection: close\r\n\r\n";
+    expect_end(send("GET /kv/x", cached), Some("200"));
     for (request, status) in [
         ("GET /kv/x", "200"),
         ("GET /status", "200"),

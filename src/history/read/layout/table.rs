@@ -161,8 +161,8 @@ fn typed(name: &str, cell: &str, delimiter: u8, values_are_texts: bool) -> Strin
 /// Returns a cell as a JSON number, if it is a number in the column `name`.
 fn number(name: &str, cell: &str, delimiter: u8) -> Option<String> {
     let is_key = is_key_field(name);
-    // Spreadsheets with decimal commas use another delimiter, so here `1,000` does not mean 1.
-    if delimiter == b',' && cell.contains(',') && (is_key || is_value_field(name)) {
+    // Spreadsheets with decimal commas use semicolons. Elsewhere, `1,000` need not mean 1.
+    if delimiter != b';' && cell.contains(',') && (is_key || is_value_field(name)) {
         return None;
     }
     let number = cell.replacen(',', ".", 1);

@@ -109,6 +109,12 @@ fn numbers_in_a_table_are_equal_if_they_are_equal_in_json() {
 }
 
 #[test]
+fn a_comma_in_a_value_between_tabs_is_no_decimal_comma() {
+    let text = "client op key value start end\na put x 1 1 2\na get x 1,000 3 4";
+    assert_eq!(wrong_line(&read(text.replace(' ', "\t"))), Some(3));
+}
+
+#[test]
 fn names_that_look_like_numbers_stay_apart() {
     let hash = "12e45678901234567890123456789012";
     for column in ["key", "k"] {
