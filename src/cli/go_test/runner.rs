@@ -238,13 +238,14 @@ impl Run {
     /// Returns the reason why the run's failure might not occur with `go test`.
     pub(super) fn excuse(&self) -> Option<&Distortion> {
         let report = &self.report;
-        // A failed check may be a missed deadline, but no timing justifies a crash or a deadlock.
+        // A failed check may be a missed deadline, but a slowed loop justifies no crash or deadlock. The slower
+        // machine is our own choice, and a test may panic when it misses a deadline there.
         let is_broken = report.has(Event::Panicked) || report.stop == Some(Stop::Deadlock);
         let distortion = report.distortion.as_ref().filter(|_| self.has_failed())?;
         (!is_broken
             || matches!(
                 distortion,
-                Distortion::MissingFile(_) | Distortion::SharedVariable
+                Distortion::MissingFile(_) | Distortion::SharedVariable | Distortion::SlowMachine
             ))
         .then_some(distortion)
     }

@@ -155,7 +155,9 @@ fn goroutines(count: usize, wait: Wait) -> String {
 impl fmt::Display for Command {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let number = match self {
-            Self::Other(text) | Self::Given { text, .. } => return write!(out, "{}", crate::short(text)),
+            Self::Other(text) | Self::Given { text, .. } => {
+                return write!(out, "{}", crate::short(text));
+            }
             Self::Number(number) if !is_command(*number) => return write!(out, "{number}"),
             Self::Number(number) => *number,
         };
