@@ -1,10 +1,7 @@
-//! The named tests pass the correct node, and catch most bugs in their stages.
+//! The named tests pass the correct node, and catch each bug in its stage.
 
 use bugs::{Bug, Variant};
 use raftarium_judge::stages::named::Test;
-
-/// Only the random runs of their stages find these bugs.
-const UNCAUGHT: &[&str] = &["cas-ignores-batch"];
 
 #[test]
 fn the_correct_node_fails_no_test_and_reaches_all() {
@@ -18,7 +15,7 @@ fn the_correct_node_fails_no_test_and_reaches_all() {
 }
 
 #[test]
-fn each_bug_fails_a_test_of_its_stage_unless_it_is_listed() {
+fn each_bug_fails_a_test_of_its_stage() {
     let passes = |&bug: &&'static Bug| {
         let variant = Variant {
             bug: Some(bug),
@@ -27,5 +24,5 @@ fn each_bug_fails_a_test_of_its_stage_unless_it_is_listed() {
         bugs::first_failed_test(variant, bug.stage).is_none()
     };
     let uncaught: Vec<&str> = Bug::all().filter(passes).map(|bug| bug.name).collect();
-    assert_eq!(uncaught, UNCAUGHT);
+    assert!(uncaught.is_empty(), "{uncaught:?}");
 }
