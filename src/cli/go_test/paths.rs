@@ -27,8 +27,8 @@ impl Paths {
     }
 
     /// Returns a line of output with the real folder in place of the link, if it names the link.
-    pub(super) fn resolved(&self, line: &[u8]) -> Option<String> {
-        let (link, text) = (self.link.as_ref()?, str::from_utf8(line).ok()?);
+    pub(super) fn resolved(&self, output: &[u8]) -> Option<String> {
+        let (link, text) = (self.link.as_ref()?, str::from_utf8(output).ok()?);
         text.contains(link)
             .then(|| text.replace(link, &self.parent))
     }

@@ -149,7 +149,7 @@ pub(super) fn explain(
                 summary.report = Some(Written {
                     file: file.display().to_string(),
                     test: test.name.clone(),
-                })
+                });
             }
             Err(error) => eprintln!("raftarium: no report: {error}"),
         }

@@ -78,7 +78,8 @@ impl Roster {
         // Most words of an answer are in no student's name, and need no closer look.
         for run in names::words(text)
             .split(|word| !self.is_in_a_name(word))
-            .filter(|run| !run.is_empty())
+            // A lone letter is more likely the answer to a question than a name.
+            .filter(|run| run.concat().len() > 1)
         {
             let mentions = self.mentions(&run.join(" ")).into_iter();
             found.extend(

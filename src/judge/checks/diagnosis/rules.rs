@@ -213,7 +213,8 @@ fn mistakes_against(rule: Rule) -> &'static [Cause] {
         Rule::NoLocalRead => &[ReadWithoutMajority],
         Rule::ReadWithoutLog => &[ReadWithoutMajority, ReadBeforeApply],
         Rule::TakeSnapshot => &[LogNotCompacted, SnapshotUncommitted, SnapshotTerm],
-        Rule::SnapshotIsCopy => &[SnapshotShared, SnapshotContents],
+        // A wrong answer does not show whether a snapshot was shared, or lacked the data from the start.
+        Rule::SnapshotIsCopy => &[SnapshotShared],
         Rule::SaveSnapshot => &[SnapshotUnsaved, SnapshotContents, SessionsNotInSnapshot, CommitBehindSnapshot],
         Rule::SnapshotInLog => &[SnapshotLastTerm, EntriesInSnapshot],
         Rule::SendSnapshot => &[SnapshotNotSent, SnapshotMatch, OldMessageAccepted, DoesNotFollow],

@@ -145,7 +145,7 @@ func TestCostlyClient(t *testing.T) {
 
 func TestCostlyClientWithADeadline(t *testing.T) {
 	if sendRequests() < 100 {
-		t.Fatal("too slow")
+		panic("too slow")
 	}
 }
 
