@@ -968,6 +968,9 @@ fn lesson__Pane() {
     let _ = Pane::Logs; // Logs
     let _ = Pane::Terms; // Terms
     let _ = Pane::Timers; // Timers
+    let _ = Pane::Leases; // Leases
+    let _ = Pane::ReadIndex; // ReadIndex
+    let _ = Pane::ReadTimes; // ReadTimes
 }
 
 fn lesson__Party() {
@@ -3439,6 +3442,7 @@ fn kv__node__Status() {
     let _ = |it: Status| { let _: &u64 = &it.store_bytes; }; // .store_bytes
     let _ = |it: Status| { let _: &u64 = &it.answer_bytes; }; // .answer_bytes
     let _ = |it: Status| { let _: &Option<kv::node::SnapshotError> = &it.snapshot_error; }; // .snapshot_error
+    let _ = |it: Status| { let _: &bool = &it.must_repeat_change; }; // .must_repeat_change
 }
 
 fn lesson__StepLayout() {
