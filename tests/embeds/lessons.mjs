@@ -25,7 +25,7 @@ export async function showsLessons(browser, address, site) {
   await page.goto(`${address}lessons.html`);
   const lesson = page.locator("raft-cluster");
   await lesson.getByText("Lesson 3", { exact: true }).waitFor();
-  await lesson.getByRole("button", { name: "Next", exact: true }).click();
+  await lesson.getByRole("button", { name: "Skip", exact: true }).click();
   assert.equal(await page.evaluate(() => globalThis.usedStorage), undefined);
 
   const frame = page.frameLocator("iframe");

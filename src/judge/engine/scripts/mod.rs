@@ -1,4 +1,5 @@
-//! Scripts: parts of a run that make one situation on purpose. Those of the stages are lists of [`steps`].
+//! Scripts: parts of a run that make one situation on purpose.
+//! Those of the stages are lists of [steps](super::steps).
 //! The others follow the leader from one election to the next.
 //!
 //! The classic bugs of Raft need a particular order of events, which faults at random moments almost never produce. A
