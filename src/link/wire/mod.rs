@@ -18,6 +18,11 @@
 //! field or variant without a number does not compile.
 //!
 //! The usual values, which a link omits, are defined in [`usual`]. They never change either.
+//!
+//! No existing format fits. Deflated JSON is twice as long. postcard and bincode number variants by their order
+//! in Rust, so reordering an enum would change every link. protobuf cannot express differences from a scenario,
+//! and it skips unknown fields, although a skipped action changes the run. The core deflates the bytes itself,
+//! because the browser's `CompressionStream` is asynchronous, and finishes too late when the user leaves the page.
 
 mod action;
 mod basic;
