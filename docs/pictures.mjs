@@ -33,6 +33,7 @@ const PICTURES = {
   course: { schemes: ["light"], show: showCourse },
   report: { schemes: ["light"], show: showReport },
   embed: { schemes: ["light"], show: showEmbed },
+  logs: { schemes: ["light"], show: showLogs },
 };
 
 const { server, url } = await serve(DIST);
@@ -82,6 +83,16 @@ async function showEmbed(page) {
   }, html);
   await goTo(page, 1_200_000);
   return { screenshot: () => page.screenshot({ fullPage: true }) };
+}
+
+/** Opens the README's table of logs. */
+async function showLogs(page) {
+  const readme = await readFile(new URL("../README.md", import.meta.url), "utf8");
+  const [table] = /^<raft-logs.*?<\/raft-logs>/ms.exec(readme);
+  await page.setViewportSize({ width: 800, height: 600 });
+  await page.setContent(`<!doctype html><script src="${url}raftarium.js"></script>${table}`);
+  await page.getByText("can win the next election").first().waitFor();
+  return page.locator("raft-logs");
 }
 
 async function goTo(page, us, settleMs = 500) {
