@@ -150,9 +150,9 @@ fn gradebook(class: &[Student], is_graded: bool) -> String {
     text + "\"Student, Test\",9999,,0a1b,DS,,,\n"
 }
 
-/// Runs the command of the teachers' page that starts with these files, and returns the file that it writes.
+/// Runs the command of the page on grading that starts with these files, and returns the file that it writes.
 fn run_from_manual(folder: &Path, files: &str) -> String {
-    let manual = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/src/teachers.md"));
+    let manual = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/src/grading.md"));
     let manual = manual.expect("the manual is there");
     let start = format!("raftarium grade {files} --");
     let command = manual.lines().find(|line| line.starts_with(&start));

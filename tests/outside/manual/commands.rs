@@ -70,6 +70,8 @@ const FAILING: &[(&str, &str)] = &[
     // The log is of a failed test. With `--json`, the verdict goes into a file.
     ("import raft.log --json", ""),
     ("import raft.log", "FAILED"),
+    // In the teachers' guide, one student has copied a code, and one has handed in nothing.
+    ("grade codes.csv class.csv", "1 of 3 solved it"),
 ];
 
 /// The files that the manual assumes the reader has.
@@ -116,6 +118,20 @@ const FILES: &[(&str, &str)] = &[
     (
         "worksheet.csv",
         include_str!("../grading/cases/moodle-worksheet.csv"),
+    ),
+    (
+        "two-links-for-a-leader.json",
+        include_str!("../../../www/src/grading/ready/two-links.json"),
+    ),
+    (
+        "codes.csv",
+        "Name,Code\n\
+         Ann Lee,run.1.AUkAtv8CBAkaJxYPBQ0VAwoBCQEKAQsBDAENBQUDBgIFKgAK6QcNJiULBAIEdNwNBwIR4agz7cAPEAcSAgkECgYBBxICCQQLBgERAsHx.addb2e\n\
+         Bob Kim,run.1.AUkAtv8CBAkaJxYPBQ0VAwoBCQEKAQsBDAENBQUDBgIFKgAK6QcNJiULBAIEdNwNBwIR4agz7cAPEAcSAgkECgYBBxICCQQLBgERAsHx.addb2e\n",
+    ),
+    (
+        "class.csv",
+        "Name,Student number\nAnn Lee,1001\nBob Kim,1002\nEva Roth,1003\n",
     ),
     ("quiz.csv", include_str!("../grading/cases/canvas-quiz.csv")),
     (

@@ -1,6 +1,6 @@
 /**
  * Generates the markup that embeds a moment in a page, for each publishing system.
- * `docs/src/embedding.md` says where the files go.
+ * `docs/src/publishing.md` says where the files go.
  */
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 
