@@ -71,6 +71,13 @@ test("on a phone, nothing covers the controls of two endings", async ({ page }) 
   }
 });
 
+test("on a small phone, the lease's axis is in view with its slider", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openScreen(page, "#learn.lesson-8.9");
+  const { y, height } = await boxOf(cluster.locator("raft-clock-trial canvas"));
+  expect(y + height).toBeLessThan((await boxOf(cluster.locator("raft-guide .big"))).y);
+});
+
 test("on a phone, the next task's picture keeps its shape, and a hint leaves Continue in sight", async ({
   page,
 }) => {

@@ -41,6 +41,7 @@ test("the quiz comes between the last task and the rule, which leads to more tab
   const cluster = await openScreen(page, "#learn.lesson-4.6");
   await press(cluster, "Skip");
   await expect(page).toHaveURL(/lesson-4\.quiz$/);
+  await expect(cluster.locator("raft-logs .figure")).toHaveCSS("font-size", "17.5px");
   await press(cluster, "Yes");
   await expect(cluster.locator("raft-logs .finding")).toContainText("Correct");
   await press(cluster, "Next");

@@ -113,6 +113,12 @@ test("an entry that adds learners names them", () => {
   expect(textsOf(pictureAt(partOf(9, 2), 338))).toEqual(including("+ learners", "R4, R5"));
 });
 
+test("the legend says that a cell's digit is its term", () => {
+  expect(textsOf(pictureAt(partOf(3, 9), (partOf(3, 9).steps[2]?.at_us ?? 0) / 1000))).toContain(
+    "bold digit: term",
+  );
+});
+
 test("the laboratory and the element show both counters in every layout and size", () => {
   for (const count of [3, 5, 7, 51]) {
     const world = MOMENTS["a joint configuration"](count);
@@ -150,6 +156,7 @@ test("a slower clock first uses up the margin, then outlasts the promises, and t
       outcome === "stale" ? ["stale_read", 1] : [undefined, 0],
     );
     for (const size of [
+      { width: 328, height: 280 },
       { width: 328, height: 380 },
       { width: 1216, height: 500 },
     ]) {

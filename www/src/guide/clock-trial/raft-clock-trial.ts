@@ -40,6 +40,10 @@ export class RaftClockTrial extends SliderPictures {
         color: var(--_danger);
       }
       @container ${NARROW} {
+        /* The axis is at the bottom, and must be in view while the slider moves. */
+        .panels {
+          grid-auto-rows: minmax(280px, 1fr);
+        }
         .controls {
           display: grid;
           gap: 0;

@@ -46,6 +46,11 @@ export const lessonsStyles = css`
   /* A quiz grows with each answer, and its table must not move meanwhile. */
   .main > raft-logs:only-child {
     margin-block: 0;
+    font-size: inherit;
+  }
+  /* The quiz derives its own rem from the size that it inherits. */
+  .main:has(> raft-logs) {
+    font-size: clamp(1rem, 1.6cqi, 1.25rem);
   }
   .words .small {
     font-size: 0.875rem;
