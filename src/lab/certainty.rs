@@ -3,7 +3,8 @@
 //!
 //! This is a sample and no proof: a moment is called certain if all futures tried from it, and from each
 //! later moment, have failed. Random choices made before the moment stay fixed, such as running timers and
-//! whether the messages in flight will be lost.
+//! whether the messages in flight will be lost. Futures without the later actions often find the decisive
+//! action, and futures with them show how much depended on luck.
 
 use std::collections::BTreeSet;
 

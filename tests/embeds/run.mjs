@@ -116,6 +116,7 @@ const SYSTEMS = {
     tables: ["table.html"],
     pages: ["index.html"],
   },
+  // Every page loads the script, because instant navigation keeps only the first page's scripts.
   mkdocs: {
     needs: "python",
     build(site) {

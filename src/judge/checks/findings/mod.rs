@@ -46,7 +46,7 @@ impl Evidence {
             counted(self.answered, "request", "requests")
         );
         // Report the outage under one-way cuts only if it exceeds all other outages. A shorter one may be an
-        // ordinary election.
+        // ordinary election. It fails no run, because the paper's Raft has such outages too.
         let one_way = (self.one_way_outage_us > self.outage_us).then(|| {
             let outage = seconds(self.one_way_outage_us);
             let text =
