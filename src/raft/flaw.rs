@@ -52,8 +52,9 @@ macro_rules! flaws {
     };
 }
 
-// Add new flaws at the end, because a test checks that each flaw's position here is its number in links.
-// Saved files contain the flaws' names, so the names must not change.
+// This list can't grow, because other people's programs match `Flaw` exhaustively. Its order and its names must
+// not change either: links contain a flaw's position, and saved files its name. A fix to the protocol needs no
+// flaw: see "A fix to the protocol" in `docs/src/recipes.md`.
 flaws! {
     CommitsOlderTerm = "commits-older-term" {
         title: "A leader counts copies of entries from older terms.",
