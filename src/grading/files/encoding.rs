@@ -16,9 +16,9 @@ const DOS_850: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø�
 
 /// The encodings of texts. The earlier of two equally good readings wins.
 const OF_TEXTS: [Encoding; 8] = [
-    Encoding::Narrow("Windows-1252"),
+    WINDOWS_1252,
     Encoding::Narrow("Macintosh"),
-    Encoding::Narrow("Windows-1250"),
+    WINDOWS_1250,
     Encoding::Narrow("Windows-1251"),
     EUC_KR,
     GBK,
@@ -28,7 +28,7 @@ const OF_TEXTS: [Encoding; 8] = [
 /// The encodings of the names in a zip archive. Windows writes these names in an encoding of DOS.
 pub(super) const OF_FILE_NAMES: [Encoding; 8] = [
     Encoding::Dos850,
-    Encoding::Narrow("Windows-1252"),
+    WINDOWS_1252,
     Encoding::Narrow("IBM866"),
     Encoding::Narrow("Windows-1251"),
     EUC_KR,
@@ -36,6 +36,8 @@ pub(super) const OF_FILE_NAMES: [Encoding; 8] = [
     SHIFT_JIS,
     BIG5,
 ];
+const WINDOWS_1250: Encoding = Encoding::Narrow("Windows-1250");
+const WINDOWS_1252: Encoding = Encoding::Narrow("Windows-1252");
 // Each of these standards has its punctuation and its everyday characters in blocks of their own.
 const EUC_KR: Encoding = Encoding::Wide("EUC-KR", |pair| {
     matches!(pair, [0xa1..=0xa3 | 0xb0..=0xc8, 0xa1..=0xfe])
@@ -137,11 +139,26 @@ impl Encoding {
         };
         let is_damaged = text.contains(char::REPLACEMENT_CHARACTER);
         // The headings come first, so the last words are more likely to be names.
-        let examples: Vec<&str> = text
+        let words = text
             .rsplit(|character: char| character.is_ascii() && !character.is_ascii_alphabetic())
             .filter(|word| {
                 !word.is_ascii() && (!is_damaged || word.contains(char::REPLACEMENT_CHARACTER))
-            })
+            });
+        // Similar encodings agree on many letters. A word that has only those looks right even if the guess is wrong.
+        let high: Vec<u8> = (0x80..=0xff).collect();
+        let [western, central] = [WINDOWS_1252, WINDOWS_1250].map(|other| other.decode(&high));
+        let common: String = western
+            .chars()
+            .zip(central.chars())
+            .filter_map(|(one, other)| (one == other).then_some(one))
+            .collect();
+        let shows_guess = |word: &&str| {
+            word.contains(|letter: char| !letter.is_ascii() && !common.contains(letter))
+        };
+        let examples: Vec<&str> = words
+            .clone()
+            .filter(shows_guess)
+            .chain(words.filter(|word| !shows_guess(word)))
             .map(|word| &word[..word.floor_char_boundary(EXAMPLE_BYTES_MAX)])
             .take(EXAMPLES_MAX)
             .collect();

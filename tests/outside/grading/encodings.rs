@@ -69,6 +69,13 @@ fn an_unknown_encoding_and_a_wrong_byte_get_a_warning() {
 }
 
 #[test]
+fn the_warning_quotes_a_name_that_shows_a_wrong_guess() {
+    let list = "Name,ID number\nJiří Novák,7100000\nAleš Beneš,7100001\nJana Žáková,7100002\n";
+    let [_, review] = graded(&encoded("Windows-1250", list));
+    assert!(review.contains("which gives “Jiøí”"), "{review}");
+}
+
+#[test]
 fn the_names_in_an_archive_are_decoded_and_the_guess_is_named() {
     // The second byte of 能 is a backslash.
     for (label, name) in [
