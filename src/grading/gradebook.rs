@@ -251,7 +251,7 @@ impl Target {
                 Some(points) => Some(points.text(mark)),
                 None if self.column.is_some() || is_title => None,
                 None if table.heading == Some(index) => Some(self.heading.clone()),
-                None if is_points_possible(row) => Some(self.total.text(mark)),
+                None if !row.is_student && row.is_points_possible() => Some(self.total.text(mark)),
                 None => Some(String::new()),
             };
             let mut cells = row.raw.clone();
@@ -343,6 +343,14 @@ fn new_row(main: &Source, student: &GradedStudent, entry: &Entry) -> Vec<String>
         &student.label
     }
     .clone();
+    // It is not known which of several numbers is the student number, so all go beside the name.
+    if numbers.len() > 1 && number.is_empty() && !entry.is_submission() {
+        for (_, written) in entry.number.written() {
+            if !name.contains(written) {
+                name.extend([", ", written]);
+            }
+        }
+    }
     for (column, value) in [
         (columns.number, &**number),
         (columns.email, entry.email.as_deref().unwrap_or_default()),
@@ -433,12 +441,12 @@ fn titled_column(table: &Table, title: &str) -> Result<Option<usize>, ScenarioEr
 fn maximum(main: &Source, column: usize) -> Option<Points> {
     let cell = match main.columns.kind {
         TableKind::MoodleWorksheet => main.table.students().next()?.cell(column + 1),
-        _ => main
-            .table
-            .rows
-            .iter()
-            .find(|row| is_points_possible(row))?
-            .cell(column),
+        _ => {
+            let mut rows = main.table.rows.iter();
+            let is_heading = |row: &Row| row.cells == main.table.headings();
+            rows.find(|row| !row.is_student && !is_heading(row) && row.is_points_possible())?
+                .cell(column)
+        }
     };
     Points::parse(cell).filter(|maximum| *maximum > Points::default())
 }
@@ -463,10 +471,6 @@ fn names(students: &[&GradedStudent]) -> String {
 fn is_harmful(value: &str) -> bool {
     value.contains(|character: char| character.is_control() && !"\t\r\n".contains(character))
         || value.contains(char::is_alphabetic) && no_formula(value) != printed(value)
-}
-
-fn is_points_possible(row: &Row) -> bool {
-    row.first_words() == "pointspossible"
 }
 
 /// Escapes a value for a CSV cell, so that a spreadsheet neither runs it as a formula nor splits it into

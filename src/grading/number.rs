@@ -1,5 +1,6 @@
 //! Checks that a code was made with the number of the student who handed it in.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::lines::{SEPARATORS, has_word, without_markup};
@@ -191,6 +192,20 @@ impl Number {
             }
         }
         differs
+    }
+
+    /// True if two rows differ in a pair of equally long numbers, and have no longer number in common. The pair may
+    /// then be their student numbers.
+    pub(super) fn has_rival(&self, other: &Self) -> bool {
+        let [own, others] =
+            [self, other].map(|number| number.likely().into_iter().collect::<BTreeSet<u64>>());
+        let common = own.intersection(&others).copied().map(digits).max();
+        let lengths = |own: &BTreeSet<u64>, others: &BTreeSet<u64>| -> BTreeSet<usize> {
+            own.difference(others).copied().map(digits).collect()
+        };
+        lengths(&own, &others)
+            .intersection(&lengths(&others, &own))
+            .any(|length| Some(*length) >= common)
     }
 
     /// Returns the likely numbers in a row, each with the text of its cell.

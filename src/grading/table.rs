@@ -13,7 +13,8 @@ const HEADING_WORDS: &str = "name id identifier number code answer response emai
                              vorname nachname matrikelnummer antwort nom prénom réponse nombre respuesta";
 /// The labels of the summary rows that platforms and spreadsheets add below the heading, in the form that
 /// `Row::first_words` returns.
-const SUMMARY_ROWS: &str = "pointspossible manualposting muted overallaverage groupaverage average mean total sum summe gesamt";
+const SUMMARY_ROWS: &str =
+    "manualposting muted overallaverage groupaverage average mean total sum summe gesamt";
 /// The number of lines at the top of a table without codes in which its heading is looked for.
 const HEAD_LINES: usize = 20;
 
@@ -48,9 +49,15 @@ impl Row {
     }
 
     /// Returns the first cell that is not empty, in lower case and with letters and digits only.
-    pub(super) fn first_words(&self) -> String {
+    fn first_words(&self) -> String {
         let first = self.cells.iter().find(|cell| !cell.is_empty());
         first.map_or_else(String::new, |cell| words(cell).concat())
+    }
+
+    /// True for the row in which Canvas states the maximums. Its label is in the column of names, wherever that is.
+    pub(super) fn is_points_possible(&self) -> bool {
+        let is_label = |cell: &String| words(cell).concat() == "pointspossible";
+        self.cells.iter().any(is_label)
     }
 
     /// Returns the number of cells that look like headings.
@@ -351,7 +358,8 @@ fn is_summary(row: &Row, is_last: bool) -> bool {
     let is_personal = |cell: &String| {
         cell.contains('@') || cell.len() > 5 && cell.bytes().all(|byte| byte.is_ascii_digit())
     };
-    is_among(&row.first_words(), SUMMARY_ROWS) && (adds_up || !row.cells.iter().any(is_personal))
+    let has_label = row.is_points_possible() || is_among(&row.first_words(), SUMMARY_ROWS);
+    has_label && (adds_up || !row.cells.iter().any(is_personal))
 }
 
 /// True for the row that a survey tool writes below the heading.

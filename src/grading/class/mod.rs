@@ -66,15 +66,12 @@ impl Class {
         // The tables help to distinguish a student's file from a list, which may turn out to be another table.
         let (matcher, _) = class.match_tables(exercise, &evidence, &paths);
         others.retain(|document| {
-            let is_kept = !is_exercise_file(document)
-                || matcher.recognizes(without_extension(&document.path));
-            if !is_kept {
-                class.file_warnings.push(format!(
-                    "{} was not used: it is an exercise.",
-                    document.title()
-                ));
-            }
-            is_kept
+            let cause = cause_to_leave_out(document)
+                .filter(|_| !matcher.recognizes(without_extension(&document.path)));
+            class
+                .file_warnings
+                .extend(cause.map(|cause| format!("{} was not used: {cause}.", document.title())));
+            cause.is_none()
         });
         let (lines, files) = class.take_lists(&others, &matcher, documents.len(), options);
         class.check_columns(options)?;
@@ -217,11 +214,18 @@ impl Class {
                 "{title} has no codes, so it was read as a class list. If it is none, leave it out."
             )
         };
+        let joined = self.matched.joined_by_name.iter().map(|title| {
+            format!(
+                "{title} shares no identifier with the class lists before it, but has mostly the same names. \
+                 Rows with the same name were taken for one student."
+            )
+        });
         lists()
             .filter(|source| is_doubtful && !source.is_importable())
-.map(warning).chain(self.matched.joined_by_name.iter().map(|title| format!(
-"{title} shares no identifier with the class lists before it, but has mostly the same names. Rows with the same name were taken for one student."
-))).chain(self.file_warnings.iter().cloned())
+            .map(warning)
+            .chain(joined)
+            .chain(lists().filter_map(Source::side_by_side_warning))
+            .chain(self.file_warnings.iter().cloned())
             .collect()
     }
 
@@ -488,6 +492,19 @@ fn code_labels(text: &str) -> Vec<String> {
         names.extend(own.or_else(|| above.filter(|above| !above.has_code()).map(Line::label)));
     }
     names.into_iter().collect()
+}
+
+/// Returns the reason why a document that was not taken for a table is no submission either, if there is one.
+fn cause_to_leave_out(document: &Document) -> Option<&'static str> {
+    let is_empty_table = document.is_table
+        && !document.in_folder
+        && !folders::is_submission(document)
+        && codes::starts(&document.text).next().is_none();
+    if is_exercise_file(document) {
+        Some("it is an exercise")
+    } else {
+        is_empty_table.then_some("it has no codes, and too few rows for a class list")
+    }
 }
 
 /// True if the document is the exercise itself, which the teacher may have left among the students' files.

@@ -74,6 +74,21 @@ impl Source {
             && 2 * own.intersection(&others).count() > others.len().max(2)
     }
 
+    /// Returns a warning if the heading of the names recurs, as in a list that is laid out in two halves for printing.
+    pub(super) fn side_by_side_warning(&self) -> Option<String> {
+        let headings = self.table.headings();
+        let heading = headings.get(*self.columns.name.first()?)?;
+        let count = headings.iter().filter(|other| *other == heading).count();
+        (count > 1 && !heading.is_empty()).then(|| {
+            format!(
+                "{} has several columns “{}”, but each row was taken for one student. If it has lists side by \
+                 side, put one below the other.",
+                self.title,
+                printed(heading)
+            )
+        })
+    }
+
     pub(super) fn is_importable(&self) -> bool {
         matches!(
             self.columns.kind,

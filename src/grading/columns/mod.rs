@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use super::entry::{Entry, excerpt};
 use super::files::Unread;
 use super::lines::{OMISSION, has_word, is_among, without_markup, words};
-use super::number::Number;
+use super::number::{Number, without_empty_decimals};
 use super::table::{Row, Table, is_account};
 use super::{GradingOptions, codes, moodle};
 use crate::course::formats::printed;
@@ -182,7 +182,9 @@ impl Columns {
             codes.clone_from(&row.line.codes);
         }
         let email = self.email.map(|column| row.cell(column).to_lowercase());
-        let id = self.id.and_then(|column| seed_of_number(row.cell(column)));
+        let id = self
+            .id
+            .and_then(|column| seed_of_number(without_empty_decimals(row.cell(column))));
         let text = |column: Option<usize>| printed(column.and_then(value).unwrap_or_default());
         let aliases: Vec<String> = self
             .aliases
@@ -370,7 +372,7 @@ fn name_columns(table: &Table) -> Option<Vec<usize>> {
 }
 
 /// True if a cell has the form of a full name. A Chinese or Korean name has no space.
-fn is_name(cell: &str) -> bool {
+pub(super) fn is_name(cell: &str) -> bool {
     let is_one_word = cell.chars().count() > 1 && cell.chars().all(is_uncased);
     is_one_word
         || (2..=5).contains(&cell.split_whitespace().count())

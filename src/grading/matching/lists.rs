@@ -4,6 +4,7 @@
 //! in common, but mostly the same names, are two views of one class: the unique names are then the identifier.
 
 use super::{Matcher, names};
+use crate::grading::columns::is_name;
 use crate::grading::entry::Entry;
 
 impl Matcher {
@@ -86,7 +87,7 @@ impl Matcher {
     }
 }
 
-/// Returns whether two rows are one student, or `None` if they have no kind of identifier in common.
+/// Returns whether two rows are one student, or `None` if their identifiers leave that open.
 fn agree(one: &Entry, other: &Entry) -> Option<bool> {
     let all = comparisons(one, other);
     if all.contains(&Some(false)) {
@@ -94,8 +95,16 @@ fn agree(one: &Entry, other: &Entry) -> Option<bool> {
     }
     // A single identifier may be mistyped or a placeholder, so the names must not contradict it.
     let are_in_one_list = one.row.is_some() && other.row.is_some();
+    // Under unknown headings, one of a row's several numbers may be a postcode or a telephone number.
+    let ([.., number], rows) = (all, [one, other]);
+    let may_be_chance = number.is_some()
+        && rows.iter().all(|row| row.number.cell().is_empty())
+        && rows.iter().any(|row| row.number.likely().len() > 1);
+    let are_named = rows.iter().all(|row| row.has_name || is_name(&row.name));
     match all.iter().flatten().count() {
         0 => None,
+        1 if may_be_chance && one.number.has_rival(&other.number) => None,
+        1 if may_be_chance && are_named => Some(names::are_alike(&one.name, &other.name)),
         1 if are_in_one_list => Some(names::are_alike(&one.name, &other.name)),
         1 if one.has_name && other.has_name => Some(
             names::are_alike(&one.name, &other.name) || names::share_a_word(&one.name, &other.name),

@@ -161,3 +161,97 @@ fn an_added_row_has_its_whole_number_and_the_end_mark() {
         );
     }
 }
+
+#[test]
+fn a_common_postcode_does_not_make_two_students_one() {
+    let code = solution(1);
+    let first = "Nimi,Tunnus,Postinumero\nAino Laine,7100000,33100\nEino Salo,7100001,33720\n";
+    for (second, added) in [
+        (
+            "Tunnus,Nimi,Posti\n7100002,Iida Niemi,33720",
+            Some("Iida Niemi, 7100002, 33720"),
+        ),
+        (
+            "Tunnus,Nimi,Posti\n7100002,Eino Salo,33720",
+            Some("Eino Salo, 7100002, 33720"),
+        ),
+        ("Nimi,Posti\nIida Salo,33720", Some("Iida Salo, 33720")),
+        ("Tunnus,Nimi,Posti\n7100001,Salo Eino,33720", None),
+    ] {
+        let sheet = grade(&[
+            ("a.csv", first),
+            ("b.csv", second),
+            ("c/Aino Laine.txt", &code),
+        ]);
+        assert_eq!(
+            sheet.gradebook().lines().nth(3),
+            added.map(|name| format!("\"{name}\",,,")).as_deref(),
+            "{second}"
+        );
+    }
+}
+
+#[test]
+fn a_student_who_is_listed_in_two_groups_has_one_row() {
+    let code = solution(1);
+    let first = "Nimi,Tunnus,Ryhmä\nAino Laine,7100000,55101\nEino Salo,7100001,55102\n\
+                 Onni Lehto,7100002,55103\n";
+    for second in [
+        "Nimi,Tunnus,Ryhmä\nAino Laine,7100000,55104",
+        "Tunnus,Nimi,Sali\n7100000,Aino Laine,55104",
+    ] {
+        let (points, open) = outcome(&[
+            ("a.csv", first),
+            ("b.csv", second),
+            ("c/Aino Laine.txt", &code),
+        ]);
+        assert_eq!(
+            (&*points.join("; "), open),
+            ("Aino Laine 10; Eino Salo -; Onni Lehto -", 0),
+            "{second}"
+        );
+    }
+}
+
+#[test]
+fn lists_side_by_side_get_a_warning() {
+    let code = solution(1);
+    for (headings, is_warned) in [("Name,ID number", true), ("Tutor,Phone", false)] {
+        let list = format!(
+            "Name,ID number,{headings}\nAnn Lee,7100000,Bob Kim,7100001\nCem Ay,7100002,Dan Oz,7100003\n"
+        );
+        let review = grade(&[("list.csv", &list), ("c/7100001.txt", &code)]).review();
+        assert_eq!(
+            review.contains("“list.csv” has several columns “Name”"),
+            is_warned,
+            "{review}"
+        );
+    }
+}
+
+#[test]
+fn an_empty_class_list_is_named_and_is_no_student() {
+    let form = format!("Name,Code\nAnn Lee,{}\n", solution(1));
+    for list in ["", "Name,ID number\n", "学号,姓名\n"] {
+        let sheet = grade(&[("list.csv", list), ("form.csv", &form)]);
+        let review = sheet.review();
+        assert_eq!(sheet.solved(), (1, 1), "{review}");
+        assert!(
+            review.contains(
+                "“list.csv” was not used: it has no codes, and too few rows for a class list"
+            ),
+            "{review}"
+        );
+    }
+}
+
+#[test]
+fn a_platforms_id_may_have_empty_decimals() {
+    let quiz = format!(
+        "name,id,section,section_id,48151: Code\nAnn Lee,900,DS,77,{}\n",
+        solution(1)
+    );
+    let gradebook = "Student,ID,Section\n\"Lee, Ann\",900.0,DS\n";
+    let (points, open) = outcome(&[("gradebook.csv", gradebook), ("quiz.csv", &quiz)]);
+    assert_eq!((&*points.join("; "), open), ("Lee, Ann 10", 0));
+}
