@@ -325,11 +325,13 @@ fn unique_values(table: &Table, column: usize) -> Option<BTreeSet<&str>> {
 
 /// Returns the words of a text. In a script without spaces, each character is one.
 fn words(text: &str) -> Vec<String> {
+    // The scripts of China, Japan and Korea come after the alphabets of Arabic, Hebrew and India in Unicode.
+    let is_word = |letter: char| is_uncased(letter) && letter >= '\u{2e80}';
     let mut words = Vec::new();
     for word in names::words(text) {
-        words.extend(word.matches(is_uncased).map(str::to_owned));
+        words.extend(word.matches(is_word).map(str::to_owned));
         words.extend(
-            word.split(is_uncased)
+            word.split(is_word)
                 .filter(|part| !part.is_empty())
                 .map(str::to_owned),
         );

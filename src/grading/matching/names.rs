@@ -28,9 +28,15 @@ fn normalized(text: &str, is_composed: bool) -> String {
     js_sys::JsString::from(text).normalize(form).into()
 }
 
+/// Returns a text in Unicode's normal form KC. The Turkish “İ” becomes “i”, because Unicode's lower case of it has a
+/// separate dot, which would split its word.
+fn composed(text: &str) -> String {
+    normalized(text, true).replace('İ', "i")
+}
+
 /// Returns the words of a text, normalised and in lower case.
 pub(in crate::grading) fn words(text: &str) -> Vec<String> {
-    lines::words(&normalized(text, true))
+    lines::words(&composed(text))
 }
 
 /// Returns a form that is equal for “Lee, Ann” and “ann lee”, but not for “Lee Ann”.
@@ -107,7 +113,7 @@ pub(super) struct Phrase {
 
 /// Returns the phrases of a text that may be a name, the longest first. `template` has words that are in no name.
 pub(super) fn phrases(text: &str, template: &BTreeSet<String>) -> Vec<Phrase> {
-    let text = normalized(text, true).to_lowercase();
+    let text = composed(text).to_lowercase();
     let mut words: Vec<Range<usize>> = Vec::new();
     for (at, letter) in text.match_indices(char::is_alphanumeric) {
         let is_full = words.len() == TEXT_WORDS_MAX;

@@ -65,6 +65,14 @@ fn headings_and_names_are_found_under_a_title_in_any_language() {
             "Course code\tDS\n学籍番号\t姓\t名\ns7100000\t山田\t太郎\ns7100001\t鈴木\t花子\n",
             ["山田 太郎", "鈴木 花子"],
         ),
+        (
+            "العائلة,الاسم,الرقم\nالحسن,أحمد,7100000\nحسان,سامي,7100001\n",
+            ["الحسن أحمد", "حسان سامي"],
+        ),
+        (
+            "Öğrenci No;Adı Soyadı\n7100000;İbrahim Şahin\n7100001;İrem Arslan\n",
+            ["İbrahim Şahin", "İrem Arslan"],
+        ),
     ] {
         for path in ["list.csv", "list.txt"] {
             let (points, _) = outcome(&[(path, list), (&format!("c/{sender}.txt"), &code)]);
@@ -242,4 +250,21 @@ fn a_further_column_does_not_make_students_of_the_dates_and_maximums() {
             assert_eq!(sheet.review().matches("treated as a heading").count(), 2);
         }
     }
+}
+
+#[test]
+fn the_row_of_maximums_is_found_in_any_order_of_columns() {
+    let code = solution(7_100_000);
+    let gradebook =
+        "Homework 1 (907),SIS User ID,Student\n25.00,,    Points Possible\n,7100000,\"Lee, Ann\"\n";
+    let options = GradingOptions {
+        into: Some("Homework 1".into()),
+        ..GradingOptions::default()
+    };
+    let files = [
+        ("gradebook.csv", gradebook.as_bytes()),
+        ("c/7100000.txt", code.as_bytes()),
+    ];
+    let sheet = try_grade(&exercise(), &files, options).expect("they can be graded");
+    assert_eq!(points(&sheet), ["Lee, Ann 25"]);
 }
