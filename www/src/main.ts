@@ -100,9 +100,30 @@ cluster?.addEventListener("raft-explore", (event) => {
 });
 // The element sends this event when a teacher previews an exercise.
 cluster?.addEventListener("raft-learn", () => show("learn"));
+
+const menu = document.querySelector<HTMLDetailsElement>("header details");
+const closeMenu = () => menu?.removeAttribute("open");
+window.addEventListener("hashchange", closeMenu);
+document.addEventListener("pointerdown", (event) => {
+  if (menu && !event.composedPath().includes(menu)) {
+    closeMenu();
+  }
+});
+// The menu takes the key first, so that the laboratory's shortcuts leave it alone.
+document.addEventListener(
+  "keydown",
+  (event) => {
+    if (event.key === "Escape" && menu?.open) {
+      event.preventDefault();
+      closeMenu();
+      menu.querySelector("summary")?.focus();
+    }
+  },
+  { capture: true },
+);
 for (const link of document.querySelectorAll<HTMLAnchorElement>('header a[href^="#"]')) {
   link.addEventListener("click", (event) => {
-    document.querySelector("details")?.removeAttribute("open");
+    closeMenu();
     if (link.hash !== "#course") {
       event.preventDefault();
       // During a lesson, the link “Learn” opens the list of lessons. During an exercise it does

@@ -431,12 +431,14 @@ export class Attempt {
     const state = this.#state;
     // An outcome needs time to have passed since the move.
     const outcome = rest.us > (this.moves.at(-1)?.at_us ?? 0) ? this.#outcome(task) : undefined;
+    const timing = this.#playback.run?.scenario.timing;
+    const timerUs = timing ? timing.election_timeout_ticks_min * timing.tick_us : 0;
     if (state) {
       this.#change({
         phase: "waiting",
         rests: true,
         outcome,
-        ...verdictAt(rest, this.#miss, task, state),
+        ...verdictAt(rest, this.#miss, task, state, timerUs),
       });
     }
   }

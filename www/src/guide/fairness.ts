@@ -54,6 +54,9 @@ export function nextMoveInUs({ solution }: Task, { used, made }: Moves): number 
 export function earlyMiss(task: Task, index: number, { made }: Moves): string | undefined {
   const miss = task.not_yet[index];
   const solution = actionsOf(task.solution);
+  if (isOnTheWay(solution, made)) {
+    return undefined;
+  }
   if (!miss || made.length >= solution.length) {
     return miss?.say;
   }
@@ -72,6 +75,20 @@ export function earlyMiss(task: Task, index: number, { made }: Moves): string | 
 /** True if two actions are equal, whether or not they spell out their optional fields. */
 export function isSameMove(a: Action, b: Action): boolean {
   return canonical(a) === canonical(b);
+}
+
+/** True if the moves are an unfinished solution apart from spare requests, and the last one has helped. */
+function isOnTheWay(solution: readonly Action[], made: readonly Action[]): boolean {
+  let [next, hasHelped] = [0, false];
+  for (const move of made) {
+    const [right, isRequest] = [solution[next], "request" in move];
+    hasHelped = right !== undefined && (isRequest ? isSameKind : isSameMove)(right, move);
+    if (!hasHelped && !isRequest) {
+      return false;
+    }
+    next += Number(hasHelped);
+  }
+  return hasHelped && next < solution.length;
 }
 
 function isSameKind(a: Action, b: Action): boolean {

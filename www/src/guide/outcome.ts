@@ -14,7 +14,12 @@ const NOTICES = 200;
 export function outcomeOf(world: Simulation, goal: Goal, fromUs: number): string {
   const notices = world.journal(NOTICES).filter(({ at_us }) => at_us >= fromUs);
   const view = world.view();
-  return [electionText(notices), requestText(notices, view, goal)].filter(Boolean).join(" ");
+  const texts = [electionText(notices), requestText(notices, view, goal)];
+  // An answer from before the election must not read as its result.
+  const electedUs = notices.findLast(({ what }) => "leader_elected" in what)?.at_us ?? 0;
+  const endedUs = view.clients[PERSON - 1]?.current ? undefined : endingIn(notices, PERSON)?.at_us;
+  const isAnswerFirst = endedUs !== undefined && endedUs < electedUs;
+  return (isAnswerFirst ? texts.reverse() : texts).filter(Boolean).join(" ");
 }
 
 /** Returns the time within which a goal wants a request answered, if it sets one. */

@@ -36,24 +36,32 @@ export function goalsOf(task: Task): Goal[] {
 /**
  * Returns the verdict at a pause, at which the `not_yet` case with the index `holding` is the first
  * that holds. It is a reproach only if the try is complete or a known mistake, and waiting won't change it.
+ * `timerUs` is the shortest election timeout.
  */
 export function verdictAt(
   { miss, hasWaited }: Rest,
   holding: number,
   task: Task,
   state: GuideState,
+  timerUs: number,
 ): Partial<GuideState> {
   // The try is complete if it has been measured, or if the learner has let a quick move's moment pass.
   const isComplete =
     task.reads !== undefined ||
-    (limitIn(task.goal) !== undefined && state.made.some((move) => "request" in move)) ||
+    (limitIn(task.goal) !== undefined && "request" in (state.made.at(-1) ?? {})) ||
     (hasWaited && nextMoveInUs(task, state) !== undefined);
   const text = task.not_yet[holding]?.say;
+  const waitsInVain =
+    hasWaited &&
+    timerUs >= task.until_us &&
+    task.solution.some((move) => "time_out" in move.do) &&
+    !state.made.some((move) => "time_out" in move);
+  const advice = waitsInVain ? ` ${words.timers_are_slow}` : "";
   if (text !== undefined && holding === miss && (isComplete || earlyMiss(task, miss, state))) {
-    return { notYet: text };
+    return { notYet: text + advice };
   }
   // The cases of the ten lessons are true at any pause. A teacher's may describe only a finished try.
-  return { missing: (state.place && text) ?? words.not_reached };
+  return { missing: ((state.place && text) ?? words.not_reached) + advice };
 }
 
 /** Returns the first dead end that has been reached. `views` has the status of each. */

@@ -2,20 +2,34 @@
 import words from "../../../src/text/en/majorities.json" with { type: "json" };
 import type { Majorities } from "../stage/scene/scene.js";
 import { replicaName } from "./names.js";
-import { say } from "./say.js";
+import { counted, say } from "./say.js";
 
 export const HALVES = ["old", "new"] as const;
 export type HalfName = (typeof HALVES)[number];
+export type CounterName = HalfName | "all";
+
+/** Returns the long and the short name of a half's outline. */
+export function outlineNames(majorities: Majorities, name: HalfName): string[] {
+  const key = keyOf(majorities, name);
+  return [counted(words[`${key}_outline`], majorities[name].voters.length), words[key]];
+}
+
+/** Returns the question that the counters answer, and says whose copies count. */
+export function questionOf({ index, needs, isRuleOff }: Majorities): string {
+  const usual = { both: words.question, old: words.question_old, new: words.question_new }[needs];
+  return say(isRuleOff ? words.question_all : usual, { index });
+}
 
 /** Returns a counter's texts. `isEnough` is `undefined` if the entry does not need this half. */
-export function counterOf(majorities: Majorities, name: HalfName) {
+export function counterOf(majorities: Majorities, name: CounterName) {
   const { voters, holders, needed } = majorities[name];
   const missing = needed - holders.length;
   const isNeeded = majorities.needs === "both" || majorities.needs === name;
+  const half = words[name === "all" ? name : keyOf(majorities, name)];
   const verdict =
     missing > 0 ? say(words.short, { needed, missing }) : say(words.enough, { needed });
   return {
-    tally: say(words.count, { half: words[name], count: holders.length, voters: voters.length }),
+    tally: say(words.count, { half, count: holders.length, voters: voters.length }),
     verdict: isNeeded ? verdict : words.not_needed,
     isEnough: isNeeded ? missing <= 0 : undefined,
   };
@@ -37,15 +51,12 @@ export function consequenceOf(majorities: Majorities) {
       title: isCommitted ? say(words.committed, { index }) : say(words.stored, { index }),
     } as const;
   }
-  if (isCommitted) {
+  if (isCommitted || isRuleOff) {
     return {
       tone: "danger",
-      title: say(words.too_early, { index }),
+      title: isCommitted ? say(words.too_early, { index }) : words.rule_off,
       reason: short.includes("old") ? words.lacks_old : "",
     } as const;
-  }
-  if (isRuleOff) {
-    return { tone: "danger", title: words.rule_off, reason: "" } as const;
   }
   const title = leader
     ? say(words.waits, { replica: replicaName(leader), index })
@@ -55,6 +66,11 @@ export function consequenceOf(majorities: Majorities) {
 
 /** Returns both counts, for screen readers. */
 export function majoritiesText(majorities: Majorities): string {
-  const counted = say(words.has_entry, { index: majorities.index });
-  return HALVES.map((name) => `${counterOf(majorities, name).tally} ${counted}`).join("; ");
+  const entry = say(words.has_entry, { index: majorities.index });
+  return HALVES.map((name) => `${counterOf(majorities, name).tally} ${entry}`).join("; ");
+}
+
+/** While newcomers catch up as learners, no voter is old or new yet. */
+function keyOf({ needs }: Majorities, name: HalfName) {
+  return needs === "old" ? ({ old: "current", new: "planned" } as const)[name] : name;
 }

@@ -131,6 +131,25 @@ test("a value hangs on the entry that wrote it, halfway and at the end", () => {
   expect(values).toBeGreaterThan(40);
 });
 
+test("only the repeated request of lesson 7 is marked as skipped", () => {
+  const skipped = RUNS.flatMap(({ part, endUs, endingAt }) =>
+    (endingAt(endUs)?.entries ?? [])
+      .flat()
+      .flatMap(({ index, isSkipped }) => (isSkipped ? [`${part.title}, entry ${index}`] : [])),
+  );
+  expect(skipped).toEqual(Array(3).fill("With the rule: sessions, entry 4"));
+});
+
+test("both runs of the stale read have x = 2 in the same entry", () => {
+  const indices = PAIRS.filter(({ endings }) => endings.good === "No stale read").flatMap(
+    ({ chapter, endings }) =>
+      endingsAt(chapter, endings, endUsOf(chapter, endings)).map(
+        ({ entries }) => entries?.[1]?.[0]?.index,
+      ),
+  );
+  expect(indices).toEqual([5, 5]);
+});
+
 test("every ending is legible on a phone and a desktop, with its causes above the harm", () => {
   for (const { part, endUs, endingAt, causes } of RUNS) {
     const ending = endingAt(endUs);

@@ -219,6 +219,27 @@ test("the bar says “saved” only of the value that is in it", async ({ page }
   await expect(value).toHaveValue("8");
 });
 
+test("the header's menu closes with Escape, with a click beside it, and with a new address", async ({
+  page,
+}) => {
+  await openGuide(page);
+  const menu = page.getByRole("link", { name: "Glossary", exact: true });
+  for (const close of [
+    () => page.keyboard.press("Escape"),
+    () =>
+      page
+        .locator("header")
+        .first()
+        .click({ position: { x: 2, y: 2 } }),
+    () => page.goto("./#learn.lessons"),
+  ]) {
+    await page.locator("summary").click();
+    await expect(menu).toBeVisible();
+    await close();
+    await expect(menu).toBeHidden();
+  }
+});
+
 test("the manual opens from the page", async ({ page }) => {
   await page.route("**/docs/*.html", (route) => route.fulfill({ body: "The manual" }));
   for (const [name, file] of [

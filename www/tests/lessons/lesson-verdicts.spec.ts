@@ -1,6 +1,7 @@
 /** Every try gets a verdict about its goal, and a task is called lost only if it is. */
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
+import type { Action } from "../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../src/core/world/copies.js";
 import { EXAM } from "../../src/guide/course/course.js";
 import { isSameMove } from "../../src/guide/fairness.js";
@@ -155,6 +156,64 @@ test(
       }
     }
     expect([...unreached]).toEqual([]);
+  }),
+);
+
+test(
+  "a right move earns no reproach because of a spare put before it",
+  withLearner((learner) => {
+    learner.open("lesson-10.2");
+    const moves = [
+      { crash: { replica: 3 } },
+      put("1"),
+      put("2"),
+      { take_snapshot: { replica: 1 } },
+    ];
+    expect(learner.play(...moves)).toMatchObject({
+      notYet: undefined,
+      missing: expect.stringContaining("bring R3 back"),
+    });
+    learner.open("lesson-10.5.2");
+    expect(learner.play(put("1"), timeOut(3))).toMatchObject({
+      notYet: undefined,
+      outcome: expect.stringMatching(/^You were told .* R3 won an election\.$/),
+    });
+  }),
+);
+
+test(
+  "a learner who waits for an election is told if no timer will start one",
+  withLearner((learner) => {
+    const isToldAfter = (address: string, ...moves: Action[]) => {
+      learner.open(address);
+      learner.play(...moves);
+      learner.guide.letRun();
+      learner.watch();
+      return (learner.state.notYet ?? learner.state.missing ?? "").includes(words.timers_are_slow);
+    };
+    const cutOff = { isolate: { replica: 1 } };
+    expect([
+      isToldAfter("lesson-7.4", cutOff, put("1")),
+      isToldAfter("lesson-8.2", cutOff, put("1")),
+      isToldAfter("lesson-7.4", cutOff, put("1"), timeOut(2)),
+      isToldAfter("lesson-5.6"),
+    ]).toEqual([true, true, false, false]);
+  }),
+);
+
+test(
+  "“Next” during the outcome of an answer goes to its verdict, and stays on the step",
+  withLearner((learner) => {
+    for (const address of ["lesson-6.3", "lesson-7.7"]) {
+      learner.open(address);
+      const { place } = learner.state;
+      learner.guide.choose(1);
+      learner.guide.check();
+      expect(learner.state.phase).toBe("showing");
+      learner.guide.next();
+      expect(learner.state).toMatchObject({ place, phase: "waiting", solved: true });
+      expect(learner.controller.state.coursePage).toBeUndefined();
+    }
   }),
 );
 

@@ -121,6 +121,37 @@ test("a guess is answered by the run, and a lesson's last task completes the les
   ).toBeVisible();
 });
 
+test("a lesson's last question can be tried again at once", async ({ page }) => {
+  const { address, task } = findTask(({ happened }) =>
+    happened?.includes("replaced R3 as a voter"),
+  );
+  const cluster = await openScreen(page, address);
+  await choose(cluster, task.guess, false);
+  await press(cluster, "Check my answer");
+  await press(cluster, "Try again");
+  await choose(cluster, task.guess, true);
+  await press(cluster, "Check my answer");
+  await expect(verdict(cluster)).toContainText("Correct.");
+  await expect(cluster.getByText(/completes the lesson|Try again/)).toHaveCount(0);
+});
+
+test("a correct choice that was left out is marked as missed", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-6.5");
+  await press(cluster, "Its term");
+  await press(cluster, "Whom it voted for");
+  await press(cluster, "Check my answer");
+  await expect(cluster.locator('[data-mark="✓"]')).toHaveText([
+    "Its term ✓",
+    "Whom it voted for ✓",
+    "Its log missed",
+  ]);
+});
+
+test("a task that limits the actions says that a put is not one", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-6.2");
+  await expect(cluster.locator(".means")).toContainText("1 action left. A put does not count.");
+});
+
 test("success says what happened before it asks, and a shown solution earns no praise", async ({
   page,
 }) => {

@@ -79,6 +79,22 @@ test("a split during a change has two sides, two outlines and two counters", () 
   expect(textsOf(pictureAt(partOf(9, 1), 790))).toContain("Entry 3 was committed too early");
 });
 
+test("each outline says how many voters it holds, so that it is not taken for a side of the split", () => {
+  expect(textsOf(pictureAt(partOf(9, 8), 680))).toEqual(including("3 old voters", "5 new voters"));
+});
+
+test("without the rule there is one count, as the leader has", () => {
+  const texts = textsOf(pictureAt(partOf(9, 1), 462));
+  expect(texts).toEqual(including("all voters: 3 of 5", "needs 3: enough"));
+  expect(texts.join()).not.toMatch(/short|separately/);
+});
+
+test("learners are not yet called new voters", () => {
+  const texts = textsOf(pictureAt(partOf(9, 2), 338));
+  expect(texts).toEqual(including("3 voters", "5 planned", "voters: 3 of 3", "planned: 5 of 5"));
+  expect(texts.join()).not.toMatch(/new voters|separately/);
+});
+
 test("the counters do not answer an open question", () => {
   const texts = textsOf(pictureAt(partOf(9, 8), 462, { explains: false }));
   expect(texts).toContain("old: 1 of 3");
@@ -111,6 +127,10 @@ test("a removed replica's old configuration does not bring a finished change bac
 
 test("an entry that adds learners names them", () => {
   expect(textsOf(pictureAt(partOf(9, 2), 338))).toEqual(including("+ learners", "R4, R5"));
+});
+
+test("an entry that lists the voters says so", () => {
+  expect(textsOf(pictureAt(partOf(9, 9), 306)).join()).toContain("voters:,R2–R3");
 });
 
 test("the legend says that a cell's digit is its term", () => {

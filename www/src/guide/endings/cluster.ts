@@ -190,7 +190,7 @@ function drawEntries(
   const lossColour = isHarmless ? muted : danger.edge;
   const step = Math.min(CELL.widthMax * unit, (CELL.ofPitch * pitch) / entries.length);
   const [y, h, w] = [area.y + LEVELS.cells * area.h, CELL.height * area.h, step - CELL.gap];
-  for (const [at, { index, cell, isWriter }] of entries.entries()) {
+  for (const [at, { index, cell, isWriter, isSkipped }] of entries.entries()) {
     const x = seat.x + (at - (entries.length - 1) / 2) * step;
     const isLost = cell.state === "struck";
     if (isWriter) {
@@ -198,7 +198,12 @@ function drawEntries(
       const tip = { x: seat.x + part * (x - seat.x), y: seat.y + part * (y - seat.y), r: 0 };
       drawArrow(brush, { x, y, r: 0 }, tip, termPaint(brush.theme, cell.term ?? 0).edge, unit);
     }
-    drawCell(brush, { x: x - w / 2, y, w, h }, cell, "hidden");
+    drawCell(
+      brush,
+      { x: x - w / 2, y, w, h },
+      isSkipped ? { ...cell, state: "struck" } : cell,
+      "hidden",
+    );
     if (isLost && !isHarmless) {
       brush
         .circle(x + w / 2 - 4, y, 7)
@@ -206,7 +211,7 @@ function drawEntries(
         .fill(danger.fill);
       brush.shape(CROSS, x + w / 2 - 4, y, 2.5).stroke(danger.ink, 1.5);
     }
-    const name = say(words.entry, { index });
+    const name = isSkipped ? stage.skipped : say(words.entry, { index });
     const longer = isWriter
       ? [say(words.written_by, { index })]
       : cell.state === "committed"

@@ -35,6 +35,8 @@ export interface ShownEntry {
   readonly cell: Cell;
   /** True if the replica's value comes from this entry. */
   readonly isWriter: boolean;
+  /** True if the replica has gone past this put without changing its value. */
+  readonly isSkipped: boolean;
 }
 
 /** The key that every lesson's story is about. */
@@ -138,7 +140,8 @@ function entriesOf(
       const isLost = put !== undefined && put.term !== entry?.term;
       const isWriter = index === writer;
       const cell = entry && (isWriter || (put && !isLost)) ? cellOf(entry, index, log) : put;
-      return cell ? [{ index, cell, isWriter }] : [];
+      const isSkipped = !isLost && index > writer && index <= (store?.applied ?? 0);
+      return cell ? [{ index, cell, isWriter, isSkipped }] : [];
     });
 }
 

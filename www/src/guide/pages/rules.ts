@@ -16,16 +16,14 @@ const PAPER = "https://raft.github.io/raft.pdf";
 const THESIS = "https://github.com/ongardie/dissertation";
 
 /**
- * Returns the last screen of a lesson, with the number of solved tasks and the rule card. On
- * Raftarium's own page, it also links to the lesson's stage of the programming exercise, if there
- * is one. Other pages have no workbench for that.
+ * Returns the last screen of a lesson, with the rule card. On Raftarium's own page, it also links
+ * to the lesson's stage of the programming exercise, if there is one. Other pages have no workbench
+ * for that.
  */
 export function lessonEnd(school: School, chapter: number, ownsPage: boolean): Sheet {
   const { progress, chapters } = school;
-  const tasks = school.tasksOf(chapter);
-  const solved = tasks.filter(({ place }) => progress.has(place)).length;
   const isDone = progress.isDone(chapter);
-  const lastTask = isDone ? undefined : tasks.at(-1);
+  const lastTask = isDone ? undefined : school.tasksOf(chapter).at(-1);
   const back = () =>
     chapters[chapter]?.quiz
       ? school.openPage({ kind: "quiz", chapter })
@@ -36,7 +34,7 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
   return {
     head: lessonHead(school, chapter),
     words: html`<h2>${say(isDone ? words.lesson_done : words.end_of_lesson, { number: chapter + 1 })}</h2>
-      <p>${say(words.you_solved, { solved, whole: tasks.length })} ${isDone ? nothing : words.to_complete}</p>
+      ${isDone ? nothing : html`<p>${words.to_complete}</p>`}
       ${chapter + 1 === ESSENTIALS ? html`<p>${words.essentials_over}</p>` : nothing}
       <p>${guideWords.next_story_is} <b>${next?.title}</b></p>`,
     buttons: html`${bigButton(afterLesson(school, chapter))}${backRow(back)}`,

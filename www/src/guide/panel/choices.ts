@@ -32,14 +32,15 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
     const { say, right } = question.answers[index] ?? {};
     const isChosen = chosen.includes(index);
     const mark = isMarked ? (right ? "✓" : isChosen ? "✗" : "") : "";
+    const isMissed = isMarked && right && !isChosen;
     return html`<button
       aria-pressed=${isChosen}
       ?disabled=${!isOpen}
       data-mark=${mark}
-      ?data-missed=${isMarked && right && !isChosen}
+      ?data-missed=${isMissed}
       @click=${() => guide.choose(index)}
     >
-      <span>${unbroken(say)}</span> ${mark}
+      <span>${unbroken(say)}</span> ${isMissed && question.several ? html`<b>${lessons.missed}</b>` : mark}
     </button>`;
   };
   return html`<p class=${question.several ? "muted" : "unseen"} id="how">${question.several ? lessons.choose_all : lessons.choose_one}</p>

@@ -8,13 +8,13 @@ import lessons from "../../../../src/text/en/lessons.json" with { type: "json" }
 import type { GuideState, Task } from "../../core/guide-state.js";
 import { codeField } from "../../exercise/student.js";
 import { say } from "../../text/say.js";
-import { playIcon, stepBackIcon } from "../../ui/icons.js";
+import { playIcon, restartIcon, stepBackIcon } from "../../ui/icons.js";
 import type { Guide } from "../guide.js";
 import { solutionText } from "../moves.js";
 import { unbroken } from "../step-text.js";
 
 export function feedback(guide: Guide, state: GuideState) {
-  return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${turn(guide, state)}`;
+  return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${again(guide, state)}${turn(guide, state)}`;
 }
 
 function verdict(state: GuideState) {
@@ -93,6 +93,17 @@ function undo(guide: Guide, { lesson, at, guessed, phase, exercise, ended, made 
   const canUndo = lesson.steps[at]?.ruling ? guessed : exercise && ended && made.length > 0;
   return canUndo && phase === "waiting"
     ? html`<div class="turn">${undoButton(guide)}</div>`
+    : nothing;
+}
+
+/** Renders “Try again” after a wrong answer to the question that completes a lesson. */
+function again(guide: Guide, { lesson, at, place, guessed, solved, phase }: GuideState) {
+  const isWrong = guessed && !solved && phase === "waiting" && !lesson.steps[at]?.ruling;
+  return isWrong && place && guide.school.isLastTask(place, at)
+    ? html`<div class="turn">
+        <span>${lessons.last_task}</span>
+        <button @click=${() => guide.resume()}>${restartIcon} ${lessons.try_again}</button>
+      </div>`
     : nothing;
 }
 

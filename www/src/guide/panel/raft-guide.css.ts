@@ -128,6 +128,9 @@ export const guideStyles = css`
     border-style: dashed;
     box-shadow: none;
   }
+  .answers [data-missed] b {
+    color: var(--_danger);
+  }
   .answers [data-mark="✗"] {
     border-color: var(--_danger);
     background: var(--_surface);

@@ -10,6 +10,7 @@ import { counted, say } from "../../text/say.js";
 import { situationOf } from "../../text/situation.js";
 import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
+import { hasForm } from "../state.js";
 import { stepText, unbroken } from "../step-text.js";
 import { storyAfter } from "../stories.js";
 import { choices } from "./choices.js";
@@ -62,15 +63,17 @@ function leftWords({ state: { frame } }: GuidedController, { exercise, did }: Gu
 /** Says how to begin a task, and says if the task completes its lesson. */
 function smallPrint({ guide: { school } }: GuidedController, state: GuideState, step: Step) {
   const { task } = step;
-  const { place, at, used } = state;
+  const { place, at, used, guessed, solved } = state;
   if (!task) {
     return nothing;
   }
   const left = counted(counts.actions, Math.max(0, (task.actions ?? 0) - used));
+  const isLimited = !task.guess && task.actions !== undefined;
   const sentences = [
     !task.guess && used === 0 && meansText(step),
-    !task.guess && task.actions !== undefined && say(words.actions_left, { actions: left }),
-    place && school.isLastTask(place, at) && lessons.last_task,
+    isLimited && say(words.actions_left, { actions: left }),
+    isLimited && used === 0 && hasForm(state) && words.puts_are_free,
+    place && !guessed && !solved && school.isLastTask(place, at) && lessons.last_task,
   ].filter(Boolean);
   return sentences.length === 0 ? nothing : html`<p class="muted means">${sentences.join(" ")}</p>`;
 }

@@ -106,6 +106,7 @@ function counted(
     leader: role === "leader" ? id : undefined,
     old: half(outgoing),
     new: half(voters),
+    all: half([...new Set([...outgoing, ...voters])]),
     needs,
     isCommitted,
     isRuleOff: needs === "both" && view.flaws.includes("union-quorum"),

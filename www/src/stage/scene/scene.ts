@@ -278,6 +278,8 @@ export interface Majorities {
   readonly leader: number | undefined;
   readonly old: Voters;
   readonly new: Voters;
+  /** The old and the new voters together. A leader counts these if the rule is off. */
+  readonly all: Voters;
   /** The majorities that the entry needs: the old one while newcomers catch up, and the new one if only one voter changes. */
   readonly needs: "old" | "both" | "new";
   readonly isCommitted: boolean;

@@ -6,6 +6,7 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
+import { termPaint } from "../../../canvas/palette.js";
 import { say } from "../../../text/say.js";
 import type { Drawing, Picture } from "../drawing.js";
 import { boxAround, type Disc, gapBetween, type Layout, LINKED_MAX } from "../layout.js";
@@ -49,6 +50,7 @@ export function placeTags(
   const seats = [...layout.replicas, ...layout.clients, ...pills];
   const tags: Tag[] = [];
   const { width, height } = layout.field;
+  const margin = isSmall || layout.kind ? 2 : CLEARANCE;
   /**
    * Adds the tag at the position in `places` where it overlaps other items least. The earlier
    * position wins a tie.
@@ -57,7 +59,7 @@ export function placeTags(
     const trials = places.map(({ x, y }) => {
       const moved = {
         ...tag,
-        x: Math.max(tag.halfWidth + 2, Math.min(width - tag.halfWidth - 2, x)),
+        x: Math.max(tag.halfWidth + margin, Math.min(width - tag.halfWidth - margin, x)),
         y: Math.max(tag.r + 2, Math.min(height - tag.r - 2, y)),
       };
       const cost = 10 * overlapOf(moved, [...seats, ...tags]) + overlapOf(moved, avoided);
@@ -139,13 +141,16 @@ export function drawRequestNumbers(brush: Brush, { scene, grid }: Drawing): void
       continue;
     }
     const { x, y, w, h } = cell;
-    const isLast = index === scene.replicas[replica - 1]?.log?.last;
+    const log = scene.replicas[replica - 1]?.log;
+    const isLast = index === log?.last;
     const room = isLast ? strip.x + strip.w - x - w - 8 : 0;
     const note = brush
       .font("left", 700, 12)
       .firstFitting([words.skipped_repeat, words.skipped], room);
     if (isSkipped) {
-      brush.line(x + 6, y + h - 5, x + w - 6, y + h / 2 - 1, "round").stroke(ink, 1.5);
+      // A skipped entry is committed, so its cell is filled with the colour of its term.
+      const paint = termPaint(brush.theme, log?.entries?.at(index - log.last - 1)?.term ?? 0);
+      brush.line(x + 6, y + h - 5, x + w - 6, y + h / 2 - 1, "round").stroke(paint.ink, 2);
       if (note) {
         brush.text(note, x + w + 8, y + h / 2, ink);
       }

@@ -137,7 +137,10 @@ function writeCommand(
     hasTwoLines && brush.width(members.learners) <= room
       ? [members.learners, `${learners}`]
       : [`+${learners}`];
-  const whole = learners ? named : hasTwoLines ? command.split(/(?=→)/) : [roomy];
+  const lists = command.split(/(?=→)/);
+  // A bare list of names does not say what it is a list of.
+  const caption = lists.length === 1 && brush.width(members.voters) <= room ? [members.voters] : [];
+  const whole = learners ? named : hasTwoLines ? [...caption, ...lists] : [roomy];
   const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
   const lines =
     isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;

@@ -6,7 +6,15 @@ import words from "../../../../../src/text/en/majorities.json" with { type: "jso
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
-import { consequenceOf, counterOf, HALVES, type HalfName } from "../../../text/majorities.js";
+import {
+  type CounterName,
+  consequenceOf,
+  counterOf,
+  HALVES,
+  type HalfName,
+  outlineNames,
+  questionOf,
+} from "../../../text/majorities.js";
 import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import type { Majorities } from "../../scene/scene.js";
@@ -27,7 +35,7 @@ import type { Label } from "../world/plates.js";
 import { paintOfHalf } from "./outlines.js";
 
 /** The heights of the board's parts and the sizes of its letters, as shares of the board's height. */
-const BOARD = { question: 0.12, card: 0.55, gap: 0.05, large: 0.14, small: 0.078, voter: 0.08 };
+const BOARD = { question: 0.15, card: 0.53, gap: 0.05, large: 0.14, small: 0.078, voter: 0.08 };
 /** A lower board omits its question and its reason. */
 const FULL_FROM = 140;
 /** The distance between the places that are tried for a label, and the room that it needs around it. */
@@ -65,7 +73,7 @@ export function placeVoterLabels(
     const isRoomy = !layout.kind && layout.width >= PHONE_WIDTH;
     const long = isRoomy ? [[judged, say(words.has_entry, { index: majorities.index })]] : [];
     const forms = layout.board
-      ? [[words[`${half}_voters`]], [words[half]]]
+      ? outlineNames(majorities, half).map((name) => [name])
       : [...long, [judged], [tally]];
     for (const lines of forms) {
       const label = { ...measured(brush, lines, layout.labelSize), half };
@@ -155,16 +163,18 @@ function drawBoard(
   const [gap, small] = [BOARD.gap * h, sized(BOARD.small, h)];
   const top = y + (isFull ? BOARD.question * h : 0);
   const bottom = y + (BOARD.question + BOARD.card + (isFull ? 0 : BOARD.gap)) * h;
-  const question = say(words.question, { index: majorities.index });
+  const question = questionOf(majorities);
   if (isFull) {
-    brush.font("left", 400, small).squeezed(question, x, (y + top) / 2 - 1, muted, w);
+    brush.font("left", 400, small).squeezed(question, x, top - 0.8 * small, muted, w);
   }
-  for (const [at, half] of HALVES.entries()) {
-    const card = { x: x + (at * (w + gap)) / 2, y: top, w: (w - gap) / 2, h: bottom - top };
+  const names: readonly CounterName[] = majorities.isRuleOff ? ["all"] : HALVES;
+  const pitch = (w + gap) / names.length;
+  for (const [at, name] of names.entries()) {
+    const card = { x: x + at * pitch, y: top, w: pitch - gap, h: bottom - top };
     if (judges) {
       brush.bar(card.x + card.w / 2 - 1, bottom, 2, gap, rim);
     }
-    drawCard(brush, card, h, majorities, half, judges);
+    drawCard(brush, card, h, majorities, name, judges);
   }
   const result = discIn({ x, y: bottom + gap, w, h: y + h - bottom - gap });
   if (judges) {
@@ -189,13 +199,13 @@ function drawCard(
   { x, y, w, h }: Rect,
   boardHeight: number,
   majorities: Majorities,
-  half: HalfName,
+  name: CounterName,
   judges: boolean,
 ): void {
-  const { surface, muted, rim, success, danger } = brush.theme;
-  const paint = paintOfHalf(brush.theme, half);
-  const { voters, holders } = majorities[half];
-  const { tally, verdict, isEnough } = counterOf(majorities, half);
+  const { surface, muted, rim, plain, success, danger } = brush.theme;
+  const paint = name === "all" ? plain : paintOfHalf(brush.theme, name);
+  const { voters, holders } = majorities[name];
+  const { tally, verdict, isEnough } = counterOf(majorities, name);
   const large = sized(BOARD.large, boardHeight);
   const [left, room] = [x + 0.6 * large, w - 1.2 * large];
   brush

@@ -1,6 +1,7 @@
 /** Draws flashes, which mark an event and fade: an election, a commit, a truncated log, a lost message. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
+import { evidenceOf } from "../../harm/harm.js";
 import type { Flash } from "../../scene/scene.js";
 import type { Drawing, Picture } from "../drawing.js";
 import type { Rect } from "../layout.js";
@@ -55,6 +56,11 @@ function drawFlash(brush: Brush, { scene, layout, grid }: Drawing, flash: Flash)
     const cell = grid?.cell(flash.replica, flash.first);
     if (!cell || layout.kind !== "rows") {
       frame(cell, danger.edge);
+      return;
+    }
+    // A harm frames the cell and names the loss itself.
+    const evidence = scene.harm ? evidenceOf(scene.harm) : [];
+    if (evidence.some(({ replica, index }) => replica === flash.replica && index === flash.first)) {
       return;
     }
     // Only rows have room for a word above the cell.
