@@ -439,14 +439,14 @@ fn titled_column(table: &Table, title: &str) -> Result<Option<usize>, ScenarioEr
 
 /// Returns the maximum number of points that a platform's table states for a column.
 fn maximum(main: &Source, column: usize) -> Option<Points> {
-    let cell = match main.columns.kind {
-        TableKind::MoodleWorksheet => main.table.students().next()?.cell(column + 1),
-        _ => {
-            let mut rows = main.table.rows.iter();
-            let is_heading = |row: &Row| row.cells == main.table.headings();
-            rows.find(|row| !row.is_student && !is_heading(row) && row.is_points_possible())?
-                .cell(column)
-        }
+    let Source { table, columns, .. } = main;
+    let cell = if columns.kind == TableKind::MoodleWorksheet {
+        table.students().next()?.cell(column + 1)
+    } else {
+        let has_maximums = |row: &&Row| {
+            !row.is_student && row.cells != table.headings() && row.is_points_possible()
+        };
+        table.rows.iter().find(has_maximums)?.cell(column)
     };
     Points::parse(cell).filter(|maximum| *maximum > Points::default())
 }
