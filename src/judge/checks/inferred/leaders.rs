@@ -10,6 +10,8 @@ use crate::data::run::Step;
 /// The tolerance for comparing times: a state report may be seen this much earlier than a message that the
 /// replica sent at the same moment.
 const SLACK_US: u64 = 20_000;
+/// An election that follows a shorter silence is the fault of the rival's timer, and not of the leader's heartbeats.
+const SILENCE_US_MIN: u64 = 20_000;
 
 /// Describes a replica that remained the leader but acknowledged no write.
 pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
@@ -138,6 +140,9 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
     let hint = if reign.until_us + SLACK_US < at_us {
         OutageClue::SteppedDown(led)
     } else if silence_us * 4 > (at_us - reign.from_us) * 3 {
+        if silence_us < SILENCE_US_MIN {
+            return diagnosis;
+        }
         diagnosis.causes = vec![Cause::RareHeartbeats];
         OutageClue::SilentBeforeElection {
             led,

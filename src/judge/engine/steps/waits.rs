@@ -18,6 +18,10 @@ const SETTLED_US: u64 = 600_000;
 /// leaders send their commit index only with entries.
 const NUDGE_US: u64 = 700_000;
 
+/// The wait for a stable leader ends early after this many terms. Timers that are never cancelled multiply, and
+/// simulating their elections until the deadline would take minutes.
+const TERMS_MAX: u64 = 300;
+
 /// The state of the steps that wait.
 #[derive(Debug, Default)]
 pub(super) struct Progress {
@@ -25,6 +29,8 @@ pub(super) struct Progress {
     /// The number of times during the step that the connected replicas stopped following a leader that they
     /// had all followed.
     breaks: usize,
+    /// The highest term when the wait for a stable leader began.
+    first_term: u64,
     /// The last of the `breaks`.
     last_break: Option<ReignEnd>,
     /// The commit index that all replicas must reach. It is kept across a `SendWrite` step.
@@ -73,11 +79,16 @@ impl Judge {
         (0..self.nodes.len()).filter(|&node| self.is_connected(node))
     }
 
+    fn highest_term(&self) -> Option<u64> {
+        let term = |node| self.recorder.checker.view(node).term;
+        self.connected().map(term).max()
+    }
+
     /// Returns the connected replica that reports being the leader in the highest term of any connected
     /// replica, if there is one.
     pub(super) fn connected_leader(&self) -> Option<usize> {
         let view = |node| self.recorder.checker.view(node);
-        let term = self.connected().map(|node| view(node).term).max()?;
+        let term = self.highest_term()?;
         self.connected()
             .find(|&node| (view(node).role, view(node).term) == (Role::Leader, term))
     }
@@ -179,8 +190,12 @@ impl Steps {
     }
 
     pub(super) fn keep_leader(&mut self, judge: &mut Judge, for_us: u64) -> bool {
+        let highest_term = judge.highest_term().unwrap_or(0);
         if self.is_new {
-            self.wait = Progress::default();
+            self.wait = Progress {
+                first_term: highest_term,
+                ..Progress::default()
+            };
         }
         let (now_us, checker) = (judge.now_us, &judge.recorder.checker);
         let stray = |leader: usize, term: u64| {
@@ -231,7 +246,10 @@ impl Steps {
             term,
             since_us: now_us,
         });
-        if followed.is_none() && now_us >= self.since_us + judge.settings.wait_us {
+        // Terms need not rise one by one, so a high term alone is no storm.
+        let is_storm =
+            self.wait.breaks >= 2 && highest_term.saturating_sub(self.wait.first_term) > TERMS_MAX;
+        if followed.is_none() && (is_storm || now_us >= self.since_us + judge.settings.wait_us) {
             let count = self.wait.breaks;
             let (goal, sign, cause) = match (self.wait.last_break.clone(), leader) {
                 (Some(last), _) if count >= 2 => (

@@ -148,6 +148,13 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[N1_LEADS, &[Send(N1, Put(502)), Until(Answered), Connect(&[N1, N2]), Send(N3, Put(503)), SETTLE]],
         then: &[Send(N1, Put(504)), Expect(Answered), Ask(Read)],
     },
+    // As texts, "10" comes before "9".
+    Test {
+        name: "tenth-request", rule: Rule::Repeat, cause: Cause::SessionMixedUp, nodes: 3,
+        claim: "a client's tenth request is not taken for a late copy",
+        setup: &[N1_LEADS, &[Ask(Put(502)); 7]],
+        then: &[RunTimers, Ask(Put(503)), Ask(Put(504)), Ask(Put(505)), Ask(Read)],
+    },
     Test {
         name: "old-session", rule: Rule::Session, cause: Cause::SessionLost, nodes: 3,
         claim: "a session outlasts many requests of other clients",

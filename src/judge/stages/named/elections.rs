@@ -122,6 +122,15 @@ pub(super) const TESTS: &[Test] = &[
         then: &[SETTLE, Until(VotedFor(N2, N2)), Forbid(HasVoteFor(N3, N1))],
     },
     Test {
+        name: "new-leader-no-vote", rule: Rule::HigherTerm, cause: Cause::VoteKept, nodes: 5,
+        claim: "a higher term clears the vote, also if a heartbeat brings it",
+        setup: &[
+            &[elect(N1), Until(VotedFor(N5, N1)), SETTLE, Connect(&[N2, N3, N4]), elect(N2), SETTLE],
+            &[Connect(&[N2, N3, N4, N5]), Until(Follows(N5, N2))],
+        ],
+        then: &[SETTLE, Forbid(HasVoteFor(N5, N1))],
+    },
+    Test {
         name: "leader-is-replaced", rule: Rule::ElectionTimeout, cause: Cause::NoFailover, nodes: 3,
         claim: "followers time out when their leader falls silent",
         setup: &[&[elect(N1), HEARTBEATS]],

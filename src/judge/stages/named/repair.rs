@@ -120,6 +120,17 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[N1_LEADS, DIVERGED, &[Connect(&[N1, N3]), elect(N3)]],
         then: &[HEARTBEATS, RunTimers, Ask(Put(503)), AwaitEqualLogs],
     },
+    // A leader that steps back by more than one entry sends n1 two entries that it has, and then one that conflicts.
+    Test {
+        name: "conflict-within-message", rule: Rule::Conflict, cause: Cause::LogNotRepaired, nodes: 5,
+        claim: "a conflicting entry is replaced, also if the message begins before it",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Append(N1, 2), Until(HasLogOf(N2, N1)), Connect(&[N2, N3, N4]), Append(N1, 1)],
+            &[elect(N2), CommitEntries(2), Until(InStep), Connect(&[N1, N3, N4]), elect(N3)],
+        ],
+        then: &[RunTimers, Ask(Put(502)), AwaitEqualLogs],
+    },
     Test {
         name: "old-append", rule: Rule::NewTerm, cause: Cause::OldMessageAccepted, nodes: 3,
         claim: "entries from a deposed leader are refused",
@@ -258,9 +269,20 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "new-term-keeps-log", rule: Rule::Conflict, cause: Cause::LogCut, nodes: 3,
-        claim: "a higher term alone removes no entry",
+        claim: "a follower keeps its entries when a candidate raises its term",
         setup: &[N1_LEADS, &[Connect(&[N1, N2]), Ask(Put(502)), Connect(&[N2, N3])]],
         then: &[TimeOut(N3, HasAsked(N3, N2)), Connect(&[]), SETTLE, Connect(&[N2, N3]), elect(N2), SETTLE],
+    },
+    // n2 leads without learning that its last entry is committed. n3 votes twice, and never gets that entry.
+    Test {
+        name: "deposed-keeps-log", rule: Rule::Conflict, cause: Cause::LogChangedByElection, nodes: 3,
+        claim: "a leader that steps down keeps the entries that it has inherited",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2]), Ask(Put(502)), Connect(&[N2, N3]), elect(N2), Connect(&[]), SETTLE],
+            &[Connect(&[N1, N3]), elect(N1), Connect(&[]), SETTLE],
+        ],
+        then: &[Connect(&[N2, N3]), Until(SteppedDown(N2)), elect(N2), SETTLE],
     },
     Test {
         name: "newer-conflict", rule: Rule::Conflict, cause: Cause::LogNotRepaired, nodes: 3,

@@ -44,7 +44,7 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "commit-reaches-followers", rule: Rule::FollowerCommit, cause: Cause::CommitNotLearned, nodes: 3,
-        claim: "followers learn the commit index",
+        claim: "followers learn the commit index, at the latest with the next entry",
         setup: &[&[elect(N1), Ask(Put(501))]],
         then: &[RunTimers, AwaitEqualLogs],
     },

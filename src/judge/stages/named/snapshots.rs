@@ -137,6 +137,20 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS, NOT_REPEATABLE, &[Restart(&[N3])], N3_TAKES_OVER],
         then: &[Ask(Read)],
     },
+    // The first entries that n3 gets after the snapshot are a committed one, and one that is replaced later.
+    Test {
+        name: "apply-after-install", rule: Rule::InstallSnapshot, cause: Cause::SnapshotContents, nodes: 5,
+        claim: "after an installed snapshot, only committed entries are applied",
+        setup: &[
+            N1_LEADS,
+            &[Connect(&[N1, N2, N4, N5]), WriteUntilSnapshot(N1), SETTLE, Connect(&[N1, N2, N3, N4, N5])],
+            &[Until(HasSnapshot(N3)), Connect(&[N1, N2, N4, N5]), Ask(Put(502)), Until(InStep)],
+            &[Connect(&[]), Try(N1, Swap(502, 503)), Append(N1, 1), Connect(&[N1, N3]), Until(HasLogOf(N3, N1))],
+            &[Connect(&[N2, N4, N5]), elect(N2), Ask(Swap(502, 504)), Connect(&[N2, N3, N4, N5]), Until(InStep)],
+            &[Connect(&[N3, N4, N5]), elect(N3)],
+        ],
+        then: &[Ask(Read)],
+    },
     Test {
         name: "snapshot-is-confirmed", rule: Rule::OldSnapshot, cause: Cause::SnapshotUnanswered, nodes: 3,
         claim: "a snapshot is confirmed again if the first answer was lost",

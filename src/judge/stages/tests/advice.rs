@@ -30,10 +30,15 @@ const CASES: &[(&str, &str, &[Cause], bool)] = &[
     ("conflict-is-replaced", "keeps-after-conflict", &[Cause::ConflictKept], true),
     ("leader-steps-back", "restamps", &[Cause::EntryRestamped], false),
     ("shorter-log-loses", "new-term-cuts-log", &[Cause::LogChangedByElection], false),
+    ("deposed-keeps-log", "deposed-cuts-log", &[Cause::LogChangedByElection], true),
+    ("conflict-within-message", "compares-first-entry-only", &[Cause::ConflictKept, Cause::LogUnchecked], false),
+    ("new-leader-no-vote", "keeps-vote:append", &[Cause::VoteKept], true),
+    ("tenth-request", "compares-ids-as-texts", &[Cause::SessionMixedUp, Cause::CommittedUnanswered], false),
     ("refusal-of-old-append", "expects-hint", &[Cause::LateRefusal, Cause::Ended], false),
     ("answer-after-restart", "assumes-it-leads", &[Cause::Ended], false),
     ("follower-refuses", "follower-serves:write", &[Cause::FollowerServes], true),
     ("installed-store", "ignores-store:installed", &[Cause::SnapshotContents, Cause::Apply], true),
+    ("apply-after-install", "keeps-applied:installed", &[Cause::SnapshotContents, Cause::Apply], true),
     ("leader-restarts", "unsaved:request", &[Cause::Unsaved], true),
     ("later-vote", "saves-no-log:later-vote", &[Cause::Unsaved], false),
     ("session-per-client", "one-session", &[Cause::SessionMixedUp], true),
@@ -62,4 +67,13 @@ fn a_stalled_repeat_of_a_read_is_called_a_read() {
     let design = solution(test.stage(), "repeat-stops-commits");
     let what = judge(&test.settings(), design).failure.unwrap().what;
     assert!(what.contains("served no `read`"), "{what}");
+}
+
+#[test]
+fn a_storm_of_elections_fails_before_it_gets_slow_to_simulate() {
+    let test = Test::named("leader-stays").unwrap();
+    let run = judge(&test.settings(), solution(test.stage(), "stacks-timers"));
+    let term = run.states.iter().map(|state| state.term).max().unwrap();
+    assert!(term < 400, "{term}");
+    assert_eq!(run.failure.unwrap().causes, [Cause::TimerNotRestarted]);
 }

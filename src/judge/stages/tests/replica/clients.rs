@@ -158,7 +158,16 @@ impl Replica {
             if self.has("sessions-expire") && index.is_multiple_of(50) {
                 self.machine["sessions"] = Json::Null;
             }
-            let (_, requests) = parts(&self.log[place(index - self.base() - 1)]);
+            // Only a bug leads to an index that the snapshot covers. As in Python, it counts from the log's end.
+            let wrap = if index > self.base() {
+                0
+            } else {
+                self.log.len() as u64
+            };
+            let Some(offset) = (index + wrap).checked_sub(self.base() + 1) else {
+                continue;
+            };
+            let (_, requests) = parts(&self.log[place(offset)]);
             let requests: Vec<Json> = serde_json::from_str(requests).expect("it is a list");
             for request in &requests {
                 if let Some(answer) = self.apply(request) {
@@ -222,7 +231,12 @@ impl Replica {
             };
             return (!self.has("ignores-repeats")).then_some(answer);
         }
-        if checks && id < last && !self.has("applies-late-copy") {
+        let is_late = if self.has("compares-ids-as-texts") {
+            id.to_string() < last.to_string()
+        } else {
+            id < last
+        };
+        if checks && is_late && !self.has("applies-late-copy") {
             if self.has("late-copy-lowers-session") {
                 self.remember(request, &stored);
             }

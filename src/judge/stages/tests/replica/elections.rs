@@ -7,10 +7,27 @@ use super::{NEVER_US, Replica, Stage, number, place};
 impl Replica {
     /// Restarts the election timer.
     pub(super) fn wait(&mut self, occasion: &str) {
+        if self.has("stacks-timers") && self.wake_us > self.now_us {
+            self.old_timers_us.insert(self.wake_us);
+        }
         if self.has_for("stops-timer", occasion) {
             self.wake_us = NEVER_US;
         } else if !self.has_for("keeps-timer", occasion) {
             self.wake_us = self.now_us + self.timeout_us;
+        }
+    }
+
+    /// Fires the next election timer that a bug has failed to cancel, if it is due.
+    pub(super) fn fire_old_timer(&mut self) {
+        if self
+            .old_timers_us
+            .first()
+            .is_some_and(|&us| us <= self.now_us)
+        {
+            self.old_timers_us.pop_first();
+            if !self.leads() {
+                self.campaign(false);
+            }
         }
     }
 
@@ -26,12 +43,15 @@ impl Replica {
             }
             self.wait("deposed");
             self.abandon_requests("deposed");
+            if self.has("deposed-cuts-log") {
+                self.log.truncate(place(self.commit - self.base()));
+            }
             if self.has("deposed-applies-log") {
                 self.role = "follower";
                 self.apply_up_to(self.last());
             }
         }
-        if !self.has("keeps-vote") {
+        if !self.has("keeps-vote") && !self.has_for("keeps-vote", kind) {
             self.vote = Json::Null;
         }
         if !self.has_for("keeps-role", self.role) {

@@ -112,8 +112,11 @@ impl Replica {
         if self.has("always-cuts") {
             self.log.truncate(place(index - self.base()));
         }
-        for entry in texts(&body["entries"]) {
+        for (passed, entry) in texts(&body["entries"]).enumerate() {
             index += 1;
+            if passed > 0 && index <= self.last() && self.has("compares-first-entry-only") {
+                continue;
+            }
             let (own, term) = (self.term_at(index), parts(entry).0);
             if own.is_none() && self.has("restamps") {
                 let (_, requests) = entry.split_once(' ').expect("it has a term");

@@ -9,7 +9,7 @@ mod elections;
 mod log;
 mod snapshots;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use raftarium_raft::rng::Pcg32;
 use serde_json::{Value as Json, json};
@@ -40,6 +40,8 @@ struct Replica {
     others: Vec<String>,
     now_us: u64,
     wake_us: u64,
+    /// With `stacks-timers`, the times of the election timers that should have been cancelled.
+    old_timers_us: BTreeSet<u64>,
     timeout_us: u64,
     heartbeat_us: u64,
     heard_us: u64,
@@ -162,7 +164,8 @@ impl Nodes for Cluster {
         }
         let before = (replica.durable(), replica.role, replica.commit);
         replica.send_stray();
-        // The judge also wakes the replica for a save or a stray heartbeat.
+        replica.fire_old_timer();
+        // The judge also wakes the replica for a save, a stray heartbeat or an old timer.
         if kind != "tick" || replica.now_us >= replica.wake_us {
             replica.take(&message);
         }
@@ -176,7 +179,11 @@ impl Nodes for Cluster {
         if replica.save_us.is_none() || replica.has("sends-unsaved") {
             self.said.extend(replica.out.drain(..).map(Said::Out));
         }
-        let others = [replica.save_us, replica.stray.map(|(at_us, _)| at_us)];
+        let others = [
+            replica.save_us,
+            replica.stray.map(|(at_us, _)| at_us),
+            replica.old_timers_us.first().copied(),
+        ];
         let wake_us = others.into_iter().flatten().fold(replica.wake_us, u64::min);
         self.said
             .push_back(Said::Out(format!(r#"{{"done":true,"wake_us":{wake_us}}}"#)));

@@ -89,7 +89,10 @@ impl Replica {
 
     pub(super) fn restore(&mut self, snapshot: &Json, origin: &'static str) {
         (self.snapshot, self.origin) = (snapshot.clone(), origin);
-        (self.commit, self.applied) = (self.base(), self.base());
+        self.commit = self.base();
+        if !self.has_for("keeps-applied", origin) {
+            self.applied = self.base();
+        }
         for (part, bug) in [
             ("values", "ignores-store"),
             ("sessions", "ignores-sessions"),
