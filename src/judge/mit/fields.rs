@@ -2,10 +2,14 @@
 
 use serde_json::Value as Json;
 
+use crate::data::keys::EntryId;
+
 /// The keys under which `render.go` gives the length of a slice of bytes, and of the middle of a long list.
 pub(super) const BYTES: &str = "bytes";
 pub(super) const OMITTED: &str = "omitted";
 
+/// A field of an entry with one of these words in its name holds the command.
+pub(super) const COMMAND_WORDS: [&str; 2] = ["command", "cmd"];
 /// A term with one of these words in its name belongs to an entry, not to the peer that sends it.
 const ENTRY_WORDS: [&str; 8] = [
     "pre", "last", "conflict", "log", "entry", "snap", "commit", "first",
@@ -50,6 +54,12 @@ impl Field<'_> {
         words
             .iter()
             .any(|word| self.name.contains(word) || self.parents.contains(word))
+    }
+
+    /// Returns the rest of the field's full name, if its own name contains this word.
+    fn without(&self, word: &str) -> Option<String> {
+        let (before, after) = self.name.split_once(word)?;
+        Some(format!("{}{before}{after}", self.parents))
     }
 }
 
@@ -111,6 +121,23 @@ impl<'a> Fields<'a> {
             field.mentions(&[word])
                 && (field.name.ends_with("index") || field.name.ends_with("idx"))
         })
+    }
+
+    /// Returns the only index that has a term of the same name, such as `BaseIndex` with `BaseTerm`. The pairs that
+    /// describe a peer, its commit index or its snapshot do not count.
+    pub(super) fn paired_entry(&self) -> Option<EntryId<i64>> {
+        let index_stem = |field: &Field| field.without("index").or_else(|| field.without("idx"));
+        let stems = self
+            .iter()
+            .filter(|field| !field.mentions(&["commit", "snap"]))
+            .filter_map(index_stem)
+            .filter(|stem| !OWNERS.contains(&stem.as_str()));
+        only(stems.filter_map(|stem| {
+            Some(EntryId {
+                term: self.number(|field| field.without("term").as_ref() == Some(&stem))?,
+                index: self.number(|field| index_stem(field).as_ref() == Some(&stem))?,
+            })
+        }))
     }
 }
 

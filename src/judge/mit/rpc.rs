@@ -3,7 +3,7 @@
 
 use serde_json::Value as Json;
 
-use super::fields::{BYTES, Field, Fields, OMITTED, only};
+use super::fields::{BYTES, COMMAND_WORDS, Field, Fields, OMITTED, only};
 use crate::data::command::is_command;
 use crate::data::keys::EntryId;
 
@@ -139,7 +139,13 @@ fn vote(fields: &Fields, method: &str) -> Option<Vote> {
 
 /// Reads an `AppendEntries`, or returns the name of the field that it lacks.
 fn append(fields: &Fields, sent_us: u64) -> Result<Append, &'static str> {
-    let previous = fields.index_named("pre").ok_or("PrevLogIndex")?;
+    let (previous, previous_term) = if let Some(index) = fields.index_named("pre") {
+        (index, fields.term_named("pre"))
+    } else {
+        // If this is another entry, the first applied command has another index, which switches the checks off.
+        let entry = fields.paired_entry().ok_or("PrevLogIndex")?;
+        (entry.index, Some(entry.term))
+    };
     let list = only(fields.iter().filter_map(|field| field.value.as_array())).ok_or("Entries")?;
     let (mut end, mut entries) = (previous, Vec::new());
     for item in list {
@@ -150,12 +156,10 @@ fn append(fields: &Fields, sent_us: u64) -> Result<Append, &'static str> {
         }
         let fields = Fields::of(item);
         let numbers = fields.iter().filter_map(|field| field.value.as_i64());
-        // Some solutions use `ApplyMsg` as their entry, which also has a `SnapshotTerm`.
-        let term = fields.number(|field| field.name.contains("term") && !field.mentions(&["snap"]));
         end += 1;
         entries.push(Entry {
             index: end,
-            term: term.ok_or("Entries[i].Term")?,
+            term: entry_term(&fields).ok_or("Entries[i].Term")?,
             command: only(numbers.filter(|&number| is_command(number))),
         });
     }
@@ -163,10 +167,20 @@ fn append(fields: &Fields, sent_us: u64) -> Result<Append, &'static str> {
         sent_us,
         term: fields.term().ok_or("Term")?,
         previous,
-        previous_term: fields.term_named("pre"),
+        previous_term,
         end,
         commit: fields.number(|field| field.name.contains("commit")),
         entries,
+    })
+}
+
+/// Returns the term of an entry. Every entry has one, so the only number beside its command and its index is the term.
+fn entry_term(entry: &Fields) -> Option<i64> {
+    // Some solutions use `ApplyMsg` as their entry, which also has a `SnapshotTerm`.
+    let named = entry.number(|field| field.name.contains("term") && !field.mentions(&["snap"]));
+    named.or_else(|| {
+        entry.iter().find(|field| field.mentions(&COMMAND_WORDS))?;
+        entry.number(|field| !field.mentions(&COMMAND_WORDS) && !field.mentions(&["index", "idx"]))
     })
 }
 
@@ -193,6 +207,46 @@ mod tests {
         assert_eq!(plain.log_end, Some(EntryId { term: 2, index: 7 }));
         for flag in ["PreVote", "PreVoteTerm", "IsPre", "Phase"] {
             assert!(!read(json!({ "Term": 3, flag: 1 })).is_binding, "{flag}");
+        }
+    }
+
+    #[test]
+    fn an_index_with_a_term_of_the_same_name_precedes_the_entries() {
+        let read = |mut args: Json| {
+            (args["Term"], args["Entries"]) = (json!(3), json!([]));
+            append(&Fields::of(&args), 0).map(|read| (read.previous, read.previous_term))
+        };
+        for args in [
+            json!({ "IndexBefore": 7, "TermBefore": 2, "CommitIndex": 5, "CommitTerm": 1 }),
+            json!({ "LastLogIdx": 7, "LastLogTerm": 2 }),
+            json!({ "Base": { "Index": 7, "Term": 2 } }),
+        ] {
+            assert_eq!(read(args), Ok((7, Some(2))));
+        }
+        for args in [
+            json!({ "Index": 7 }),
+            json!({ "LeaderIndex": 1, "LeaderTerm": 3 }),
+            json!({ "BaseIndex": 7, "TopTerm": 2 }),
+            json!({ "BaseIndex": 7, "BaseTerm": 2, "TopIndex": 9, "TopTerm": 3 }),
+            json!({ "After": 7, "SnapshotIndex": 5, "SnapshotTerm": 1 }),
+        ] {
+            assert_eq!(read(args), Err("PrevLogIndex"));
+        }
+    }
+
+    #[test]
+    fn the_only_number_beside_a_command_and_its_index_is_the_term() {
+        let read = |entry| {
+            let args = json!({ "Term": 3, "PrevLogIndex": 7, "Entries": [entry] });
+            append(&Fields::of(&args), 0).map(|read| read.entries[0].term)
+        };
+        assert_eq!(read(json!({ "Epoch": 2, "Index": 8, "Cmd": 1 })), Ok(2));
+        for entry in [
+            json!({ "Epoch": 2, "Client": 4, "Command": 1 }),
+            json!({ "Index": 8, "Command": 1 }),
+            json!({ "Op": 1 }),
+        ] {
+            assert_eq!(read(entry), Err("Entries[i].Term"));
         }
     }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde_json::Value as Json;
 
 use crate::data::command::Command;
-use crate::mit::fields::{Field, Fields, OMITTED, only};
+use crate::mit::fields::{COMMAND_WORDS, Field, Fields, OMITTED, only};
 use crate::mit::rpc::Request;
 
 #[derive(Debug, Default)]
@@ -58,7 +58,7 @@ impl Commands {
                 .iter()
                 .filter(|field| !field.mentions(&["term", "index", "idx", "type", "kind"]))
                 .collect();
-            let is_named = |field: &&Field| field.mentions(&["command", "cmd"]);
+            let is_named = |field: &&Field| field.mentions(&COMMAND_WORDS);
             if values.iter().any(is_named) {
                 values.retain(is_named);
             }

@@ -14,8 +14,8 @@ pub(super) struct Story {
     pub(super) culprit: Step,
     /// The earlier RPCs without which the guilty one would be harmless.
     pub(super) before: Vec<Step>,
-    /// The cause, if the guilty RPC leaves only one.
-    pub(super) cause: Option<Cause>,
+    /// The causes that the guilty RPC leaves, if it narrows them down.
+    causes: Vec<Cause>,
     /// The index after which the log has lost its entries.
     cut: Option<i64>,
 }
@@ -25,7 +25,7 @@ impl Story {
         Self {
             culprit,
             before: Vec::new(),
-            cause: None,
+            causes: Vec::new(),
             cut: None,
         }
     }
@@ -37,7 +37,7 @@ impl Story {
 
     pub(super) fn because(self, cause: Cause) -> Self {
         Self {
-            cause: Some(cause),
+            causes: vec![cause],
             ..self
         }
     }
@@ -72,7 +72,7 @@ impl Watch {
         let Some(Story {
             mut culprit,
             mut before,
-            cause,
+            causes,
             cut,
         }) = story
         else {
@@ -81,8 +81,8 @@ impl Watch {
         if let Some((when, index)) = when.zip(cut) {
             self.logs.note_loss(when, index);
         }
-        if let Some(cause) = cause {
-            failure.causes = vec![cause];
+        if !causes.is_empty() {
+            failure.causes = causes;
         }
         let last = failure.steps.pop().map(|last| Step {
             index: culprit.index,
@@ -248,11 +248,18 @@ impl Watch {
             index,
             Some(log_end),
         );
-        match lost.filter(|story| story.cut.is_some()) {
+        if let Some(story) = lost.filter(|story| story.cut.is_some()) {
             // The campaign has already shown the shorter log.
-            Some(story) => Some(Story { cut: None, ..story }),
-            None => self.vote_for_older_log(when, is_campaign),
+            return Some(Story { cut: None, ..story });
         }
+        let mut story = self.vote_for_older_log(when, is_campaign)?;
+        // A voter that has lost the entry in a restart grants the vote even if it compares logs correctly.
+        let held_us = self.applies.started_us(index).unwrap_or(0)..=story.culprit.at_us;
+        let mut restarts = self.boots_us[story.culprit.lane?].iter().skip(1);
+        if restarts.any(|us| held_us.contains(us)) {
+            story.causes = vec![Cause::LogUnsaved, Cause::VotesForOlderLog];
+        }
+        Some(story)
     }
 
     /// Blames the last `InstallSnapshot` that a peer has received, if it had no bytes.

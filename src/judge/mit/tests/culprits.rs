@@ -303,3 +303,30 @@ fn a_leader_that_sends_its_snapshot_is_not_told_to_step_back() {
         [Cause::SnapshotIgnored]
     );
 }
+
+#[test]
+fn a_voter_that_has_restarted_may_have_lost_the_entry_that_the_new_leader_lacks() {
+    for (restarts, causes) in [
+        (false, [Cause::IncompleteLeader, Cause::LogUnsaved]),
+        (true, [Cause::LogUnsaved, Cause::VotesForOlderLog]),
+    ] {
+        let mut scene = Scene::new();
+        scene.vote(0, 1, 1, (0, 0));
+        scene.start(0, X, 1, 1);
+        // Unreadable entries keep the vote itself from being checked.
+        let args = json!({ "Term": 1, "PrevLogIndex": 0, "PrevLogTerm": 0, "Entries": [X] });
+        let reply = scene.reply(1, "Success", true);
+        scene.call((0, 1), "AppendEntries", &args, &reply);
+        scene.append(0, 1, 1, (1, 1), &[], true);
+        scene.apply(0, 1, X);
+        if restarts {
+            scene.boot(1, 0);
+        }
+        scene.vote(2, 1, 2, (0, 0));
+        scene.state(2, 2, true);
+        scene.start(2, Y, 1, 2);
+        scene.apply(2, 1, Y);
+        let run = blames(scene, 6, "It must refuse");
+        assert_eq!(run.failure.expect("it fails").causes, causes);
+    }
+}
