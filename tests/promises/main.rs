@@ -2,6 +2,8 @@
 //! every later one. What is in this folder is never changed, only added to. `cargo xtask test embeds` compiles and
 //! runs those in TypeScript.
 
+#[cfg(feature = "cli")]
+mod answers;
 mod catching_up;
 #[cfg(feature = "cli")]
 #[path = "../outside/example.rs"]

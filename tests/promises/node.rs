@@ -4,6 +4,8 @@
 //! the place of another node. Each `.records` file is the disk of a remaining voter, and the `.txt` file beside it
 //! has the state that the disk holds.
 
+mod second;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;

@@ -1,12 +1,24 @@
 /**
  * A learner's progress in the lessons and the stages, as the page of commit 210a56fe saved it in the
- * browser, in a file and in links. The files are in `tests/promises/saved/page`.
+ * browser, in a file and in links, and a test that commit a2521d80 kept. The files are in
+ * `tests/promises/saved/page`.
  */
 import { readFileSync } from "node:fs";
+import type { Page } from "@playwright/test";
 import { Progress } from "../src/guide/course/progress.js";
 import { linkedIn } from "../src/own/workbench/code/link.js";
 import { call, expect, test } from "./cluster.js";
-import { editor, link, menu } from "./own/workbench.js";
+import {
+  button,
+  editor,
+  heading,
+  link,
+  menu,
+  open,
+  runTests,
+  solution,
+  write,
+} from "./own/workbench.js";
 
 const saved = (name: string) =>
   readFileSync(new URL(`../../tests/promises/saved/page/${name}`, import.meta.url), "utf8").trim();
@@ -48,6 +60,17 @@ function ofFile(text: string) {
   return contents(progress);
 }
 
+async function fillStorage(page: Page, file: string): Promise<void> {
+  await page.addInitScript(
+    (items: Record<string, string>) => {
+      for (const [key, value] of Object.entries(items)) {
+        localStorage.setItem(key, value);
+      }
+    },
+    JSON.parse(saved(file)),
+  );
+}
+
 test("a saved file and a saved link hold the whole progress in the lessons", () => {
   expect(ofFile(saved("progress.json"))).toEqual(IN_FILE);
   const progress = new Progress();
@@ -70,14 +93,7 @@ test("a saved link to a stage holds its code and its settings", async () => {
 test("the page finds the lessons' progress, the ticks and the drafts in the browser", async ({
   page,
 }) => {
-  await page.addInitScript(
-    (items: Record<string, string>) => {
-      for (const [key, value] of Object.entries(items)) {
-        localStorage.setItem(key, value);
-      }
-    },
-    JSON.parse(saved("storage.json")),
-  );
+  await fillStorage(page, "storage.json");
   await page.goto("./#learn.lessons");
   await expect(page.locator(".keeping")).toBeVisible();
   const cluster = page.locator("raft-cluster");
@@ -92,4 +108,18 @@ test("the page finds the lessons' progress, the ticks and the drafts in the brow
   await expect(link(page, "Stage 1: Store, passed")).toBeVisible();
   await expect(link(page, "Stage 2: Elections, passed with the published solution")).toBeVisible();
   await expect(editor(page)).toHaveText("// My replication, grüße ✓");
+});
+
+test("a kept test still finds its bug, and passes without it", async ({ page }) => {
+  await fillStorage(page, "kept-test.json");
+  await open(page, "disk", solution("disk").replace(/vote = from;\s+persist\(\);/, "vote = from;"));
+  await runTests(page);
+  await page
+    .locator(".kept.failed", { hasText: "Crash n2, restart n2" })
+    .locator(".choose")
+    .click();
+  await expect(heading(page)).toHaveText("n2 forgot its vote");
+  await write(page, solution("disk"));
+  await button(page, "Run the tests").click();
+  await expect(page.locator(".kept.passed")).toHaveText(/Crash n2, restart n2/);
 });
