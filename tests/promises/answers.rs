@@ -10,7 +10,7 @@ use crate::program;
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved/answers");
 
 #[test]
-fn saved_answers_give_the_same_points_and_leave_no_question() {
+fn saved_answers_give_the_same_points_and_settle_the_folder() {
     let command = "grade class.zip form.csv list.csv --exercise exercise.json --points 10 --into Points --answers answers.json --out";
     let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/promised-points.csv");
     // The table of an earlier run must not pass for a new one.

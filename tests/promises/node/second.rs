@@ -58,6 +58,7 @@ fn the_cluster_restarts_from_its_disks_and_tells_a_retry_from_reused_numbers() {
 
 #[test]
 fn a_disk_knows_the_initial_voters_of_its_cluster() {
+    start(1, &disk(1));
     let config = NodeConfig::new("promised", ReplicaId(1), VOTERS.map(ReplicaId));
     assert!(Node::start(&config, 1, &disk(1)).is_err());
 }

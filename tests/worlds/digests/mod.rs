@@ -72,7 +72,7 @@ fn the_behaviour_is_counted_anew_with_the_pins() {
     assert_eq!(
         (BEHAVIOUR, pins),
         COUNTED,
-        "the pinned digests have moved: raise `sim::BEHAVIOUR`, unless only the world of a scenario is another one, and put \
-         both numbers here"
+        "the pinned digests have moved: if only a scenario or the adversary has changed, put the new hash here; otherwise see \
+         \"A fix to the protocol\" in docs/src/recipes.md"
     );
 }

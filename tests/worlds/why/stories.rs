@@ -1,12 +1,10 @@
 //! Pins the question that each shipped scenario's story raises, the one or two clicks that ask it, and the
-//! answer. `questions.json` has them all, and the manual shows eight. The page's own test makes the clicks.
+//! answer. `questions.json` has them all. The page's own test makes the clicks.
 //! After an intended change to an answer:
 //!
 //! ```text
 //! UPDATE_PINS=1 cargo test --test worlds why::stories
 //! ```
-
-use std::fmt::Write as _;
 
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +19,6 @@ const QUESTIONS: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/tests/worlds/why/questions.json"
 );
-const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/src/questions.md");
 
 /// Each scenario that ships can be asked at any second of it.
 #[test]
@@ -128,7 +125,6 @@ fn questions_of_all_stories_are_answered_by_two_clicks() {
     }
     let json = serde_json::to_string_pretty(&told).expect("it is plain data");
     assert_pinned(QUESTIONS, &(json + "\n"));
-    assert_pinned(MANUAL, &manual(&told));
 }
 
 /// Returns the answer to a scenario's question at its moment.
@@ -153,63 +149,3 @@ fn said(raised: &Raised) -> Says {
         needs: why.needs,
     }
 }
-
-/// Returns the manual's page, which has one section for each scenario in [`EXAMPLES`].
-fn manual(questions: &[Raised]) -> String {
-    let mut page = String::from(HEAD);
-    for name in EXAMPLES {
-        let raised = questions.iter().find(|raised| raised.scenario == name);
-        page += &example(raised.expect("every scenario has a question"));
-    }
-    page
-}
-
-/// Returns a section with the question, the clicks that ask it, and the page's answer.
-fn example(raised: &Raised) -> String {
-    let Raised {
-        scenario,
-        at_us,
-        asks,
-        click,
-        because,
-        says,
-        ..
-    } = raised;
-    let file = Shipped::by_name(scenario).expect("it ships");
-    let title = file.scenario().title;
-    let time = format!("{}.{:03}", at_us / 1_000_000, at_us / 1_000 % 1_000);
-    let mut section = format!("\n## {title}\n\n{asks} At {time} s, click {click}");
-    if let Some(then) = &raised.then {
-        write!(section, ", then “{then}”").expect("it is a string");
-    }
-    if !section.ends_with("?”") {
-        section.push('.');
-    }
-    let answer = says.parts().collect::<Vec<_>>().join(" ");
-    let answer = answer.replacen(because.as_str(), &format!("**{because}**"), 1);
-    write!(section, "\n\n> {answer}").expect("it is a string");
-    if !says.rule.is_empty() {
-        write!(section, " ({})", says.rule).expect("it is a string");
-    }
-    section + "\n"
-}
-
-/// The scenarios whose questions appear in the manual.
-const EXAMPLES: [&str; 8] = [
-    "first-election",
-    "leader-crash",
-    "majority-partition",
-    "diverging-log",
-    "figure-8",
-    "check-quorum",
-    "snapshot-catch-up",
-    "lease-read",
-];
-
-const HEAD: &str = "\
-# Questions and answers
-
-“Why?” explains the state of a cluster. To reproduce an example, open its scenario in the laboratory and pause at the given time.
-
-<!-- `tests/worlds/why/stories.rs` generates this page. -->
-";
