@@ -233,3 +233,15 @@ fn an_undelivered_snapshot_is_not_blamed_on_the_restart_before_it() {
         "{found}"
     );
 }
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_snapshot_without_bytes_is_called_empty() {
+    let edits = [
+        ("Snapshot: rf.snapshot, ", ""),
+        ("takesSnapshots: true})", "takesSnapshots: true}); t.Fail()"),
+    ];
+    let found = diagnosis(&lab_with("recorded empty", &edits), "Snapshots");
+    let what = found["failure"]["what"].as_str().unwrap();
+    assert!(what.ends_with("that is empty or damaged"), "{found}");
+}

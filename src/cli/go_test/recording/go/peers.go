@@ -86,7 +86,12 @@ func (peer *RecordedPeer) Snapshot(index int, snapshot []byte) {
 
 func (peer *RecordedPeer) Installed(index int, snapshot []byte, isTaken bool) bool {
 	if isTaken {
-		peer.record(`"event":{"install":{"index":%d,"holds":%d}}`, index, recordedIndex(snapshot, index))
+		holds := recordedIndex(snapshot, index)
+		// Missing bytes count as damaged, not as those of a snapshot through index 0.
+		if holds == 0 && index != 0 {
+			holds = -1
+		}
+		peer.record(`"event":{"install":{"index":%d,"holds":%d}}`, index, holds)
 	}
 	return isTaken
 }
