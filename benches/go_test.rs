@@ -15,10 +15,13 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use std::time::Instant;
-use std::{env, thread};
+use std::{env, fs, thread};
 
 use serde_json::Value;
 use tempfile::TempDir;
+
+/// The source of a peer's process in the lab of 2026, as seen from the Raft's folder.
+const DAEMON: &str = "../main/raft1d.go";
 
 /// The seconds of each test in real time, or `None` if it has failed.
 type RealTimes = BTreeMap<String, Option<f64>>;
@@ -222,6 +225,15 @@ fn build(package: &Path) -> TempDir {
         }
     }
     assert!(go.status().is_ok_and(|status| status.success()), "{go:?}");
+    // The tester of 2026 starts this program, which it finds from the last `src` in its working folder.
+    let programs = folder.path().join("src/main");
+    fs::create_dir_all(&programs).expect("the folder can be made");
+    if package.join(DAEMON).exists() {
+        let mut go = Command::new("go");
+        go.current_dir(&package).env("GOPROXY", "off");
+        go.args(["build", "-o"]).arg(programs).arg(DAEMON);
+        assert!(go.status().is_ok_and(|status| status.success()), "{go:?}");
+    }
     folder
 }
 
@@ -231,7 +243,7 @@ fn in_real_time(folder: &Path) -> RealTimes {
         let mut tests = Command::new(folder.join("tests"));
         tests
             .args(["-test.timeout=150s", option])
-            .current_dir(folder)
+            .current_dir(folder.join("src"))
             .env("TMPDIR", folder)
             .stderr(Stdio::null());
         tests
