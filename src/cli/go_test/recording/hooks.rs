@@ -22,6 +22,8 @@ const NETWORK: [(&str, &str, &str); 4] = [
     ("Network", "Reliable", "$call; recordReliable($1)"),
     ("Network", "DeleteServer", "$call; recordDelete($0, $1)"),
 ];
+const FORWARD: &str =
+    "_call := recordForward($0, $2); _reply, _ok := $call; return _reply, _call.ended(_ok)";
 const UNPACK: &str = "_call := $2.(*recordedCall); $2 = _call.args;";
 #[rustfmt::skip]
 const SOLUTION: [(&str, &str, &str); 3] = [
@@ -122,7 +124,7 @@ fn add_to_network(network: &mut Package) -> Result<(), RecordingError> {
     network.wrap(&NETWORK)?;
     network.replace("function.Call(", "recordHandler(req.args, function, ")?;
     // Only the tester of 2026 forwards calls from other processes.
-    let encoded = match network.prepend("ClientEnd", "Forward", "recordForward($0, $2);") {
+    let encoded = match network.wrap(&[("ClientEnd", "Forward", FORWARD)]) {
         Ok(()) => "Marshall(args)",
         Err(_) => "qb.Bytes()",
     };

@@ -245,3 +245,35 @@ fn a_snapshot_without_bytes_is_called_empty() {
     let what = found["failure"]["what"].as_str().unwrap();
     assert!(what.ends_with("that is empty or damaged"), "{found}");
 }
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_lost_call_that_overtakes_an_equal_one_hides_no_reply() {
+    const REPLICATES: &str =
+        "go rf.replicate(peer, \"Raft.AppendEntries\", &args, rf.Term, rf.last())";
+    // As in 2026, a copy of the request is forwarded. Its repetition is forwarded sooner, and is lost.
+    const FORWARDS: &str = "Marshall := func(interface{}) []byte { return qb.Bytes() }
+        encoded := append([]byte(nil), Marshall(args)...)
+        isLost := bytes.Equal(encoded, end.waiting)
+        if !isLost { end.waiting = encoded; time.Sleep(5 * time.Millisecond); end.waiting = nil }
+        _, isAnswered := end.Forward(method, encoded, isLost, args, reply)
+        return isAnswered
+    }
+    func (end *ClientEnd) Forward(method string, encoded []byte, isLost bool, args, reply interface{}) ([]byte, bool) {
+        return nil, !isLost && end.deliver(method, encoded, args, reply)
+    }
+    func (end *ClientEnd) deliver(method string, encoded []byte, args, reply interface{}) bool {
+        req := struct{ args []byte }{encoded}";
+    let edits = [
+        (REPLICATES, &*format!("{REPLICATES}; {REPLICATES}")),
+        ("endname interface{}", "endname interface{}; waiting []byte"),
+        ("req := struct{ args []byte }{qb.Bytes()}", FORWARDS),
+    ];
+    let lab = lab_with("recorded overtaking", &edits);
+    let options = "--run Restarts --seeds 1 --report run.html";
+    let summary = summary(go_test(&lab, options).current_dir(&lab), 0);
+    assert_eq!(
+        summary["tests"][0]["first_passed"]["diagnosis"],
+        json!({ "result": "unbroken", "failure": null, "notes": [] })
+    );
+}

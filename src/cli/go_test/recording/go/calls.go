@@ -14,7 +14,7 @@ import (
 type recordedLink struct {
 	from *RecordedPeer
 	to   int
-	// The calls that have neither returned nor been forwarded, oldest first.
+	// The calls that have neither ended nor been forwarded, oldest first.
 	pending []*recordedCall
 }
 
@@ -35,6 +35,7 @@ var (
 
 	recordedNetwork    *Network
 	recordedUnreliable bool
+	recordedForwarding bool
 )
 
 func recordCall(end *ClientEnd, method string, args interface{}) *recordedCall {
@@ -53,17 +54,28 @@ func (call *recordedCall) sent(encoded []byte) []byte {
 	return encoded
 }
 
-// recordForward finds a call again after the tester of 2026 has copied it out of its server.
-func recordForward(end *ClientEnd, encoded []byte) {
+// recordForward finds a call again after the tester of 2026 has copied it out of its server. Equal calls may swap their
+// records here, so a record ends when Forward returns, and not when its own Call does.
+func recordForward(end *ClientEnd, encoded []byte) *recordedCall {
+	recordedForwarding = true
 	isSame := func(call *recordedCall) bool { return bytes.Equal(call.encoded, encoded) }
-	if call := recordedLinks[end.endname].take(isSame); call != nil {
+	call := recordedLinks[end.endname].take(isSame)
+	if call != nil {
 		delete(recordedCalls, &call.encoded[0])
 		call.encoded, recordedCalls[&encoded[0]] = encoded, call
 	}
+	return call
 }
 
 func (call *recordedCall) returned(isAnswered bool) bool {
-	if call.id != 0 {
+	if recordedForwarding {
+		return isAnswered
+	}
+	return call.ended(isAnswered)
+}
+
+func (call *recordedCall) ended(isAnswered bool) bool {
+	if call != nil && call.id != 0 {
 		call.link.take(func(other *recordedCall) bool { return other == call })
 		delete(recordedCalls, &call.encoded[0])
 		call.link.from.record(`"returned":{"id":%d,"is_answered":%t}`, call.id, isAnswered)
