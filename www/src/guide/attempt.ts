@@ -284,9 +284,7 @@ export class Attempt {
       }
     } else {
       const wrong = wrongIn(question, state.chosen);
-      this.#change(
-        wrong ? { notYet: wrong.why ?? lessons.try_another, chosen: [] } : { solved: true },
-      );
+      this.#change(wrong ? { notYet: wrong.why ?? lessons.try_another } : { solved: true });
       this.#handIn();
     }
   }

@@ -20,6 +20,7 @@ import { isSameMove } from "./fairness.js";
 import { offeredIn } from "./offered.js";
 import { offersWhy } from "./panel/offers-why.js";
 import { asksQuestion, hasForm } from "./state.js";
+import { keepUnits } from "./step-text.js";
 
 const KEY = "x";
 /**
@@ -201,7 +202,7 @@ export class RaftGuideBar extends Part {
     const excuse = isOver ? words.try_is_over : say(words.nothing_to_do, { subject: title });
     const isStuck = step?.task && !step.task.guess && shown.length === 0;
     return html`<div class="about" role="group" aria-label=${title}>
-      <span class=${shown.length > 0 ? "unseen" : ""}>${isStuck ? excuse : title}</span>
+      <span>${isStuck ? excuse : title}</span>
       ${shown.map(
         (item) => html`<button
           title=${item.refused ?? item.what}
@@ -246,7 +247,7 @@ export class RaftGuideBar extends Part {
       : html`<div class="offers" role="group" aria-label=${lessons.what_you_can_do}>
           ${offers.map(
             ({ say, do: action }) =>
-              html`<button aria-pressed=${this.#isInForce(action, guide) ?? nothing} ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${say}</button>`,
+              html`<button aria-pressed=${this.#isInForce(action, guide) ?? nothing} ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${keepUnits(say)}</button>`,
           )}
         </div>`;
   }

@@ -1,6 +1,7 @@
 /** The guide's text column: one short text and one big button. The files in `panel` render its pieces. */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
+import harm from "../../../src/text/en/harm.json" with { type: "json" };
 import { catchUpNote } from "../controls/catch-up.js";
 import type { GuideState } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
@@ -106,7 +107,7 @@ export class RaftGuide extends Part {
       ${trial ? html`<raft-clock-trial .controller=${controller} .lesson=${trial}></raft-clock-trial>` : nothing}
       ${flawNote(controller, state)}
       <div class="act">
-        ${this.hasMore ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}
+        ${this.hasMore ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${endings ? harm.rule_on : words.more_below} ↓</button>` : nothing}
         ${buttons(controller, state, this.#explore)}
       </div>
       <div class="answer" role="status">${feedback(controller.guide, state)}</div>`;
@@ -134,6 +135,17 @@ export class RaftGuide extends Part {
     this.#keepFocus(state, isNewScreen, before?.solved !== state.solved);
     this.#revealFeedback();
     this.#measure();
+    void this.#measureAfterPictures();
+  }
+
+  /** Still pictures are rendered after this part, and their code may not be loaded yet. */
+  async #measureAfterPictures(): Promise<void> {
+    const pictures = this.renderRoot.querySelector<Part>("raft-endings, raft-clock-trial");
+    if (pictures) {
+      await customElements.whenDefined(pictures.localName);
+      await pictures.updateComplete;
+      this.#measure();
+    }
   }
 
   #keepFocus(state: GuideState, isNewScreen: boolean, isNewlySolved: boolean): void {
@@ -169,7 +181,9 @@ export class RaftGuide extends Part {
 
   readonly #scrollOn = () => {
     const covered = this.renderRoot.querySelector(".act")?.clientHeight ?? 0;
-    this.scrollBy({ top: 0.5 * (this.clientHeight - covered) });
+    // Two endings are stacked here, and the second one comes last.
+    const hasEndings = this.renderRoot.querySelector("raft-endings") !== null;
+    this.scrollBy({ top: hasEndings ? this.scrollHeight : 0.5 * (this.clientHeight - covered) });
   };
 
   readonly #explore = () => {

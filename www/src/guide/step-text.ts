@@ -60,16 +60,21 @@ export function stepText(controller: Controller, text = "") {
   // Don't show glossary tooltips in the exam, since a definition could reveal the answer.
   const isExam = guide?.place?.chapter === EXAM;
   const withWords = isExam ? (plain: string) => plain : wordMarker();
-  return piecesOf(text).map((piece) =>
+  return piecesOf(keepUnits(text)).map((piece) =>
     piece.names.length === 0 ? withWords(piece.text) : nameSpan(controller, piece),
   );
 }
 
 /** Returns a heading, a choice or a verdict in which no line ends inside a name such as “x = 1”. */
 export function unbroken(text = "") {
-  return piecesOf(text).map((piece) =>
+  return piecesOf(keepUnits(text)).map((piece) =>
     piece.names.length === 0 ? piece.text : html`<span class="unbroken">${piece.text}</span>`,
   );
+}
+
+/** Joins each time to its unit, so that no line ends inside “25 ms”. */
+export function keepUnits(text: string): string {
+  return text.replaceAll(/(\d) (m?s)\b/g, "$1\u00a0$2");
 }
 
 function namesIn({ replica, value, term, entries }: Record<string, string | undefined>): Name[] {
@@ -137,7 +142,6 @@ export const nameStyles = css`
     font-size: 0.94em;
   }
   .name[data-lit] {
-    outline: 2.5px solid var(--_accent);
-    outline-offset: 1px;
+    outline: 2px solid var(--_accent);
   }
 `;

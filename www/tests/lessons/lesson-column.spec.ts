@@ -1,6 +1,6 @@
 /** The text column keeps its heading, its lines and its controls in view when it is full. */
 import type { Locator } from "@playwright/test";
-import { call, expect, test } from "../cluster.js";
+import { call, expect, laidOut, replica, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
 import { choose, openScreen, press } from "./lesson-screens.js";
 
@@ -27,6 +27,16 @@ async function expectHeadingAndVerdict(cluster: Locator) {
     heading.y + heading.height,
   );
   expect(sliced).toEqual([]);
+}
+
+/** Returns the difference between the stage's vertical and horizontal scale. */
+function stretchOf(cluster: Locator): Promise<number> {
+  return cluster
+    .locator("canvas.front")
+    .evaluate(
+      (canvas: HTMLCanvasElement) =>
+        canvas.height / canvas.clientHeight - canvas.width / canvas.clientWidth,
+    );
 }
 
 for (const [part, size] of [
@@ -71,6 +81,39 @@ test("on a phone, nothing covers the controls of two endings", async ({ page }) 
   }
 });
 
+test("on a small phone, a wrong rule is marked, and nothing fades its verdict", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openScreen(page, "#learn.lesson-5.6");
+  for (let hints = 0; hints < 3; hints += 1) {
+    await press(cluster, "Hint");
+  }
+  await press(cluster, "Show me how");
+  await press(cluster, "A replica votes for only one candidate per term.");
+  await press(cluster, "Check my answer");
+  await expect.soft(cluster.locator('[data-mark="✗"]')).toContainText("only one candidate");
+  await expectHeadingAndVerdict(cluster);
+  await expect(cluster.locator(".more")).toHaveCount(0);
+});
+
+test("on a small phone, a long verdict leaves Continue uncovered", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openScreen(page, "#learn.lesson-6.2");
+  await press(cluster, "Put");
+  await cluster.locator(".so-far").waitFor();
+  const { y, height } = await boxOf(cluster.getByRole("button", { name: "Continue" }));
+  expect(y + height).toBeLessThan((await boxOf(cluster.locator(".act"))).y - 24);
+});
+
+test("on a small phone, one press leads from the first ending to the second", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openScreen(page, "#learn.lesson-5.8.4");
+  await cluster.getByText("Rule on ↓").click();
+  await expect(cluster.getByRole("img", { name: /^Rule on/ })).toBeInViewport({ ratio: 0.99 });
+  await expect(cluster.locator(".more")).toHaveCount(0);
+});
+
 test("on a small phone, the lease's axis is in view with its slider", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-8.9");
@@ -92,11 +135,27 @@ test("on a phone, the next task's picture keeps its shape, and a hint leaves Con
   await expect(cluster.getByRole("button", { pressed: true })).toHaveText("Lose client messages");
   const { y, height } = await boxOf(cluster.getByRole("button", { name: "Continue" }));
   expect(y + height).toBeLessThan((await boxOf(cluster.locator(".act"))).y - 24);
-  const stretch = await cluster
-    .locator("canvas.front")
-    .evaluate(
-      (canvas: HTMLCanvasElement) =>
-        canvas.height / canvas.clientHeight - canvas.width / canvas.clientWidth,
-    );
-  expect(stretch).toBeCloseTo(0);
+  expect(await stretchOf(cluster)).toBeCloseTo(0);
+});
+
+test("on a small phone, the lease's task keeps its shape after the question before it", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openScreen(page, "#learn.lesson-8.5");
+  await cluster.locator(".answers button").first().click();
+  await press(cluster, "Check my answer");
+  await cluster.locator(".yes, .not").waitFor();
+  await press(cluster, "Next");
+  await cluster.locator(".offers").waitFor();
+  await laidOut(cluster);
+  await expect.poll(() => stretchOf(cluster)).toBeCloseTo(0);
+});
+
+test("a menu shows the name of its replica", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-10.5.2");
+  await replica(cluster, 3).press("Enter");
+  const name = cluster.locator("raft-guide-bar .about > span");
+  await expect(name).toContainText("R3");
+  expect((await boxOf(name)).height).toBeGreaterThan(10);
 });

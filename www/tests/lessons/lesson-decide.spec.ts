@@ -53,7 +53,7 @@ test("a wrong no drops the message, and the verdict has the delay", async ({ pag
   );
   await press(cluster, "Refuse");
   await expect(cluster.locator(".not")).toContainText(
-    /getting the entries took \d+ ms instead of 1\d ms/,
+    /getting the entries took \d+\sms instead of 1\d\sms/,
   );
 });
 

@@ -161,6 +161,39 @@ test("a crashed replica's row stays as it was, and says that it is off", async (
   ).toEqual(["off"]);
 });
 
+test("on a small phone, the disks still show which of them have x = 1", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  for (const step of ["6.6", "6.8.4"]) {
+    const cluster = await openScreen(page, `#learn.lesson-${step}`);
+    const copies = async () => {
+      const drawn = await sketchOf(cluster);
+      const top = drawn?.layout.machines?.[0]?.disk.y ?? 0;
+      return drawn?.texts.filter(({ mark, box }) => box.y > top && /^x ?= ?1$/.test(mark.text));
+    };
+    await expect.poll(copies, step).toHaveLength(3);
+    await page.goto("about:blank");
+  }
+});
+
+test("on a small phone, the entry that a text names keeps its command", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  for (const [step, command] of [
+    ["10.1", /x=3/],
+    ["10.1.5", /y=2/],
+    ["9.2.2", /\+R?4,R?5/],
+  ] as const) {
+    const cluster = await openScreen(page, `#learn.lesson-${step}`);
+    const inLog = async () => {
+      const drawn = await sketchOf(cluster);
+      const { x = 0, w = 0 } = drawn?.grid?.rowOf(1)?.strip ?? {};
+      const texts = drawn?.texts.filter(({ box }) => box.x >= x && box.x < x + w);
+      return texts?.map(({ mark }) => mark.text.replaceAll(" ", "")).join(";");
+    };
+    await expect.poll(inLog, step).toMatch(command);
+    await page.goto("about:blank");
+  }
+});
+
 test("on a phone, the times on slow links cover no replica once the question is answered", async ({
   page,
 }) => {

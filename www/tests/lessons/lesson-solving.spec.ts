@@ -49,6 +49,6 @@ test("a put that is too slow is told its time and the goal", async ({ page }) =>
   const cluster = await openScreen(page, "#learn.lesson-10.5.2");
   await press(cluster, "Put");
   await expect(cluster.locator(".not")).toContainText(
-    /“x = 1 saved” after 48\d ms\. The goal is 80 ms\./,
+    /“x = 1 saved” after 48\d\sms\. The goal is 80\sms\./,
   );
 });

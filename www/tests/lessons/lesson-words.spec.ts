@@ -95,6 +95,12 @@ test(
   }),
 );
 
+test("no line ends between a number and its unit", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-5.2");
+  await expect(cluster.locator("raft-guide .words")).toContainText(/25\u00a0ms/);
+  await expect(cluster.locator(".offers")).toContainText(/500\u00a0ms/);
+});
+
 test("a switch is drawn only where it works, and no line ends inside “x = 1”", async ({ page }) => {
   const cluster = await openScreen(page, "#learn.lesson-1.3.2");
   await expect(cluster.locator(".flaw")).toBeVisible();

@@ -249,6 +249,14 @@ test("the exam shuffles its choices, and its result links the weak themes to les
   await expect(cluster.getByTitle("All lessons")).toContainText(`Lesson ${lessons[theme]} `);
 });
 
+test("the exam keeps a numbered list of choices in order", async ({ page }) => {
+  await page.addInitScript(() => {
+    Math.random = () => 0;
+  });
+  const cluster = await openScreen(page, QUESTIONS[3]?.address);
+  await expect(cluster.locator(".answers button")).toHaveText(["Entry 1", "Entry 2", "Entry 3"]);
+});
+
 test("the exam without answers shows no result until its last question is answered", async ({
   page,
 }) => {

@@ -21,8 +21,10 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
   if (!question) {
     return nothing;
   }
-  const { chosen, phase, guessed, solved, place } = state;
+  const { chosen, phase, guessed, solved, place, reached, notYet } = state;
   const isMarked = guessed ? phase === "waiting" && !place?.blind : solved;
+  // A question about the rule stays open after a wrong answer, so only that answer is marked.
+  const isRefused = reached && notYet !== undefined;
   const isOpen = questionOf(state) !== undefined;
   const isLong = question.answers.some(({ say }) => say.length > SHORT_MAX);
   const order = place?.chapter === EXAM ? examOrder(question) : [...question.answers.keys()];
@@ -31,7 +33,7 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
   const button = (index: number) => {
     const { say, right } = question.answers[index] ?? {};
     const isChosen = chosen.includes(index);
-    const mark = isMarked ? (right ? "✓" : isChosen ? "✗" : "") : "";
+    const mark = isMarked && right ? "✓" : (isMarked || isRefused) && isChosen && !right ? "✗" : "";
     const isMissed = isMarked && right && !isChosen;
     return html`<button
       aria-pressed=${isChosen}
@@ -49,9 +51,9 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
 
 function examOrder(question: Question): readonly number[] {
   const { answers, several } = question;
-  // Don't shuffle a list of replica names from which several can be chosen. Its order reveals
-  // nothing, and it is easier to compare with the stage when sorted.
-  const isRoster = several && answers.every(({ say }) => /^R\d+$/.test(say));
+  // Don't shuffle a numbered list, such as of replicas or entries, from which several can be chosen.
+  // Its order reveals nothing, and it is easier to compare with the stage when sorted.
+  const isRoster = several && new Set(answers.map(({ say }) => say.replace(/\d+/, ""))).size === 1;
   const order = orders.get(question) ?? (isRoster ? [...answers.keys()] : shuffled(answers.length));
   orders.set(question, order);
   return order;

@@ -1,5 +1,6 @@
 import { css } from "lit";
 import { NARROW, WIDE } from "./column.css.js";
+import { FADE_PX } from "./reveal.js";
 
 export const guideStyles = css`
   :host {
@@ -29,6 +30,10 @@ export const guideStyles = css`
       z-index: 1;
       inset-block-start: 0;
       background: var(--_column);
+    }
+    /* The ring around a name reaches into the margin, where it must be covered too. */
+    :host([tight]) :is(h2, .where) {
+      box-shadow: -4px 0 var(--_column);
     }
   }
   .flaw {
@@ -207,7 +212,7 @@ export const guideStyles = css`
     content: "";
     position: absolute;
     inset: auto 0 100%;
-    height: 36px;
+    height: ${FADE_PX}px;
     background: linear-gradient(transparent, var(--_column));
     pointer-events: none;
   }
@@ -266,7 +271,8 @@ export const guideStyles = css`
       padding: 0;
     }
     /* A hint and a verdict may be longer than the room, and must not push “Continue” out of sight. */
-    .answer:has(.hint) .turn {
+    .answer:has(.hint) .turn,
+    :host([short]) .answer:has(.so-far, .not) .turn {
       order: -1;
     }
     .answer p {

@@ -1,9 +1,12 @@
 /** Makes room in the text column for a verdict or a hint. */
 
+/** The height over which the text fades out above the buttons, if more of it follows. */
+export const FADE_PX = 36;
+
 /**
  * Brings `answer` into view. A column that is too short first gets the attribute `tight`, which
  * makes its text smaller and pins its heading, and then scrolls by whole lines. `scrollIntoView`
- * would scroll the host's page too.
+ * would scroll the host's page too. If the answer alone is too long, the column also gets `short`.
  */
 export function reveal(column: HTMLElement, answer: HTMLElement): void {
   const all = (selector: string) => [
@@ -13,8 +16,11 @@ export function reveal(column: HTMLElement, answer: HTMLElement): void {
     all(selector)
       .filter((part) => getComputedStyle(part).position === "sticky")
       .reduce((sum, part) => sum + part.offsetHeight, 0);
-  const hiddenPx = () =>
-    answer.offsetTop + answer.offsetHeight + pinnedHeight(".act") - column.clientHeight;
+  const hiddenPx = () => {
+    const own = answer.offsetTop + answer.offsetHeight + pinnedHeight(".act") - column.clientHeight;
+    // A note after the answer must either fit too, or take the fade.
+    return Math.max(own, Math.min(own + FADE_PX, column.scrollHeight - column.clientHeight));
+  };
 
   relax(column, answer);
   column.scrollTop = 0;
@@ -25,6 +31,7 @@ export function reveal(column: HTMLElement, answer: HTMLElement): void {
     return;
   }
   const covered = pinnedHeight(".where, h2");
+  column.toggleAttribute("short", needed > answer.offsetTop - covered);
   const stops = all(".words > :not(h2, .unseen), .answers button").flatMap(lineTops);
   const top =
     Math.min(answer.offsetTop, ...stops.filter((stop) => stop - covered >= needed)) - covered;
@@ -36,6 +43,7 @@ export function reveal(column: HTMLElement, answer: HTMLElement): void {
 /** Gives the column its usual look again. */
 export function relax(column: HTMLElement, answer: HTMLElement): void {
   column.removeAttribute("tight");
+  column.removeAttribute("short");
   answer.style.marginBlockEnd = "";
 }
 

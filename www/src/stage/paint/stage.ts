@@ -56,6 +56,11 @@ export class Stage {
   /** The number of device pixels per layout unit. */
   #scale = 1;
   #isCollapsed = true;
+  /**
+   * The canvas's size at the last `resize`. A frame must not measure it anew: the neighbours may not be
+   * rendered yet, and if they restore the old size, no observer reports that.
+   */
+  #size = { width: 0, height: 0 };
   #shown: StageParts = { ring: true, logs: true, stores: true };
   /** The part of the scene on which the layout depends. */
   #cast: { count: number; clients: number; needs?: Needs } = { count: 0, clients: 0 };
@@ -85,6 +90,7 @@ export class Stage {
   /** Recomputes the layout after the canvas's size or the screen's resolution has changed. */
   resize(): void {
     const { clientWidth, clientHeight } = this.#canvas;
+    this.#size = { width: clientWidth, height: clientHeight };
     const full = this.#shown.isLesson ? FULL_LESSON : FULL;
     const roomy = Math.min(clientWidth / full.width, clientHeight / full.height);
     // In the guide the ring must fit the given height. Elsewhere the stage grows as needed.
@@ -240,11 +246,11 @@ export class Stage {
   }
 
   #plan(): Layout {
-    const { clientWidth, clientHeight } = this.#canvas;
-    this.#isCollapsed = clientWidth < SIDE_MIN || clientHeight < SIDE_MIN;
+    const { width, height } = this.#size;
+    this.#isCollapsed = width < SIDE_MIN || height < SIDE_MIN;
     const { count, clients, needs } = this.#cast;
     return planStage(
-      { width: clientWidth / this.#zoom, height: clientHeight / this.#zoom },
+      { width: width / this.#zoom, height: height / this.#zoom },
       count,
       clients,
       this.#shown,

@@ -17,8 +17,6 @@ import { type GridRow, LogGrid } from "../logs/grid.js";
 import { KEY_ORDER } from "../world/store-box.js";
 import { wrapped } from "./tags.js";
 
-/** The number of entries shown at the end of a log. The earlier ones are counted. */
-const SHOWN = 2;
 const ARROW = "M0,0 L-.6,-1.1 H.6 z";
 const BOLT = "M.2,-1 L-.7,.2 H0 L-.2,1 L.7,-.2 H0 z";
 
@@ -30,10 +28,12 @@ const SHELVES = {
   disk: { top: 0.3, height: 0.33 },
 };
 /** The room for the number of earlier entries, and the least width of an entry that shows its command. */
-const EARLIER_WIDTH = { narrow: 16, wide: 26, from: 80 };
+const EARLIER_WIDTH = { narrow: 16, wide: 26, from: 110 };
 const WORDED_WIDTH = 32;
+/** The least width of an entry that shows only its term. */
+const BARE_WIDTH = 14;
 /** The lines of text in the memory and on the disk, as shares of its height. */
-const MEMORY_LINES = { title: 0.14, store: 0.32, commit: 0.46, wiped: 0.73 };
+const MEMORY_LINES = { title: 0.13, store: 0.3, commit: 0.44, wiped: 0.73 };
 const DISK_LINES = { lid: 0.11, damaged: 0.55, term: 0.74, vote: 0.87 };
 /** A machine of at least this size has larger letters. */
 const LARGE = { w: 180, h: 110, size: 14 };
@@ -110,14 +110,18 @@ function shelfOf(machine: Machine, place: "memory" | "disk"): Rect {
   };
 }
 
+/** Returns the places of the last two entries of a log. The earlier ones are counted. */
 function columnsOf(shelf: Rect, { last }: Log): Column[] {
-  const first = Math.max(1, last - SHOWN + 1);
+  const first = Math.max(1, last - 1);
   const indent = first > 1 ? EARLIER_WIDTH[shelf.w > EARLIER_WIDTH.from ? "wide" : "narrow"] : 0;
   const gap = SHELVES.gap * shelf.w;
-  const w = (shelf.w - indent + gap) / SHOWN - gap;
-  return Array.from({ length: SHOWN }, (_, at) => ({
+  const room = shelf.w - indent - gap;
+  // If only one command fits, the newer entry takes room from the older one.
+  const newer = room >= WORDED_WIDTH + BARE_WIDTH ? Math.max(WORDED_WIDTH, room / 2) : room / 2;
+  const older = room - newer;
+  return [older, newer].map((w, at) => ({
     index: first + at,
-    x: shelf.x + indent + at * (w + gap),
+    x: shelf.x + indent + at * (older + gap),
     w,
     isWorded: w >= WORDED_WIDTH,
   }));

@@ -10,6 +10,7 @@ import { termPaint } from "../../../canvas/palette.js";
 import { say } from "../../../text/say.js";
 import type { Drawing, Picture } from "../drawing.js";
 import { boxAround, type Disc, gapBetween, type Layout, LINKED_MAX } from "../layout.js";
+import { STACKED_HEIGHT } from "../logs/cells.js";
 import { pairsOf } from "../world/links.js";
 import { linkTrack, pathOf, spotAt } from "../world/tracks.js";
 
@@ -159,8 +160,10 @@ export function drawRequestNumbers(brush: Brush, { scene, grid }: Drawing): void
     const longer = isSkipped && !note ? [`${number} ${words.skipped}`, words.skipped] : [];
     const text = brush.font("left", 700).firstFitting(longer, w) ?? number;
     // The tag stays above the term, which a narrow cell has at its top.
-    const top = y - (w < 2 * h ? 10 : 4);
-    const left = x + w - brush.width(text) - 5;
+    // On a low cell it would cover the command, so it goes after the cell if there is room.
+    const isAfter = h < STACKED_HEIGHT && !isSkipped && brush.width(text) + 5 <= room;
+    const top = isAfter ? y + h / 2 - 6.5 : y - (w < 2 * h ? 10 : 4);
+    const left = isAfter ? x + w + 5 : x + w - brush.width(text) - 5;
     brush
       .box(left, top, brush.width(text) + 5, 13, 4)
       .fill(surface)

@@ -68,7 +68,11 @@ export function planColumns(
   const wide =
     commandWidth > 0 ? Math.max(usual + 1, commandWidth + WORDED.padding + beside) : undefined;
   if (window.zoom === 1 && (window.first ?? 1) === 1 && last * narrow <= room) {
-    const columns = fill(left, room, plan.cellHeight, Math.max(least, usual), wide, needs);
+    // The other columns give up their comfort before a named entry loses its command.
+    const named = Math.min(NAMED_MAX, new Set(needs.named).size);
+    const spare = Math.floor((room - named * (wide ?? 0)) / Math.max(1, last - named));
+    const bare = named > 0 ? clamp(narrow, spare, Math.max(least, usual)) : Math.max(least, usual);
+    const columns = fill(left, room, plan.cellHeight, bare, wide, needs);
     return { columns, folds: [], panes: [{ first: 1, count: last, at: 0 }] };
   }
   // Only the reader can make commands matter more than columns: by zooming in, or by choosing an entry.
