@@ -35,3 +35,13 @@ fn a_vote_in_the_microsecond_of_a_restart_comes_after_it() {
     scene.state(1, 0, false);
     assert_eq!(scene.finish(), None);
 }
+
+#[test]
+fn a_deposed_leader_may_still_send_the_term_that_it_led_but_not_the_new_one() {
+    let mut scene = Scene::with_commit();
+    scene.vote(1, 0, 2, (1, 1));
+    scene.append(0, 2, 1, (1, 1), &[], false);
+    assert!(!scene.watch.is_over());
+    scene.append(0, 2, 2, (1, 1), &[], false);
+    scene.fails("n0 leads without a majority", &[Cause::KeepsLeading]);
+}
