@@ -126,6 +126,9 @@ export class RaftGuide extends Part {
     }
     this.#rendered = state;
     this.toggleAttribute("asks", asksQuestion(state));
+    if (before?.hints !== state.hints || before.phase !== state.phase) {
+      this.toggleAttribute("hinted", before?.hints !== state.hints);
+    }
     const hasArrived = before?.lesson !== state.lesson || before.at !== state.at;
     const isNewScreen =
       hasArrived || before.reached !== state.reached || before.textUs !== state.textUs;

@@ -2,6 +2,7 @@
  * The stage element. It owns the canvases, and handles pointer, touch and keyboard input, the
  * action menu and the selection.
  */
+
 import { html, nothing, type PropertyValues } from "lit";
 import stageWords from "../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../src/text/en/status.json" with { type: "json" };
@@ -123,6 +124,19 @@ export class RaftStage extends Part {
     this.controller.redraw();
   }
 
+  /** A verdict takes room from the stage, but the outcome must be shown in the picture that was asked about. */
+  #keepKind(was: State["guide"], is: State["guide"]): void {
+    const isSameStep = was?.lesson === is?.lesson && was?.at === is?.at;
+    if (
+      this.#stage &&
+      (was?.guessed || is?.guessed) &&
+      !(isSameStep && was?.guessed === is?.guessed)
+    ) {
+      this.#stage.keepsKind = isSameStep && Boolean(is?.guessed);
+      this.#fit();
+    }
+  }
+
   /**
    * Sets the stage's minimum height so that the logs fit. If the host allows less height, the
    * content scrolls.
@@ -160,6 +174,7 @@ export class RaftStage extends Part {
 
   override stateChanged(before: State, after: State): void {
     super.stateChanged(before, after);
+    this.#keepKind(before.guide, after.guide);
     if (this.plain) {
       this.#step.stateChanged(before, after);
     }

@@ -3,6 +3,7 @@ import type { Locator } from "@playwright/test";
 import { call, expect, laidOut, replica, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
 import { choose, openScreen, press } from "./lesson-screens.js";
+import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
 const DESKTOP = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
@@ -27,6 +28,16 @@ async function expectHeadingAndVerdict(cluster: Locator) {
     heading.y + heading.height,
   );
   expect(sliced).toEqual([]);
+}
+
+/** Expects a thing to be wholly between the column's pinned heading and its buttons. */
+async function expectInColumn(cluster: Locator, thing: Locator) {
+  await thing.waitFor();
+  await laidOut(cluster);
+  const { y, height } = await boxOf(thing);
+  const heading = await boxOf(cluster.locator("raft-guide h2"));
+  expect(y).toBeGreaterThan(heading.y + heading.height - 1);
+  expect(y + height).toBeLessThan((await boxOf(cluster.locator("raft-guide .act"))).y + 1);
 }
 
 /** Returns the difference between the stage's vertical and horizontal scale. */
@@ -158,4 +169,47 @@ test("a menu shows the name of its replica", async ({ page }) => {
   const name = cluster.locator("raft-guide-bar .about > span");
   await expect(name).toContainText("R3");
   expect((await boxOf(name)).height).toBeGreaterThan(10);
+});
+
+for (const part of ["7.6.2", "7.7", "8.3", "8.5", "8.6.2", "9.5", "9.6"]) {
+  test(`on a small phone, a wrong answer in ${part} keeps the picture's layout, and shows the right choice`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    const cluster = await openScreen(page, `#learn.lesson-${part}`);
+    const question = await call(cluster, ({ controller }) => {
+      const { guide } = controller.state;
+      return guide?.lesson.steps[guide.at]?.task?.guess;
+    });
+    const kind = async () => {
+      await laidOut(cluster);
+      return call(
+        cluster,
+        ({ shadowRoot }) => shadowRoot?.querySelector("raft-stage")?.layout?.kind ?? "ring",
+      );
+    };
+    await choose(cluster, question, false);
+    const asked = await kind();
+    await press(cluster, "Check my answer");
+    await cluster.locator(".not").waitFor();
+    expect.soft(await kind()).toBe(asked);
+    await expectInColumn(cluster, cluster.locator("[data-missed]").last());
+    const drawn = await sketchOf(cluster);
+    expect(drawn && illegibleIn(drawn)).toEqual([]);
+  });
+}
+
+test("on a small phone, the newest of a hint, a move's result and a shown move is in view", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openScreen(page, "#learn.lesson-8.2");
+  await press(cluster, "Hint");
+  await press(cluster, "Hint");
+  await press(cluster, "Talk to R2");
+  await expectInColumn(cluster, cluster.locator(".so-far b"));
+  await press(cluster, "Hint");
+  await expectInColumn(cluster, cluster.getByText("Hint 3 of 3"));
+  await press(cluster, "Show me how");
+  await expectInColumn(cluster, cluster.locator(".answer .hint:not(:has(b))"));
 });

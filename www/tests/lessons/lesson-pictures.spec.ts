@@ -5,9 +5,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { env } from "node:process";
-import type { Locator } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { boxAround, type Rect } from "../../src/stage/paint/layout.js";
+import { regionHeadings } from "../../src/stage/paint/lesson/regions.js";
 import { call, expect, laidOut, openPage, test } from "../cluster.js";
+import { common } from "../geometry/ink.js";
 import { openScreen, press } from "./lesson-screens.js";
 import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
@@ -16,6 +19,7 @@ const SCREENS = [
   { viewport: { width: 1280, height: 800 }, tag: ["@all"] },
   // A phone has the least room.
   { viewport: { width: 390, height: 844 }, tag: [] },
+  { viewport: { width: 360, height: 740 }, tag: ["@all"] },
 ];
 
 test.use({ everyFrame: true, reducedMotion: "reduce" });
@@ -210,4 +214,66 @@ test("on a phone, the times on slow links cover no replica once the question is 
   const drawn = await sketchOf(cluster);
   expect(drawn?.texts.some(({ mark }) => mark.text.includes("200 ms"))).toBe(true);
   expect(drawn && illegibleIn(drawn)).toEqual([]);
+});
+
+test.describe("on a small phone", () => {
+  test.use({ viewport: { width: 360, height: 740 } });
+
+  /** Opens a step, and returns its picture and the texts in it that match, once there is one. */
+  async function textsAt(page: Page, step: string, pattern: RegExp) {
+    await page.goto("about:blank");
+    const cluster = await openScreen(page, `#learn.lesson-${step}`);
+    const read = async () => {
+      const drawn = await sketchOf(cluster);
+      return { drawn, texts: drawn?.texts.filter(({ mark }) => pattern.test(mark.text)) ?? [] };
+    };
+    await laidOut(cluster);
+    await expect.poll(async () => (await read()).texts.length, step).toBeGreaterThan(0);
+    return read();
+  }
+
+  function touches(a: Rect, b: Rect): boolean {
+    const { w, h } = common(a, b);
+    return w > 0 && h > 0;
+  }
+
+  test("the evidence beside five rows is hardly narrowed", async ({ page }) => {
+    const { texts } = await textsAt(page, "9.1.4", /^(new leader has|no x = 1)$/);
+    expect(texts).toHaveLength(2);
+    for (const { mark } of texts) {
+      expect(mark.width / mark.naturalWidth).toBeGreaterThan(0.8);
+    }
+  });
+
+  test("a split's label stays out of the columns of tight rows", async ({ page }) => {
+    const { drawn, texts } = await textsAt(page, "9.1.2", /split/);
+    const cell = drawn?.grid?.cell(1, 3);
+    expect(texts[0]?.box.x).toBeGreaterThan(cell ? cell.x + cell.w : Number.NaN);
+  });
+
+  test("the learners, and only they, are called so", async ({ page }) => {
+    for (const step of ["9.1", "9.2.2"]) {
+      const { drawn, texts } = await textsAt(page, step, /^learner$/);
+      const { replicas = [], spacing = 0 } = drawn?.layout ?? {};
+      const rows = texts.map(({ box }) =>
+        replicas.findIndex(({ y }) => Math.abs(box.y + box.h / 2 - y) < spacing / 2),
+      );
+      expect(rows).toEqual([3, 4]);
+    }
+  });
+
+  test("the client's tag is level with its card, and a vote count leaves the regions' names free", async ({
+    page,
+  }) => {
+    const tag = await textsAt(page, "7.5", /Never retries/);
+    const card = tag.drawn?.layout.clients.map(boxAround)[0];
+    expect(tag.texts[0]?.box.y).toBeLessThan(card ? card.y + card.h : Number.NaN);
+
+    const { drawn, texts } = await textsAt(page, "10.4", /needs 2/);
+    const headings = drawn ? regionHeadings(drawn.layout).map(boxAround) : [];
+    expect([texts.length, headings.length]).toEqual([2, 1]);
+    expect(texts.filter(({ box }) => headings.some((heading) => touches(box, heading)))).toEqual(
+      [],
+    );
+  });
 });

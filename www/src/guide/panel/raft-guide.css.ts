@@ -179,6 +179,11 @@ export const guideStyles = css`
   :host([tight]) .answers:has([data-mark="✓"]) [data-mark=""] {
     display: none;
   }
+  /* The right choice stands next to the verdict, where it stays in view. */
+  :host([tight]) .answers[data-long] [data-missed] {
+    order: 1;
+    min-height: 0;
+  }
   :host([tight]) .answer {
     padding: 0;
   }
@@ -273,6 +278,10 @@ export const guideStyles = css`
     /* A hint and a verdict may be longer than the room, and must not push “Continue” out of sight. */
     .answer:has(.hint) .turn,
     :host([short]) .answer:has(.so-far, .not) .turn {
+      order: -2;
+    }
+    /* Of a hint and the result of a move, the newer one comes first. */
+    :host(:not([hinted])) .hint + .so-far {
       order: -1;
     }
     .answer p {

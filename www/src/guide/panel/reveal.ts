@@ -33,8 +33,10 @@ export function reveal(column: HTMLElement, answer: HTMLElement): void {
   const covered = pinnedHeight(".where, h2");
   column.toggleAttribute("short", needed > answer.offsetTop - covered);
   const stops = all(".words > :not(h2, .unseen), .answers button").flatMap(lineTops);
+  // A right choice that was missed matters more than the end of the verdict.
+  const last = all(".answers [data-missed]").at(-1) ?? answer;
   const top =
-    Math.min(answer.offsetTop, ...stops.filter((stop) => stop - covered >= needed)) - covered;
+    Math.min(last.offsetTop, ...stops.filter((stop) => stop - covered >= needed)) - covered;
   // The next whole line may lie beyond the end of the scrolling range.
   answer.style.marginBlockEnd = `${Math.max(0, top + column.clientHeight - column.scrollHeight)}px`;
   column.scrollTop = top;

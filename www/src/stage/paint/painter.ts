@@ -82,7 +82,7 @@ export class Painter {
       : [
           ...cutMarks(picture),
           ...badgePlaces(picture),
-          ...outsideLabels(layout),
+          ...outsideLabels(picture),
           ...regionHeadings(layout),
         ];
     const allPills = placePills(brush, picture);
@@ -100,7 +100,7 @@ export class Painter {
       ...pills,
       ...tags,
       ...signs,
-      ...outsideLabels(layout),
+      ...outsideLabels(picture),
       ...regionHeadings(layout),
     ];
     const counters = placeVoterLabels(brush, picture, texts);
@@ -150,7 +150,10 @@ export class Painter {
     drawCounters(brush, picture, counters);
     drawSelected(brush, drawing);
     drawClients(brush, picture);
-    drawReplicas(brush, picture, harm?.covered ?? []);
+    drawReplicas(brush, picture, harm?.covered ?? [], [
+      ...signs,
+      ...plates.filter(({ lines }) => lines.length > 0),
+    ]);
     drawTags(brush, tags);
     drawFlashes(brush, drawing);
     if (harm) {

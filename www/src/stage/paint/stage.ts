@@ -16,7 +16,7 @@ import type { Drawing } from "./drawing.js";
 import { hit } from "./hit.js";
 import type { Layout, Rect } from "./layout.js";
 import { type Needs, needsOf } from "./layouts/needs.js";
-import { goodHeightFor, heightFor, planStage, SIZE_MIN } from "./layouts/plan.js";
+import { goodHeightFor, heightFor, planStage, ringHeightIn, SIZE_MIN } from "./layouts/plan.js";
 import { namesOf, outlinesNamed, outlinesOf } from "./lesson/highlights.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
 import { Painter } from "./painter.js";
@@ -62,6 +62,7 @@ export class Stage {
    */
   #size = { width: 0, height: 0 };
   #shown: StageParts = { ring: true, logs: true, stores: true };
+  #keepsKind = false;
   /** The part of the scene on which the layout depends. */
   #cast: { count: number; clients: number; needs?: Needs } = { count: 0, clients: 0 };
 
@@ -113,6 +114,12 @@ export class Stage {
     this.resize();
   }
 
+  /** While this is set, rows stay rows, and a ring asks for the height that it needs to stay a ring. */
+  set keepsKind(keeps: boolean) {
+    this.#keepsKind = keeps;
+    this.#layout = this.#plan();
+  }
+
   /**
    * Returns the minimum height in CSS pixels at which all requested parts fit for the given number
    * of replicas.
@@ -121,9 +128,12 @@ export class Stage {
     const zoom = this.#fontZoom();
     // With the usual font a lesson fits on one screen. With a larger font the page scrolls.
     const least = zoom > 1 && this.#shown.isLesson && this.#shown.logs ? LEAST_HEIGHT_WITH_LOGS : 0;
-    return (
-      zoom * Math.max(least, heightFor(this.#canvas.clientWidth / zoom, replicaCount, this.#shown))
-    );
+    const size = { width: this.#canvas.clientWidth / zoom, height: this.#size.height / zoom };
+    const needed =
+      this.#keepsKind && !this.#layout.kind
+        ? ringHeightIn(size, replicaCount, this.#shown)
+        : heightFor(size.width, replicaCount, this.#shown);
+    return zoom * Math.max(least, needed);
   }
 
   /** Returns the height in CSS pixels that the picture takes if its host sets none. */
@@ -253,7 +263,9 @@ export class Stage {
       { width: width / this.#zoom, height: height / this.#zoom },
       count,
       clients,
-      this.#shown,
+      this.#keepsKind && this.#layout.kind === "rows"
+        ? { ...this.#shown, layout: "rows" }
+        : this.#shown,
       needs,
     );
   }

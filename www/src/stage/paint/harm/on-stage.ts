@@ -30,8 +30,8 @@ const STAMP_LEVELS = [0.5, 0.56, 0.44, 0.62, 0.68, 0.38, 0.78, 0.92];
 const STAMP = { ofBanner: 0.42, clearance: 6 };
 /** A chip on a disc: half its least height and width, and its measures as shares of the disc's radius. */
 const CHIP = { leastR: 16, leastHalfWidth: 42, r: 0.45, halfWidth: 1.08, top: -0.2 };
-/** The lane of a join: above two entries, or at the left edge of rows. */
-const JOIN_LANE = { above: 22, left: 18, phoneLeft: 2 };
+/** The lane of a join: its distance from two entries and the room that it needs below them, or at the left edge of rows. */
+const JOIN_LANE = { entries: 22, gapBelow: 36, left: 18, phoneLeft: 2 };
 
 /** The positions of a harm's signs. */
 export interface PlacedHarm {
@@ -62,7 +62,7 @@ export function placeHarm(
         ? grid?.cell(fact.replica, fact.index)
         : undefined;
     const place = cell
-      ? { ...discIn(cell), r: Math.max(17, cell.h / 2 + 2) }
+      ? { ...discIn(cell), r: Math.max(17, cell.h / 2 + 2), halfWidth: cell.w / 2 + 2 }
       : chipOf(layout, fact.replica);
     if (place && (cell || !isInOneLog || fact !== against)) {
       chips.set(fact, place);
@@ -99,12 +99,14 @@ function signOn({ width }: Layout, join: Track): Disc {
   // Between chips that touch, the sign moves aside.
   const spots = [0, 1, 2, 3, 4].map((step) => spotAt(join, 0.5, step * SIGN_RADIUS.least));
   const { x, y } = spots.find((spot) => roomAt(spot) >= SIGN_RADIUS.least / 2) ?? spotAt(join, 0.5);
+  const room = roomAt({ x, y });
   const r = clamp(
     SIGN_RADIUS.least,
-    roomAt({ x, y }),
+    // Near the left edge, the sign has only the room between that edge and the chips.
+    Math.min(room, (x + room) / 2 - 1),
     width < PHONE_WIDTH ? SIGN_RADIUS.phone : SIGN_RADIUS.wide,
   );
-  return { x: Math.max(x, r), y, r };
+  return { x: Math.max(x, r + 1), y, r };
 }
 
 export function drawHarm(
@@ -173,7 +175,14 @@ function joinOf(
   chips: readonly Disc[],
 ): Track {
   if (isInOneLog) {
-    return elbowTrack(from, to, { y: from.y - from.r - JOIN_LANE.above });
+    // A phone has its indices close above the first row, so the join runs below it if there is room.
+    const { rowHeight = 0, cellHeight = 0 } = layout.logs ?? {};
+    const isBelow =
+      layout.kind === "rows" &&
+      layout.width < PHONE_WIDTH &&
+      from.y - rowHeight < (layout.logs?.area.y ?? 0) &&
+      rowHeight - cellHeight >= JOIN_LANE.gapBelow;
+    return elbowTrack(from, to, { y: from.y + (isBelow ? 1 : -1) * (from.r + JOIN_LANE.entries) });
   }
   const isBlocked = chips.some(({ y }) => Math.min(from.y, to.y) < y && y < Math.max(from.y, to.y));
   return layout.kind === "rows" && (isBlocked || gapBetween(from, to) < 2 * SIGN_RADIUS.least)

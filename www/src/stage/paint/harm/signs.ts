@@ -9,7 +9,7 @@ import { boxAround } from "../layout.js";
 import type { Track } from "../world/tracks.js";
 import { pathOf } from "../world/tracks.js";
 
-/** A narrower chip has its caption in lighter, narrower letters. */
+/** A narrower chip has its caption in lighter, narrower letters, which need the contrast of plain ink. */
 const NARROW_CHIP = 90;
 const TILT = -0.04;
 const NOT_EQUAL = "M-.55,-.22 H.55 M-.55,.22 H.55 M.28,-.6 L-.28,.6";
@@ -66,7 +66,7 @@ export function drawChip(
       line,
       place.x,
       y + (lines.length > 1 ? 0.2 + 0.26 * at : 0.26) * h,
-      isWrong ? danger.ink : danger.edge,
+      isWrong ? danger.ink : w < NARROW_CHIP ? ink : danger.edge,
       w - 5,
     );
   }

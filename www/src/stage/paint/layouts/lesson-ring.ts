@@ -20,7 +20,9 @@ const ROW = { least: 24, good: 32, most: 56 };
 /** Without logs, the client takes this share of the height below the ring, on a stage that is high enough. */
 const BELOW = { share: 0.22, from: 400 };
 /** A card in a corner: half its width, and its greatest distance from the middle of the ring. */
-const CARD = { share: 0.14, least: 42, reach: 300 };
+const CARD = { share: 0.14, phoneShare: 0.15, least: 42, reach: 300 };
+/** A narrower ring gives its cards a larger share, so that a refusal fits. */
+const PHONE_RING = 360;
 const GAP = 10;
 const TABLE_WIDTH_MAX = 760;
 /** Logs below the ring have wider cells, so they go beside it only if the discs gain this much. */
@@ -96,7 +98,11 @@ function radiusIn({ w, h }: Rect, count: number): number {
 function seatClients(rect: Rect, replicas: readonly Disc[]): Disc[] {
   const size = cardSize(rect.w, true);
   const { y = 0, r = 0 } = replicas[0] ?? {};
-  const halfWidth = clamp(CARD.least, CARD.share * rect.w, size.halfWidth);
+  const halfWidth = clamp(
+    CARD.least,
+    CARD[rect.w < PHONE_RING ? "phoneShare" : "share"] * rect.w,
+    size.halfWidth,
+  );
   // Two replicas are side by side, and leave no corners beside them.
   const above = replicas.length > 2 ? y - r / 2 : y - 4 * r;
   const x = rect.x + Math.max(halfWidth, rect.w / 2 - CARD.reach);

@@ -8,15 +8,18 @@ export interface Needs {
   readonly order?: readonly number[] | undefined;
   readonly hasBoard?: boolean;
   readonly hasAxis?: boolean;
+  /** True if a harm's evidence stands beside two replicas. */
+  readonly hasEvidence?: boolean;
 }
 
 export function needsOf(scene: Scene): Needs {
-  const { regions, majorities, readTimes, leases } = scene;
+  const { regions, majorities, readTimes, leases, harm } = scene;
   return {
     regions,
     order: orderByReach(scene),
     hasBoard: Boolean(majorities ?? readTimes?.length),
     hasAxis: leases !== undefined,
+    hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,
   };
 }
 

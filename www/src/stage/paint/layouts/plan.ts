@@ -57,6 +57,15 @@ export function heightFor(width: number, count: number, parts: StageParts): numb
   return heightsOf(width, count, parts).least;
 }
 
+/** Returns the least height, up to that of `size`, at which a lesson's ring does not give way to rows. */
+export function ringHeightIn({ width, height }: Size, count: number, parts: StageParts): number {
+  let least = heightFor(width, count, parts);
+  while (least < height && planStage({ width, height: least }, count, 1, parts).kind) {
+    least += 1;
+  }
+  return least;
+}
+
 /** Returns the height of a figure that may be as high as it likes. */
 export function goodHeightFor(width: number, count: number, parts: StageParts): number {
   const { least, good } = heightsOf(width, count, parts);

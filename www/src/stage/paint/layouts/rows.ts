@@ -56,6 +56,8 @@ const GUTTER_MAX = 170;
 /** From this width on, the role and the term stand between a disc and its log. */
 const ROLE = { from: 900, width: 104 };
 const CHIP = { least: 40, most: 60, width: 112 };
+/** The gutter of a phone whose chips touch, and the room at its left for the sign between them. */
+const CROWDED = { gutter: 0.27, chipInset: 12, rowBelow: CHIP.least + 6 };
 
 export function rowsHeights(width: number, count: number) {
   const { rowGood } = width < PHONE_WIDTH ? PHONE : WIDE;
@@ -69,7 +71,7 @@ export function planRows(
   size: Size,
   count: number,
   { isLesson = false, stores }: StageParts,
-  { order, hasBoard, hasAxis }: Needs,
+  { order, hasBoard, hasAxis, hasEvidence }: Needs,
 ): Layout {
   const { width, height } = size;
   const { band, margin, top } = planBand(size, isLesson);
@@ -88,7 +90,9 @@ export function planRows(
   );
   // Menus open over the messages' gutter, so a large stage makes it wide enough for them.
   const hasMenus = !isLesson && width >= GUTTER.from;
-  const gutter = hasMenus ? GUTTER.width : Math.min(GUTTER_MAX, measures.gutter * width);
+  const isCrowded = isLesson && hasEvidence && measures === PHONE && rowHeight < CROWDED.rowBelow;
+  const { gutter: share, chipInset } = isCrowded ? CROWDED : measures;
+  const gutter = hasMenus ? GUTTER.width : Math.min(GUTTER_MAX, share * width);
   const x = Math.round(margin + gutter + 2 * r + measures.afterDisc);
   const y = Math.round(top + (room - count * rowHeight) / 3);
   const cellHeight = Math.round(Math.min(measures.cellMax, shares.cell * rowHeight));
@@ -111,8 +115,8 @@ export function planRows(
     (id) => y + HEADER + (orderOf({ order, count }).indexOf(id) + 0.5) * rowHeight,
   );
   const chip = {
-    x: margin + measures.chipInset,
-    w: Math.min(CHIP.width, gutter - measures.chipInset - TIMER),
+    x: margin + chipInset,
+    w: Math.min(CHIP.width, gutter - chipInset - TIMER),
     h: Math.min(rowHeight - 2, clamp(CHIP.least, cellHeight, CHIP.most)),
   };
   const layout: Layout = {

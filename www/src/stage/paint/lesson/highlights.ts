@@ -124,7 +124,9 @@ export function drawOutlines(
       );
     }
     for (const seat of cells.length === 0 && seats.length < layout.count ? seats : []) {
-      trace(brush, seatOutline(seat), 10).stroke(brush.theme.ink, 2);
+      // The outlines of neighbouring rows must not cross.
+      const around = layout.kind === "rows" ? Math.min(10, layout.spacing / 2 - seat.r - 1.5) : 10;
+      trace(brush, seatOutline(seat), around).stroke(brush.theme.ink, 2);
     }
   });
 }

@@ -12,6 +12,8 @@ import { orderOf, PHONE_WIDTH } from "../layout.js";
 
 /** The middle of the text between two sides, as a share of the width. */
 const SPLIT_AT = 0.64;
+/** With less room between its rows of cells, a phone has a brief text, about as wide as the stores. */
+const BRIEF = { gapBelow: 22, storeWidths: 1.4 };
 
 /** Shades each run of rows that can reach one another, and says between the runs that the network is split. */
 export function drawRowGroups(
@@ -20,7 +22,7 @@ export function drawRowGroups(
   islands: readonly number[][],
   nameOf: (id: number) => string,
 ): void {
-  const { replicas, spacing, width } = layout;
+  const { replicas, spacing, width, logs } = layout;
   const { danger } = brush.theme;
   const { ground, group } = groundsOf(brush.theme, layout);
   const isPhone = width < PHONE_WIDTH;
@@ -29,6 +31,7 @@ export function drawRowGroups(
   const islandOf = (row: number) => islands.find((ids) => ids.includes(order[row] ?? 0));
   const starts = [...order.keys()].filter((row) => islandOf(row) !== islandOf(row - 1));
   const inset = Math.min(14, 0.1 * spacing);
+  const isTight = isPhone && logs !== undefined && spacing - logs.cellHeight < BRIEF.gapBelow;
   for (const [at, row] of starts.entries()) {
     const top = (replicas[(order[row] ?? 0) - 1]?.y ?? 0) - spacing / 2;
     const rows = (starts[at + 1] ?? replicas.length) - row;
@@ -50,16 +53,24 @@ export function drawRowGroups(
         starts.length > islands.length
           ? [say(words.network_sides, { sides }), say(words.split_sides, { sides })]
           : [];
-      const split =
-        brush.firstFitting(named, 2 * (1 - SPLIT_AT) * width - 4 * margin) ?? words.network_split;
-      const text = alone ? say(words.is_cut_off, { replica: nameOf(alone) }) : split;
+      const split = brush.firstFitting(named, 2 * (1 - SPLIT_AT) * width - 4 * margin);
+      const whole = alone
+        ? say(words.is_cut_off, { replica: nameOf(alone) })
+        : (split ?? words.network_split);
+      // The sides' names cannot be left out, since the rows don't show them.
+      const isBrief = isTight && !split;
+      const text = isBrief
+        ? (brush.firstFitting([whole], BRIEF.storeWidths * logs.storeWidth) ?? words.split_brief)
+        : whole;
       const half = brush.width(text) / 2 + 10;
       brush.faded(0.5, () =>
         brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),
       );
       if (alone || at === 1) {
         // The margin of a lease runs through the middle of its axis.
-        const x = layout.axis ? layout.axis.x + half - 10 : SPLIT_AT * width;
+        const usual = layout.axis ? layout.axis.x + half - 10 : SPLIT_AT * width;
+        // On a phone, the middle has the tags of the entries.
+        const x = isPhone && logs ? width - margin - half : usual;
         brush.bar(x - half, top - 2, 2 * half, 4, ground);
         brush.text(text, x, top, danger.edge);
       }

@@ -50,7 +50,8 @@ export function placeTags(
   const isSmall = (layout.kind ? layout : layout.field).width < WIDTH_ROOMY;
   const seats = [...layout.replicas, ...layout.clients, ...pills];
   const tags: Tag[] = [];
-  const { width, height } = layout.field;
+  const { height } = layout.field;
+  const { width } = layout.kind === "rows" ? layout : layout.field;
   const margin = isSmall || layout.kind ? 2 : CLEARANCE;
   /**
    * Adds the tag at the position in `places` where it overlaps other items least. The earlier
@@ -83,9 +84,11 @@ export function placeTags(
       );
       // In rows, a tag goes above the lane on which messages arrive.
       const inGutter = { x: seat.x - seat.r - tag.halfWidth - 2, y: seat.y - tag.r - 8 };
+      // Below the client's card, a tag would seem to belong to the first row.
+      const afterCard = { x: seat.x + (seat.halfWidth ?? 0) + tag.halfWidth + 4, y: seat.y };
       add(
         tag,
-        layout.kind === "rows" && end > 0 ? [inGutter] : placesAround(seat, tag, width),
+        layout.kind === "rows" ? [end > 0 ? inGutter : afterCard] : placesAround(seat, tag, width),
         links,
       );
     }
@@ -133,7 +136,7 @@ export function drawTags(brush: Brush, tags: readonly Tag[]): void {
 }
 
 /** Writes each request's number on its log entry, and strikes out the entries that were skipped. */
-export function drawRequestNumbers(brush: Brush, { scene, grid }: Drawing): void {
+export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawing): void {
   const { surface, ink, muted } = brush.theme;
   for (const { replica, index, sequence, isSkipped } of scene.facts?.cells ?? []) {
     const cell = grid?.cell(replica, index);
@@ -162,6 +165,11 @@ export function drawRequestNumbers(brush: Brush, { scene, grid }: Drawing): void
     // The tag stays above the term, which a narrow cell has at its top.
     // On a low cell it would cover the command, so it goes after the cell if there is room.
     const isAfter = h < STACKED_HEIGHT && !isSkipped && brush.width(text) + 5 <= room;
+    const isPacked = layout.logs !== undefined && layout.kind !== "rows" && h < STACKED_HEIGHT;
+    if (isPacked && !isAfter && !isSkipped) {
+      // A table under a ring has no room between its rows either, and the command matters more.
+      continue;
+    }
     const top = isAfter ? y + h / 2 - 6.5 : y - (w < 2 * h ? 10 : 4);
     const left = isAfter ? x + w + 5 : x + w - brush.width(text) - 5;
     brush

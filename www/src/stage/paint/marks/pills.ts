@@ -5,6 +5,7 @@ import { say } from "../../../text/say.js";
 import type { Replica } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { boxAround, clamp, type Disc, gapBetween, NAMED_INSIDE } from "../layout.js";
+import { regionHeadings } from "../lesson/regions.js";
 import { shownClients } from "../world/clients.js";
 import { outsideLabels } from "../world/replicas.js";
 import { SHEET } from "./shapes.js";
@@ -51,7 +52,8 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
       const taken = [
         ...layout.replicas.filter((other) => other !== seat),
         ...cards,
-        ...outsideLabels(layout),
+        ...outsideLabels(picture),
+        ...regionHeadings(layout),
         ...pills,
       ];
       const trials = seat
@@ -66,14 +68,16 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
   return pills;
 }
 
-function placesAround({ x, y, r }: Disc, pill: Pill, { layout: { field } }: Picture): Pill[] {
+function placesAround({ x, y, r }: Disc, pill: Pill, { layout: { field, kind } }: Picture): Pill[] {
   const { halfWidth, isBelow } = pill;
-  const middle = clamp(halfWidth + 1, x, field.width - halfWidth - 1);
+  const middle = clamp(halfWidth + 3, x, field.width - halfWidth - 3);
   const [above, below] = [-1, 1].map((side) => ({ x: middle, y: y + side * (r + REACH) }));
   const beside = [0, -1, 1].flatMap((line) =>
     [-1, 1].map((side) => ({ x: x + side * (r + halfWidth), y: y + line * (2 * HALF_HEIGHT + 1) })),
   );
-  return [...(isBelow ? [below, above] : [above, below]), ...beside]
+  const [first, second] = isBelow ? [below, above] : [above, below];
+  // Between regions, messages need the room above and below a disc.
+  return (kind === "regions" ? [first, ...beside, second] : [first, second, ...beside])
     .map((place) => ({ ...pill, ...place }))
     .filter(
       ({ x, y, r }) =>
