@@ -220,7 +220,7 @@ export class Attempt {
       const settledUs = settled_us ?? task.until_us;
       const us =
         soonUs === undefined
-          ? Math.max(settledUs, lossAhead(soFar, this.#deadEnds, settledUs)?.us ?? 0)
+          ? Math.max(settledUs, lossAhead(soFar, this.#deadEnds, settledUs, state.made)?.us ?? 0)
           : soFar.now_us + soonUs;
       this.#rest = { us, miss, hasWaited: waitsForChange };
       playback.runUntil(Math.min(us, task.until_us));
@@ -388,7 +388,7 @@ export class Attempt {
     }
     const { run } = this.#playback;
     const [goal, ...cases] = run?.look((world) => world.goals()) ?? [];
-    const loss = lossIn(this.#deadEnds, cases.slice(task.not_yet.length));
+    const loss = lossIn(this.#deadEnds, cases.slice(task.not_yet.length), state.made);
     const rest = this.#rest && nowUs >= this.#rest.us ? this.#rest : undefined;
     const stop = this.#controller.frame?.view.violation && words.checker_stopped;
     const reason = loss?.reason ?? rest?.loss ?? stop;

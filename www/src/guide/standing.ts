@@ -1,6 +1,6 @@
 /** Says how an attempt stands towards its goal: what is still missing, or why it can no longer be won. */
 import words from "../../../src/text/en/guide.json" with { type: "json" };
-import type { AttemptSoFar, Goal, GoalView } from "../../pkg/raftarium.js";
+import type { Action, AttemptSoFar, Goal, GoalView } from "../../pkg/raftarium.js";
 import type { GuideState, Task } from "../core/guide-state.js";
 import { outcome } from "../core/world/copies.js";
 import type { DeadEnd } from "./course/course.js";
@@ -64,11 +64,39 @@ export function verdictAt(
   return { missing: ((state.place && text) ?? words.not_reached) + advice };
 }
 
+/**
+ * True if a dead end applies after the moves `made`. A condition can't see the details of a move, such as the
+ * voters that it asks for, so a dead end may list moves in `after`, without the fields that don't matter. It
+ * then applies only if the learner has made such a move, and no other move of that kind.
+ */
+export function applies(
+  { after }: DeadEnd & { readonly after?: readonly object[] },
+  made: readonly Action[],
+): boolean {
+  if (!after) {
+    return true;
+  }
+  const kinds = after.flatMap((pattern) => Object.keys(pattern));
+  const alike = made.filter((move) => kinds.some((kind) => kind in move));
+  return alike.length > 0 && alike.every((move) => after.some((pattern) => fits(move, pattern)));
+}
+
+/** True if a value has all fields of the pattern. Lists must be equal. */
+function fits(value: unknown, pattern: unknown): boolean {
+  return pattern instanceof Object && !Array.isArray(pattern)
+    ? Object.entries(pattern).every(([key, field]) => fits(Object(value)[key], field))
+    : JSON.stringify(value) === JSON.stringify(pattern);
+}
+
 /** Returns the first dead end that has been reached. `views` has the status of each. */
-export function lossIn(deadEnds: readonly DeadEnd[], views: readonly GoalView[]): Loss | undefined {
-  const losses = deadEnds.flatMap(({ say }, at) => {
+export function lossIn(
+  deadEnds: readonly DeadEnd[],
+  views: readonly GoalView[],
+  made: readonly Action[],
+): Loss | undefined {
+  const losses = deadEnds.flatMap((deadEnd, at) => {
     const since = views[at]?.since;
-    return since ? [{ us: since.at_us, reason: say }] : [];
+    return since && applies(deadEnd, made) ? [{ us: since.at_us, reason: deadEnd.say }] : [];
   });
   return losses.sort((a, b) => a.us - b.us)[0];
 }
@@ -78,10 +106,11 @@ export function lossAhead(
   { recording, from_us }: AttemptSoFar,
   deadEnds: readonly DeadEnd[],
   settledUs: number,
+  made: readonly Action[],
 ): Loss | undefined {
   const goals = deadEnds.map((it) => it.if);
   const span = { from_us, to_us: settledUs + CERTAIN_US };
-  return goals.length > 0 ? lossIn(deadEnds, outcome(recording, goals, span)) : undefined;
+  return goals.length > 0 ? lossIn(deadEnds, outcome(recording, goals, span), made) : undefined;
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Action } from "../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../src/core/world/copies.js";
 import { EXAM } from "../../src/guide/course/course.js";
 import { isSameMove } from "../../src/guide/fairness.js";
+import { applies } from "../../src/guide/standing.js";
 import { randomFrom } from "../../src/logs/practice.js";
 import { type Learner, put, withLearner } from "./learner.js";
 import { CHAPTERS, type CourseTask, TASKS } from "./lesson-files.js";
@@ -16,7 +17,14 @@ const WAITS_US = [0, 0, 5000, 18_000, 35_000, 150_000, 150_000, 1_000_000];
 const WALKS = 80;
 
 const timeOut = (replica: number) => ({ time_out: { replica } });
+const isolate = (replica: number) => ({ isolate: { replica } });
 const rejoin = (replica: number) => ({ rejoin: { replica } });
+const voters = (...ids: number[]) => ({ change_membership: { voters: ids, learners: [] } });
+const lostWith = (reason: string) => ({ ended: true, notYet: expect.stringContaining(reason) });
+
+function solutionOf({ state }: Learner): Action[] {
+  return state.lesson.steps[state.at]?.task?.solution.map((move) => move.do) ?? [];
+}
 
 /** Expects success, or one of the sentences that were written for this task. */
 function expectVerdict({ state, guide }: Learner, { address, task }: CourseTask): void {
@@ -79,6 +87,82 @@ test(
 );
 
 test(
+  "a change of members that needs an old voter is lost at once, and the right one is not",
+  withLearner((learner) => {
+    const right = voters(1, 4, 5);
+    for (const before of [[], [isolate(2)], [isolate(2), isolate(3)]]) {
+      learner.open("lesson-9.3");
+      learner.play(...before);
+      const changes = learner.offered().filter((it) => "change_membership" in it);
+      const wrong = changes.filter((it) => !isSameMove(it, right));
+      expect(wrong).toHaveLength(10);
+      for (const change of wrong) {
+        expect(learner.play(change), JSON.stringify(change)).toMatchObject(
+          lostWith("can’t commit without R2 or R3"),
+        );
+        learner.guide.undo();
+        expect(learner.state).toMatchObject({ ended: false, used: before.length });
+      }
+      const rest = [isolate(2), isolate(3)].slice(before.length);
+      expect(learner.play(right, ...rest).reached).toBe(true);
+    }
+    // R1, R4 and R5 are a majority of all five, so this detour still wins.
+    learner.open("lesson-9.3");
+    expect(learner.play(isolate(2), isolate(3), voters(1, 2, 3, 4, 5), right).reached).toBe(true);
+  }),
+);
+
+test(
+  "a command that must fail when repeated is lost once x has left 0 in another way",
+  withLearner((learner) => {
+    learner.open("lesson-7.3");
+    const [command, lose, deliver] = solutionOf(learner) as [Action, Action, Action];
+    for (const value of ["0", "1", "5"]) {
+      expect(learner.play(put(value)), value).toMatchObject(lostWith("You used “Put”"));
+      learner.guide.undo();
+    }
+    expect(learner.play(command, deliver)).toMatchObject(lostWith("x is 1 now"));
+    learner.guide.undo();
+    // This put waits behind the command, so it does no harm.
+    learner.play(lose, put("5"), deliver);
+    learner.guide.letRun();
+    learner.watch();
+    expect(learner.state.reached).toBe(true);
+  }),
+);
+
+test(
+  "without a leader, a snapshot task is lost only if every entry has been applied",
+  withLearner((learner) => {
+    const crash = { crash: { replica: 1 } };
+    const link = { from: 1, to: 2, both: true };
+    learner.open("lesson-10.3");
+    expect(learner.play(put("1"), crash)).toMatchObject(lostWith("no unapplied entry"));
+    learner.guide.resume();
+    // The clogged link still holds the entry for R2.
+    expect(learner.play({ clog: link }, isolate(3), put("1"), crash).ended).toBe(false);
+    expect(learner.play({ unclog: link }, { take_snapshot: { replica: 2 } }).reached).toBe(true);
+  }),
+);
+
+test(
+  "a first move that only delays the goal can be made good",
+  withLearner((learner) => {
+    const crash = { crash: { replica: 1 } };
+    const snapshot = { take_snapshot: { replica: 1 } };
+    const detours: [string, ...Action[]][] = [
+      ["lesson-9.4", crash, { restart: { replica: 1 } }, timeOut(1)],
+      ["lesson-10.3", snapshot, put("5")],
+    ];
+    for (const [address, ...moves] of detours) {
+      learner.open(address);
+      const { solved, reached } = learner.play(...moves, ...solutionOf(learner));
+      expect(solved || reached, address).toBe(true);
+    }
+  }),
+);
+
+test(
   "Figure 8 says what is missing, and Undo takes back only the last move",
   withLearner((learner) => {
     const said = () => learner.state.notYet ?? learner.state.missing;
@@ -126,6 +210,7 @@ test(
           goOn(world, start.nowUs);
           // Half of the moves follow the solution, since a run that tries to win is the harder test.
           let [next, left] = [0, task.actions ?? Number.POSITIVE_INFINITY];
+          const made: { move: Action; events: number }[] = [];
           for (let turn = 0; turn < 10 && world.nowUs < task.until_us; turn += 1) {
             const moves = learner.offered(world).filter((move) => left > 0 || "request" in move);
             const wanted =
@@ -134,6 +219,7 @@ test(
               moves.find((it) => wanted && isSameMove(it, wanted.do)) ?? moves[below(moves.length)];
             if (move && !world.view().violation) {
               world.apply(move);
+              made.push({ move, events: world.view().events });
               left -= "request" in move ? 0 : 1;
             }
             goOn(
@@ -144,7 +230,10 @@ test(
           goOn(world, task.until_us);
           const [won, ...lost] = world.goals().map(({ since }) => since?.events);
           for (const [at, deadEnd] of deadEnds.entries()) {
-            const lostAt = lost[at];
+            const before = made
+              .filter(({ events }) => events <= (lost[at] ?? 0))
+              .map((it) => it.move);
+            const lostAt = applies(deadEnd, before) ? lost[at] : undefined;
             if (lostAt !== undefined && won === undefined) {
               unreached.delete(deadEnd);
             } else if (lostAt !== undefined) {
