@@ -64,15 +64,8 @@ export function verdictAt(
   return { missing: ((state.place && text) ?? words.not_reached) + advice };
 }
 
-/**
- * True if a dead end applies after the moves `made`. A condition can't see the details of a move, such as the
- * voters that it asks for, so a dead end may list moves in `after`, without the fields that don't matter. It
- * then applies only if the learner has made such a move, and no other move of that kind.
- */
-export function applies(
-  { after }: DeadEnd & { readonly after?: readonly object[] },
-  made: readonly Action[],
-): boolean {
+/** True if a dead end applies after the moves `made`. */
+export function applies({ after }: DeadEnd, made: readonly Action[]): boolean {
   if (!after) {
     return true;
   }

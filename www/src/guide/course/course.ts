@@ -89,6 +89,11 @@ export interface DeadEnd<Condition = Goal> {
   /** The task's step, such as "4.1" for part 4, step 1. */
   readonly step: string;
   readonly if: Condition;
+  /**
+   * Moves, without the fields that don't matter. A condition can't see the details of a move, such as the voters
+   * that it asks for. The dead end applies only if the learner has made such a move, and no other move of that kind.
+   */
+  readonly after?: readonly object[];
   /** The reason why the task is lost. */
   readonly say: string;
 }
