@@ -179,7 +179,7 @@ export const guideStyles = css`
   :host([tight]) .answers:has([data-mark="✓"]) [data-mark=""] {
     display: none;
   }
-  /* The right choice stands next to the verdict, where it stays in view. */
+  /* The correct choice goes next to the verdict, where it stays in view. */
   :host([tight]) .answers[data-long] [data-missed] {
     order: 1;
     min-height: 0;

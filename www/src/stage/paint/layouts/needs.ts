@@ -8,7 +8,7 @@ export interface Needs {
   readonly order?: readonly number[] | undefined;
   readonly hasBoard?: boolean;
   readonly hasAxis?: boolean;
-  /** True if a harm's evidence stands beside two replicas. */
+  /** True if a harm's evidence is drawn beside two replicas. */
   readonly hasEvidence?: boolean;
 }
 

@@ -102,7 +102,7 @@ function isLessonRows({ isLesson, kind }: Layout): boolean {
   return isLesson && kind === "rows";
 }
 
-/** True if the word “learner” stands before the disc, which has no room for it. */
+/** True if the word “learner” is drawn left of the disc, which has no room for it. */
 function isNamedLearner({ r }: Disc, replica: Replica | undefined, layout: Layout): boolean {
   return isLessonRows(layout) && r < BOTH_CAPTIONS_FROM && replica?.standing === "learner";
 }
