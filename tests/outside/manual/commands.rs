@@ -8,7 +8,7 @@ use std::process::{Command, Output};
 
 use super::root;
 use crate::example::example;
-use crate::program::{self, raftarium_in, stderr, stdout};
+use crate::program::{self, stderr, stdout};
 
 /// The beginnings of a command that runs the command line.
 const OURS: [&str; 3] = ["raftarium ", "cargo run -- ", "cargo run --release -- "];
@@ -30,11 +30,8 @@ const NOT_RUN: &[&str] = &[
 /// Arguments that would take minutes or leave the result to chance, each with its replacement.
 const SHORTER: &[(&str, &str)] = &[
     ("--seeds 1..10001", "--seeds 1..4"),
-    ("--seeds 1..5001", "--seeds 1..4"),
     ("--seeds 1..301", "--seeds 92..301"),
     ("shrink --seed 93", "shrink --worlds 1 --seed 93"),
-    ("--seeds 20", "--seeds 2"),
-    ("--stage all --", "--stage all --seed 1 --wait 60 --"),
     ("--twice -- ", "--twice --wait 60 -- "),
     ("--time-limit 20 --test-count 5", "--time-limit 1"),
     (
@@ -54,21 +51,15 @@ const SHORTER: &[(&str, &str)] = &[
 /// The commands that must end with status 1, each given by a part of it, with words that it must print. Every
 /// other command must end with status 0.
 const FAILING: &[(&str, &str)] = &[
-    // The shortened campaigns are too small to reach every coverage goal.
+    // The shortened campaign is too small to reach every coverage goal.
     ("swarm --seeds 1..10001", "not tested enough"),
-    ("swarm --merge", "not tested enough"),
-    // This campaign prints into a file. Its verdict shows when the file is merged.
-    ("--json > a.json", ""),
     ("1..301 --flaw reads-too-early", "the flaw was found"),
     ("shrink --seed 93", "no-stale-read"),
-    ("run --shipped reads-too-early", "breaks no-stale-read"),
-    ("--stage all", "stage elections fails"),
     (
         "RAFTARIUM_FLAW=lonely-reads",
         "without hearing from a majority",
     ),
-    // The log is of a failed test. With `--json`, the verdict goes into a file.
-    ("import raft.log --json", ""),
+    // The log is of a failed test.
     ("import raft.log", "FAILED"),
     // In the teachers' guide, one student has copied a code, and one has handed in nothing.
     ("grade codes.csv class.csv", "1 of 3 solved it"),
@@ -85,20 +76,6 @@ const FILES: &[(&str, &str)] = &[
         include_str!("../../../examples/replica.py"),
     ),
     ("logs.txt", "S1: 5 6 7\nS2: 5 8\nS3: 5 8\n"),
-    ("my-scenario.json", r#"{ "replicas": 3 }"#),
-    (
-        "my-recording.json",
-        r#"{ "scenario": {}, "seed": 5, "interventions": [
-            { "after_events": 0, "at_us": 0, "action": { "crash": { "replica": 2 } } } ] }"#,
-    ),
-    (
-        "my-test.json",
-        r#"{ "lifetime": 5, "replicas": 3, "requests": 10, "mix": 0 }"#,
-    ),
-    (
-        "another.json",
-        r#"{ "lifetime": 6, "replicas": 5, "requests": 10, "mix": 0 }"#,
-    ),
     (
         "configs/simple-1.json",
         r#"{ "lifetime": 5, "replicas": 3, "requests": 10, "mix": 0, "start_wait": 3 }"#,
@@ -259,10 +236,6 @@ fn assert_commands_work(needs: Needs, folder: &Path) {
         let Some(arguments) = arguments.filter(|arguments| Needs::of(arguments) == needs) else {
             continue;
         };
-        if arguments.starts_with("new ") {
-            // Several pages make this starter, and `new` overwrites nothing.
-            let _ = fs::remove_dir_all(folder.join("my-raft"));
-        }
         let failing = FAILING.iter().find(|(part, _)| printed.text.contains(part));
         let (status, words) = failing.map_or((0, ""), |&(_, words)| (1, words));
         let output = run(&arguments, folder);
@@ -302,10 +275,7 @@ fn each_command_is_ours_or_names_what_exists_and_no_exception_is_stale() {
 
 #[test]
 fn the_commands_work_as_they_are_printed() {
-    let folder = folder("plain");
-    // The other machine's share of a campaign.
-    run("swarm --seeds 5001..5003 --json > b.json", &folder);
-    assert_commands_work(Needs::Nothing, &folder);
+    assert_commands_work(Needs::Nothing, &folder("plain"));
 }
 
 /// True if the command is one of those that are not run here, and the programs and files that it names exist.
@@ -357,10 +327,7 @@ mod with_python {
     #[test]
     #[ignore = "needs Python"]
     fn the_commands_work_as_they_are_printed() {
-        let folder = folder("python");
-        let made = raftarium_in(&folder, &["new", "python", "my-raft"]);
-        assert!(made.status.success(), "{made:?}");
-        assert_commands_work(Needs::Python, &folder);
+        assert_commands_work(Needs::Python, &folder("python"));
     }
 
     mod real_time {
