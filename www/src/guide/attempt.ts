@@ -76,6 +76,8 @@ export class Attempt {
     const task = this.#step?.task?.guess ? undefined : this.#step?.task;
     const goals = task ? [...goalsOf(task), ...this.#deadEnds.map((it) => it.if)] : [];
     this.moves = [];
+    // A detour from a story is kept, so that the user can return to it in the laboratory.
+    this.#playback.forgetTries((this.#state?.place ?? this.#step?.task) !== undefined);
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
     this.#playback.run?.look((world) => world.pursue(goals, fromUs));
   }

@@ -81,6 +81,7 @@ export class Guide implements GuideListener {
     this.#open = false;
     // The status line may still describe one of the guide's own jumps in time.
     this.#controller.set({ status: "" });
+    this.#playback.forgetTries(false);
     this.#attempt.stop();
     this.#controller.pause();
   }

@@ -38,6 +38,8 @@ export class Playback {
   readonly #controller: Controller;
   /** The branch on which the story runs as it was written. */
   #branch = 0;
+  /** The branches that `goTo` keeps, or `undefined` if it keeps all. */
+  #kept: readonly number[] | undefined;
   /** The moments of the steps that the look-ahead has reached so far. */
   #moments: readonly StoryMoment[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -52,7 +54,21 @@ export class Playback {
   begin(run: RunningWorld): void {
     this.run = run;
     this.#moments = [];
+    this.#kept = undefined;
     this.#branch = run.look((world) => world.branches().shown) ?? 0;
+  }
+
+  /**
+   * Sets whether `goTo` deletes the branches that are forked from now on. Each try forks one, and
+   * a world refuses moves once it has 256 branches.
+   */
+  forgetTries(forgets: boolean): void {
+    this.#kept = forgets ? (this.#kept ?? this.#branchIds) : undefined;
+  }
+
+  /** The IDs of all branches, parents first. */
+  get #branchIds(): number[] {
+    return this.run?.look((world) => world.branches().branches.map(({ id }) => id)) ?? [];
   }
 
   /** True if a call is scheduled. */
@@ -125,6 +141,11 @@ export class Playback {
    */
   goTo(us: number): void {
     this.#controller.time.seek({ branch: this.#branch, to: { time_us: us } }, { atOnce: true });
+    for (const id of this.#branchIds.reverse()) {
+      if (this.#kept && !this.#kept.includes(id)) {
+        this.#controller.time.remove(id);
+      }
+    }
   }
 
   /**

@@ -195,6 +195,33 @@ test(
 );
 
 test(
+  "moves that were taken back leave no branch, so the history never fills up",
+  withLearner((learner) => {
+    const { controller, guide } = learner;
+    const branches = () => controller.run?.simulation.branches().branches.map(({ id }) => id);
+    learner.open("lesson-4.3");
+    for (const takeBack of [() => guide.undo(), () => guide.resume(), () => guide.again()]) {
+      learner.play({ restart: { replica: 5 } });
+      expect(branches()).toHaveLength(2);
+      takeBack();
+      learner.watch();
+      expect(branches()).toEqual([0]);
+    }
+    // A branch from the laboratory is the user's own work.
+    guide.close();
+    controller.attempt(rejoin(1));
+    const own = branches();
+    expect(own).toHaveLength(2);
+    guide.open();
+    guide.resume();
+    learner.play({ restart: { replica: 5 } }, timeOut(5));
+    guide.undo();
+    guide.undo();
+    expect(branches()).toEqual(own);
+  }),
+);
+
+test(
   "every dead end can be reached, and no run wins after one @all",
   withLearner((learner) => {
     const unreached = new Set<object>(CHAPTERS.flatMap(({ dead_ends = [] }) => dead_ends));
