@@ -21,6 +21,21 @@
 //!
 //! Start with `data/run.rs`, and then read [`Judge::proceed`] and [`Judge::finish`].
 //!
+//! A run on the command line takes these steps. The first two and the last two are in `src/cli/judge`.
+//!
+//! | | file | function | step |
+//! |---|---|---|---|
+//! | 1 | `campaign.rs` | `attempt` | makes the settings for each seed |
+//! | 2 | `processes/cluster.rs` | `Cluster::start` | starts a replica's process |
+//! | 3 | `engine/mod.rs` | [`Judge::proceed`] | injects the faults, requests and messages that are due |
+//! | 4 | `engine/mod.rs` | [`Judge::hear`] | routes a printed message, or records a client's answer |
+//! | 5 | `checks/recorder.rs` | `Recorder::line` | checks a state report against Raft's rules |
+//! | 6 | `checks/answers/mod.rs` | `judge` | checks the answers for linearizability, and explains a wrong one |
+//! | 7 | `checks/diagnosis/mod.rs` | `narrow` | finds the step that failed, and its possible causes |
+//! | 8 | `wording/mod.rs` | `Audience::advice` | puts a cause into words for its reader |
+//! | 9 | `summary.rs` | `Summary::add` | counts the verdict |
+//! | 10 | `report.rs` | `write` | writes the shortest failing run into the viewer |
+//!
 //! Replicas that speak the networks course's protocol are judged by `raftarium::course::processes`, beside that
 //! course's test files.
 //!

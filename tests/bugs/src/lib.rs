@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `bugs-node` | is the node as a process, in lock-step |
 //! | `bugs-run` | judges the node within one process, over a range of seeds |
-//! | `bugs-score` | times the command line on each bug, and prints the manual's table |
+//! | `bugs-score` | times the command line on each bug, and prints the score's tables |
 
 #![forbid(unsafe_code)]
 

@@ -6,6 +6,25 @@
 //! ```sh
 //! cargo test --test worlds lessons::
 //! ```
+//!
+//! # Rules for a part of a lesson
+//!
+//! - Each step has `about`, and a `so` that checks its text. A text has at most 40 words, and never says “click”.
+//! - The cluster has `"candidates_catch_up": false`, no workload, only the keys `x` and `y`, and logs of at most eight
+//!   entries.
+//! - The learner must act or answer on one of any four screens in a row.
+//! - To shorten a part, list steps in `skipped` instead of deleting them, so that their addresses keep working.
+//! - `endings` pairs a part without a rule and a part with it. Each of its `causes` has a goal, `so`, which a test
+//!   checks against the run.
+//!
+//! # Rules for a task
+//!
+//! - It has `happened`, and a `solution` that reaches the goal with the actions in `may`. Doing nothing must not reach
+//!   the goal.
+//! - At every pause, one of its `not_yet` cases must hold and say what is missing.
+//! - The file's `dead_ends` lists the states from which no moves can win. `DeadEnd` in `www/src/guide/course/course.ts`
+//!   describes them. `www/tests/lessons/lesson-verdicts.spec.ts` makes every first move, and tries to win after each
+//!   dead end.
 
 mod decide;
 mod exercises;

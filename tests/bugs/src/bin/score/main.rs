@@ -1,4 +1,4 @@
-//! Scores the judge on the list of bugs, and prints the manual's tables. `cargo xtask score` runs it.
+//! Scores the judge on the list of bugs, and prints the results as tables. `cargo xtask score` runs it.
 
 mod stages;
 mod strict;
