@@ -11,6 +11,7 @@ import { statusLine } from "../controls/status-line.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { GuidedController } from "../guide/controller.js";
+import { isClientMessage } from "../stage/paint/lesson/spotlight.js";
 import type { StageParts } from "../stage/scene/look.js";
 import { focusPanel } from "../ui/cluster-root.js";
 import { panelIcon } from "../ui/icons.js";
@@ -80,13 +81,14 @@ export function guided(
     guide?.lesson.steps.some(
       ({ about = ["client"], may }) => about.includes("client") || may.includes("request"),
     ) ?? true;
+  const requests = step?.about?.some(isClientMessage) ?? false;
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   return html`<div class="cluster guided" ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${language.code} dir="ltr">
     ${unopened && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"
       .controller=${controller}
-      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client, isLesson: true })}
+      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client, requests, isLesson: true })}
       .bare=${true}
       .plain=${{ timers: show.includes("timers"), terms: show.includes("terms") }}
     ></raft-stage>

@@ -106,11 +106,11 @@ function* inGaps(drawn: Drawn, { strip, columns }: GridRow, { last }: ReplicaSta
   let [next, left] = [1, strip.x];
   for (const { index, x, w } of [...columns, { index: last + 1, x: strip.x + strip.w, w: 0 }]) {
     const gap = { ...strip, x: left, w: x - left };
-    const isMark = (text: string) => text === "…" || text === `+${index - next}`;
+    const marks = ["…", `+${index - next}`, `${index - next} more`];
     if (
       next < index &&
       next <= last &&
-      !textsIn(drawn, gap).some(isMark) &&
+      !marks.some((mark) => textsIn(drawn, gap).join(" ").includes(mark)) &&
       !isInSnapshot(drawn, gap)
     ) {
       yield `omits entries from ${next} on without a mark`;

@@ -11,6 +11,7 @@ import { boxAround, type Rect } from "../../src/stage/paint/layout.js";
 import { regionHeadings } from "../../src/stage/paint/lesson/regions.js";
 import { call, expect, laidOut, openPage, test } from "../cluster.js";
 import { common } from "../geometry/ink.js";
+import { untraceable } from "../geometry/routes.js";
 import { openScreen, press } from "./lesson-screens.js";
 import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
@@ -138,7 +139,7 @@ for (const [chapter, file] of files.sort().entries()) {
             ...(await faultsOfStores(cluster)),
           ];
           const drawn = await sketchOf(cluster);
-          found.push(...(drawn ? illegibleIn(drawn) : []));
+          found.push(...(drawn ? [...illegibleIn(drawn), ...untraceable(drawn)] : []));
           faults.push(...found.map((fault) => `part ${number}, step ${step + 1}: ${fault}`));
           if (env.RAFTARIUM_PICTURES) {
             const name = [lesson, position + 1, step + 1].map((part) => `${part}`.padStart(2, "0"));
@@ -243,6 +244,18 @@ test.describe("on a small phone", () => {
     for (const { mark } of texts) {
       expect(mark.width / mark.naturalWidth).toBeGreaterThan(0.8);
     }
+  });
+
+  test("the gutter has a broadcast's label once, and neither terms nor the names of outlines", async ({
+    page,
+  }) => {
+    const { drawn, texts } = await textsAt(page, "9.2.4", /./);
+    const { x = 0, r = 0 } = drawn?.layout.replicas[0] ?? {};
+    const { y = 0, h = 0 } = drawn?.layout.logs?.area ?? {};
+    const inGutter = texts.filter(({ box }) => box.x < x - r && box.y > y && box.y < y + h);
+    expect(inGutter.map(({ mark }) => mark.text)).toEqual(["R1–R5"]);
+    expect(drawn?.plates).toHaveLength(4);
+    expect(texts.filter(({ mark }) => mark.text === "t1")).toHaveLength(5);
   });
 
   test("a split's label stays out of the columns of tight rows", async ({ page }) => {

@@ -13,7 +13,7 @@ import type { Scene } from "../scene/scene.js";
 import { Backdrop } from "./backdrop.js";
 import type { Drawing, Picture } from "./drawing.js";
 import { drawHarm, placeHarm, signsOf } from "./harm/on-stage.js";
-import { discIn, gapBetween, type Size } from "./layout.js";
+import { gapBetween, type Size } from "./layout.js";
 import { needsOf } from "./layouts/needs.js";
 import { planStage } from "./layouts/plan.js";
 import { drawAskedCells, drawNamed, drawOutlines } from "./lesson/highlights.js";
@@ -28,10 +28,11 @@ import { LogTable } from "./logs/table.js";
 import { badgePlaces } from "./marks/badges.js";
 import { drawPill, placePills } from "./marks/pills.js";
 import { drawCounters, placeVoterLabels } from "./members/counters.js";
-import { drawVoterOutlines } from "./members/outlines.js";
+import { drawVoterOutlines, voterColumn } from "./members/outlines.js";
 import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
 import { drawElections, drawFlashes } from "./world/flashes.js";
 import { placeMessages } from "./world/flight.js";
+import { logBands } from "./world/gutter.js";
 import { labelMessages } from "./world/labels.js";
 import { cutMarks } from "./world/links.js";
 import { drawDirections, drawDots, drawPlates, drawWays } from "./world/messages.js";
@@ -115,14 +116,11 @@ export class Painter {
     ];
     const legend = placeRingLegend(brush, picture, taken);
     // In a lesson, a label may reach in between the rows of logs.
-    const rows =
-      layout.kind === "rows" && layout.isLesson
-        ? (grid?.rows ?? []).map(({ strip }) => discIn(strip))
-        : [];
+    const bands = layout.isLesson ? logBands(layout) : [];
     const plates = this.#arranger.arrange(
       labelMessages(brush, picture, placeMessages(scene, layout)),
-      [...taken, ...rows, ...(legend ? [legend] : [])],
-      rows.length > 0 ? { ...layout.field, width: layout.width } : layout.field,
+      [...taken, ...bands, ...voterColumn(picture), ...(legend ? [legend] : [])],
+      bands.length > 0 ? { ...layout.field, width: layout.width } : layout.field,
       look.playing === true && !look.reducedMotion,
     );
     const drawing = { ...picture, grid, plates, legend };
@@ -150,10 +148,7 @@ export class Painter {
     drawCounters(brush, picture, counters);
     drawSelected(brush, drawing);
     drawClients(brush, picture);
-    drawReplicas(brush, picture, harm?.covered ?? [], [
-      ...signs,
-      ...plates.filter(({ lines }) => lines.length > 0),
-    ]);
+    drawReplicas(brush, picture, harm?.covered ?? []);
     drawTags(brush, tags);
     drawFlashes(brush, drawing);
     if (harm) {

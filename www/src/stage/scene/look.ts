@@ -17,6 +17,8 @@ export interface StageParts {
   readonly isLesson?: boolean | undefined;
   /** True if a lesson's ring keeps room for the user's client below it. */
   readonly client?: boolean | undefined;
+  /** True if a lesson's rows keep room for the labels of that client's messages. */
+  readonly requests?: boolean | undefined;
 }
 
 /** Every field is optional: `{}` gives a still picture in which nothing is selected. */

@@ -31,7 +31,7 @@ const STAMP = { ofBanner: 0.42, clearance: 6 };
 /** A chip on a disc: half its least height and width, and its measures as shares of the disc's radius. */
 const CHIP = { leastR: 16, leastHalfWidth: 42, r: 0.45, halfWidth: 1.08, top: -0.2 };
 /** The lane of a join: its distance from two entries and the room that it needs below them, or at the left edge of rows. */
-const JOIN_LANE = { entries: 22, gapBelow: 36, left: 18, phoneLeft: 2 };
+const JOIN_LANE = { entries: 22, gapBelow: 2 * SIGN_RADIUS.phone, left: 18, phoneLeft: 2 };
 
 /** The positions of a harm's signs. */
 export interface PlacedHarm {
@@ -182,7 +182,8 @@ function joinOf(
       layout.width < PHONE_WIDTH &&
       from.y - rowHeight < (layout.logs?.area.y ?? 0) &&
       rowHeight - cellHeight >= JOIN_LANE.gapBelow;
-    return elbowTrack(from, to, { y: from.y + (isBelow ? 1 : -1) * (from.r + JOIN_LANE.entries) });
+    const y = isBelow ? from.y + rowHeight / 2 : from.y - from.r - JOIN_LANE.entries;
+    return elbowTrack(from, to, { y });
   }
   const isBlocked = chips.some(({ y }) => Math.min(from.y, to.y) < y && y < Math.max(from.y, to.y));
   return layout.kind === "rows" && (isBlocked || gapBetween(from, to) < 2 * SIGN_RADIUS.least)

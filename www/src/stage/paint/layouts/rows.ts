@@ -16,7 +16,10 @@ import { STORE_RADIUS_MIN } from "./polygon.js";
 import { GUTTER } from "./ring.js";
 import { withStoreColumn } from "./tables.js";
 
-/** The measures on a phone and elsewhere. `gutter` is a share of the width. */
+/**
+ * The measures on a phone and elsewhere. `gutter` is a share of the width. `requests` is the room below the
+ * client's card for the labels of its messages.
+ */
 const PHONE = {
   rowGood: 52,
   rowMax: 110,
@@ -28,6 +31,7 @@ const PHONE = {
   bottom: 0,
   chipInset: 0,
   board: 104,
+  requests: 54,
 };
 const WIDE = {
   rowGood: 84,
@@ -40,15 +44,19 @@ const WIDE = {
   bottom: 4,
   chipInset: 12,
   board: 200,
+  requests: 0,
 };
 const ROW_MIN = 36;
+/** Rows give up room for the client's messages only while they stay this high. */
+const ROW_AIRY = 74;
 /** The height of everything but the rows. */
 const SURROUNDINGS = 92;
 const HEIGHT_MIN = 270;
 /** A disc's radius and a cell's height, as shares of the row. A lesson writes between its rows. */
 const SHARES = { lesson: { radius: 0.36, cell: 0.62 }, figure: { radius: 0.45, cell: 0.68 } };
 const BOARD = { least: 92, share: 0.3, bottom: 6 };
-const RADIUS_MIN = 12;
+/** The least disc that holds its name and its term. */
+const RADIUS_MIN = 15.5;
 /** The room for a timer around each disc. */
 const TIMER = 6;
 const AXIS_RADIUS = 30;
@@ -70,7 +78,7 @@ export function rowsHeights(width: number, count: number) {
 export function planRows(
   size: Size,
   count: number,
-  { isLesson = false, stores }: StageParts,
+  { isLesson = false, stores, requests }: StageParts,
   { order, hasBoard, hasAxis, hasEvidence }: Needs,
 ): Layout {
   const { width, height } = size;
@@ -81,7 +89,8 @@ export function planRows(
   const spare = Math.min(measures.board, BOARD.share * height, whole - count * ROW_MIN);
   const boardHeight = isLesson && hasBoard && spare >= BOARD.least ? Math.floor(spare) : 0;
   const room = whole - boardHeight;
-  const rowHeight = Math.floor(Math.min(measures.rowMax, room / count));
+  const lead = requests ? clamp(0, room - count * ROW_AIRY, measures.requests) : 0;
+  const rowHeight = Math.floor(Math.min(measures.rowMax, (room - lead) / count));
   const r = clamp(
     RADIUS_MIN,
     Math.min(shares.radius * rowHeight, rowHeight / 2 - TIMER),
@@ -94,7 +103,7 @@ export function planRows(
   const { gutter: share, chipInset } = isCrowded ? CROWDED : measures;
   const gutter = hasMenus ? GUTTER.width : Math.min(GUTTER_MAX, share * width);
   const x = Math.round(margin + gutter + 2 * r + measures.afterDisc);
-  const y = Math.round(top + (room - count * rowHeight) / 3);
+  const y = Math.round(top + Math.max(lead, (room - count * rowHeight) / 2));
   const cellHeight = Math.round(Math.min(measures.cellMax, shares.cell * rowHeight));
   const hasRoles = !isLesson && width >= ROLE.from;
   const area = { x, y, w: width - x - margin - measures.end, h: HEADER + count * rowHeight };

@@ -28,7 +28,7 @@ const SHELVES = {
   disk: { top: 0.3, height: 0.33 },
 };
 /** The room for the number of earlier entries, and the least width of an entry that shows its command. */
-const EARLIER_WIDTH = { narrow: 16, wide: 26, from: 110 };
+const EARLIER_WIDTH = { narrow: 16, wide: 30, from: 110 };
 const WORDED_WIDTH = 32;
 /** The least width of an entry that shows only its term. */
 const BARE_WIDTH = 14;
@@ -127,21 +127,26 @@ function columnsOf(shelf: Rect, { last }: Log): Column[] {
   }));
 }
 
+/** Says how many entries come before the drawn ones. A bare number there would look like a term. */
+function drawEarlier(brush: Brush, { x, y, w, h }: Rect, count: number): void {
+  const room = w + 2;
+  const lines = wrapped(brush.font("center"), say(words.earlier_entries, { count }), room);
+  const shown = lines.every((line) => brush.width(line) <= room) ? lines : ["…"];
+  for (const [at, line] of shown.entries()) {
+    const middle = y + h / 2 + (at - (shown.length - 1) / 2) * (TEXT_MIN + 2);
+    brush.text(line, x + w / 2 - 3, middle, brush.theme.muted);
+  }
+}
+
 function drawEntries(brush: Brush, machine: Machine, place: "memory" | "disk"): void {
-  const { surface, rim, muted } = brush.theme;
+  const { surface, rim } = brush.theme;
   const { replica, log, look } = machine;
   const shelf = shelfOf(machine, place);
   const last = place === "disk" ? (log.durable ?? log.last) : log.last;
   for (const [at, { index, x, w, isWorded }] of columnsOf(shelf, log).entries()) {
     const [box, [slot]] = [{ ...shelf, x, w }, slotsOf(replica, look, index, 1)];
     if (at === 0 && index > 1) {
-      const earlier = say(words.earlier_entries, { count: Math.min(index - 1, last) });
-      brush.text(
-        brush.font("left").firstFitting([earlier], x - shelf.x + 2) ?? "…",
-        shelf.x - 3,
-        box.y + box.h / 2,
-        muted,
-      );
+      drawEarlier(brush, { ...shelf, w: x - shelf.x }, Math.min(index - 1, last));
     }
     if (slot === "snapshot") {
       drawSnapshot(brush, box, log.snapshot ?? index);

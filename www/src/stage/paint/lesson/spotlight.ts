@@ -98,6 +98,15 @@ export function isOn(subject: StepSubject, link: Link): boolean {
   return endNamed(from) === link.from && endNamed(to) === link.to;
 }
 
+/** True if the subject refers to messages from or to the user's client. */
+export function isClientMessage(subject: StepSubject): boolean {
+  return (
+    subject !== "client" &&
+    "message" in subject &&
+    Object.values(subject.message).includes("client")
+  );
+}
+
 /** Returns the loss that a notice reports, in a list that is empty for other notices. */
 function lossIn({ what, at_us: atUs }: Notice): Loss[] {
   if (!("message_lost" in what)) {

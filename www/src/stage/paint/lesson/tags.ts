@@ -8,11 +8,14 @@ import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
 import { termPaint } from "../../../canvas/palette.js";
 import { say } from "../../../text/say.js";
+import { PERSON } from "../../../wasm/person.js";
+import type { Look } from "../../scene/look.js";
 import type { Drawing, Picture } from "../drawing.js";
-import { boxAround, type Disc, gapBetween, type Layout, LINKED_MAX } from "../layout.js";
+import { boxAround, type Disc, gapBetween, type Layout, LINKED_MAX, orderOf } from "../layout.js";
 import { STACKED_HEIGHT } from "../logs/cells.js";
+import { inGutter } from "../world/gutter.js";
 import { pairsOf } from "../world/links.js";
-import { linkTrack, pathOf, spotAt } from "../world/tracks.js";
+import { linkTrack, pathOf, spotAt, type Track } from "../world/tracks.js";
 
 /** A small box with a few lines of text. `r` is half its height. */
 export interface Tag extends Disc {
@@ -26,7 +29,10 @@ export interface Tag extends Disc {
 
 /** A tag keeps this distance from a replica, which leaves room for the timer. */
 const CLEARANCE = 9;
+/** The distance that a tag tries to keep from anything else. */
+const GAP = 4;
 const DIRECTIONS = 24;
+const LINK_DOTS = 15;
 /** The positions that are tried for a link's tag, as fractions of the link's length, best first. */
 const ON_LINK = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72];
 /** The distances from the link that are tried, in half widths of the tag. */
@@ -40,7 +46,7 @@ const WIDTH_ROOMY = 500;
 
 export function placeTags(
   brush: Brush,
-  { scene: { facts }, layout }: Picture,
+  { scene: { facts }, look, layout }: Picture,
   pills: readonly Disc[],
 ): Tag[] {
   if (!facts || layout.count > LINKED_MAX) {
@@ -69,7 +75,7 @@ export function placeTags(
     });
     tags.push(trials.reduce((best, next) => (next.cost < best.cost ? next : best)).moved);
   };
-  const links = facts.remarks.length > 0 && !layout.kind ? dotsOnLinks(layout) : [];
+  const links = facts.remarks.length > 0 ? dotsOnLinks(layout, look) : [];
   for (const { end, lines: all, brief = all, isAlarm } of facts.remarks) {
     const lines = isSmall ? brief : all;
     const seat = end > 0 ? layout.replicas[end - 1] : layout.clients[-end - 1];
@@ -82,15 +88,9 @@ export function placeTags(
         size,
         isAlarm ? "alarm" : "remark",
       );
-      // In rows, a tag goes above the lane on which messages arrive.
-      const inGutter = { x: seat.x - seat.r - tag.halfWidth - 2, y: seat.y - tag.r - 8 };
-      // Below the client's card, a tag would seem to belong to the first row.
-      const afterCard = { x: seat.x + (seat.halfWidth ?? 0) + tag.halfWidth + 4, y: seat.y };
-      add(
-        tag,
-        layout.kind === "rows" ? [end > 0 ? inGutter : afterCard] : placesAround(seat, tag, width),
-        links,
-      );
+      const places =
+        layout.kind === "rows" ? placesInRows(layout, seat, tag) : placesAround(seat, tag, width);
+      add(tag, places, links);
     }
   }
   for (const link of layout.kind === "regions" ? [] : facts.slowLinks) {
@@ -210,6 +210,14 @@ export function wrapped(brush: Brush, text: string, room: number): string[] {
   return lines;
 }
 
+function placesInRows(layout: Layout, seat: Disc, tag: Tag): Point[] {
+  // Below the client's card, a tag would seem to belong to the first row.
+  if (seat.halfWidth) {
+    return [{ x: seat.x + seat.halfWidth + tag.halfWidth + GAP, y: seat.y }];
+  }
+  return inGutter(layout, seat, tag);
+}
+
 /**
  * Returns candidate positions for a tag around a replica or client, best first. The best is below a
  * client's card, or on the outer side of a replica.
@@ -231,22 +239,23 @@ function placesAround(seat: Disc, tag: Tag, width: number): Point[] {
   });
 }
 
-/** Returns points along the links, which a tag should leave free for messages. */
-function dotsOnLinks({ replicas, clients }: Layout): Disc[] {
-  const ends = [
-    ...pairsOf(replicas.length).map(({ from, to }) => [replicas[from - 1], replicas[to - 1]]),
-    [clients[0], replicas[0]],
-  ];
-  return ends.flatMap(([from, to]) =>
-    from && to
-      ? Array.from({ length: 15 }, (_, step) => ({
-          ...spotAt({ from, to, bend: 0 }, (step + 1) / 16),
-          r: 4,
-        }))
-      : [],
-  );
+/** Returns points that a tag should leave free: along the links of a ring, or the lanes that a text is about. */
+function dotsOnLinks(layout: Layout, { spotlight }: Look): Disc[] {
+  const dotsOn = (track: Track | undefined) =>
+    Array.from({ length: LINK_DOTS }, (_, step) =>
+      track ? [{ ...spotAt(track, (step + 1) / (LINK_DOTS + 1)), r: 4 }] : [],
+    ).flat();
+  if (layout.kind === "rows") {
+    const ends = [-PERSON, ...orderOf(layout)];
+    return ends
+      .flatMap((from) => ends.map((to) => ({ from, to })))
+      .filter((link) => link.from !== link.to && spotlight?.lights(link))
+      .flatMap((link) => dotsOn(linkTrack(layout, link)));
+  }
+  const links = layout.kind ? [] : [...pairsOf(layout.count), { from: -PERSON, to: 1 }];
+  return links.flatMap((link) => dotsOn(linkTrack(layout, link)));
 }
 
 function overlapOf(tag: Tag, others: readonly Disc[]): number {
-  return others.reduce((sum, other) => sum + Math.max(0, 4 - gapBetween(tag, other)), 0);
+  return others.reduce((sum, other) => sum + Math.max(0, GAP - gapBetween(tag, other)), 0);
 }

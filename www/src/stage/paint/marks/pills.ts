@@ -1,13 +1,15 @@
 /** Places and draws pills: small rounded labels at a replica's rim, for what a badge's symbol cannot show. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
+import type { Point } from "../../../canvas/hit.js";
 import { say } from "../../../text/say.js";
 import type { Replica } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
-import { boxAround, clamp, type Disc, gapBetween, NAMED_INSIDE } from "../layout.js";
+import { boxAround, clamp, type Disc, gapBetween, type Layout, NAMED_INSIDE } from "../layout.js";
 import { regionHeadings } from "../lesson/regions.js";
 import { shownClients } from "../world/clients.js";
-import { outsideLabels } from "../world/replicas.js";
+import { betweenRows, inGutter, logBands } from "../world/gutter.js";
+import { BOTH_CAPTIONS_FROM, outsideLabels } from "../world/replicas.js";
 import { SHEET } from "./shapes.js";
 
 const HALF_HEIGHT = 8.5;
@@ -39,28 +41,17 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
   const pills: Pill[] = [];
   for (const replica of scene.replicas) {
     const seat = layout.replicas[replica.id - 1];
-    // Among small discs, only a faulty clock is rare enough for a pill.
-    const isSmall = seat && seat.r < NAMED_INSIDE && !layout.kind;
-    for (const content of contentsOf(
-      isSmall
-        ? { clockRate: replica.clockRate }
-        : layout.axis
-          ? { ...replica, leaseLeftUs: undefined }
-          : replica,
-    )) {
-      const cards = shownClients(picture).map(({ seat }) => seat);
+    for (const content of seat ? contentsAt(seat, replica, layout) : []) {
       const taken = [
         ...layout.replicas.filter((other) => other !== seat),
-        ...cards,
+        ...shownClients(picture).map(({ seat }) => seat),
         ...outsideLabels(picture),
         ...regionHeadings(layout),
+        ...logBands(layout),
         ...pills,
       ];
-      const trials = seat
-        ? content.texts.flatMap((text) =>
-            placesAround(seat, measurePill(brush, content, text), picture),
-          )
-        : [];
+      const forms = content.texts.map((text) => measurePill(brush, content, text));
+      const trials = seat ? trialsAt(seat, forms, layout) : [];
       const free = trials.find((pill) => taken.every((other) => gapBetween(pill, other) >= 1));
       pills.push(...(free ? [free] : []));
     }
@@ -68,21 +59,48 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
   return pills;
 }
 
-function placesAround({ x, y, r }: Disc, pill: Pill, { layout: { field, kind } }: Picture): Pill[] {
+function contentsAt({ r }: Disc, replica: Replica, { kind, axis, logs }: Layout): Content[] {
+  // Among small discs, only a faulty clock is rare enough for a pill.
+  if (r < NAMED_INSIDE && !kind) {
+    return contentsOf({ clockRate: replica.clockRate });
+  }
+  const lacksRole = kind === "rows" && r < BOTH_CAPTIONS_FROM && logs?.label !== "role";
+  return [
+    ...(lacksRole && replica.standing === "learner" ? [{ texts: [words.learner_brief] }] : []),
+    ...contentsOf(axis ? { ...replica, leaseLeftUs: undefined } : replica),
+  ];
+}
+
+/** Returns the forms of a pill at each of their places, best first. */
+function trialsAt(seat: Disc, forms: readonly Pill[], layout: Layout): Pill[] {
+  const { field, kind, logs } = layout;
+  const isRows = kind === "rows";
+  const width = isRows && logs ? layout.width : field.width;
+  const near = forms
+    .flatMap((pill) =>
+      (isRows ? betweenRows : placesAround)(layout, seat, pill).map((at) => ({ ...pill, ...at })),
+    )
+    .filter(
+      ({ x, y, r, halfWidth }) =>
+        x >= halfWidth && x + halfWidth <= width && y >= r && y + r <= field.height + 1,
+    );
+  const shortest = isRows ? forms.slice(-1) : [];
+  return [
+    ...near,
+    ...shortest.flatMap((pill) => inGutter(layout, seat, pill).map((at) => ({ ...pill, ...at }))),
+  ];
+}
+
+function placesAround({ field, kind }: Layout, { x, y, r }: Disc, pill: Pill): Point[] {
   const { halfWidth, isBelow } = pill;
   const middle = clamp(halfWidth + 3, x, field.width - halfWidth - 3);
-  const [above, below] = [-1, 1].map((side) => ({ x: middle, y: y + side * (r + REACH) }));
+  const at = (side: number) => ({ x: middle, y: y + side * (r + REACH) });
   const beside = [0, -1, 1].flatMap((line) =>
     [-1, 1].map((side) => ({ x: x + side * (r + halfWidth), y: y + line * (2 * HALF_HEIGHT + 1) })),
   );
-  const [first, second] = isBelow ? [below, above] : [above, below];
+  const [first, second] = isBelow ? [at(1), at(-1)] : [at(-1), at(1)];
   // Between regions, messages need the room above and below a disc.
-  return (kind === "regions" ? [first, ...beside, second] : [first, second, ...beside])
-    .map((place) => ({ ...pill, ...place }))
-    .filter(
-      ({ x, y, r }) =>
-        x >= halfWidth && x + halfWidth <= field.width && y >= r && y + r <= field.height + 1,
-    );
+  return kind === "regions" ? [first, ...beside, second] : [first, second, ...beside];
 }
 
 export function measurePill(brush: Brush, content: Content, text: string): Pill {

@@ -40,8 +40,6 @@ const BOARD = { question: 0.15, card: 0.53, gap: 0.05, large: 0.14, small: 0.078
 const FULL_FROM = 140;
 /** The distance between the places that are tried for a label, and the room that it needs around it. */
 const SEARCH = { step: 8, clearance: 3 };
-/** The name of an outline ends this many radii before the middle of its disc. */
-const NAME_REACH = 1.25;
 
 export interface VoterLabel extends Label, Required<Disc> {
   readonly half: HalfName;
@@ -77,10 +75,7 @@ export function placeVoterLabels(
       : [...long, [judged], [tally]];
     for (const lines of forms) {
       const label = { ...measured(brush, lines, layout.labelSize), half };
-      const places = layout.board
-        ? besideVoters(picture, majorities, label)
-        : aroundMiddle(picture, label);
-      const place = places.find((place) => isFree({ ...label, ...place }));
+      const place = aroundMiddle(picture, label).find((place) => isFree({ ...label, ...place }));
       if (place) {
         labels.push({ ...label, ...place });
         break;
@@ -98,24 +93,6 @@ export function drawCounters(brush: Brush, picture: Picture, labels: readonly Vo
   if (scene.majorities && layout.board) {
     drawBoard(brush, layout.board, scene.majorities, look.explains !== false);
   }
-}
-
-/** Returns places in the gutter, first beside the voters that are in no other outline. */
-function besideVoters(
-  { layout }: Picture,
-  majorities: Majorities,
-  { half, halfWidth, r }: Omit<VoterLabel, "x" | "y">,
-): Point[] {
-  const isShared = (id: number) =>
-    Number(HALVES.every((name) => majorities[name].voters.includes(id)));
-  return majorities[half].voters
-    .toSorted((a, b) => isShared(a) - isShared(b) || b - a)
-    .flatMap((id) => layout.replicas[id - 1] ?? [])
-    .map((seat) => ({
-      x: seat.x - NAME_REACH * seat.r - halfWidth,
-      y: seat.y + r + SEARCH.clearance,
-    }))
-    .filter(({ x }) => x >= halfWidth);
 }
 
 /** Returns places by their distance from the middle of the ring, or of the banner in other layouts. */

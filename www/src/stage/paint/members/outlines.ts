@@ -35,6 +35,13 @@ export function drawVoterOutlines(brush: Brush, { scene: { majorities }, layout 
   }
 }
 
+/** Returns the column that the outlines take in rows, so that no label of a message lies across them. */
+export function voterColumn({ scene, layout }: Picture): Disc[] {
+  return scene.majorities && layout.kind === "rows"
+    ? layout.replicas.map((seat) => ({ ...seat, r: layout.spacing / 2, halfWidth: seat.r }))
+    : [];
+}
+
 /** Divides the voters into groups whose outlines leave every other replica outside. */
 function enclosed(layout: Layout, voters: readonly number[], r: number): Disc[][] {
   const seats = orderOf(layout).flatMap(

@@ -5,9 +5,9 @@ import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { spaced } from "../../../text/message-words.js";
 import { say } from "../../../text/say.js";
 import type { Client } from "../../scene/scene.js";
-import type { Picture } from "../drawing.js";
+import { groundsOf, type Picture } from "../drawing.js";
 import { drawTorn } from "../harm/signs.js";
-import { boxAround, clamp, type Disc, discIn } from "../layout.js";
+import { boxAround, clamp, type Disc, discIn, type Layout } from "../layout.js";
 import { PERSON_SHAPE } from "../marks/shapes.js";
 import { detour, pathOf, trackBetween } from "./tracks.js";
 
@@ -52,7 +52,7 @@ export function drawClients(brush: Brush, picture: Picture): void {
     if (!seat.halfWidth) {
       drawSquare(brush, seat, client);
     } else if (harm?.lost?.client === client.id) {
-      drawTornCard(brush, seat, client.name, harm.lost.command);
+      drawTornCard(brush, picture.layout, seat, client.name, harm.lost.command);
     } else {
       drawCard(brush, seat, client, isBroken || harm !== undefined, picture.layout.isLesson);
     }
@@ -135,10 +135,18 @@ function notesOf({ queued: count = 0, attempts = 0 }: Client): string[] {
   return attempts > 1 ? [say(words.card_attempt, { attempts })] : [];
 }
 
-function drawTornCard(brush: Brush, seat: Disc, name: string, command: string): void {
+function drawTornCard(
+  brush: Brush,
+  layout: Layout,
+  seat: Disc,
+  name: string,
+  command: string,
+): void {
   const { ink } = brush.theme;
   const { x, y, w, h } = boxAround(seat);
   const indent = SHARES.textAt * seat.r;
+  // The client's lanes begin behind its name.
+  brush.box(x, y, indent, h, seat.r / 2).fill(groundsOf(brush.theme, layout).ground);
   brush
     .shape(PERSON_SHAPE, x + indent / 2, seat.y - SHARES.line * seat.r, SHARES.figure * seat.r)
     .fill(ink);

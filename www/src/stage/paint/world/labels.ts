@@ -6,6 +6,7 @@ import type { Picture } from "../drawing.js";
 import { type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
 import { wrapped } from "../lesson/tags.js";
 import type { PlacedMessage } from "./flight.js";
+import { gutterWidth } from "./gutter.js";
 import type { Label, PlateRequest } from "./plates.js";
 
 /** The radius of a heartbeat, and of any other message without room for its label. */
@@ -22,10 +23,10 @@ const SPACING = { tight: 125, roomy: 260 };
 const LINE = { least: 8, most: 17, share: 0.53, cutAt: 25 };
 /** The number of characters up to which a line counts as short. */
 const SHORT_LINE = 16;
-/** The room between two rows of logs that a label of two lines needs. */
-const BETWEEN_ROWS = 40;
-/** The width of a line beside rows, as a share of their gutter. */
-const IN_GUTTER = { short: 0.5, long: 0.75, betweenRows: 1.5, phoneMargin: 14 };
+/** A line in rows is as wide as this share of the stage or of the gutter, or it stays within the gutter. */
+const IN_ROWS = { ofPhone: 0.5, ofGutter: 1.5, within: 0.78 };
+/** The greatest number of lines of a sentence in rows. */
+const LINES_MAX = { alone: 4, shared: 2 };
 
 /** Returns the labels of each message, best first. The messages that a text is about come first. */
 export function labelMessages(
@@ -41,6 +42,7 @@ export function labelMessages(
       labels: [],
       dot: isCrowd || placed.message.label?.length === 0 ? QUIET_DOT : DOT_RADIUS,
       isNeeded: false,
+      hasArrow: false,
     }));
   }
   const speeches = speechesOf(
@@ -50,29 +52,32 @@ export function labelMessages(
   const isLit = (message: Message) => look.spotlight?.lights(message) ?? false;
   const rank = ({ message }: PlacedMessage) =>
     (speeches.has(message) ? 0 : isLit(message) ? 1 : 2) * 2 + Number(isRoutine(message));
-  // The evidence of a harm fills the gutter of a phone.
-  const isGutterFull = picture.scene.harm && layout.kind === "rows" && layout.width < PHONE_WIDTH;
+  const isRows = layout.kind === "rows";
+  const isPhoneRows = isRows && layout.width < PHONE_WIDTH;
+  // A tall label in the gutter of a phone would hide the lanes and the arrowheads of the others.
+  const linesMax = LINES_MAX[isPhoneRows && flight.length > 1 ? "shared" : "alone"];
+  const shown = new Set<string>();
   let labelled = 0;
   return flight
     .toSorted((a, b) => rank(a) - rank(b))
     .map((placed) => {
-      const { message, ids } = placed;
-      const measure = (lines: readonly string[] = [], asks?: number) => {
-        const counted =
-          ids.length > 1
-            ? lines.map((line, at) => (at === 0 ? `${line} ×${ids.length}` : line))
-            : lines;
-        return lines.length > 0 && labelled < LABELS_MAX && (isLit(message) || !isGutterFull)
-          ? [{ ...labelOf(brush, layout, counted), asks }]
-          : [];
-      };
-      const labels = [
-        ...measure(speeches.get(message), message.speech?.asks),
-        ...measure(message.label),
-      ];
+      const { message } = placed;
+      const key = `${message.from} ${message.label}`;
+      // In a gutter, a message that the text is not about gives way to a harm, and to its own copies.
+      const givesWay =
+        !isLit(message) &&
+        ((isPhoneRows && picture.scene.harm) || (isRows && layout.isLesson && shown.has(key)));
+      const measure = (lines: readonly string[] = []) =>
+        givesWay || labelled >= LABELS_MAX ? [] : formsOf(brush, layout, placed, lines);
+      const sentences = measure(speeches.get(message))
+        .filter(({ lines }) => !isRows || lines.length <= linesMax)
+        .map((label) => ({ ...label, asks: message.speech?.asks, isSentence: true }));
+      const labels = [...sentences, ...measure(message.label)];
+      shown.add(key);
       labelled += Math.min(1, labels.length);
       const dot = message.label?.length === 0 && !isLit(message) ? QUIET_DOT : DOT_RADIUS;
-      return { placed, labels, dot, isNeeded: isLit(message) && speeches.has(message) };
+      const isNeeded = isLit(message) && sentences.length > 0;
+      return { placed, labels, dot, isNeeded, hasArrow: isLit(message) };
     });
 }
 
@@ -90,9 +95,8 @@ function speechesOf({ scene, look, layout }: Picture, messages: readonly Message
     : few;
   const isPhone = layout.width < PHONE_WIDTH;
   const isRoomy = layout.kind === "rows" ? !isPhone : layout.spacing >= SPACING.roomy;
-  // On a phone, the gutter and the gaps between machines are too narrow for a sentence.
-  const isCramped =
-    isPhone && (layout.kind === "disk" || (layout.kind === "rows" && !hasRoomBetweenRows(layout)));
+  // On a phone, the gaps between machines are too narrow for a sentence.
+  const isCramped = isPhone && layout.kind === "disk";
   const mayRepeat = chosen.length <= FEW && layout.spacing >= SPACING.tight;
   const speeches = new Map<Message, readonly string[]>();
   const spoken = new Set<string>();
@@ -115,22 +119,40 @@ function speechesOf({ scene, look, layout }: Picture, messages: readonly Message
   return speeches;
 }
 
-function labelOf(brush: Brush, layout: Layout, texts: readonly string[]): Label {
+/** Returns the ways to break a text into lines, best first. In rows, a wide one may fit between two logs. */
+function formsOf(
+  brush: Brush,
+  layout: Layout,
+  { message, ids }: PlacedMessage,
+  texts: readonly string[],
+): Label[] {
+  if (texts.length === 0) {
+    return [];
+  }
   const size = layout.labelSize;
   brush.font("center", 700, size);
   const lines = texts
-    .map((line) => brush.fitted(line, LINE.cutAt * size))
-    .flatMap((line) => {
-      if (layout.kind === "rows") {
-        return wrapped(brush, line, gutterRoom(layout, line));
-      }
-      const width = brush.width(line);
-      const isLong =
-        width > LINE.most * size ||
-        (width > LINE.share * layout.spacing && width > LINE.least * size);
-      return isLong ? halves(line) : [line];
-    });
-  return measured(brush, lines, size);
+    .map((line, at) => (at === 0 && ids.length > 1 ? `${line} ×${ids.length}` : line))
+    .map((line) => brush.fitted(line, LINE.cutAt * size));
+  if (layout.kind !== "rows") {
+    const isLong = (width: number) =>
+      width > LINE.most * size ||
+      (width > LINE.share * layout.spacing && width > LINE.least * size);
+    const halved = lines.flatMap((line) => (isLong(brush.width(line)) ? halves(line) : [line]));
+    return [measured(brush, halved, size)];
+  }
+  const gutter = gutterWidth(layout);
+  const wide = Math.max(
+    IN_ROWS.ofGutter * gutter,
+    layout.width < PHONE_WIDTH ? IN_ROWS.ofPhone * layout.width : 0,
+  );
+  const wrap = (parts: readonly string[], room: number) =>
+    parts.flatMap((part) => wrapped(brush, part, room));
+  // The way from the client to the first row is short, but has room at its side.
+  const flat = Math.min(message.from, message.to) < 0 ? [lines.join(" ")] : lines;
+  return [...(layout.isLesson ? [wrap(flat, wide)] : []), wrap(lines, IN_ROWS.within * gutter)]
+    .filter((form, at, forms) => form.length !== forms[at - 1]?.length)
+    .map((form) => measured(brush, form, size));
 }
 
 /** Returns the size of the box around some lines. */
@@ -138,21 +160,4 @@ export function measured(brush: Brush, lines: readonly string[], size: number): 
   const r = (lines.length * (size + 3) + 7) / 2;
   const width = Math.max(...lines.map((line) => brush.font("center", 700, size).width(line)));
   return { lines, r, halfWidth: Math.max(r, (width + size) / 2) };
-}
-
-/** Returns the width of a line beside the rows. A short text is kept narrow, so that two fit side by side. */
-function gutterRoom(layout: Layout, line: string): number {
-  const [seat] = layout.replicas;
-  const gutter = seat ? seat.x - seat.r : 0;
-  if (layout.width < PHONE_WIDTH) {
-    return hasRoomBetweenRows(layout) ? layout.width / 2 : gutter - IN_GUTTER.phoneMargin;
-  }
-  if (hasRoomBetweenRows(layout) && layout.count <= 3) {
-    return IN_GUTTER.betweenRows * gutter;
-  }
-  return (line.length <= SHORT_LINE ? IN_GUTTER.short : IN_GUTTER.long) * gutter;
-}
-
-function hasRoomBetweenRows({ logs, isLesson }: Layout): boolean {
-  return isLesson && logs !== undefined && logs.rowHeight - logs.cellHeight >= BETWEEN_ROWS;
 }

@@ -33,11 +33,14 @@ export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void 
   for (const { message, track, spot, lines } of plates) {
     const { edge } = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
+    // A lesson draws no links between its rows, so a dot alone would not show its sender.
+    const isInLane = layout.isLesson && layout.kind === "rows" && Boolean(message.label?.length);
+    const hasLine = isLit || lines.length > 0 || isInLane;
     if (isLit && !track.isCut && !message.isLost) {
       const tip = spotOnTrack(track, 1);
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
-    } else if ((isLit || lines.length > 0) && (!track.isCut || layout.isLesson)) {
+    } else if (hasLine && (!track.isCut || layout.isLesson)) {
       brush
         .path(pathOf(track, spot))
         .stroke(edge, isLit ? 2.5 : Math.min(message.from, message.to) < 0 ? 1 : 2);
@@ -111,21 +114,25 @@ export function drawDot(brush: Brush, { x, y, r }: Disc, { edge }: Paint, style:
 }
 
 /** Draws the arrowheads of the plates. They go behind everything that has a text. */
-export function drawDirections(brush: Brush, { plates, look }: Drawing): void {
+export function drawDirections(brush: Brush, { plates, look, layout }: Drawing): void {
   for (const plate of plates.filter(({ lines }) => lines.length > 0)) {
     const { message, track, spot, x, y, r, halfWidth } = plate;
     const paint = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
-    // An arrow shows the direction, unless its link is cut or another message comes the other way.
-    const hasArrow =
-      isLit &&
-      !track.isCut &&
-      !plates.some(({ message: { from, to } }) => from === message.to && to === message.from);
+    // An arrow shows the direction, unless its link is cut or another message comes the other way on its line.
+    const hasOwnLane = layout.kind === "rows" && Math.min(message.from, message.to) < 0;
+    const isOpposed = plates.some(
+      ({ message: { from, to } }) => from === message.to && to === message.from,
+    );
+    const hasArrow = isLit && !track.isCut && (hasOwnLane || !isOpposed);
     brush.faded(isLit ? 1 : (message.opacity ?? 1), () => {
       if (Math.abs(spot.x - x) > halfWidth || Math.abs(spot.y - y) > r) {
         // Connect a plate that is beside its track to its position on the track.
         brush.line(x, y, spot.x, spot.y).stroke(paint.edge, 1.5);
-        brush.shape(ARROWHEAD, spot.x, spot.y, 5, spot.angle).fill(paint.edge);
+        (hasArrow
+          ? brush.circle(spot.x, spot.y, 3)
+          : brush.shape(ARROWHEAD, spot.x, spot.y, 5, spot.angle)
+        ).fill(paint.edge);
       } else if (!hasArrow && !message.isLost) {
         drawNose(brush, plate, paint.edge);
       }

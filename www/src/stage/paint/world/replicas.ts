@@ -11,16 +11,8 @@ import { spaced } from "../../../text/message-words.js";
 import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import type { Replica } from "../../scene/scene.js";
-import { groundsOf, type Picture } from "../drawing.js";
-import {
-  boxAround,
-  clamp,
-  type Disc,
-  gapBetween,
-  type Layout,
-  NAMED_INSIDE,
-  type Seat,
-} from "../layout.js";
+import type { Picture } from "../drawing.js";
+import { clamp, type Disc, type Layout, NAMED_INSIDE, type Seat } from "../layout.js";
 import { roleName } from "../logs/row-label.js";
 import { drawBadges } from "../marks/badges.js";
 import { CROSS } from "../marks/shapes.js";
@@ -43,23 +35,14 @@ const SHARES = {
 };
 const NAME_SIZE = { least: 12, most: 21 };
 const CAPTION_SIZE_MAX = 14;
-const BOTH_CAPTIONS_FROM = 30;
+/** The least radius of a disc that shows both its role and its term. */
+export const BOTH_CAPTIONS_FROM = 30;
 const LEADING = 3;
 /** A small disc: the least radii for a name inside and for a follower's label outside, and that label's measures. */
 const SMALL = { named: 9, labelled: 11, reach: 14, width: 30 };
-/** A label before a lesson's row leaves room for the voters' outlines, and for the arrows that reach the disc. */
-const ROW_LABEL = { gap: 11, rise: 10, learnerHalfWidth: 21 };
 
-/**
- * Draws the replicas. Those in `covered` get no texts, because the evidence of a harm replaces them.
- * A label before a lesson's row gives way to the things in `front`.
- */
-export function drawReplicas(
-  brush: Brush,
-  picture: Picture,
-  covered: readonly number[],
-  front: readonly Disc[] = [],
-): void {
+/** Draws the replicas. Those in `covered` get no texts, because the evidence of a harm replaces them. */
+export function drawReplicas(brush: Brush, picture: Picture, covered: readonly number[]): void {
   const { scene, look, layout } = picture;
   const { theme } = brush;
   // Beside a harm the replicas are grey, so that only the harm has a colour.
@@ -74,37 +57,23 @@ export function drawReplicas(
     const ink = isFaint ? theme.muted : replica.role === "leader" ? paint.ink : theme.ink;
     drawTimer(brush, seat, replica.timer);
     drawDisc(brush, seat, replica, paint);
-    let outside = "";
-    if (seat.r < NAMED_INSIDE && !look.hidesTerms) {
-      outside = drawSmallName(brush, seat, replica, ink);
+    if (isLabelledOutside(seat, layout) && !look.hidesTerms) {
+      drawSmallName(brush, seat, replica, ink);
     } else if (!covered.includes(replica.id)) {
       drawTexts(brush, seat, replica, ink, picture);
-    }
-    const isLearner = isNamedLearner(seat, replica, layout);
-    const label = outsideLabel(seat, layout, isLearner);
-    const text = isLearner ? words.learner_brief : outside;
-    if (text && !(isLessonRows(layout) && front.some((thing) => gapBetween(label, thing) < 0))) {
-      drawOutside(brush, layout, label, text, replica);
     }
     drawBadges(brush, seat, replica, paint);
   }
 }
 
 /** Returns the places of the labels beside small discs, which the labels of messages avoid. */
-export function outsideLabels({ scene, layout }: Picture): Disc[] {
-  return layout.replicas.flatMap((seat, at) => {
-    const isLearner = isNamedLearner(seat, scene.replicas[at], layout);
-    return isLearner || seat.r < NAMED_INSIDE ? [outsideLabel(seat, layout, isLearner)] : [];
-  });
+export function outsideLabels({ layout }: Picture): Disc[] {
+  return layout.replicas.filter((seat) => isLabelledOutside(seat, layout)).map(outsideLabel);
 }
 
-function isLessonRows({ isLesson, kind }: Layout): boolean {
-  return isLesson && kind === "rows";
-}
-
-/** True if the word “learner” is drawn left of the disc, which has no room for it. */
-function isNamedLearner({ r }: Disc, replica: Replica | undefined, layout: Layout): boolean {
-  return isLessonRows(layout) && r < BOTH_CAPTIONS_FROM && replica?.standing === "learner";
+/** True if a disc is too small for its term. In rows it never is, since messages pass beside it. */
+function isLabelledOutside({ r }: Disc, { kind }: Layout): boolean {
+  return r < NAMED_INSIDE && kind !== "rows";
 }
 
 /** Writes the name and the store, then the term and the role as far as they fit. */
@@ -237,10 +206,10 @@ function drawPending(
 }
 
 /**
- * Writes a small replica's name inside its disc, and returns the text for outside: its term, or its name if
- * it has crashed or the name does not fit inside. A very small follower has no text outside.
+ * Writes a small replica's name inside its disc, and a text outside: its term, or its name if it has
+ * crashed or the name does not fit inside. A very small follower has no text outside.
  */
-function drawSmallName(brush: Brush, seat: Seat, replica: Replica, ink: string): string {
+function drawSmallName(brush: Brush, seat: Seat, replica: Replica, ink: string): void {
   const { theme } = brush;
   const { x, y, r } = seat;
   const { id, name, term, role = "follower" } = replica;
@@ -256,38 +225,13 @@ function drawSmallName(brush: Brush, seat: Seat, replica: Replica, ink: string):
     brush.text(inside, x, y, ink);
     outside = term === undefined ? "" : `t${term}`;
   }
-  return r >= SMALL.labelled || !follows ? outside : "";
+  if (outside && (r >= SMALL.labelled || !follows)) {
+    const label = outsideLabel(seat);
+    brush.text(outside, label.x, label.y, follows ? theme.muted : theme.ink);
+  }
 }
 
-function drawOutside(
-  brush: Brush,
-  layout: Layout,
-  label: Disc,
-  text: string,
-  { role = "follower" }: Replica,
-): void {
-  const { theme } = brush;
-  if (isLessonRows(layout)) {
-    // The lanes of messages pass behind the label.
-    const { x, y, w, h } = boxAround(label);
-    brush.box(x, y, w, h, 3).fill(groundsOf(theme, layout).group);
-  }
-  const follows = role === "follower";
-  brush
-    .font("center", follows ? 400 : 700)
-    .text(text, label.x, label.y, follows ? theme.muted : theme.ink);
-}
-
-function outsideLabel({ x, y, r, labelX, labelY }: Seat, layout: Layout, isLearner: boolean): Disc {
-  if (isLessonRows(layout)) {
-    const halfWidth = isLearner ? ROW_LABEL.learnerHalfWidth : 0.75 * TEXT_MIN;
-    return {
-      x: x - r - ROW_LABEL.gap - halfWidth,
-      y: y - ROW_LABEL.rise,
-      r: TEXT_MIN / 2,
-      halfWidth,
-    };
-  }
+function outsideLabel({ x, y, r, labelX, labelY }: Seat): Disc {
   return {
     x: x + labelX * (r + SMALL.reach),
     y: y + labelY * (r + SMALL.reach),

@@ -2,7 +2,8 @@
 import type { Endpoint } from "../../../../pkg/raftarium.js";
 import type { Point } from "../../../canvas/hit.js";
 import type { Link, Scene } from "../../scene/scene.js";
-import { clamp, type Disc, type Layout, LINKED_MAX } from "../layout.js";
+import { boxAround, clamp, type Disc, type Layout, LINKED_MAX } from "../layout.js";
+import { gutterWidth } from "./gutter.js";
 
 export interface Track {
   readonly from: Disc;
@@ -52,7 +53,9 @@ const SIDE_BEND = { least: 7, share: 0.07, most: 24 };
 /** The greatest share of a short track that lies inside its sender, or its receiver. */
 const HIDDEN_MAX = 0.45;
 /** The lanes beside rows, as shares of the gutter. Those of longer links, and upward ones, are further out. */
-const GUTTER_LANES = { client: 0.28, nearest: 0.72, spread: 0.4, upwards: 0.05 };
+const GUTTER_LANES = { nearest: 0.72, spread: 0.4, upwards: 0.05 };
+/** The distances of the client's two lanes from the left end of its card, in half heights of the card. */
+const CLIENT_LANES = { request: 0.6, answer: 1.4 };
 /** The lanes above replicas in a line, as shares of the room up to the client. */
 const OVERHEAD_LANES = { client: 0.3, spread: 0.8 };
 const CORNER_RADIUS = 22;
@@ -203,19 +206,19 @@ export function elbowTrack(from: Disc, to: Disc, lane: { x: number } | { y: numb
 }
 
 /** Returns the track to the left of the rows. The further a message goes, the further out it runs. */
-function gutterTrack({ replicas, count }: Layout, from: Disc, to: Disc, link: Link): Track {
-  const edge = (replicas[0]?.x ?? 0) - (replicas[0]?.r ?? 0);
+function gutterTrack(layout: Layout, from: Disc, to: Disc, link: Link): Track {
   if (link.from < 0 || link.to < 0) {
-    const x = GUTTER_LANES.client * edge;
+    const [card, lane] = link.from < 0 ? [from, CLIENT_LANES.request] : [to, CLIENT_LANES.answer];
+    const x = boxAround(card).x + lane * card.r;
     const corners = [{ x, y: Math.max(from.y, to.y) }];
     return link.from < 0
       ? { from: { ...from, x }, to, bend: 0, corners }
       : { from, to: { ...to, x }, bend: 0, corners };
   }
-  const reach = (laneOf(link) - 1) / Math.max(2, count - 2);
+  const reach = (laneOf(link) - 1) / Math.max(2, layout.count - 2);
   return elbowTrack(from, to, {
     x:
-      edge *
+      gutterWidth(layout) *
       (GUTTER_LANES.nearest -
         GUTTER_LANES.spread * reach -
         (link.from > link.to ? GUTTER_LANES.upwards : 0)),
@@ -263,7 +266,7 @@ export function piecesIn({ from, to, corners = [] }: Track) {
   });
 }
 
-function lengthOf(track: Track): number {
+export function lengthOf(track: Track): number {
   return Math.max(
     1,
     piecesIn(track).reduce((sum, { length }) => sum + length, 0),
