@@ -106,7 +106,8 @@ pub enum Step {
     ExcuseTerm(usize),
     /// Sends writes to this leader until its log has grown by this many entries. Three will do if it is slow.
     Append(usize, u64),
-    /// Makes one write after another, until this leader takes a snapshot that covers all earlier requests.
+    /// Makes one write after another, until this leader takes a snapshot that covers one of these writes. A replica that
+    /// was cut off before the step then needs that snapshot, however early the replicas take theirs.
     WriteUntilSnapshot(usize),
     /// Like `WriteUntilSnapshot` for the second replica. The first gets its held messages before each write, and so lacks only the last.
     LagUntilSnapshot(usize, usize),
@@ -181,6 +182,8 @@ pub enum Condition {
     InStep,
     /// All connected replicas have committed every entry that any replica had when the step began.
     CaughtUp,
+    /// The replica has a snapshot that covers the one that the leader had when the step began. A correct replica may
+    /// take its own at any time, so an older snapshot does not show that it has installed the leader's.
     HasSnapshot(usize),
     /// A message from the replica to the other is held back.
     Held(usize, usize),

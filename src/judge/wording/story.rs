@@ -195,7 +195,7 @@ fn state(condition: Condition, nodes: &[String]) -> String {
         }
         Condition::InStep => "the connected replicas have the leader's log".into(),
         Condition::CaughtUp => "every connected peer has applied the committed entries".into(),
-        Condition::HasSnapshot(node) => format!("{} has a snapshot", name(node)),
+        Condition::HasSnapshot(node) => format!("{} has the latest snapshot", name(node)),
         Condition::Held(from, to) => format!("{} sends a message to {}", name(from), name(to)),
         Condition::Answered => "the request is answered".into(),
         Condition::AnswersDiffer => "one request has two different results".into(),

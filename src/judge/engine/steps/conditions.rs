@@ -68,7 +68,10 @@ impl Steps {
                     .iter()
                     .all(|other| view(node).commit >= other.view.commit)
             }),
-            Condition::HasSnapshot(node) => view(node).snapshot > 0,
+            Condition::HasSnapshot(node) => {
+                let lead = judge.connected_leader().map(|leader| before[leader].view);
+                view(node).snapshot >= lead.map_or(0, |lead| lead.snapshot).max(1)
+            }
             Condition::Held(from, to) => judge.has_held(from, to),
             Condition::Answered => judge.clients[SENDER].open.is_none(),
             Condition::KeyIsMissing => {

@@ -261,7 +261,7 @@ impl Steps {
             judge.recorder.checker.view(node),
             self.named.before[node].view,
         );
-        if view.snapshot > before.snapshot && view.snapshot >= before.last {
+        if view.snapshot > before.snapshot.max(before.last) {
             return true;
         }
         let is_answered = judge.clients[WRITER].attempts.is_answered;

@@ -99,6 +99,30 @@ fn a_design_with_late_saves_late_heartbeats_and_many_answers_fails_no_test() {
 }
 
 #[test]
+fn a_design_that_takes_snapshots_early_passes_the_stage() {
+    let mut wrong = Vec::new();
+    for traits in [
+        "compacts-at-once",
+        "compacts-at-once no-op pipeline",
+        "compacts-at-timer",
+        "compacts-at-timer batches",
+    ] {
+        for test in Stage::Snapshots.tests() {
+            let run = judge(&test.settings(), solution(Stage::Snapshots, traits));
+            let result = run.test.unwrap();
+            if result.status != Status::Passed {
+                let title = run.failure.map(|failure| failure.title);
+                wrong.push(format!(
+                    "{traits}, {}: {title:?} {:?}",
+                    test.name, result.reason
+                ));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
 fn heartbeats_are_judged_only_if_they_can_be_read() {
     let settings = Test::named("deposed-by-leader").unwrap().settings();
     for (traits, status) in [

@@ -241,3 +241,27 @@ fn every_named_test_fails_on_its_planted_bugs() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn early_snapshots_do_not_hide_the_bugs_of_an_install() {
+    let names = [
+        "installed-restarts",
+        "late-snapshot",
+        "old-snapshot",
+        "confirmation-is-no-copy",
+        "confirmation-after-step-down",
+        "candidate-installs",
+    ];
+    let mut missed = Vec::new();
+    for &(name, _, bugs) in PLANTED.iter().filter(|(name, ..)| names.contains(name)) {
+        let test = Test::named(name).expect("the test exists");
+        for bug in bugs {
+            let traits = format!("compacts-at-once {bug}").leak();
+            let run = judge(&test.settings(), solution(test.stage(), traits));
+            if run.test.unwrap().status != Status::Failed {
+                missed.push(name);
+            }
+        }
+    }
+    assert!(missed.is_empty(), "{missed:?}");
+}

@@ -278,6 +278,9 @@ impl Replica {
         if term > self.term || term < self.term && self.has_for("lowers-term", kind) {
             self.enter_term(term, kind);
         }
+        if kind == "tick" && self.has("compacts-at-timer") {
+            self.take_snapshot();
+        }
         let is_current = term == self.term || self.has_for("obeys-old", kind);
         match kind {
             "init" => {

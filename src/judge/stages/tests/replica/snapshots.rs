@@ -9,7 +9,18 @@ impl Replica {
         let length = self.commit.saturating_sub(self.base());
         let is_skipped = self.has_for("never-compacts", self.role)
             || self.has("compacts-at-exact-length") && length.saturating_sub(1) != self.log_max;
-        if !self.solves(Stage::Snapshots) || length <= self.log_max || is_skipped {
+        let limit = if self.has("compacts-at-once") {
+            0
+        } else {
+            self.log_max
+        };
+        if length > limit && !is_skipped {
+            self.take_snapshot();
+        }
+    }
+
+    pub(super) fn take_snapshot(&mut self) {
+        if !self.solves(Stage::Snapshots) || self.commit <= self.base() {
             return;
         }
         let index = if self.has("compacts-whole-log") {
