@@ -113,7 +113,6 @@ function manualLinks() {
     manual("teachers", words.manual_teaching),
     manual("embedding", words.manual_embedding),
     manual("study", words.manual_study),
-    manual("questions", words.manual_questions),
   ];
   return links.includes(nothing)
     ? nothing

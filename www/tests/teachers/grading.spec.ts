@@ -1,5 +1,5 @@
 /** Grading in the page “For teachers”. The rules of grading are tested without a browser, in `tests/outside/grading`. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 
 import type { Page } from "@playwright/test";
@@ -181,4 +181,16 @@ test("a first visit does not load the script for teachers", async ({ page }) => 
   await page.getByRole("link", { name: "For teachers" }).click();
   await expect(page.getByRole("heading", { name: "For teachers" })).toBeVisible();
   expect(scripts.filter(isForTeachers)).toHaveLength(1);
+});
+
+test("each link to the manual leads to a page, and not to the redirect of a removed one", async ({
+  page,
+}) => {
+  await page.goto("./#teachers");
+  const links = page.locator("raft-teachers .manual a");
+  await expect(links.first()).toBeVisible();
+  const targets = await links.evaluateAll((all) => all.map((link) => link.getAttribute("href")));
+  const sourceOf = (href: string | null) =>
+    new URL(`../../../${href?.replace(/^docs\/(.*)\.html$/, "docs/src/$1.md")}`, import.meta.url);
+  expect(targets.filter((href) => !existsSync(sourceOf(href)))).toEqual([]);
 });
