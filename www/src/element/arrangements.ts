@@ -81,7 +81,10 @@ export function guided(
     guide?.lesson.steps.some(
       ({ about = ["client"], may }) => about.includes("client") || may.includes("request"),
     ) ?? true;
-  const requests = step?.about?.some(isClientMessage) ?? false;
+  // All steps decide this together, so that the rows don't move from one step to the next.
+  const requests = guide?.lesson.steps.some(
+    ({ about = [] }) => about.filter(isClientMessage).length > 1,
+  );
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   return html`<div class="cluster guided" ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${language.code} dir="ltr">
     ${unopened && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}

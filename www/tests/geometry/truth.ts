@@ -110,7 +110,7 @@ function* inGaps(drawn: Drawn, { strip, columns }: GridRow, { last }: ReplicaSta
     if (
       next < index &&
       next <= last &&
-      !marks.some((mark) => textsIn(drawn, gap).join(" ").includes(mark)) &&
+      !marks.some((mark) => ` ${textsIn(drawn, gap).join(" ")} `.includes(` ${mark} `)) &&
       !isInSnapshot(drawn, gap)
     ) {
       yield `omits entries from ${next} on without a mark`;

@@ -105,7 +105,7 @@ export const PHONE_WIDTH = 560;
 /** The height of the indices above the logs, and of the keys above the stores. */
 export const HEADER = 22;
 export const FOOTER = 26;
-/** A disc with a smaller radius has room for its name at most, and its term is written outside. */
+/** A disc with a smaller radius is drawn more simply. Except in rows, its term is written outside. */
 export const NAMED_INSIDE = 18;
 /**
  * The largest cluster in which each replica has its own row, and working links are drawn. With more

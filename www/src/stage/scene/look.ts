@@ -17,7 +17,7 @@ export interface StageParts {
   readonly isLesson?: boolean | undefined;
   /** True if a lesson's ring keeps room for the user's client below it. */
   readonly client?: boolean | undefined;
-  /** True if a lesson's rows keep room for the labels of that client's messages. */
+  /** True if a lesson's rows keep room for the labels of two messages of that client. */
   readonly requests?: boolean | undefined;
 }
 

@@ -79,7 +79,7 @@ function planShelf(width: number, count: number) {
 }
 
 /** Lays out a band at the top, with the user's card, and room for a harm's stamp beside it. */
-export function planBand({ width }: Size, isLesson: boolean) {
+export function planBand({ width }: Pick<Size, "width">, isLesson: boolean) {
   const card = cardSize(width, isLesson);
   const { margin, top, labelSize } =
     BAND[width < PHONE_WIDTH ? "phone" : isLesson ? "lesson" : "figure"];

@@ -52,7 +52,7 @@ export function planStage(
 /** Returns the least height at which all wanted parts are shown. */
 export function heightFor(width: number, count: number, parts: StageParts): number {
   if (parts.isLesson && count <= LINKED_MAX && parts.layout !== "disk") {
-    return parts.logs ? rowsHeights(width, count).least : LESSON_HEIGHT_MIN;
+    return parts.logs ? rowsHeights(width, count, true).least : LESSON_HEIGHT_MIN;
   }
   return heightsOf(width, count, parts).least;
 }

@@ -49,7 +49,7 @@ const WIDE = {
 const ROW_MIN = 36;
 /** Rows give up room for the client's messages only while they stay this high. */
 const ROW_AIRY = 74;
-/** The height of everything but the rows. */
+/** The least height of everything but the rows. */
 const SURROUNDINGS = 92;
 const HEIGHT_MIN = 270;
 /** A disc's radius and a cell's height, as shares of the row. A lesson writes between its rows. */
@@ -67,11 +67,13 @@ const CHIP = { least: 40, most: 60, width: 112 };
 /** The gutter of a phone whose chips touch, and the room at its left for the sign between them. */
 const CROWDED = { gutter: 0.27, chipInset: 12, rowBelow: CHIP.least + 6 };
 
-export function rowsHeights(width: number, count: number) {
-  const { rowGood } = width < PHONE_WIDTH ? PHONE : WIDE;
+export function rowsHeights(width: number, count: number, isLesson = false) {
+  const { rowGood, bottom } = width < PHONE_WIDTH ? PHONE : WIDE;
+  const { top } = planBand({ width }, isLesson);
+  const around = Math.max(SURROUNDINGS, top + HEADER + FOOTER + bottom);
   return {
-    least: Math.max(HEIGHT_MIN, SURROUNDINGS + ROW_MIN * count),
-    good: SURROUNDINGS + rowGood * count,
+    least: Math.max(HEIGHT_MIN, around + ROW_MIN * count),
+    good: around + rowGood * count,
   };
 }
 
@@ -133,7 +135,7 @@ export function planRows(
     ...band,
     kind: "rows",
     count,
-    replicas: middles.map((y) => ({ x: margin + gutter + r, y, r, labelX: -1, labelY: 0 })),
+    replicas: middles.map((y) => ({ x: margin + gutter + r, y, r, labelX: 0, labelY: 0 })),
     spacing: rowHeight,
     field: { width: x - TIMER, height: y + area.h },
     logs,

@@ -13,6 +13,7 @@ import type { Look } from "../../scene/look.js";
 import type { Drawing, Picture } from "../drawing.js";
 import { boxAround, type Disc, gapBetween, type Layout, LINKED_MAX, orderOf } from "../layout.js";
 import { STACKED_HEIGHT } from "../logs/cells.js";
+import { badgePlaces } from "../marks/badges.js";
 import { inGutter } from "../world/gutter.js";
 import { pairsOf } from "../world/links.js";
 import { linkTrack, pathOf, spotAt, type Track } from "../world/tracks.js";
@@ -44,11 +45,9 @@ const RADIUS_LARGE = 46;
  */
 const WIDTH_ROOMY = 500;
 
-export function placeTags(
-  brush: Brush,
-  { scene: { facts }, look, layout }: Picture,
-  pills: readonly Disc[],
-): Tag[] {
+export function placeTags(brush: Brush, picture: Picture, pills: readonly Disc[]): Tag[] {
+  const { look, layout } = picture;
+  const { facts } = picture.scene;
   if (!facts || layout.count > LINKED_MAX) {
     return [];
   }
@@ -90,7 +89,7 @@ export function placeTags(
       );
       const places =
         layout.kind === "rows" ? placesInRows(layout, seat, tag) : placesAround(seat, tag, width);
-      add(tag, places, links);
+      add(tag, places, [...links, ...badgePlaces(picture)]);
     }
   }
   for (const link of layout.kind === "regions" ? [] : facts.slowLinks) {

@@ -8,8 +8,9 @@ import type { Picture } from "../drawing.js";
 import { boxAround, clamp, type Disc, gapBetween, type Layout, NAMED_INSIDE } from "../layout.js";
 import { regionHeadings } from "../lesson/regions.js";
 import { shownClients } from "../world/clients.js";
-import { betweenRows, inGutter, logBands } from "../world/gutter.js";
+import { betweenRows, gutterWidth, inGutter, logBands } from "../world/gutter.js";
 import { BOTH_CAPTIONS_FROM, outsideLabels } from "../world/replicas.js";
+import { badgePlaces } from "./badges.js";
 import { SHEET } from "./shapes.js";
 
 const HALF_HEIGHT = 8.5;
@@ -17,6 +18,8 @@ const PADDING = 6;
 const GLYPH = 13;
 /** The middle of a pill is this far outside its disc. */
 const REACH = 6;
+/** A pill in the gutter takes at most this share of it, unless it has no shorter form. */
+const GUTTER_SHARE = 0.5;
 
 const CLOCK = "M-4.5,0 a4.5,4.5 0 0 0 9,0 a4.5,4.5 0 0 0 -9,0 M0,-2.8 V0 L2,1.2";
 const ARROW = "M-4.5,0 h9 M1,-3.5 L4.5,0 1,3.5";
@@ -27,7 +30,7 @@ interface Content {
   readonly texts: readonly string[];
   readonly glyph?: string;
   readonly isAlarm?: boolean;
-  /** True if the pill prefers the place below its disc. */
+  /** True if the pill prefers the place below its disc. Rows ignore this. */
   readonly isBelow?: boolean;
 }
 
@@ -41,17 +44,21 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
   const pills: Pill[] = [];
   for (const replica of scene.replicas) {
     const seat = layout.replicas[replica.id - 1];
-    for (const content of seat ? contentsAt(seat, replica, layout) : []) {
+    if (!seat) {
+      continue;
+    }
+    for (const content of contentsAt(seat, replica, layout)) {
       const taken = [
         ...layout.replicas.filter((other) => other !== seat),
         ...shownClients(picture).map(({ seat }) => seat),
         ...outsideLabels(picture),
         ...regionHeadings(layout),
         ...logBands(layout),
+        ...(layout.kind === "rows" ? badgePlaces(picture) : []),
         ...pills,
       ];
       const forms = content.texts.map((text) => measurePill(brush, content, text));
-      const trials = seat ? trialsAt(seat, forms, layout) : [];
+      const trials = trialsAt(seat, forms, layout);
       const free = trials.find((pill) => taken.every((other) => gapBetween(pill, other) >= 1));
       pills.push(...(free ? [free] : []));
     }
@@ -84,10 +91,12 @@ function trialsAt(seat: Disc, forms: readonly Pill[], layout: Layout): Pill[] {
       ({ x, y, r, halfWidth }) =>
         x >= halfWidth && x + halfWidth <= width && y >= r && y + r <= field.height + 1,
     );
-  const shortest = isRows ? forms.slice(-1) : [];
+  const isNarrow = (pill: Pill) =>
+    pill === forms.at(-1) || 2 * pill.halfWidth <= GUTTER_SHARE * gutterWidth(layout);
+  const narrow = isRows ? forms.filter(isNarrow) : [];
   return [
     ...near,
-    ...shortest.flatMap((pill) => inGutter(layout, seat, pill).map((at) => ({ ...pill, ...at }))),
+    ...narrow.flatMap((pill) => inGutter(layout, seat, pill).map((at) => ({ ...pill, ...at }))),
   ];
 }
 

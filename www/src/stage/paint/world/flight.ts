@@ -1,4 +1,5 @@
 /** Puts the messages on their tracks, and groups equal ones. */
+import type { Look } from "../../scene/look.js";
 import type { Message, Scene } from "../../scene/scene.js";
 import type { Layout } from "../layout.js";
 import { type Spot, spotOnTrack, type Track, trackBetween } from "./tracks.js";
@@ -51,6 +52,11 @@ export function placeMessages(scene: Scene, layout: Layout): PlacedMessage[] {
     flight.push(placed);
   }
   return flight;
+}
+
+/** True if an arrow is drawn to the receiver: a text is about the message, and it will arrive. */
+export function hasArrow({ message, track }: PlacedMessage, { spotlight }: Look): boolean {
+  return Boolean(spotlight?.lights(message)) && !track.isCut && !message.isLost;
 }
 
 /**

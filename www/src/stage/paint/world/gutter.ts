@@ -1,6 +1,6 @@
 /**
- * Divides the room in the layout `rows`. Messages need the gutter at the left, so a note on a replica
- * goes between the rows, or at least stays clear of the arrowheads.
+ * Divides the room in the layout `rows`. Messages need the gutter at the left, so a pill goes between the
+ * rows if it can. A note in the gutter stays clear of the arrowheads.
  */
 import type { Point } from "../../../canvas/hit.js";
 import { type Disc, discIn, HEADER, type Layout } from "../layout.js";

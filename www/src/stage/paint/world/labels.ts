@@ -5,7 +5,7 @@ import type { Message } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
 import { wrapped } from "../lesson/tags.js";
-import type { PlacedMessage } from "./flight.js";
+import { hasArrow, type PlacedMessage } from "./flight.js";
 import { gutterWidth } from "./gutter.js";
 import type { Label, PlateRequest } from "./plates.js";
 
@@ -23,8 +23,11 @@ const SPACING = { tight: 125, roomy: 260 };
 const LINE = { least: 8, most: 17, share: 0.53, cutAt: 25 };
 /** The number of characters up to which a line counts as short. */
 const SHORT_LINE = 16;
-/** A line in rows is as wide as this share of the stage or of the gutter, or it stays within the gutter. */
-const IN_ROWS = { ofPhone: 0.5, ofGutter: 1.5, within: 0.78 };
+/**
+ * The widths of a line in rows. A wide one takes a share of a phone's stage, or else a multiple of the
+ * gutter. A narrow one takes a share of the gutter.
+ */
+const IN_ROWS = { ofPhone: 0.5, wide: 1.5, narrow: 0.78 };
 /** The greatest number of lines of a sentence in rows. */
 const LINES_MAX = { alone: 4, shared: 2 };
 
@@ -42,6 +45,7 @@ export function labelMessages(
       labels: [],
       dot: isCrowd || placed.message.label?.length === 0 ? QUIET_DOT : DOT_RADIUS,
       isNeeded: false,
+      mayRepeat: true,
       hasArrow: false,
     }));
   }
@@ -55,29 +59,26 @@ export function labelMessages(
   const isRows = layout.kind === "rows";
   const isPhoneRows = isRows && layout.width < PHONE_WIDTH;
   // A tall label in the gutter of a phone would hide the lanes and the arrowheads of the others.
-  const linesMax = LINES_MAX[isPhoneRows && flight.length > 1 ? "shared" : "alone"];
-  const shown = new Set<string>();
+  const prominent = flight.filter(({ message }) => isLit(message) || speeches.has(message));
+  const linesMax = LINES_MAX[isPhoneRows && prominent.length > 1 ? "shared" : "alone"];
   let labelled = 0;
   return flight
     .toSorted((a, b) => rank(a) - rank(b))
     .map((placed) => {
       const { message } = placed;
-      const key = `${message.from} ${message.label}`;
-      // In a gutter, a message that the text is not about gives way to a harm, and to its own copies.
-      const givesWay =
-        !isLit(message) &&
-        ((isPhoneRows && picture.scene.harm) || (isRows && layout.isLesson && shown.has(key)));
+      // The evidence of a harm fills the gutter of a phone.
+      const givesWay = isPhoneRows && picture.scene.harm && !isLit(message);
       const measure = (lines: readonly string[] = []) =>
         givesWay || labelled >= LABELS_MAX ? [] : formsOf(brush, layout, placed, lines);
       const sentences = measure(speeches.get(message))
         .filter(({ lines }) => !isRows || lines.length <= linesMax)
         .map((label) => ({ ...label, asks: message.speech?.asks, isSentence: true }));
       const labels = [...sentences, ...measure(message.label)];
-      shown.add(key);
       labelled += Math.min(1, labels.length);
       const dot = message.label?.length === 0 && !isLit(message) ? QUIET_DOT : DOT_RADIUS;
       const isNeeded = isLit(message) && sentences.length > 0;
-      return { placed, labels, dot, isNeeded, hasArrow: isLit(message) };
+      const mayRepeat = isLit(message) || !isRows || !layout.isLesson;
+      return { placed, labels, dot, isNeeded, mayRepeat, hasArrow: hasArrow(placed, look) };
     });
 }
 
@@ -143,14 +144,14 @@ function formsOf(
   }
   const gutter = gutterWidth(layout);
   const wide = Math.max(
-    IN_ROWS.ofGutter * gutter,
+    IN_ROWS.wide * gutter,
     layout.width < PHONE_WIDTH ? IN_ROWS.ofPhone * layout.width : 0,
   );
   const wrap = (parts: readonly string[], room: number) =>
     parts.flatMap((part) => wrapped(brush, part, room));
   // The way from the client to the first row is short, but has room at its side.
   const flat = Math.min(message.from, message.to) < 0 ? [lines.join(" ")] : lines;
-  return [...(layout.isLesson ? [wrap(flat, wide)] : []), wrap(lines, IN_ROWS.within * gutter)]
+  return [...(layout.isLesson ? [wrap(flat, wide)] : []), wrap(lines, IN_ROWS.narrow * gutter)]
     .filter((form, at, forms) => form.length !== forms[at - 1]?.length)
     .map((form) => measured(brush, form, size));
 }

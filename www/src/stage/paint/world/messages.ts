@@ -9,6 +9,7 @@ import type { Message } from "../../scene/scene.js";
 import type { Drawing } from "../drawing.js";
 import { boxAround, type Disc, gapBetween, LINKED_MAX } from "../layout.js";
 import { drawPauseBadge } from "../marks/badges.js";
+import { hasArrow } from "./flight.js";
 import type { Label, Plate } from "./plates.js";
 import { pathOf, spotOnTrack } from "./tracks.js";
 
@@ -30,13 +31,14 @@ type Style = Pick<Message, "isReply" | "isLost" | "isDuplicate" | "isHeld">;
  */
 export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void {
   const hasTails = plates.length <= TAILED_MAX && layout.count <= LINKED_MAX;
-  for (const { message, track, spot, lines } of plates) {
+  for (const plate of plates) {
+    const { message, track, spot, lines } = plate;
     const { edge } = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
     // A lesson draws no links between its rows, so a dot alone would not show its sender.
     const isInLane = layout.isLesson && layout.kind === "rows" && Boolean(message.label?.length);
     const hasLine = isLit || lines.length > 0 || isInLane;
-    if (isLit && !track.isCut && !message.isLost) {
+    if (hasArrow(plate, look)) {
       const tip = spotOnTrack(track, 1);
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
@@ -116,24 +118,24 @@ export function drawDot(brush: Brush, { x, y, r }: Disc, { edge }: Paint, style:
 /** Draws the arrowheads of the plates. They go behind everything that has a text. */
 export function drawDirections(brush: Brush, { plates, look, layout }: Drawing): void {
   for (const plate of plates.filter(({ lines }) => lines.length > 0)) {
-    const { message, track, spot, x, y, r, halfWidth } = plate;
+    const { message, spot, x, y, r, halfWidth } = plate;
     const paint = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
-    // An arrow shows the direction, unless its link is cut or another message comes the other way on its line.
+    // An arrow shows the direction, unless another message comes the other way on its line.
     const hasOwnLane = layout.kind === "rows" && Math.min(message.from, message.to) < 0;
     const isOpposed = plates.some(
       ({ message: { from, to } }) => from === message.to && to === message.from,
     );
-    const hasArrow = isLit && !track.isCut && (hasOwnLane || !isOpposed);
+    const isDirected = hasArrow(plate, look) && (hasOwnLane || !isOpposed);
     brush.faded(isLit ? 1 : (message.opacity ?? 1), () => {
       if (Math.abs(spot.x - x) > halfWidth || Math.abs(spot.y - y) > r) {
         // Connect a plate that is beside its track to its position on the track.
         brush.line(x, y, spot.x, spot.y).stroke(paint.edge, 1.5);
-        (hasArrow
+        (isDirected
           ? brush.circle(spot.x, spot.y, 3)
           : brush.shape(ARROWHEAD, spot.x, spot.y, 5, spot.angle)
         ).fill(paint.edge);
-      } else if (!hasArrow && !message.isLost) {
+      } else if (!isDirected && !message.isLost) {
         drawNose(brush, plate, paint.edge);
       }
     });

@@ -61,10 +61,13 @@ export function bestPlace(
     return best;
   }
   const spots = spotsAlong(track, limit);
-  for (const aside of track.corners ? ASIDES.lane : isFar ? ASIDES.far : ASIDES.near) {
+  for (const aside of isFar ? ASIDES.far : track.corners ? ASIDES.lane : ASIDES.near) {
     for (const spot of aside === 0 || best.cost > COSTS.aside ? spots : []) {
-      const next = tryPlace(spot, aside, home, label, surroundings);
-      best = next.cost < best.cost ? next : best;
+      // Most spots on a long lane are too far from home to be cheaper.
+      if (Math.hypot(spot.x - home.x, spot.y - home.y) - 2 * label.halfWidth < best.cost) {
+        const next = tryPlace(spot, aside, home, label, surroundings);
+        best = next.cost < best.cost ? next : best;
+      }
     }
   }
   // A plate that has come to lie on another part of its track is attached there.

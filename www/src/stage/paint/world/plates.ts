@@ -7,7 +7,7 @@ import type { Link } from "../../scene/scene.js";
 import type { Disc, Size } from "../layout.js";
 import type { PlacedMessage } from "./flight.js";
 import { bestPlace, type Place, type Surroundings } from "./plate-place.js";
-import { spotOnTrack } from "./tracks.js";
+import { spotOnTrack, type Track } from "./tracks.js";
 
 /** The text of a message, and the size of its plate. `r` is half the plate's height. */
 export interface Label {
@@ -28,10 +28,12 @@ export interface PlateRequest {
   /** The radius of the dot that is drawn if no label fits. */
   readonly dot: number;
   /**
-   * True if a text relies on the message's sentence. Unless another message has said it, the sentence
-   * may leave its track, and the shortest label is shown even if it covers something.
+   * True if a text relies on the message's sentence. The first message with that sentence may have it far
+   * from a curved track, and gets a label even if that covers something.
    */
   readonly isNeeded: boolean;
+  /** False if the message is a dot once its sender has an equal label on the stage. */
+  readonly mayRepeat: boolean;
   /** True if an arrow is drawn to the receiver. */
   readonly hasArrow: boolean;
 }
@@ -46,7 +48,10 @@ interface Choice {
 
 /** The radius of the room for an arrowhead. */
 const ARROWHEAD = 7;
-/** Added to the cost of a label's place: for each of its lines, and for other lines than in the last frame. */
+/**
+ * These are added to the cost of a label's place. `line` is charged for each line of text, and `change` if
+ * the label had another number of lines in the last frame.
+ */
 const COSTS = { line: 70, change: 400 };
 /** The part of the way to its new position that a label moves in a frame, so that it never jumps. */
 const GLIDE = 0.3;
@@ -69,13 +74,16 @@ export class PlateArranger {
     const obstacles = [...taken];
     const arrowheads = requests
       .filter(({ hasArrow }) => hasArrow)
-      .map(({ placed }) => ({ ...spotOnTrack(placed.track, 1), r: ARROWHEAD }));
-    const said = new Set<string | undefined>();
+      .map(({ placed }) => arrowheadOn(placed.track));
+    const sentences = new Set<string | undefined>();
+    const shown = new Set<string>();
     this.#offsets = new Map();
-    return requests.map(({ placed, labels, dot, isNeeded }, at) => {
+    return requests.map(({ placed, labels, dot, isNeeded, mayRepeat }, at) => {
       const { message, spot, track } = placed;
       const last = before?.get(message.id);
       const sentence = labels[0]?.lines.join();
+      const likeness = `${message.from} ${message.label}`;
+      const isDot = (last === "dot" && !isNeeded) || (!mayRepeat && shown.has(likeness));
       // One label could fill a short link, so it leaves a point free for each further sentence there.
       const reserved = requests
         .slice(at + 1)
@@ -83,9 +91,9 @@ export class PlateArranger {
         .map((other) => ({ ...spotOnTrack(track, other.placed.message.share), r: ARROWHEAD }));
       const chosen = choose(
         placed,
-        last === "dot" && !isNeeded ? [] : labels,
+        isDot ? [] : labels,
         { obstacles: [...obstacles, ...reserved], arrowheads, room },
-        isNeeded && !said.has(sentence),
+        isNeeded && !sentences.has(sentence),
         typeof last === "object" ? last.lines : undefined,
       );
       if (!chosen) {
@@ -108,10 +116,18 @@ export class PlateArranger {
       this.#offsets.set(message.id, { ...offset, lines: label.lines.length });
       // A plate beside its track is tied to its spot, which must stay visible.
       obstacles.push(plate, { ...place.spot, r: 0 });
-      said.add(sentence);
+      sentences.add(sentence);
+      shown.add(likeness);
       return plate;
     });
   }
+}
+
+/** Returns the room for an arrowhead, which lies behind its tip. */
+function arrowheadOn(track: Track): Disc {
+  const { x, y, angle } = spotOnTrack(track, 1);
+  const back = ARROWHEAD / 2;
+  return { x: x - back * Math.cos(angle), y: y - back * Math.sin(angle), r: ARROWHEAD };
 }
 
 function isAlong(a: Link, b: Link): boolean {
@@ -129,7 +145,7 @@ function choose(
   const sentences = labels.filter(({ isSentence }) => isSentence);
   const attempts = [
     { forms: sentences, isFar: false },
-    { forms: isNeeded ? sentences : [], isFar: true },
+    { forms: isNeeded && !placed.track.corners ? sentences : [], isFar: true },
     { forms: labels.filter(({ isSentence }) => !isSentence), isFar: false },
   ];
   const costOf = ({ label: { lines }, place }: Choice) =>

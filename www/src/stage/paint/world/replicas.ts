@@ -38,6 +38,8 @@ const CAPTION_SIZE_MAX = 14;
 /** The least radius of a disc that shows both its role and its term. */
 export const BOTH_CAPTIONS_FROM = 30;
 const LEADING = 3;
+/** A long term is narrowed by up to this factor before it is left out. */
+const SQUEEZE = 1.35;
 /** A small disc: the least radii for a name inside and for a follower's label outside, and that label's measures. */
 const SMALL = { named: 9, labelled: 11, reach: 14, width: 30 };
 
@@ -85,7 +87,8 @@ function drawTexts(
   { layout, look }: Picture,
 ): void {
   const isCrashed = replica.status === "crashed";
-  const store = layout.hasStoresInDiscs && !isCrashed ? replica.store : undefined;
+  const storeFrom = layout.kind === "rows" ? NAMED_INSIDE : 0;
+  const store = layout.hasStoresInDiscs && !isCrashed && r >= storeFrom ? replica.store : undefined;
   const storeRoom = Math.max(2 * LINE_HEIGHT_MIN, SHARES.storeHeight * r);
   // A lesson does not speak of stores before they hold something.
   const lines =
@@ -112,7 +115,10 @@ function drawTexts(
   };
   const terms =
     replica.term === undefined ? [] : [say(words.term, { term: replica.term }), `t${replica.term}`];
-  const term = caption(isCrashed || look.hidesTerms ? [] : terms, 400, SHARES.termWidth);
+  const shownTerms = isCrashed || look.hidesTerms ? [] : terms;
+  const term =
+    caption(shownTerms, 400, SHARES.termWidth) ??
+    caption(shownTerms.slice(-1), 400, SQUEEZE * SHARES.termWidth);
   // A further line would push the term out of a small disc.
   const role = caption(
     term && r < BOTH_CAPTIONS_FROM ? [] : rolesOf(replica),
@@ -160,7 +166,9 @@ function drawTexts(
     );
   }
   if (term) {
-    brush.font("center", 400, size).text(term, x, nextLine(size + LEADING), ink);
+    brush
+      .font("center", 400, size)
+      .squeezed(term, x, nextLine(size + LEADING), ink, SHARES.termWidth * r);
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Endpoint } from "../../../../pkg/raftarium.js";
 import type { Point } from "../../../canvas/hit.js";
 import type { Link, Scene } from "../../scene/scene.js";
-import { boxAround, clamp, type Disc, type Layout, LINKED_MAX } from "../layout.js";
+import { boxAround, clamp, type Disc, type Layout, LINKED_MAX, orderOf } from "../layout.js";
 import { gutterWidth } from "./gutter.js";
 
 export interface Track {
@@ -215,13 +215,15 @@ function gutterTrack(layout: Layout, from: Disc, to: Disc, link: Link): Track {
       ? { from: { ...from, x }, to, bend: 0, corners }
       : { from, to: { ...to, x }, bend: 0, corners };
   }
-  const reach = (laneOf(link) - 1) / Math.max(2, layout.count - 2);
+  const rowOf = (id: number) => orderOf(layout).indexOf(id) + 1;
+  const reach =
+    (laneOf({ from: rowOf(link.from), to: rowOf(link.to) }) - 1) / Math.max(2, layout.count - 2);
   return elbowTrack(from, to, {
     x:
       gutterWidth(layout) *
       (GUTTER_LANES.nearest -
         GUTTER_LANES.spread * reach -
-        (link.from > link.to ? GUTTER_LANES.upwards : 0)),
+        (from.y > to.y ? GUTTER_LANES.upwards : 0)),
   });
 }
 
