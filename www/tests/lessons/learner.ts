@@ -1,6 +1,6 @@
 /** Plays the lessons in Node, with the page's own controller and guide. Frames and timers run on demand. */
 import { readFileSync } from "node:fs";
-import { type Action, initSync, shippedTitles } from "../../pkg/raftarium.js";
+import { type Action, initSync, shippedTitles, type View } from "../../pkg/raftarium.js";
 import type { GuideState } from "../../src/core/guide-state.js";
 import type { State } from "../../src/core/state.js";
 import type { Subject } from "../../src/core/subject.js";
@@ -37,6 +37,15 @@ export class Learner {
     return this.controller.run?.simulation.digest();
   }
 
+  get view(): View {
+    return this.controller.session.world().simulation.view();
+  }
+
+  /** The moves of the shown task's solution. */
+  get solution(): Action[] {
+    return this.state.lesson.steps[this.state.at]?.task?.solution.map((move) => move.do) ?? [];
+  }
+
   /** Opens an address such as `lesson-3.4`, and waits at its step. */
   open(address: string): void {
     const destination = destinationIn(address.replace("#learn.", ""));
@@ -65,13 +74,34 @@ export class Learner {
           `The guide stays ${this.state.phase} after ${JSON.stringify(this.state.made)}`,
         );
       }
-      this.#ms += FRAME_MS;
-      for (const call of [...this.#due]) {
-        if (this.#due.delete(call)) {
-          call(this.#ms);
-        }
-      }
+      this.#drawFrame();
       see?.();
+    }
+  }
+
+  /** Draws frames until a condition holds or the try is over, and presses “Continue” at each pause. */
+  watchUntil(holds: (view: View) => boolean): void {
+    const isOver = () => this.state.ended || this.state.solved || this.state.reached;
+    while (!isOver() && !holds(this.view)) {
+      if (this.state.phase === "waiting") {
+        this.guide.letRun();
+      }
+      this.#drawFrame();
+    }
+  }
+
+  /** Lets at least this much virtual time pass, unless the try is over sooner. */
+  watchFor(us: number): void {
+    const endUs = this.view.now_us + us;
+    this.watchUntil(({ now_us }) => now_us >= endUs);
+  }
+
+  #drawFrame(): void {
+    this.#ms += FRAME_MS;
+    for (const call of [...this.#due]) {
+      if (this.#due.delete(call)) {
+        call(this.#ms);
+      }
     }
   }
 

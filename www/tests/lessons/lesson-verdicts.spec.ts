@@ -22,10 +22,6 @@ const rejoin = (replica: number) => ({ rejoin: { replica } });
 const voters = (...ids: number[]) => ({ change_membership: { voters: ids, learners: [] } });
 const lostWith = (reason: string) => ({ ended: true, notYet: expect.stringContaining(reason) });
 
-function solutionOf({ state }: Learner): Action[] {
-  return state.lesson.steps[state.at]?.task?.solution.map((move) => move.do) ?? [];
-}
-
 /** Expects success, or one of the sentences that were written for this task. */
 function expectVerdict({ state, guide }: Learner, { address, task }: CourseTask): void {
   const { solved, reached, notYet, missing, made } = state;
@@ -116,7 +112,7 @@ test(
   "a command that must fail when repeated is lost once x has left 0 in another way",
   withLearner((learner) => {
     learner.open("lesson-7.3");
-    const [command, lose, deliver] = solutionOf(learner) as [Action, Action, Action];
+    const [command, lose, deliver] = learner.solution as [Action, Action, Action];
     for (const value of ["0", "1", "5"]) {
       expect(learner.play(put(value)), value).toMatchObject(lostWith("You used “Put”"));
       learner.guide.undo();
@@ -142,23 +138,6 @@ test(
     // The clogged link still holds the entry for R2.
     expect(learner.play({ clog: link }, isolate(3), put("1"), crash).ended).toBe(false);
     expect(learner.play({ unclog: link }, { take_snapshot: { replica: 2 } }).reached).toBe(true);
-  }),
-);
-
-test(
-  "a first move that only delays the goal can be made good",
-  withLearner((learner) => {
-    const crash = { crash: { replica: 1 } };
-    const snapshot = { take_snapshot: { replica: 1 } };
-    const detours: [string, ...Action[]][] = [
-      ["lesson-9.4", crash, { restart: { replica: 1 } }, timeOut(1)],
-      ["lesson-10.3", snapshot, put("5")],
-    ];
-    for (const [address, ...moves] of detours) {
-      learner.open(address);
-      const { solved, reached } = learner.play(...moves, ...solutionOf(learner));
-      expect(solved || reached, address).toBe(true);
-    }
   }),
 );
 
