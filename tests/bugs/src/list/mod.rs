@@ -24,8 +24,6 @@ pub struct Bug {
     pub name: &'static str,
     /// The stage that introduces the rule that the bug breaks.
     pub stage: Stage,
-    /// True if the bug was collected after the judge was tuned. Such bugs are scored separately.
-    pub held_out: bool,
     /// The mistake, in one sentence.
     pub mistake: &'static str,
     /// A scenario in which the mistake breaks safety or liveness in this node.

@@ -39,21 +39,12 @@ struct Find {
 /// The finds of one bug: with state reports, and without.
 type Row = [Option<Find>; 2];
 
-/// Prints the tables of the bugs that the judge was tuned on, and of the others.
+/// Prints a row for each bug that needs no stage, and the totals.
 pub(crate) fn print(arguments: &Arguments) -> Result<(), String> {
-    print_table(arguments, false)?;
-    print_table(arguments, true)
-}
-
-/// Prints the table and the totals, either of the bugs that were held out or of the others.
-fn print_table(arguments: &Arguments, held_out: bool) -> Result<(), String> {
     let mut bugs = arguments.bugs.clone();
-    bugs.retain(|bug| bug.held_out == held_out && !bug.needs_stage());
+    bugs.retain(|bug| !bug.needs_stage());
     if bugs.is_empty() {
         return Ok(());
-    }
-    if held_out {
-        println!("\nThese bugs were collected after the judge was tuned:\n");
     }
     println!("| bug | source | with state reports | without |\n|---|---|---|---|");
     let mut rows: Vec<Row> = Vec::new();
