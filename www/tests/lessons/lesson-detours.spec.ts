@@ -54,6 +54,18 @@ test(
 );
 
 test(
+  "a put can still disappear after R2 has taken over",
+  withLearner((learner) => {
+    learner.open("lesson-7.4");
+    for (const move of [timeOut(2), put("1"), { isolate: { replica: 2 } }, put("1"), timeOut(3)]) {
+      learner.play(move);
+      learner.watchFor(SETTLED_US);
+    }
+    expect(learner.play({ rejoin: { replica: 2 } }).solved).toBe(true);
+  }),
+);
+
+test(
   "votes can still split after one replica has timed out twice",
   withLearner((learner) => {
     for (const first of [1, 2, 3]) {

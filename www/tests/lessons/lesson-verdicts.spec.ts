@@ -142,6 +142,28 @@ test(
 );
 
 test(
+  "a second leader in term 1 is out of reach once an election has ended otherwise",
+  withLearner((learner) => {
+    const tries: [string, ...Action[]][] = [
+      ["R2 has refused R3", timeOut(3)],
+      ["never return to term 1", timeOut(2)],
+      ["never return to term 1", timeOut(3), timeOut(3)],
+    ];
+    for (const [reason, ...moves] of tries) {
+      learner.open("lesson-6.4");
+      learner.play(...moves);
+      learner.watchFor(150_000);
+      expect.soft(learner.state, JSON.stringify(moves)).toMatchObject(lostWith(reason));
+    }
+    // A candidate repeats a request that got no reply, so R2 may come back late.
+    learner.open("lesson-6.4");
+    learner.play({ crash: { replica: 2 } }, timeOut(3));
+    learner.watchFor(500_000);
+    expect(learner.play({ restart: { replica: 2 } }).reached).toBe(true);
+  }),
+);
+
+test(
   "Figure 8 says what is missing, and Undo takes back only the last move",
   withLearner((learner) => {
     const said = () => learner.state.notYet ?? learner.state.missing;
