@@ -100,26 +100,22 @@ fn a_design_with_late_saves_late_heartbeats_and_many_answers_fails_no_test() {
 
 #[test]
 fn a_design_that_takes_snapshots_early_passes_the_stage() {
-    let mut wrong = Vec::new();
-    for traits in [
-        "compacts-at-once",
-        "compacts-at-once no-op pipeline",
-        "compacts-at-timer",
-        "compacts-at-timer batches",
+    for (traits, expected) in [
+        ("compacts-at-once", &[][..]),
+        ("compacts-at-once no-op pipeline", &[]),
+        ("compacts-at-random", &[]),
+        ("compacts-at-random batches", &["matching-suffix"]),
     ] {
+        let mut unreached = Vec::new();
         for test in Stage::Snapshots.tests() {
             let run = judge(&test.settings(), solution(Stage::Snapshots, traits));
-            let result = run.test.unwrap();
-            if result.status != Status::Passed {
-                let title = run.failure.map(|failure| failure.title);
-                wrong.push(format!(
-                    "{traits}, {}: {title:?} {:?}",
-                    test.name, result.reason
-                ));
+            assert_eq!(run.failure, None, "{traits}, {}", test.name);
+            if run.test.unwrap().status == Status::NotReached {
+                unreached.push(test.name);
             }
         }
+        assert_eq!(unreached, expected, "{traits}");
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

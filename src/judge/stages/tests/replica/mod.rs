@@ -278,7 +278,8 @@ impl Replica {
         if term > self.term || term < self.term && self.has_for("lowers-term", kind) {
             self.enter_term(term, kind);
         }
-        if kind == "tick" && self.has("compacts-at-timer") {
+        // The timeout is drawn anew for each input, so it serves as a random number.
+        if kind == "tick" && self.has("compacts-at-random") && self.timeout_us.is_multiple_of(2) {
             self.take_snapshot();
         }
         let is_current = term == self.term || self.has_for("obeys-old", kind);
