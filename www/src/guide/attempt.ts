@@ -77,7 +77,7 @@ export class Attempt {
     const goals = task ? [...goalsOf(task), ...this.#deadEnds.map((it) => it.if)] : [];
     this.moves = [];
     // A detour from a story is kept, so that the user can return to it in the laboratory.
-    this.#playback.forgetTries((this.#state?.place ?? this.#step?.task) !== undefined);
+    this.#playback.forgetTries(this.#step?.task !== undefined);
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
     this.#playback.run?.look((world) => world.pursue(goals, fromUs));
   }

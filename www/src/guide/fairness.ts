@@ -37,13 +37,20 @@ export function isSpent({ actions, solution }: Task, { used, made }: Moves): boo
  * solution's two moves count as simultaneous. Returns `undefined` if no early pause is needed.
  */
 export function nextMoveInUs({ solution }: Task, { used, made }: Moves): number | undefined {
-  const [last, next] = [solution[made.length - 1], solution[made.length]];
-  const gapUs = last && next ? next.at_us - last.at_us : Number.POSITIVE_INFINITY;
-  if (gapUs <= AT_ONCE_US) {
+  const gapAfter = (at: number) => {
+    const [last, next] = [solution[at], solution[at + 1]];
+    return last && next ? next.at_us - last.at_us : Number.POSITIVE_INFINITY;
+  };
+  if (gapAfter(made.length - 1) <= AT_ONCE_US) {
     // A learner who has only sent a request wants to watch it travel.
     return used > 0 ? 0 : undefined;
   }
-  return gapUs <= IN_FLIGHT_US ? gapUs : undefined;
+  // After a spare move the learner is no longer in step with the solution, and needs the pause just as much.
+  const last = made.at(-1);
+  const alike = [...solution.entries()].filter(([, move]) => last && serves(move.do, last));
+  return [made.length - 1, ...alike.map(([at]) => at)]
+    .map(gapAfter)
+    .find((gapUs) => gapUs > AT_ONCE_US && gapUs <= IN_FLIGHT_US);
 }
 
 /**
@@ -51,10 +58,11 @@ export function nextMoveInUs({ solution }: Task, { used, made }: Moves): number 
  * if it is too early to show it. The feedback describes a complete attempt, so it is withheld while
  * the learner's moves could still be the beginning of a solution.
  */
-export function earlyMiss(task: Task, index: number, { made }: Moves): string | undefined {
+export function earlyMiss(task: Task, index: number, moves: Moves): string | undefined {
+  const { made } = moves;
   const miss = task.not_yet[index];
   const solution = actionsOf(task.solution);
-  if (isOnTheWay(solution, made)) {
+  if (isOnTheWay(task, moves)) {
     return undefined;
   }
   if (!miss || made.length >= solution.length) {
@@ -77,18 +85,20 @@ export function isSameMove(a: Action, b: Action): boolean {
   return canonical(a) === canonical(b);
 }
 
-/** True if the moves are an unfinished solution apart from spare requests, and the last one has helped. */
-function isOnTheWay(solution: readonly Action[], made: readonly Action[]): boolean {
+/** True if the moves contain an unfinished solution, and the last one has helped. */
+export function isOnTheWay({ solution }: Task, { made }: Moves): boolean {
   let [next, hasHelped] = [0, false];
   for (const move of made) {
-    const [right, isRequest] = [solution[next], "request" in move];
-    hasHelped = right !== undefined && (isRequest ? isSameKind : isSameMove)(right, move);
-    if (!hasHelped && !isRequest) {
-      return false;
-    }
+    const right = solution[next]?.do;
+    hasHelped = right !== undefined && serves(right, move);
     next += Number(hasHelped);
   }
   return hasHelped && next < solution.length;
+}
+
+/** True if a move does the job of a solution's move. Any request counts, whatever its value. */
+function serves(right: Action, move: Action): boolean {
+  return ("request" in move ? isSameKind : isSameMove)(right, move);
 }
 
 function isSameKind(a: Action, b: Action): boolean {

@@ -34,6 +34,8 @@ export class RaftGuideBar extends Part {
   /** The text in the value field. It is filled in automatically until the user types their own. */
   #value = "";
   #typed = false;
+  /** The parent of this bar and the stage. The focus may be in either while the actions are open. */
+  #cluster: HTMLElement | null = null;
   readonly #resized = new ResizeObserver(() => this.#place());
 
   static override styles = [
@@ -173,8 +175,15 @@ export class RaftGuideBar extends Part {
     this.#place();
   }
 
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#cluster = this.parentElement;
+    this.#cluster?.addEventListener("keydown", this.#escape);
+  }
+
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    this.#cluster?.removeEventListener("keydown", this.#escape);
     this.#resized.disconnect();
   }
 
@@ -231,6 +240,17 @@ export class RaftGuideBar extends Part {
     this.controller.inspect(undefined);
     if (clicks === 0) {
       this.#stage?.focus();
+    }
+  };
+
+  readonly #escape = ({ key, defaultPrevented }: KeyboardEvent) => {
+    const box = this.renderRoot.querySelector(".about");
+    if (key === "Escape" && box && !defaultPrevented) {
+      const hadFocus = box.matches(":focus-within");
+      this.controller.inspect(undefined);
+      if (hadFocus) {
+        this.#stage?.focus();
+      }
     }
   };
 

@@ -27,7 +27,7 @@ const HIDDEN_PX_MIN = 3;
 
 export class RaftGuide extends Part {
   declare controller: GuidedController;
-  static override properties = { hasMore: { state: true } };
+  static override properties = { hasMore: { state: true }, hidesEnding: { state: true } };
   static override readonly draws = [
     "guide",
     "coursePage",
@@ -47,6 +47,8 @@ export class RaftGuide extends Part {
 
   /** True if the buttons at the lower edge hide some of the text. */
   declare private hasMore: boolean | undefined;
+  /** True if most of the second of two stacked endings is below the buttons. */
+  declare private hidesEnding: boolean | undefined;
   /** The state that was rendered last. */
   #rendered: GuideState | undefined;
   /** True if the focus was in this part before an update. */
@@ -101,14 +103,19 @@ export class RaftGuide extends Part {
     const endings = controller.guide.school.endingsAt(state);
     const trial = controller.guide.school.clockTrialAt(state);
     this.toggleAttribute("compares", controller.guide.school.hidesStageAt(state));
+    // “Next” would lead past an ending that the reader has not seen.
+    const toEnding =
+      endings && this.hidesEnding
+        ? { label: `${harm.rule_on} ↓`, press: this.#scrollToEnd }
+        : undefined;
     return html`${whereabouts(controller, state)}
       <div class="words" aria-live="polite">${stepWords(controller, state)}${catchUpNote(controller.state)}</div>
       ${endings ? html`<raft-endings .controller=${controller} .endings=${endings}></raft-endings>` : nothing}
       ${trial ? html`<raft-clock-trial .controller=${controller} .lesson=${trial}></raft-clock-trial>` : nothing}
       ${flawNote(controller, state)}
       <div class="act">
-        ${this.hasMore ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${endings ? harm.rule_on : words.more_below} ↓</button>` : nothing}
-        ${buttons(controller, state, this.#explore)}
+        ${this.hasMore && !toEnding ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}
+        ${buttons(controller, state, this.#explore, toEnding)}
       </div>
       <div class="answer" role="status">${feedback(controller.guide, state)}</div>`;
   }
@@ -180,14 +187,17 @@ export class RaftGuide extends Part {
     const isAtEdge = act !== undefined && act.bottom >= this.getBoundingClientRect().bottom - 1;
     const hiddenPx = this.scrollHeight - this.clientHeight - this.scrollTop;
     this.hasMore = isAtEdge && hiddenPx >= HIDDEN_PX_MIN;
+    const endings = this.renderRoot.querySelector("raft-endings")?.shadowRoot;
+    const second = endings?.querySelector("canvas:last-of-type")?.getBoundingClientRect();
+    this.hidesEnding = this.hasMore && act && second && second.top + second.height / 2 > act.top;
   }
 
   readonly #scrollOn = () => {
     const covered = this.renderRoot.querySelector(".act")?.clientHeight ?? 0;
-    // Two endings are stacked here, and the second one comes last.
-    const hasEndings = this.renderRoot.querySelector("raft-endings") !== null;
-    this.scrollBy({ top: hasEndings ? this.scrollHeight : 0.5 * (this.clientHeight - covered) });
+    this.scrollBy({ top: 0.5 * (this.clientHeight - covered) });
   };
+
+  readonly #scrollToEnd = () => this.scrollBy({ top: this.scrollHeight });
 
   readonly #explore = () => {
     this.dispatchEvent(new CustomEvent("explore", { bubbles: true, composed: true }));

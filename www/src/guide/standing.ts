@@ -4,7 +4,7 @@ import type { Action, AttemptSoFar, Goal, GoalView } from "../../pkg/raftarium.j
 import type { GuideState, Task } from "../core/guide-state.js";
 import { outcome } from "../core/world/copies.js";
 import type { DeadEnd } from "./course/course.js";
-import { earlyMiss, nextMoveInUs } from "./fairness.js";
+import { earlyMiss, isOnTheWay, nextMoveInUs } from "./fairness.js";
 import { limitIn } from "./outcome.js";
 import { hasForm } from "./state.js";
 
@@ -45,10 +45,11 @@ export function verdictAt(
   state: GuideState,
   timerUs: number,
 ): Partial<GuideState> {
+  const isMeasured = limitIn(task.goal) !== undefined && "request" in (state.made.at(-1) ?? {});
   // The try is complete if it has been measured, or if the learner has let a quick move's moment pass.
   const isComplete =
     task.reads !== undefined ||
-    (limitIn(task.goal) !== undefined && "request" in (state.made.at(-1) ?? {})) ||
+    (isMeasured && !isOnTheWay(task, state)) ||
     (hasWaited && nextMoveInUs(task, state) !== undefined);
   const text = task.not_yet[holding]?.say;
   const waitsInVain =

@@ -15,9 +15,13 @@ export function outlineNames(majorities: Majorities, name: HalfName): string[] {
 }
 
 /** Returns the question that the counters answer, and says whose copies count. */
-export function questionOf({ index, needs, isRuleOff }: Majorities): string {
-  const usual = { both: words.question, old: words.question_old, new: words.question_new }[needs];
-  return say(isRuleOff ? words.question_all : usual, { index });
+export function questionOf({ index, leader, needs, isRuleOff }: Majorities): string {
+  const usual = { both: words.who_has, old: words.who_has_old, new: words.who_has_new }[needs];
+  // Another leader may have a different entry at the same index.
+  const entry = leader
+    ? say(words.entry_of, { replica: replicaName(leader), index })
+    : say(words.entry, { index });
+  return say(isRuleOff ? words.who_has_all : usual, { entry });
 }
 
 /** Returns a counter's texts. `isEnough` is `undefined` if the entry does not need this half. */
@@ -47,7 +51,7 @@ export function consequenceOf(majorities: Majorities) {
   if (short.length === 0) {
     return {
       tone: "success",
-      reason,
+      reason: isRuleOff ? words.has_both_anyway : reason,
       title: isCommitted ? say(words.committed, { index }) : say(words.stored, { index }),
     } as const;
   }

@@ -117,12 +117,29 @@ test("on a small phone, a long verdict leaves Continue uncovered", async ({ page
   expect(y + height).toBeLessThan((await boxOf(cluster.locator(".act"))).y - 24);
 });
 
-test("on a small phone, one press leads from the first ending to the second", async ({ page }) => {
+test("on a small phone, the big button leads to the second ending before it leads on", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-5.8.4");
-  await cluster.getByText("Rule on ↓").click();
+  await press(cluster, "Rule on ↓");
   await expect(cluster.getByRole("img", { name: /^Rule on/ })).toBeInViewport({ ratio: 0.99 });
-  await expect(cluster.locator(".more")).toHaveCount(0);
+  await expect(cluster.locator(".big")).toHaveText("Next");
+});
+
+test("a verdict names the wrong answer, which may have scrolled out of sight", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const cluster = await openScreen(page, "#learn.lesson-8.6.2");
+  await press(cluster, "As soon as a majority confirms that it leads");
+  await press(cluster, "Check my answer");
+  await expect(cluster.locator(".not")).toContainText(
+    "You chose “As soon as a majority confirms that it leads”. That is not enough.",
+  );
+  await page.goto("about:blank");
+  await openScreen(page, "#learn.exam-after.4");
+  await press(cluster, "Entry 1");
+  await press(cluster, "Check my answer");
+  await expect(cluster.locator(".not")).toContainText("You missed “Entry 2”.");
 });
 
 test("on a small phone, the lease's axis is in view with its slider", async ({ page }) => {

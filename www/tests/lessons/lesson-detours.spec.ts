@@ -1,7 +1,7 @@
-/** Wrong moves that only look fatal. A dead end for any of them would call a winnable task lost. */
+/** Wrong or spare moves that only look fatal. The task stays winnable after them, and the page helps to win it. */
 import { expect, test } from "@playwright/test";
-import type { Action, View } from "../../pkg/raftarium.js";
-import { type Learner, put, withLearner } from "./learner.js";
+import type { Action } from "../../pkg/raftarium.js";
+import { put, withLearner } from "./learner.js";
 
 /** The time in which the messages that a move causes have arrived or got lost. */
 const SETTLED_US = 100_000;
@@ -10,25 +10,6 @@ const crash = (replica: number) => ({ crash: { replica } });
 const restart = (replica: number) => ({ restart: { replica } });
 const timeOut = (replica: number) => ({ time_out: { replica } });
 const voters = (...ids: number[]) => ({ change_membership: { voters: ids, learners: [] } });
-const isIdle = ({ clients }: View) => clients[0]?.current === undefined;
-
-/** Puts x = 1 in “Twice in the log”, and loses this many replies, each while the cluster plays. */
-function loseReplies(learner: Learner, count: number): void {
-  const { controller } = learner;
-  const [request, lose, deliver] = learner.solution as [Action, Action, Action];
-  const entries = ({ replicas }: View) => replicas[0]?.log.last_index ?? 0;
-  learner.watchUntil(isIdle);
-  controller.attempt(request);
-  for (let lost = 0; lost < count; lost += 1) {
-    const before = entries(learner.view);
-    learner.watchUntil((now) => entries(now) > before);
-    controller.attempt(lose);
-    learner.watchFor(SETTLED_US);
-    controller.attempt(deliver);
-  }
-  learner.watchUntil(isIdle);
-  learner.watch();
-}
 
 test(
   "the solution still wins once wrong moves have been made good",
@@ -82,31 +63,48 @@ test(
 );
 
 test(
-  "a request can still get into the log twice after two spare puts",
+  "after spare puts, the page still pauses for the quick move, and a repeated request wins",
   withLearner((learner) => {
-    for (const [value, replies] of [
-      ["1", 1],
-      ["5", 3],
-    ] as const) {
+    for (const spare of [["1"], ["5"], ["1", "1"], ["5", "5"], ["1", "5"]]) {
       learner.open("lesson-7.2");
-      learner.play(put(value), put(value));
-      loseReplies(learner, replies);
-      expect(learner.state.solved, value).toBe(true);
+      for (const value of spare) {
+        learner.play(put(value));
+        learner.guide.letRun();
+        learner.watch();
+      }
+      expect(learner.play(...learner.solution).solved, spare.join()).toBe(true);
     }
   }),
 );
 
 test(
-  "a request that is in the log twice is never said to be there once",
+  "a move of the solution is no mistake, even after a spare move or before a measured put",
   withLearner((learner) => {
-    for (const [spare, reason] of [
-      [[put("5")], "Your request is in the log twice"],
-      [[put("5"), put("5")], "you have used them all"],
-    ] as const) {
-      learner.open("lesson-7.2");
-      learner.play(...spare);
-      loseReplies(learner, 1);
-      expect.soft(learner.state.notYet ?? learner.state.missing).toContain(reason);
-    }
+    learner.open("lesson-7.4");
+    const steps = [{ isolate: { replica: 1 } }, put("1"), timeOut(2)];
+    learner.play({ isolate: { replica: 3 } }, { rejoin: { replica: 3 } }, ...steps);
+    expect(learner.state).toMatchObject({
+      notYet: undefined,
+      missing: expect.stringContaining("can’t reach R1"),
+    });
+
+    learner.open("lesson-10.5.2");
+    learner.play({ transfer_leadership: { to: 3 } }, put("1"));
+    expect(learner.state).toMatchObject({
+      notYet: undefined,
+      missing: expect.stringContaining("the second that counts"),
+    });
+  }),
+);
+
+test(
+  "a clock that is stopped after its lease has ended is still said to be too late",
+  withLearner((learner) => {
+    learner.open("lesson-8.4");
+    learner.play({ isolate: { replica: 1 } });
+    learner.guide.letRun();
+    learner.watch();
+    learner.play({ stall_clock: { replica: 1, for_us: 10_000_000 } });
+    expect(learner.state.notYet ?? learner.state.missing).toContain("stop the clock first");
   }),
 );

@@ -80,7 +80,7 @@ test("sessions, delays and skipped entries are shown where the steps are about t
   const cluster = await openCourse(page);
   const sessions = "With the rule: sessions";
   expect(await textsAt(cluster, 7, sessions)).toEqual(
-    including("#1: Put x=1", "(delayed)", "Your session", "last applied: #1"),
+    including("#1: Put x=1 (delayed)", "Your session", "last applied: #1"),
   );
   expect(await textsAt(cluster, 7, sessions, 3)).toEqual(
     including("#1", "#2", "last applied: #2", "#1 skipped"),

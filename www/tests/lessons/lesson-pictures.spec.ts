@@ -186,6 +186,7 @@ test("on a small phone, the entry that a text names keeps its command", async ({
     ["10.1", /x=3/],
     ["10.1.5", /y=2/],
     ["9.2.2", /\+R?4,R?5/],
+    ["9.1.5", /x=1/],
   ] as const) {
     const cluster = await openScreen(page, `#learn.lesson-${step}`);
     const inLog = async () => {
@@ -239,7 +240,7 @@ test.describe("on a small phone", () => {
   }
 
   test("the evidence beside five rows is hardly narrowed", async ({ page }) => {
-    const { texts } = await textsAt(page, "9.1.4", /^(new leader has|no x = 1)$/);
+    const { texts } = await textsAt(page, "9.1.4", /^(new leader( has)?|no x = 1)$/);
     expect(texts).toHaveLength(2);
     for (const { mark } of texts) {
       expect(mark.width / mark.naturalWidth).toBeGreaterThan(0.8);

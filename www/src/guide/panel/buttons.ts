@@ -13,8 +13,16 @@ import { answersAtOnce, questionOf } from "../state.js";
 import { storyAfter } from "../stories.js";
 import { type BigButton, bigButton } from "./big-button.js";
 
-/** Renders the buttons of the shown step. `explore` leaves the guide for the laboratory. */
-export function buttons(controller: GuidedController, state: GuideState, explore: () => void) {
+/**
+ * Renders the buttons of the shown step. `explore` leaves the guide for the laboratory. If `instead` is
+ * given, it takes the place of the big button.
+ */
+export function buttons(
+  controller: GuidedController,
+  state: GuideState,
+  explore: () => void,
+  instead?: BigButton,
+) {
   const { exercise, phase } = state;
   if (exercise?.asksNumber) {
     return numberForm(controller);
@@ -24,7 +32,7 @@ export function buttons(controller: GuidedController, state: GuideState, explore
   if (ofExercise) {
     return ofExercise;
   }
-  return html`${bigButton(mainButton(controller, state))}${smallButtons(controller.guide, state, explore)}`;
+  return html`${bigButton(instead ?? mainButton(controller, state))}${smallButtons(controller.guide, state, explore)}`;
 }
 
 function mainButton(controller: GuidedController, state: GuideState): BigButton {

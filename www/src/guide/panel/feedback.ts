@@ -51,13 +51,30 @@ function soFar({ outcome, missing, phase }: GuideState) {
 }
 
 /** Renders whether a guess was correct, followed by the outcome and the lesson to draw from it. */
-function guessVerdict({ solved, notYet, outcome }: GuideState, { happened, learned }: Task) {
+function guessVerdict(state: GuideState, { happened, learned }: Task) {
+  const { solved, notYet, outcome } = state;
   const story = [happened, learned].filter(Boolean).join(" ");
   if (solved) {
     return html`<p class="yes"><b>${lessons.right}</b> ${sentences(story)}</p>`;
   }
-  return html`<p class="not"><b>${lessons.not_quite}</b> ${sentences(notYet ?? story, outcome)}
+  return html`<p class="not"><b>${lessons.not_quite}</b> ${sentences(mistakeIn(state), notYet ?? story, outcome)}
     ${notYet && story ? html`<span class="story">${sentences(story)}</span>` : nothing}</p>`;
+}
+
+/**
+ * Names the answer that the verdict is about, since it may have scrolled out of sight. In “Be a replica”,
+ * the outcome names it.
+ */
+function mistakeIn({ lesson, at, chosen, notYet }: GuideState): string | undefined {
+  const { task, ruling } = lesson.steps[at] ?? {};
+  const { answers = [], several } = task?.guess ?? {};
+  const mistakes = answers.filter(({ right }, at) =>
+    chosen.includes(at) ? !right : several && right,
+  );
+  const mistake = mistakes.find(({ why }) => why === notYet) ?? mistakes[0];
+  return mistake && !ruling
+    ? say(mistake.right ? lessons.you_missed : lessons.you_chose, { answer: mistake.say })
+    : undefined;
 }
 
 /**

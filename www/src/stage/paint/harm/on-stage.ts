@@ -31,7 +31,7 @@ const STAMP = { ofBanner: 0.42, clearance: 6 };
 /** A chip on a disc: half its least height and width, and its measures as shares of the disc's radius. */
 const CHIP = { leastR: 16, leastHalfWidth: 42, r: 0.45, halfWidth: 1.08, top: -0.2 };
 /** The lane of a join: its distance from two entries and the room that it needs below them, or at the left edge of rows. */
-const JOIN_LANE = { entries: 22, gapBelow: 2 * SIGN_RADIUS.phone, left: 18, phoneLeft: 2 };
+const JOIN_LANE = { entries: 22, gapBelow: 2 * SIGN_RADIUS.phone, left: 18, phoneLeft: 10 };
 
 /** The positions of a harm's signs. */
 export interface PlacedHarm {

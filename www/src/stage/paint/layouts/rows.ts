@@ -65,7 +65,7 @@ const GUTTER_MAX = 170;
 const ROLE = { from: 900, width: 104 };
 const CHIP = { least: 40, most: 60, width: 112 };
 /** The gutter of a phone whose chips touch, and the room at its left for the sign between them. */
-const CROWDED = { gutter: 0.27, chipInset: 12, rowBelow: CHIP.least + 6 };
+const CROWDED = { gutter: 0.27, chipInset: 16, rowBelow: CHIP.least + 6 };
 
 export function rowsHeights(width: number, count: number, isLesson = false) {
   const { rowGood, bottom } = width < PHONE_WIDTH ? PHONE : WIDE;
@@ -89,7 +89,9 @@ export function planRows(
   const shares = SHARES[isLesson ? "lesson" : "figure"];
   const whole = height - top - HEADER - FOOTER - measures.bottom;
   const spare = Math.min(measures.board, BOARD.share * height, whole - count * ROW_MIN);
-  const boardHeight = isLesson && hasBoard && spare >= BOARD.least ? Math.floor(spare) : 0;
+  // The evidence of a harm and its entries need high rows, which a phone has only without the board.
+  const wantsBoard = isLesson && hasBoard && !(hasEvidence && measures === PHONE);
+  const boardHeight = wantsBoard && spare >= BOARD.least ? Math.floor(spare) : 0;
   const room = whole - boardHeight;
   const lead = requests ? clamp(0, room - count * ROW_AIRY, measures.requests) : 0;
   const rowHeight = Math.floor(Math.min(measures.rowMax, (room - lead) / count));

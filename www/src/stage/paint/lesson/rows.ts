@@ -32,6 +32,8 @@ export function drawRowGroups(
   const starts = [...order.keys()].filter((row) => islandOf(row) !== islandOf(row - 1));
   const inset = Math.min(14, 0.1 * spacing);
   const isTight = isPhone && logs !== undefined && spacing - logs.cellHeight < BRIEF.gapBelow;
+  // A replica that is cut off lies between two lines, and only the first one names it.
+  let lastAlone: number | undefined;
   for (const [at, row] of starts.entries()) {
     const top = (replicas[(order[row] ?? 0) - 1]?.y ?? 0) - spacing / 2;
     const rows = (starts[at + 1] ?? replicas.length) - row;
@@ -66,7 +68,7 @@ export function drawRowGroups(
       brush.faded(0.5, () =>
         brush.line(2 * margin, top, width - 2 * margin, top).stroke(danger.edge, 2, [7, 5]),
       );
-      if (alone || at === 1) {
+      if (alone ? alone !== lastAlone : at === 1) {
         // The margin of a lease runs through the middle of its axis.
         const usual = layout.axis ? layout.axis.x + half - 10 : SPLIT_AT * width;
         // On a phone, the middle has the tags of the entries.
@@ -74,6 +76,7 @@ export function drawRowGroups(
         brush.bar(x - half, top - 2, 2 * half, 4, ground);
         brush.text(text, x, top, danger.edge);
       }
+      lastAlone = alone;
     }
   }
 }

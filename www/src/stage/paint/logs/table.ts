@@ -166,8 +166,8 @@ function commandWidthOf(brush: Brush, { replicas }: Scene): number {
 function headsOf({ scene, look }: Picture, { differ }: LogsSummary): Heads {
   const { replicas, harm, flashes } = scene;
   const named = [
-    ...(look.spotlight?.cells() ?? []),
     ...(harm ? evidenceOf(harm).flatMap(({ index }) => index ?? []) : []),
+    ...(look.spotlight?.cells() ?? []),
   ];
   return {
     last: Math.max(lastIndexOf(scene), ...named),

@@ -47,7 +47,7 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
     if (!seat) {
       continue;
     }
-    for (const content of contentsAt(seat, replica, layout)) {
+    for (const content of contentsAt(seat, replica, picture)) {
       const taken = [
         ...layout.replicas.filter((other) => other !== seat),
         ...shownClients(picture).map(({ seat }) => seat),
@@ -66,15 +66,18 @@ export function placePills(brush: Brush, picture: Picture): Pill[] {
   return pills;
 }
 
-function contentsAt({ r }: Disc, replica: Replica, { kind, axis, logs }: Layout): Content[] {
+function contentsAt({ r }: Disc, replica: Replica, { scene, layout }: Picture): Content[] {
+  const { kind, axis, logs } = layout;
   // Among small discs, only a faulty clock is rare enough for a pill.
   if (r < NAMED_INSIDE && !kind) {
     return contentsOf({ clockRate: replica.clockRate });
   }
   const lacksRole = kind === "rows" && r < BOTH_CAPTIONS_FROM && logs?.label !== "role";
+  // An axis shows the lease itself, and beside the times of reads it would seem to be one of them.
+  const hidesLease = axis || scene.readTimes?.length;
   return [
     ...(lacksRole && replica.standing === "learner" ? [{ texts: [words.learner_brief] }] : []),
-    ...contentsOf(axis ? { ...replica, leaseLeftUs: undefined } : replica),
+    ...contentsOf(hidesLease ? { ...replica, leaseLeftUs: undefined } : replica),
   ];
 }
 

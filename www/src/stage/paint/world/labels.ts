@@ -71,7 +71,7 @@ export function labelMessages(
       const measure = (lines: readonly string[] = []) =>
         givesWay || labelled >= LABELS_MAX ? [] : formsOf(brush, layout, placed, lines);
       const sentences = measure(speeches.get(message))
-        .filter(({ lines }) => !isRows || lines.length <= linesMax)
+        .filter(({ lines }) => !isRows || lines.length <= linesMax || !message.label?.length)
         .map((label) => ({ ...label, asks: message.speech?.asks, isSentence: true }));
       const labels = [...sentences, ...measure(message.label)];
       labelled += Math.min(1, labels.length);

@@ -3,7 +3,7 @@
 import { type Brush, DOT } from "../../../canvas/brush.js";
 import type { Link } from "../../scene/scene.js";
 import { groundsOf, type Picture } from "../drawing.js";
-import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
+import { type Disc, type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
 import { drawRowGroups } from "../lesson/rows.js";
 import { convexHull, cutsIn, islandsOf } from "./partitions.js";
 import { linkTrack, pathOf, sideTrack, spotOnTrack, trackBetween } from "./tracks.js";
@@ -73,8 +73,9 @@ export function drawNetwork(
     }
   });
   const once = cuts.filter(({ from, to }) => from < to || !isCut(to, from));
-  // Rows say in words where the network is split.
-  const hidesApart = crowded || (layout.kind === "rows" && !showsIdle);
+  // Rows say in words where the network is split. Their cut links are drawn only to be selected, which needs room.
+  const isSelectable = showsIdle && layout.width >= PHONE_WIDTH;
+  const hidesApart = crowded || (layout.kind === "rows" && !isSelectable);
   each(hidesApart ? once.filter((link) => !isApart(link)) : once, (a, b, link) => {
     const track = linkTrack(layout, link);
     if (track?.corners) {
