@@ -11,7 +11,7 @@ use std::{fs, io};
 
 use crate::process::{Failure, Outcome, command, root, run};
 use crate::programs::{self, CHROMIUM, NODE, NPM};
-use crate::{build, setup};
+use crate::{build, package, setup};
 
 /// The files outside `docs/` that are checked like the manual's pages.
 const BESIDE_THE_BOOK: &[&str] = &["README.md", "CONTRIBUTING.md", "tests/README.md"];
@@ -25,6 +25,8 @@ pub(crate) fn book() -> Outcome {
 pub(crate) fn pictures() -> Outcome {
     programs::require(&[&NODE, &NPM, &CHROMIUM])?;
     build::page()?;
+    // The picture of the logs loads `raftarium.js`, as a course's page does.
+    package::into_site()?;
     run(command("node")
         .arg("docs/pictures.mjs")
         .env("RAFTARIUM_CHROMIUM", CHROMIUM.path()?))

@@ -1,10 +1,10 @@
 //! Scripted runs, without the judge, for the bugs that need a rare order of events. Each script does harm if its bug
 //! is switched on, and none to the correct node. So a bug that the judge misses is not masked by the node.
 
-#[path = "harm/held_out.rs"]
-mod held_out;
 #[path = "harm/retries_and_snapshots.rs"]
 mod retries_and_snapshots;
+#[path = "harm/terms_and_restarts.rs"]
+mod terms_and_restarts;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;

@@ -12,7 +12,7 @@ import {
 } from "../../pkg/raftarium.js";
 import type { Did } from "../core/activity.js";
 import type { Controller } from "../core/controller.js";
-import type { Choice, GuideState, Question, Step, Task } from "../core/guide-state.js";
+import type { GuideState, Step, Task } from "../core/guide-state.js";
 import type { Homework } from "../exercise/homework.js";
 import { actionText } from "../text/actions.js";
 import { operationText } from "../text/names.js";
@@ -27,7 +27,7 @@ import { limitIn, outcomeOf } from "./outcome.js";
 import { stampAt } from "./outlook.js";
 import { type Playback, prefersStillness } from "./playback.js";
 import { goalsOf, lossAhead, lossIn, lossWithoutMoves, type Rest, verdictAt } from "./standing.js";
-import { changeGuide, questionOf } from "./state.js";
+import { changeGuide, questionOf, wrongIn } from "./state.js";
 
 /**
  * The wall time for which an attempt plays at normal speed when its result is already certain.
@@ -464,15 +464,6 @@ export class Attempt {
   #change(change: Partial<GuideState>): void {
     changeGuide(this.#controller, change);
   }
-}
-
-/**
- * Returns a wrong answer that was chosen, or a correct answer that was not. Prefers an answer that
- * has an explanation. Returns `undefined` if the learner's choice is correct.
- */
-function wrongIn({ answers }: Question, chosen: readonly number[]): Choice | undefined {
-  const wrong = answers.filter(({ right }, at) => right !== chosen.includes(at));
-  return wrong.find(({ why }) => why !== undefined) ?? wrong[0];
 }
 
 /**

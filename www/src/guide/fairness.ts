@@ -41,16 +41,19 @@ export function nextMoveInUs({ solution }: Task, { used, made }: Moves): number 
     const [last, next] = [solution[at], solution[at + 1]];
     return last && next ? next.at_us - last.at_us : Number.POSITIVE_INFINITY;
   };
-  if (gapAfter(made.length - 1) <= AT_ONCE_US) {
-    // A learner who has only sent a request wants to watch it travel.
-    return used > 0 ? 0 : undefined;
-  }
   // After a spare move the learner is no longer in step with the solution, and needs the pause just as much.
   const last = made.at(-1);
   const alike = [...solution.entries()].filter(([, move]) => last && serves(move.do, last));
-  return [made.length - 1, ...alike.map(([at]) => at)]
-    .map(gapAfter)
-    .find((gapUs) => gapUs > AT_ONCE_US && gapUs <= IN_FLIGHT_US);
+  const isInStep = alike.some(([at]) => at === made.length - 1);
+  const gapUs =
+    (isInStep ? [] : alike)
+      .map(([at]) => gapAfter(at))
+      .find((gapUs) => gapUs > AT_ONCE_US && gapUs <= IN_FLIGHT_US) ?? gapAfter(made.length - 1);
+  if (gapUs <= AT_ONCE_US) {
+    // A learner who has only sent a request wants to watch it travel.
+    return used > 0 ? 0 : undefined;
+  }
+  return gapUs <= IN_FLIGHT_US ? gapUs : undefined;
 }
 
 /**

@@ -106,7 +106,7 @@ export class RaftGuide extends Part {
     // “Next” would lead past an ending that the reader has not seen.
     const toEnding =
       endings && this.hidesEnding
-        ? { label: `${harm.rule_on} ↓`, press: this.#scrollToEnd }
+        ? ({ label: harm.with_rule_on, look: "down", press: this.#scrollToEnd } as const)
         : undefined;
     return html`${whereabouts(controller, state)}
       <div class="words" aria-live="polite">${stepWords(controller, state)}${catchUpNote(controller.state)}</div>

@@ -1,5 +1,5 @@
 /** Reads and changes the state of the guide, whose types are in `core/guide-state.ts`. */
-import type { GuideState, Question } from "../core/guide-state.js";
+import type { Choice, GuideState, Question } from "../core/guide-state.js";
 import type { Store } from "../core/store.js";
 import { isSameMove } from "./fairness.js";
 
@@ -72,4 +72,15 @@ export function answersAtOnce({ lesson, at }: GuideState): boolean {
     ruling !== undefined ||
     (task?.guess !== undefined && !task.guess.several && task.until_us === at_us)
   );
+}
+
+/**
+ * Returns a wrong answer that was chosen, or else a correct answer that was not. Prefers an answer that
+ * has an explanation. Returns `undefined` if the learner's choice is correct.
+ */
+export function wrongIn({ answers }: Question, chosen: readonly number[]): Choice | undefined {
+  const wrong = answers
+    .filter(({ right }, at) => right !== chosen.includes(at))
+    .sort((a, b) => Number(a.right) - Number(b.right));
+  return wrong.find(({ why }) => why !== undefined) ?? wrong[0];
 }

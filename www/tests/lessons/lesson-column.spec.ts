@@ -122,7 +122,7 @@ test("on a small phone, the big button leads to the second ending before it lead
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-5.8.4");
-  await press(cluster, "Rule on ↓");
+  await cluster.getByRole("button", { name: "With the rule on" }).press("ArrowRight");
   await expect(cluster.getByRole("img", { name: /^Rule on/ })).toBeInViewport({ ratio: 0.99 });
   await expect(cluster.locator(".big")).toHaveText("Next");
 });

@@ -72,7 +72,12 @@ test(
         learner.guide.letRun();
         learner.watch();
       }
-      expect(learner.play(...learner.solution).solved, spare.join()).toBe(true);
+      const [request, lose, deliver] = learner.solution as [Action, Action, Action];
+      const { notYet, missing } = learner.play(request, lose);
+      if (new Set(spare).size === 1) {
+        expect(notYet ?? missing, spare.join()).toContain("repeated request must be delivered");
+      }
+      expect(learner.play(deliver).solved, spare.join()).toBe(true);
     }
   }),
 );
@@ -98,7 +103,7 @@ test(
 );
 
 test(
-  "a clock that is stopped after its lease has ended is still said to be too late",
+  "a clock that is stopped after the next election is still said to be too late",
   withLearner((learner) => {
     learner.open("lesson-8.4");
     learner.play({ isolate: { replica: 1 } });

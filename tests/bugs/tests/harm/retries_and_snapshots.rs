@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::held_out::{ALL, read_as_next_leader, start};
+use crate::terms_and_restarts::{ALL, read_as_next_leader, start};
 use crate::{Cluster, harms, name};
 
 /// Sends the only request of a second client, which writes the value 7.

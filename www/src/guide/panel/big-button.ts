@@ -7,10 +7,10 @@ export interface BigButton {
   /** The click handler. If it is `undefined`, the button is disabled. */
   readonly press: (() => void) | undefined;
   /**
-   * The button's style. `forward` has an arrow and responds to the right arrow key. `line` is
-   * outlined instead of filled.
+   * The button's style. `forward` has an arrow and responds to the right arrow key. `down` is the
+   * same, with its arrow turned. `line` is outlined instead of filled.
    */
-  readonly look?: "forward" | "line";
+  readonly look?: "forward" | "down" | "line";
   readonly icon?: unknown;
   /** The time that the progress bar in the button takes to fill, in milliseconds. */
   readonly fillMs?: number | undefined;
@@ -20,6 +20,6 @@ export interface BigButton {
 export function bigButton({ label, press, look, icon, fillMs }: BigButton) {
   return html`<button class="big ${look ?? ""}" aria-disabled=${press ? nothing : "true"} @click=${() => press?.()}>
     ${fillMs === undefined ? nothing : html`<i ${styled({ "animation-duration": `${fillMs}ms` })}></i>`}
-    ${icon}<span>${label}</span>${look === "forward" ? nextIcon : nothing}
+    ${icon}<span>${label}</span>${look === "forward" || look === "down" ? nextIcon : nothing}
   </button>`;
 }

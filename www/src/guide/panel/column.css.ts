@@ -151,6 +151,9 @@ export const columnStyles = css`
   .big > :not(i) {
     position: relative;
   }
+  .big.down svg {
+    rotate: 90deg;
+  }
   @keyframes fill {
     from {
       transform: scaleX(0);

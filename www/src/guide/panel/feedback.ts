@@ -11,6 +11,7 @@ import { say } from "../../text/say.js";
 import { playIcon, restartIcon, stepBackIcon } from "../../ui/icons.js";
 import type { Guide } from "../guide.js";
 import { solutionText } from "../moves.js";
+import { wrongIn } from "../state.js";
 import { unbroken } from "../step-text.js";
 
 export function feedback(guide: Guide, state: GuideState) {
@@ -65,13 +66,9 @@ function guessVerdict(state: GuideState, { happened, learned }: Task) {
  * Names the answer that the verdict is about, since it may have scrolled out of sight. In “Be a replica”,
  * the outcome names it.
  */
-function mistakeIn({ lesson, at, chosen, notYet }: GuideState): string | undefined {
+function mistakeIn({ lesson, at, chosen }: GuideState): string | undefined {
   const { task, ruling } = lesson.steps[at] ?? {};
-  const { answers = [], several } = task?.guess ?? {};
-  const mistakes = answers.filter(({ right }, at) =>
-    chosen.includes(at) ? !right : several && right,
-  );
-  const mistake = mistakes.find(({ why }) => why === notYet) ?? mistakes[0];
+  const mistake = task?.guess && wrongIn(task.guess, chosen);
   return mistake && !ruling
     ? say(mistake.right ? lessons.you_missed : lessons.you_chose, { answer: mistake.say })
     : undefined;

@@ -3,7 +3,10 @@ import type { LitElement } from "lit";
 import { hasModifier } from "../../ui/keys.js";
 
 /** The buttons that the arrow keys press. */
-const ARROWS: Record<string, string> = { ArrowRight: ".big.forward", ArrowLeft: ".back" };
+const ARROWS: Record<string, string> = {
+  ArrowRight: ".big.forward, .big.down",
+  ArrowLeft: ".back",
+};
 
 /** Returns the `<raft-cluster>` that a part belongs to. */
 function clusterOf(part: Element): LitElement | undefined {

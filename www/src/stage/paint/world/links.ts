@@ -3,7 +3,7 @@
 import { type Brush, DOT } from "../../../canvas/brush.js";
 import type { Link } from "../../scene/scene.js";
 import { groundsOf, type Picture } from "../drawing.js";
-import { type Disc, type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
+import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
 import { drawRowGroups } from "../lesson/rows.js";
 import { convexHull, cutsIn, islandsOf } from "./partitions.js";
 import { linkTrack, pathOf, sideTrack, spotOnTrack, trackBetween } from "./tracks.js";
@@ -16,6 +16,9 @@ const CUTS_MAX = 120;
 
 /** The opacity of working links in a figure, where they must not compete with the messages. */
 const IDLE_OPACITY = 0.7;
+
+/** The opacity of the cut links between two sides, whose split is already obvious. */
+const QUIET_OPACITY = 0.3;
 
 const CUT_MARK = 9;
 /** The place of the mark on a link that is cut in one direction. */
@@ -73,13 +76,15 @@ export function drawNetwork(
     }
   });
   const once = cuts.filter(({ from, to }) => from < to || !isCut(to, from));
-  // Rows say in words where the network is split. Their cut links are drawn only to be selected, which needs room.
-  const isSelectable = showsIdle && layout.width >= PHONE_WIDTH;
-  const hidesApart = crowded || (layout.kind === "rows" && !isSelectable);
+  // Rows say in words where the network is split.
+  const hidesApart = crowded || (layout.kind === "rows" && !showsIdle);
   each(hidesApart ? once.filter((link) => !isApart(link)) : once, (a, b, link) => {
     const track = linkTrack(layout, link);
     if (track?.corners) {
-      drawCutOneWay(brush, a, b, track, !isCut(link.to, link.from));
+      // The lanes of a split are many, and lie close together.
+      brush.faded(layout.kind === "rows" && isApart(link) ? QUIET_OPACITY : 1, () =>
+        drawCutOneWay(brush, a, b, track, !isCut(link.to, link.from)),
+      );
     } else if (isCut(link.to, link.from)) {
       drawCutBothWays(brush, a, b, isApart(link));
     } else {
@@ -135,7 +140,7 @@ export function drawCutBothWays(brush: Brush, a: Disc, b: Disc, isQuiet = false)
   for (const end of [a, b]) {
     const share = end === a ? 0.5 - gap : 0.5 + gap;
     const [x, y] = [a.x + dx * share, a.y + dy * share];
-    brush.faded(isQuiet ? 0.3 : 1, () =>
+    brush.faded(isQuiet ? QUIET_OPACITY : 1, () =>
       brush.line(end.x, end.y, x, y, "round").stroke(edge, 1.5, [5, 5]),
     );
     brush.shape(BAR, x, y, isQuiet ? 4 : 6, Math.atan2(dy, dx)).stroke(edge, isQuiet ? 1.5 : 2.5);

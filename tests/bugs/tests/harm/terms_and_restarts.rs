@@ -1,4 +1,4 @@
-//! One script for each bug that was held out from the tuning of `--strict`.
+//! One script for each of the bugs in terms, timers, reads, restarts and batches.
 
 use bugs::{Bug, Variant};
 use serde_json::json;
