@@ -88,6 +88,11 @@ export function drawMachines(brush: Brush, picture: Picture): void {
       drawWrite(brush, machine, scene.isBroken ?? false);
     }
   }
+  // The machines leave no room for a legend below them. A harm and the voters' counters need the banner more.
+  if (layout.machines && layout.banner && !scene.harm && !scene.majorities) {
+    const { x, y, w } = layout.banner;
+    brush.font("right").text(words.digit_is_term_short, x + w, y + TEXT_MIN, brush.theme.muted, w);
+  }
 }
 
 function machinesOf({ scene, look, layout }: Picture): Machine[] {
