@@ -8,6 +8,7 @@ import { wrapped } from "../lesson/tags.js";
 import { hasArrow, type PlacedMessage } from "./flight.js";
 import { gutterWidth } from "./gutter.js";
 import type { Label, PlateRequest } from "./plates.js";
+import { isClientLink, isSameLink } from "./tracks.js";
 
 /** The radius of a heartbeat, and of any other message without room for its label. */
 export const QUIET_DOT = 4;
@@ -102,11 +103,11 @@ function speechesOf({ scene, look, layout }: Picture, messages: readonly Message
   const speeches = new Map<Message, readonly string[]>();
   const spoken = new Set<string>();
   for (const message of chosen.toSorted((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)))) {
-    const { speech, from, to } = message;
+    const { speech, from } = message;
     // A routine message speaks only at a step's moment, if nothing more notable shares its way, or if it asks about an entry.
     const isOutshone =
       !spotlight?.strength ||
-      chosen.some((other) => other.from === from && other.to === to && !isRoutine(other));
+      chosen.some((other) => isSameLink(other, message) && !isRoutine(other));
     if (!speech || (isRoutine(message) && speech.asks === undefined && isOutshone)) {
       continue;
     }
@@ -150,7 +151,7 @@ function formsOf(
   const wrap = (parts: readonly string[], room: number) =>
     parts.flatMap((part) => wrapped(brush, part, room));
   // The way from the client to the first row is short, but has room at its side.
-  const flat = Math.min(message.from, message.to) < 0 ? [lines.join(" ")] : lines;
+  const flat = isClientLink(message) ? [lines.join(" ")] : lines;
   return [...(layout.isLesson ? [wrap(flat, wide)] : []), wrap(lines, IN_ROWS.narrow * gutter)]
     .filter((form, at, forms) => form.length !== forms[at - 1]?.length)
     .map((form) => measured(brush, form, size));

@@ -11,7 +11,7 @@ import { boxAround, type Disc, gapBetween, LINKED_MAX } from "../layout.js";
 import { drawPauseBadge } from "../marks/badges.js";
 import { hasArrow } from "./flight.js";
 import type { Label, Plate } from "./plates.js";
-import { pathOf, spotOnTrack } from "./tracks.js";
+import { isClientLink, pathOf, spotOnTrack } from "./tracks.js";
 
 const ARROWHEAD = "M.3,0 L-1.3,.8 V-.8 z";
 /** An arrowhead on a short stem, which begins under its plate. */
@@ -43,9 +43,7 @@ export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void 
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
     } else if (hasLine && (!track.isCut || layout.isLesson)) {
-      brush
-        .path(pathOf(track, spot))
-        .stroke(edge, isLit ? 2.5 : Math.min(message.from, message.to) < 0 ? 1 : 2);
+      brush.path(pathOf(track, spot)).stroke(edge, isLit ? 2.5 : isClientLink(message) ? 1 : 2);
     } else if (hasTails && !message.isHeld) {
       const { x, y, angle } = spot;
       const [endX, endY] = [x - Math.cos(angle) * TAIL.length, y - Math.sin(angle) * TAIL.length];
@@ -122,7 +120,7 @@ export function drawDirections(brush: Brush, { plates, look, layout }: Drawing):
     const paint = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
     // An arrow shows the direction, unless another message comes the other way on its line.
-    const hasOwnLane = layout.kind === "rows" && Math.min(message.from, message.to) < 0;
+    const hasOwnLane = layout.kind === "rows" && isClientLink(message);
     const isOpposed = plates.some(
       ({ message: { from, to } }) => from === message.to && to === message.from,
     );

@@ -3,11 +3,10 @@
  * room, and otherwise close beside it. If it would still cover something, the message is a dot.
  */
 import type { Point } from "../../../canvas/hit.js";
-import type { Link } from "../../scene/scene.js";
 import type { Disc, Size } from "../layout.js";
 import type { PlacedMessage } from "./flight.js";
 import { bestPlace, type Place, type Surroundings } from "./plate-place.js";
-import { spotOnTrack, type Track } from "./tracks.js";
+import { isSameLink, spotOnTrack, type Track } from "./tracks.js";
 
 /** The text of a message, and the size of its plate. `r` is half the plate's height. */
 export interface Label {
@@ -87,7 +86,7 @@ export class PlateArranger {
       // One label could fill a short link, so it leaves a point free for each further sentence there.
       const reserved = requests
         .slice(at + 1)
-        .filter((other) => other.isNeeded && isAlong(other.placed.message, message))
+        .filter((other) => other.isNeeded && isSameLink(other.placed.message, message))
         .map((other) => ({ ...spotOnTrack(track, other.placed.message.share), r: ARROWHEAD }));
       const chosen = choose(
         placed,
@@ -128,10 +127,6 @@ function arrowheadOn(track: Track): Disc {
   const { x, y, angle } = spotOnTrack(track, 1);
   const back = ARROWHEAD / 2;
   return { x: x - back * Math.cos(angle), y: y - back * Math.sin(angle), r: ARROWHEAD };
-}
-
-function isAlong(a: Link, b: Link): boolean {
-  return a.from === b.from && a.to === b.to;
 }
 
 /** Returns the best form of the sentence that covers nothing, or else of the brief label. */

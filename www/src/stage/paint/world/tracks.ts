@@ -71,6 +71,16 @@ export function endOf(endpoint: Endpoint): number {
   return "replica" in endpoint ? endpoint.replica : -endpoint.client;
 }
 
+/** True if one end of the link is a client. */
+export function isClientLink({ from, to }: Link): boolean {
+  return from < 0 || to < 0;
+}
+
+/** True if two links have the same sender and the same receiver. */
+export function isSameLink(a: Link, b: Link): boolean {
+  return a.from === b.from && a.to === b.to;
+}
+
 /** Returns the track between two ends, or `undefined` if one of them is not on the stage. */
 export function trackBetween(layout: Layout, network: Network, link: Link): Track | undefined {
   const seatOf = (end: number) => (end > 0 ? layout.replicas[end - 1] : layout.clients[-end - 1]);
@@ -207,7 +217,7 @@ export function elbowTrack(from: Disc, to: Disc, lane: { x: number } | { y: numb
 
 /** Returns the track to the left of the rows. The further a message goes, the further out it runs. */
 function gutterTrack(layout: Layout, from: Disc, to: Disc, link: Link): Track {
-  if (link.from < 0 || link.to < 0) {
+  if (isClientLink(link)) {
     const [card, lane] = link.from < 0 ? [from, CLIENT_LANES.request] : [to, CLIENT_LANES.answer];
     const x = boxAround(card).x + lane * card.r;
     const corners = [{ x, y: Math.max(from.y, to.y) }];
@@ -236,7 +246,7 @@ function overheadTrack(
 ): Track {
   const seat = link.from < 0 ? to : from;
   const [top, bottom] = [card ? card.y + card.r : 0, seat.y - seat.r];
-  if (link.from < 0 || link.to < 0) {
+  if (isClientLink(link)) {
     const isBelow = card !== undefined && Math.abs(seat.x - card.x) < (card.halfWidth ?? 0);
     return isBelow
       ? { from: { ...from, x: seat.x }, to: { ...to, x: seat.x }, bend: 0 }
