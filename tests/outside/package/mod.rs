@@ -1,4 +1,4 @@
-//! Tests the library's crate types and dependencies, as cargo reports them.
+//! Tests the library's crate types and dependencies, as cargo reports them, and the checkout's line endings.
 
 use std::path::Path;
 use std::process::Command;
@@ -103,4 +103,23 @@ fn the_build_script_does_not_watch_the_labels_of_the_page() {
     let is_watched = |file| watched.iter().any(|it| english.join(file).starts_with(it));
     assert!(is_watched("decisions.json"));
     assert!(english.join("controls.json").is_file() && !is_watched("controls.json"));
+}
+
+/// Git for Windows sets `core.autocrlf`.
+#[test]
+fn a_checkout_on_windows_has_the_same_line_endings() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    for (file, has_crlf) in [
+        ("Cargo.toml", false),
+        ("tests/outside/grading/cases/canvas-quiz.csv", true),
+    ] {
+        let mut git = Command::new("git");
+        git.args(["-c", "core.autocrlf=true", "cat-file", "--filters"]);
+        let bytes = match git.arg(format!("HEAD:./{file}")).current_dir(root).output() {
+            Ok(output) if output.status.success() => output.stdout,
+            // The source may have come without Git, as an archive.
+            _ => std::fs::read(root.join(file)).expect("it is there"),
+        };
+        assert_eq!(bytes.contains(&b'\r'), has_crlf, "{file}");
+    }
 }
