@@ -25,7 +25,7 @@ mod world;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use support::{seeds, tally};
+use support::{has_few_seeds, seeds, tally};
 use world::World;
 
 /// The events that must occur at least once for each kind of replica, or the test proves nothing.
@@ -71,6 +71,9 @@ fn both_kinds_agree_and_heal() {
         world.seen
     });
     println!("{seen:#?}");
+    if has_few_seeds() {
+        return;
+    }
     let of_both = SEEN_OF_BOTH
         .iter()
         .flat_map(|what| [format!("Ours {what}"), format!("Theirs {what}")]);

@@ -11,7 +11,7 @@ use raftarium_raft::kv::{ClientId, Command, Node, Operation};
 use raftarium_raft::rng::Pcg32;
 use raftarium_raft::{Body, Durable, ReplicaId, Term};
 
-use crate::seeds::seeds;
+use crate::seeds::{has_few_seeds, seeds};
 
 /// The number of nodes. Three of them are the initial voters.
 const NODES: u16 = 5;
@@ -55,6 +55,9 @@ fn histories_are_linearizable_under_all_faults() {
         counts = run.counts;
     }
     println!("{counts:?}");
+    if has_few_seeds() {
+        return;
+    }
     for event in [
         "answer",
         "unknown",

@@ -18,10 +18,12 @@ use raftarium::rng::Pcg32;
 use raftarium::sim::action::Action;
 use targets::{Came, Reached, Tally};
 
-/// Calls `check` with random bytes for each seed in `seeds`, or in the range that `HOSTILE_SEEDS` names.
-fn for_each_seed(seeds: Range<u64>, length_max: u32, mut check: impl FnMut(&[u8])) {
+use crate::seeds::{has_few_seeds, seeds};
+
+/// Calls `check` with random bytes for each seed of `seeds(default)`, or in the range that `HOSTILE_SEEDS` names.
+fn for_each_seed(default: Range<u64>, length_max: u32, mut check: impl FnMut(&[u8])) {
     let asked = std::env::var("HOSTILE_SEEDS").ok();
-    let seeds = asked.as_deref().map_or(seeds, |range| {
+    let seeds = asked.as_deref().map_or(seeds(default), |range| {
         let ends = range.split_once("..").expect("a range such as 0..1000");
         let end = |end: &str| end.parse().expect("a number");
         end(ends.0)..end(ends.1)
@@ -55,6 +57,9 @@ fn no_input_makes_a_replica_panic() {
     for_each_seed(0..400, 16_384, |bytes| {
         targets::messages(bytes, &mut reached);
     });
+    if has_few_seeds() {
+        return;
+    }
     // Check that the messages were plausible enough to reach the interesting code.
     let Reached {
         refused,
@@ -89,6 +94,9 @@ fn many_are_accepted_and_many_refused(seeds: Range<u64>, target: fn(&[u8]) -> bo
             refused += 1;
         }
     });
+    if has_few_seeds() {
+        return;
+    }
     assert!(accepted > 100 && refused > 100, "{accepted}, {refused}");
 }
 
@@ -101,6 +109,9 @@ fn no_scenario_hurts() {
 fn no_action_hurts() {
     let mut tally = Tally::new();
     for_each_seed(0..200, 2_048, |bytes| targets::actions(bytes, &mut tally));
+    if has_few_seeds() {
+        return;
+    }
     // Some actions rarely succeed: those that the world schedules by itself, and `format`, which needs a
     // replica that all know to be removed.
     for name in names_of_actions() {
@@ -128,6 +139,9 @@ fn names_of_actions() -> Vec<String> {
 fn no_recording_hurts() {
     let mut came: Vec<Came> = Vec::new();
     for_each_seed(0..2_500, 192, |bytes| came.push(targets::cases(bytes)));
+    if has_few_seeds() {
+        return;
+    }
     for wanted in [Came::NotRead, Came::NotReplayed, Came::Replayed] {
         let times = came.iter().filter(|&it| *it == wanted).count();
         assert!(times > 50, "{wanted:?}: {times}");
@@ -157,6 +171,9 @@ fn no_history_hurts() {
         Some(Verdict::NotLinearizable(_)) => bad += 1,
         Some(_) => good += 1,
     });
+    if has_few_seeds() {
+        return;
+    }
     assert!(
         refused > 100 && good > 100 && bad > 100,
         "{refused}, {good}, {bad}"

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use super::office::workbook;
 use super::{exercise, failure, questions, same_for_all, solution, students, ten_points};
+use crate::seeds::seeds;
 
 /// The number of students on the list. The other people are strangers.
 const LISTED: usize = 12;
@@ -165,10 +166,12 @@ fn check(sheet: &Sheet, submissions: &[Submission], seed: u64) -> BTreeMap<Strin
 #[test]
 fn no_submission_disappears_and_no_student_gets_anothers_points() {
     for exercise in [exercise(), same_for_all()] {
-        let seeds = (0..PEOPLE).map(|person| if exercise.own_seed { number(person) } else { 1 });
-        let codes: Vec<_> = seeds.map(|seed| [failure(seed), solution(seed)]).collect();
+        let numbers = (0..PEOPLE).map(|person| if exercise.own_seed { number(person) } else { 1 });
+        let codes: Vec<_> = numbers
+            .map(|seed| [failure(seed), solution(seed)])
+            .collect();
         let mut grading = Grading::new(&exercise).expect("it can be graded");
-        for seed in 0..50 {
+        for seed in seeds(0..50) {
             let (list, submissions) = class(&mut Random(seed), &codes);
             grading.clear();
             let files = submissions.iter().map(|file| (&*file.path, &file.text));
@@ -249,10 +252,12 @@ fn spread(
 #[test]
 fn each_student_of_several_lists_and_sheets_has_one_row_with_their_own_points() {
     for exercise in [exercise(), same_for_all()] {
-        let seeds = (0..LISTED).map(|person| if exercise.own_seed { number(person) } else { 1 });
-        let codes: Vec<_> = seeds.map(|seed| [failure(seed), solution(seed)]).collect();
+        let numbers = (0..LISTED).map(|person| if exercise.own_seed { number(person) } else { 1 });
+        let codes: Vec<_> = numbers
+            .map(|seed| [failure(seed), solution(seed)])
+            .collect();
         let mut grading = Grading::new(&exercise).expect("it can be graded");
-        for seed in 0..30 {
+        for seed in seeds(0..30) {
             let random = &mut Random(seed);
             let people: Vec<_> = (0..LISTED)
                 .map(|person| {

@@ -10,7 +10,7 @@ use raftarium::link::{self, Address, LeftOut, Shared, SharedView};
 use raftarium::rng::Pcg32;
 use raftarium::sim::{Recording, Timeline};
 
-use crate::seeds::seeds;
+use crate::seeds::{has_few_seeds, seeds};
 
 /// Wraps a recording for sharing, with the default view.
 fn unseen(recording: Recording) -> Shared {
@@ -56,7 +56,7 @@ fn whatever_is_said_comes_back() {
         // The same content encodes to the same fragment.
         assert_eq!(self::fragment(&opened), fragment, "seed {seed}");
     }
-    assert!(whole > 333, "{whole}");
+    assert!(has_few_seeds() || whole > 333, "{whole}");
 }
 
 /// Uses the adversary's runs, which have random worlds and every kind of action.
@@ -88,7 +88,10 @@ fn a_world_from_a_link_goes_as_it_went() {
         assert_eq!(linked.digest(), straight.digest(), "seed {seed}");
         assert_eq!(linked.now_us(), straight.now_us(), "seed {seed}");
     }
-    assert!(whole > 30 && done > 1_000, "{whole}, {done}");
+    assert!(
+        has_few_seeds() || (whole > 30 && done > 1_000),
+        "{whole}, {done}"
+    );
 }
 
 /// A shared session with branches opens with the same tree, and the same world at the shown moment.

@@ -9,17 +9,18 @@ use raftarium::adversary::Campaign;
 use raftarium::sim::notice::TraceEvent;
 
 use crate::life;
-
-/// The number of worlds, chosen so that the test takes a few seconds.
-const WORLDS: u64 = 1_000;
+use crate::seeds::{has_few_seeds, seeds};
 
 #[test]
 fn random_worlds_keep_the_properties_and_come_to_rest() {
     let mut campaign = Campaign::new();
-    for seed in 1..=WORLDS {
+    for seed in seeds(1..1_001) {
         campaign.add(seed, &life(seed));
     }
     assert_eq!(campaign.failures, []);
+    if has_few_seeds() {
+        return;
+    }
     let never: Vec<&str> = campaign.never().map(|it| it.statement).collect();
     assert!(never.is_empty(), "it never happened that {never:?}");
 }

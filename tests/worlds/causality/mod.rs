@@ -16,7 +16,8 @@ use raftarium::sim::notice::TraceEvent;
 use raftarium::sim::view::{MessageKind, RoleKind};
 use raftarium::sim::{BranchId, Recording, Timeline, Tracing};
 
-use crate::{life, seeds::seeds};
+use crate::life;
+use crate::seeds::{has_few_seeds, seeds};
 
 /// Replays the adversary's run for a seed to its end.
 fn lived(seed: u64) -> (Recording, Timeline) {
@@ -243,7 +244,10 @@ fn reasons_lead_to_what_the_rules_looked_at() {
             }
         }
     }
-    assert!(seen.iter().all(|&times| times > 5), "{seen:?}");
+    assert!(
+        has_few_seeds() || seen.iter().all(|&times| times > 5),
+        "{seen:?}"
+    );
 }
 
 /// A stretch of a run has the same events as the whole run, in the same order.

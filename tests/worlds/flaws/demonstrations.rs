@@ -9,6 +9,7 @@ use raftarium::sim::scenario::{Scenario, Shipped, demonstrations};
 
 use super::pins::{self, Shown};
 use crate::pins::is_update;
+use crate::seeds::seeds;
 
 /// The time by which every demonstration has finished.
 const END_US: u64 = 20_000_000;
@@ -93,9 +94,9 @@ fn every_demonstration_shows_its_flaw() {
 }
 
 /// Returns the seeds to test a demonstration with. There are many, since it must work for every seed.
-fn seeds(scenario: &Scenario) -> impl Iterator<Item = u64> {
+fn seeds_for(scenario: &Scenario) -> impl Iterator<Item = u64> {
     let own = scenario.seed.expect("it has a seed");
-    (0..20).chain([own])
+    seeds(0..20).chain([own])
 }
 
 #[test]
@@ -104,7 +105,7 @@ fn every_demonstration_holds_for_every_seed() {
     for (flaw, file) in Flaw::all().zip(demonstrations()) {
         let flawed = file.scenario();
         let name = flaw.name();
-        for seed in seeds(&flawed) {
+        for seed in seeds_for(&flawed) {
             let broken = play_with(&flawed, seed).broken();
             let fits = broken.is_some_and(|(property, ..)| flaw.caught_by().contains(&property));
             if !fits {
@@ -122,7 +123,7 @@ fn no_demonstration_shows_anything_where_the_rule_is_kept() {
             flaw: None,
             ..file.scenario()
         };
-        for seed in seeds(&kept) {
+        for seed in seeds_for(&kept) {
             let broken = play_with(&kept, seed).broken();
             assert_eq!(broken, None, "{} with seed {seed}", flaw.name());
         }

@@ -9,7 +9,8 @@ use raftarium::sim::view::{ReplicaView, RoleKind, Status, View};
 use raftarium::sim::why::{Question, Why};
 
 use super::questions;
-use crate::{life, seeds::seeds};
+use crate::life;
+use crate::seeds::{has_few_seeds, seeds};
 
 /// The replicas that end a text, as in “R1, R2 and R3”, and what is before them.
 fn names_before(text: &str) -> (Vec<ReplicaId>, &str) {
@@ -173,6 +174,9 @@ fn whoever_is_called_crashed_cut_off_unknown_or_a_leader_is_so() {
         wrong.len(),
         &wrong[..wrong.len().min(20)]
     );
+    if has_few_seeds() {
+        return;
+    }
     assert!(moments > 2_000, "{moments}");
     for claim in [
         "crashed",

@@ -7,7 +7,8 @@ use raftarium::sim::view::Status;
 use raftarium::sim::why::{Question, Why};
 use raftarium::sim::{Timeline, World};
 
-use crate::{life, seeds::seeds};
+use crate::life;
+use crate::seeds::{has_few_seeds, seeds};
 
 /// At a leader the answer is that of the commit rule, with what the leader knows.
 #[test]
@@ -80,7 +81,10 @@ fn an_entry_waits_for_what_the_commit_rule_waits_for() {
             }
         }
     }
-    assert!(seen.iter().all(|&times| times > 0), "{seen:?}");
+    assert!(
+        has_few_seeds() || seen.iter().all(|&times| times > 0),
+        "{seen:?}"
+    );
 }
 
 #[test]

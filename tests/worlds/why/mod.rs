@@ -20,7 +20,8 @@ use raftarium::sim::view::{Endpoint, Status};
 use raftarium::sim::why::Question;
 use raftarium::sim::{Timeline, Tracing, World};
 
-use crate::{life, seeds::seeds};
+use crate::life;
+use crate::seeds::{has_few_seeds, seeds};
 
 /// Returns the decisions that the event graph records for an event.
 fn decided_in(timeline: &Timeline, event: u64, at_us: u64) -> Vec<Decision> {
@@ -96,7 +97,7 @@ fn every_question_has_an_answer_at_any_moment_of_random_worlds() {
             }
         }
     }
-    assert!(asked > 10_000, "{asked}");
+    assert!(has_few_seeds() || asked > 10_000, "{asked}");
     let world = World::new(raftarium::sim::scenario::Scenario::default(), 1);
     let nobody = Question::Replica {
         replica: ReplicaId(99),
@@ -169,7 +170,10 @@ fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
             silent += usize::from(decision.is_none());
         }
     }
-    assert!(foretold > 500 && silent > 500, "{foretold} {silent}");
+    assert!(
+        has_few_seeds() || (foretold > 500 && silent > 500),
+        "{foretold} {silent}"
+    );
 }
 
 /// The reported fate of a past message equals what its receiver did with it.
@@ -217,7 +221,10 @@ fn what_is_said_to_have_become_of_a_message_has() {
         }
     }
     // Refused messages are rare: no correct replica sends them.
-    assert!([0, 1, 3, 4].iter().all(|&kind| seen[kind] > 0), "{seen:?}");
+    assert!(
+        has_few_seeds() || [0, 1, 3, 4].iter().all(|&kind| seen[kind] > 0),
+        "{seen:?}"
+    );
 }
 
 /// A waiting follower starts an election exactly when the answer says that its timer expires.
@@ -261,5 +268,5 @@ fn a_timer_runs_out_when_it_is_said_to() {
             }
         }
     }
-    assert!(seen > 20, "{seen}");
+    assert!(has_few_seeds() || seen > 20, "{seen}");
 }

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::support::{Machine, Server, seeds, tally};
+use super::support::{Machine, Server, has_few_seeds, seeds, tally};
 use raftarium_raft::rng::Pcg32;
 use raftarium_raft::{
     Body, Compact, Config, Effects, Input, Lease, Log, LogIndex, Membership, Message, Payload,
@@ -472,6 +472,9 @@ fn hostile_worlds_stay_safe_and_heal() {
         world.seen
     });
     println!("{seen:?}");
+    if has_few_seeds() {
+        return;
+    }
     for what in [
         "leader",
         "truncation",

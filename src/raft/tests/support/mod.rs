@@ -7,6 +7,6 @@ mod server;
 mod tally;
 
 pub(crate) use machine::Machine;
-pub(crate) use seeds::seeds;
+pub(crate) use seeds::{has_few_seeds, seeds};
 pub(crate) use server::Server;
 pub(crate) use tally::tally;

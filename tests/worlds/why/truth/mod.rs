@@ -23,7 +23,8 @@ use raftarium::sim::{Timeline, World};
 
 use self::history::History;
 use self::text::{Text, Values};
-use crate::{life, seeds::seeds};
+use crate::life;
+use crate::seeds::{has_few_seeds, seeds};
 
 /// A phrase in the notation of [`Text`], and a test that is true if the phrase is.
 type Claim = (&'static str, fn(&Facts<'_>, Values<'_>) -> bool);
@@ -315,6 +316,9 @@ fn every_claim_is_true_and_every_number_is_checked() {
     }
     audit.run_shipped(shipped(), 101);
     audit.finish();
+    if has_few_seeds() {
+        return;
+    }
     assert!(audit.moments > 3_000, "{}", audit.moments);
     // A claim whose words have changed would check nothing.
     let is_unseen = |phrase: &&str| !audit.checked.contains_key(phrase) && !RARE.contains(phrase);
