@@ -23,7 +23,8 @@ export const formStyle = css`
     fill: currentColor;
   }
   [role="form"] > input {
-    width: 3.5rem;
+    /* An estimate, for browsers without field-sizing. */
+    width: calc(var(--_letters, 1) * 1ch + 1.25rem);
     min-width: min(2.75rem, 13cqi);
     max-width: min(9rem, 15cqi);
     text-align: center;

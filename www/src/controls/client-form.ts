@@ -58,7 +58,7 @@ export class RaftClientForm extends Part {
     const put = () => this.#submit({ put: { key: this.key, value: this.#field("value").value } });
     const adjusted = this.target !== undefined || this.reads !== "as_set";
     // A <form> would treat the menu's buttons as submit buttons.
-    return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted}>
+    return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted} @input=${fitToText}>
       <b class="you">${personIcon}${words.you}</b>
       <input name="key" aria-label=${controls.key} title=${controls.key} value=${FIRST_KEY} required
         autocomplete="off" autocapitalize="off" spellcheck="false"
@@ -190,4 +190,10 @@ function keepKeys(event: KeyboardEvent): void {
   if (event.key !== "Escape") {
     event.stopPropagation();
   }
+}
+
+/** Lets a field grow with its text, also where the browser can't do that by itself. */
+function fitToText({ target }: Event): void {
+  const { style, value } = target as HTMLInputElement;
+  style.setProperty("--_letters", String(value.length));
 }

@@ -128,6 +128,8 @@ export class RaftCluster extends anyDocument(LitElement) {
     define(FIRST_PARTS);
     if (!customElements.get("raft-cluster")) {
       customElements.define("raft-cluster", RaftCluster);
+      // Before iOS 18.3, a tap outside a popover closes it only where a script listens (WebKit bug 267688).
+      document.addEventListener("pointerdown", () => undefined);
     }
   }
 

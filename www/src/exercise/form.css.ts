@@ -66,6 +66,7 @@ export const formStyles = css`
     background: var(--_tint);
     font-family: var(--_mono);
     user-select: all;
+    -webkit-user-select: all;
   }
   [role="alert"] {
     color: var(--_danger);

@@ -86,7 +86,9 @@ function showTip(word: HTMLElement, means: string): void {
 export const glossaryStyles = css`
   .word {
     border-radius: 2px;
-    text-decoration: underline dotted var(--_edge);
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
+    text-decoration-color: var(--_edge);
     text-underline-offset: 0.2em;
     cursor: help;
   }

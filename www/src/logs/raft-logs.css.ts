@@ -198,7 +198,8 @@ export const logsStyle = css`
   }
   .tools [aria-expanded] {
     margin-inline-end: auto;
-    text-decoration: underline dotted;
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
     text-underline-offset: 0.25em;
   }
   .assumptions {

@@ -18,6 +18,7 @@ export const stageStyles = css`
     touch-action: pan-y pinch-zoom;
     -webkit-touch-callout: none;
     user-select: none;
+    -webkit-user-select: none;
   }
   /* This canvas is smaller than the others. Align it with their top left corner in any text
      direction. */

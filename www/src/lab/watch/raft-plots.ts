@@ -135,6 +135,7 @@ export class RaftPlots extends Part {
         cursor: ew-resize;
         touch-action: pan-y;
         user-select: none;
+        -webkit-user-select: none;
       }
       [role="slider"]::before, [role="slider"]::after {
         content: "";

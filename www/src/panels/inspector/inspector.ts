@@ -144,7 +144,8 @@ export class RaftInspector extends Part {
         padding: 0 0.25rem;
         border-color: transparent;
         background: none;
-        text-decoration: underline dotted;
+        text-decoration-line: underline;
+        text-decoration-style: dotted;
       }
       tr.uncommitted td {
         color: var(--_muted);

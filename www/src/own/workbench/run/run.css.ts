@@ -257,7 +257,8 @@ export const stepStyle = css`
   tbody button.link {
     color: inherit;
     font-weight: inherit;
-    text-decoration: underline dotted;
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
     text-underline-offset: 3px;
   }
   :is(.changed, .wrong) > :is(th, td) {

@@ -93,7 +93,8 @@ export const sideStyle = css`
     text-decoration: none;
   }
   .sections :is(a:hover, [aria-expanded="true"]) {
-    text-decoration: underline 2px;
+    text-decoration-line: underline;
+    text-decoration-thickness: 2px;
     text-underline-offset: 4px;
   }
   .rules, .help, .hints, .hints > div {
