@@ -6,6 +6,7 @@ import { resolve } from "node:path";
 import { env } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
+import { words } from "./words.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** The place in `index.html` where the picture goes. */
@@ -27,7 +28,7 @@ export function firstPicture({ inline = false, language = env.RAFTARIUM_LANGUAGE
     name: "raftarium:first-picture",
     async renderStart() {
       if (!inline) {
-        this.emitFile({ type: "asset", name: SCRIPT, source: await earlyScript() });
+        this.emitFile({ type: "asset", name: SCRIPT, source: await earlyScript(language) });
       }
     },
     transformIndexHtml: {
@@ -41,7 +42,7 @@ export function firstPicture({ inline = false, language = env.RAFTARIUM_LANGUAGE
         );
         const script = file
           ? `<script src="./${file.fileName}"></script>`
-          : `<script>${await earlyScript()}</script>`;
+          : `<script>${await earlyScript(language)}</script>`;
         const page = html.replace(MARKER, () => script + pictureMarkup(language));
         return inline ? withMainScriptLast(page) : page;
       },
@@ -50,11 +51,14 @@ export function firstPicture({ inline = false, language = env.RAFTARIUM_LANGUAGE
 }
 
 /** Compiles `early.ts` into a classic script. */
-async function earlyScript() {
+async function earlyScript(/** @type {string} */ language) {
   const built = await build({
     configFile: false,
     logLevel: "warn",
+    plugins: [words(language)],
     build: {
+      // Browsers that can't parse the main script must still run this one, which says so.
+      target: "es2015",
       write: false,
       lib: {
         entry: resolve(ROOT, "www/src/first-picture/early.ts"),

@@ -28,6 +28,8 @@ export async function script(entry, file, format, plugins, into) {
     worker: { plugins: () => [words(), wasmGiven()] },
     define: { __RAFTARIUM_VERSION__: JSON.stringify(version) },
     build: {
+      // Safari before 16.4 must parse the script to run its stand-ins, and a literal with a lookbehind prevents that.
+      target: "safari16",
       outDir: into,
       emptyOutDir: false,
       copyPublicDir: false,

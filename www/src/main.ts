@@ -2,6 +2,7 @@
  * The main script of Raftarium's own page. It passes the address to the cluster element, and
  * switches the page's section, the theme and the playback pace.
  */
+import browsers from "../../src/text/en/browsers.json" with { type: "json" };
 import words from "../../src/text/en/status.json" with { type: "json" };
 import { AddressBar } from "./address.js";
 import { onDrop } from "./drops.js";
@@ -14,9 +15,15 @@ import { listenEverywhere } from "./keys.js";
 import { type Face, faceOf, PROGRESS_KEY } from "./route.js";
 import { loadingText } from "./text/failures.js";
 import { say } from "./text/say.js";
+import { isTooOld } from "./ui/browser.js";
 import { submitByScript } from "./ui/forms.js";
 import { loadCore } from "./wasm/load.js";
 import { restoreWayBack } from "./way-back.js";
+
+if (isTooOld()) {
+  // `first-picture/early.ts` shows the reason, because an old browser may not even get this far.
+  throw new Error(browsers.too_old);
+}
 
 // Compile the core during the page's first render. The element reports any failure.
 loadCore().catch(() => undefined);

@@ -2,6 +2,7 @@
  * The entry point of the npm package. It registers `<raft-cluster>` and `<raft-logs>` in a browser.
  * On a server it can be imported, but does nothing.
  */
+import "./stand-ins.js";
 import { RaftCluster } from "../element/raft-cluster.js";
 import { RaftLogs } from "../logs/raft-logs.js";
 

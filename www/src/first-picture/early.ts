@@ -1,15 +1,26 @@
 /**
  * A small classic script that runs before the first picture (the pre-rendered HTML of the first
  * screen) is parsed. It decides whether to show the opening or a placeholder, lets the visitor crash
- * the computer, and detects if the page's main script fails to run.
+ * the computer, and detects if the page's main script fails to run or the browser is too old for it.
  */
+import words from "../../../src/text/en/browsers.json" with { type: "json" };
 import { faceOf, markFace, opensFirstStep } from "../route.js";
+import { isTooOld } from "../ui/browser.js";
 
 const { classList } = document.body;
 
 function followAddress(): void {
   markFace(faceOf(location));
   classList.toggle("opens-other", !opensFirstStep(location));
+}
+
+/** Replaces the picture with the reason, because an old browser can't lay out the picture either. */
+function showTooOld(): void {
+  const reason = document.createElement("p");
+  reason.className = "too-old";
+  reason.setAttribute("role", "alert");
+  reason.textContent = words.too_old;
+  document.querySelector(".first-picture")?.replaceWith(reason);
 }
 
 followAddress();
@@ -28,7 +39,9 @@ document.addEventListener("click", ({ target }) => {
 
 // By this event the main script has run, or has failed.
 document.addEventListener("DOMContentLoaded", () => {
-  if (customElements.get("raft-cluster")) {
+  if (isTooOld()) {
+    showTooOld();
+  } else if (customElements.get("raft-cluster")) {
     window.removeEventListener("hashchange", followAddress);
   } else {
     classList.remove("starting");

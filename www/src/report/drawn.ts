@@ -65,6 +65,7 @@ export const canvasStyle = css`
     height: 100%;
     touch-action: pan-y;
     user-select: none;
+    -webkit-user-select: none;
     /* The transitionend event signals any change of the colours. */
     transition: color 1ms;
     color: var(--_ink);

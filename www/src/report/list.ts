@@ -72,6 +72,7 @@ export class ReportList extends ReportPart {
         outline-offset: -2px;
         text-align: start;
         user-select: text;
+        -webkit-user-select: text;
       }
       li button[aria-current="true"] {
         background: var(--_tint);

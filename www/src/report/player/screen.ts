@@ -39,6 +39,7 @@ export const screenStyle = css`
     width: 100%;
     height: 100%;
     user-select: none;
+    -webkit-user-select: none;
   }
   .between {
     inset: 0 auto auto 0;
