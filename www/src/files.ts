@@ -5,6 +5,7 @@ import { RaftCourse } from "./course/raft-course.js";
 import type { Dropped } from "./drops.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { isExercise } from "./exercise/exercise.js";
+import { solutionsIn } from "./exercise/work-file.js";
 import { loadOwn } from "./face.js";
 import { FILES_MAX, filesIn, headOf } from "./own/dropped.js";
 import type { NamedFile } from "./own/judge/protocol.js";
@@ -36,9 +37,14 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
   /**
    * Opens files in the place that suits them. Test files, or several files that are all the
    * simulator's own, go to the course's table. A single scenario, recording or exercise opens in
-   * the cluster. Anything else goes to “Your own Raft”.
+   * the cluster, and saved homework in its open exercise. Anything else goes to “Your own Raft”.
    */
   async function take(files: readonly NamedFile[]): Promise<void> {
+    const only = files.length === 1 ? files[0]?.file : undefined;
+    if (only && cluster?.controller.state.guide?.exercise && (await solutionsIn(only))) {
+      show("learn");
+      return cluster.controller.guide.homework.open(only);
+    }
     const documents: File[] = [];
     let hasTests = false;
     // Examine only loose files and JSON files, since a folder may have thousands of logs.

@@ -76,6 +76,9 @@ test("elects a leader, answers a put that was typed, and survives the leader's c
     await browser.evaluate(`${within("raft-client-form", `input[name=${name}]`)}.select()`);
     await browser.type(text);
   }
+  const field = within("raft-client-form", "input[name=key]");
+  const isCut = await browser.evaluate(`${field}.scrollWidth > ${field}.clientWidth`);
+  assert.ok(!isCut, "the field grows with its text");
   await click("raft-client-form", "button");
   const told = await until(
     `${within("raft-client-form", "output[data-state=answered]")}?.textContent`,
@@ -102,4 +105,9 @@ test("test files are run by a worker", async () => {
   })()`);
   assert.equal(done, "Done: 16 passed, 0 failed.");
   assert.match(await browser.evaluate(`${course}.textContent`), /Ran in a worker\./);
+});
+
+test("the list of lessons warns that this browser may delete the progress", async () => {
+  await browser.evaluate("location.assign('#learn.lessons')");
+  assert.match(await until(`${within("raft-lessons", ".keeping")}?.textContent`), /may delete/);
 });

@@ -146,4 +146,6 @@ export interface Exercise {
    * The reason why the last attempt was not added to `code`, the text that the student hands in.
    */
   readonly warning?: string | undefined;
+  /** The result of saving the solutions as a file, or of opening such a file. */
+  readonly fileStatus?: string | undefined;
 }

@@ -16,9 +16,10 @@ import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 import { changeGuide } from "../guide/state.js";
 import { say } from "../text/say.js";
 import { errorText } from "../wasm/errors.js";
-import { enterCore, plain } from "../wasm/load.js";
+import { enterCore, openLink, plain } from "../wasm/load.js";
 import { fragmentOf, gradedTasks, isExercise, pointsOf } from "./exercise.js";
 import { keepCode, keptCodes } from "./kept.js";
+import { type Solution, saveSolutions, solutionsIn } from "./work-file.js";
 
 export class Homework {
   readonly #controller: Controller;
@@ -79,7 +80,9 @@ export class Homework {
   askNumber(): void {
     const exercise = this.#controller.state.guide?.exercise;
     this.#controller.pause();
-    changeGuide(this.#controller, { exercise: exercise && { ...exercise, asksNumber: true } });
+    changeGuide(this.#controller, {
+      exercise: exercise && { ...exercise, asksNumber: true, fileStatus: undefined },
+    });
   }
 
   /**
@@ -119,11 +122,7 @@ export class Homework {
     try {
       const single = run.enter((world) => world.handIn(plain(controller.source) as string));
       this.#restore(lesson);
-      refused = this.#add(lesson, at, single);
-      const key = this.#storageKey();
-      if (key !== undefined && refused === undefined) {
-        keepCode(key, at, single);
-      }
+      refused = this.#addAndKeep(lesson, at, single);
     } catch (error) {
       refused = errorText(error);
     }
@@ -132,6 +131,57 @@ export class Homework {
     changeGuide(controller, { exercise: { ...exercise, warning } });
     const { points, points_max } = pointsOf(lesson, exercise.solvedSteps);
     controller.send("raft-solved", { ...solved, code: this.#code, points, points_max });
+  }
+
+  /** Downloads the solutions as a file that `open` reads. */
+  save(): void {
+    const exercise = this.#controller.state.guide?.exercise;
+    if (exercise?.code !== undefined) {
+      const fileStatus = saveSolutions(exercise.code, [...this.#codes]);
+      changeGuide(this.#controller, { exercise: { ...exercise, fileStatus } });
+    }
+  }
+
+  /** Adds the solutions in a saved file, if grading accepts them, and shows the result. */
+  async open(file: File): Promise<void> {
+    const solutions = await solutionsIn(file);
+    const { guide } = this.#controller.state;
+    if (!guide?.exercise) {
+      return;
+    }
+    if (guide.exercise.asksNumber) {
+      const exercise = { ...guide.exercise, fileStatus: words.number_first };
+      changeGuide(this.#controller, { exercise });
+      return;
+    }
+    const accepted = solutions?.map((solution) => this.#addSaved(guide.lesson, solution));
+    const result = accepted?.includes(false) ? words.work_does_not_fit : words.work_opened;
+    const fileStatus = say(solutions ? result : words.not_work, { file: file.name });
+    changeGuide(this.#controller, { exercise: { ...this.#state(guide.lesson), fileStatus } });
+  }
+
+  /** Adds a solution from a file. Returns true if it counts. */
+  #addSaved(lesson: Script, [step, code]: Solution): boolean {
+    try {
+      // `checkCode` accepts the cluster of any student, because only the grader has the class list.
+      const isOwn =
+        !lesson.own_seed || openLink(code).recording.seed === this.#controller.run?.seed;
+      const isTask = gradedTasks(lesson).some((task) => task.step === step);
+      return isOwn && isTask && this.#addAndKeep(lesson, step, code) === undefined;
+    } catch {
+      // The code is damaged.
+      return false;
+    }
+  }
+
+  /** Adds the code of a single step as `#add` does, and keeps an accepted code in the browser. */
+  #addAndKeep(lesson: Script, step: number, single: string): string | undefined {
+    const refused = this.#add(lesson, step, single);
+    const key = this.#storageKey();
+    if (key !== undefined && refused === undefined) {
+      keepCode(key, step, single);
+    }
+    return refused;
   }
 
   /** Returns the key of the running exercise in the browser's storage, if its solutions are kept there. */

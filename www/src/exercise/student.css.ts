@@ -42,6 +42,18 @@ export const studentStyles = css`
     color: var(--_muted);
     font-size: 0.875rem;
   }
+  .work,
+  .work p {
+    color: var(--_muted);
+    font-size: 0.875rem;
+  }
+  .work button {
+    margin-inline-end: 0.75rem;
+    padding: 0;
+    border: 0;
+    background: none;
+    text-decoration: underline;
+  }
   .tasks {
     display: grid;
     gap: 0.375rem;

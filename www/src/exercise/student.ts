@@ -7,10 +7,13 @@ import { keyed } from "lit/directives/keyed.js";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import guideWords from "../../../src/text/en/guide.json" with { type: "json" };
 import type { GuideState } from "../core/guide-state.js";
+import { picker } from "../grading/pickers.js";
 import type { GuidedController } from "../guide/controller.js";
 import { counted, say } from "../text/say.js";
+import { mayDeleteStorage } from "../ui/browser.js";
 import { backIcon, nextIcon, playIcon, restartIcon } from "../ui/icons.js";
 import { gradedTasks, pointsOf } from "./exercise.js";
+import type { Homework } from "./homework.js";
 
 /** Shows where the student is in the exercise, and their number, which they can correct. */
 export function exerciseHeading({ guide }: GuidedController, state: GuideState) {
@@ -37,7 +40,7 @@ function placeText({ lesson, at, phase }: GuideState): string {
 }
 
 export function numberForm({ guide, state }: GuidedController) {
-  const { number = "", code } = state.guide?.exercise ?? {};
+  const { number = "", code, fileStatus } = state.guide?.exercise ?? {};
   const start = (event: SubmitEvent) => {
     event.preventDefault();
     const fields = new FormData(event.target as HTMLFormElement);
@@ -49,6 +52,7 @@ export function numberForm({ guide, state }: GuidedController) {
       <input name="number" autocomplete="off" required pattern=".*[0-9].*" maxlength="40" title=${words.number_needs_digit} .value=${number} />
     </label>
     <p class="muted">${code === undefined ? words.your_number_about : words.other_number_loses}</p>
+    ${fileStatus ? html`<p role="alert">${fileStatus}</p>` : nothing}
     <button class="big">${words.start}</button>
   </form>`;
 }
@@ -156,5 +160,23 @@ export function codeField({ lesson, exercise, solved, phase, at }: GuideState) {
     <label>${words.code} <input readonly .value=${code} /></label>
     ${keyed(code, html`<button .textContent=${words.copy} @click=${copy}></button>`)}
     ${whole > 1 ? html`<small>${say(words.code_holds, earned)}</small>` : nothing}
+  </div>`;
+}
+
+/**
+ * Renders the buttons that save the solutions as a file and open that file again. Only Raftarium's own page
+ * has them: a host page collects solutions through `raft-solved`, which a file would bypass.
+ */
+export function workFile(homework: Homework, { lesson, exercise }: GuideState) {
+  const isGraded = exercise && !exercise.asksNumber && gradedTasks(lesson).length > 0;
+  if (!isGraded || !homework.keepsInBrowser) {
+    return nothing;
+  }
+  const hasWork = exercise.code !== undefined;
+  return html`<div class="work">
+    ${hasWork && mayDeleteStorage() ? html`<p>${words.may_be_deleted}</p>` : nothing}
+    ${hasWork ? html`<button @click=${() => homework.save()}>${words.save_work}</button>` : nothing}
+    ${picker("file", words.open_work, ([named]) => named && homework.open(named.file))}
+    <p aria-live="polite">${exercise.fileStatus ?? nothing}</p>
   </div>`;
 }

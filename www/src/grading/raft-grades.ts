@@ -177,7 +177,7 @@ export class RaftGrades extends LitElement {
         <output>${this.said ?? nothing}</output>
       </div>
       ${this.warns ? this.#openWarning() : nothing}
-      ${empty > 0 || next ? html`<p class="muted small">${empty > 0 ? counted(words.empty_points, empty) : ""} ${next}</p>` : nothing}`;
+      <p class="muted small">${empty > 0 ? counted(words.empty_points, empty) : ""} ${next} ${words.answers_not_kept}</p>`;
   }
 
   #openWarning() {

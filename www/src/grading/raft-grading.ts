@@ -76,6 +76,7 @@ export class RaftGrading extends LitElement {
     super();
     this.additions = [];
     this.pasted = "";
+    // iOS never sends this event, so `<raft-grades>` also warns in a sentence.
     window.addEventListener("beforeunload", (event) => {
       if (!this.#isSaved && hasAnswers(this.#answers)) {
         event.preventDefault();

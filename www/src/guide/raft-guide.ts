@@ -6,6 +6,7 @@ import { catchUpNote } from "../controls/catch-up.js";
 import type { GuideState } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
 import { studentStyles } from "../exercise/student.css.js";
+import { workFile } from "../exercise/student.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import type { GuidedController } from "./controller.js";
@@ -117,7 +118,8 @@ export class RaftGuide extends Part {
         ${this.hasMore && !toEnding ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}
         ${buttons(controller, state, this.#explore, toEnding)}
       </div>
-      <div class="answer" role="status">${feedback(controller.guide, state)}</div>`;
+      <div class="answer" role="status">${feedback(controller.guide, state)}</div>
+      ${workFile(controller.guide.homework, state)}`;
   }
 
   override updated(): void {

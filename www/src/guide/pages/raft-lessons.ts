@@ -10,6 +10,7 @@ import type { CoursePage } from "../../core/guide-state.js";
 import type { State } from "../../core/state.js";
 import { download } from "../../core/time/save.js";
 import { say } from "../../text/say.js";
+import { mayDeleteStorage } from "../../ui/browser.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
@@ -124,10 +125,11 @@ export class RaftLessons extends Part {
   #keeping() {
     const { isKept, isEmpty, hasSkippedAnswers } = this.#progress;
     const hasLinks = this.controller.sharing.base !== undefined;
+    const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
     const canUndo = this.forgotten !== undefined;
     return html`<div class="keeping" role="group" aria-label=${words.progress}>
       <output>${hasSkippedAnswers ? [this.said, words.own_answers_kept].join(" ") : this.said}</output>
-      <p>${isKept ? words.progress_kept : words.progress_not_kept}</p>
+      <p>${isKept ? kept : words.progress_not_kept}</p>
       <p class="links">
         <button class="link" @click=${this.#save}>${words.save}</button>
         ${hasLinks ? html`<button class="link" @click=${this.#copy}>${words.copy}</button>` : nothing}

@@ -109,6 +109,11 @@ export const layout = css`
   .problem {
     padding: 0.375rem 0.75rem;
   }
+  .at-risk {
+    padding: 0.125rem var(--_margin);
+    border-block-start: 1px solid var(--_line);
+    font-size: 0.75rem;
+  }
   raft-workbench-calls {
     flex: none;
   }
@@ -142,6 +147,7 @@ export const layout = css`
     cursor: col-resize;
     touch-action: none;
     user-select: none;
+    -webkit-user-select: none;
   }
   .of-task {
     grid-area: 1 / 2 / -1;

@@ -13,7 +13,8 @@ import { define } from "../../report/drawn.js";
 import { findingsStyle } from "../../report/findings.js";
 import { listed } from "../../text/names.js";
 import { say } from "../../text/say.js";
-import { linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
+import { mayDeleteStorage } from "../../ui/browser.js";
+import { fileIcon, linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
 import { setWayBack } from "../../way-back.js";
@@ -299,6 +300,7 @@ export class RaftWorkbench extends LitElement {
     const select = ({ target }: Event) => (target as HTMLInputElement).select();
     const tool = (label: string, icon: unknown, press: () => unknown) =>
       html`<button class="plain" aria-label=${label} title=${label} @click=${press}>${icon}</button>`;
+    const isAtRisk = this.opened.kind === "draft" && this.#drafts.areKept && mayDeleteStorage();
     return html`<div class="code">
       <div class="bar">
         ${menu(
@@ -308,6 +310,8 @@ export class RaftWorkbench extends LitElement {
           (id) => this.follow(`#own.write.${id}`),
         )}
         ${tool(words.copy_link, linkIcon, this.#share)} ${tool(words.save_file, saveIcon, this.#save)}
+        ${tool(words.open_file, fileIcon, () => this.#find("[type=file]")?.click())}
+        <input hidden type="file" @change=${this.#openChosen} />
         ${this.opened.kind === "draft" ? tool(words.delete, binIcon, this.#delete) : nothing}
         <button class="plain near" aria-label=${words.run} @click=${this.#run}>${playIcon}</button>
       </div>
@@ -316,6 +320,7 @@ export class RaftWorkbench extends LitElement {
       ${this.#problem ? html`<p class="problem" role="alert">${this.#problem}</p>` : nothing}
       ${this.#drafts.areKept ? nothing : html`<p class="problem" role="alert">${words.not_kept}</p>`}
       <div class="editor"></div>
+      ${isAtRisk ? html`<p class="at-risk muted">${words.may_be_deleted} <button class="link" @click=${this.#save}>${words.save_a_copy}</button></p>` : nothing}
       <raft-workbench-calls .player=${this.#workbench.player} .editor=${this.#editor}></raft-workbench-calls>
     </div>`;
   }
@@ -496,6 +501,16 @@ export class RaftWorkbench extends LitElement {
 
   #save(): void {
     this.said = download("replica.js", "text/javascript", this.opened.code);
+  }
+
+  /** Opens a saved file in the open stage. A tablet has no easy way to drop one. */
+  async #openChosen({ target }: Event): Promise<void> {
+    const input = target as HTMLInputElement;
+    const file = input.files?.[0];
+    input.value = "";
+    if (file) {
+      await this.openFile(file, this.opened.stage);
+    }
   }
 
   #delete(): void {
