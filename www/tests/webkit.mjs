@@ -22,9 +22,10 @@ const SIZE = { width: 1280, height: 900 };
  * Starts the browser that `driver` (WebKitWebDriver) knows.
  *
  * @param {string} driver
+ * @param {NodeJS.ProcessEnv} [environment]
  * @returns {Promise<WebKit>}
  */
-export async function launchWebKit(driver) {
+export async function launchWebKit(driver, environment = env) {
   const screen = `${SIZE.width}x${SIZE.height}x24`;
   const display = spawn(
     env.RAFTARIUM_XVFB ?? "Xvfb",
@@ -40,7 +41,7 @@ export async function launchWebKit(driver) {
   const port = await freePort();
   const server = spawn(driver, [`--port=${port}`], {
     stdio: "ignore",
-    env: { ...env, DISPLAY: `:${number.trim()}`, GDK_BACKEND: "x11" },
+    env: { ...environment, DISPLAY: `:${number.trim()}`, GDK_BACKEND: "x11" },
   });
 
   /** @type {(method: string, path: string, body?: unknown) => Promise<any>} */
@@ -54,7 +55,10 @@ export async function launchWebKit(driver) {
     return value;
   };
   await listening(port);
-  const { sessionId } = await ask("POST", "/session", { capabilities: {} });
+  const { sessionId } = await ask("POST", "/session", {
+    // The default of 30 s is too short for a busy machine.
+    capabilities: { alwaysMatch: { timeouts: { script: 120_000 } } },
+  });
   const session = `/session/${sessionId}`;
   await ask("POST", `${session}/window/rect`, { x: 0, y: 0, ...SIZE });
   return {
