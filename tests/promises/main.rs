@@ -8,8 +8,8 @@ mod catching_up;
 #[cfg(feature = "cli")]
 #[path = "../outside/example.rs"]
 mod example;
-#[path = "rust/interface/mod.rs"]
-mod interface;
+#[path = "rust/more_pins.rs"]
+mod more_pins;
 mod node;
 #[path = "rust/notices.rs"]
 mod notices;

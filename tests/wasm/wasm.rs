@@ -9,11 +9,12 @@
 
 mod course;
 mod hostile;
-#[path = "../promises/rust/interface/wasm.rs"]
-mod interface;
 mod lesson;
 mod links;
 mod memory;
+#[rustfmt::skip]
+#[path = "../promises/rust/pins_in_wasm.rs"]
+mod pins;
 mod timeline;
 
 use js_sys::{Array, BigInt, Function, JSON, Object, Reflect};
