@@ -29,6 +29,7 @@ use raftarium_raft::kv::{Answer, ClientId, Command, Logged, Node, Operation};
 use raftarium_raft::{Lease, LogIndex, Payload, ReplicaId, Replication, Settings};
 use serde::Deserialize;
 use serde_json::{Value, json};
+use socket2::SockRef;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -112,6 +113,9 @@ impl Process {
         config.key_bytes_max = COMMAND_BYTES_MAX.into();
         config.value_bytes_max = COMMAND_BYTES_MAX.into();
         let socket = UdpSocket::bind(("127.0.0.1", 0))?;
+        // By default, macOS refuses to send more than 9,216 bytes, and Windows has no room for a burst of entries.
+        SockRef::from(&socket).set_send_buffer_size(3 * DATAGRAM_BYTES_MAX)?;
+        SockRef::from(&socket).set_recv_buffer_size(3 * DATAGRAM_BYTES_MAX)?;
         socket.connect(("127.0.0.1", port))?;
         let process = Self {
             node: Node::start(&config, port.into(), &[])?,
@@ -151,8 +155,10 @@ impl Process {
                     io::ErrorKind::WouldBlock
                     | io::ErrorKind::TimedOut
                     | io::ErrorKind::Interrupted => {}
-                    // The simulator has ended.
-                    io::ErrorKind::ConnectionRefused => return Ok(()),
+                    // The simulator has ended. Windows reports that as a reset.
+                    io::ErrorKind::ConnectionRefused | io::ErrorKind::ConnectionReset => {
+                        return Ok(());
+                    }
                     _ => return Err(error.into()),
                 },
             }

@@ -8,10 +8,11 @@ mod real_time;
 use std::fs;
 use std::net::UdpSocket;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use serde_json::Value;
+use serde_json::{Value, json};
+use socket2::SockRef;
 
 use crate::example::example;
 use crate::program;
@@ -38,18 +39,44 @@ fn judge(name: &str, files: &[(&str, Value)]) -> Command {
     command
 }
 
-#[test]
-fn malformed_datagrams_are_ignored_with_a_line_each() {
+/// Starts the example as a cluster of one. Returns the simulator's socket and the process.
+fn single_replica() -> (UdpSocket, Child) {
     let socket = UdpSocket::bind(("127.0.0.1", 0)).expect("a port is free");
     socket
         .set_read_timeout(Some(Duration::from_mins(1)))
         .expect("it is not zero");
     let port = socket.local_addr().expect("it is bound").port();
-    let mut replica = Command::new(example("course_replica"))
+    let replica = Command::new(example("course_replica"))
         .args([&port.to_string(), "0011"])
         .stderr(Stdio::piped())
         .spawn()
         .expect("it can be started");
+    (socket, replica)
+}
+
+/// macOS sends only 9,216 bytes, unless the sender enlarges its buffer.
+#[test]
+fn the_example_sends_a_large_datagram() {
+    let (socket, mut replica) = single_replica();
+    SockRef::from(&socket)
+        .set_send_buffer_size(1 << 16)
+        .expect("the size is allowed");
+    // The answer repeats the request's id.
+    let id = "m".repeat(30_000);
+    let get = json!({ "src": "F000", "type": "get", "MID": id, "key": "k" });
+    let mut room = vec![0; 1 << 16];
+    let answered = socket.recv_from(&mut room).and_then(|(_, address)| {
+        socket.send_to(get.to_string().as_bytes(), address)?;
+        socket.recv(&mut room)
+    });
+    replica.kill().expect("it was running");
+    let ended = replica.wait_with_output();
+    assert!(answered.is_ok_and(|bytes| bytes > id.len()), "{ended:?}");
+}
+
+#[test]
+fn malformed_datagrams_are_ignored_with_a_line_each() {
+    let (socket, mut replica) = single_replica();
     let datagrams: [&[u8]; 10] = [
         b"",
         b"{",

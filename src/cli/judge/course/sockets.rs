@@ -14,12 +14,15 @@ use std::time::Duration;
 use std::time::Instant;
 
 use raftarium::judge::course::{Command, Input, Simulator, Verdict};
+use socket2::SockRef;
 
 use crate::cli::judge::processes::cluster::{Cluster, Output};
 use crate::cli::judge::processes::load::Meter;
 
 /// The longest time that a thread blocks before it checks whether the run is over.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// The least size of a socket's buffers, which is a little less than Linux's default.
+const BUFFER_BYTES_MIN: usize = 3 << 16;
 
 struct Switch<'a> {
     simulator: Simulator,
@@ -94,6 +97,7 @@ fn start(
 ) -> io::Result<Vec<UdpSocket>> {
     let start = |(node, id)| {
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
+        enlarge_buffers(&socket)?;
         socket.set_read_timeout(Some(POLL_INTERVAL))?;
         let port = socket.local_addr()?.port().to_string();
         let others = ids.iter().filter(|&other| other != id);
@@ -103,6 +107,19 @@ fn start(
         Ok(socket)
     };
     ids.iter().enumerate().map(start).collect()
+}
+
+/// Makes room for the largest datagrams. By default, macOS refuses to send more than 9,216 bytes, and Windows
+/// keeps only 64 kB for the receiver.
+fn enlarge_buffers(socket: &UdpSocket) -> io::Result<()> {
+    let socket = SockRef::from(socket);
+    if socket.send_buffer_size()? < BUFFER_BYTES_MIN {
+        socket.set_send_buffer_size(BUFFER_BYTES_MIN)?;
+    }
+    if socket.recv_buffer_size()? < BUFFER_BYTES_MIN {
+        socket.set_recv_buffer_size(BUFFER_BYTES_MIN)?;
+    }
+    Ok(())
 }
 
 /// Waits for output of the processes, at most until the simulator's next timer is due. Then passes that
@@ -150,5 +167,25 @@ impl Switch<'_> {
                 }
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn small_buffers_grow_to_hold_the_largest_datagram() {
+        let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
+        let (buffers, datagram) = (SockRef::from(&socket), vec![0; 65_507]);
+        buffers.set_send_buffer_size(9_216).unwrap();
+        buffers.set_recv_buffer_size(9_216).unwrap();
+        enlarge_buffers(&socket).unwrap();
+        // Linux would send the datagram through a small buffer too.
+        assert!(buffers.send_buffer_size().unwrap() > datagram.len());
+        assert!(buffers.recv_buffer_size().unwrap() > datagram.len());
+        socket
+            .send_to(&datagram, socket.local_addr().unwrap())
+            .unwrap();
     }
 }

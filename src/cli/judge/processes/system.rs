@@ -92,6 +92,7 @@ mod this {
     use std::process::{Child, ChildStdin, Command};
 
     use rustix::event::{PollFd, PollFlags, poll};
+    use rustix::fs::fstat;
     use rustix::io::{ioctl_fionbio, ioctl_fionread};
     use rustix::process::{Pid, Signal, getpgid, kill_process, kill_process_group};
 
@@ -121,7 +122,12 @@ mod this {
     }
 
     pub(crate) fn has_unread(pipe: &ChildStdin) -> bool {
-        ioctl_fionread(pipe).is_ok_and(|bytes| bytes > 0)
+        if cfg!(target_os = "macos") {
+            // At the writing end, macOS answers `FIONREAD` with 0, but gives the unread bytes as the size (XNU's `pipe_stat`).
+            fstat(pipe).is_ok_and(|stat| stat.st_size > 0)
+        } else {
+            ioctl_fionread(pipe).is_ok_and(|bytes| bytes > 0)
+        }
     }
 
     /// Waits until reading from a pipe would not block. Returns false if that takes longer than `wait`.
@@ -209,5 +215,24 @@ mod this {
 
     pub(crate) fn kill_strays(_: &[u8], _: &[u32]) -> Vec<String> {
         Vec::new()
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::io::{self, Read as _, Write as _};
+    use std::os::fd::OwnedFd;
+    use std::process::ChildStdin;
+
+    use super::has_unread;
+
+    #[test]
+    fn the_writing_end_of_a_pipe_shows_whether_a_line_was_read() {
+        let (mut reader, writer) = io::pipe().unwrap();
+        let mut input = ChildStdin::from(OwnedFd::from(writer));
+        input.write_all(b"{}\n").unwrap();
+        assert!(has_unread(&input));
+        reader.read_exact(&mut [0; 3]).unwrap();
+        assert!(!has_unread(&input));
     }
 }
