@@ -110,7 +110,7 @@ impl Pass<'_> {
     fn search(&mut self, jobs: impl Iterator<Item = Job> + Send, count: u64) -> io::Result<()> {
         let (runner, tests) = (self.runner, self.tests);
         let cores = || thread::available_parallelism().map_or(1, Into::into);
-        let threads = self.options.threads.unwrap_or_else(cores);
+        let threads = work::fit_open_files(self.options.threads.unwrap_or_else(cores), 1);
         let progress = work::bar("{wide_bar} {pos}/{len} runs, {msg}{eta} left", count);
         let closed: Vec<AtomicBool> = (0..tests.len())
             .map(|test| self.is_closed(test).into())

@@ -127,12 +127,14 @@ impl Report {
         is_cancelled: impl Fn() -> bool + Send,
         mut output: impl FnMut(&[u8], &Self) -> io::Result<()>,
     ) -> io::Result<(Self, ExitStatus)> {
+        let starting = crate::cli::work::lock_starts();
         let (reader, writer) = io::pipe()?;
         command
             .stdin(Stdio::null())
             .stdout(writer.try_clone()?)
             .stderr(writer);
         let mut child = command.spawn()?;
+        drop(starting);
         // The command holds the pipe open.
         drop(command);
         let (sender, is_complete) = mpsc::channel();

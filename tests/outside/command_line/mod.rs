@@ -9,6 +9,8 @@ mod help;
 #[cfg(unix)]
 mod judge;
 mod linearizable;
+#[cfg(unix)]
+mod open_files;
 mod run;
 #[cfg(unix)]
 mod stages;

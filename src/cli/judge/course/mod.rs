@@ -25,7 +25,7 @@ use super::report;
 use super::summary::SCREEN_LINES;
 use crate::cli::course::{add, name_of};
 use crate::cli::terminal::Text;
-use crate::cli::work::side_by_side;
+use crate::cli::work::{fit_open_files, side_by_side};
 use crate::cli::{CliError, Exit, write_json};
 
 /// Once a file has this many notes, the notes of its later runs are dropped.
@@ -106,6 +106,7 @@ fn judge_all(
         .iter()
         .enumerate()
         .filter_map(|(place, it)| Some((place, it.file.as_ref().ok()?)));
+    let replicas_max = readable.clone().map(|(_, file)| file.replicas).max();
     let runs = readable.flat_map(|(place, file)| {
         let own = file.seed.unwrap_or(1);
         let seeds = options.given_seeds().unwrap_or(own..own + 1);
@@ -118,7 +119,9 @@ fn judge_all(
     let judge = |(place, simulator)| (place, sockets::run(simulator, &options.program, stop));
     // Run one cluster at a time by default, as the course does: latencies are graded, and many replicas
     // busy-wait.
-    side_by_side(options.threads.unwrap_or(1), runs, judge, |verdicts| {
+    let wanted = options.threads.unwrap_or(1);
+    let threads = fit_open_files(wanted, replicas_max.unwrap_or(0).into());
+    side_by_side(threads, runs, judge, |verdicts| {
         for (place, verdict) in verdicts {
             match verdict {
                 Ok(Some(verdict)) if !stop.load(Ordering::Relaxed) => {

@@ -136,6 +136,7 @@ impl<'a> Peers<'a> {
         self.starts += 1;
         let folder = self.folder.path().join(node.to_string());
         fs::create_dir_all(&folder)?;
+        let _starting = crate::cli::work::lock_starts();
         let (reader, writer) = io::pipe()?;
         let mut command = self
             .program

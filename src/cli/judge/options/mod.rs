@@ -20,7 +20,7 @@ use raftarium::judge::{Allowed, Required, Settings};
 
 use super::adapter::Adapter;
 use super::program::{quoted, setup};
-use crate::cli::{CliError, SEED_MAX, number_in, seeds};
+use crate::cli::{CliError, SEED_MAX, number_in, seeds, work};
 pub(super) use protocol::Protocol;
 pub(super) use stage::Choice;
 
@@ -233,7 +233,7 @@ impl Options {
 
     /// Returns the number of runs to make in parallel: the value of `--threads`, or else as many as fit if
     /// each run keeps `cpu_load` cores busy. Most runs mainly wait for a timer or a pipe, so there may be
-    /// more runs than cores.
+    /// more runs than cores. The limit of open files may allow fewer.
     pub(super) fn threads(&self, cpu_load: f64) -> usize {
         let cores = thread::available_parallelism().map_or(1, usize::from);
         let cores = u16::try_from(cores).unwrap_or(u16::MAX);
@@ -248,7 +248,9 @@ impl Options {
                 (most.max(6), adapter.cpu_load())
             });
         let fitting = (1..=most).rfind(|&runs| f64::from(runs) * cpu_load <= f64::from(cores));
-        self.threads.unwrap_or(fitting.map_or(1, usize::from))
+        let wanted = self.threads.unwrap_or(fitting.map_or(1, usize::from));
+        // Stages, named tests and `--strict` choose up to five replicas themselves.
+        work::fit_open_files(wanted, self.nodes.unwrap_or(0).max(5))
     }
 
     /// Returns the settings of the first seed. `stretch` applies unless the user gave `--stretch`.

@@ -15,6 +15,7 @@ use raftarium::judge::{Run, Said, short};
 use super::mirror;
 use super::pipes::{self, Heard, Input};
 use super::system;
+use crate::cli::work;
 
 /// The environment variable with the path of the replica's folder, which survives a kill.
 pub(in crate::cli::judge) const FOLDER: &str = "RAFTARIUM_FOLDER";
@@ -146,6 +147,7 @@ impl Cluster {
         node: usize,
         program: &[OsString],
     ) -> io::Result<()> {
+        let starting = work::lock_starts();
         let (log, log_writer) = io::pipe()?;
         let mut command = Command::new(&program[0]);
         command
@@ -160,6 +162,7 @@ impl Cluster {
         }
         system::group(&mut command);
         let mut child = command.spawn()?;
+        drop(starting);
         let (start, sender) = (self.started.len(), self.sender.clone());
         self.started.push(child.id());
         self.open.insert(start, node);
