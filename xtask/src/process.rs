@@ -103,7 +103,7 @@ pub(crate) fn node_tool(name: &str) -> Command {
     } else {
         name.to_owned()
     };
-    let mut command = command(www().join("node_modules/.bin").join(file));
+    let mut command = command(www().join("node_modules").join(".bin").join(file));
     command.current_dir(www());
     command
 }
@@ -138,18 +138,33 @@ pub(crate) fn outcome(status: io::Result<ExitStatus>, command: &Command) -> Outc
 
 /// Formats a command as the shell line to type at the root of the checkout.
 pub(crate) fn line(command: &Command) -> String {
+    line_for(command, cfg!(windows))
+}
+
+/// Formats a command for a Unix shell, or for PowerShell 5.1, which has neither `&&` nor `NAME=value command`.
+fn line_for(command: &Command, is_powershell: bool) -> String {
+    let quoted = if is_powershell {
+        for_powershell
+    } else {
+        for_unix
+    };
     let mut words = Vec::new();
     let place = command
         .get_current_dir()
         .and_then(|place| place.strip_prefix(root()).ok())
         .filter(|place| !place.as_os_str().is_empty());
     if let Some(place) = place {
-        words.push(format!("cd {} &&", place.display()));
+        let then = if is_powershell { ";" } else { " &&" };
+        words.push(format!("cd {}{then}", place.display()));
     }
     for (name, value) in command.get_envs() {
         if let (true, Some(value)) = (name != "PATH", value) {
-            let value = quoted(&value.to_string_lossy());
-            words.push(format!("{}={value}", name.to_string_lossy()));
+            let (name, value) = (name.display(), value.to_string_lossy());
+            words.push(if is_powershell {
+                format!("$env:{name}='{}';", value.replace('\'', "''"))
+            } else {
+                format!("{name}={}", quoted(&value))
+            });
         }
     }
     words.push(quoted(&name(command)));
@@ -172,7 +187,16 @@ fn name(command: &Command) -> String {
     name.unwrap_or(program).display().to_string()
 }
 
-fn quoted(word: &str) -> String {
+fn for_powershell(word: &str) -> String {
+    let is_safe = |letter: char| letter.is_ascii_alphanumeric() || r"-_./\=:".contains(letter);
+    if !word.is_empty() && word.chars().all(is_safe) {
+        return word.to_owned();
+    }
+    // PowerShell 5.1 passes a double quote to a program without escaping it.
+    format!("'{}'", word.replace('\'', "''").replace('"', "\\\""))
+}
+
+fn for_unix(word: &str) -> String {
     // Only a word with a zero byte cannot be quoted, and no program could be given it.
     shlex::try_quote(word).map_or_else(|_| word.to_owned(), Into::into)
 }
@@ -188,14 +212,23 @@ mod tests {
             .args(["test", "--", "it's"])
             .env("RUSTFLAGS", "-D warnings");
         assert_eq!(
-            line(&command),
+            line_for(&command, false),
             r#"RUSTFLAGS='-D warnings' wasm-pack test -- "it's""#
+        );
+        assert_eq!(
+            line_for(command.current_dir(www()), true),
+            "cd www; $env:RUSTFLAGS='-D warnings'; wasm-pack test -- 'it''s'"
         );
     }
 
     #[test]
     fn a_program_of_the_page_is_shown_with_its_folder() {
-        assert_eq!(line(&node_tool("vite")), "cd www && node_modules/.bin/vite");
+        let typed = if cfg!(windows) {
+            r"cd www; node_modules\.bin\vite.cmd"
+        } else {
+            "cd www && node_modules/.bin/vite"
+        };
+        assert_eq!(line(&node_tool("vite")), typed);
     }
 
     #[test]

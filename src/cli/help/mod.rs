@@ -38,6 +38,10 @@ fn with_topic(command: Command) -> Command {
         let (purpose, line) = (example.purpose, example.command);
         write!(examples, "\n  # {purpose}\n  {line}").expect("it is a string");
     }
+    if cfg!(windows) {
+        // There, `python3` usually opens the Microsoft Store.
+        examples = examples.replace(" python3 ", " py ");
+    }
     let command = command.help_template(TEMPLATE).before_help(examples);
     match topic.details {
         [] => command,

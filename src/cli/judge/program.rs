@@ -12,13 +12,10 @@ use crate::cli::{CliError, files};
 pub(in crate::cli) fn quoted(command: &[OsString]) -> String {
     let words = command.iter().map(|word| {
         let word = word.to_string_lossy();
-        let is_plain = |it: char| it.is_ascii_alphanumeric() || "-_./=:,+@%".contains(it);
-        if !word.is_empty() && word.chars().all(is_plain) {
-            word.into_owned()
-        } else if cfg!(windows) {
-            format!("\"{}\"", word.replace('"', "\"\""))
+        if cfg!(windows) {
+            for_windows(&word)
         } else {
-            format!("'{}'", word.replace('\'', r"'\''"))
+            for_unix(&word)
         }
     });
     words.collect::<Vec<_>>().join(" ")
@@ -75,4 +72,62 @@ pub(super) fn setup(program: &[OsString]) -> Setup {
         (path.exists() && folder.join(harness).is_file()).then_some(Setup::Starter(language))
     };
     program.iter().find_map(starter).unwrap_or_default()
+}
+
+fn is_plain(word: &str) -> bool {
+    let is_safe = |letter: char| letter.is_ascii_alphanumeric() || "-_./=:,+@%".contains(letter);
+    !word.is_empty() && word.chars().all(is_safe)
+}
+
+fn for_unix(word: &str) -> String {
+    if is_plain(word) {
+        return word.to_owned();
+    }
+    format!("'{}'", word.replace('\'', r"'\''"))
+}
+
+/// Quotes a word for Windows' own PowerShell 5.1. It prefers double quotes, which `cmd` understands too.
+fn for_windows(word: &str) -> String {
+    // PowerShell splits `-Dlog.level` at the dot, and reads `@options` as a variable.
+    let is_split =
+        word.starts_with('-') && !word.starts_with("--") && word.contains(['.', ':', ',']);
+    if is_plain(word) && !is_split && !word.starts_with('@') {
+        return word.to_owned();
+    }
+    // PowerShell drops an empty word, and puts a word with spaces in quotes without escaping anything in it.
+    let before_quote = |text: &str| [text, &text[text.trim_end_matches('\\').len()..]].concat();
+    let parts = word
+        .split_inclusive('"')
+        .map(|part| match part.strip_suffix('"') {
+            Some(text) => before_quote(text) + "\\\"",
+            None if word.contains(' ') => before_quote(part),
+            None => part.to_owned(),
+        });
+    match parts.collect::<String>() {
+        word if word.is_empty() => r#"'""'"#.to_owned(),
+        word if word.contains(['$', '`', '"']) => format!("'{}'", word.replace('\'', "''")),
+        word => format!("\"{word}\""),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn words_are_quoted_so_that_powershell_passes_them_unchanged() {
+        for (word, typed) in [
+            ("./node", "./node"),
+            ("--faults=kill,pause", "--faults=kill,pause"),
+            ("Ann's node", r#""Ann's node""#),
+            (r".\my lab\", r#"".\my lab\\""#),
+            ("-Dlog.level=1", r#""-Dlog.level=1""#),
+            ("@options", r#""@options""#),
+            ("Ann's$Node", "'Ann''s$Node'"),
+            (r#"{"id":1}"#, r#"'{\"id\":1}'"#),
+            ("", r#"'""'"#),
+        ] {
+            assert_eq!(for_windows(word), typed);
+        }
+    }
 }

@@ -41,11 +41,11 @@ struct Starter {
     files: &'static [StarterFile<'static>],
     /// The part of the README that describes the harness.
     api: &'static str,
-    /// The build step that precedes the judge in a shell command, such as `go build && `. It is empty if the
-    /// language needs none.
-    build: &'static str,
+    /// The command that builds the program, if the language needs one.
+    build: Option<&'static str>,
     /// The command that starts one replica.
     program: &'static str,
+    program_on_windows: &'static str,
 }
 
 impl Language {
@@ -63,12 +63,9 @@ impl Language {
                     },
                 ],
                 api: include_str!("python/api.md"),
-                build: "",
-                program: if cfg!(windows) {
-                    "py replica.py"
-                } else {
-                    "python3 replica.py"
-                },
+                build: None,
+                program: "python3 replica.py",
+                program_on_windows: "py replica.py",
             },
             Self::Javascript => Starter {
                 files: &[
@@ -86,8 +83,9 @@ impl Language {
                     },
                 ],
                 api: include_str!("javascript/api.md"),
-                build: "",
+                build: None,
                 program: "node harness.cjs",
+                program_on_windows: "node harness.cjs",
             },
             Self::Go => Starter {
                 files: &[
@@ -105,8 +103,9 @@ impl Language {
                     },
                 ],
                 api: include_str!("go/api.md"),
-                build: "go build && ",
+                build: Some("go build"),
                 program: "./replica",
+                program_on_windows: "./replica.exe",
             },
         }
     }
@@ -115,8 +114,22 @@ impl Language {
 impl Starter {
     /// Returns the shell command that judges a stage.
     fn command(&self, stage: &str) -> String {
-        let Self { build, program, .. } = self;
-        format!("{build}raftarium judge --stage {stage} --lock-step -- {program}")
+        self.command_on(cfg!(windows), stage)
+    }
+
+    fn command_on(&self, is_windows: bool, stage: &str) -> String {
+        let program = if is_windows {
+            self.program_on_windows
+        } else {
+            self.program
+        };
+        let judge = format!("raftarium judge --stage {stage} --lock-step -- {program}");
+        match self.build {
+            None => judge,
+            // PowerShell 5.1 has no `&&`, and `;` would judge the old program after a failed build.
+            Some(build) if is_windows => format!("cmd /c \"{build} && {judge}\""),
+            Some(build) => format!("{build} && {judge}"),
+        }
     }
 
     fn readme(&self) -> String {
@@ -185,4 +198,27 @@ fn write_all(folder: &Path, all: &[StarterFile]) -> Result<(), CliError> {
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_system_gets_a_command_that_its_shell_accepts() {
+        let judge = "raftarium judge --stage all --lock-step --";
+        let (go, python) = (Language::Go.starter(), Language::Python.starter());
+        assert_eq!(
+            go.command_on(false, "all"),
+            format!("go build && {judge} ./replica")
+        );
+        assert_eq!(
+            go.command_on(true, "all"),
+            format!("cmd /c \"go build && {judge} ./replica.exe\"")
+        );
+        assert_eq!(
+            python.command_on(true, "all"),
+            format!("{judge} py replica.py")
+        );
+    }
 }
