@@ -13,6 +13,15 @@ use raftarium::sim::scenario::Shipped;
 
 use super::{CliError, read, scenarios};
 
+/// Opens a file for reading.
+pub(super) fn open(file: &Path) -> io::Result<File> {
+    // Windows would report a missing permission instead.
+    if file.is_dir() {
+        return Err(ErrorKind::IsADirectory.into());
+    }
+    File::open(file)
+}
+
 /// Rewords an error from reading a file for the user.
 pub(super) fn unread(error: &io::Error) -> io::Error {
     let words = match error.kind() {

@@ -1,6 +1,5 @@
 //! `raftarium linearizable`: checks a history of operations of any service.
 
-use std::fs::File;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
@@ -179,7 +178,7 @@ fn read(options: &Options) -> Result<History, CliError> {
     if options.file.as_os_str() == "-" {
         return History::from_text(io::stdin().lock()).map_err(of_file);
     }
-    let file = File::open(&options.file).map_err(|error| of_file(error.into()))?;
+    let file = files::open(&options.file).map_err(|error| of_file(error.into()))?;
     let bytes = file.metadata().map_or(0, |data| data.len());
     let progress = progress(bytes, "{wide_bar} {bytes}/{total_bytes} read, {eta} left");
     let history = History::from_text(progress.wrap_read(file));

@@ -44,7 +44,6 @@ mod work;
 
 use std::error::Error;
 use std::fmt;
-use std::fs::File;
 use std::io::{self, Read, Write};
 use std::ops::RangeInclusive;
 use std::path::Path;
@@ -284,7 +283,7 @@ fn open(file: &Path) -> io::Result<Box<dyn Read>> {
     Ok(if file.as_os_str() == "-" {
         Box::new(io::stdin())
     } else {
-        Box::new(File::open(file)?)
+        Box::new(files::open(file)?)
     })
 }
 

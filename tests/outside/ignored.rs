@@ -29,7 +29,8 @@ fn a_test_is_ignored_if_and_only_if_its_modules_name_a_language_or_real_time() {
     }
 }
 
-/// A check selects its tests by these words, and would pass if it found none.
+/// A check selects its tests by these words, and would pass if it found none. Windows lacks most of these tests.
+#[cfg(unix)]
 #[test]
 fn each_language_has_tests_with_and_without_real_time_where_the_checks_look() {
     let ignored = listed(&["--ignored"]);

@@ -1,8 +1,6 @@
 //! The help, the completions, the man page, and conventions that all subcommands share.
 
-use std::process::Command;
-
-use super::{file, raftarium, stderr, stdout, text};
+use super::{file, raftarium, stdout, text};
 use crate::program;
 
 fn help_in_80_columns(arguments: &[&str]) -> String {
@@ -57,16 +55,11 @@ fn bash_completes_an_option() {
     let script = r#"eval "$("$0" completions bash)"
         COMP_WORDS=(raftarium judge --lock); COMP_CWORD=2
         _raftarium raftarium --lock judge; echo "${COMPREPLY[@]}""#;
-    let completed = Command::new("bash")
+    let completed = std::process::Command::new("bash")
         .args(["-c", script, program::PATH])
         .output();
     let completed = completed.expect("Linux has bash");
-    assert_eq!(
-        stdout(&completed),
-        "--lock-step\n",
-        "{}",
-        stderr(&completed)
-    );
+    assert_eq!(stdout(&completed), "--lock-step\n", "{completed:?}");
 }
 
 #[test]

@@ -126,13 +126,17 @@ fn a_field_of_the_wrong_kind_is_told_of_in_plain_words() {
 fn a_history_that_is_no_file_is_told_of_in_plain_words() {
     let folder = env!("CARGO_TARGET_TMPDIR");
     let calm = file("words-history.json", b"");
+    // Windows does not distinguish a file in the path from a missing folder.
+    let is_part = if cfg!(windows) {
+        "there is no such file"
+    } else {
+        "a part of this path is a file, not a folder"
+    };
     for (path, said) in [
         (format!("{folder}/words-none.edn"), "there is no such file"),
         (folder.to_owned(), "this is a folder, not a file"),
-        (
-            format!("{calm}/x"),
-            "a part of this path is a file, not a folder",
-        ),
+        (format!("{calm}/x"), is_part),
+        #[cfg(unix)]
         (
             format!("{folder}/{}", "x".repeat(300)),
             "the file name is too long or invalid",
@@ -153,7 +157,11 @@ fn a_file_that_cannot_be_written_is_told_of_in_plain_words() {
     let below = format!("{is_file}/x.json");
     let no_folder = "there is no such folder to write into";
     let is_folder = "this is a folder, not a file";
-    let is_part = "a part of this path is a file, not a folder";
+    let is_part = if cfg!(windows) {
+        no_folder
+    } else {
+        "a part of this path is a file, not a folder"
+    };
     for (arguments, path, said) in [
         (
             &["replay", "--seed", "1", "--save"][..],
@@ -181,6 +189,7 @@ fn a_file_that_cannot_be_written_is_told_of_in_plain_words() {
             &is_file,
             "this is a file, not a folder",
         ),
+        #[cfg(unix)]
         (&["swarm", "--seeds", "1..2", "--save"], &below, is_part),
     ] {
         let output = raftarium(&[arguments, &[path]].concat());

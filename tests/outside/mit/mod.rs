@@ -1,6 +1,9 @@
 //! `raftarium judge --protocol mit`, with the solution in `tests/mit`.
 
+#[cfg_attr(not(unix), allow(dead_code, reason = "virtual time uses the rest"))]
 mod lab;
+// Windows has no virtual time.
+#[cfg(unix)]
 mod reports;
 mod with_go;
 

@@ -1,5 +1,6 @@
 //! The tests that build a solution. In those that also run it, an undecided run fails the test.
 
+#[cfg(unix)]
 mod virtual_time;
 
 use std::process::Output;
