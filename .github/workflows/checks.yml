@@ -4,6 +4,9 @@ on:
   pull_request:
 permissions:
   contents: read
+env:
+  # The `rust-version` of Cargo.toml.
+  RUST_VERSION: "1.95"
 jobs:
   checks:
     # A fixed image, because the names of packages and the paths of browsers differ between images.
@@ -31,10 +34,35 @@ jobs:
         with:
           go-version: "1.19"
           cache: false
-      - run: rustup update stable
+      - uses: dtolnay/rust-toolchain@v1
+        with:
+          toolchain: ${{ env.RUST_VERSION }}
       # The runner has Chromium, Firefox and their drivers; Ubuntu's packages would shadow them.
       - name: Install WebKit's driver, whose package has another name from Ubuntu 26.04 on
         run: |
           sudo apt-get update
           sudo apt-get install --yes webkit2gtk-driver || sudo apt-get install --yes webkitgtk-webdriver
       - run: cargo xtask test all
+  # The README's command on other systems, and with the Rust that a newcomer installs today.
+  first-tier:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { runner: macos-15, driver: chromedriver }
+          - { runner: windows-2025, driver: chromedriver.exe }
+          - { runner: ubuntu-24.04, driver: chromedriver, rust: stable }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - uses: dtolnay/rust-toolchain@v1
+        with:
+          toolchain: ${{ matrix.rust || env.RUST_VERSION }}
+      - name: Use the driver that matches the runner's Chrome
+        run: echo "CHROMEDRIVER=$CHROMEWEBDRIVER/${{ matrix.driver }}" >> "$GITHUB_ENV"
+        shell: bash
+      - run: cargo xtask test

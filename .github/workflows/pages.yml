@@ -11,6 +11,9 @@ permissions:
   contents: read
   pages: write
   id-token: write
+env:
+  # The `rust-version` of Cargo.toml.
+  RUST_VERSION: "1.95"
 jobs:
   site:
     runs-on: ubuntu-24.04
@@ -25,7 +28,9 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
-      - run: rustup update stable
+      - uses: dtolnay/rust-toolchain@v1
+        with:
+          toolchain: ${{ env.RUST_VERSION }}
       - run: cargo xtask build
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -6,6 +6,9 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  # The `rust-version` of Cargo.toml.
+  RUST_VERSION: "1.95"
 jobs:
   program:
     strategy:
@@ -30,8 +33,9 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
-      # The containers have no rustup.
-      - uses: dtolnay/rust-toolchain@stable
+      - uses: dtolnay/rust-toolchain@v1
+        with:
+          toolchain: ${{ env.RUST_VERSION }}
       - run: cargo xtask package --only program --target ${{ matrix.target }}
         env:
           RUSTFLAGS: ${{ matrix.flags }}
@@ -49,7 +53,9 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
-      - run: rustup update stable
+      - uses: dtolnay/rust-toolchain@v1
+        with:
+          toolchain: ${{ env.RUST_VERSION }}
       - run: cargo xtask package --only pages && rm -r target/shipped/npm
       - uses: actions/upload-artifact@v7
         with:
