@@ -4,6 +4,7 @@ import { PINNED_FONTS } from "./tests/fonts.mjs";
 
 // `cargo xtask test page` builds the site, finds the browser and picks a free port.
 const port = Number(env.RAFTARIUM_PORT ?? 4733);
+const site = env.RAFTARIUM_FIRST_TIER ? "dist-dev" : "dist";
 const chromium = env.RAFTARIUM_CHROMIUM;
 
 // Served below a path, as the site may be: an address that is not relative fails here.
@@ -75,7 +76,7 @@ export default defineConfig({
     },
   ],
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --strictPort --port ${port} --base ${base}`,
+    command: `node node_modules/vite/bin/vite.js preview --outDir ${site} --strictPort --port ${port} --base ${base}`,
     url,
     reuseExistingServer: false,
   },

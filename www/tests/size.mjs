@@ -1,14 +1,16 @@
-// Adds up the compressed files that the page loads before its first election, and fails if the
-// sum is over the limit in `packaging/limits.json`.
+// Checks the compressed sizes of the page's first load and of `raftarium.js` against
+// `packaging/limits.json`. The argument is the folder of the files for embedding.
 //
 //     cargo xtask test size
 
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { LIMITS, overLimit } from "../packaging/limits.mjs";
 
 const DIST = new URL("../dist/", import.meta.url);
-const limit = LIMITS["first load"] ?? 0;
+const limitsText = readFileSync(new URL("../packaging/limits.json", import.meta.url), "utf8");
+/** The limits in bytes as gzip, by name. @type {Record<string, number | undefined>} */
+const LIMITS = JSON.parse(limitsText.replace(/^\s*\/\/.*$/gm, ""));
 
 /**
  * Returns the files that the page needs at once: those that its HTML names, and their static
@@ -26,16 +28,26 @@ function firstFiles() {
   return new Set(["index.html", ...files]);
 }
 
+function gzipSize(/** @type {string | URL} */ file) {
+  return gzipSync(readFileSync(file), { level: 9 }).length;
+}
+
+function check(/** @type {string} */ name, /** @type {number} */ size) {
+  const limit = LIMITS[name] ?? 0;
+  console.log(
+    `${name}: ${size.toLocaleString("en")} bytes as gzip (at most ${limit.toLocaleString("en")})`,
+  );
+  if (size > limit) {
+    console.error(`error: "${name}" is over its limit in www/packaging/limits.json`);
+    process.exitCode = 1;
+  }
+}
+
 let total = 0;
 for (const file of firstFiles()) {
-  const size = gzipSync(readFileSync(new URL(file, DIST)), { level: 9 }).length;
+  const size = gzipSize(new URL(file, DIST));
   total += size;
   console.log(`  ${size.toLocaleString("en").padStart(9)} ${file}`);
 }
-console.log(
-  `first load: ${total.toLocaleString("en")} bytes as gzip (at most ${limit.toLocaleString("en")})`,
-);
-if (total > limit) {
-  console.error(overLimit("first load"));
-  process.exitCode = 1;
-}
+check("first load", total);
+check("raftarium.js", gzipSize(join(process.argv[2] ?? "", "raftarium.js")));

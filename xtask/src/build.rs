@@ -57,10 +57,8 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
         })?;
     }
     programs::require(&[&NODE, &NPM])?;
-    let packages = thread::spawn(setup::node_packages);
     let sources = Sources::now();
-    make(&QUICK)?;
-    packages.join().expect("it returns its failure")?;
+    development_wasm()?;
     thread::spawn(move || rebuild_on_change(sources));
     let mut vite = node_tool("vite");
     vite.stdin(Stdio::inherit());
@@ -131,6 +129,13 @@ pub(crate) fn wasm() -> Outcome {
     make(&SHIPPED)
 }
 
+/// Brings `www/pkg` up to date with the modules that `serve` uses.
+pub(crate) fn development_wasm() -> Outcome {
+    let packages = thread::spawn(setup::node_packages);
+    let made = make(&QUICK);
+    made.and(packages.join().expect("it returns its failure"))
+}
+
 /// A WebAssembly module.
 #[derive(PartialEq)]
 struct Module {
@@ -156,7 +161,7 @@ const JUDGE: Module = Module {
 };
 
 /// A build configuration for the wasm modules.
-struct Build {
+pub(crate) struct Build {
     /// The folder in which Cargo puts the output of the build's profile.
     folder: &'static str,
     /// True if the modules are optimised for size and have the same bytes on every machine.
@@ -164,17 +169,32 @@ struct Build {
 }
 
 /// The optimised build that visitors get.
-const SHIPPED: Build = Build {
+pub(crate) const SHIPPED: Build = Build {
     folder: "web",
     is_shipped: true,
 };
 
-/// The build for `serve`, which recompiles quickly after a change. It reuses the macro crates that were
-/// compiled for `xtask`.
-const QUICK: Build = Build {
+/// The build for `serve` and the first tier of checks, which recompiles quickly after a change. It reuses the
+/// macro crates that were compiled for `xtask`.
+pub(crate) const QUICK: Build = Build {
     folder: "debug",
     is_shipped: false,
 };
+
+impl Build {
+    /// Adds this build's options to a command for the wasm target. Commands with the same options share their
+    /// compiled libraries.
+    pub(crate) fn configure(&self, cargo: &mut Command) -> Outcome {
+        if self.is_shipped {
+            cargo.args(shipped_options()?);
+        } else {
+            // Unlike the tests, a page spends much of each frame in the root package.
+            cargo.args(["--config", "profile.dev.package.raftarium.opt-level=1"]);
+            cargo.env("CARGO_INCREMENTAL", "1");
+        }
+        Ok(())
+    }
+}
 
 fn make(build: &Build) -> Outcome {
     compile(build)?;
@@ -198,13 +218,7 @@ fn compile(build: &Build) -> Outcome {
             JUDGE.package,
         ])
         .args(["--target", setup::WASM]);
-    if build.is_shipped {
-        cargo.args(shipped_options()?);
-    } else {
-        // Unlike the tests, a page spends much of each frame in the root package.
-        cargo.args(["--config", "profile.dev.package.raftarium.opt-level=1"]);
-        cargo.env("CARGO_INCREMENTAL", "1");
-    }
+    build.configure(&mut cargo)?;
     run(&mut cargo)
 }
 
@@ -239,7 +253,7 @@ fn finish(module: &Module, build: &Build) -> Outcome {
             .arg("-o")
             .arg(&wasm))?;
         print_size(&wasm);
-        pack(&wasm)?;
+        pack_core(build)?;
     }
     fs::write(&mark, origin).map_err(|error| Failure::file(&mark, &error))
 }
@@ -295,12 +309,13 @@ fn same_paths() -> Result<String, Failure> {
     ))
 }
 
-/// Writes an xz-compressed copy beside the module, for the scripts that embed the module.
-fn pack(wasm: &Path) -> Outcome {
+/// Writes an xz-compressed copy beside the core, for the scripts that embed the core.
+pub(crate) fn pack_core(build: &Build) -> Outcome {
+    let wasm = &www().join(format!("pkg/{}_bg.wasm", CORE.name));
     let packed = wasm.with_extension("wasm.xz");
     let failure = |error: &io::Error| Failure::file(&packed, error);
     let bytes = fs::read(wasm).map_err(|error| Failure::file(wasm, &error))?;
-    let mut options = XzOptions::with_preset(9);
+    let mut options = XzOptions::with_preset(if build.is_shipped { 9 } else { 0 });
     // The decompressor supports only CRC32, and the script's own checksum covers all the data anyway.
     options.set_check_sum_type(CheckType::Crc32);
     // Wasm instructions are byte-aligned, so tune LZMA for data without four-byte alignment.

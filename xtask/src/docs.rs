@@ -75,7 +75,14 @@ fn left_out(pages: &Path, files: &[PathBuf]) -> Result<Vec<String>, Failure> {
         .into_iter()
         .flatten()
         .filter(|path| path.join("main.rs").is_file() || path.join("mod.rs").is_file())
-        .filter_map(|path| Some(path.strip_prefix(root()).ok()?.display().to_string()))
+        .filter_map(|path| {
+            Some(
+                path.strip_prefix(root())
+                    .ok()?
+                    .to_string_lossy()
+                    .replace('\\', "/"),
+            )
+        })
         .filter(|suite| !suites.contains(&format!("`{suite}`")))
         .map(|suite| format!("tests/README.md leaves out {suite}"));
     Ok(unlisted_pages.chain(unlisted_suites).collect())

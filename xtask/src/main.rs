@@ -15,6 +15,7 @@ mod programs;
 mod promises;
 mod score;
 mod setup;
+mod toolchain;
 
 use std::process::ExitCode;
 

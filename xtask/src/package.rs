@@ -1,7 +1,7 @@
 //! `cargo xtask package`: builds the files that users embed in their pages, under stable names.
 //!
 //! `www/packaging/build.mjs` makes the scripts and pages. This module adds the types, the custom elements
-//! manifest for editors, the licences, the npm archive, the checksums and the size limit. `program` packs the
+//! manifest for editors, the licences, the npm archive and the checksums. `program` packs the
 //! command line.
 
 mod licences;

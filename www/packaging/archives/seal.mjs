@@ -1,4 +1,4 @@
-// Writes the checksums for `integrity` attributes, and checks that no file exceeds its size limit.
+// Writes the checksums for `integrity` attributes, and prints the files' sizes.
 //
 //     node packaging/archives/seal.mjs FOLDER FILE...
 //
@@ -8,13 +8,11 @@
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { argv, exit } from "node:process";
+import { argv } from "node:process";
 import { gzipSync } from "node:zlib";
-import { LIMITS, overLimit } from "../limits.mjs";
 
 const [folder = "", ...files] = argv.slice(2);
 let sums = "";
-let over = false;
 for (const file of files) {
   const bytes = readFileSync(join(folder, file));
   const sum = createHash("sha384").update(bytes).digest("base64");
@@ -22,15 +20,8 @@ for (const file of files) {
     sums += `sha384-${sum}  ${name}\n`;
   }
   const packed = gzipSync(bytes, { level: 9 }).length;
-  const limit = LIMITS[file];
-  const summary = `${file}: ${bytes.length.toLocaleString("en")} bytes, ${packed.toLocaleString("en")} as gzip`;
   console.log(
-    limit === undefined ? `  ${summary}` : `  ${summary} (at most ${limit.toLocaleString("en")})`,
+    `  ${file}: ${bytes.length.toLocaleString("en")} bytes, ${packed.toLocaleString("en")} as gzip`,
   );
-  if (limit !== undefined && packed > limit) {
-    console.error(overLimit(file));
-    over = true;
-  }
 }
 writeFileSync(join(folder, "checksums.txt"), sums);
-exit(over ? 1 : 0);

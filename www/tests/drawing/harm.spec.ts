@@ -6,7 +6,9 @@ import { use } from "../menus.mjs";
 
 test.use({ everyFrame: true });
 
-test("one slider moves both endings, which stack on a phone and can be saved", async ({ page }) => {
+test("one slider moves both endings, which stack on a phone and can be saved", {
+  tag: "@journey",
+}, async ({ page }) => {
   const cluster = await openScreen(page, "#learn.lesson-3.8.7");
   const [off, on] = [
     cluster.getByRole("img", { name: "Rule off" }),

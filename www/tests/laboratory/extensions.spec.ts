@@ -64,9 +64,9 @@ test("a spare becomes a voter by hand: a learner first", async ({ page }) => {
   await expect.poll(() => votersOf(cluster)).toEqual(rest);
 });
 
-test("the membership panel leads from three to five through a joint configuration", async ({
-  page,
-}) => {
+test("the membership panel leads from three to five through a joint configuration", {
+  tag: "@journey",
+}, async ({ page }) => {
   const cluster = await openPage(page);
   await run(cluster, { replicas: 3, spares: 2 });
   await leaderOf(cluster);
@@ -157,7 +157,9 @@ test("a snapshot by hand is seen in the log", async ({ page }) => {
   expect(await send(cluster, "get", { key: "x" })).toBe("Answer: x = 3");
 });
 
-test("a follower far behind receives a snapshot in chunks", async ({ page }) => {
+test("a follower far behind receives a snapshot in chunks", { tag: "@journey" }, async ({
+  page,
+}) => {
   const cluster = await openPage(page, "?scenario=snapshot-catch-up");
   await call(cluster, (element) => {
     element.pause();

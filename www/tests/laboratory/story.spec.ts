@@ -111,7 +111,7 @@ test("a partition leaves the old leader alone; healed, it steps down", async ({ 
   expect((await view(cluster)).cuts).toEqual([]);
 });
 
-test("a link is cut one way, then the other, and healed", async ({ page }) => {
+test("a link is cut one way, then the other, and healed", { tag: "@journey" }, async ({ page }) => {
   const cluster = await openPage(page);
   await goTo(cluster, 50_000);
   // Half-way between two neighbours on the ring there is nothing but their link.
@@ -135,7 +135,9 @@ test("a link is cut one way, then the other, and healed", async ({ page }) => {
   await expect.poll(cuts).toEqual([]);
 });
 
-test("a message is held, released, duplicated, delivered and dropped", async ({ page }) => {
+test("a message is held, released, duplicated, delivered and dropped", { tag: "@journey" }, async ({
+  page,
+}) => {
   const cluster = await openPage(page, "?scenario=replicated-put");
   await goTo(cluster, 500_000);
   await showTab(cluster, "Table");

@@ -93,9 +93,9 @@ test("an old link to progress opens the lessons, and its completed lessons are k
   await expect(card(cluster, 10)).toContainText("2 of 2");
 });
 
-test("a guess is answered by the run, and a lesson's last task completes the lesson", async ({
-  page,
-}) => {
+test("a guess is answered by the run, and a lesson's last task completes the lesson", {
+  tag: "@journey",
+}, async ({ page }) => {
   const last = TASKS.filter(({ place, task }) => {
     return task.guess && place.part + 1 === CHAPTERS[place.chapter]?.order?.at(-1);
   })[0];

@@ -53,7 +53,9 @@ test("typing a term updates the answers", async ({ page }) => {
   await expect(table).toContainText("a, c and d can win");
 });
 
-test("a link plays an election, and the laboratory opens with the logs", async ({ page }) => {
+test("a link plays an election, and the laboratory opens with the logs", {
+  tag: "@journey",
+}, async ({ page }) => {
   const table = await notes(
     page,
     `<a href="#t.elect.f">try</a><raft-logs id="t">${SEVEN}</raft-logs>`,

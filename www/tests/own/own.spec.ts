@@ -250,43 +250,47 @@ test("a module that cannot be fetched is reported, and the next run fetches it",
   expect(complaints.splice(0).filter((text) => !/503|emscripten-module/.test(text))).toEqual([]);
 });
 
-test("histories, folders and saved runs end in the report, and the laboratory waits", async ({
-  page,
-}, testInfo) => {
-  const cluster = await openPage(page, "?scenario=bridge");
-  const events = [
-    { process: 0, type: "invoke", f: "write", value: 1 },
-    { process: 0, type: "ok", f: "write", value: 1 },
-    { process: 1, type: "invoke", f: "read", value: 0 },
-    { process: 1, type: "ok", f: "read", value: 2 },
-  ];
-  await drop(page, "history.json", events.map((it) => JSON.stringify(it)).join("\r\n"));
-  const judged = await shown(page);
-  expect(judged?.failure?.kind).toBe("linearizability");
-  await page.goBack();
+test(
+  "histories, folders and saved runs end in the report, and the laboratory waits",
+  { tag: "@journey" },
+  async ({ page }, testInfo) => {
+    const cluster = await openPage(page, "?scenario=bridge");
+    const events = [
+      { process: 0, type: "invoke", f: "write", value: 1 },
+      { process: 0, type: "ok", f: "write", value: 1 },
+      { process: 1, type: "invoke", f: "read", value: 0 },
+      { process: 1, type: "ok", f: "read", value: 2 },
+    ];
+    await drop(page, "history.json", events.map((it) => JSON.stringify(it)).join("\r\n"));
+    const judged = await shown(page);
+    expect(judged?.failure?.kind).toBe("linearizability");
+    await page.goBack();
 
-  const folder = testInfo.outputPath("store");
-  const edn = events.map((it) => `{:process ${it.process} :type :${it.type} :f :${it.f} :value 1}`);
-  mkdirSync(folder);
-  writeFileSync(`${folder}/history.edn`, edn.join("\n"));
-  writeFileSync(`${folder}/settings.json`, "{}");
-  await page.locator("[webkitdirectory]").setInputFiles(folder);
-  await expect.poll(async () => (await shown(page))?.failure).toBeUndefined();
-  expect((await shown(page))?.operations).toHaveLength(2);
-  await drop(page, "saved.json", JSON.stringify(judged));
-  await expect.poll(async () => (await shown(page))?.failure).toEqual(judged?.failure);
-  await drop(page, "empty.log", "");
-  await expect(page.getByRole("alert")).toContainText("is empty");
+    const folder = testInfo.outputPath("store");
+    const edn = events.map(
+      (it) => `{:process ${it.process} :type :${it.type} :f :${it.f} :value 1}`,
+    );
+    mkdirSync(folder);
+    writeFileSync(`${folder}/history.edn`, edn.join("\n"));
+    writeFileSync(`${folder}/settings.json`, "{}");
+    await page.locator("[webkitdirectory]").setInputFiles(folder);
+    await expect.poll(async () => (await shown(page))?.failure).toBeUndefined();
+    expect((await shown(page))?.operations).toHaveLength(2);
+    await drop(page, "saved.json", JSON.stringify(judged));
+    await expect.poll(async () => (await shown(page))?.failure).toEqual(judged?.failure);
+    await drop(page, "empty.log", "");
+    await expect(page.getByRole("alert")).toContainText("is empty");
 
-  await page.goBack();
-  await page.goBack();
-  await expect(cluster).toBeVisible();
-  expect(await call(cluster, (it) => it.scenario)).toBe("bridge");
-  await page.goForward();
-  // A dropped scenario still goes to the cluster, even a malformed one.
-  await drop(page, "mine.json", '// by hand\n{ "title": "}{", "replicas": ');
-  await expect(cluster.getByRole("alert")).toContainText("line 2");
-});
+    await page.goBack();
+    await page.goBack();
+    await expect(cluster).toBeVisible();
+    expect(await call(cluster, (it) => it.scenario)).toBe("bridge");
+    await page.goForward();
+    // A dropped scenario still goes to the cluster, even a malformed one.
+    await drop(page, "mine.json", '// by hand\n{ "title": "}{", "replicas": ');
+    await expect(cluster.getByRole("alert")).toContainText("line 2");
+  },
+);
 
 test("the assumed initial value is said, and can be set", async ({ page }) => {
   await page.goto("./#own");

@@ -68,7 +68,9 @@ const selected = (page: Page) => page.getByRole("region", { name: "What is selec
 const span = (page: Page) =>
   page.locator("raft-report").evaluate((it) => (it as RaftReport).look.span);
 
-test("a saved run opens on its failure, and is stepped through", async ({ page }) => {
+test("a saved run opens on its failure, and is stepped through", { tag: "@journey" }, async ({
+  page,
+}) => {
   await open(page, SAVED);
   await expect(page.getByRole("heading", { level: 2 })).toHaveText(/gave an old answer/);
   for (const pattern of [/^believes that it still leads/, /ms later$/, /write \d+/]) {

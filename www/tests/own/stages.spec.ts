@@ -10,9 +10,9 @@ import { button, editor, link, menu, read, run, turnTo, write } from "./workbenc
 
 const OWN_STORE = read("../../src/own/stages/store.js").replaceAll("store", "mine");
 
-test("a newcomer passes the first stage, and takes the code and the tick along", async ({
-  page,
-}) => {
+test("a newcomer passes the first stage, and takes the code and the tick along", {
+  tag: "@journey",
+}, async ({ page }) => {
   await page.goto("./#own");
   await link(page, "Go to the stages").click();
   await expect(page).toHaveURL(/#own\.stage\.store$/);

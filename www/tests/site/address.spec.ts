@@ -59,11 +59,9 @@ async function settled(page: Page): Promise<void> {
 const MADE_BY_ANOTHER_VERSION =
   "#run.1.AUkAtv8CAwUMbGVhZGVyLWNyYXNoBpDJlMcMCgcNISAJCAcCkAMEwM8kCwQBCOkADQUBEWVlIA8EAwYCDBEBOQ8MCwSQAwbAzyQJAokG.0a6ec2";
 
-test("a copied link shows another browser the same state, digest and tree", async ({
-  page,
-  browser,
-  context,
-}) => {
+test("a copied link shows another browser the same state, digest and tree", {
+  tag: "@journey",
+}, async ({ page, browser, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const cluster = await play(page);
   await use(cluster, "Copy link");

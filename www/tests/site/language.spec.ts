@@ -87,7 +87,7 @@ function listenToCore(): void {
   Object.assign(window, { told });
 }
 
-test("the page says everything in its language", async ({ page }, testInfo) => {
+test("the page says everything in its language", { tag: "@all" }, async ({ page }, testInfo) => {
   const language = testInfo.outputPath("language");
   const outDir = testInfo.outputPath("site");
   makeLanguage(language);

@@ -31,9 +31,9 @@ async function make(page: Page): Promise<Locator> {
 /** Returns the dialog's code for embedding the exercise. */
 const codeOf = (dialog: Locator) => dialog.getByLabel("Code", { exact: true }).inputValue();
 
-test("an exercise is made from what was done, put into another page, solved and handed in", async ({
-  page,
-}) => {
+test("an exercise is made from what was done, put into another page, solved and handed in", {
+  tag: "@journey",
+}, async ({ page }) => {
   const dialog = await make(page);
   // The teacher's action becomes the solution. The exercise begins before that action, and asks for
   // its result.

@@ -33,9 +33,9 @@ async function savedTable(page: Page, button = "Save the table with points"): Pr
   return readFile(await (await download).path(), "utf8");
 }
 
-test("a Moodle worksheet comes back with its points, and a solution can be watched", async ({
-  page,
-}) => {
+test("a Moodle worksheet comes back with its points, and a solution can be watched", {
+  tag: "@journey",
+}, async ({ page }) => {
   await page.goto("./#teachers");
   const worksheet = sample("moodle-worksheet.csv");
   await drop(page, { "exercise.json": EXERCISE, "worksheet.csv": worksheet });

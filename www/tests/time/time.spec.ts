@@ -12,7 +12,7 @@ import {
 } from "../cluster.js";
 import { openMenu, showTab } from "../menus.mjs";
 
-test("steps forth and back to the very same world", async ({ page }) => {
+test("steps forth and back to the very same world", { tag: "@journey" }, async ({ page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster, 1);
   await leaderOf(cluster);

@@ -18,9 +18,9 @@ const why = (cluster: Locator) => cluster.getByRole("region", { name: "Why?" });
 const diagram = (cluster: Locator) => cluster.getByRole("application");
 const told = (cluster: Locator) => cluster.locator("raft-spacetime [role=status]");
 
-test("why a replica starts no election is two clicks away, with what led there", async ({
-  page,
-}) => {
+test("why a replica starts no election is two clicks away, with what led there", {
+  tag: "@journey",
+}, async ({ page }) => {
   const cluster = await at(page, "leader-crash", 900_000);
   const leader = await call(cluster, (element) => element.snapshot?.view.leader ?? 0);
   const other = leader === 1 ? 2 : 1;

@@ -6,6 +6,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
+use crate::build::Build;
 use crate::process::{Failure, cargo, command, node_tool, output_of, root, target, www};
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, WEBKIT};
 use crate::{build, package, setup};
@@ -18,6 +19,9 @@ const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_node::"];
 const REAL_TIME: &str = "real_time::";
 /// The modules that hold the tests that need a Go with which virtual time works.
 const VIRTUAL_TIME: [&str; 2] = ["go_test::with_go::", "with_go::virtual_time::"];
+
+/// Skips the tests of memory, which mean nothing unless they run for long.
+const WITHOUT_LONG_RUNS: [&str; 3] = ["--", "--skip", "_keeps_its_budget"];
 
 /// Returns the commands that detect a broken change soonest.
 pub(super) fn quick() -> Commands {
@@ -116,6 +120,14 @@ pub(super) fn native() -> Command {
     cargo_with("test --locked --no-fail-fast")
 }
 
+/// Leaves out `tests/differential`, which has no pinned seed and would compile another Raft.
+pub(super) fn native_short() -> Command {
+    let mut cargo = native();
+    cargo.args(["--workspace", "--exclude", "differential"]);
+    cargo.args(WITHOUT_LONG_RUNS).env("SEEDS", "few");
+    cargo
+}
+
 /// Returns the command for the tests in the modules of one language, except those that depend on real time or
 /// need a recent Go.
 pub(super) fn with_language(modules: &str) -> Command {
@@ -173,7 +185,17 @@ pub(super) fn packages() -> Commands {
 
 // --- browsers ---
 
+pub(super) fn wasm_short() -> Commands {
+    let mut tests = wasm_in_chromium(&build::QUICK)?;
+    tests.args(WITHOUT_LONG_RUNS);
+    Ok(vec![tests])
+}
+
 pub(super) fn wasm_chromium() -> Commands {
+    Ok(vec![wasm_in_chromium(&build::SHIPPED)?])
+}
+
+fn wasm_in_chromium(build: &Build) -> Result<Command, Failure> {
     // The tests open only local pages.
     let options = json!({
         "binary": CHROMIUM.path()?.to_string_lossy(),
@@ -181,17 +203,19 @@ pub(super) fn wasm_chromium() -> Commands {
     });
     let driver = CHROMEDRIVER.path()?;
     let browser = ["--chrome", "--chromedriver", &driver.to_string_lossy()];
-    wasm_pack(&browser, &json!({ "goog:chromeOptions": options }))
+    wasm_pack(build, &browser, &json!({ "goog:chromeOptions": options }))
 }
 
 pub(super) fn wasm_firefox() -> Commands {
     setup::geckodriver()?;
     let options = json!({ "binary": FIREFOX.path()?.to_string_lossy() });
-    wasm_pack(&["--firefox"], &json!({ "moz:firefoxOptions": options }))
+    let capabilities = json!({ "moz:firefoxOptions": options });
+    let tests = wasm_pack(&build::SHIPPED, &["--firefox"], &capabilities)?;
+    Ok(vec![tests])
 }
 
 /// Returns the command that runs the wasm tests in a browser, with these `WebDriver` capabilities.
-fn wasm_pack(browser: &[&str], capabilities: &Value) -> Commands {
+fn wasm_pack(build: &Build, browser: &[&str], capabilities: &Value) -> Result<Command, Failure> {
     setup::wasm_target()?;
     setup::wasm_pack()?;
     let file = target().join("webdriver.json");
@@ -201,11 +225,11 @@ fn wasm_pack(browser: &[&str], capabilities: &Value) -> Commands {
         .args(["test", "--headless", "--mode", "no-install"])
         .args(browser)
         .args(["--", "--locked"])
-        .args(build::shipped_options()?)
         .current_dir(root().join("tests/wasm"))
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", file)
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300");
-    Ok(vec![command])
+    build.configure(&mut command)?;
+    Ok(command)
 }
 
 /// Builds the wasm modules, and returns the command that builds the page into `www/dist`, without the manual.
@@ -216,26 +240,44 @@ pub(super) fn site() -> Commands {
     Ok(vec![vite])
 }
 
+/// Builds the page as `site` does, but with the modules of `serve`. It goes into a folder of its own, because users
+/// publish `www/dist`.
+pub(super) fn site_dev() -> Commands {
+    build::development_wasm()?;
+    build::pack_core(&build::QUICK)?;
+    let mut vite = node_tool("vite");
+    vite.args(["build", "--outDir", "dist-dev"]);
+    Ok(vec![vite])
+}
+
 pub(super) fn size() -> Command {
-    page_script("tests/size.mjs")
+    let mut size = page_script("tests/size.mjs");
+    size.arg(package::folder());
+    size
 }
 
 pub(super) fn page() -> Commands {
-    playwright(&["--grep-invert", "@all"])
+    Ok(vec![playwright(&["--grep-invert", "@all"])?])
+}
+
+pub(super) fn page_short() -> Commands {
+    let mut tests = playwright(&["--grep-invert", "@all"])?;
+    tests.env("RAFTARIUM_FIRST_TIER", "1");
+    Ok(vec![tests])
 }
 
 pub(super) fn page_more() -> Commands {
-    playwright(&["--grep", "@all"])
+    Ok(vec![playwright(&["--grep", "@all"])?])
 }
 
-fn playwright(filter: &[&str]) -> Commands {
+fn playwright(filter: &[&str]) -> Result<Command, Failure> {
     let mut playwright = node_tool("playwright");
     playwright
         .arg("test")
         .args(filter)
         .env("RAFTARIUM_CHROMIUM", programs::headless_chromium()?)
         .env("RAFTARIUM_PORT", free_port()?.to_string());
-    Ok(vec![playwright])
+    Ok(playwright)
 }
 
 pub(super) fn page_firefox() -> Commands {
@@ -248,6 +290,16 @@ pub(super) fn page_webkit() -> Commands {
     let mut smoke = page_script("tests/smoke.webkit.mjs");
     smoke.env("RAFTARIUM_WEBKIT", WEBKIT.path()?);
     Ok(vec![smoke])
+}
+
+pub(super) fn engines() -> Commands {
+    let mut compare = page_script("tests/engines/compare.mjs");
+    compare
+        .args([package::folder(), target().join("engines")])
+        .env("RAFTARIUM_CHROMIUM", programs::headless_chromium()?)
+        .env("RAFTARIUM_FIREFOX", FIREFOX.path()?)
+        .env("RAFTARIUM_WEBKIT", WEBKIT.path()?);
+    Ok(vec![compare])
 }
 
 /// Returns the command that tests embedding in a group of documentation systems. The systems are installed in the

@@ -6,6 +6,10 @@ use crate::programs::{
 };
 use crate::{build, docs, package, promises};
 
+/// The checks whose result depends on the version of Rust. They fail a run only with the pinned version.
+pub(super) const FOR_PINNED_RUST: &[&str] =
+    &["format", "lint", "lint-wasm", "doc", "promises", "size"];
+
 pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "quick",
@@ -16,10 +20,47 @@ pub(super) const CHECKS: &[Check] = &[
         after: &[],
         commands: commands::quick,
     },
+    // Cargo runs only one build of a profile at a time. This one goes first, so that the other lane can begin.
+    Check {
+        name: "site-dev",
+        about: "the page, with the wasm modules of `serve`",
+        tier: Tier::First,
+        lane: Lane::Compiler,
+        needs: &[&NODE, &NPM],
+        after: &[],
+        commands: commands::site_dev,
+    },
+    Check {
+        name: "native-short",
+        about: "native tests: every pinned seed, and fewer random ones",
+        tier: Tier::First,
+        lane: Lane::Compiler,
+        needs: &[],
+        after: &[],
+        commands: || Ok(vec![commands::native_short()]),
+    },
+    Check {
+        name: "page-short",
+        about: "page tests as data, and the README's journeys in Chromium",
+        tier: Tier::First,
+        lane: Lane::Browser,
+        needs: &[&NODE, &CHROMIUM],
+        after: &["site-dev"],
+        commands: commands::page_short,
+    },
+    Check {
+        name: "wasm-short",
+        about: "wasm tests in headless Chromium, built as for `serve`",
+        tier: Tier::First,
+        lane: Lane::Browser,
+        needs: &[&CHROMIUM, &CHROMEDRIVER],
+        after: &[],
+        commands: commands::wasm_short,
+    },
     Check {
         name: "format",
         about: "rustfmt",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Compiler,
         needs: &[],
         after: &[],
@@ -28,7 +69,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "lint-page",
         about: "Biome",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Browser,
         needs: &[&NODE, &NPM],
         after: &[],
@@ -37,7 +78,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "viewer",
         about: "the committed report is what its sources give",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Browser,
         needs: &[&NODE, &NPM],
         after: &[],
@@ -46,7 +87,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "native",
         about: "`cargo test`: the tests that need only Rust",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Compiler,
         needs: &[],
         after: &[],
@@ -55,7 +96,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "lint",
         about: "Clippy, every native target",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Compiler,
         needs: &[],
         after: &[],
@@ -64,7 +105,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "site",
         about: "both wasm modules and the page build",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Browser,
         needs: &[&NODE, &NPM],
         after: &[],
@@ -73,25 +114,16 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "types",
         about: "tsc",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Browser,
         needs: &[&NODE],
         after: &["site"],
         commands: || Ok(commands::types()),
     },
     Check {
-        name: "size",
-        about: "what the page loads before its first election",
-        tier: Tier::First,
-        lane: Lane::Browser,
-        needs: &[&NODE],
-        after: &["site"],
-        commands: || Ok(vec![commands::size()]),
-    },
-    Check {
         name: "lint-wasm",
         about: "Clippy, both wasm modules and their tests",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Browser,
         needs: &[],
         after: &[],
@@ -100,7 +132,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "wasm-chromium",
         about: "wasm tests in headless Chromium",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Browser,
         needs: &[&CHROMIUM, &CHROMEDRIVER],
         after: &[],
@@ -110,7 +142,7 @@ pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "page",
         about: "page tests in Chromium",
-        tier: Tier::First,
+        tier: Tier::Second,
         lane: Lane::Browser,
         needs: &[&NODE, &CHROMIUM],
         after: &["site"],
@@ -243,6 +275,15 @@ pub(super) const CHECKS: &[Check] = &[
         commands: || package::package().map(|()| Vec::new()),
     },
     Check {
+        name: "size",
+        about: "the page's first load and raftarium.js keep their limits",
+        tier: Tier::Second,
+        lane: Lane::Compiler,
+        needs: &[&NODE],
+        after: &["shipped"],
+        commands: || Ok(vec![commands::size()]),
+    },
+    Check {
         name: "promises",
         about: "everything public is pinned in tests/promises",
         tier: Tier::Second,
@@ -277,6 +318,15 @@ pub(super) const CHECKS: &[Check] = &[
         needs: &[&NODE, &CHROMIUM, &FIREFOX, &VENV],
         after: &["embeds-node", "embeds-python"],
         commands: commands::embeds_in_firefox,
+    },
+    Check {
+        name: "engines",
+        about: "the same layout in Chromium, Firefox and WebKit",
+        tier: Tier::Second,
+        lane: Lane::Compiler,
+        needs: &[&NODE, &CHROMIUM, &FIREFOX, &WEBKIT, &DISPLAY],
+        after: &["shipped"],
+        commands: commands::engines,
     },
     Check {
         name: "packages",

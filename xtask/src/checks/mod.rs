@@ -11,11 +11,12 @@ use std::thread;
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
-use self::list::CHECKS;
+use self::list::{CHECKS, FOR_PINNED_RUST};
 use crate::process::{Failure, Outcome};
 use crate::programs::{self, Program};
+use crate::toolchain;
 
-/// The name that chooses both tiers.
+/// The name that chooses the second tier, which has every test.
 const ALL: &str = "all";
 
 struct Check {
@@ -32,9 +33,9 @@ struct Check {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tier {
-    /// `cargo xtask test` runs the check.
+    /// `cargo xtask test` runs the check, which is a cheaper part of a check of the second tier.
     First,
-    /// `cargo xtask test all` adds the check.
+    /// `cargo xtask test all` runs the check.
     Second,
     /// The check is a quick subset of others, and runs only by its name.
     Named,
@@ -53,6 +54,8 @@ enum Lane {
 enum Status {
     Passed,
     Failed,
+    /// The check did not pass, but the cause may be that Rust is not the pinned version.
+    Warned,
     /// The check did not run, for this reason.
     Skipped(String),
     /// The check was skipped because this operating system can't have it.
@@ -76,7 +79,7 @@ struct Results {
 pub(crate) fn names() -> PossibleValuesParser {
     let checks = CHECKS.iter();
     let checks = checks.map(|check| PossibleValue::new(check.name).help(check.about));
-    let all = PossibleValue::new(ALL).help("every check");
+    let all = PossibleValue::new(ALL).help("every test and linter");
     [all].into_iter().chain(checks).into()
 }
 
@@ -85,7 +88,10 @@ pub(crate) fn list() -> String {
     let mut text = String::new();
     for (tier, heading) in [
         (Tier::First, "`cargo xtask test` runs:"),
-        (Tier::Second, "\n`cargo xtask test all` adds:"),
+        (
+            Tier::Second,
+            "\n`cargo xtask test all` runs those tests in full, and all others:",
+        ),
         (Tier::Named, "\nOnly by name:"),
     ] {
         let _ = writeln!(text, "{heading}");
@@ -96,7 +102,7 @@ pub(crate) fn list() -> String {
     text
 }
 
-/// Runs the first tier, both tiers, or the named checks. A failing check does not stop the others.
+/// Runs a tier, or the named checks. A failing check does not stop the others.
 ///
 /// A tier prints one line per check, and shows a check's output only if it failed. Named checks run one after the
 /// other, and print their output as they run.
@@ -109,13 +115,16 @@ pub(crate) fn run(names: &[String]) -> Outcome {
         println!("{}.", programs::not_found(&missing));
         println!("The checks that need these programs are skipped.\n");
     }
-    let finished = if names.is_empty() || names.iter().any(|name| name == ALL) {
+    let mut finished = if names.is_empty() || names.iter().any(|name| name == ALL) {
         in_lanes(&chosen, &missing, single::spawn_quietly)
     } else {
         let results = Results::default();
         in_order(&chosen, &missing, &results, single::spawn_openly);
         results.after(&[])
     };
+    if !toolchain::is_pinned() {
+        allow_for_another_rust(&mut finished);
+    }
     println!("\n{}", counts(&finished));
     conclusion(&finished, &missing)
 }
@@ -178,10 +187,14 @@ fn choose(names: &[String]) -> Vec<&'static Check> {
     let mut chosen: Vec<&Check> = Vec::new();
     for check in CHECKS.iter().rev() {
         let is_in_tier = match check.tier {
-            Tier::First => names.is_empty() || is_named(ALL),
+            Tier::First => names.is_empty(),
             Tier::Second => is_named(ALL),
             Tier::Named => false,
         };
+        // `all` includes the first tier's tests, whose build would replace its wasm modules.
+        if check.tier == Tier::First && is_named(ALL) {
+            continue;
+        }
         let is_needed = chosen.iter().any(|later| later.after.contains(&check.name));
         if is_in_tier || is_needed || is_named(check.name) {
             chosen.insert(0, check);
@@ -227,21 +240,39 @@ fn in_order(
             Status::Skipped(reason) => check.report(&format!("SKIPPED: {reason}")),
             Status::Impossible => check.report("skipped: it runs only on Linux"),
             // The check's own process has printed the line, with its times.
-            Status::Passed | Status::Failed => {}
+            Status::Passed | Status::Failed | Status::Warned => {}
         }
         let name = check.name;
         results.add(Finished { name, status });
     }
 }
 
+/// Turns the failures that another version of Rust may have caused into warnings.
+fn allow_for_another_rust(finished: &mut [Finished]) {
+    for Finished { name, status } in finished {
+        if *status == Status::Failed && FOR_PINNED_RUST.contains(name) {
+            *status = Status::Warned;
+            let version = toolchain::PINNED;
+            println!(
+                "warning: the check {name} did not pass, which is an error only with Rust {version}; to be sure: cargo +{version} xtask test {name}"
+            );
+        }
+    }
+}
+
 fn counts(finished: &[Finished]) -> String {
     let count = |status| finished.iter().filter(|it| it.status == status).count();
     let (passed, failed) = (count(Status::Passed), count(Status::Failed));
-    let skipped = finished.len() - passed - failed;
-    format!("{passed} passed, {failed} failed, {skipped} skipped")
+    let warned = count(Status::Warned);
+    let skipped = finished.len() - passed - failed - warned;
+    let mut line = format!("{passed} passed, {failed} failed, {skipped} skipped");
+    if warned > 0 {
+        let _ = write!(line, ", {warned} with warnings");
+    }
+    line
 }
 
-/// Fails unless every check that this system can have has passed.
+/// Fails if a check has failed, or was skipped although this system can have it.
 fn conclusion(finished: &[Finished], missing: &[&Program]) -> Outcome {
     let open = finished.iter();
     let open = open.filter(|check| matches!(check.status, Status::Failed | Status::Skipped(_)));

@@ -49,11 +49,14 @@ fn the_first_tier_needs_only_node_and_chromium() {
 }
 
 #[test]
-fn all_chooses_every_check_but_the_quick_one() {
-    let all = names_of(&chosen(&[ALL]));
+fn all_chooses_every_check_that_is_not_part_of_another() {
+    let all = names_of(&chosen(&[ALL, "page-short"]));
     let every = CHECKS.iter().map(|check| check.name);
     let left_out: Vec<&str> = every.filter(|name| !all.contains(name)).collect();
-    assert_eq!(left_out, ["quick"]);
+    assert_eq!(
+        left_out.join(" "),
+        "quick site-dev native-short page-short wasm-short"
+    );
 }
 
 #[test]
@@ -98,6 +101,30 @@ fn a_check_that_the_system_cannot_have_is_skipped_without_failing_the_run() {
     }];
     assert_eq!(counts(&finished), "0 passed, 0 failed, 1 skipped");
     assert!(conclusion(&finished, &[]).is_ok());
+}
+
+#[test]
+fn with_another_rust_linters_only_warn_and_tests_still_fail() {
+    let mut finished = in_lanes(&chosen(&["format", "lint", "doc"]), &[], |_| false);
+    assert!(conclusion(&finished, &[]).is_err());
+    allow_for_another_rust(&mut finished);
+    assert_eq!(
+        counts(&finished),
+        "0 passed, 0 failed, 0 skipped, 3 with warnings"
+    );
+    assert!(conclusion(&finished, &[]).is_ok());
+
+    let mut finished = in_lanes(&chosen(&["native"]), &[], |_| false);
+    allow_for_another_rust(&mut finished);
+    assert!(conclusion(&finished, &[]).is_err());
+}
+
+#[test]
+fn no_check_needs_one_that_another_rust_may_fail() {
+    for name in FOR_PINNED_RUST {
+        assert_eq!(names_of(&chosen(&[name])).last(), Some(name));
+        assert!(CHECKS.iter().all(|check| !check.after.contains(name)));
+    }
 }
 
 #[test]

@@ -1,0 +1,74 @@
+/** The README's first command and its examples, as a newcomer uses them. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { createServer } from "vite";
+import { wasmInside } from "../../packaging/plugins.mjs";
+import { script } from "../../packaging/script.mjs";
+import {
+  choose,
+  clickOnStage,
+  expect,
+  leaderOf,
+  ready,
+  replica,
+  send,
+  speedUp,
+  test,
+} from "../cluster.js";
+
+// The development server has a port of its own.
+test.use({ baseURL: "http://127.0.0.1", freshContext: true });
+
+test(
+  "the page of `cargo xtask serve` keeps a value through its leader's crash",
+  { tag: "@journey" },
+  async ({ page }, info) => {
+    const server = await createServer({
+      root: fileURLToPath(new URL("../..", import.meta.url)),
+      cacheDir: info.outputPath("cache"),
+      logLevel: "warn",
+      // Other tests write pages into the page's folder, which must not cause a reload.
+      server: { port: 0, watch: null },
+    });
+    try {
+      await server.listen();
+      await page.goto(`${server.resolvedUrls?.local[0]}#laboratory`);
+      const cluster = page.locator("raft-cluster");
+      await ready(cluster);
+      await speedUp(cluster);
+      expect(await send(cluster, "put", { key: "colour", value: "blue" })).toContain("Saved");
+      const first = await leaderOf(cluster);
+      await clickOnStage(cluster, first);
+      await choose(cluster, "Crash");
+      expect(await send(cluster, "get", { key: "colour" })).toBe("Answer: colour = blue");
+      expect(await leaderOf(cluster)).not.toBe(first);
+    } finally {
+      await page.close();
+      await server.close();
+    }
+  },
+);
+
+test(
+  "the README's tags work from a disk, with nothing but raftarium.js",
+  { tag: "@journey" },
+  async ({ page }, info) => {
+    const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
+    const examples = [...readme.matchAll(/```html(.*?)```/gs)].map(([, tags]) => tags);
+    const file = info.outputPath("notes.html");
+    writeFileSync(file, `<!doctype html><meta charset="utf-8">${examples.join("")}`);
+    await script("src/embed/script.ts", "raftarium.js", "iife", [wasmInside()], info.outputDir);
+    await page.context().setOffline(true);
+    await page.goto(pathToFileURL(file).href);
+
+    const cluster = page.locator("raft-cluster");
+    await ready(cluster);
+    await speedUp(cluster, 1);
+    await cluster.getByRole("button", { name: "Play", exact: true }).click();
+    await expect(replica(cluster, /^R\d, leader/).first()).toBeAttached();
+
+    const table = page.locator("raft-logs");
+    await table.scrollIntoViewIfNeeded();
+    await expect(table).toContainText("S2 and S3 can win");
+  },
+);
