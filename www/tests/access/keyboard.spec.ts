@@ -31,10 +31,10 @@ test("asks, breaks and mends by keyboard alone", async ({ page }) => {
   // A put.
   const key = cluster.getByLabel("key", { exact: true });
   await tabTo(page, key);
-  await page.keyboard.press("Control+A");
+  await page.keyboard.press("ControlOrMeta+A");
   await page.keyboard.type("pet");
   await page.keyboard.press("Tab");
-  await page.keyboard.press("Control+A");
+  await page.keyboard.press("ControlOrMeta+A");
   await page.keyboard.type("cat");
   await page.keyboard.press("Enter");
   await expect(cluster.locator("output", { hasText: "Saved pet = cat" })).toBeVisible();

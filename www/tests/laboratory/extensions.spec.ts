@@ -216,9 +216,9 @@ test("the inspector shows for whom a leader keeps its log, and why", async ({ pa
   ).toBeAttached();
 });
 
-test("pre-vote, switched on while it runs: a replica that is cut off only asks", async ({
-  page,
-}) => {
+test("pre-vote, switched on while it runs: a replica that is cut off only asks", {
+  tag: "@journey",
+}, async ({ page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster);
   const leader = await leaderOf(cluster);

@@ -98,7 +98,7 @@ test("what is typed into a setting stays there while the world plays", async ({ 
   const operations = cluster.getByLabel("Operations a second");
   const before = await operations.inputValue();
   await operations.focus();
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   for (const digit of "125") {
     await page.keyboard.press(digit);
     // The panels are updated at most every 125 ms.
@@ -109,7 +109,7 @@ test("what is typed into a setting stays there while the world plays", async ({ 
   await page.keyboard.press("Enter");
   await expect.poll(async () => (await view(cluster)).workload.operations_per_second).toBe(125);
   // An out-of-range value is clamped while the field still has the focus.
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   await operations.pressSequentially("999999");
   await page.keyboard.press("Enter");
   await expect(operations).toHaveValue("100000");

@@ -11,7 +11,7 @@ async function actOn(cluster: Locator, replica: number, action: string | RegExp)
   await cluster.locator("raft-guide-bar").getByRole("button", { name: action }).click();
 }
 
-test("a lost reply gets one request into the log twice", async ({ page }) => {
+test("a lost reply gets one request into the log twice", { tag: "@journey" }, async ({ page }) => {
   const cluster = await openScreen(page, "#learn.lesson-7.2");
   await press(cluster, "Put");
   await paused(cluster);

@@ -227,7 +227,9 @@ test("before terms are taught, a new leader keeps the colour, and slow entries s
   writing.free();
 });
 
-test("the arrow keys slow the clock until the read is stale", async ({ page }) => {
+test("the arrow keys slow the clock until the read is stale", { tag: "@journey" }, async ({
+  page,
+}) => {
   const trial = (await openScreen(page, "#learn.lesson-8.9")).locator("raft-clock-trial");
   await expect(trial.getByRole("status")).toContainText("The margin holds");
   await trial.getByRole("slider").press("End");

@@ -52,7 +52,7 @@ test("a solution leaves the learner's code alone, earns a lesser tick, and shows
   await button(page, "Hint").click();
   await expect(hint).toContainText("term");
   await button(page, "Open this stage’s solution").click();
-  await editor(page).press("Control+End");
+  await editor(page).press("ControlOrMeta+End");
   await page.keyboard.insertText("let changed;");
   expect(await run(page)).toMatch(/Stage 2 passed.*published solution.*Costs.*target/s);
   expect(await violations(page)).toEqual([]);

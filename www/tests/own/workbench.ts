@@ -24,7 +24,7 @@ export async function turnTo(scope: Scope, tab: string): Promise<void> {
 /** Replaces the code in the editor. */
 export async function write(scope: Scope, code: string): Promise<void> {
   await turnTo(scope, "Code");
-  await editor(scope).press("Control+a");
+  await editor(scope).press("ControlOrMeta+a");
   await editor(scope).page().keyboard.insertText(code);
 }
 

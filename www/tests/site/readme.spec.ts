@@ -1,5 +1,5 @@
 /** The README's first command and its examples, as a newcomer uses them. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createServer } from "vite";
 import { wasmInside } from "../../packaging/plugins.mjs";
@@ -50,7 +50,7 @@ test(
 );
 
 test(
-  "the README's tags work from a disk, with nothing but raftarium.js",
+  "the README's tags work offline from a disk, and so does an iframe",
   { tag: "@journey" },
   async ({ page }, info) => {
     const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
@@ -70,5 +70,15 @@ test(
     const table = page.locator("raft-logs");
     await table.scrollIntoViewIfNeeded();
     await expect(table).toContainText("S2 and S3 can win");
+
+    await script("src/embed/frame.ts", "embed.js", "iife", [], info.outputDir);
+    copyFileSync(
+      new URL("../../packaging/embed.html", import.meta.url),
+      info.outputPath("embed.html"),
+    );
+    writeFileSync(file, '<iframe src="embed.html?speed=1" width="800" height="580"></iframe>');
+    await page.reload();
+    const framed = page.frameLocator("iframe").locator("raft-cluster");
+    await expect(replica(framed, /^R\d, leader/).first()).toBeAttached();
   },
 );
