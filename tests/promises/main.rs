@@ -1,5 +1,5 @@
 //! Small programs as people wrote them with earlier versions, and files and links that these saved: all of it works with
-//! every later one. What is in this folder is never changed, only added to. `cargo xtask test embeds` compiles and
+//! every later one. No promise in this folder is ever changed or dropped. `cargo xtask test embeds` compiles and
 //! runs those in TypeScript.
 
 #[cfg(feature = "cli")]

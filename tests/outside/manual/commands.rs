@@ -25,6 +25,7 @@ const NOT_RUN: &[&str] = &[
     "git ",
     "node ",
     "npx ",
+    "rustup ",
 ];
 
 /// Arguments that would take minutes or leave the result to chance, each with its replacement.

@@ -94,11 +94,13 @@ fn each_package_builds_only_the_packages_below_it() {
 /// Cargo runs a build script again, and then compiles its package, when a path changes that the script has named.
 #[test]
 fn the_build_script_does_not_watch_the_labels_of_the_page() {
-    let output = Path::new(env!("OUT_DIR")).with_file_name("output");
-    let output = std::fs::read_to_string(output).expect("cargo keeps what the script printed");
-    let watched = output.lines();
-    let watched = watched.filter_map(|line| line.strip_prefix("cargo:rerun-if-changed="));
-    let watched: Vec<&Path> = watched.map(Path::new).collect();
+    // Cargo documents this list of a program's inputs, unlike the place where it keeps the script's output.
+    let list = crate::example::example("maelstrom_node").with_extension("d");
+    let list = std::fs::read_to_string(list).expect("cargo lists the inputs");
+    // A space inside a path follows a backslash.
+    let list = list.replace("\\ ", "\0");
+    let paths = list.split_whitespace();
+    let watched: Vec<String> = paths.map(|path| path.replace('\0', " ")).collect();
     let english = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/text/en");
     let is_watched = |file| watched.iter().any(|it| english.join(file).starts_with(it));
     assert!(is_watched("decisions.json"));

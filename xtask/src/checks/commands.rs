@@ -1,8 +1,8 @@
 //! The set-up and the commands of each check.
 
-use std::fs;
 use std::net::TcpListener;
 use std::process::Command;
+use std::{env, fs};
 
 use serde_json::{Value, json};
 
@@ -117,7 +117,12 @@ pub(super) fn types() -> Vec<Command> {
 // --- native tests ---
 
 pub(super) fn native() -> Command {
-    cargo_with("test --locked --no-fail-fast")
+    let mut cargo = cargo_with("test --locked --no-fail-fast");
+    // In PowerShell, the variable remains set after the user has repeated the first tier's command.
+    if env::var_os("SEEDS").is_some_and(|seeds| seeds == "few") {
+        cargo.env_remove("SEEDS");
+    }
+    cargo
 }
 
 /// Leaves out `tests/differential`, which has no pinned seed and would compile another Raft.
@@ -275,6 +280,7 @@ fn playwright(filter: &[&str]) -> Result<Command, Failure> {
     playwright
         .arg("test")
         .args(filter)
+        .env_remove("RAFTARIUM_FIRST_TIER")
         .env("RAFTARIUM_CHROMIUM", programs::headless_chromium()?)
         .env("RAFTARIUM_PORT", free_port()?.to_string());
     Ok(playwright)
