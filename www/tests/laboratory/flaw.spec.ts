@@ -1,6 +1,5 @@
 /** Tests that a deliberately broken rule is announced wherever its world is shown. */
 import { readFileSync } from "node:fs";
-import type { Page } from "@playwright/test";
 import { call, expect, openPage, speedUp, test, view } from "../cluster.js";
 import { opener, openMenu, openStory, showTab } from "../menus.mjs";
 
@@ -106,13 +105,13 @@ test("the menu has every demonstration of a flaw", async ({ page }) => {
   expect(names.toSorted()).toEqual(sizes.map(({ name }) => name).toSorted());
 });
 
-/** Plays each demonstration from the menu, and checks that the page halts at its very event. */
-async function expectHalts(page: Page, demonstrations: typeof sizes): Promise<void> {
+test("every demonstration shows its flaw at its very event", { tag: "@all" }, async ({ page }) => {
+  test.slow();
   const cluster = await openPage(page);
   await speedUp(cluster, 20);
   // After a violation the next story plays by itself, unless the user has rewound.
   let wentBack = false;
-  for (const { name, property, event } of demonstrations) {
+  for (const { name, property, event } of sizes) {
     await openStory(cluster, name);
     await expect(cluster.getByRole("note")).toHaveText(textOf(name));
     if (wentBack) {
@@ -132,18 +131,6 @@ async function expectHalts(page: Page, demonstrations: typeof sizes): Promise<vo
     }
     await expect.poll(async () => (await view(cluster)).events, name).toBe(event);
   }
-}
-
-test("a demonstration of each way to halt shows its flaw at its very event", async ({ page }) => {
-  const names = ["votes-twice", "reads-too-early", "leaves-too-early", "half-is-majority"];
-  const sample = names.flatMap((name) => sizes.filter((row) => row.name === name));
-  expect(new Set(sample.map(({ property }) => haltText(property))).size).toBe(3);
-  await expectHalts(page, sample);
-});
-
-test("every demonstration shows its flaw at its very event", { tag: "@all" }, async ({ page }) => {
-  test.slow();
-  await expectHalts(page, sizes);
 });
 
 test("an address opens a demonstration of a flaw", async ({ page }) => {

@@ -29,8 +29,8 @@ async function drop(page: Page, cluster: Locator, text: string): Promise<void> {
   await stage.dispatchEvent("drop", { dataTransfer });
 }
 
-/** Opens scenarios from the menu, and checks that they run. `choose` chooses among all without a flaw. */
-async function expectToRun(page: Page, choose: (names: string[]) => string[]): Promise<void> {
+test("the menu runs every scenario that ships", { tag: "@all" }, async ({ page }) => {
+  test.slow();
   const cluster = await openPage(page);
   await speedUp(cluster, 20);
   const menu = await openMenu(cluster, "Scenario:");
@@ -40,20 +40,13 @@ async function expectToRun(page: Page, choose: (names: string[]) => string[]): P
     all.map((story) => (story as HTMLButtonElement).value),
   );
   expect(names.length).toBeGreaterThanOrEqual(8);
-  for (const name of choose(names)) {
+  // The first scenario is already open, so it comes last.
+  for (const name of names.toReversed()) {
     await openStory(cluster, name);
     await expect.poll(() => call(cluster, (element) => element.scenario)).toBe(name);
     await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(100);
     await expect(cluster.getByRole("alert")).toHaveCount(0);
   }
-}
-
-test("the menu runs its last scenario, and then its first", ({ page }) =>
-  expectToRun(page, (names) => [...names.slice(-1), ...names.slice(0, 1)]));
-
-test("the menu runs every scenario that ships", { tag: "@all" }, async ({ page }) => {
-  test.slow();
-  await expectToRun(page, (names) => names);
 });
 
 test("a dropped scenario file runs", async ({ page }) => {
