@@ -2,7 +2,6 @@
 import { textOf } from "./controls/scenario-file.js";
 import { readFiles } from "./course/files.js";
 import { RaftCourse } from "./course/raft-course.js";
-import type { Dropped } from "./drops.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { isExercise } from "./exercise/exercise.js";
 import { solutionsIn } from "./exercise/work-file.js";
@@ -10,6 +9,7 @@ import { loadOwn } from "./face.js";
 import { FILES_MAX, filesIn, headOf } from "./own/dropped.js";
 import type { NamedFile } from "./own/judge/protocol.js";
 import { type Face, faceOf } from "./route.js";
+import type { Dropped } from "./ui/drops.js";
 import { isDocument, isTestFile } from "./wasm/load.js";
 
 /**

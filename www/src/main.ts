@@ -5,7 +5,6 @@
 import browsers from "../../src/text/en/browsers.json" with { type: "json" };
 import words from "../../src/text/en/status.json" with { type: "json" };
 import { AddressBar } from "./address.js";
-import { onDrop } from "./drops.js";
 import { RaftCluster } from "./element/raft-cluster.js";
 import { loadTeachers, showFace } from "./face.js";
 import type { takeFiles } from "./files.js";
@@ -16,9 +15,10 @@ import { type Face, faceOf, PROGRESS_KEY } from "./route.js";
 import { loadingText } from "./text/failures.js";
 import { say } from "./text/say.js";
 import { isTooOld } from "./ui/browser.js";
+import { onDrop } from "./ui/drops.js";
 import { submitByScript } from "./ui/forms.js";
+import { restoreWayBack } from "./ui/way-back.js";
 import { loadCore } from "./wasm/load.js";
-import { restoreWayBack } from "./way-back.js";
 
 if (isTooOld()) {
   // `first-picture/early.ts` shows the reason, because an old browser may not even get this far.

@@ -1,6 +1,7 @@
 /** Maps a span of time to a part of a canvas's width, from left to right. */
-import { type Span, shareOf } from "../core/time/scale.js";
+
 import type { Brush } from "./brush.js";
+import { type Span, shareOf } from "./time-scale.js";
 
 /**
  * The minimum distance between the ticks of the axis, in pixels. On an axis shorter than three

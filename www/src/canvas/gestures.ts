@@ -2,9 +2,10 @@
  * Turns mouse, touch and wheel events on a canvas with a time axis into panning, zooming and
  * clicks.
  */
-import { ZOOM_STEP } from "../core/time/scale.js";
+
 import type { Point } from "./hit.js";
 import type { Surface } from "./surface.js";
+import { ZOOM_STEP } from "./time-scale.js";
 
 /** A press counts as a click if the pointer moves fewer pixels than this horizontally. */
 const SLACK = 5;

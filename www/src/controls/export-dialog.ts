@@ -2,8 +2,8 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { ExportFormat, TraceProgress } from "../../pkg/raftarium.js";
+import type { Span } from "../canvas/time-scale.js";
 import { download } from "../core/time/save.js";
-import type { Span } from "../core/time/scale.js";
 import { forASlice } from "../core/world/slices.js";
 import { EXPORTS } from "../text/exports.js";
 import { dialog } from "../ui/dialog.css.js";

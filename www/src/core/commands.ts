@@ -3,6 +3,8 @@
  * shortcuts, buttons, help and screen reader texts are all generated from these records.
  */
 import words from "../../../src/text/en/commands.json" with { type: "json" };
+import { ZOOM_STEP } from "../canvas/time-scale.js";
+import type { Subject } from "../picture/subject.js";
 import { MARK_KINDS } from "../text/branches.js";
 import { say } from "../text/say.js";
 import { freshSeed } from "../wasm/load.js";
@@ -10,8 +12,6 @@ import type { Controller } from "./controller.js";
 import { ZOOM_MAX, ZOOM_MIN } from "./log-window.js";
 import { nextSpeed } from "./speed.js";
 import type { State } from "./state.js";
-import type { Subject } from "./subject.js";
-import { ZOOM_STEP } from "./time/scale.js";
 import { stepBack } from "./time/steps.js";
 
 export interface Command {

@@ -6,6 +6,7 @@
 
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode } from "../../pkg/raftarium.js";
+import { type Subject, sameSubject } from "../picture/subject.js";
 import { entryThatMatters } from "../wasm/committed.js";
 import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
 import { plain } from "../wasm/load.js";
@@ -25,7 +26,6 @@ import {
   type Tab,
 } from "./state.js";
 import { Store } from "./store.js";
-import { type Subject, sameSubject } from "./subject.js";
 import { Sharing } from "./time/sharing.js";
 import { stepForwards } from "./time/steps.js";
 import { TimeTravel } from "./time/travel.js";

@@ -4,9 +4,9 @@
  * fixed depth.
  */
 import type { Notice, Recording, Simulation } from "../../pkg/raftarium.js";
+import type { Subject } from "../picture/subject.js";
 import { CoreError, errorText, isSimulationError, NoWorldError } from "../wasm/errors.js";
 import type { Activity } from "./activity.js";
-import type { Subject } from "./subject.js";
 
 /** The details of a failure, as reported to the host. */
 export interface Failure {

@@ -4,9 +4,9 @@
  */
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
-import type { Dropped } from "../drops.js";
 import { filesIn } from "../own/dropped.js";
 import { manual } from "../own/manual.js";
+import type { Dropped } from "../ui/drops.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { RaftClass } from "./raft-class.js";
 import { RaftGrades } from "./raft-grades.js";

@@ -1,5 +1,5 @@
 /** Places a box beside a thing on the stage, where it covers no replica. */
-import type { Subject } from "../core/subject.js";
+import type { Subject } from "../picture/subject.js";
 import { EDGE, placeNextTo } from "../stage/menu/placing.js";
 import type { RaftStage } from "../stage/raft-stage.js";
 

@@ -2,7 +2,7 @@
 import type { View } from "../../pkg/raftarium.js";
 import type { Controller } from "../core/controller.js";
 import { goOn } from "../core/world/copies.js";
-import { harmIn } from "../stage/harm/find.js";
+import { harmIn } from "../stage/scene/find-harm.js";
 import { SLOT_US, Traffic } from "./pace.js";
 
 /** Returns the kind of harm that the stage will show at `endUs`, if any. */

@@ -7,7 +7,7 @@ import { css, html } from "lit";
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { termColour } from "../canvas/palette.js";
 import type { Controller } from "../core/controller.js";
-import { hasName, type Name } from "../core/subject.js";
+import { hasName, type Name } from "../picture/subject.js";
 import { styled } from "../ui/styled.js";
 import { EXAM } from "./course/course.js";
 import { glossaryStyles, wordMarker } from "./glossary.js";

@@ -9,10 +9,10 @@ import {
 } from "../../pkg/raftarium.js";
 import { goOn, playedTo } from "../core/world/copies.js";
 import { DetailCache } from "../core/world/detail-cache.js";
+import type { Entry, RowNote } from "../picture/scene.js";
 import type { Sheet } from "../stage/paint/given/plan.js";
 import type { Emphasis } from "../stage/paint/given/sheet.js";
 import { clamp } from "../stage/paint/layout.js";
-import type { Entry, RowNote } from "../stage/scene/scene.js";
 import { entryReader, sceneOf } from "../stage/scene/simulated.js";
 import { roleName, statusName } from "../text/names.js";
 import { say } from "../text/say.js";

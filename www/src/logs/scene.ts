@@ -2,8 +2,8 @@
 import figure from "../../../src/text/en/figure.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureRow } from "../../pkg/raftarium.js";
+import type { Replica, RowNote } from "../picture/scene.js";
 import type { Sheet } from "../stage/paint/given/plan.js";
-import type { Replica, RowNote } from "../stage/scene/scene.js";
 import { say } from "../text/say.js";
 import type { Given } from "./given.js";
 

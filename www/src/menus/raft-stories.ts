@@ -2,9 +2,9 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../pkg/raftarium.js";
-import { type Chapter, chaptersOf } from "../guide/stories.js";
 import { flawStory } from "../text/flaws.js";
 import { say } from "../text/say.js";
+import { type Chapter, chaptersOf } from "../text/stories.js";
 import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";

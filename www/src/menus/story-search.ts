@@ -1,5 +1,5 @@
 /** Finds the shipped stories that match the words in the search field. */
-import type { Chapter } from "../guide/stories.js";
+import type { Chapter } from "../text/stories.js";
 
 /**
  * Returns the chapters with only the stories that contain every word of the query, in their name,

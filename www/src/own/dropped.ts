@@ -1,6 +1,6 @@
 /** Lists the files that the user has dropped, and reads their first bytes. */
 import { fileText } from "../core/file-text.js";
-import type { Dropped } from "../drops.js";
+import type { Dropped } from "../ui/drops.js";
 import type { NamedFile } from "./judge/protocol.js";
 
 /**

@@ -5,7 +5,7 @@ import { css, html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/legend.json" with { type: "json" };
 import type { State } from "../core/state.js";
-import { watchedIn } from "../core/subject.js";
+import { watchedIn } from "../picture/subject.js";
 import {
   drawLegendShape,
   isMessage,

@@ -2,7 +2,7 @@
 import { css, LitElement, type PropertyDeclarations } from "lit";
 import type { CanvasBrush } from "../canvas/canvas-brush.js";
 import { Surface } from "../canvas/surface.js";
-import type { Span } from "../core/time/scale.js";
+import type { Span } from "../canvas/time-scale.js";
 import type { Causes } from "./model/causes.js";
 import type { Lanes } from "./model/lanes.js";
 import type { Picked } from "./model/things.js";

@@ -2,8 +2,8 @@
 import { css, html, type PropertyValues } from "lit";
 import words from "../../../src/text/en/report.json" with { type: "json" };
 import { pointOn } from "../canvas/pixels.js";
-import type { Subject } from "../core/subject.js";
-import type { Scene } from "../stage/scene/scene.js";
+import type { Scene } from "../picture/scene.js";
+import type { Subject } from "../picture/subject.js";
 import { say } from "../text/say.js";
 import { pauseIcon, playIcon } from "../ui/icons.js";
 import { shared } from "../ui/shared.css.js";

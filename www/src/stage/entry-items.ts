@@ -2,12 +2,12 @@
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
+import type { Scene } from "../picture/scene.js";
 import { replicaNames } from "../text/names.js";
 import { say } from "../text/say.js";
 import type { LogGrid } from "./paint/logs/grid.js";
 import type { SharedRow } from "./paint/logs/rows.js";
 import type { Item } from "./raft-stage-a11y.js";
-import type { Scene } from "./scene/scene.js";
 
 /** The maximum number of entries that the keyboard steps through. */
 const ENTRIES_MAX = 150;

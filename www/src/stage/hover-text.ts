@@ -1,8 +1,8 @@
 /** The tooltip for the subject under the pointer on the stage. */
 
 import type { Frame } from "../core/session.js";
-import type { Subject } from "../core/subject.js";
 import type { RunningWorld } from "../core/world/running-world.js";
+import type { Subject } from "../picture/subject.js";
 import { entryLine, holdersText } from "../text/entries.js";
 import { clientText, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";

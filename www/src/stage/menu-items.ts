@@ -6,7 +6,7 @@ import type { ReplicaView, View } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
-import type { Subject } from "../core/subject.js";
+import type { Subject } from "../picture/subject.js";
 import {
   type ActionItem,
   clientActions,

@@ -7,7 +7,7 @@ import { recentAfterJump } from "../core/time/recent-notices.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { seconds } from "../text/names.js";
 import { say } from "../text/say.js";
-import { framePicture, type Setting } from "./frame-picture.js";
+import { framePicture, type Setting } from "./scene/frame-picture.js";
 import { type Format, stillOf } from "./still.js";
 
 /** The width of a column of text, on screen and on paper. */

@@ -9,7 +9,7 @@ import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, ReplicaView, View } from "../../pkg/raftarium.js";
 import { spokenKeys } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
-import { type Subject, sameSubject, subjectKey } from "../core/subject.js";
+import { type Subject, sameSubject, subjectKey } from "../picture/subject.js";
 import { clientLabel, linkState, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";
 import { replicaName } from "../text/names.js";

@@ -11,15 +11,15 @@ import { pointOn } from "../canvas/pixels.js";
 import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
-import { type Subject, sameSubject } from "../core/subject.js";
-import { majoritiesText } from "../text/majorities.js";
+import { harmText } from "../picture/harm.js";
+import type { StageParts } from "../picture/look.js";
+import { majoritiesText } from "../picture/majorities.js";
+import { type Subject, sameSubject } from "../picture/subject.js";
 import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
 import { entryItems } from "./entry-items.js";
-import { framePicture, harmShown } from "./frame-picture.js";
-import { harmText } from "./harm/harm.js";
 import { hoverText } from "./hover-text.js";
 import { LogDrag } from "./log-drag.js";
 import { logTools, placeLogTools } from "./log-tools.js";
@@ -32,7 +32,7 @@ import { storeLines } from "./paint/world/store-box.js";
 import { PartitionPlace } from "./partition-place.js";
 import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
-import type { StageParts } from "./scene/look.js";
+import { framePicture, harmShown } from "./scene/frame-picture.js";
 import { StepLink } from "./step-link.js";
 
 /** With reduced motion, the stage shows a series of still pictures, each for this long. */

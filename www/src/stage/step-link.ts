@@ -5,8 +5,8 @@
 import type { Controller } from "../core/controller.js";
 import type { GuideState } from "../core/guide-state.js";
 import type { State } from "../core/state.js";
-import type { Name } from "../core/subject.js";
-import { Spotlight } from "./paint/lesson/spotlight.js";
+import { Spotlight } from "../picture/spotlight.js";
+import type { Name } from "../picture/subject.js";
 
 /** The duration of the fade that dims the rest of the stage once the step's moment is reached. */
 const FADE_IN_MS = 320;

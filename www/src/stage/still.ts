@@ -1,10 +1,10 @@
 /** Makes a still picture of any scene, with the stage's own layouts and painters. */
 import type { Theme } from "../canvas/palette.js";
 import type { Still } from "../canvas/still.js";
+import type { Look, StageParts } from "../picture/look.js";
+import type { Scene } from "../picture/scene.js";
 import { goodHeightFor } from "./paint/layouts/plan.js";
 import { paintStill } from "./paint/painter.js";
-import type { Look, StageParts } from "./scene/look.js";
-import type { Scene } from "./scene/scene.js";
 
 export interface Format {
   readonly parts: StageParts;

@@ -14,9 +14,9 @@ import type {
   Timers,
   UnfinishedWrite,
 } from "../../pkg/raftarium.js";
-import { percentOf } from "../ui/ratio.js";
 import { type Cases, match } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
+import { percentOf } from "../wasm/ratio.js";
 import { flawTitle, NO_OPENING_NO_OP } from "./flaws.js";
 import {
   clientName,

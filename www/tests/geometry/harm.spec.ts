@@ -1,6 +1,6 @@
 /** The signs of a harm leave every text legible, in each arrangement and size. */
 import { test } from "@playwright/test";
-import type { Harm } from "../../src/stage/harm/harm.js";
+import type { Harm } from "../../src/picture/harm.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, sceneNow } from "./moments.js";
 import { ARRANGEMENTS, expectNoFaults, inEverySize } from "./pictures.js";

@@ -6,12 +6,12 @@ import { defaultTheme } from "../../src/canvas/palette.js";
 import type { Sketch, Text } from "../../src/canvas/sketch.js";
 import { SketchBrush } from "../../src/canvas/sketch-brush.js";
 import { svgText } from "../../src/canvas/svg.js";
+import type { Look, StageParts } from "../../src/picture/look.js";
+import type { Scene } from "../../src/picture/scene.js";
 import type { Drawing } from "../../src/stage/paint/drawing.js";
 import type { Size } from "../../src/stage/paint/layout.js";
 import { goodHeightFor, heightFor } from "../../src/stage/paint/layouts/plan.js";
 import { paintStill } from "../../src/stage/paint/painter.js";
-import type { Look, StageParts } from "../../src/stage/scene/look.js";
-import type { Scene } from "../../src/stage/scene/scene.js";
 import { type Ink, inkOf, isText } from "./ink.js";
 import { DEJAVU } from "./ruler.js";
 

@@ -1,4 +1,6 @@
 /** The places of menus, computed for every layout without a browser. */
+
+import type { StageParts } from "../../src/picture/look.js";
 import { gutterOf, placeMenu, placeNextTo, tetherOf } from "../../src/stage/menu/placing.js";
 import {
   type Disc,
@@ -8,7 +10,6 @@ import {
   type Rect,
 } from "../../src/stage/paint/layout.js";
 import { goodHeightFor, heightFor, planStage } from "../../src/stage/paint/layouts/plan.js";
-import type { StageParts } from "../../src/stage/scene/look.js";
 import { expect, test } from "../cluster.js";
 
 const ALL = { ring: true, logs: true, stores: true };

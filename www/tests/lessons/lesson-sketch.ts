@@ -1,8 +1,8 @@
 /** Draws a lesson's stage again as data, so that the checks of `../geometry` apply to it. */
 import type { Locator } from "@playwright/test";
-import { evidenceOf } from "../../src/stage/harm/harm.js";
+import { evidenceOf } from "../../src/picture/harm.js";
+import { Spotlight } from "../../src/picture/spotlight.js";
 import { boxAround, contains } from "../../src/stage/paint/layout.js";
-import { Spotlight } from "../../src/stage/paint/lesson/spotlight.js";
 import { call } from "../cluster.js";
 import { isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";

@@ -13,6 +13,7 @@ import type {
   SharedView,
 } from "../../../pkg/raftarium.js";
 import type { Still } from "../../canvas/still.js";
+import type { Subject } from "../../picture/subject.js";
 import { SORTS, type Sort } from "../../text/events/sorts.js";
 import { isLink, openLink } from "../../wasm/load.js";
 import { payloadOf, tagOf } from "../../wasm/match.js";
@@ -20,7 +21,6 @@ import type { Controller } from "../controller.js";
 import { FOLLOWING, type LogWindow } from "../log-window.js";
 import { SPEED_MIN } from "../speed.js";
 import { type NarrationFilter, SIGHTS, type State, TABS } from "../state.js";
-import type { Subject } from "../subject.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import type { WorldSource } from "../world/running-world.js";
 import { download, saveRecording } from "./save.js";

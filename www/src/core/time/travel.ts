@@ -6,10 +6,10 @@ import type {
   SeekRequest,
   Simulation,
 } from "../../../pkg/raftarium.js";
+import { type Span, wholeRun, zoomed } from "../../canvas/time-scale.js";
 import type { Controller } from "../controller.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { forASlice } from "../world/slices.js";
-import { type Span, wholeRun, zoomed } from "./scale.js";
 import { storyNow } from "./story.js";
 
 /**

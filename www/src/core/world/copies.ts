@@ -6,8 +6,8 @@ import {
   type Scenario,
   Simulation,
 } from "../../../pkg/raftarium.js";
+import type { Span } from "../../canvas/time-scale.js";
 import { enterCore, plain } from "../../wasm/load.js";
-import type { Span } from "../time/scale.js";
 
 /** The maximum number of events that the core plays in one call. */
 export const EVENTS_AT_ONCE = 100_000;

@@ -1,9 +1,9 @@
 /** Runs a part of a lesson with one slow clock. The simulator decides whether the read is stale. */
 import type { Lesson } from "../../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../core/world/copies.js";
-import { harmIn } from "../../stage/harm/find.js";
+import type { Scene } from "../../picture/scene.js";
+import { harmIn } from "../../stage/scene/find-harm.js";
 import { leaseHistory, leasesAt } from "../../stage/scene/leases.js";
-import type { Scene } from "../../stage/scene/scene.js";
 import { sceneNow } from "../../stage/scene/simulated.js";
 
 /** The slider's range, in per cent by which the clock is slow. */

@@ -1,10 +1,10 @@
 /** Replays the two runs of a lesson's endings to a moment, and keeps what their pictures need. */
 import type { Lesson, Simulation } from "../../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../core/world/copies.js";
-import { harmIn } from "../../stage/harm/find.js";
-import type { Harm } from "../../stage/harm/harm.js";
+import type { Harm } from "../../picture/harm.js";
+import type { Replica, Scene } from "../../picture/scene.js";
 import { type Cell, cellOf } from "../../stage/paint/logs/cells.js";
-import type { Replica, Scene } from "../../stage/scene/scene.js";
+import { harmIn } from "../../stage/scene/find-harm.js";
 import { sceneNow } from "../../stage/scene/simulated.js";
 import { commandText, outcomeText, spaced } from "../../text/message-words.js";
 import type { Cause, Chapter, Endings } from "../course/course.js";

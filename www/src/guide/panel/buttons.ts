@@ -5,12 +5,12 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState } from "../../core/guide-state.js";
 import { exerciseButtons, numberForm } from "../../exercise/student.js";
+import { storyAfter } from "../../text/stories.js";
 import { backIcon, exploreIcon, restartIcon, stepBackIcon, stepIcon } from "../../ui/icons.js";
 import type { GuidedController } from "../controller.js";
 import { EXAM } from "../course/course.js";
 import type { Guide } from "../guide.js";
 import { answersAtOnce, questionOf } from "../state.js";
-import { storyAfter } from "../stories.js";
 import { type BigButton, bigButton } from "./big-button.js";
 
 /**

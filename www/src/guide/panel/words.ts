@@ -8,11 +8,11 @@ import type { GuideState, Step } from "../../core/guide-state.js";
 import { sheetSummary } from "../../exercise/student.js";
 import { counted, say } from "../../text/say.js";
 import { situationOf } from "../../text/situation.js";
+import { storyAfter } from "../../text/stories.js";
 import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
 import { hasForm } from "../state.js";
 import { stepText, unbroken } from "../step-text.js";
-import { storyAfter } from "../stories.js";
 import { choices } from "./choices.js";
 import { meansText } from "./means.js";
 

@@ -4,7 +4,7 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/search.json" with { type: "json" };
-import { shareOf } from "../../core/time/scale.js";
+import { shareOf } from "../../canvas/time-scale.js";
 import { count, say } from "../../text/say.js";
 import { ABOVE_AXIS, SCRUBBER_HEIGHT } from "../../timeline/paint.js";
 import { shared } from "../../ui/shared.css.js";

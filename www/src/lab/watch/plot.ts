@@ -4,7 +4,7 @@
  */
 import uPlot from "uplot";
 import { readTheme, type Theme } from "../../canvas/palette.js";
-import type { Span } from "../../core/time/scale.js";
+import type { Span } from "../../canvas/time-scale.js";
 import type { Fault } from "../../report/run.js";
 import { count } from "../../text/say.js";
 import type { Chart, Interval } from "./charts.js";

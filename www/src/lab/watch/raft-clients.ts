@@ -5,7 +5,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/watch.json" with { type: "json" };
 import type { View } from "../../../pkg/raftarium.js";
-import { type Span, shareOf } from "../../core/time/scale.js";
+import { type Span, shareOf } from "../../canvas/time-scale.js";
 import { ReportDiagram } from "../../report/diagram/diagram.js";
 import { diagramButtons, toolsStyle } from "../../report/diagram/tools.js";
 import type { Look, LookAt } from "../../report/drawn.js";

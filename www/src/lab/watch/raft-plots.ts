@@ -1,9 +1,9 @@
 /** `<raft-plots>`: latency, rates, log length and terms over virtual time, with the timeline's span and cursor. */
 import { css, html } from "lit";
 import words from "../../../../src/text/en/watch.json" with { type: "json" };
+import { momentAt, type Span, shareOf, showing } from "../../canvas/time-scale.js";
 import type { Frame } from "../../core/session.js";
 import { download } from "../../core/time/save.js";
-import { momentAt, type Span, shareOf, showing } from "../../core/time/scale.js";
 import { toolsStyle, zoomButtons } from "../../report/diagram/tools.js";
 import { faultText } from "../../report/model/descriptions.js";
 import type { Lanes } from "../../report/model/lanes.js";

@@ -2,8 +2,9 @@
  * The description of one run, and its result. `src/judge/engine/manual` explains the fields.
  * Browsers store plans, so their fields never change.
  */
+
+import type { HarmKind } from "../../picture/harm.js";
 import type { Run } from "../../report/run.js";
-import type { HarmKind } from "../../stage/harm/harm.js";
 import type { Stage } from "../stage-names.js";
 import type { Exchange, Field } from "../trace/protocol.js";
 import type { Crash, Settings } from "./protocol.js";

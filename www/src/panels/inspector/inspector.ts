@@ -7,8 +7,8 @@ import words from "../../../../src/text/en/inspector.json" with { type: "json" }
 import type { MessageDetail, ReplicaDetail, View } from "../../../pkg/raftarium.js";
 import { COMMANDS } from "../../core/commands.js";
 import type { Frame } from "../../core/session.js";
-import type { Subject } from "../../core/subject.js";
-import { sameSubject } from "../../core/subject.js";
+import type { Subject } from "../../picture/subject.js";
+import { sameSubject } from "../../picture/subject.js";
 import { commandButton } from "../../ui/command-button.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";

@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/inspector.json" with { type: "json" };
 import type { ReplicaView, View } from "../../../pkg/raftarium.js";
 import type { State, Wonder } from "../../core/state.js";
-import type { Subject } from "../../core/subject.js";
+import type { Subject } from "../../picture/subject.js";
 import { count, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { type Commitments, entryThatMatters, lastCommitted } from "../../wasm/committed.js";

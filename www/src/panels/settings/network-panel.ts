@@ -9,9 +9,9 @@ import type { DelayRange } from "../../text/timing.js";
 import { numberField } from "../../ui/fields.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
-import { percentOf, ratioOf } from "../../ui/ratio.js";
 import { shared } from "../../ui/shared.css.js";
 import { match } from "../../wasm/match.js";
+import { percentOf, ratioOf } from "../../wasm/ratio.js";
 import { shownTimingNote } from "./timing-note.js";
 
 /** One minute, the longest delay that the core allows. */

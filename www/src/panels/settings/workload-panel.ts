@@ -8,9 +8,9 @@ import type { Workload } from "../../../pkg/raftarium.js";
 import { numberField } from "../../ui/fields.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
-import { percentOf, ratioOf } from "../../ui/ratio.js";
 import { shared } from "../../ui/shared.css.js";
 import type { DeepRequired } from "../../wasm/load.js";
+import { percentOf, ratioOf } from "../../wasm/ratio.js";
 
 export class RaftWorkloadPanel extends Part {
   static override readonly draws = ["frame"] as const;

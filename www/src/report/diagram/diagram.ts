@@ -3,7 +3,7 @@ import { css, html, type PropertyValues } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { Gestures } from "../../canvas/gestures.js";
 import type { Point } from "../../canvas/hit.js";
-import { moved, ZOOM_STEP } from "../../core/time/scale.js";
+import { moved, ZOOM_STEP } from "../../canvas/time-scale.js";
 import { shared } from "../../ui/shared.css.js";
 import { styled } from "../../ui/styled.js";
 import { canvasStyle, Drawn, type Look, type Sheet } from "../drawn.js";

@@ -5,7 +5,7 @@
 import { css, html } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { termPaint } from "../../canvas/palette.js";
-import { momentAt, moved, shareOf } from "../../core/time/scale.js";
+import { momentAt, moved, shareOf } from "../../canvas/time-scale.js";
 import { shared } from "../../ui/shared.css.js";
 import { canvasStyle, Drawn, type Sheet } from "../drawn.js";
 import { signed, thingText } from "../model/descriptions.js";

@@ -1,6 +1,6 @@
 /** Formats the times of a run: as seconds, as event numbers, or as the times of day of its log. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import type { Span } from "../../core/time/scale.js";
+import type { Span } from "../../canvas/time-scale.js";
 import { seconds } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
 import type { Run } from "../run.js";

@@ -1,5 +1,5 @@
 /** Places the judge's linearization of the operations on the time axis. */
-import type { Span } from "../../core/time/scale.js";
+import type { Span } from "../../canvas/time-scale.js";
 import type { Run } from "../run.js";
 import { countUntil, grouped } from "./sorted.js";
 

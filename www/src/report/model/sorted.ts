@@ -1,5 +1,5 @@
 /** Helpers for lists that are sorted by time. */
-import type { Span } from "../../core/time/scale.js";
+import type { Span } from "../../canvas/time-scale.js";
 import { countBefore } from "../../core/time/sorted.js";
 
 /** Returns the number of items in a sorted list whose time is at most `us`. */

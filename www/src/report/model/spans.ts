@@ -1,5 +1,5 @@
 /** Chooses the time span of a run that is shown. */
-import { momentAt, type Span, zoomed } from "../../core/time/scale.js";
+import { momentAt, type Span, zoomed } from "../../canvas/time-scale.js";
 import type { Operation, Run } from "../run.js";
 import { lateness } from "./lanes.js";
 import { countUntil } from "./sorted.js";

@@ -2,8 +2,9 @@
  * Turns a moment of a judged run into a scene, for the report and the workbench. A run counts its
  * replicas from 0, and a scene from 1.
  */
-import { Spotlight } from "../../stage/paint/lesson/spotlight.js";
-import type { Entry, Link, Log, Message, Replica, Scene } from "../../stage/scene/scene.js";
+
+import type { Entry, Link, Log, Message, Replica, Scene } from "../../picture/scene.js";
+import { Spotlight } from "../../picture/spotlight.js";
 import { PERSON } from "../../wasm/person.js";
 import { cuts } from "../model/cuts.js";
 import type { Lane, Lanes } from "../model/lanes.js";

@@ -2,9 +2,9 @@
 import { css, html, type LitElement, nothing, type ReactiveController } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { FOLLOWING } from "../../core/log-window.js";
+import type { Look } from "../../picture/look.js";
+import type { Scene } from "../../picture/scene.js";
 import { Stage } from "../../stage/paint/stage.js";
-import type { Look } from "../../stage/scene/look.js";
-import type { Scene } from "../../stage/scene/scene.js";
 import type { Lanes } from "../model/lanes.js";
 
 /** With reduced motion, a playing cluster is a series of still pictures, each for this long. */

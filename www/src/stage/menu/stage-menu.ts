@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../src/text/en/stage-menus.json" with { type: "json" };
 import { COMMANDS } from "../../core/commands.js";
-import { type Subject, subjectKey } from "../../core/subject.js";
+import { type Subject, subjectKey } from "../../picture/subject.js";
 import { type MenuItem, menuFor } from "../menu-items.js";
 import type { Stage } from "../paint/stage.js";
 import type { Opener } from "../raft-action-menu.js";

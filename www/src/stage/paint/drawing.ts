@@ -1,7 +1,7 @@
 /** A scene together with the places at which it is drawn. */
 import type { Theme } from "../../canvas/palette.js";
-import type { Look } from "../scene/look.js";
-import type { Scene } from "../scene/scene.js";
+import type { Look } from "../../picture/look.js";
+import type { Scene } from "../../picture/scene.js";
 import type { Disc, Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
 import type { Plate } from "./world/plates.js";

@@ -3,8 +3,8 @@
  * imprecise.
  */
 import { gapToLine, nearest } from "../../canvas/hit.js";
-import type { Subject } from "../../core/subject.js";
-import type { Link } from "../scene/scene.js";
+import type { Link } from "../../picture/scene.js";
+import type { Subject } from "../../picture/subject.js";
 import type { Drawing } from "./drawing.js";
 import { contains, type Disc, type Layout, LINKED_MAX } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";

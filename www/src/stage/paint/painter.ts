@@ -8,8 +8,8 @@
  * calm and cheap, so a still picture does not depend on them.
  */
 import type { Brush } from "../../canvas/brush.js";
-import type { Look, StageParts } from "../scene/look.js";
-import type { Scene } from "../scene/scene.js";
+import type { Look, StageParts } from "../../picture/look.js";
+import type { Scene } from "../../picture/scene.js";
 import { Backdrop } from "./backdrop.js";
 import type { Drawing, Picture } from "./drawing.js";
 import { drawHarm, placeHarm, signsOf } from "./harm/on-stage.js";

@@ -12,10 +12,10 @@ import {
   type View,
 } from "../../../pkg/raftarium.js";
 import { inCopy } from "../../core/world/copies.js";
+import type { Leases, TimeBar } from "../../picture/scene.js";
 import { outcomeText } from "../../text/message-words.js";
 import { majorityOf } from "../../wasm/membership.js";
 import { endOf } from "../paint/world/tracks.js";
-import type { Leases, TimeBar } from "./scene.js";
 
 const NOTICES = 200;
 

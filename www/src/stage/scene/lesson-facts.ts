@@ -9,6 +9,7 @@ import type { GuideState } from "../../core/guide-state.js";
 import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import { EXAM } from "../../guide/course/course.js";
+import type { Facts, NumberedCell, Regions, Remark } from "../../picture/scene.js";
 import { duration, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
@@ -17,7 +18,6 @@ import { pairsOf } from "../paint/world/links.js";
 import { groupsOf } from "../paint/world/partitions.js";
 import { endOf } from "../paint/world/tracks.js";
 import type { MessageNotes } from "./options.js";
-import type { Facts, NumberedCell, Regions, Remark } from "./scene.js";
 
 export function factsOf(
   guide: GuideState,

@@ -2,9 +2,9 @@
 import type { Pane } from "../../../pkg/raftarium.js";
 import type { Frame } from "../../core/session.js";
 import type { DetailCache } from "../../core/world/detail-cache.js";
+import type { Message, Scene } from "../../picture/scene.js";
 import { leaseHistory, leasesAt } from "./leases.js";
 import { readIndexIn, readTimesIn } from "./reads.js";
-import type { Message, Scene } from "./scene.js";
 import { snapshotsIn } from "./snapshots.js";
 
 /** Entries take this much virtual time to fold. Lessons play it in about a second. */

@@ -1,7 +1,7 @@
 /** Finds the change of voters that is under way in a simulated cluster, and counts both of its majorities (§6). */
 import type { MembershipView, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import type { Majorities } from "../../picture/scene.js";
 import { isJoint, majorityOf } from "../../wasm/membership.js";
-import type { Majorities } from "./scene.js";
 
 /** The number of entries that are searched for the previous configuration. */
 const ENTRIES_BACK = 200;

@@ -1,7 +1,7 @@
 /** The choices that decide how much of the simulator's state a scene holds. */
 import type { MessageDetail } from "../../../pkg/raftarium.js";
-import type { Spotlight } from "../paint/lesson/spotlight.js";
-import type { StageParts } from "./look.js";
+import type { StageParts } from "../../picture/look.js";
+import type { Spotlight } from "../../picture/spotlight.js";
 
 export interface SceneOptions {
   /** The parts that will be drawn. Details that only other parts need are not fetched. The default is everything. */

@@ -1,7 +1,7 @@
 /** Finds the entry that the user's read waits for, and the times that earlier reads took. */
 import type { ReadDecision, Simulation, View } from "../../../pkg/raftarium.js";
+import type { ReadIndex, ReadTime } from "../../picture/scene.js";
 import { PERSON } from "../../wasm/person.js";
-import type { ReadIndex, ReadTime } from "./scene.js";
 
 const NOTICES = 200;
 

@@ -5,10 +5,10 @@
  */
 import type { Frame } from "../../core/session.js";
 import { flashKind, lifeUs } from "../../core/time/flash-kinds.js";
-import { isBroken } from "../harm/find.js";
+import type { Flash } from "../../picture/scene.js";
 import { endOf } from "../paint/world/tracks.js";
+import { isBroken } from "./find-harm.js";
 import type { SceneOptions } from "./options.js";
-import type { Flash } from "./scene.js";
 
 const FLASHES_MAX = 96;
 /** With more commits than this, none flashes. Each lasts 0.7 s, so more would exceed three flashes per second. */

@@ -2,6 +2,7 @@
 import { type MessageDetail, MessageField, type View } from "../../../pkg/raftarium.js";
 import type { Frame } from "../../core/session.js";
 import type { DetailCache } from "../../core/world/detail-cache.js";
+import type { Message } from "../../picture/scene.js";
 import {
   annotated,
   briefWords,
@@ -14,7 +15,6 @@ import { IS_REPLY } from "../../text/messages.js";
 import { countMessages, type InFlight, readMessages } from "../../wasm/in-flight.js";
 import { LINKED_MAX } from "../paint/layout.js";
 import { type LessonOptions, type SceneOptions, termShown } from "./options.js";
-import type { Message } from "./scene.js";
 
 /** The greatest number of messages in a scene. A healthy cluster never has more in flight. */
 const SHOWN_MAX = 4096;

@@ -3,14 +3,14 @@ import type { MembershipView, ReplicaView, Simulation, View } from "../../../pkg
 import type { Frame } from "../../core/session.js";
 import type { DetailCache } from "../../core/world/detail-cache.js";
 import { SLOW_US } from "../../core/world/latencies.js";
+import type { EntryReader } from "../../picture/look.js";
+import type { Disk, Log, Replica, Slot, Store, Tally } from "../../picture/scene.js";
 import { replicaName, replicaSpans } from "../../text/names.js";
 import { configurationOf, halvesOf, isJoint, standingIn } from "../../wasm/membership.js";
 import { LINKED_MAX } from "../paint/layout.js";
 import { CALM_MS } from "../paint/logs/window.js";
-import type { EntryReader } from "./look.js";
 import { configurationBefore } from "./majorities.js";
 import { type SceneOptions, termShown } from "./options.js";
-import type { Disk, Log, Replica, Slot, Store, Tally } from "./scene.js";
 
 /** The longest logs that are copied into the scene. */
 const COPIED_MAX = 40;

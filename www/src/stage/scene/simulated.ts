@@ -4,14 +4,14 @@ import type { ClientView, Notice, Simulation, View } from "../../../pkg/raftariu
 import type { Frame } from "../../core/session.js";
 import { DetailCache } from "../../core/world/detail-cache.js";
 import { endingIn } from "../../core/world/details.js";
+import type { Client, LogsSummary, Scene } from "../../picture/scene.js";
 import { commandText, outcomeText } from "../../text/message-words.js";
 import { clientName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
-import { isBroken } from "../harm/find.js";
+import { isBroken } from "./find-harm.js";
 import { majoritiesIn } from "./majorities.js";
 import type { SceneOptions } from "./options.js";
-import type { Client, LogsSummary, Scene } from "./scene.js";
 import { flashesOf } from "./simulated-flashes.js";
 import { messagesOf } from "./simulated-messages.js";
 import { replicasOf } from "./simulated-replicas.js";

@@ -1,7 +1,7 @@
 /** Finds what a lesson's snapshots hold, and the entries that they have replaced (§7). */
 import type { Simulation, View } from "../../../pkg/raftarium.js";
 import { inCopy, playedTo } from "../../core/world/copies.js";
-import type { Snapshot } from "./scene.js";
+import type { Snapshot } from "../../picture/scene.js";
 import { slotOf } from "./simulated-replicas.js";
 
 const NOTICES = 200;

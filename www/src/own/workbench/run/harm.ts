@@ -2,8 +2,8 @@
 
 import harmWords from "../../../../../src/text/en/harm.json" with { type: "json" };
 import words from "../../../../../src/text/en/workbench.json" with { type: "json" };
+import type { Evidence, Harm } from "../../../picture/harm.js";
 import { logAt } from "../../../report/model/log.js";
-import type { Evidence, Harm } from "../../../stage/harm/harm.js";
 import { say } from "../../../text/say.js";
 import type { Blame } from "../../judge/plan.js";
 import type { Recording } from "./recording.js";

@@ -1,10 +1,10 @@
 /** The things on the stage that the user can act on, with their names and their actions. */
 import type { TemplateResult } from "lit";
 import words from "../../../../../src/text/en/workbench.json" with { type: "json" };
+import type { Scene } from "../../../picture/scene.js";
 import { labelOf } from "../../../report/player/scene.js";
 import { pairsOf } from "../../../stage/paint/world/links.js";
 import type { Item } from "../../../stage/raft-stage-a11y.js";
-import type { Scene } from "../../../stage/scene/scene.js";
 import { say } from "../../../text/say.js";
 import { restartIcon } from "../../../ui/icons.js";
 import type { Action } from "../../judge/plan.js";

@@ -2,9 +2,9 @@
 
 import stageWords from "../../../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../../../src/text/en/workbench.json" with { type: "json" };
+import type { Client, Scene } from "../../../picture/scene.js";
 import { countUntil } from "../../../report/model/sorted.js";
 import { labelOf, sceneAt } from "../../../report/player/scene.js";
-import type { Client, Scene } from "../../../stage/scene/scene.js";
 import { say } from "../../../text/say.js";
 import { PERSON } from "../../../wasm/person.js";
 import { harmOf } from "./harm.js";

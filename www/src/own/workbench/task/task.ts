@@ -6,7 +6,7 @@ import words from "../../../../../src/text/en/stages.json" with { type: "json" }
 import workbenchWords from "../../../../../src/text/en/workbench.json" with { type: "json" };
 import { sentenceCase } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
-import { setWayBack } from "../../../way-back.js";
+import { setWayBack } from "../../../ui/way-back.js";
 import { manual } from "../../manual.js";
 import { LESSONS, neighbourOf, numberOf, type Stage, titleOf } from "../../stage-names.js";
 import type { Opened } from "../code/opened.js";

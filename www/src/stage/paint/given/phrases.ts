@@ -3,7 +3,7 @@ import figure from "../../../../../src/text/en/figure.json" with { type: "json" 
 import words from "../../../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureFate } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
-import type { RowNote, Scene } from "../../scene/scene.js";
+import type { RowNote, Scene } from "../../../picture/scene.js";
 
 export const PHRASE = { size: 13, line: 16, gap: 6 };
 export const LEGEND = { swatch: 15, indent: 22, gap: 20, line: 22 };

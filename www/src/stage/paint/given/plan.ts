@@ -5,7 +5,7 @@
  */
 import words from "../../../../../src/text/en/logs.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import type { RowNote, Scene } from "../../scene/scene.js";
+import type { RowNote, Scene } from "../../../picture/scene.js";
 import { clamp, type Rect } from "../layout.js";
 import {
   flowLegend,

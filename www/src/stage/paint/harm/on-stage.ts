@@ -3,8 +3,8 @@
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
-import { type Evidence, evidenceOf, type Harm } from "../../harm/harm.js";
-import type { Replica } from "../../scene/scene.js";
+import { type Evidence, evidenceOf, type Harm } from "../../../picture/harm.js";
+import type { Replica } from "../../../picture/scene.js";
 import {
   clamp,
   type Disc,

@@ -3,7 +3,7 @@ import words from "../../../../../src/text/en/harm.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { halves, TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
-import type { Evidence, HarmKind } from "../../harm/harm.js";
+import type { Evidence, HarmKind } from "../../../picture/harm.js";
 import type { Disc } from "../layout.js";
 import { boxAround } from "../layout.js";
 import type { Track } from "../world/tracks.js";

@@ -1,5 +1,5 @@
 /** A lesson's ring. Its links are longer than a figure's, because its messages speak in sentences. */
-import type { StageParts } from "../../scene/look.js";
+import type { StageParts } from "../../../picture/look.js";
 import { clamp, type Disc, HEADER, type Layout, MARGIN, type Rect, type Size } from "../layout.js";
 import { cardSize } from "./clients.js";
 import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";

@@ -1,5 +1,5 @@
 /** The few things in a scene, besides its numbers of replicas and clients, that change the layout. */
-import type { Regions, Scene } from "../../scene/scene.js";
+import type { Regions, Scene } from "../../../picture/scene.js";
 import { islandsOf } from "../world/partitions.js";
 
 export interface Needs {

@@ -2,7 +2,7 @@
  * Chooses the stage's layout. It depends on the stage's size, the wanted parts, and the numbers of
  * replicas and clients, so events in the cluster move no replica. `needs.ts` has the exceptions.
  */
-import type { StageParts } from "../../scene/look.js";
+import type { StageParts } from "../../../picture/look.js";
 import { type Layout, LINKED_MAX, type Size } from "../layout.js";
 import { DISK_HEIGHTS, fitsDisks, planDisks } from "./disks.js";
 import { planLessonRing } from "./lesson-ring.js";

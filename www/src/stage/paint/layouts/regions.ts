@@ -1,5 +1,5 @@
 /** The layout `regions`: regions side by side, in which the replicas zigzag down to the client. */
-import type { Regions } from "../../scene/scene.js";
+import type { Regions } from "../../../picture/scene.js";
 import { clamp, type Layout, type Seat, type Size } from "../layout.js";
 import { cardSize, planBand } from "./clients.js";
 import { seatPolygon } from "./polygon.js";

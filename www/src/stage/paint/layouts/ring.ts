@@ -1,5 +1,5 @@
 /** The default layout: the ring beside the logs, or above them on a narrow stage. */
-import type { StageParts } from "../../scene/look.js";
+import type { StageParts } from "../../../picture/look.js";
 import { clamp, type Layout, LINKED_MAX, MARGIN, type Rect, type Size } from "../layout.js";
 import { seatInCorners, seatOnShelf, shelfHeight } from "./clients.js";
 import { seatCrowd } from "./crowd.js";

@@ -1,5 +1,5 @@
 /** The layout `rows`: each replica before its log, and the messages in a gutter at the left. */
-import type { StageParts } from "../../scene/look.js";
+import type { StageParts } from "../../../picture/look.js";
 import {
   clamp,
   FOOTER,

@@ -1,5 +1,5 @@
 /** Lays out the rows of the logs, and the stores that have no room in discs. */
-import type { StageParts } from "../../scene/look.js";
+import type { StageParts } from "../../../picture/look.js";
 import {
   clamp,
   FOOTER,

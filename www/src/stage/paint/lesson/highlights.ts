@@ -4,16 +4,16 @@
  */
 import type { StepSubject } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
-import { hasName, type Name, type Subject } from "../../../core/subject.js";
+import { slotsOf } from "../../../picture/logs.js";
+import { isOn } from "../../../picture/spotlight.js";
+import { hasName, type Name, type Subject } from "../../../picture/subject.js";
 import { PERSON } from "../../../wasm/person.js";
-import { slotsOf } from "../../scene/logs.js";
 import type { Drawing } from "../drawing.js";
 import type { Rect } from "../layout.js";
 import { boxAround, type Disc, PHONE_WIDTH } from "../layout.js";
 import { groupsOf } from "../world/partitions.js";
 import type { Plate } from "../world/plates.js";
 import { placeOf } from "../world/selection.js";
-import { isOn } from "./spotlight.js";
 
 /** The rounded rectangle around an item on the stage. */
 export interface Outline extends Rect {

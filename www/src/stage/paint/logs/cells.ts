@@ -8,9 +8,9 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
+import type { Entry, Log } from "../../../picture/scene.js";
 import { spaced } from "../../../text/message-words.js";
 import { say } from "../../../text/say.js";
-import type { Entry, Log } from "../../scene/scene.js";
 import { clamp, type Rect } from "../layout.js";
 import { SHEET } from "../marks/shapes.js";
 

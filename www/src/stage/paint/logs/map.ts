@@ -5,7 +5,7 @@
  */
 import type { Brush } from "../../../canvas/brush.js";
 import { termPaint } from "../../../canvas/palette.js";
-import type { LogsSummary } from "../../scene/scene.js";
+import type { LogsSummary } from "../../../picture/scene.js";
 import type { LogsPlan, Rect } from "../layout.js";
 import type { LogGrid } from "./grid.js";
 

@@ -7,10 +7,10 @@
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import { watchedIn } from "../../../core/subject.js";
+import { slotsOf } from "../../../picture/logs.js";
+import type { Replica } from "../../../picture/scene.js";
+import { watchedIn } from "../../../picture/subject.js";
 import { say } from "../../../text/say.js";
-import { slotsOf } from "../../scene/logs.js";
-import type { Replica } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import type { LogsPlan, Rect } from "../layout.js";
 import { drawStoreBox, storeLines } from "../world/store-box.js";

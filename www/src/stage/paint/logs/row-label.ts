@@ -2,8 +2,8 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { type Brush, DOT } from "../../../canvas/brush.js";
 import { termPaint } from "../../../canvas/palette.js";
+import type { Replica } from "../../../picture/scene.js";
 import { say } from "../../../text/say.js";
-import type { Replica } from "../../scene/scene.js";
 import type { Disc, LogsPlan, Rect } from "../layout.js";
 import { CROSS, PAUSE, STAR } from "../marks/shapes.js";
 import type { GridRow } from "./grid.js";

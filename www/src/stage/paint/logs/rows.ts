@@ -9,9 +9,9 @@
  * rejoins only after a delay, so that rows do not flicker between frames.
  */
 
+import { lastTermOf } from "../../../picture/logs.js";
+import type { LogsSummary, Replica } from "../../../picture/scene.js";
 import type { Sharing } from "../../../text/entries.js";
-import { lastTermOf } from "../../scene/logs.js";
-import type { LogsSummary, Replica } from "../../scene/scene.js";
 
 export interface SharedRow {
   readonly sharing: Sharing;

@@ -5,11 +5,11 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { termPaint } from "../../../canvas/palette.js";
+import { slotsOf } from "../../../picture/logs.js";
+import type { Look } from "../../../picture/look.js";
+import type { Replica } from "../../../picture/scene.js";
 import { sharingText } from "../../../text/entries.js";
 import { replicaName, replicaSpans } from "../../../text/names.js";
-import { slotsOf } from "../../scene/logs.js";
-import type { Look } from "../../scene/look.js";
-import type { Replica } from "../../scene/scene.js";
 import type { Rect } from "../layout.js";
 import { drawFold, drawSnapshot, writeTerm } from "./cells.js";
 import { boxOf, type GridRow, type LogGrid } from "./grid.js";

@@ -2,8 +2,8 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { termPaint } from "../../../canvas/palette.js";
+import type { Snapshot } from "../../../picture/scene.js";
 import { say } from "../../../text/say.js";
-import type { Snapshot } from "../../scene/scene.js";
 import { type Rect, sized } from "../layout.js";
 import { drawCell } from "./cells.js";
 import { boxOf, type GridRow } from "./grid.js";

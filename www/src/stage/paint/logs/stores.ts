@@ -4,7 +4,7 @@
  */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import type { Store } from "../../scene/scene.js";
+import type { Store } from "../../../picture/scene.js";
 import type { Show } from "../backdrop.js";
 import { isLit, type Picture } from "../drawing.js";
 import { HEADER, type Rect, type StoresPlan } from "../layout.js";

@@ -4,10 +4,10 @@
  */
 import type { Brush } from "../../../canvas/brush.js";
 import { FOLLOWING } from "../../../core/log-window.js";
-import { watchedIn } from "../../../core/subject.js";
-import { evidenceOf } from "../../harm/harm.js";
-import { lastIndexOf, lastTermOf, summaryOf } from "../../scene/logs.js";
-import type { LogsSummary, Scene } from "../../scene/scene.js";
+import { evidenceOf } from "../../../picture/harm.js";
+import { lastIndexOf, lastTermOf, summaryOf } from "../../../picture/logs.js";
+import type { LogsSummary, Scene } from "../../../picture/scene.js";
+import { watchedIn } from "../../../picture/subject.js";
 import type { Show } from "../backdrop.js";
 import { isLit, type Picture } from "../drawing.js";
 import { clamp, HEADER, type LogsPlan, orderOf, type Rect } from "../layout.js";

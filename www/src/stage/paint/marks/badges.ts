@@ -1,7 +1,7 @@
 /** Draws badges: small round symbols at a replica's rim. */
 import type { Brush } from "../../../canvas/brush.js";
 import type { Paint } from "../../../canvas/palette.js";
-import type { Replica } from "../../scene/scene.js";
+import type { Replica } from "../../../picture/scene.js";
 import type { Picture } from "../drawing.js";
 import { clamp, type Disc, NAMED_INSIDE } from "../layout.js";
 import { CROSS, PAUSE, STAR } from "./shapes.js";

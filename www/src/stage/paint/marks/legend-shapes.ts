@@ -8,10 +8,10 @@ import { CanvasBrush } from "../../../canvas/canvas-brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { readTheme, termPaint } from "../../../canvas/palette.js";
 import { pixelRatio, sizeCanvas } from "../../../canvas/pixels.js";
+import type { Message, Replica } from "../../../picture/scene.js";
 import { sampleWords } from "../../../text/message-words.js";
 import { IS_REPLY } from "../../../text/messages.js";
 import { replicaName } from "../../../text/names.js";
-import type { Message, Replica } from "../../scene/scene.js";
 import type { Disc } from "../layout.js";
 import {
   type Cell,

@@ -2,8 +2,8 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import type { Point } from "../../../canvas/hit.js";
+import type { Replica } from "../../../picture/scene.js";
 import { say } from "../../../text/say.js";
-import type { Replica } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { boxAround, clamp, type Disc, gapBetween, type Layout, NAMED_INSIDE } from "../layout.js";
 import { regionHeadings } from "../lesson/regions.js";

@@ -14,10 +14,10 @@ import {
   type HalfName,
   outlineNames,
   questionOf,
-} from "../../../text/majorities.js";
+} from "../../../picture/majorities.js";
+import type { Majorities } from "../../../picture/scene.js";
 import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
-import type { Majorities } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import {
   boxAround,

@@ -1,7 +1,7 @@
 /** Draws an outline around the old voters and one around the new voters, in any layout. */
 import type { Brush } from "../../../canvas/brush.js";
 import type { Paint, Theme } from "../../../canvas/palette.js";
-import { HALVES, type HalfName } from "../../../text/majorities.js";
+import { HALVES, type HalfName } from "../../../picture/majorities.js";
 import type { Picture } from "../drawing.js";
 import { clamp, type Disc, type Layout, LINKED_MAX, orderOf } from "../layout.js";
 import { convexHull } from "../world/partitions.js";

@@ -2,7 +2,7 @@
 
 import { type Brush, DOT } from "../../../canvas/brush.js";
 import type { Paint } from "../../../canvas/palette.js";
-import type { Replica } from "../../scene/scene.js";
+import type { Replica } from "../../../picture/scene.js";
 import { type Disc, NAMED_INSIDE } from "../layout.js";
 
 /** The remaining fraction of a timer below which it is drawn as about to expire. */

@@ -1,8 +1,8 @@
 /** Draws flashes, which mark an event and fade: an election, a commit, a truncated log, a lost message. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import { evidenceOf } from "../../harm/harm.js";
-import type { Flash } from "../../scene/scene.js";
+import { evidenceOf } from "../../../picture/harm.js";
+import type { Flash } from "../../../picture/scene.js";
 import type { Drawing, Picture } from "../drawing.js";
 import type { Rect } from "../layout.js";
 import { CROSS } from "../marks/shapes.js";

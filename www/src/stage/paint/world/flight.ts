@@ -1,6 +1,6 @@
 /** Puts the messages on their tracks, and groups equal ones. */
-import type { Look } from "../../scene/look.js";
-import type { Message, Scene } from "../../scene/scene.js";
+import type { Look } from "../../../picture/look.js";
+import type { Message, Scene } from "../../../picture/scene.js";
 import type { Layout } from "../layout.js";
 import { type Spot, spotOnTrack, type Track, trackBetween } from "./tracks.js";
 

@@ -1,7 +1,7 @@
 /** Chooses and measures the text of each message: its sentences, its brief label, or none. */
 import type { Brush } from "../../../canvas/brush.js";
 import { halves } from "../../../canvas/canvas-text.js";
-import type { Message } from "../../scene/scene.js";
+import type { Message } from "../../../picture/scene.js";
 import type { Picture } from "../drawing.js";
 import { type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
 import { wrapped } from "../lesson/tags.js";

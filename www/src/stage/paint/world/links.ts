@@ -1,7 +1,7 @@
 /** Draws the links between the replicas, cut and clogged ones too, and the islands of a partition. */
 
 import { type Brush, DOT } from "../../../canvas/brush.js";
-import type { Link } from "../../scene/scene.js";
+import type { Link } from "../../../picture/scene.js";
 import { groundsOf, type Picture } from "../drawing.js";
 import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
 import { drawRowGroups } from "../lesson/rows.js";

@@ -5,7 +5,7 @@
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { type Paint, termPaint } from "../../../canvas/palette.js";
-import type { Message } from "../../scene/scene.js";
+import type { Message } from "../../../picture/scene.js";
 import type { Drawing } from "../drawing.js";
 import { boxAround, type Disc, gapBetween, LINKED_MAX } from "../layout.js";
 import { drawPauseBadge } from "../marks/badges.js";

@@ -1,5 +1,5 @@
 /** The groups of replicas that can still reach one another, and the outline around a group. */
-import type { Link } from "../../scene/scene.js";
+import type { Link } from "../../../picture/scene.js";
 import { type Disc, orderOf } from "../layout.js";
 
 /** Returns a function that tests whether one direction of a link is cut. */

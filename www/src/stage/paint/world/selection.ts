@@ -1,6 +1,6 @@
 /** Marks the selected replicas, and the subject that the pointer or the keyboard is on. */
 import type { Brush } from "../../../canvas/brush.js";
-import type { Subject } from "../../../core/subject.js";
+import type { Subject } from "../../../picture/subject.js";
 import type { Drawing } from "../drawing.js";
 import { boxAround, type Disc, discIn, NAMED_INSIDE } from "../layout.js";
 import { storeRow } from "../logs/stores.js";

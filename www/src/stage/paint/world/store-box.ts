@@ -2,8 +2,8 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import type { Pair, Replica } from "../../../picture/scene.js";
 import { say } from "../../../text/say.js";
-import type { Pair, Replica } from "../../scene/scene.js";
 import { clamp, type Rect } from "../layout.js";
 
 export const KEY_ORDER = new Intl.Collator("en", { numeric: true }).compare;

@@ -1,7 +1,7 @@
 /** The tracks on which messages travel. A track follows the line that is drawn for its link. */
 import type { Endpoint } from "../../../../pkg/raftarium.js";
 import type { Point } from "../../../canvas/hit.js";
-import type { Link, Scene } from "../../scene/scene.js";
+import type { Link, Scene } from "../../../picture/scene.js";
 import { boxAround, clamp, type Disc, type Layout, LINKED_MAX, orderOf } from "../layout.js";
 import { gutterWidth } from "./gutter.js";
 

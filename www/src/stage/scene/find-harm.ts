@@ -1,12 +1,12 @@
 /** Turns the violations that the checkers have found in a world into one harm, with its evidence. */
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import type { Simulation, TraceEvent, View, Violation } from "../../../pkg/raftarium.js";
+import type { Evidence, Harm } from "../../picture/harm.js";
 import { commandText, spaced } from "../../text/message-words.js";
 import { replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { payloadOf } from "../../wasm/match.js";
 import { isJoint } from "../../wasm/membership.js";
-import type { Evidence, Harm } from "./harm.js";
 
 /** The numbers of keys and of notices that are searched for evidence. */
 const KEYS = 32;

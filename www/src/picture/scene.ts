@@ -15,8 +15,8 @@ import type {
   Reads,
   RoleKind,
   Status,
-} from "../../../pkg/raftarium.js";
-import type { Harm } from "../harm/harm.js";
+} from "../../pkg/raftarium.js";
+import type { Harm } from "./harm.js";
 
 export interface Scene {
   readonly replicas: readonly Replica[];

@@ -1,8 +1,8 @@
 /** Puts the two majorities of a change of voters into words. */
 import words from "../../../src/text/en/majorities.json" with { type: "json" };
-import type { Majorities } from "../stage/scene/scene.js";
-import { replicaName } from "./names.js";
-import { counted, say } from "./say.js";
+import { replicaName } from "../text/names.js";
+import { counted, say } from "../text/say.js";
+import type { Majorities } from "./scene.js";
 
 export const HALVES = ["old", "new"] as const;
 export type HalfName = (typeof HALVES)[number];

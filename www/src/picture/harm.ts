@@ -2,10 +2,10 @@
  * The harm that a broken rule has done, as plain data. It can be written as JSON, and needs no
  * simulator, so any checker can supply it. `paint/harm` draws it.
  */
-import words from "../../../../src/text/en/harm.json" with { type: "json" };
-import { replicaName } from "../../text/names.js";
-import { say } from "../../text/say.js";
-import { PERSON } from "../../wasm/person.js";
+import words from "../../../src/text/en/harm.json" with { type: "json" };
+import { replicaName } from "../text/names.js";
+import { say } from "../text/say.js";
+import { PERSON } from "../wasm/person.js";
 
 export type HarmKind = keyof typeof words.titles;
 

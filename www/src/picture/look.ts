@@ -1,9 +1,9 @@
 /** The reader's side of a picture: the parts that are wanted, and the things that are pointed at. */
-import type { StepLayout } from "../../../pkg/raftarium.js";
-import type { LogWindow } from "../../core/log-window.js";
-import type { Name, Subject } from "../../core/subject.js";
-import type { Spotlight } from "../paint/lesson/spotlight.js";
+import type { StepLayout } from "../../pkg/raftarium.js";
+import type { LogWindow } from "../core/log-window.js";
 import type { Slot } from "./scene.js";
+import type { Spotlight } from "./spotlight.js";
+import type { Name, Subject } from "./subject.js";
 
 /** The parts of the stage that should be shown. With the stage's size, they decide the layout. */
 export interface StageParts {

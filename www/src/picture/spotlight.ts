@@ -1,8 +1,8 @@
 /** Decides which things on the stage a step is about. */
-import type { MessageKind, Notice, StepSubject } from "../../../../pkg/raftarium.js";
-import { PERSON } from "../../../wasm/person.js";
-import type { Link } from "../../scene/scene.js";
-import { endOf } from "../world/tracks.js";
+import type { MessageKind, Notice, StepSubject } from "../../pkg/raftarium.js";
+import { endOf } from "../stage/paint/world/tracks.js";
+import { PERSON } from "../wasm/person.js";
+import type { Link } from "./scene.js";
 
 /**
  * A lost message is shown for this long after its loss, in virtual time. If the run has paused at

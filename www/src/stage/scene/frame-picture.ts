@@ -1,19 +1,19 @@
 /** Makes the scene and the look of a frame, from the running cluster and the state of the page. */
-import type { View } from "../../pkg/raftarium.js";
-import type { Controller } from "../core/controller.js";
-import type { GuideState } from "../core/guide-state.js";
-import type { Frame } from "../core/session.js";
-import { isFollowable } from "../core/speed.js";
-import { watchedIn } from "../core/subject.js";
-import type { RunningWorld } from "../core/world/running-world.js";
-import { harmIn, stallIn } from "./harm/find.js";
-import type { Harm } from "./harm/harm.js";
-import { factsOf, regionsOf } from "./scene/lesson-facts.js";
-import { withSubjects } from "./scene/lesson-subjects.js";
-import type { Look, StageParts } from "./scene/look.js";
-import type { LessonOptions } from "./scene/options.js";
-import type { Scene } from "./scene/scene.js";
-import { entryReader, sceneOf } from "./scene/simulated.js";
+import type { View } from "../../../pkg/raftarium.js";
+import type { Controller } from "../../core/controller.js";
+import type { GuideState } from "../../core/guide-state.js";
+import type { Frame } from "../../core/session.js";
+import { isFollowable } from "../../core/speed.js";
+import type { RunningWorld } from "../../core/world/running-world.js";
+import type { Harm } from "../../picture/harm.js";
+import type { Look, StageParts } from "../../picture/look.js";
+import type { Scene } from "../../picture/scene.js";
+import { watchedIn } from "../../picture/subject.js";
+import { harmIn, stallIn } from "./find-harm.js";
+import { factsOf, regionsOf } from "./lesson-facts.js";
+import { withSubjects } from "./lesson-subjects.js";
+import type { LessonOptions } from "./options.js";
+import { entryReader, sceneOf } from "./simulated.js";
 
 export interface Setting {
   readonly parts: StageParts | undefined;
