@@ -27,3 +27,18 @@ export function pointOn(canvas: HTMLElement, event: MouseEvent, zoom = 1) {
     y: ((event.clientY - box.top) * canvas.clientHeight) / (box.height || 1) / zoom,
   };
 }
+
+/**
+ * The custom property that holds the element's own `rem`, which the outermost element derives from
+ * its font size.
+ */
+export const OWN_REM = "--_rem";
+
+/**
+ * Returns the factor by which canvases should grow for a font larger than 16 px. The result is at
+ * least 1.
+ */
+export function fontScale(element: Element): number {
+  const rem = Number.parseFloat(getComputedStyle(element).getPropertyValue(OWN_REM));
+  return Math.max(1, rem / 16 || 1);
+}

@@ -3,10 +3,9 @@
  * position.
  */
 import type { LitElement, ReactiveController } from "lit";
-import { fontScale } from "../ui/own-rem.js";
 import { CanvasBrush } from "./canvas-brush.js";
 import { readTheme, type Theme } from "./palette.js";
-import { pixelRatio, pointOn, sizeCanvas } from "./pixels.js";
+import { fontScale, pixelRatio, pointOn, sizeCanvas } from "./pixels.js";
 
 interface Options {
   /** Called when the canvas's parent element changes size. */

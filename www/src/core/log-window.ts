@@ -1,16 +1,8 @@
-/** The part of the logs that the user has chosen to display. `LogScroller` changes it. */
+/** Scrolls and zooms the logs. */
+
+import { FOLLOWING, type LogWindow } from "../picture/look.js";
 import type { Controller } from "./controller.js";
 
-export interface LogWindow {
-  /** The log index in the first column, or `undefined` while the columns scroll automatically. */
-  readonly first: number | undefined;
-  /** The width of an entry relative to the default width. */
-  readonly zoom: number;
-  /** The number of rows scrolled out of view, when a large cluster has more rows than fit. */
-  readonly row: number;
-}
-
-export const FOLLOWING: LogWindow = { first: undefined, zoom: 1, row: 0 };
 export const ZOOM_MIN = 0.4;
 export const ZOOM_MAX = 2.5;
 

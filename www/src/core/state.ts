@@ -3,12 +3,12 @@
  * Lit.
  */
 import type { Action, Recording, ShippedTitle } from "../../pkg/raftarium.js";
+import { FOLLOWING, type LogWindow } from "../picture/look.js";
 import type { Pointing, Subject } from "../picture/subject.js";
 import type { JournalLine } from "../text/events/journal.js";
 import type { Sort } from "../text/events/sorts.js";
 import type { Instruments } from "./controller.js";
 import type { CoursePage, GuideState } from "./guide-state.js";
-import { FOLLOWING, type LogWindow } from "./log-window.js";
 import type { Frame } from "./session.js";
 import { NO_TIME, type TimeState } from "./time/travel.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";

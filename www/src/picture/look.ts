@@ -1,6 +1,5 @@
 /** The reader's side of a picture: the parts that are wanted, and the things that are pointed at. */
 import type { StepLayout } from "../../pkg/raftarium.js";
-import type { LogWindow } from "../core/log-window.js";
 import type { Slot } from "./scene.js";
 import type { Spotlight } from "./spotlight.js";
 import type { Name, Subject } from "./subject.js";
@@ -54,3 +53,15 @@ export type EntryReader = (
   count: number,
   withCommands: boolean,
 ) => readonly Slot[];
+
+/** The part of the logs that the user has chosen to display. */
+export interface LogWindow {
+  /** The log index in the first column, or `undefined` while the columns scroll automatically. */
+  readonly first: number | undefined;
+  /** The width of an entry relative to the default width. */
+  readonly zoom: number;
+  /** The number of rows scrolled out of view, when a large cluster has more rows than fit. */
+  readonly row: number;
+}
+
+export const FOLLOWING: LogWindow = { first: undefined, zoom: 1, row: 0 };

@@ -5,12 +5,7 @@
  * rewritten to `em`, the container's font size.
  */
 import { type CSSResultOrNative, unsafeCSS } from "lit";
-
-/**
- * The custom property that holds the element's own `rem`, which the outermost element derives from
- * its font size.
- */
-const UNIT = "--_rem";
+import { OWN_REM } from "../canvas/pixels.js";
 
 const rewritten = new WeakMap<CSSResultOrNative, CSSResultOrNative>();
 
@@ -28,7 +23,7 @@ export function inOwnRem(style: CSSResultOrNative): CSSResultOrNative {
   }
   const text = style.cssText
     .replace(/@container[^{]*\{/g, (condition) => condition.replace(/([\d.]+)rem\b/g, "$1em"))
-    .replace(/(-?[\d.]+)rem\b/g, `calc($1 * var(${UNIT}))`);
+    .replace(/(-?[\d.]+)rem\b/g, `calc($1 * var(${OWN_REM}))`);
   const sheet = unsafeCSS(text);
   rewritten.set(style, sheet);
   return sheet;
@@ -41,7 +36,7 @@ export function inOwnRem(style: CSSResultOrNative): CSSResultOrNative {
 export function defineOwnRem(view: (Window & typeof globalThis) | null): void {
   try {
     view?.CSS.registerProperty({
-      name: UNIT,
+      name: OWN_REM,
       syntax: "<length>",
       inherits: true,
       initialValue: "16px",
@@ -49,13 +44,4 @@ export function defineOwnRem(view: (Window & typeof globalThis) | null): void {
   } catch {
     // The property is already registered.
   }
-}
-
-/**
- * Returns the factor by which canvases should grow for a font larger than 16 px. The result is at
- * least 1.
- */
-export function fontScale(element: Element): number {
-  const rem = Number.parseFloat(getComputedStyle(element).getPropertyValue(UNIT));
-  return Math.max(1, rem / 16 || 1);
 }

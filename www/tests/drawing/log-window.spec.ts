@@ -1,7 +1,7 @@
 /** Tests which log entries get a column, without a browser. */
 import { mock } from "node:test";
 import { expect, test } from "@playwright/test";
-import { FOLLOWING } from "../../src/core/log-window.js";
+import { FOLLOWING } from "../../src/picture/look.js";
 import {
   CALM_MS,
   CalmPanes,

@@ -13,12 +13,12 @@ import type {
   SharedView,
 } from "../../../pkg/raftarium.js";
 import type { Still } from "../../canvas/still.js";
+import { FOLLOWING, type LogWindow } from "../../picture/look.js";
 import type { Subject } from "../../picture/subject.js";
 import { SORTS, type Sort } from "../../text/events/sorts.js";
 import { isLink, openLink } from "../../wasm/load.js";
 import { payloadOf, tagOf } from "../../wasm/match.js";
 import type { Controller } from "../controller.js";
-import { FOLLOWING, type LogWindow } from "../log-window.js";
 import { SPEED_MIN } from "../speed.js";
 import { type NarrationFilter, SIGHTS, type State, TABS } from "../state.js";
 import { inCopy, playedTo } from "../world/copies.js";

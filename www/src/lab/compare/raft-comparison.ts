@@ -1,14 +1,13 @@
 /**
  * The instrument that compares two settings over the same seeds. It shows the form and the results.
  */
-import { html, nothing } from "lit";
+import { html, type LitElement, nothing } from "lit";
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/experiment.json" with { type: "json" };
 import type { CompareOrder, CompareReport, Recording } from "../../../pkg/raftarium.js";
 import type { State } from "../../core/state.js";
 import { download } from "../../core/time/save.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
-import type { RaftCluster } from "../../element/raft-cluster.js";
 import { isAbort } from "../../jobs/job-worker.js";
 import { duration } from "../../text/names.js";
 import { count, counted, say } from "../../text/say.js";
@@ -331,14 +330,14 @@ export class RaftComparison extends Part {
    */
   async #showRing(): Promise<void> {
     const place = (this.getRootNode() as ShadowRoot).host;
-    const cluster = (place.getRootNode() as ShadowRoot).host as RaftCluster;
+    const cluster = (place.getRootNode() as ShadowRoot).host as LitElement;
     this.controller.showAs("ring");
     await cluster.updateComplete;
     // The stage has something to focus only once the new world is drawn.
     const leave = this.controller.observe({
       drawFrame() {
         leave();
-        requestAnimationFrame(() => cluster.focusStage());
+        requestAnimationFrame(() => cluster.renderRoot.querySelector("raft-stage")?.focus());
       },
     });
     this.controller.redraw();

@@ -1,8 +1,8 @@
 /** The canvases on which the report and the workbench show a scene. */
 import { css, html, type LitElement, nothing, type ReactiveController } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import { FOLLOWING } from "../../core/log-window.js";
 import type { Look } from "../../picture/look.js";
+import { FOLLOWING } from "../../picture/look.js";
 import type { Scene } from "../../picture/scene.js";
 import { Stage } from "../../stage/paint/stage.js";
 import type { Lanes } from "../model/lanes.js";

@@ -2,7 +2,8 @@
  * Divides the width of the logs among their indices. When space is short, commands go before
  * columns do: older entries shrink to their terms, and only then are entries folded away.
  */
-import type { LogWindow } from "../../../core/log-window.js";
+
+import type { LogWindow } from "../../../picture/look.js";
 import { clamp, type LogsPlan } from "../layout.js";
 import { STACKED_HEIGHT } from "./cells.js";
 import type { Pane } from "./window.js";

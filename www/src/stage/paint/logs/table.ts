@@ -3,9 +3,9 @@
  * differences between logs are visible. In a large cluster, replicas share rows.
  */
 import type { Brush } from "../../../canvas/brush.js";
-import { FOLLOWING } from "../../../core/log-window.js";
 import { evidenceOf } from "../../../picture/harm.js";
 import { lastIndexOf, lastTermOf, summaryOf } from "../../../picture/logs.js";
+import { FOLLOWING } from "../../../picture/look.js";
 import type { LogsSummary, Scene } from "../../../picture/scene.js";
 import { watchedIn } from "../../../picture/subject.js";
 import type { Show } from "../backdrop.js";

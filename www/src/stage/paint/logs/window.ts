@@ -4,8 +4,7 @@
  * and the inspected entry. The entries in between are folded away. The user can also pin the
  * columns.
  */
-
-import type { LogWindow } from "../../../core/log-window.js";
+import type { LogWindow } from "../../../picture/look.js";
 
 /** The log indices that the log table tries to keep visible. */
 export interface Heads {
