@@ -1,6 +1,7 @@
 /** The types and addresses of the ten lessons and the exam. */
 import type { Goal } from "../../../pkg/raftarium.js";
 import type { CoursePage, Place } from "../../core/guide-state.js";
+import { EXAM } from "../../core/guide-state.js";
 import type { GuidedController } from "../controller.js";
 import type { School } from "./school.js";
 
@@ -111,8 +112,7 @@ export interface Stop {
   readonly step: number;
 }
 
-/** The index of the exam, which follows the ten lessons. */
-export const EXAM = 10;
+export { EXAM };
 /** The number of lessons, counted from the first, that cover the essentials. */
 export const ESSENTIALS = 4;
 

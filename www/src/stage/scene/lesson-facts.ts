@@ -6,9 +6,9 @@ import glossary from "../../../../src/text/en/glossary.json" with { type: "json"
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { EntryView, ReplicaView, View } from "../../../pkg/raftarium.js";
 import type { GuideState } from "../../core/guide-state.js";
+import { EXAM } from "../../core/guide-state.js";
 import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
-import { EXAM } from "../../guide/course/course.js";
 import type { Facts, NumberedCell, Regions, Remark } from "../../picture/scene.js";
 import { duration, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
