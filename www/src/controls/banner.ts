@@ -6,7 +6,6 @@ import words from "../../../src/text/en/controls.json" with { type: "json" };
 import lab from "../../../src/text/en/instruments.json" with { type: "json" };
 import type { Recording } from "../../pkg/raftarium.js";
 import type { Controller, Instruments } from "../core/controller.js";
-import { saveRecording } from "../core/time/save.js";
 import { isAlarming } from "../text/events/notices.js";
 import { closeIcon } from "../ui/icons.js";
 
@@ -31,7 +30,7 @@ export function banner(
         ? nothing
         : html`<button
             title=${words.save_this_run_about}
-            @click=${() => saveRecording(givenUp)}
+            @click=${() => controller.sharing.saveRecording(givenUp)}
           >
             ${words.save_this_run}
           </button>`

@@ -195,7 +195,7 @@ export class RaftExportDialog extends Part {
         if (this.#wanted !== wanted) {
           return;
         }
-        this.progress = forASlice((events) => run.call("exportOn", events));
+        this.progress = forASlice(run.clock, (events) => run.call("exportOn", events));
       }
       const { file, type } = EXPORTS[format];
       const name = file(run.seed);

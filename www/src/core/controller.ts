@@ -14,6 +14,7 @@ import { PERSON } from "../wasm/person.js";
 import { activityIn, type By, type CameOfIt, type Did } from "./activity.js";
 import { type Failure, failureOf } from "./events.js";
 import { LogScroller } from "./log-window.js";
+import type { Platform } from "./platform.js";
 import { type Frame, Session } from "./session.js";
 import { inverseOf } from "./settings.js";
 import { FIRST_SPEED, SPEED_MAX, SPEED_MIN } from "./speed.js";
@@ -87,9 +88,9 @@ export abstract class Controller extends Store {
   /** True if the user prefers reduced motion and has not pressed “Play” yet. */
   #still: boolean;
 
-  constructor(host: EventTarget, playing: boolean) {
-    super(host, stateAtFirst(playing, FIRST_SPEED));
-    this.#still = !playing;
+  constructor(host: EventTarget, platform: Platform) {
+    super(host, platform, stateAtFirst(!platform.prefersStillness(), FIRST_SPEED));
+    this.#still = !this.playing;
   }
 
   // --- time ---

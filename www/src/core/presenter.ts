@@ -80,7 +80,7 @@ export class Presenter implements FrameSink {
     controller.guide.drawn(frame);
     this.#unreported.push(...notices);
 
-    const nowMs = performance.now();
+    const nowMs = controller.platform.nowMs();
     const { status: said, stepped, playing } = controller.state;
     // A single step is no longer “just now” once the world plays.
     const isOld = playing && said !== "" && (stepped || nowMs - controller.saidMs >= SAID_MS);

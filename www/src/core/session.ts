@@ -99,14 +99,14 @@ export class Session implements Resident {
    */
   peek<T>(see: (run: RunningWorld, isNew: boolean) => T): T {
     this.recover();
-    const { run, source } = this.#controller;
+    const { run, source, platform } = this.#controller;
     if (run) {
       return see(run, false);
     }
     const checkpoint = this.#checkpoint;
     const copy = checkpoint
-      ? RunningWorld.replay(checkpoint)
-      : RunningWorld.open(source, this.seed);
+      ? RunningWorld.replay(platform, checkpoint)
+      : RunningWorld.open(platform, source, this.seed);
     try {
       copy.finishSeek();
       return see(copy, !checkpoint);
@@ -265,7 +265,7 @@ export class Session implements Resident {
     this.#end("The simulator failed before the cluster answered.");
     let end: string = words.lost_for_good;
     try {
-      const again = RunningWorld.replay(run.seen);
+      const again = RunningWorld.replay(controller.platform, run.seen);
       this.#begin(again);
       end = howFar(again.seen.events, events);
     } catch (error) {
@@ -334,7 +334,7 @@ export class Session implements Resident {
     this.#checkpoint = undefined;
     const fail = (message: string) => controller.fail({ message, code: "core", recording });
     try {
-      const run = RunningWorld.replay({ recording, events });
+      const run = RunningWorld.replay(controller.platform, { recording, events });
       this.#begin(run);
       if (run === controller.run) {
         // Refill the journal with the earlier events.
@@ -362,7 +362,7 @@ export class Session implements Resident {
     }
     let run: RunningWorld;
     try {
-      run = RunningWorld.open(source, seed);
+      run = RunningWorld.open(controller.platform, source, seed);
     } catch (error) {
       this.recoverFrom(error);
       // If a recovery ran, it has already reported the failure.

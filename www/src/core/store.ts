@@ -4,6 +4,7 @@
  */
 import type { Notice } from "../../pkg/raftarium.js";
 import type { Failure, RaftClusterEventMap } from "./events.js";
+import type { Platform } from "./platform.js";
 import type { Frame } from "./session.js";
 import type { State } from "./state.js";
 
@@ -28,12 +29,14 @@ export interface Observer {
 export class Store {
   /** The wall time at which the status line was last set. */
   saidMs = 0;
+  readonly platform: Platform;
   readonly #host: EventTarget;
   readonly #observers = new Set<Observer>();
   #state: State;
   #sending = 0;
 
-  constructor(host: EventTarget, state: State) {
+  constructor(host: EventTarget, platform: Platform, state: State) {
+    this.platform = platform;
     this.#host = host;
     this.#state = state;
   }
@@ -72,7 +75,7 @@ export class Store {
 
   /** Puts a sentence into the status line. */
   say(text: string, stepped?: State["stepped"]): void {
-    this.saidMs = performance.now();
+    this.saidMs = this.platform.nowMs();
     this.set({ status: text, stepped });
   }
 

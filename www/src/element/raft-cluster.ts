@@ -46,6 +46,7 @@ import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
 import { define, FIRST_PARTS, LazyParts } from "./lazy-parts.js";
 import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
+import { BROWSER } from "./platform.js";
 import { layout } from "./raft-cluster.css.js";
 import { VERSION } from "./version.js";
 import { Visibility } from "./visibility.js";
@@ -101,7 +102,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   declare theme: "light" | "dark" | undefined;
 
   /** The controller that all parts of the element share. */
-  readonly controller = new GuidedController(this, !prefersStillness());
+  readonly controller = new GuidedController(this, BROWSER);
 
   readonly #given = new GivenSource(this.controller);
   readonly #figure: Figure = new Figure(this, this.controller, (sight) =>
@@ -477,10 +478,6 @@ export class RaftCluster extends anyDocument(LitElement) {
       this.requestUpdate();
     }
   }
-}
-
-function prefersStillness(): boolean {
-  return matchMedia("(prefers-reduced-motion: reduce)").matches;
 }
 
 type Listener<E> = ((event: E) => void) | { handleEvent(event: E): void };

@@ -25,7 +25,7 @@ import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";
 import { moveText } from "./moves.js";
 import { limitIn, outcomeOf } from "./outcome.js";
 import { stampAt } from "./outlook.js";
-import { type Playback, prefersStillness } from "./playback.js";
+import type { Playback } from "./playback.js";
 import { goalsOf, lossAhead, lossIn, lossWithoutMoves, type Rest, verdictAt } from "./standing.js";
 import { changeGuide, questionOf, wrongIn } from "./state.js";
 
@@ -280,7 +280,7 @@ export class Attempt {
         const stamp = stampAt(this.#controller, this.#verdictUs);
         this.#change({ phase: "showing", outcome: wrong?.text, stamp });
         this.#playback.follow(this.#playback.paceTo(this.#verdictUs));
-        if (prefersStillness() || this.#verdictUs === at_us) {
+        if (this.#controller.platform.prefersStillness() || this.#verdictUs === at_us) {
           this.skipToVerdict();
         }
       }

@@ -15,7 +15,7 @@ import { Attempt } from "./attempt.js";
 import { School } from "./course/school.js";
 import { lessonOf } from "./lesson.js";
 import { lastChangeUs, stampAt } from "./outlook.js";
-import { type Haste, Playback, prefersStillness } from "./playback.js";
+import { type Haste, Playback } from "./playback.js";
 import { answersAtOnce, changeGuide, FRESH } from "./state.js";
 
 export type { Haste };
@@ -221,7 +221,7 @@ export class Guide implements GuideListener {
     // count.
     const isGraded = this.#state?.exercise && this.#state.lesson.steps[at]?.task;
     const hidesStage = this.#state && this.school.hidesStageAt(this.#state);
-    if (isGraded || hidesStage || prefersStillness()) {
+    if (isGraded || hidesStage || this.#controller.platform.prefersStillness()) {
       this.#arrive(at);
     } else {
       const holdsText = this.#state?.place && !keepsText;

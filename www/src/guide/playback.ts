@@ -26,11 +26,6 @@ const STEP_US_MAX = 60_000_000;
 /** The look-ahead runs this far beyond a step, so that playback can seek to the step's moment. */
 const BEYOND_US = 20_000;
 
-/** True if the user has asked for reduced motion. The guide then jumps to each moment. */
-export function prefersStillness(): boolean {
-  return matchMedia("(prefers-reduced-motion: reduce)").matches;
-}
-
 export class Playback {
   haste: Haste = "normal";
   /** The world whose story is played. */
@@ -42,7 +37,7 @@ export class Playback {
   #kept: readonly number[] | undefined;
   /** The moments of the steps that the look-ahead has reached so far. */
   #moments: readonly StoryMoment[] = [];
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelTimer: (() => void) | undefined;
   /** The playback speed when there is no planned pace. */
   #freeSpeed = 0;
 
@@ -73,21 +68,21 @@ export class Playback {
 
   /** True if a call is scheduled. */
   get isWaiting(): boolean {
-    return this.#timer !== undefined;
+    return this.#cancelTimer !== undefined;
   }
 
   /** Schedules a call. The default delay is the pause between two actions. */
   later(act: () => void, ms = BETWEEN_ACTIONS_MS * HASTES[this.haste]): void {
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
+    this.#cancelTimer = this.#controller.platform.after(ms, () => {
+      this.#cancelTimer = undefined;
       act();
-    }, ms);
+    });
   }
 
   /** Cancels the scheduled call. */
   cancel(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
   }
 
   /** Plays to the end of a stretch, and pauses there. */

@@ -31,7 +31,7 @@ export class StepLink {
       this.#restsSinceMs = undefined;
       return new Spotlight(about);
     }
-    const nowMs = performance.now();
+    const nowMs = this.#controller().platform.nowMs();
     this.#restsSinceMs ??= nowMs - 1;
     const strength = atOnce ? 1 : Math.min(1, (nowMs - this.#restsSinceMs) / FADE_IN_MS);
     if (strength < 1) {

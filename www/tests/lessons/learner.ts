@@ -17,17 +17,21 @@ const FRAME_MS = 100;
 const FRAMES_MAX = 600;
 
 export class Learner {
-  readonly controller = new GuidedController(new EventTarget(), false);
-  readonly guide = this.controller.guide;
   readonly #due = new Set<(ms: number) => void>();
   #ms = 0;
-  /** The globals that the controller needs. A timer runs at the next frame, whatever its delay. */
-  readonly browser = {
-    requestAnimationFrame: (call: () => void) => this.#due.add(call),
-    setTimeout: (call: () => void) => this.#due.add(call) && call,
-    clearTimeout: (call: () => void) => this.#due.delete(call),
-    matchMedia: () => ({ matches: false }),
-  };
+  readonly controller = new GuidedController(new EventTarget(), {
+    nowMs: () => this.#ms,
+    nextFrame: (call) => this.#due.add(call),
+    // A timer runs at the next frame, whatever its delay.
+    after: (_ms, call) => {
+      this.#due.add(call);
+      return () => this.#due.delete(call);
+    },
+    prefersStillness: () => false,
+    copy: () => Promise.resolve(),
+    download: (name) => name,
+  });
+  readonly guide = this.controller.guide;
 
   get state(): GuideState {
     return this.controller.state.guide as GuideState;
@@ -136,16 +140,11 @@ export function put(value: string): Action {
   return { request: { operation: { put: { key: "x", value } } } };
 }
 
-/** Makes the body of a test. It is synchronous, so that the test runner never meets the replaced timers. */
+/** Makes the body of a test. */
 export function withLearner(body: (learner: Learner) => void) {
   return () => {
     initSync({ module: readFileSync(new URL("../../pkg/raftarium_bg.wasm", import.meta.url)) });
     const learner = new Learner();
-    const before = Object.keys(learner.browser).map((name) => [
-      name,
-      Reflect.get(globalThis, name),
-    ]);
-    Object.assign(globalThis, learner.browser);
     const { guide, session } = learner.controller;
     try {
       guide.school.chapters = CHAPTERS;
@@ -157,7 +156,6 @@ export function withLearner(body: (learner: Learner) => void) {
       body(learner);
     } finally {
       session.detach();
-      Object.assign(globalThis, Object.fromEntries(before));
     }
   };
 }

@@ -1,6 +1,5 @@
 /** Offers files to the user as downloads. */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import type { Recording } from "../../../pkg/raftarium.js";
 import { say } from "../../text/say.js";
 
 /**
@@ -8,12 +7,6 @@ import { say } from "../../text/say.js";
  * click.
  */
 const READ_MS = 10_000;
-
-/** Downloads a recording as a file that can be opened again. Returns the message for the user. */
-export function saveRecording(recording: Recording): string {
-  const name = `raftarium-seed-${recording.seed}.json`;
-  return download(name, "application/json", JSON.stringify(recording, null, 2));
-}
 
 /** Downloads a text or a picture as a file. Returns the message for the user. */
 export function download(name: string, type: string, content: string | Blob): string {

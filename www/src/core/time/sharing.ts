@@ -23,7 +23,6 @@ import { SPEED_MIN } from "../speed.js";
 import { type NarrationFilter, SIGHTS, type State, TABS } from "../state.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import type { WorldSource } from "../world/running-world.js";
-import { download, saveRecording } from "./save.js";
 
 const SORT_NAMES = Object.keys(SORTS) as Sort[];
 
@@ -129,7 +128,7 @@ export class Sharing {
    */
   async copy(link: string, lacks = ""): Promise<void> {
     try {
-      await navigator.clipboard.writeText(link);
+      await this.#controller.platform.copy(link);
       this.#controller.set({ link: undefined });
       this.#controller.say(`${words.link_copied}${lacks}`);
     } catch {
@@ -160,7 +159,7 @@ export class Sharing {
       this.#controller.say(words.no_timed_actions);
       return;
     }
-    const message = download(
+    const message = this.#controller.platform.download(
       `raftarium-scenario-${recording.seed}.json`,
       "application/json",
       JSON.stringify(scenario, null, 2),
@@ -168,11 +167,21 @@ export class Sharing {
     this.#controller.say(`${message} ${words.same_digest}`);
   }
 
+  /** Downloads a recording as a file that can be opened again. Returns the message for the user. */
+  saveRecording(recording: Recording): string {
+    const name = `raftarium-seed-${recording.seed}.json`;
+    return this.#controller.platform.download(
+      name,
+      "application/json",
+      JSON.stringify(recording, null, 2),
+    );
+  }
+
   /** Downloads the recording of the world, with all its branches. */
   save(): void {
     const recording = this.#controller.run?.look((world) => world.tree());
     if (recording) {
-      this.#controller.say(saveRecording(recording));
+      this.#controller.say(this.saveRecording(recording));
     }
   }
 

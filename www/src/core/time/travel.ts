@@ -257,11 +257,11 @@ export class TimeTravel {
     let progress = run?.look((world) => world.compare(a, b));
     this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
     while (run && progress && !progress.done) {
-      await new Promise(requestAnimationFrame);
+      await new Promise((resolve) => run.clock.nextFrame(resolve));
       if (!wanted()) {
         return;
       }
-      progress = run.look((world) => forASlice((events) => world.compareOn(events)));
+      progress = run.look((world) => forASlice(run.clock, (events) => world.compareOn(events)));
       this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
     }
     if (run && progress) {

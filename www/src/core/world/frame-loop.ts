@@ -64,8 +64,8 @@ export class FrameLoop {
    */
   #clockUs: number;
   #lastMs: number | undefined;
-  #request = 0;
-  #later: ReturnType<typeof setTimeout> | undefined;
+  #requested = false;
+  #cancelRedraw: (() => void) | undefined;
   #stopped = false;
   #slipping = false;
   /** True while a seek is in progress. `#from` is the moment at which the seek started. */
@@ -179,8 +179,12 @@ export class FrameLoop {
    * and nothing is drawn.
    */
   redraw(): void {
-    this.#request ||= requestAnimationFrame((nowMs) => {
-      this.#request = 0;
+    if (this.#requested) {
+      return;
+    }
+    this.#requested = true;
+    this.#run.clock.nextFrame((nowMs) => {
+      this.#requested = false;
       if (this.#transport.session.inSight && !this.#stopped) {
         this.#frame(nowMs);
       }
@@ -189,7 +193,7 @@ export class FrameLoop {
 
   /** Stops the loop permanently. */
   stop(): void {
-    clearTimeout(this.#later);
+    this.#cancelRedraw?.();
     this.#stopped = true;
     this.#flow = undefined;
   }
@@ -220,8 +224,8 @@ export class FrameLoop {
     } else if (this.#run.recordsInMs > 0) {
       // The recording lacks the latest changes, and only a frame updates it. No frames run while
       // paused, so schedule one.
-      clearTimeout(this.#later);
-      this.#later = setTimeout(() => this.redraw(), this.#run.recordsInMs);
+      this.#cancelRedraw?.();
+      this.#cancelRedraw = this.#run.clock.after(this.#run.recordsInMs, () => this.redraw());
     }
   }
 
@@ -256,14 +260,14 @@ export class FrameLoop {
   /** Runs all events that are due by `untilUs`, as far as the frame's time budget allows. */
   #runTo(world: Simulation, untilUs: number, notices: Notice[]): void {
     const until = Math.floor(untilUs);
-    const deadlineMs = performance.now() + BUDGET_MS;
+    const deadlineMs = this.#run.clock.nowMs() + BUDGET_MS;
     const singly = isSlowMotion(this.#transport.speed);
     const most = EVENTS_BETWEEN_NOTICES;
     while (
       (singly ? proceedSingly(world, until, most) : world.proceedUntil(until, most)) === most
     ) {
       notices.push(...this.#run.takeNotices());
-      if (performance.now() > deadlineMs) {
+      if (this.#run.clock.nowMs() > deadlineMs) {
         this.#clockUs = Math.min(untilUs, world.dueAt() ?? untilUs);
         this.#slipping = true;
         return;

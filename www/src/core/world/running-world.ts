@@ -26,6 +26,7 @@ import {
 } from "../../wasm/load.js";
 import { PERSON } from "../../wasm/person.js";
 import type { When } from "../events.js";
+import type { Clock } from "../platform.js";
 import type { Trace } from "../time/trace.js";
 import { playedTo } from "./copies.js";
 import { DetailCache } from "./detail-cache.js";
@@ -95,6 +96,7 @@ export class RunningWorld {
   /** True for the run of a table of logs whose leaders write no opening no-op, which is not a bug. */
   readonly omitsNoOps: boolean;
   readonly seed: number;
+  readonly clock: Clock;
   readonly details: DetailCache;
   /** The trace of recent events and their causes, if a part has requested one. */
   trace: Trace | undefined;
@@ -123,7 +125,8 @@ export class RunningWorld {
   /** The reason why the world was freed, if it was. */
   #gone: string | undefined;
 
-  private constructor(core: Simulation) {
+  private constructor(clock: Clock, core: Simulation) {
+    this.clock = clock;
     this.#core = core;
     this.simulation = handleOn(core, this);
     this.details = new DetailCache((see) => this.enter(see));
@@ -138,20 +141,20 @@ export class RunningWorld {
    * Creates a world at its start. The seed defaults to the scenario's seed, or else to a random
    * one. Throws a `SimulationError` if the source is invalid.
    */
-  static open(scenario: WorldSource, seed?: number): RunningWorld {
+  static open(clock: Clock, scenario: WorldSource, seed?: number): RunningWorld {
     const whole = plain(scenario) as WorldSource;
     const wanted = plain(seed) as number | undefined;
-    return enterCore(() => new RunningWorld(new Simulation(whole, wanted, freshSeed())));
+    return enterCore(() => new RunningWorld(clock, new Simulation(whole, wanted, freshSeed())));
   }
 
   /**
    * Replays a checkpoint from the start. A very long run stops early, and `seen` then gives the
    * moment reached.
    */
-  static replay({ recording, events }: Checkpoint): RunningWorld {
+  static replay(clock: Clock, { recording, events }: Checkpoint): RunningWorld {
     return enterCore(() => {
       const world = new Simulation(plain(recording) as WorldSource, recording.seed);
-      return new RunningWorld(playedTo(world, Math.min(events, REPLAY_EVENTS_MAX)));
+      return new RunningWorld(clock, playedTo(world, Math.min(events, REPLAY_EVENTS_MAX)));
     });
   }
 
@@ -298,7 +301,7 @@ export class RunningWorld {
    * if it is up to date.
    */
   get recordsInMs(): number {
-    return this.#touches === 0 ? 0 : Math.max(this.#recordsFromMs - performance.now(), 1);
+    return this.#touches === 0 ? 0 : Math.max(this.#recordsFromMs - this.clock.nowMs(), 1);
   }
 
   /**
@@ -308,7 +311,7 @@ export class RunningWorld {
   drawn(events: number): void {
     if (this.#touches === 0) {
       this.#seen = { recording: this.#seen.recording, events };
-    } else if (performance.now() >= this.#recordsFromMs) {
+    } else if (this.clock.nowMs() >= this.#recordsFromMs) {
       this.#seen = { recording: this.#record(), events };
       this.#touches = 0;
     }
@@ -332,7 +335,9 @@ export class RunningWorld {
 
   /** Continues the current seek for one time slice. */
   seekOn(): SeekProgress {
-    return this.#sought(forASlice((events) => this.#move((world) => world.seekOn(events))));
+    return this.#sought(
+      forASlice(this.clock, (events) => this.#move((world) => world.seekOn(events))),
+    );
   }
 
   /** Runs the current seek to its end, such as the seek to a link's moment. A very long one stops early. */
@@ -461,10 +466,10 @@ export class RunningWorld {
   }
 
   #record(): DeepRequired<Recording> {
-    const beganMs = performance.now();
+    const beganMs = this.clock.nowMs();
     const recording = this.enter((world) => world.tree()) as DeepRequired<Recording>;
     this.#done = this.enter((world) => world.recording()).interventions as Interventions;
-    const endedMs = performance.now();
+    const endedMs = this.clock.nowMs();
     this.#recordsFromMs = endedMs + RESTS * (endedMs - beganMs);
     return recording;
   }

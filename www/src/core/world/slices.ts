@@ -1,4 +1,5 @@
 /** Splits long work in the core into time slices, so that the page stays responsive. */
+import type { Clock } from "../platform.js";
 
 /**
  * The length of a time slice. Shorter slices would spend more time waiting for frames than working.
@@ -16,12 +17,13 @@ export const EVENTS_BETWEEN_NOTICES = 500;
  * `SLICE_MS` have passed. Returns the last progress.
  */
 export function forASlice<Progress extends { done: boolean }>(
+  clock: Clock,
   goOn: (events: number) => Progress,
 ): Progress {
-  const endMs = performance.now() + SLICE_MS;
+  const endMs = clock.nowMs() + SLICE_MS;
   for (;;) {
     const progress = goOn(EVENTS_BETWEEN_NOTICES);
-    if (progress.done || performance.now() >= endMs) {
+    if (progress.done || clock.nowMs() >= endMs) {
       return progress;
     }
   }

@@ -38,6 +38,7 @@ export function framePicture(
     parts,
     speed: tempo,
     isFast,
+    nowMs: run.clock.nowMs(),
     watched: watchedIn(inspected),
     lesson,
   });

@@ -10,6 +10,8 @@ export interface SceneOptions {
   readonly speed?: number | undefined;
   /** True if time runs too fast to read messages, or to follow each change of a store. */
   readonly isFast?: boolean | undefined;
+  /** The wall time, which limits how often the stores change while `isFast` is set. */
+  readonly nowMs?: number;
   /** The replica that the reader inspects. */
   readonly watched?: number | undefined;
   readonly lesson?: LessonOptions | undefined;

@@ -160,7 +160,7 @@ function copiesOf(view: View, replica: ReplicaView, details: DetailCache): Log["
 function storesOf(
   view: View,
   details: DetailCache,
-  { parts, lesson, isFast }: SceneOptions,
+  { parts, lesson, isFast, nowMs = 0 }: SceneOptions,
 ): (Store | undefined)[] {
   const { replicas } = view;
   const read = () => {
@@ -195,7 +195,7 @@ function storesOf(
   return isFast
     ? details.kept(
         "stores",
-        `${Math.floor(performance.now() / CALM_MS)} ${replicas.map(({ status }) => status)}`,
+        `${Math.floor(nowMs / CALM_MS)} ${replicas.map(({ status }) => status)}`,
         read,
       )
     : read();
