@@ -1,7 +1,7 @@
 /** Offers a still picture as a download. */
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { asPng, asSvgText, type Still } from "../canvas/still.js";
-import { download } from "../core/time/save.js";
+import { download } from "../ui/download.js";
 
 export const PICTURE_FORMATS = ["SVG", "PNG"] as const;
 export type PictureFormat = (typeof PICTURE_FORMATS)[number];

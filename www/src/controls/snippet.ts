@@ -3,8 +3,8 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
-import { download } from "../core/time/save.js";
 import { SYSTEMS, type System, snippet, takesPicture } from "../text/snippets.js";
+import { download } from "../ui/download.js";
 import { choicesOf, select } from "../ui/fields.js";
 import { saveIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";

@@ -1,6 +1,6 @@
 /** Connects the model to the browser. */
 import type { Platform } from "../core/platform.js";
-import { download } from "../core/time/save.js";
+import { download } from "../ui/download.js";
 
 export const BROWSER: Platform = {
   nowMs: () => performance.now(),

@@ -3,10 +3,10 @@ import { html, nothing } from "lit";
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
 import type { Lesson } from "../../pkg/raftarium.js";
 import type { Controller } from "../core/controller.js";
-import { download } from "../core/time/save.js";
 import { fallbackPicture } from "../stage/picture.js";
 import { shown } from "../text/say.js";
 import { snippet } from "../text/snippets.js";
+import { download } from "../ui/download.js";
 import { linkIcon, nextIcon, saveIcon } from "../ui/icons.js";
 import { fragmentOf } from "./exercise.js";
 

@@ -3,7 +3,7 @@
  * grading page would take that exercise for the teacher's.
  */
 import { fileText } from "../core/file-text.js";
-import { download } from "../core/time/save.js";
+import { download } from "../ui/download.js";
 
 /** The index of a solved step, and its code. */
 export type Solution = readonly [step: number, code: string];

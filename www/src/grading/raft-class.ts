@@ -2,11 +2,11 @@
 import { css, html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/lessons.json" with { type: "json" };
 import teacherWords from "../../../src/text/en/teachers.json" with { type: "json" };
-import { download } from "../core/time/save.js";
 import { examThemes } from "../guide/course/chapters.js";
 import { themesAsked } from "../guide/course/outline.js";
 import type { NamedFile } from "../own/judge/protocol.js";
 import { counted, say } from "../text/say.js";
+import { download } from "../ui/download.js";
 import { shared } from "../ui/shared.css.js";
 import {
   askedIn,

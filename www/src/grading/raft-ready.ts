@@ -2,9 +2,9 @@
 import { html, LitElement, nothing } from "lit";
 import exerciseWords from "../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
-import { download } from "../core/time/save.js";
 import { fragmentOf } from "../exercise/exercise.js";
 import { say } from "../text/say.js";
+import { download } from "../ui/download.js";
 import { shared } from "../ui/shared.css.js";
 import { loadCore } from "../wasm/load.js";
 import badDisk from "./ready/bad-disk.json" with { type: "json" };

@@ -8,12 +8,12 @@ import stageWords from "../../../../src/text/en/stages.json" with { type: "json"
 import status from "../../../../src/text/en/status.json" with { type: "json" };
 import workbenchWords from "../../../../src/text/en/workbench.json" with { type: "json" };
 import { fileText } from "../../core/file-text.js";
-import { download } from "../../core/time/save.js";
 import { define } from "../../report/drawn.js";
 import { findingsStyle } from "../../report/findings.js";
 import { listed } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { mayDeleteStorage } from "../../ui/browser.js";
+import { download } from "../../ui/download.js";
 import { fileIcon, linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
 import { shared } from "../../ui/shared.css.js";
 import { setWayBack } from "../../ui/way-back.js";

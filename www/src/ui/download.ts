@@ -1,6 +1,6 @@
 /** Offers files to the user as downloads. */
-import words from "../../../../src/text/en/status.json" with { type: "json" };
-import { say } from "../../text/say.js";
+import words from "../../../src/text/en/status.json" with { type: "json" };
+import { say } from "../text/say.js";
 
 /**
  * The time for which a download's URL stays valid. Some browsers read the data only after the
